@@ -26,7 +26,7 @@ export function changedEvents(variant: Variant): readonly string[] | null {
 }
 
 /** Events of transitions that only one of two machines has. */
-function eventsApart(one: AnyStateMachine, other: AnyStateMachine): readonly string[] {
+export function eventsApart(one: AnyStateMachine, other: AnyStateMachine): readonly string[] {
   if (one === other) return []
   const [before, after] = [transitionsOf(one), transitionsOf(other)]
   const isIn = (list: typeof before, each: (typeof before)[number]): boolean =>

@@ -9,10 +9,20 @@ import { UsageError } from '../usage.js'
 /**
  * Undefined without the flag. Throws {@link UsageError} for a file that is no report of a complete run.
  * @param planned the suites of this run, which the files must have between them
+ * @param variant the id of this run's variant, which each file must have too
  */
-export function baselineOf(files: readonly string[], planned: readonly Suite[]): Baseline | undefined {
+export function baselineOf(
+  files: readonly string[],
+  planned: readonly Suite[],
+  variant?: string,
+): Baseline | undefined {
   if (files.length === 0) return undefined
   const runs = files.map(readRun)
+  const other = runs.findIndex((run) => run.variant !== variant)
+  if (other !== -1)
+    throw new UsageError(
+      `--baseline: ${files[other]!} is of a run against ${formatSpec(runs[other]!.variant)}; expected one against ${formatSpec(variant)}`,
+    )
   const found = new Set(runs.flatMap(({ results }) => results.map(({ suite }) => suite)))
   const lacking = planned.filter((suite) => !found.has(suite))
   if (lacking.length === 0) return new Baseline(runs)
@@ -20,6 +30,9 @@ export function baselineOf(files: readonly string[], planned: readonly Suite[]):
     `--baseline: found results of ${[...found].join(', ')} in ${files.join(', ')}, but none of ${lacking.join(', ')}; expected the report of the same command`,
   )
 }
+
+const formatSpec = (variant: string | undefined): string =>
+  variant === undefined ? 'the unchanged spec' : `the variant ${variant}`
 
 function readRun(file: string): EarlierRun {
   try {

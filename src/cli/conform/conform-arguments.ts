@@ -27,7 +27,7 @@ const inPairs = '--exec-kill needs --exec-start, and --exec-pause needs --exec-r
 
 export const syntax = defineSyntax({
   usage:
-    'conform HOST:PORT[,HOST:PORT...]|--launch COMMAND [--servers N|--all] [--only TEXT] [--without NAMES] [--waive FILE] [--baseline FILE] [--minutes M] [--compare HOST:PORT] [--json] [--html FILE]',
+    'conform HOST:PORT[,HOST:PORT...]|--launch COMMAND [--servers N|--all] [--only TEXT] [--without NAMES] [--variant FILE] [--waive FILE] [--baseline FILE] [--minutes M] [--compare HOST:PORT] [--json] [--html FILE]',
   about: `Tests a ZooKeeper server against the rules of spec/, through its client port. Several addresses name the servers of one ensemble.
 The suite works below a znode of its own and deletes it at the end.
 Exit code 0: conformant; 1: a MUST is violated, or a case is worse than in the baseline; 2: the server can't be reached, or no case ran.`,
@@ -42,6 +42,10 @@ Exit code 0: conformant; 1: a MUST is violated, or a case is worse than in the b
     only: flag.text('TEXT', 'run only cases with this text in their name, for example TREE-49'),
     except: flag.text('RULE|TEXT', 'skip cases of this rule, or with this text in their name'),
     case: flag.inputFile('FILE', 'run your own cases, or one copied from a report'),
+    variant: flag.inputFile(
+      'FILE',
+      'expect the answers of this variant of the spec; its new requests are not sent',
+    ),
     without: flag.custom(
       'NAMES',
       `features that the server lacks: ${Object.keys(features).join(', ')}`,
@@ -97,6 +101,7 @@ Exit code 0: conformant; 1: a MUST is violated, or a case is worse than in the b
       message: "--all needs --launch 'COMMAND', because it starts servers and ensembles",
     },
     { flag: 'all', excludes: ['servers', 'case', 'level', ...execFlags] },
+    { flag: 'variant', excludes: ['all', 'compare'] },
     { flag: 'compare', excludes: ['baseline'] },
     {
       flag: 'servers',

@@ -1,7 +1,9 @@
 /** `zoospec conform`: reports which rules a server violates. */
+import { Console } from 'node:console'
 import { UnusableTarget } from '../../conform/io/unusable-target.js'
 import { compareRuns, describeResult } from '../../conform/suite/compare-targets.js'
 import type { Baseline } from '../../conform/suite/report/baseline.js'
+import { summarizeVariant } from '../../conform/suite/report/variant-summary.js'
 import type { Result, Suite } from '../../conform/suite/result.js'
 import { runSuite, type SuiteRun } from '../../conform/suite/run-suite.js'
 import { type Address, nameOf } from '../../conform/suite/target/target.js'
@@ -17,6 +19,8 @@ import { printReport } from './write-report.js'
 export { syntax } from './conform-arguments.js'
 
 export function main(args: readonly string[]): Promise<number> {
+  // What a variant logs must not land in the JSON.
+  if (args.includes('--json')) globalThis.console = new Console(process.stderr)
   return untilInterrupted(async (signal) => {
     const code = await conformWith(args, terminal(), signal)
     // Connections to a silent server may stay open and keep the process alive.
@@ -30,7 +34,7 @@ export async function conformWith(
   output: Output,
   signal?: AbortSignal,
 ): Promise<number> {
-  const given = conformArguments(args)
+  const given = await withVariant(conformArguments(args))
   const parsed = signal === undefined ? given : { ...given, options: { ...given.options, signal } }
   const { flags } = parsed
   const { launch } = flags
@@ -38,7 +42,7 @@ export async function conformWith(
     // The other suites take long to load.
     if (flags.all) return await (await import('./conform-all.js')).conformAll(parsed, launch!, output)
     if (flags.compare !== undefined) return await compare(parsed, flags.compare, output)
-    const baseline = baselineOf(flags.baseline, [suiteOf(parsed)])
+    const baseline = baselineOf(flags.baseline, [suiteOf(parsed)], parsed.options.variantSpec?.variant.id)
     const test = (target: ConformArguments) => report(target, baseline, output)
     return await (launch === undefined ? test(parsed) : withLaunched(parsed, launch, output, test))
   } catch (error) {
@@ -53,6 +57,15 @@ export async function conformWith(
   }
 }
 
+async function withVariant(parsed: ConformArguments): Promise<ConformArguments> {
+  const file = parsed.flags.variant
+  if (file === undefined) return parsed
+  // The checker takes long to load.
+  const { loadVariant } = await import('../../check/io/variant-file.js')
+  const { VariantSpec } = await import('../../conform/suite/judge/variant-spec.js')
+  return { ...parsed, options: { ...parsed.options, variantSpec: new VariantSpec(await loadVariant(file)) } }
+}
+
 const suiteOf = ({ addresses, servers }: ConformArguments): Suite =>
   Math.max(addresses.length, servers) > 1 ? 'ensemble' : 'server'
 
@@ -61,7 +74,7 @@ async function report(
   baseline: Baseline | undefined,
   output: Output,
 ): Promise<number> {
-  const { addresses, waivers, flags } = parsed
+  const { addresses, waivers, flags, options } = parsed
   const began = performance.now()
   const { target, behaviours, results, isPartial } = await withProgress(
     parsed,
@@ -74,8 +87,9 @@ async function report(
   const seconds = (performance.now() - began) / 1000
   const common = { subject: nameOf(addresses), target: { ...addresses[0], addresses, ...target }, isPartial }
   const suite = suiteOf(parsed)
+  const variant = options.variantSpec && summarizeVariant(options.variantSpec.variant, results)
   return printReport(
-    { ...common, suite, behaviours: { [suite]: behaviours }, results, waivers, baseline, seconds },
+    { ...common, suite, variant, behaviours: { [suite]: behaviours }, results, waivers, baseline, seconds },
     flags,
     output,
   )

@@ -7,6 +7,7 @@ import { findNotTested } from '../../conform/suite/report/not-tested.js'
 import type { Report } from '../../conform/suite/report/report.js'
 import { tapReport } from '../../conform/suite/report/tap-report.js'
 import { formatReport } from '../../conform/suite/report/terminal-report.js'
+import { isUnexercised } from '../../conform/suite/report/variant-summary.js'
 import { withholdDetails } from '../../conform/suite/report/withhold-details.js'
 import type { Result, Suite } from '../../conform/suite/result.js'
 import { isWorse, verdictOf } from '../../conform/suite/verdict.js'
@@ -37,7 +38,7 @@ export type ReportFlags = Values<typeof reportFlags>
 /** A run before it is judged. */
 export interface Run extends Pick<
   Report,
-  'subject' | 'target' | 'behaviours' | 'results' | 'waivers' | 'seconds' | 'isPartial'
+  'subject' | 'target' | 'variant' | 'behaviours' | 'results' | 'waivers' | 'seconds' | 'isPartial'
 > {
   /** That of all results; undefined if each names its own. */
   readonly suite?: Suite
@@ -52,16 +53,18 @@ export function compared(run: Pick<Run, 'results' | 'waivers' | 'suite' | 'basel
 }
 
 export function judgeRun(run: Run): Report {
-  const { subject, target, behaviours, waivers, seconds, baseline, isPartial = false } = run
+  const { subject, target, variant, behaviours, waivers, seconds, baseline, isPartial = false } = run
   const cases = compared(run)
   const results = [...cases, ...(baseline?.compareBehaviours(behaviours ?? {}, waivers) ?? [])]
+  const isIncomplete = isPartial || (variant !== undefined && isUnexercised(variant))
   let verdict: Report['verdict'] = verdictOf(results, waivers)
   if (verdict !== 'not conformant' && results.some(isWorse)) verdict = 'worse than the baseline'
   // The cases that were not played might have failed.
-  else if (verdict !== 'not conformant' && isPartial) verdict = 'incomplete'
+  else if (verdict !== 'not conformant' && isIncomplete) verdict = 'incomplete'
   return {
     subject,
     target,
+    variant,
     behaviours,
     results,
     waivers,

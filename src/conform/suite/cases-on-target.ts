@@ -203,7 +203,8 @@ export class CasesOnTarget {
     const numberOf = (server: number) => 1 + ((first + server - 1) % addresses.length)
     const addressOf = (server: number) => addresses[numberOf(server) - 1]!
     const isEnsemble = addresses.length > 1
-    const spec = new ParallelSpec(service, { ...initial, isEnsemble }, steps)
+    const variant = this.options.variantSpec?.forCase()
+    const spec = new ParallelSpec(variant ?? service, { ...initial, isEnsemble }, steps)
     const options: PlayOptions = {
       open: (server) => openTo(addressOf(server)),
       isEnsemble,
@@ -240,7 +241,13 @@ export class CasesOnTarget {
       return this.playFrom(each, first, isLast, tries - 1)
     const seconds = (performance.now() - began) / 1000
     const own = (text: string) => unplaced(text, root)
-    const common = { case: each, transcript: transcript.map(own), decided: [...steps.rules.keys()], seconds }
+    const common = {
+      case: each,
+      transcript: transcript.map(own),
+      decided: [...steps.rules.keys()],
+      seconds,
+      ...(variant?.hasDiffered() === true && { differsFromSpec: true as const }),
+    }
     if (played.skipped !== undefined) return { result: skipped(each, played.skipped), isClean }
     // Surplus bytes come last, so that they hide no other mistake.
     const found = deviation ?? ended ?? clients.wrongBytes

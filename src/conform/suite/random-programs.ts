@@ -82,11 +82,13 @@ export async function runRandomPrograms(
 ): Promise<Result> {
   const began = performance.now()
   let programs = 0
+  let differsFromSpec: true | undefined
   let broken: Result | undefined
   const property = fc.asyncProperty(programsFor(target, destructive), async (steps) => {
     const result = await play(caseOf(steps, seed))
     if (result.outcome === 'skipped') throw new Error(`${result.case.name} was not played: ${result.why!}`)
     programs++
+    differsFromSpec ??= result.differsFromSpec
     ended?.(programs)
     if (result.deviation === undefined || waiverOf(result, waivers, [result.deviation.rule])) return true
     broken = result // the last failure is the shortest
@@ -98,7 +100,14 @@ export async function runRandomPrograms(
   if (errorInstance instanceof Error) throw errorInstance
   const name = `${programs} random programs of seed ${seed}`
   const seconds = (performance.now() - began) / 1000
-  return { case: { ...caseOf([], seed), name }, outcome: 'kept', transcript: [], decided: [], seconds }
+  return {
+    case: { ...caseOf([], seed), name },
+    outcome: 'kept',
+    transcript: [],
+    decided: [],
+    seconds,
+    ...(differsFromSpec && { differsFromSpec }),
+  }
 }
 
 function caseOf(steps: readonly (readonly string[])[], seed: number): Case {

@@ -21,6 +21,8 @@ export interface Result {
   readonly choices?: readonly Choice[]
   /** It has passed with a write that failed. The zxid of another case's write would have passed for that write's own. */
   readonly countsZxids?: boolean
+  /** The variant that the target is tested against has decided otherwise than the spec. */
+  readonly differsFromSpec?: true
   readonly seconds: number
   /** The suite that has played the case. */
   readonly suite?: Suite

@@ -173,7 +173,9 @@ export class SuiteRoot {
     await Promise.all(names.map((name) => this.remove(`${path}/${name}`)))
     const { err } = await this.ask({ op: 'delete', path, version: -1 })
     if (err === ErrorCode.Ok || err === ErrorCode.NoNode) return this.made.delete(path) || true
-    if (err !== ErrorCode.NotEmpty || isOpen || !this.offers('setACL')) return false
+    // A variant may let a znode's own ACL protect it.
+    const isProtected = err === ErrorCode.NotEmpty || err === ErrorCode.NoAuth
+    if (!isProtected || isOpen || !this.offers('setACL')) return false
     // A client without other permissions may still have ADMIN and change the ACL.
     const opened = await this.ask({ op: 'setACL', path, acl: openAcl, version: -1 })
     return opened.err === ErrorCode.Ok && this.remove(path, true)

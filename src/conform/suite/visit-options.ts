@@ -1,6 +1,7 @@
 /** The options of a suite's run. */
 import type { Coverage } from '../../compare/traces/rule-coverage.js'
 import type { Case } from './case.js'
+import type { VariantSpec } from './judge/variant-spec.js'
 import type { Configured } from './target/configured.js'
 import type { Release } from './target/releases.js'
 import type { ServerControl, Feature } from './target/target.js'
@@ -24,4 +25,6 @@ export interface VisitOptions {
   readonly coverage?: Coverage
   /** Stops and starts the servers; without it, cases of crashes and pauses are skipped. */
   readonly control?: ServerControl
+  /** @internal Computes the expected answers in place of the spec. */
+  readonly variantSpec?: VariantSpec
 }

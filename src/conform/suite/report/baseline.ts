@@ -32,6 +32,8 @@ export interface EarlierRun {
   readonly results: readonly EarlierResult[]
   readonly choices: readonly Choice[]
   readonly behaviours?: BehavioursBySuite
+  /** The id of the variant that it was judged by. */
+  readonly variant?: string | undefined
 }
 
 type Comparison = Result['baseline']

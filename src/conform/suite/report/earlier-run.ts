@@ -36,7 +36,15 @@ function parseValues(text: string): readonly Fields[] {
   }
 }
 
-function parseReport({ verdict, isPartial, target, results, choices, behaviours }: Fields): EarlierRun {
+function parseReport({
+  verdict,
+  variant,
+  isPartial,
+  target,
+  results,
+  choices,
+  behaviours,
+}: Fields): EarlierRun {
   if (!Array.isArray(results) || typeof verdict !== 'string')
     throw new UnusableBaseline(`has no verdict and results; ${expected}`)
   const entries = results.map(fieldsOf)
@@ -46,6 +54,7 @@ function parseReport({ verdict, isPartial, target, results, choices, behaviours 
   return {
     results: entries.map((entry, at) => ({ ...parseResult({ suite: usual, ...entry }, at), isFirstFormat })),
     choices: parseChoices(choices),
+    variant: textOf(fieldsOf(variant)['id']),
     behaviours: Object.fromEntries(
       suites.map((suite) => [suite, parseBehaviours(fieldsOf(behaviours)[suite])]),
     ),

@@ -7,6 +7,7 @@ import type { Result } from '../result.js'
 import { waiverOf } from '../verdict.js'
 import { escapeMarkup as text } from './escape-markup.js'
 import { headlineOf, otherChanges, type Report } from './report.js'
+import { formatVariant } from './variant-summary.js'
 import { picturesOfRules, type RulePicture } from '../io/rule-pictures.js'
 
 const style = `
@@ -23,11 +24,11 @@ td,th{text-align:left;padding:.15rem .75rem .15rem 0;vertical-align:top}
 `.trim()
 
 export function htmlReport(report: Report): string {
-  const { results, verdict, subject, seconds } = report
+  const { results, verdict, subject, seconds, variant } = report
   const of = (outcome: Result['outcome']) => results.filter((result) => result.outcome === outcome)
   const broken = of('broken')
   const pictures = picturesOfRules(new Set(broken.map(({ deviation }) => deviation!.rule)))
-  const where = text(subject)
+  const where = text(variant ? `${subject} (variant ${variant.id})` : subject)
   const causes = causesOf(results, report.waivers)
   const headline = headlineOf(report, causes)
   return [
@@ -36,6 +37,7 @@ export function htmlReport(report: Report): string {
     `<title>${where}: ${verdict}</title><style>${style}</style></head><body><main>`,
     `<h1>${where} is <span class="${verdict === 'conformant' ? 'good' : 'bad'}">${verdict}</span></h1>`,
     `<p>${of('kept').length} cases passed, ${broken.length} failed, ${of('skipped').length} skipped, in ${duration(seconds)}.</p>`,
+    ...formatVariant(variant).map((line) => `<p>${text(line)}</p>`),
     ...(headline === undefined ? [] : [`<p class="bad">${text(headline)}</p>`]),
     ...[...otherChanges(results)].map(
       ([change, own]) =>

@@ -8,6 +8,7 @@ import type { Report } from './report.js'
 
 export function jsonReport({
   verdict,
+  variant,
   target,
   behaviours,
   results,
@@ -19,6 +20,7 @@ export function jsonReport({
   const causes = causesOf(results, waivers)
   const report = {
     verdict,
+    variant,
     isPartial,
     target,
     behaviours,
@@ -49,6 +51,7 @@ export function jsonReport({
         outcome,
         seconds: round(result.seconds),
         why,
+        differsFromSpec: result.differsFromSpec,
         baseline,
         ...(choices.length === 0 ? {} : { choices: choicesOf([result]) }),
         ...(deviation === undefined

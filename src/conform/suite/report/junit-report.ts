@@ -4,7 +4,8 @@ import type { Result } from '../result.js'
 import { escapeMarkup } from './escape-markup.js'
 import type { Report } from './report.js'
 
-export function junitReport({ results, waivers, seconds }: Report): string {
+export function junitReport({ results, waivers, seconds, variant }: Report): string {
+  const name = variant ? `zoospec conform, variant ${escapeMarkup(variant.id)}` : 'zoospec conform'
   const files = [...new Set(results.map(({ case: { file } }) => file))]
   const suites = files.flatMap((file) => {
     const own = results.filter((result) => result.case.file === file)
@@ -16,7 +17,7 @@ export function junitReport({ results, waivers, seconds }: Report): string {
   })
   return [
     '<?xml version="1.0" encoding="UTF-8"?>',
-    `<testsuites name="zoospec conform" ${countsOf(results, waivers)} time="${seconds.toFixed(3)}">`,
+    `<testsuites name="${name}" ${countsOf(results, waivers)} time="${seconds.toFixed(3)}">`,
     ...suites,
     '</testsuites>',
     '',

@@ -5,6 +5,7 @@ import { numbered } from '../../../base/text/format-numbers.js'
 import type { Cause } from '../causes.js'
 import type { BehavioursBySuite } from './behaviours.js'
 import type { NotTested } from './not-tested.js'
+import type { VariantSummary } from './variant-summary.js'
 
 export interface Report {
   /** The server under test as its user named it: an address or a command. */
@@ -13,6 +14,8 @@ export interface Report {
   readonly target: Readonly<Record<string, unknown>>
   /** What the suite has detected about the server, for a later run's baseline. */
   readonly behaviours?: BehavioursBySuite | undefined
+  /** Present if the expected answers are a variant's. */
+  readonly variant?: VariantSummary | undefined
   readonly results: readonly Result[]
   /** `worse than the baseline`: no MUST is newly violated, but a case or a choice has changed for the worse. */
   readonly verdict: Verdict | 'worse than the baseline'

@@ -1,9 +1,14 @@
 /** The report in the Test Anything Protocol, version 13. A waived or known failure is a TODO, which doesn't count. */
 import { excuseOf, isWorse } from '../verdict.js'
 import type { Report } from './report.js'
+import { formatVariant } from './variant-summary.js'
 
-export function tapReport({ results, waivers }: Report): string {
-  const lines = ['TAP version 13', `1..${results.length}`]
+export function tapReport({ results, waivers, variant }: Report): string {
+  const lines = [
+    'TAP version 13',
+    `1..${results.length}`,
+    ...formatVariant(variant).map((line) => `# ${line}`),
+  ]
   for (const [at, result] of results.entries()) {
     const { case: of, outcome, why, deviation, transcript } = result
     const name = of.name.replaceAll('#', '\\#')

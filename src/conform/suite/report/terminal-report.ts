@@ -9,6 +9,7 @@ import { choicesOf, type Result } from '../result.js'
 import { isWorse, unmatchedWaivers, unusedWaivers } from '../verdict.js'
 import type { NotTested } from './not-tested.js'
 import { headlineOf, otherChanges, type Report } from './report.js'
+import { formatVariant } from './variant-summary.js'
 
 /** Lines of a rule's text. */
 const ruleLines = 6
@@ -29,7 +30,7 @@ export function formatReport(report: Report, look: Look, showsExcused = false): 
 
 /** The end of a report: what doesn't count, what wasn't tested, and the verdict. */
 export function formatSummary(report: Report, { paint, width }: Look): string {
-  const { results, verdict, waivers, subject, seconds, notTested } = report
+  const { results, verdict, waivers, subject, seconds, notTested, variant } = report
   const causes = causesOf(results, waivers)
   const of = (outcome: Result['outcome']) => results.filter((result) => result.outcome === outcome)
   const unreached = new Set(causes.flatMap((cause) => cause.unreached))
@@ -47,6 +48,7 @@ export function formatSummary(report: Report, { paint, width }: Look): string {
     lines.push(`${unmatched.length} waivers name no case of this run (--json has them)`)
   else for (const key of unmatched) lines.push(`the waiver for ${key} names no case of this run`)
   if (notTested !== undefined) lines.push(...notTestedLines(notTested, width))
+  lines.push(...formatVariant(variant))
   const counts = [
     `${numbered(of('kept').length, 'case')} passed`,
     `${of('broken').filter((result) => !unreached.has(result)).length} failed`,
@@ -55,7 +57,9 @@ export function formatSummary(report: Report, { paint, width }: Look): string {
   ]
   const isRed = verdict === 'not conformant' || verdict === 'worse than the baseline'
   const dye = verdict === 'conformant' ? paint.good : isRed ? paint.bad : paint.old
-  lines.push(`${subject}: ${dye(verdict)}. ${counts.join(', ')}, ${duration(seconds)}`)
+  lines.push(
+    `${subject}: ${dye(verdict)}${variant ? ` (variant ${variant.id})` : ''}. ${counts.join(', ')}, ${duration(seconds)}`,
+  )
   return `${lines.join('\n')}\n`
 }
 
@@ -120,6 +124,9 @@ function linesOf(
     `  found    ${why}`,
     ...(allowed.length > 0 ? [`  allowed  ${allowed.join('\n           ')}`] : []),
     `  rule     ${paint.rule(rule)}: ${shortened(rule)}`,
+    ...(example.differsFromSpec
+      ? ['  variant  differs from the spec in this case, and decides what is allowed']
+      : []),
     ...(source === undefined ? [] : [`  known    ${source}`]),
     ...(waived === undefined ? [] : [`  waived   ${waived}`]),
     ...(example.baseline === undefined ? [] : [`  before   ${example.baseline.text}`]),

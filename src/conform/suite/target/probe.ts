@@ -30,7 +30,7 @@ interface Probed {
 
 export async function probe(
   { addresses, root, tried, connections, patience }: Probed,
-  { release, configured = {} }: VisitOptions,
+  { release, configured = {}, variantSpec }: VisitOptions,
 ): Promise<Target> {
   const address = addresses[0]!
   const missing = new Set(tried.missing)
@@ -44,7 +44,7 @@ export async function probe(
   const usual = behaviourOf('3.8')
   const [ways, timeouts, enforceQuota, unreadable, isCheckRefused] = await Promise.all([
     release === undefined
-      ? askOrDefault(usual, () => detectBehaviour(address, root, isMissing, patience))
+      ? askOrDefault(usual, () => detectBehaviour(address, root, isMissing, patience, variantSpec?.variant))
       : behaviourOf(release),
     sessionBounds(address, configured, patience),
     configured.enforceQuota ??

@@ -1,5 +1,6 @@
 /** Differences between Apache's releases that clients can see, and which variant a target follows. */
 import { ErrorCode, openAcl, Perms, type Request, WatcherType } from '../../../../spec/vocabulary/index.js'
+import type { Variant } from '../../../../spec/variants/variant.js'
 import { askWithin } from '../ask-within.js'
 import { creation } from '../suite-root.js'
 import { connect, disconnect } from '../suite-sessions.js'
@@ -57,6 +58,7 @@ export async function detectBehaviour(
   root: string,
   isMissing: (...features: Feature[]) => boolean,
   patience: number,
+  variant?: Variant,
 ): Promise<Behaviour> {
   const usual = behaviourOf('3.8')
   if (isMissing('create', 'setData', 'getData')) return usual
@@ -86,7 +88,9 @@ export async function detectBehaviour(
     client.heard('notification').filter(({ notification: { event } }) => event.path === at)
   const changes = heardOf(path)
   // If the read has replaced the persistent watch, the second change triggers none.
-  const keepsWatchesByMode = changes.filter(({ notification: { event } }) => event.type === 3).length > 1
+  const firesTwice = changes.filter(({ notification: { event } }) => event.type === 3).length > 1
+  // A variant of the machine `watches` has a table for each mode, however often they fire.
+  const keepsWatchesByMode = firesTwice || variant?.machines['watches'] !== undefined
   return {
     tellsZxid: changes.some(({ notification }) => notification.zxid !== -1n),
     keepsWatchesByMode,

@@ -1,0 +1,58 @@
+/** What a run against a variant has tested of it, and what it hasn't. */
+import type { Variant } from '../../../../spec/variants/variant.js'
+import { numbered } from '../../../base/text/format-numbers.js'
+import { type Case, hasCommand } from '../case.js'
+import type { Result } from '../result.js'
+
+export interface VariantSummary {
+  readonly id: string
+  readonly title: string
+  /** The number of played cases in which the variant differs from the spec. */
+  readonly changedCases: number
+  /** The number of played cases whose expected answers are written out, and so are the spec's. */
+  readonly fixedCases: number
+  /** The variant's new requests, which have no wire format. */
+  readonly notSent: readonly string[]
+}
+
+const hasFixedAnswers = (each: Case): boolean =>
+  (each.exchange ?? each.files) !== undefined || hasCommand(each, 'racing', 'refilling', 'readingSlowly')
+
+export function summarizeVariant(
+  { id, title, requests = {} }: Variant,
+  results: readonly Result[],
+): VariantSummary {
+  const played = results.filter(({ outcome }) => outcome !== 'skipped')
+  return {
+    id,
+    title,
+    changedCases: played.filter((each) => each.differsFromSpec).length,
+    fixedCases: played.filter((each) => hasFixedAnswers(each.case)).length,
+    notSent: Object.keys(requests),
+  }
+}
+
+/** An unchanged server would have passed too. With new requests that is expected, and the report names them. */
+export const isUnexercised = ({ changedCases, notSent }: VariantSummary): boolean =>
+  changedCases === 0 && notSent.length === 0
+
+/** The lines of a report; none without a variant. */
+export function formatVariant(summary: VariantSummary | undefined): readonly string[] {
+  if (summary === undefined) return []
+  const { id, title, changedCases, fixedCases, notSent } = summary
+  const lines = [
+    `variant ${id}: ${title}`,
+    isUnexercised(summary)
+      ? 'not exercised: the variant differs from the spec in no case that was played; write one for --case FILE'
+      : `the variant differs from the spec in ${numbered(changedCases, 'case')}`,
+  ]
+  if (fixedCases > 0)
+    lines.push(
+      `${numbered(fixedCases, 'case')} of bytes, files or races expected the spec's answers, not the variant's`,
+    )
+  if (notSent.length > 0)
+    lines.push(
+      `not sent, ${numbered(notSent.length, 'new request')}: ${notSent.join(', ')} (use zoospec traces --variant)`,
+    )
+  return lines
+}
