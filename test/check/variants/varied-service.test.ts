@@ -5,15 +5,15 @@ import { serviceMachine } from '../../../spec/service/standard-service.js'
 import { apacheSettings } from '../../../spec/tree/default-settings.js'
 import { chain, patch, provide, type Variant } from '../../../spec/variants/index.js'
 import { errorName, openAcl } from '../../../spec/vocabulary/index.js'
+import type { Broken } from '../../../src/check/systems/statements.js'
 import { ImpossibleStep } from '../../../src/check/variants/service/by-tree.js'
-import type { MachineDifference } from '../../../src/check/variants/service/varied-machine.js'
 import { variedService } from '../../../src/check/variants/service/varied-service.js'
 import { steady } from '../../../src/core/machine/compile-steady.js'
 import { generatePrograms, runProgram } from '../../../tools/check/variant-mutants/client-programs.js'
 import { runs, seed } from '../../support/runs.js'
 
 function serviceWith(machines: Variant['machines']) {
-  const differences: MachineDifference[] = []
+  const differences: Broken[] = []
   const variant = { id: 'changed', title: 'changed', forbidden: [], bounds: {}, machines }
   const { machine } = variedService(variant, { onDifference: (each) => void differences.push(each) })
   return { step: steady(machine), differences }
@@ -26,7 +26,7 @@ function run(machines: Variant['machines'], ...lines: string[]): string {
   const { err, result } = outputs.findLast((each) => each.type === 'reply')!.reply
   const errors =
     result && 'results' in result ? result.results.map((each) => ('err' in each ? each.err : 0)) : [err]
-  return `${errors.map(errorName).join(' ')}, ${differences[0]?.specRules.join(' ')}`
+  return `${errors.map(errorName).join(' ')}, ${differences[0]?.difference?.spec.rules.join(' ')}`
 }
 
 for (const ids of [['tree', 'acl', 'permission', 'watches', 'session'], ['permission'], ['acl']])
@@ -56,7 +56,7 @@ test("a granted request that can't take effect is named", (t) => {
   const tree = provide({ guards: { nodeExists: () => true } })
   t.throws(() => run({ tree }, 'a: delete /x'), {
     instanceOf: ImpossibleStep,
-    message: /delete \/x: it is granted/,
+    message: /delete \/x.*: it is granted/,
   })
 })
 

@@ -105,3 +105,10 @@ function changedRules(op: string, found: Evaluation, expected: Evaluation): read
 /** ACL-50 restates every check of a permission. */
 const rulesOfCheck = ({ err, rule }: Evaluation): readonly string[] =>
   err === ErrorCode.NoAuth ? [rule, 'ACL-50'] : [rule]
+
+/** The rules by which the tree checks a request's permission. */
+export function permissionRulesOf(op: string): readonly string[] {
+  const [checks] = checkedRequests[op] ?? []
+  const order = checks === undefined ? [] : Object.values<Must>(checkOrder[checks])
+  return order.filter(({ err }) => err === 'NoAuth').map(({ rule }) => rule)
+}

@@ -1,5 +1,5 @@
 /** Access control by a variant's machines `acl` and `permission`. */
-import { type AclContext, aclMachine, type Decide } from '../../../../spec/acl/acl-machine.js'
+import { type AclContext, type AclEvent, aclMachine, type Decide } from '../../../../spec/acl/acl-machine.js'
 import { permits } from '../../../../spec/acl/acl-model.js'
 import { permissionMachine } from '../../../../spec/acl/permission-machine.js'
 import { named } from '../../../../spec/notation/named.js'
@@ -20,8 +20,10 @@ import { at } from '../../../../spec/tree/stat.js'
 import type { Settings } from '../../../../spec/tree/tree-types.js'
 import type { Variant } from '../../../../spec/variants/variant.js'
 import { ErrorCode, type Request } from '../../../../spec/vocabulary/index.js'
-import { isSameValue } from '../../../core/machine/same-value.js'
-import { changes, type Compare, type Observers, rulesOf, variedMachine } from './varied-machine.js'
+import { aclDifferences } from '../../systems/acl/acl-differences.js'
+import { permissionDifferences } from '../../systems/acl/permission-differences.js'
+import { formatAcl, formatPerms } from '../../systems/format-codes.js'
+import { changes, type Observers, report, variedMachine } from './varied-machine.js'
 
 export interface Access {
   /** Settings with which the spec's functions ask the variant's machine `acl`. */
@@ -70,23 +72,32 @@ export function withPermissions(
 }
 
 function byAcl(variant: Variant | undefined, observers: Observers): Access['withAcl'] {
-  const machine = variedMachine(aclMachine, variant, observers, compareAcl)
+  const machine = variedMachine(aclMachine, variant, observers)
   // The machine gets no `decide`, so that its guards can call the spec's functions.
-  const decide: Decide = ({ identities, settings: { decide: _, ...settings } }, event) =>
-    machine.start({ identities, settings }, event)?.value ?? (event.type === 'GIVE' ? 'invalid' : 'refused')
+  const decide: Decide = ({ identities, settings: { decide: _, ...settings } }, event) => {
+    const client = { identities, settings } as AclContext
+    const step = machine.start(client, event)
+    const decision = { outcome: step?.value ?? 'no answer', rules: step?.transition.rules ?? [] }
+    report(observers, () => aclDifferences(client, event, decision, () => formatQuestion(event)))
+    return step?.value ?? (event.type === 'GIVE' ? 'invalid' : 'refused')
+  }
   return (settings) => ({ ...settings, decide })
 }
 
 function byPermission(variant: Variant | undefined, observers: Observers): Check {
-  const spec = changes(variant, aclMachine) ? permissionOverAcl() : permissionMachine
-  const machine = variedMachine(spec, variant, observers, comparePermission)
+  const unchanged = changes(variant, aclMachine) ? permissionOverAcl() : permissionMachine
+  const machine = variedMachine(unchanged, variant, observers)
+  const spec = variedMachine(unchanged, undefined)
   return ({ tree, request, by: { identities }, settings }) => {
     const path = 'path' in request ? request.path : undefined
     // A missing znode has an empty ACL, which permits everything (ACL-21).
     const aclAt = (place?: string) => (place === undefined ? [] : (at(tree, place)?.acl ?? []))
     const op = request.op as Request['op']
     const event = { type: 'REQUEST', op, znode: aclAt(path), parent: aclAt(path && parentOf(path)) } as const
-    return machine.start({ identities, settings } satisfies AclContext, event)?.value === 'permitted'
+    const client: AclContext = { identities, settings }
+    const step = machine.start(client, event)
+    report(observers, () => permissionDifferences(event, step, spec.start(client, event)))
+    return step?.value === 'permitted'
   }
 }
 
@@ -102,30 +113,7 @@ const permissionOverAcl = () =>
     },
   })
 
-const formatAnswers = (own = 'nothing', spec = 'nothing'): string =>
-  `the variant answers ${own}, the spec ${spec}`
-
-const compareAcl: Compare<typeof aclMachine> = (own, spec, { type }) =>
-  own?.value === spec?.value
-    ? null
-    : {
-        specRules: rulesOf(spec),
-        variantRules: rulesOf(own),
-        found: `${type}: ${formatAnswers(own?.value, spec?.value)}`,
-      }
-
-const comparePermission: Compare<typeof permissionMachine> = (own, spec, { op }) => {
-  if (own?.value === spec?.value) return null
-  // If both need the same permission in the same ACL, their last checks have decided. Otherwise the need has.
-  const needsSame =
-    own?.context.perms === spec?.context.perms && isSameValue(own?.context.acl, spec?.context.acl)
-  const deciding = (step: typeof own) => (needsSame ? lastCheck(rulesOf(step)) : rulesOf(step).slice(0, 1))
-  return {
-    specRules: deciding(spec),
-    variantRules: deciding(own),
-    found: `${op}: ${formatAnswers(own?.value, spec?.value)}`,
-  }
+function formatQuestion(event: AclEvent): string {
+  if (event.type === 'PROVE') return `auth with ${event.scheme}`
+  return `${event.type === 'JUDGE' ? `${formatPerms(event.perms)} by` : 'the new ACL'} ${formatAcl(event.acl)}`
 }
-
-/** ACL-24 only defines the match that ACL-23 asks for. */
-const lastCheck = (rules: readonly string[]) => rules.slice(rules.at(-1) === 'ACL-24' ? -2 : -1)

@@ -12,14 +12,19 @@ import type { Service, Session } from '../../../../spec/service/service-state.js
 import type { Submodels } from '../../../../spec/service/submodels.js'
 import { say, success, take } from '../../../../spec/service/take-request.js'
 import { passwordOf } from '../../../../spec/session/password.js'
-import { type SessionEvents, sessionMachine } from '../../../../spec/session/session-machine.js'
+import {
+  type SessionContext,
+  type SessionEvents,
+  sessionMachine,
+} from '../../../../spec/session/session-machine.js'
 import { mayBeExpired } from '../../../../spec/session/timeouts.js'
 import type { Variant } from '../../../../spec/variants/variant.js'
 import type { SessionId } from '../../../../spec/vocabulary/index.js'
-import { isSameValue } from '../../../core/machine/same-value.js'
-import { applySessionStep, type Occasion, ordersOf, type SessionStep } from './session-actions.js'
+import type { PureState } from '../../../core/machine/compile-pure.js'
+import { openingDifferences, sessionDifferences } from '../../systems/session/session-differences.js'
+import { applySessionStep, type Occasion, type SessionStep } from './session-actions.js'
 import { toMachineState } from './session-record.js'
-import { type Compare, type Observers, rulesOf, variedMachine } from './varied-machine.js'
+import { type Observers, report, variedMachine } from './varied-machine.js'
 
 type Parts = Submodels<unknown>
 
@@ -27,6 +32,7 @@ type Parts = Submodels<unknown>
 interface Using {
   readonly machine: ReturnType<typeof variedMachine<typeof sessionMachine>>
   readonly submodels: Parts
+  readonly observers: Observers
 }
 
 export function withSessions(
@@ -35,8 +41,8 @@ export function withSessions(
   variant: Variant,
   observers: Observers,
 ): ServiceMachine {
-  const machine = variedMachine(sessionMachine, variant, observers, compareSession)
-  const { when, does } = named<Service, ServiceEvent, [Using]>({ machine, submodels })
+  const machine = variedMachine(sessionMachine, variant, observers)
+  const { when, does } = named<Service, ServiceEvent, [Using]>({ machine, submodels, observers })
   return service.provide({
     guards: {
       canRenew: when<'connect'>(canRenew),
@@ -59,11 +65,14 @@ export function withSessions(
   })
 }
 
-function createSession(service: Service, event: On<'connect'>, { machine, submodels }: Using): Service {
+function createSession(service: Service, event: On<'connect'>, using: Using): Service {
+  const { machine, submodels, observers } = using
   const { grant, request, connection, now } = event
   const created = sessions.createSession(service, event, submodels)
   const input = { id: grant.sessionId, settings: service.settings, asked: request.timeOut, connection, now }
-  const step = machine.start(input, { type: 'CREATED' })
+  const first = machine.initial(input)
+  report(observers, () => openingDifferences(input, first, () => 'a new session'))
+  const step = stepFrom(first, { type: 'CREATED' }, using)
   const session = created.sessions.get(grant.sessionId)!
   const timeOut = step?.context.timeOut ?? session.timeOut
   return applySessionStep({ ...created, outputs: [] }, { ...session, created: timeOut }, step, submodels, {
@@ -146,15 +155,18 @@ const begin = (service: Service, { now }: ServiceEvent, rule: string): Service =
   rules: [rule],
 })
 
-function stepOf(
-  { settings }: Service,
-  session: Session,
+function stepFrom(
+  before: PureState<SessionContext>,
   event: SessionEvents,
-  { machine }: Using,
+  { machine, observers }: Using,
 ): SessionStep | null {
-  const { value, context } = toMachineState(session, settings)
-  return machine.step(value, context, event)
+  const step = machine.step(before.value, before.context, event)
+  report(observers, () => sessionDifferences(before, event, step, () => event.type))
+  return step
 }
+
+const stepOf = ({ settings }: Service, session: Session, event: SessionEvents, using: Using) =>
+  stepFrom(toMachineState(session, settings), event, using)
 
 const send = (
   service: Service,
@@ -208,19 +220,3 @@ const expiryCheck = (
   type: 'CHECK_EXPIRY',
   now: mayBeExpired(heard, timeOut, now) ? now + settings.tickTime : now,
 })
-
-const compareSession: Compare<typeof sessionMachine> = (own, spec, { type }) =>
-  isSameValue(effectOf(own), effectOf(spec))
-    ? null
-    : {
-        specRules: rulesOf(spec),
-        variantRules: rulesOf(own),
-        found: `${type}: the variant ${formatStep(own)}; the spec ${formatStep(spec)}`,
-      }
-
-const effectOf = (step: SessionStep | null) => step && [step.value, step.context, ordersOf(step)]
-
-const formatStep = (step: SessionStep | null): string =>
-  step === null
-    ? 'ignores it'
-    : `is ${step.value} after ${step.transition.actions.join(', ') || 'no action'}, and overdue at ${step.context.expiresAt} ms`

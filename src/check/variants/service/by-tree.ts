@@ -1,4 +1,5 @@
 /** Evaluates requests by a variant's machine `tree`: its guards decide, and the request takes effect as its actions leave it. */
+import { judge } from '../../../../spec/tree/check-order.js'
 import type { Case } from '../../../../spec/tree/checks.js'
 import { multiBy } from '../../../../spec/tree/multi.js'
 import { multiReadBy } from '../../../../spec/tree/reads.js'
@@ -6,17 +7,18 @@ import { treeMachine } from '../../../../spec/tree/tree-machine.js'
 import { evaluateBy } from '../../../../spec/tree/tree-model.js'
 import type { Evaluate, Evaluation } from '../../../../spec/tree/tree-types.js'
 import type { Variant } from '../../../../spec/variants/variant.js'
-import { ErrorCode, errorName } from '../../../../spec/vocabulary/index.js'
-import { isSameValue } from '../../../core/machine/same-value.js'
+import { ErrorCode } from '../../../../spec/vocabulary/index.js'
 import { MachineFailure } from '../../coverage/pure-steps.js'
+import { formatRequest } from '../../systems/tree/format-tree.js'
+import { type Evaluators, treeDifferences } from '../../systems/tree/tree-differences.js'
 import { accessByMachines } from './by-acl.js'
-import { type Compare, type Observers, rulesOf, type StepOf, variedMachine } from './varied-machine.js'
+import { changes, type Observers, report, variedMachine } from './varied-machine.js'
 
 /** The machine doesn't decide a request, or grants one that can't take effect, such as the deletion of a missing znode. */
 export class ImpossibleStep extends MachineFailure {
   readonly rule: string
   constructor(asked: Case, rule: string, found: string, cause?: unknown) {
-    super(`machine tree, ${formatRequest(asked)}: ${found}`, { cause })
+    super(`machine tree, ${formatRequest(asked.request)}: ${found}`, { cause })
     this.rule = rule
   }
 }
@@ -34,7 +36,7 @@ export function evaluateByMachines(
   observers: Observers = {},
   { withAcl, isPermitted } = accessByMachines(variant, observers),
 ): Evaluate {
-  const machine = variedMachine(treeMachine, variant, observers, compareTree)
+  const machine = variedMachine(treeMachine, variant, observers)
 
   function evaluate(given: Case): Evaluation {
     // The guards of a multi ask how its parts end.
@@ -44,7 +46,7 @@ export function evaluateByMachines(
     if (!step?.context.outcome)
       throw new ImpossibleStep(
         asked,
-        rulesOf(step).at(-1) ?? 'SERVICE-12',
+        step?.transition.rules.at(-1) ?? 'SERVICE-12',
         'it is neither granted nor refused',
       )
     const { err, rule } = step.context.outcome
@@ -73,8 +75,20 @@ export function evaluateByMachines(
     return applyUnchecked(asked, rule)
   }
 
-  return (tree, request, by, at, settings) =>
-    evaluate({ tree, request, by, at, settings: withAcl(settings), ...(isPermitted && { isPermitted }) })
+  const permission = isPermitted && { isPermitted }
+  // Both sides have the variant's access control, which reports its own differences.
+  const sides: Evaluators = {
+    variant: (tree, request, by, at, settings) =>
+      evaluate({ tree, request, by, at, settings, ...permission }),
+    spec: (...args) => evaluateBy((kind, asked) => judge(kind, { ...asked, ...permission }), ...args),
+  }
+  return (tree, request, by, at, settings) => {
+    const args: Parameters<Evaluate> = [tree, request, by, at, withAcl(settings)]
+    const found = sides.variant(...args)
+    if (changes(variant, treeMachine))
+      report(observers, () => treeDifferences(sides, args, found, () => formatRequest(request)))
+    return found
+  }
 }
 
 function applyUnchecked(asked: Case, rule: string): Evaluation {
@@ -89,23 +103,4 @@ function applyUnchecked(asked: Case, rule: string): Evaluation {
     // The effects rely on the checks, and fail on a missing znode or parent.
     throw error instanceof TypeError ? impossible(error) : error
   }
-}
-
-const compareTree: Compare<typeof treeMachine> = (own, spec, { asked }) => {
-  const [outcome, expected] = [own?.context.outcome, spec?.context.outcome]
-  const isRewritten = outcome?.err === ErrorCode.Ok && !isSameValue(own?.context.asked ?? asked, asked)
-  if (outcome?.err === expected?.err && !isRewritten) return null
-  return {
-    specRules: expected ? [expected.rule] : [],
-    variantRules: outcome ? [outcome.rule] : [],
-    found: `${formatRequest(asked)}: the variant ${isRewritten ? 'changes the request and ' : ''}answers ${formatOutcome(own)}, the spec ${formatOutcome(spec)}`,
-  }
-}
-
-const formatRequest = ({ request }: Case): string =>
-  'path' in request ? `${request.op} ${request.path}` : request.op
-
-function formatOutcome(step: StepOf<typeof treeMachine>): string {
-  const outcome = step?.context.outcome
-  return outcome ? `${errorName(outcome.err) ?? outcome.err} by ${outcome.rule}` : 'nothing'
 }

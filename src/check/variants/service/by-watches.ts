@@ -1,9 +1,7 @@
 /** Watches by a variant's machine `watches` or `watcher`. */
 import type { Submodels } from '../../../../spec/service/submodels.js'
 import type { Variant } from '../../../../spec/variants/variant.js'
-import { EventType } from '../../../../spec/vocabulary/index.js'
-import type { Effect, EffectOf } from '../../../../spec/watcher/watch-events.js'
-import { setIn } from '../../../../spec/watcher/watch-tables.js'
+import type { EffectOf } from '../../../../spec/watcher/watch-events.js'
 import { checkWatches, fire, forget, watch, type Watches } from '../../../../spec/watcher/watcher-model.js'
 import { Coverage } from '../../coverage/coverage.js'
 import { effectsOf } from '../../systems/watcher/watch-effects.js'
@@ -15,17 +13,10 @@ export function watchesByMachine(
   { coverage = new Coverage(), onDifference }: Observers,
 ): Pick<Submodels<Watches>, 'watch' | 'fire' | 'forget'> {
   coverage.expectDifference()
-  const release = watchRelease(variant)
-  const { take } = effectsOf(release, coverage)
+  const { take } = effectsOf(watchRelease(variant), coverage)
   const effect: EffectOf = (modes, event) => {
     const own = take(modes, event)
-    if (own.expected !== undefined)
-      onDifference?.({
-        machine: release.usual.id,
-        specRules: own.expected.rules,
-        variantRules: own.rules,
-        found: `${event.type}: the variant ${formatEffect(own)}; the spec ${formatEffect(own.expected)}`,
-      })
+    for (const difference of own.differences) onDifference?.(difference)
     return own
   }
   return {
@@ -36,10 +27,4 @@ export function watchesByMachine(
     fire: (watches, change) => fire(watches, change, effect),
     forget: (watches, connection) => forget(watches, connection, effect),
   }
-}
-
-function formatEffect({ tells, modes }: Effect): string {
-  const sent = Object.entries(EventType).flatMap(([name, type]) => (tells.includes(type) ? [name] : []))
-  const kept = setIn(modes).map(([table, mode]) => `${table}.${mode}`)
-  return `sends ${sent.join(', ') || 'nothing'} and keeps ${kept.join(', ') || 'no watch'}`
 }

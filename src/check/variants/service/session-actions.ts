@@ -24,19 +24,6 @@ export interface Occasion {
   readonly reply?: (service: Service) => Service
 }
 
-const allOrders = [
-  'orderCloseSession',
-  'deleteEphemerals',
-  'closeEarlierConnection',
-  'welcome',
-  'refuse',
-  'closeConnection',
-] as const
-
-/** The actions of a step that concern other subsystems. */
-export const ordersOf = ({ transition }: SessionStep) =>
-  allOrders.filter((name) => transition.actions.includes(name))
-
 /** The service after a step of a session; null is an event that the machine ignores. */
 export function applySessionStep(
   before: Service,
@@ -46,7 +33,7 @@ export function applySessionStep(
   { handshake, isCommit = false, reply }: Occasion = {},
 ): Service {
   if (step === null) return before
-  const orders = new Set(ordersOf(step))
+  const orders = new Set(step.transition.actions)
   const givenUp = orders.has('orderCloseSession') || (session.givenUp && !isCommit)
   const after = toRecord({ ...session, givenUp }, step, before.now)
   const hasEnded = step.value.split('.')[0] === 'ended'

@@ -10,11 +10,28 @@ import type { Variant } from '../../../../spec/variants/variant.js'
 import { watcherMachine } from '../../../../spec/watcher/watcher-machine.js'
 import type { Watches } from '../../../../spec/watcher/watcher-model.js'
 import { watchesMachine } from '../../../../spec/watcher/watches-machine.js'
+import { decideAlike } from '../../systems/acl/acl-differences.js'
+import { permitAlike } from '../../systems/acl/permission-differences.js'
+import { agree, openAlike } from '../../systems/session/session-differences.js'
+import type { Statement } from '../../systems/statements.js'
+import { sameDecision } from '../../systems/tree/tree-differences.js'
+import { sameTold, sameWatches } from '../../systems/watcher/watch-differences.js'
 import { accessByMachines, withPermissions } from './by-acl.js'
 import { withSessions } from './by-session.js'
 import { evaluateByMachines } from './by-tree.js'
 import { watchesByMachine } from './by-watches.js'
 import { changes, type Observers } from './varied-machine.js'
+
+/** The statements of all differences that `onDifference` can get. */
+export const comparisons: readonly Statement[] = [
+  sameDecision,
+  decideAlike,
+  permitAlike,
+  agree,
+  openAlike,
+  sameWatches,
+  sameTold,
+]
 
 export interface VariedService {
   readonly submodels: Submodels<Watches>

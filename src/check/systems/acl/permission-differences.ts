@@ -1,0 +1,34 @@
+/** Compares a decision of a variant's machine `permission` with the spec's, and finds the rules that a difference changes. */
+import type { PermissionContext, PermissionEvent } from '../../../../spec/acl/permission-machine.js'
+import type { PureStep } from '../../../core/machine/compile-pure.js'
+import { isSameValue } from '../../../core/machine/same-value.js'
+import { formatAcl } from '../format-codes.js'
+import { type Broken, comparison, differs } from '../statements.js'
+import { permissionRulesOf } from '../tree/tree-differences.js'
+
+export const permitAlike = comparison('ACL-50', 'permit the same requests')
+
+/** A step; null if the machine ignores the request. */
+type Step = PureStep<PermissionContext> | null
+
+export function permissionDifferences(
+  { op, znode, parent }: PermissionEvent,
+  found: Step,
+  expected: Step,
+): readonly Broken[] {
+  if (found?.value === expected?.value) return []
+  const hasSameAcl = isSameValue(found?.context.acl, expected?.context.acl)
+  const needsSame = hasSameAcl && found?.context.perms === expected?.context.perms
+  // The first transition chooses the permission and the ACL. If both choose alike, their last checks have decided.
+  const decisionOf = (step: Step) => {
+    const rules = step?.transition.rules ?? []
+    return { outcome: step?.value ?? 'no answer', rules: needsSame ? lastCheck(rules) : rules.slice(0, 1) }
+  }
+  const [variant, spec] = [decisionOf(found), decisionOf(expected)]
+  const changes = needsSame ? spec.rules : ['ACL-50', ...permissionRulesOf(op)]
+  const example = `${op} of a znode with ${formatAcl(znode)}, below one with ${formatAcl(parent)}`
+  return [differs(permitAlike, { variant, spec, example }, changes)]
+}
+
+/** ACL-24 only defines the match that ACL-23 asks for. */
+const lastCheck = (rules: readonly string[]) => rules.slice(rules.at(-1) === 'ACL-24' ? -2 : -1)
