@@ -2,6 +2,7 @@
 import { ErrorCode, type SessionId } from '../vocabulary/index.js'
 import { multi } from './multi.js'
 import { containerOwner, sessionOf, ttlOf } from './owners.js'
+import { parentOf } from './paths.js'
 import { read, type Read } from './reads.js'
 import { judge, type Judge } from './check-order.js'
 import type { At, Evaluate, Evaluation, Settings, Tree, Znode, ZnodeChange } from './tree-types.js'
@@ -79,8 +80,13 @@ export function closeSession(
 ): Evaluation {
   let now = tree
   const changes: ZnodeChange[] = []
-  for (const [path, { ephemeralOwner }] of tree) {
-    if (sessionOf(ephemeralOwner, settings) !== session) continue
+  const owned = new Set<string>()
+  for (const [path, { ephemeralOwner }] of tree)
+    if (sessionOf(ephemeralOwner, settings) === session) owned.add(path)
+  // Without TREE-39, a variant's ephemerals can be nested. Then children go first.
+  const nesting = (path: string): number =>
+    owned.has(path) && path !== '/' ? 1 + nesting(parentOf(path)!) : 0
+  for (const path of [...owned].sort((a, b) => nesting(b) - nesting(a))) {
     const gone = deleted(now, path, at)
     now = gone.tree
     changes.push(...gone.changes)

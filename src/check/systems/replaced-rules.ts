@@ -32,5 +32,8 @@ export function unexcused(
   })
 }
 
+/** The rule that a hint names. A saved counterexample has only its text. */
+export const hintedRule = (found: string): string | undefined => /^(\S+) is changed: /.exec(found)?.[1]
+
 const withHint = (rule: string, { found }: Broken): string =>
   `${rule} is changed: ${found}. If that is meant, add replaces: ['${rule}'] to the variant`

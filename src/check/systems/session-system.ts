@@ -160,7 +160,8 @@ export function session(
     mayEnd: ({ machines, broken }) =>
       broken.length > 0 || machines.every((each) => each !== null && isIn('ended', each)),
     goal: {
-      rule: 'SESSION-33',
+      // A variant that ends sessions in another way must still end them.
+      rule: variant?.replaces?.includes('SESSION-33') ? 'SESSION-31' : 'SESSION-33',
       name: 'every session can end',
       holds: ({ machines }) => machines.every((each) => each === null || isIn('ended', each)),
       // It must not take its client for that: one that hangs for ever, on an open connection, is what expiry is for.

@@ -117,7 +117,8 @@ export function watcher(
     const watches = state.watches.map((own, connection) =>
       own.map((before, path): PlainWatch => {
         const modes = modesOf(tables, paths[path]!, connection)
-        const awaited = awaitedAfter(action, connection, path, before, modes)
+        const held = action.kind === 'lost' ? effects.added.inSpec(before, 'standard') : before
+        const awaited = awaitedAfter(action, connection, path, held, modes)
         return awaited === undefined ? modes : { ...modes, awaited }
       }),
     )

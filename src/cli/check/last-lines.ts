@@ -6,7 +6,9 @@ import type { CheckResult } from '../../check/engine/check-result.js'
 import type { Verdict } from '../../check/engine/verdict.js'
 import { flagsBeyond } from '../../check/larger-bounds/raise-bounds.js'
 import { type ModelOption, runsAllOf } from '../../check/model/model-options.js'
+import { isComparison } from '../../check/model/model.js'
 import { paintVerdict } from '../../check/report/format-result.js'
+import { hintedRule } from '../../check/systems/replaced-rules.js'
 import type { Output } from '../terminal/output.js'
 import type { Checked, CheckedPlan } from './check-part.js'
 import type { CheckPlan } from './check-plan.js'
@@ -50,9 +52,13 @@ export function formatVerdict(
         : ''
     return plan.variant === undefined ? '' : `${head}${unproved}\n`
   }
-  const { rule, name } = broken.result.violations[0]!.violation
+  const { violation } = broken.result.violations[0]!
+  const changed = isComparison(violation) ? hintedRule(violation.found) : undefined
+  const cause = changed
+    ? `${changed}: the variant differs from the spec`
+    : `${violation.rule}: ${violation.name}`
   const command = shortestCommand(broken, plan, models) ?? ['check', ...args]
-  return `${head}, ${rule}: ${name}\n  npx zoospec ${command.map(shellWord).join(' ')}\n`
+  return `${head}, ${cause}\n  npx zoospec ${command.map(shellWord).join(' ')}\n`
 }
 
 /** The words of a command that shows only this violation; undefined if it takes the whole command. */

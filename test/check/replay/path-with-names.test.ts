@@ -13,7 +13,7 @@ test('a step changes the connection that it names, and the path replays', async 
   const request = { model: 'watcher', bounds, variant }
   const result = await engine.runCheck(request, options, () => {}, new AbortController().signal)
   const [found] = result.violations
-  t.is(found?.violation.rule, 'WATCHER-12', found?.violation.found)
+  t.is(found?.violation.rule, 'WATCHER-81', found?.violation.found)
   const { counterexample } = await retrace(engine, found!)
   const [watch, loss] = counterexample.steps
   const [, name] = /^(connection \d)/.exec(watch!.text)!

@@ -6,7 +6,7 @@ import type { treeMachine } from '../../../spec/tree/tree-machine.js'
 import { deleted } from '../../../spec/tree/writes.js'
 import { add, chain, newRequest, patch, provide } from '../../../spec/variants/index.js'
 import type { Variant } from '../../../spec/variants/variant.js'
-import { ErrorCode, Perms } from '../../../spec/vocabulary/index.js'
+import { CreateMode, ErrorCode, Perms } from '../../../spec/vocabulary/index.js'
 import { coveredByAll } from '../../../src/check/coverage/coverage.js'
 import type { BoundValues } from '../../../src/check/model/model-options.js'
 import { summaryRows } from '../../../src/check/report/format-result.js'
@@ -92,6 +92,16 @@ test('TREE-12, SERVICE-12: the consequences of an excused decision are checked',
   )
 })
 
+test('TREE-85: nested ephemerals of one session end together', async (t) => {
+  const isEphemeral = ({ request }: checks.Asked) =>
+    'flags' in request && request.flags === CreateMode.ephemeral
+  const machines = treeWith(
+    'parentIsNoEphemeral',
+    (asked) => checks.parentIsNoEphemeral(asked) || isEphemeral(asked),
+  )
+  t.is(await judge('tree', { machines, replaces: ['TREE-39'] }, { 'further-samples': true }), 'holds')
+})
+
 test('the further samples find a check of the wrong permission', async (t) => {
   const machines = treeWith('mayAdmin', checks.mayRead)
   t.is(await judge('tree', { machines }), 'not exercised')
@@ -155,6 +165,7 @@ test('SESSION-33: a session ends only if an action has ordered it', async (t) =>
   const machines = sessionWith('attached', { CLOSE: { actions: [] } })
   t.is(await judge('session', { machines, replaces: ['SESSION-10'] }), hint('SESSION-60'))
   t.is(await judge('session', { machines, replaces: ['SESSION-60'] }), 'SESSION-33')
+  t.is(await judge('session', { machines, replaces: ['SESSION-60', 'SESSION-33'] }), 'SESSION-31')
 })
 
 test('SESSION-83: no event but CLOSE may end a session early', async (t) => {

@@ -82,8 +82,9 @@ function compute(release: WatchRelease, added: AddedModes, before: Modes, event:
   const { machine, usual } = release
   const found = effectBy(machine, before, event)
   const isChanged = machine !== usual
-  // The effect is cached, so a random one would go unnoticed later.
-  for (let left = isChanged ? 10 : 0; left > 0; left--)
+  // The effect is cached, so a random one would go unnoticed later. Each transition occurs with one watch or none.
+  const repetitions = setIn(before).length <= 1 ? 10 : 1
+  for (let left = isChanged ? repetitions : 0; left > 0; left--)
     if (!isSameEffect(found, effectBy(machine, before, event)))
       throw new MachineFailure(`machine ${machine.id}, ${event.type}: ${impure}`)
   const inSpec = added.inSpec(before)
