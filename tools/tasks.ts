@@ -87,6 +87,10 @@ export const tasks: Readonly<Record<string, Task>> = {
   },
   fuzz: { about: 'sends a million frames to a server', command: tool('bench/fuzz-frames') },
   bugs: { about: 'reproduces the known bugs', command: tool('check/find-known-bugs') },
+  'check:mutants': {
+    about: 'checks mutants of tree, ACLs, sessions and watches as variants',
+    command: tool('check/variant-mutants/check-mutants'),
+  },
   'check:bounds': {
     about: 'checks the spec at larger bounds than the tests',
     command: tool('check/check-larger-bounds'),

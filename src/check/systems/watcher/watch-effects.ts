@@ -16,8 +16,6 @@ import { tablesIn, type WatchRelease } from './watch-release.js'
 interface ComparedEffect extends Effect {
   /** An added mode is compared as the watches that it stands for. */
   readonly differences: readonly Broken[]
-  /** The spec's effect, if there are differences. */
-  readonly expected?: Effect
 }
 
 type ComparedEffectOf = (modes: Modes, event: WatcherEvents) => ComparedEffect
@@ -101,7 +99,6 @@ function compute(release: WatchRelease, added: AddedModes, before: Modes, event:
       tells: found.tells,
       rules,
       differences,
-      ...(differences.length > 0 && { expected }),
     },
     own: found.taken,
     ...(isChanged && isOwnStep && { differing: [...found.taken, ...taken] }),
