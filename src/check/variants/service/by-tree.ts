@@ -6,6 +6,7 @@ import { multiReadBy } from '../../../../spec/tree/reads.js'
 import { treeMachine } from '../../../../spec/tree/tree-machine.js'
 import { evaluateBy } from '../../../../spec/tree/tree-model.js'
 import type { Evaluate, Evaluation } from '../../../../spec/tree/tree-types.js'
+import type { Operation } from '../../../../spec/variants/step-invariants.js'
 import type { Variant } from '../../../../spec/variants/variant.js'
 import { ErrorCode } from '../../../../spec/vocabulary/index.js'
 import { MachineFailure } from '../../coverage/pure-steps.js'
@@ -18,7 +19,7 @@ import { changes, type Observers, report, variedMachine } from './varied-machine
 export class ImpossibleStep extends MachineFailure {
   readonly rule: string
   constructor(asked: Case, rule: string, found: string, cause?: unknown) {
-    super(`machine tree, ${formatRequest(asked.request)}: ${found}`, { cause })
+    super(`machine tree, ${formatRequest(asked.request as Operation)}: ${found}`, { cause })
     this.rule = rule
   }
 }
@@ -86,7 +87,7 @@ export function evaluateByMachines(
     const args: Parameters<Evaluate> = [tree, request, by, at, withAcl(settings)]
     const found = sides.variant(...args)
     if (changes(variant, treeMachine))
-      report(observers, () => treeDifferences(sides, args, found, () => formatRequest(request)))
+      report(observers, () => treeDifferences(sides, args, found, () => formatRequest(request as Operation)))
     return found
   }
 }
