@@ -38,6 +38,15 @@ for (const ids of [['tree', 'acl', 'permission', 'watches', 'session'], ['permis
     t.deepEqual(differences, [])
   })
 
+test('a large tree is no difference', (t) => {
+  const { step, differences } = serviceWith({ tree: chain() })
+  runProgram(step, {
+    settings: apacheSettings,
+    lines: Array.from({ length: 40 }, (_, at) => `a: create /${at}`),
+  })
+  t.deepEqual(differences, [])
+})
+
 test('a guard of tree decides the parts of a multi and of a multiRead', (t) => {
   const tree = provide({ guards: { mayWrite: () => false, mayReadIt: () => false } })
   t.is(run({ tree }, 'a: multi create /x; setData /x'), 'Ok NoAuth, TREE-59')

@@ -1,7 +1,7 @@
 /** Compares a variant's evaluation of a request with the spec's, and finds the rules that a difference changes. */
 import { type Checked, checkOrder, type Must } from '../../../../spec/tree/check-order.js'
 import { partOf } from '../../../../spec/tree/multi.js'
-import type { Evaluate, Evaluation } from '../../../../spec/tree/tree-types.js'
+import type { Evaluate, Evaluation, Tree } from '../../../../spec/tree/tree-types.js'
 import { ErrorCode } from '../../../../spec/vocabulary/index.js'
 import { isSameValue } from '../../../core/machine/same-value.js'
 import { formatError } from '../format-codes.js'
@@ -58,10 +58,14 @@ export function treeDifferences(
 function differingOutcome(found: Evaluation, expected: Evaluation): string | null {
   const answer = formatError(found.err)
   if (found.err !== expected.err || found.rule !== expected.rule) return answer
-  if (!isSameValue(found.tree, expected.tree)) return `${answer} with another tree`
+  if (!isSameTree(found.tree, expected.tree)) return `${answer} with another tree`
   if (!isSameValue(found.result, expected.result)) return `${answer} with another reply`
   return isSameValue(found.changes, expected.changes) ? null : `${answer} with other events for watches`
 }
+
+/** A large tree is no plain Map (`changed-map.ts`), so its entries are compared. */
+const isSameTree = (one: Tree, other: Tree): boolean =>
+  one === other || isSameValue(new Map(one), new Map(other))
 
 /** A multi differs by the rules of its parts, if these differ as requests of their own. */
 function differencesInParts(

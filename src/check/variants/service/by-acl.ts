@@ -74,7 +74,9 @@ export function withPermissions(
 function byAcl(variant: Variant | undefined, observers: Observers): Access['withAcl'] {
   const machine = variedMachine(aclMachine, variant, observers)
   // The machine gets no `decide`, so that its guards can call the spec's functions.
-  const decide: Decide = ({ identities, settings: { decide: _, ...settings } }, event) => {
+  const decide: Decide = ({ identities, settings: given }, event) => {
+    const settings = { ...given }
+    delete settings.decide
     const client = { identities, settings } as AclContext
     const step = machine.start(client, event)
     const decision = { outcome: step?.value ?? 'no answer', rules: step?.transition.rules ?? [] }

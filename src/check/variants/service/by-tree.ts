@@ -62,7 +62,7 @@ export function evaluateByMachines(
     return { ...(parts && granted === asked ? parts : apply(granted, rule)), rule }
   }
 
-  function apply({ parts: _, ...asked }: Case, rule = ''): Evaluation {
+  function apply(asked: Case, rule = ''): Evaluation {
     const { tree, request, settings } = asked
     if (request.op === 'multi')
       return multiBy(

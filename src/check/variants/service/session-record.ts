@@ -14,12 +14,13 @@ export function toMachineState(session: Session, settings: SessionSettings): Pur
 }
 
 export function toRecord(
-  { state: _, ...before }: Session,
+  before: Session,
   { value, context }: PureState<SessionContext>,
   now: number,
 ): Session {
   const { timeOut, expiresAt, connection, settings } = context
   const isTouched = expiresAt === endOfTick(now + timeOut, settings.tickTime)
   const session = { ...before, timeOut, connection, heard: isTouched ? now : expiresAt - timeOut - 1 }
+  delete session.state
   return value === impliedState(session) ? session : { ...session, state: value }
 }
