@@ -25,10 +25,10 @@ export function phraseStep(model: AnyModel, before: unknown, action: unknown, to
     case 'acl':
       return `${aclQuestion(told)} → ${last?.phrase ?? last?.target ?? 'no decision'}`
     case 'tree': {
-      const [request, result] = told.text.split(' comes to ')
+      const [request, result] = told.tracedText!.split(' comes to ')
       const acl = told.event!['acl'] as readonly Acl[] | undefined
       const given = acl === undefined || acl[0]?.perms === Perms.ALL ? '' : ` (ACL: ${formatAcl(acl)})`
-      return `${request}${given} → ${last?.phrase ?? result}`
+      return `${request}${given} → ${last?.phrase ?? result ?? 'no decision'}`
     }
     default:
       return processStep(model, action as { kind?: string }, told, taken)
@@ -65,8 +65,9 @@ export function phraseState(model: AnyModel, state: unknown): ShownState {
     case 'acl':
       return { ...shown, acl: formatAcl(model.view!(state)['acl'] as readonly Acl[]) }
     case 'tree': {
-      const named = (_: string, bits: string) => `anyone may ${permissionNames(Number(bits)).join(', ')}`
-      return { ...shown, nodes: (shown['nodes'] as string).replaceAll(/perms (\d+)/g, named) }
+      const named = (_: string, perms: string) =>
+        `anyone may ${(perms === 'ALL' ? permissionNames(Perms.ALL) : perms.split('|')).join(', ')}`
+      return { ...shown, nodes: (shown['nodes'] as string).replaceAll(/world:anyone:([A-Z|]+)/g, named) }
     }
     default:
       return shown
