@@ -31,6 +31,10 @@ export interface Covered {
   readonly exercised?: boolean
   /** Each kind of difference that `replaces` excused; absent if there is none. */
   readonly excused?: readonly ExcusedDifference[]
+  /** The requests that the model's clients send, in words. */
+  readonly sent?: readonly string[]
+  /** For each new request of a variant, whether it succeeded in some step. */
+  readonly succeeded?: Readonly<Record<string, boolean>>
 }
 
 type Counted = { -readonly [Field in keyof TransitionCount]: TransitionCount[Field] }
@@ -46,11 +50,14 @@ export class Coverage {
   readonly excused = new ExcusedKinds()
   /** The rules that the transitions of the unchanged machines name. */
   readonly specRules = new Set<string>()
+  /** Set by a model that chooses its requests while it runs. */
+  describeSent = (): readonly string[] => []
   private readonly counts: Counted[] = []
   private readonly definitions: Transition[] = []
   private readonly numbers = new Map<Transition, number>()
   /** The spec's transitions whose place has an unrelated one in the variant. */
   private readonly displaced = new Set<Transition>()
+  private readonly succeeded = new Map<string, boolean>()
   private exercised: boolean | undefined
   /** The transitions of the step inside {@link keep}. */
   private keeping: number[] | undefined
@@ -77,6 +84,18 @@ export class Coverage {
   /** To be called if a variant changes one of the machines. */
   expectDifference(): void {
     this.exercised ??= false
+  }
+
+  /** To be called with the new requests of a variant that clients send. */
+  expectRequests(ops: readonly string[]): void {
+    for (const op of ops) this.succeeded.set(op, false)
+    if (ops.length > 0) this.expectDifference()
+  }
+
+  /** To be called for a step that serves a new request, or a multi with one. */
+  serveNew(op: string, isSuccess: boolean): void {
+    this.differ([])
+    if (isSuccess && this.succeeded.has(op)) this.succeeded.set(op, true)
   }
 
   take(transition: Transition): void {
@@ -124,7 +143,7 @@ export class Coverage {
   /** The counts so far. */
   covered(): Covered {
     const transitions = this.counts.map((each) => ({ ...each }))
-    return buildCovered(transitions, this.exercised, this.excused.list())
+    return buildCovered(transitions, this.exercised, this.excused.list(), this.succeeded, this.describeSent())
   }
 
   private count(machine: string, defined: DefinedTransition, change: TransitionCount['change']): number {
@@ -152,15 +171,28 @@ export function coveredByAll(parts: readonly Covered[]): Covered {
   const known = parts.flatMap(({ exercised }) => exercised ?? [])
   const kinds = new ExcusedKinds()
   for (const each of parts.flatMap(({ excused = [] }) => excused)) kinds.add(each)
-  return buildCovered([...sums.values()], known.length === 0 ? undefined : known.includes(true), kinds.list())
+  const succeeded = new Map<string, boolean>()
+  for (const [op, isSuccess] of parts.flatMap((part) => Object.entries(part.succeeded ?? {})))
+    succeeded.set(op, isSuccess || succeeded.get(op) === true)
+  return buildCovered(
+    [...sums.values()],
+    known.length === 0 ? undefined : known.includes(true),
+    kinds.list(),
+    succeeded,
+    [...new Set(parts.flatMap(({ sent = [] }) => sent))],
+  )
 }
 
 const buildCovered = (
   transitions: readonly TransitionCount[],
   exercised: boolean | undefined,
   excused: readonly ExcusedDifference[],
+  succeeded: ReadonlyMap<string, boolean>,
+  sent: readonly string[],
 ): Covered => ({
   transitions,
   ...(exercised !== undefined && { exercised }),
   ...(excused.length > 0 && { excused }),
+  ...(succeeded.size > 0 && { succeeded: Object.fromEntries(succeeded) }),
+  ...(sent.length > 0 && { sent }),
 })

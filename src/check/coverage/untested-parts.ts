@@ -10,7 +10,17 @@ export const isExercised = (covered: Covered): boolean =>
   covered.exercised !== false && findUntested(covered).length === 0
 
 /** A line for each untested part. */
-export function findUntested({ transitions, exercised }: Covered): readonly string[] {
+export const findUntested = (covered: Covered): readonly string[] => [
+  ...inRequests(covered),
+  ...inMachines(covered),
+]
+
+const inRequests = ({ succeeded = {} }: Covered): readonly string[] =>
+  Object.keys(succeeded)
+    .filter((op) => !succeeded[op])
+    .map((op) => `${op}: none of its samples ever succeeds`)
+
+function inMachines({ transitions, exercised }: Covered): readonly string[] {
   return clientFacing.flatMap((id) => {
     const own = transitions.filter(({ machine }) => machine === id)
     const untaken = own.filter(({ isOriginal, taken }) => isOriginal && taken === 0)

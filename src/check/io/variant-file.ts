@@ -7,6 +7,7 @@ import { judgedModels } from '../../../spec/variants/own-invariants.js'
 import { isFields } from '../values/canonical.js'
 import { rules } from '../../base/io/read-rules.js'
 import { didYouMean, InputError } from '../model/input-error.js'
+import { checkAdditions, type Wrong } from './variant-additions.js'
 import { importFile } from './source-file.js'
 import { checkedRules } from '../systems/checked-rules.js'
 import { refusalOf } from '../variants/refused-changes.js'
@@ -85,6 +86,7 @@ function readVariant(value: unknown, path: string): Variant {
     machines,
     quorums = {},
     invariants = [],
+    stepInvariants = [],
     goals = [],
     replaces = [],
   } = value
@@ -97,6 +99,11 @@ function readVariant(value: unknown, path: string): Variant {
     return wrong('replaces', 'a list of rule ids', replaces)
   if (!Array.isArray(invariants)) return wrong('invariants', 'a list of invariants', invariants)
   invariants.forEach((invariant: unknown, at) => checkInvariant(invariant, `invariants[${at}]`, wrong))
+  if (!Array.isArray(stepInvariants)) return wrong('stepInvariants', 'a list of invariants', stepInvariants)
+  stepInvariants.forEach((invariant: unknown, at) =>
+    checkInvariant(invariant, `stepInvariants[${at}]`, wrong, ['tree', 'service']),
+  )
+  checkAdditions(value, wrong)
   if (!Array.isArray(goals)) return wrong('goals', 'a list of goals', goals)
   goals.forEach((goal: unknown, at) => checkGoal(goal, `goals[${at}]`, wrong))
   if (!isFields(bounds)) return wrong('bounds', 'an object, such as { servers: 3 }', bounds)
@@ -121,11 +128,9 @@ function readVariant(value: unknown, path: string): Variant {
 
 const quorumRules = ['epoch', 'write', 'mayLead']
 
-type Wrong = (field: string, expected: string, found: unknown) => never
-
-function checkInvariant(invariant: unknown, at: string, wrong: Wrong): void {
+function checkInvariant(invariant: unknown, at: string, wrong: Wrong, models?: readonly string[]): void {
   if (!isFields(invariant)) return wrong(at, 'an object with model, rule, name and broken', invariant)
-  checkName(invariant, at, wrong)
+  checkName(invariant, at, wrong, models)
   if (typeof invariant['broken'] !== 'function')
     wrong(
       `${at}.broken`,
@@ -144,9 +149,13 @@ function checkGoal(goal: unknown, at: string, wrong: Wrong): void {
   if (repairs !== undefined && typeof repairs !== 'boolean') wrong(`${at}.repairs`, 'true or false', repairs)
 }
 
-function checkName({ model, rule, name }: Record<string, unknown>, at: string, wrong: Wrong): void {
-  if (!judgedModels.some((each) => each === model))
-    wrong(`${at}.model`, `one of ${judgedModels.join(', ')}`, model)
+function checkName(
+  { model, rule, name }: Record<string, unknown>,
+  at: string,
+  wrong: Wrong,
+  models: readonly string[] = judgedModels,
+): void {
+  if (!models.some((each) => each === model)) wrong(`${at}.model`, `one of ${models.join(', ')}`, model)
   if (typeof rule !== 'string' || rule === '')
     wrong(`${at}.rule`, 'an id, of a rule of the spec or of your own', rule)
   if (typeof name !== 'string' || name === '')
@@ -187,5 +196,8 @@ function isMachine(value: unknown): value is AnyStateMachine {
 function describe(value: unknown): string {
   if (value === undefined) return 'nothing'
   if (typeof value === 'function') return 'a function'
-  return JSON.stringify(value) ?? String(value)
+  return (
+    JSON.stringify(value, (_, each: unknown) => (typeof each === 'bigint' ? `${each}n` : each)) ??
+    String(value)
+  )
 }

@@ -48,8 +48,10 @@ export interface ModelOption {
   readonly about: string
   /** Ids of the machines it runs: a variant of one of them is checked by it. */
   readonly machines: readonly string[]
-  /** Machines that it runs too, and that other models check by default. */
+  /** Machines that it runs too, and that smaller models check first. */
   readonly alsoRuns?: readonly string[]
+  /** Present if it checks every change that it runs, after smaller models. It follows their bounds of these names up to these values. */
+  readonly finalPass?: Readonly<Record<string, number>>
   readonly bounds: BoundOptions
   /** Whether a variant uses this model only if it is named: smaller models run the same machines. */
   readonly onlyByName?: true
@@ -63,11 +65,16 @@ export interface ModelOption {
   readonly onlyMajorities?: true
   /** The models whose invariants this model can check (default: only its own). */
   readonly checksAlso?: readonly string[]
+  /** Further models whose invariants it checks, but not their goals. */
+  readonly checksInvariantsOf?: readonly string[]
 }
 
 /** Whether a variant's change of a machine takes effect in a model. */
 export const runs = ({ machines, alsoRuns = [] }: ModelOption, machine: string): boolean =>
   machines.includes(machine) || alsoRuns.includes(machine)
+
+export const isFinalPass = (model: string, models: readonly ModelOption[]): boolean =>
+  models.some(({ name, finalPass }) => name === model && finalPass !== undefined)
 
 /** Whether `--model` accepts a model for a variant. */
 export const runsAllOf = (model: ModelOption, { machines }: VariantParts): boolean =>
@@ -105,25 +112,46 @@ export function alsoRunning(
 ): readonly ModelOption[] {
   const changed = changedMachines(variant)
   return models.filter(
-    ({ name, machines, onlyMajorities }) =>
-      !chosen.includes(name) &&
-      machines.some((machine) => changed.includes(machine)) &&
-      (variant.quorums === undefined || onlyMajorities !== true),
+    (model) =>
+      !chosen.includes(model.name) &&
+      changed.some((machine) => runs(model, machine)) &&
+      (variant.quorums === undefined || model.onlyMajorities !== true),
   )
 }
 
 /** The parts of a variant that decide which models check it. */
 interface VariantParts {
   readonly machines: Readonly<Record<string, unknown>>
-  readonly invariants?: readonly { readonly model: string; readonly rule: string }[]
-  readonly goals?: readonly { readonly model: string; readonly rule: string }[]
+  readonly invariants?: readonly OwnCheck[]
+  readonly stepInvariants?: readonly OwnCheck[]
+  readonly goals?: readonly OwnCheck[]
   readonly quorums?: object
+  readonly requests?: object
 }
 
-/** The machines that a variant changes. Other quorums count as a change of `leader`. */
-export function changedMachines({ machines, quorums }: VariantParts): readonly string[] {
-  const changed = Object.keys(machines)
-  return quorums === undefined || changed.includes('leader') ? changed : [...changed, 'leader']
+interface OwnCheck {
+  readonly model: string
+  readonly rule: string
+}
+
+/** The variant's own invariants and goals. */
+export const ownChecks = ({
+  invariants = [],
+  stepInvariants = [],
+  goals = [],
+}: VariantParts): readonly OwnCheck[] => [...invariants, ...stepInvariants, ...goals]
+
+export const canCheck = (model: ModelOption, own: OwnCheck): boolean =>
+  checksStatesOf(model, own.model) ||
+  ('broken' in own && model.checksInvariantsOf?.includes(own.model) === true)
+
+/** The machines that a variant changes. Other quorums count as a change of `leader`, new requests as one of `tree` and `service`. */
+export function changedMachines({ machines, quorums, requests = {} }: VariantParts): readonly string[] {
+  const implied = [
+    ...(quorums === undefined ? [] : ['leader']),
+    ...(Object.keys(requests).length === 0 ? [] : ['tree', 'service']),
+  ]
+  return [...new Set([...Object.keys(machines), ...implied])]
 }
 
 /** The parts of a variant that a model doesn't check. */
@@ -138,14 +166,14 @@ export interface Elsewhere {
 
 /** The parts of a variant that a model doesn't check; null if it checks all. */
 export function elsewhere(
-  { machines, invariants = [], goals = [] }: VariantParts,
+  variant: VariantParts,
   model: ModelOption,
   models: readonly ModelOption[],
 ): Elsewhere | null {
   const leftBy = (each: ModelOption) => ({
-    machines: Object.keys(machines).filter((id) => !runs(each, id)),
-    rules: [...invariants, ...goals]
-      .filter((own) => !checksStatesOf(each, own.model))
+    machines: Object.keys(variant.machines).filter((id) => !runs(each, id)),
+    rules: ownChecks(variant)
+      .filter((own) => !canCheck(each, own))
       .map(({ rule }) => rule),
   })
   const isWhole = (each: ModelOption): boolean => {

@@ -64,6 +64,8 @@ export interface Model<State, Action> {
   initial(): readonly State[]
   /** The actions that a state allows, in a fixed order. */
   actions(state: State): readonly Action[]
+  /** If `actions` chooses among the allowed ones: all of them. A counterexample of one variant may need them on another. */
+  allActions?(state: State): readonly Action[]
   /** The state after an allowed action. */
   next(state: State, action: Action): State
   readonly invariants: readonly Invariant<State>[]

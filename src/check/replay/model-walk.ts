@@ -62,10 +62,10 @@ export class ModelWalk<State = unknown, Action = unknown> {
   step(action: unknown): PathStep | Refusal {
     const { model, at } = this
     const wanted = canonical(action)
-    const allowed = model.actions(at)
+    const allowed = model.allActions?.(at) ?? model.actions(at)
     const found = allowed.find((each) => canonical(each) === wanted)
     if (found === undefined) {
-      const instead = allowed.map((each) => ({
+      const instead = model.actions(at).map((each) => ({
         action: each,
         text: model.tell(at, each, model.next(at, each)).text,
       }))

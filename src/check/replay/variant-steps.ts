@@ -19,7 +19,9 @@ export function variantSteps(
     const shown = canonical(variant.show(state))
     const isSame = orNull(() => canonical(variant.show(spec.next(before, action))) === shown)
     // The spec can't list its actions while any server is in a state that the variant added.
-    const isAllowed = orNull(() => spec.actions(before).map(canonical).includes(canonical(action)))
+    const isAllowed = orNull(() =>
+      (spec.allActions?.(before) ?? spec.actions(before)).map(canonical).includes(canonical(action)),
+    )
     return isSame === true && isAllowed !== false ? [] : [at + 1]
   })
 }

@@ -118,6 +118,7 @@ export function summaryRows(
     ['faults', withoutFaults && formatWithoutFaults(withoutFaults)],
     ['cluster', result.cluster && formatEffort(result.cluster)],
     ['assumed', assumes],
+    ...(result.covered.sent ?? []).map((line) => ['requests', line] as const),
     ...(beyond === undefined || !isOwn ? [] : formatBeyond(beyond, request.bounds)),
     ['corners', corners !== '' && corners],
     ['fixed', fixed],

@@ -113,7 +113,8 @@ const unlisted = [
   'collisions',
 ]
 
-function verdictBlocks({ runs, missing }: ReportedCheck): string[] {
+function verdictBlocks({ runs, missing, verdict: whole }: ReportedCheck): string[] {
+  const why = whole === 'violated' || whole === 'failed' ? 'the verdict was known' : 'interrupted'
   const cells = runs.map(({ request: { model, bounds }, verdict, rows }) => [
     model,
     verdict,
@@ -138,7 +139,7 @@ function verdictBlocks({ runs, missing }: ReportedCheck): string[] {
     '### Verdict',
     table(
       ['model', 'verdict', 'bounds', 'explored'],
-      [...cells, ...missing.map((model) => [model, 'not checked', '', 'nothing: interrupted'])],
+      [...cells, ...missing.map((model) => [model, 'not checked', '', `nothing: ${why}`])],
     ),
     [
       '- **not checked**: anything beyond these bounds. Bounds that are not listed are 0 or off',

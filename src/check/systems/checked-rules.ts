@@ -1,5 +1,6 @@
 /** The rules that a variant can replace: those with an invariant or a goal, and those of machines that are compared with a model. */
 import { isComparison } from '../model/model.js'
+import { decidingRules } from './service/service-differences.js'
 import { systems } from './systems-table.js'
 import { defaultsOf } from '../model/model-options.js'
 
@@ -7,7 +8,7 @@ let known: readonly string[] | undefined
 
 /** The ids of all rules with an invariant or a goal. Makes every model once, which takes a moment. */
 export function checkedRules(): readonly string[] {
-  known ??= [...new Set(systems.flatMap(rulesOf))]
+  known ??= [...new Set([...systems.flatMap(rulesOf), ...decidingRules])]
   return known
 }
 

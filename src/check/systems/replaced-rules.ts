@@ -5,7 +5,7 @@ import type { Broken } from './statements.js'
 
 /** Whether a violation or a difference belongs to the change that the variant declares. Excused differences are recorded. */
 function isMeant(broken: Broken, replaces: readonly string[], coverage: Coverage | undefined): boolean {
-  if (broken.difference === undefined) return replaces.includes(broken.rule)
+  if (broken.difference === undefined) return !broken.isOwn && replaces.includes(broken.rule)
   const { changes, ...difference } = broken.difference
   const rule = changes.find((each) => replaces.includes(each))
   if (rule !== undefined) coverage?.excused.add({ rule, ...difference })

@@ -7,6 +7,8 @@ import { comparing, type Invariant } from '../model/model.js'
 export interface Statement {
   readonly rule: string
   readonly name: string
+  /** A variant's own condition. It may restate a rule that the variant replaces, and is checked all the same. */
+  readonly isOwn?: true
 }
 
 /** A violation of the last step. */
@@ -21,6 +23,10 @@ export const rulesOf = (broken: readonly Statement[]): readonly string[] =>
   broken.map(({ rule, name }) => `${rule} ${name}`).sort()
 
 export const statement = (rule: string, name: string): Statement => ({ rule, name })
+
+export const ownStatement = ({ rule, name }: Statement): Statement => ({ rule, name, isOwn: true })
+
+export const takesEffect = statement('SERVICE-12', 'each request is refused or takes effect')
 
 /** Compares a machine with the spec's plain model or machine. */
 export const comparison = (rule: string, what: string): Statement => statement(rule, comparing + what)
@@ -41,12 +47,29 @@ export const differs = (
 })
 
 /** A condition as an invariant of states that record violations. */
-export function brokenOf({ rule, name }: Statement): Invariant<{ readonly broken: readonly Broken[] }> {
+export function brokenOf({
+  rule,
+  name,
+  isOwn,
+}: Statement): Invariant<{ readonly broken: readonly Broken[] }> {
   return {
     rule,
     name,
+    ...(isOwn && { isOwn }),
     broken: (state) => state.broken.find((each) => each.rule === rule && each.name === name)?.found ?? null,
   }
+}
+
+/** The variant's own invariants that are violated. Throws a TypeError for a result that is neither a description nor null. */
+export function ownViolations<Seen>(invariants: readonly Invariant<Seen>[], seen: Seen): Broken[] {
+  return invariants.flatMap((invariant) => {
+    const found: unknown = invariant.broken(seen)
+    if (found === null) return []
+    if (typeof found === 'string') return { ...ownStatement(invariant), found }
+    throw new TypeError(
+      `${invariant.rule} must return a description of the violation or null, found ${String(found)}`,
+    )
+  })
 }
 
 /** The invariants of the spec that are violated. @param found describes the violation */

@@ -7,8 +7,6 @@ import type { Model } from '../model/model.js'
 import { acl, aclBounds } from './acl-system.js'
 import { client, clientBounds } from './client-system.js'
 import { modelWithChecks } from './variant-checks.js'
-import { decode } from './service/decode-service.js'
-import { viewOf } from './service/plain-state.js'
 import { recipeSystems } from './recipes/recipe-systems.js'
 import { serviceBounds, service } from './service-system.js'
 import { sessionBounds, session, sessionsSeen } from './session-system.js'
@@ -32,10 +30,16 @@ function withChecks<Name extends keyof ModelStates, State extends object, Action
 
 export const subsystems: readonly Subsystem[] = [
   {
-    ...withChecks('service', service, (state) => [decode(viewOf(state))]),
+    name: 'service',
+    make(bounds, variant) {
+      const model = service(bounds, variant)
+      return modelWithChecks(model, variant, 'service', (state) => [model.serviceIn(state)])
+    },
     about: 'one abstract ZooKeeper with several sessions',
     machines: ['service', 'tree', 'permission'],
     alsoRuns: ['acl', 'session', 'watches', 'watcher'],
+    finalPass: { sessions: 2, requests: 2 },
+    checksInvariantsOf: ['tree'],
     bounds: serviceBounds,
   },
   {

@@ -15,7 +15,16 @@ import { type BoundOptions, type BoundValues, furtherSamples, withDefaults } fro
 import type { Model } from '../model/model.js'
 import { evaluateByMachines, ImpossibleStep } from '../variants/service/by-tree.js'
 import { formatError } from './format-codes.js'
-import { brokenOf, statement, type Broken, type Statement, violationsOf } from './statements.js'
+import {
+  brokenOf,
+  ownStatement,
+  ownViolations,
+  statement,
+  takesEffect,
+  type Broken,
+  type Statement,
+  violationsOf,
+} from './statements.js'
 import { formatNodes, formatRequest } from './tree/format-tree.js'
 import { decodeTree, encodeTree, session, type TreeNode } from './tree/plain-tree.js'
 import { sameDecision, treeDifferences } from './tree/tree-differences.js'
@@ -57,7 +66,6 @@ interface Served {
 const at = { zxid: 1n, now: 0 }
 
 const nothingLeft = statement('SERVICE-59', 'nothing of a session that is over is left')
-const takesEffect = statement('SERVICE-12', 'each request is refused or takes effect')
 const statements: readonly Statement[] = [
   sameDecision,
   ...treeInvariants,
@@ -73,6 +81,7 @@ export function tree(
 ): Model<TreeState, TreeAction> {
   const size = withDefaults(treeBounds, bounds)
   const coverage = new Coverage()
+  coverage.expectRequests(Object.keys(variant?.requests ?? {}))
   const sides = {
     variant: withNewRequests(evaluateByMachines(variant, { coverage }), variant?.requests),
     spec: evaluate,
@@ -113,18 +122,12 @@ export function tree(
     const { before, request, identity, after } = served
     if (request === undefined) return []
     if (isNew(served)) {
-      coverage.differ([])
+      coverage.serveNew(request.op, after.err === ErrorCode.Ok)
       return []
     }
     const example = () => `${formatServed(served)}, on ${formatNodes(nodes) || 'an empty tree'}`
     return treeDifferences(sides, [before, request, clientWith(identity), at, settings], after, example)
   }
-
-  const ownViolations = (served: Served): readonly Broken[] =>
-    ownInvariants.flatMap(({ rule, name, broken }) => {
-      const found = broken(stepSeen(served))
-      return found === null ? [] : [{ rule, name, found }]
-    })
 
   return {
     name: 'tree',
@@ -158,10 +161,14 @@ export function tree(
         ...state,
         nodes: served.after.tree === served.before ? state.nodes : encodeTree(served.after.tree),
         left: isFree ? state.left : state.left - 1,
-        broken: [...differences(state, served), ...violations(served), ...ownViolations(served)],
+        broken: [
+          ...differences(state, served),
+          ...violations(served),
+          ...ownViolations(ownInvariants, stepSeen(served)),
+        ],
       }
     },
-    invariants: [...statements, ...ownInvariants].map(brokenOf),
+    invariants: [...statements, ...ownInvariants.map(ownStatement)].map(brokenOf),
     mayEnd: ({ left, broken }) => left === 0 || broken.length > 0,
     tell(before, action) {
       const served = serve(before, action)

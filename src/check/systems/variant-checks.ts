@@ -63,7 +63,7 @@ export function forGoal(variant: Variant | undefined, rule: unknown): Variant | 
         goals.map((goal) => goal.rule),
       )}`,
     )
-  return { ...variant, goals: requested }
+  return goals.length === 0 ? variant : { ...variant, goals: requested }
 }
 
 /** The rules of a model that the variant replaces. */
@@ -209,7 +209,8 @@ export function modelWithChecks<Name extends keyof ModelStates, State extends ob
     ...(goal === undefined ? [] : [goal]),
     ...compared.flatMap(({ rules }) => rules.map((rule) => ({ rule }))),
   ])
-  const isChecked = (each: Statement): boolean => !replaced.includes(each.rule) && !isComparison(each)
+  const isChecked = (each: Statement): boolean =>
+    each.isOwn ?? (!replaced.includes(each.rule) && !isComparison(each))
   const variantGoal = ownGoal(variant, [name])
   const withChecks = (whole: Unreduced<State, Action>) => ({
     ...whole,

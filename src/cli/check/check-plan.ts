@@ -8,7 +8,7 @@ import { decodeText } from '../../base/text/decode-text.js'
 import type { CheckOptions } from '../../check/io/engine.js'
 import { smallestFirst } from '../../check/larger-bounds/state-growth.js'
 import type { ModelRequest } from '../../check/model/counterexample.js'
-import type { ModelOption } from '../../check/model/model-options.js'
+import { isFinalPass, type ModelOption } from '../../check/model/model-options.js'
 import { readMerged } from '../part/merged-report.js'
 import { UsageError } from '../usage.js'
 import type { CheckFlags } from './check-syntax.js'
@@ -46,7 +46,7 @@ export async function planChecks(
 async function planCheck(flags: CheckFlags, models: readonly ModelOption[]): Promise<CheckPlan> {
   const variant = await givenVariant(flags)
   const asked = modelRequests(flags, models, variant)
-  const requests = variant === undefined ? smallestFirst(asked) : asked
+  const requests = variant === undefined ? smallestFirst(asked) : finalPassLast(asked, models)
   const earlier = flags.after === undefined ? undefined : earlierWalks(flags.after)
   if (flags.proof && requests.every(({ model }) => model !== 'ensemble'))
     throw new UsageError(
@@ -77,6 +77,14 @@ async function planCheck(flags: CheckFlags, models: readonly ModelOption[]): Pro
     isShared: flags.shard !== undefined,
     all: flags.all,
   }
+}
+
+function finalPassLast(
+  requests: readonly ModelRequest[],
+  models: readonly ModelOption[],
+): readonly ModelRequest[] {
+  const turnOf = ({ model }: ModelRequest) => Number(isFinalPass(model, models))
+  return requests.toSorted((a, b) => turnOf(a) - turnOf(b))
 }
 
 interface EarlierWalks {

@@ -6,7 +6,7 @@ import { varied } from '../../../spec/variants/variant.js'
 import { exitCodeOf, jointVerdicts, type Verdict, worstOf } from '../../check/engine/verdict.js'
 import { engine, type Engine } from '../../check/io/engine.js'
 import { loadRecipeMachine } from '../../check/io/model-file.js'
-import { changedMachines, type ModelOption } from '../../check/model/model-options.js'
+import { changedMachines, type ModelOption, runs } from '../../check/model/model-options.js'
 import { findIgnoredKeys, formatIgnoredKey } from '../../check/variants/ignored-keys.js'
 import { specMachines } from '../../check/variants/spec-machines.js'
 import { parseArguments } from '../arguments/syntax.js'
@@ -106,8 +106,8 @@ async function checkPlan(
 function changedBy({ requests, variant }: CheckPlan, models: readonly ModelOption[]): (readonly string[])[] {
   const changed = variant === undefined ? [] : changedMachines(variant)
   return requests.map(({ model }) => {
-    const machines = models.find(({ name }) => name === model)?.machines ?? []
-    return changed.filter((id) => machines.includes(id))
+    const option = models.find(({ name }) => name === model)
+    return changed.filter((id) => option !== undefined && runs(option, id))
   })
 }
 

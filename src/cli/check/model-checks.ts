@@ -9,7 +9,13 @@ import type { Engine } from '../../check/io/engine.js'
 import type { CompleteRun } from '../../check/io/search-larger-bounds.js'
 import type { LargerBounds } from '../../check/larger-bounds/reached-bounds.js'
 import type { ModelRequest } from '../../check/model/counterexample.js'
-import { alsoRunning, defaultsOf, elsewhere, type ModelOption } from '../../check/model/model-options.js'
+import {
+  alsoRunning,
+  defaultsOf,
+  elsewhere,
+  isFinalPass,
+  type ModelOption,
+} from '../../check/model/model-options.js'
 import type { Beside } from '../../check/report/format-result.js'
 import { type ProgressLine, progressLine } from '../../check/report/progress-line.js'
 import { neverTests } from '../../check/variants/changed-events.js'
@@ -58,7 +64,7 @@ export class ModelChecks {
     const waiting: OwnRun[] = []
     try {
       for (const request of plan.requests) {
-        if (signal.aborted) break
+        if (signal.aborted || this.isSuperfluous(request)) break
         const run = await this.explore(request)
         waiting.push(run)
         this.isViolated ||= run.result.verdict === 'violated'
@@ -72,6 +78,14 @@ export class ModelChecks {
     } finally {
       this.clearLine()
     }
+  }
+
+  /** A variant that a smaller model has refuted needs no final pass. */
+  private isSuperfluous({ model, variant }: ModelRequest): boolean {
+    const isRefuted = this.checked.some(
+      ({ request, result }) => request.model !== model && result.violations.length > 0,
+    )
+    return isRefuted && variant !== undefined && !this.plan.isShared && isFinalPass(model, this.on.models)
   }
 
   private async explore(asked: ModelRequest): Promise<OwnRun> {

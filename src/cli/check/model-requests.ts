@@ -7,7 +7,9 @@ import { didYouMean } from '../../check/model/input-error.js'
 import {
   alsoRunning,
   defaultsOf,
+  canCheck,
   checksStatesOf,
+  ownChecks,
   boundsOf,
   changedMachines,
   type ModelOption,
@@ -45,7 +47,11 @@ export function modelRequests(
     throw new UsageError(
       "--bounds is only for models of your own; the spec's models have a flag for each bound, such as --servers 3",
     )
-  const requests = requestsFor(chosen, models, given, variant, flags.variant)
+  const all =
+    variant === undefined || flags.model !== undefined ? chosen : withFinalPass(chosen, variant, models)
+  const requests = requestsFor(all, models, given, variant, flags.variant).map((request) =>
+    withinFinalPass(request, chosen, models),
+  )
   const isNamed = flags.model !== undefined || variant?.bounds['model'] !== undefined
   const isWhole = !longRuns.some((name) => flags.given.has(name))
   return variant === undefined || isNamed || !isWhole
@@ -84,11 +90,7 @@ function chosenModels(
   variant: Variant | undefined,
   models: readonly ModelOption[],
 ): readonly ModelOption[] | string {
-  if (
-    variant !== undefined &&
-    variant.quorums === undefined &&
-    Object.keys(variant.machines).length + ownChecks(variant).length === 0
-  )
+  if (variant !== undefined && changedMachines(variant).length + ownChecks(variant).length === 0)
     throw new UsageError(
       `the variant ${variant.id} changes no machine and has no quorums, invariants or goals: there is nothing to check`,
     )
@@ -108,14 +110,18 @@ function chosenModels(
   if (variant === undefined) return models
   const changed = changedMachines(variant)
   const testing = models.filter((model) => !neverTests(model, variant))
-  const shown = changed.length === 0 ? models : modelsFor(testing, changed, Object.keys(variant.bounds))
+  // Step invariants alone need no other model.
+  const hasOnlySteps = ownChecks(variant).length === variant.stepInvariants?.length
+  const unchanged = hasOnlySteps ? withFinalPass([], variant, models) : models
+  const shown = changed.length === 0 ? unchanged : modelsFor(testing, changed, Object.keys(variant.bounds))
   const missing = changed.filter((machine) => !shown.some(({ machines }) => machines.includes(machine)))
   if (missing.length > 0)
     throw new UsageError(
       `no model runs the machine ${missing.join(', ')}, which the variant ${variant.id} changes` +
         (missing.includes('learner-handler') ? '; change the actions of the machine leader instead' : ''),
     )
-  const unasked = ownChecks(variant).find((own) => !shown.some((model) => checksStatesOf(model, own.model)))
+  const checking = withFinalPass(shown, variant, models)
+  const unasked = ownChecks(variant).find((own) => !checking.some((model) => canCheck(model, own)))
   if (unasked !== undefined)
     throw new UsageError(
       `the variant ${variant.id} has ${unasked.rule} for the model ${unasked.model}, but would be checked by ` +
@@ -124,8 +130,32 @@ function chosenModels(
   return shown
 }
 
-/** The variant's own invariants and goals. */
-const ownChecks = ({ invariants = [], goals = [] }: Variant) => [...invariants, ...goals]
+/** The chosen models, and those that have the last word on a change which they run. */
+function withFinalPass(
+  chosen: readonly ModelOption[],
+  variant: Variant,
+  models: readonly ModelOption[],
+): readonly ModelOption[] {
+  const isNeeded = (model: ModelOption) =>
+    changedMachines(variant).some((machine) => runs(model, machine)) ||
+    variant.stepInvariants?.some((own) => canCheck(model, own))
+  return [...new Set([...chosen, ...models.filter((model) => model.finalPass && isNeeded(model))])]
+}
+
+/** A bound that is meant for a small model can be too large for the final pass. */
+function withinFinalPass(
+  request: ModelRequest,
+  chosen: readonly ModelOption[],
+  models: readonly ModelOption[],
+): ModelRequest {
+  const model = models.find(({ name }) => name === request.model)!
+  if (chosen.includes(model)) return request
+  const shared = Object.entries(model.finalPass ?? {}).filter(([name]) =>
+    Object.hasOwn(boundsOf(chosen), name),
+  )
+  const limited = shared.map(([name, max]) => [name, Math.min(Number(request.bounds[name]), max)] as const)
+  return { ...request, bounds: { ...request.bounds, ...Object.fromEntries(limited) } }
+}
 
 /** The model itself. Throws a {@link UsageError} if it doesn't run everything that the variant changes. */
 function runningAll(
@@ -138,6 +168,10 @@ function runningAll(
   const counts = model.machines.some((machine) => machine === 'leader' || machine === 'election')
   if (variant?.quorums !== undefined && !counts)
     throw new UsageError(`the model ${model.name} has no quorums, which the variant ${variant.id} changes`)
+  if (variant?.requests !== undefined && !runs(model, 'tree'))
+    throw new UsageError(
+      `the clients of the model ${model.name} can't send the new requests of ${variant.id}; use tree or service`,
+    )
   if (missing.length === 0) return model
   const others = models.filter(({ machines }) => changed.every((machine) => machines.includes(machine)))
   throw new UsageError(

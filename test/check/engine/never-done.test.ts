@@ -49,20 +49,6 @@ const cases: readonly (readonly [
     'BROADCAST-85',
   ],
   [
-    'a service that serves nobody',
-    'service',
-    { requests: 1 },
-    { service: patch({ states: { requests: { states: { serving: { on: { serve: null } } } } } }) },
-    'SERVICE-56',
-  ],
-  [
-    'a service that opens no session',
-    'service',
-    { requests: 1 },
-    { service: provide({ actions: { createSession: nothing } }) },
-    'SERVICE-56',
-  ],
-  [
     'a service that forgets requests',
     'service',
     { requests: 1 },

@@ -8,13 +8,14 @@ import { serveWrite } from '../../../spec/service/serve-requests.js'
 import { expire, type On } from '../../../spec/service/serve-sessions.js'
 import { serviceMachine, standardSubmodels } from '../../../spec/service/standard-service.js'
 import type { Service } from '../../../spec/service/service-state.js'
-import { add } from '../../../spec/variants/patch.js'
+import { add, patch } from '../../../spec/variants/patch.js'
 import { provide } from '../../../spec/variants/provide.js'
 import { type Change } from '../../../spec/variants/variant.js'
-import { service } from '../../../src/check/systems/service-system.js'
+import { isComparison } from '../../../src/check/model/model.js'
+import { service, type ServiceModel } from '../../../src/check/systems/service-system.js'
 import { attempts, eventsOf } from '../../../src/check/systems/service/service-actions.js'
 import { decode } from '../../../src/check/systems/service/decode-service.js'
-import { viewOf } from '../../../src/check/systems/service/plain-state.js'
+import { type ServiceState, viewOf } from '../../../src/check/systems/service/plain-state.js'
 import { steady, steadyByXstate } from '../../../src/core/machine/compile-steady.js'
 import { explore, firstBroken, variantOf } from './explore-system.js'
 import { rotate } from '../../support/skips.js'
@@ -32,6 +33,19 @@ test('the names of clients make no difference to the verdict, only to the count'
   t.is(reduced.distinct, 841)
   t.is(whole.distinct, 1649)
 })
+
+/** Only the runs with queues, which continue after a difference from the spec. `service-scenes.test.ts` has the rest. */
+function inQueues(...given: Parameters<typeof service>): ServiceModel {
+  const { unreduced: _, ...model } = service(...given)
+  return {
+    ...model,
+    actions: (state) => model.actions(state).filter(({ kind }) => kind !== 'setUp'),
+    next(state, action) {
+      const after = model.next(state, action)
+      return { ...after, broken: after.broken.filter((each) => !isComparison(each)) }
+    },
+  }
+}
 
 /** An action of the machine, with what a mistake makes of its outcome. */
 const mistaken = <T extends ServiceEvent['type']>(
@@ -129,26 +143,24 @@ const mistakes: readonly {
 
 for (const [declare, { name, change, broken }] of rotate(test, mistakes, 3)) {
   declare(`${broken[0]} is found broken when ${name}`, async (t) => {
-    const model = service({ sessions: 1, requests: 2 }, variantOf('service', change))
+    const model = inQueues({ sessions: 1, requests: 2 }, variantOf('service', change))
     t.deepEqual(await firstBroken(model), broken)
   })
 }
 
 test("a change of the tree's machine changes the service", async (t) => {
   const withChildren = variantOf('tree', provide({ guards: { hasNoChildren: () => true } }))
-  const broken = await firstBroken(service({ sessions: 1, requests: 2 }, withChildren))
+  const broken = await firstBroken(inQueues({ sessions: 1, requests: 2 }, withChildren))
   t.is(broken[0], 'SERVICE-21')
 })
 
 for (const [machine, guards, rule] of [
-  ['acl', { someEntryPermits: () => false }, 'SERVICE-25'],
   ['session', { isOverdue: () => true }, 'SERVICE-56'],
   ['session', { passwordIsRight: () => true }, 'SERVICE-47'],
-  ['watcher', { isHere: () => false }, 'SERVICE-43'],
 ] as const) {
   test(`a change of ${Object.keys(guards).join()} in the machine ${machine} changes the service`, async (t) => {
     const { violations } = await explore(
-      service({ sessions: 1, requests: 2 }, variantOf(machine, provide({ guards }))),
+      inQueues({ sessions: 1, requests: 2 }, variantOf(machine, provide({ guards }))),
     )
     t.is(violations[0]?.violation.rule, rule)
   })
@@ -161,34 +173,42 @@ test('the unchanged machines of all subsystems give the service its own states',
     ...variantOf('tree', same),
     machines: { tree: same, acl: same, session: same, watcher: same },
   }
-  const { violations, distinct } = await explore(service(bounds, variant))
-  t.deepEqual([violations, distinct], [[], (await explore(service(bounds))).distinct])
+  const { violations, distinct } = await explore(inQueues(bounds, variant))
+  t.deepEqual([violations, distinct], [[], (await explore(inQueues(bounds))).distinct])
 })
 
 test('a mistake is found with symmetry and without, after as many steps', async (t) => {
   const { change, broken } = mistakes.find(({ broken: [rule] }) => rule === 'SERVICE-51')!
   for (const symmetry of [true, false])
-    t.deepEqual(await firstBroken(service({ requests: 1, symmetry }, variantOf('service', change))), broken)
+    t.deepEqual(await firstBroken(inQueues({ requests: 1, symmetry }, variantOf('service', change))), broken)
 })
 
 test('SERVICE-56: every session can end, and one that was given up and never expires is found', async (t) => {
   const bounds = { sessions: 1, requests: 1 }
-  t.is((await explore(service(bounds))).verdict, 'holds')
+  t.is((await explore(inQueues(bounds))).verdict, 'holds')
   const never = variantOf('service', provide({ guards: { isGivenUp: () => false } }))
-  const { violations } = await explore(service(bounds, never))
+  const { violations } = await explore(inQueues(bounds, never))
   t.is(violations[0]?.violation.kind, 'goal')
   t.is(violations[0]?.violation.rule, 'SERVICE-56')
   t.is(violations[0]?.steps.length, 2)
 })
 
+for (const [what, change] of [
+  ['serves nobody', patch({ states: { requests: { states: { serving: { on: { serve: null } } } } } })],
+  ['opens no session', action('createSession', assign({}))],
+] as const)
+  test(`SERVICE-56: a service that ${what} never reaches its goal`, async (t) => {
+    t.is((await firstBroken(inQueues({ requests: 1 }, variantOf('service', change))))[0], 'SERVICE-56')
+  })
+
 test('the step that is compiled is that of xstate', (t) => {
   const [compiled, slow] = [steady(serviceMachine), steadyByXstate(serviceMachine)]
-  const model = service({ sessions: 2, requests: 2 })
+  const model = inQueues({ sessions: 2, requests: 2 })
   let level = model.initial()
   for (let depth = 0; depth < 5; depth++) {
     const next = new Map<string, (typeof level)[number]>()
     for (const state of level.slice(0, 40)) {
-      const view = viewOf(state)
+      const view = viewOf(state as ServiceState)
       for (const each of attempts(view)) {
         const before = decode(view)
         const event = eventsOf(view, each)[0]!
@@ -205,7 +225,7 @@ test('the step that is compiled is that of xstate', (t) => {
 
 test('a variant that brings a state is stepped by xstate', async (t) => {
   const change = add({ states: { time: { states: { stopped: {} } } } })
-  const result = await explore(service({ sessions: 1, requests: 1 }, variantOf('service', change)))
+  const result = await explore(inQueues({ sessions: 1, requests: 1 }, variantOf('service', change)))
   t.is(result.verdict, 'holds')
-  t.is(result.distinct, (await explore(service({ sessions: 1, requests: 1 }))).distinct)
+  t.is(result.distinct, (await explore(inQueues({ sessions: 1, requests: 1 }))).distinct)
 })

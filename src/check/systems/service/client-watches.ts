@@ -3,6 +3,7 @@ import type { ServiceEvent, ServiceOutput } from '../../../../spec/service/servi
 import type { Service } from '../../../../spec/service/service-state.js'
 import { ErrorCode } from '../../../../spec/vocabulary/index.js'
 import { type Broken, statement } from '../statements.js'
+import type { Taken } from './taken.js'
 
 /** A watch that a client has set and that, as far as it knows, has not fired. */
 export interface ClientWatch {
@@ -11,13 +12,6 @@ export interface ClientWatch {
   readonly kind: 'data' | 'exist'
   /** The node has changed since, and the client was not notified. */
   readonly missed: boolean
-}
-
-/** A step between two states of the service. */
-export interface Taken {
-  readonly before: Service
-  readonly event: ServiceEvent
-  readonly after: Service
 }
 
 const onlyWatched = statement('SERVICE-47', 'a client is told only of what it watches')

@@ -59,6 +59,7 @@ export function decode(state: ServiceView, hushed?: number): Service<Watches> {
       connection: open === -1 ? null : connectionOf(at, open),
       givenUp: client.session === 'given up',
       seen: BigInt(client.seen),
+      ...(client.state !== undefined && { state: client.state }),
     })
   })
   const zxid = BigInt(state.zxid)

@@ -90,6 +90,7 @@ function encodeClient(
   if (session === undefined) return { session: started ? 'over' : 'none', seen: 0, connections, watches: [] }
   return {
     session: session.givenUp ? 'given up' : 'living',
+    ...(session.state !== undefined && { state: session.state }),
     seen: watches.length === 0 ? 0 : order.get(session.seen)!,
     connections,
     watches,

@@ -1,13 +1,25 @@
 /** Describes the service's steps and states for counterexamples. */
 import type { ServiceOutput } from '../../../../spec/service/service-events.js'
-import { ErrorCode, EventType } from '../../../../spec/vocabulary/index.js'
+import { ErrorCode, EventType, type WatcherEvent } from '../../../../spec/vocabulary/index.js'
+import type { Operation } from '../../../../spec/variants/step-invariants.js'
 import type { ToldMessage } from '../../model/model.js'
+import { formatCode, formatError } from '../format-codes.js'
+import { formatRequest } from '../tree/format-tree.js'
 import type { PlainClient, ServiceView } from './plain-state.js'
-import type { Taken } from './client-watches.js'
+import { servedIn, type Taken } from './taken.js'
 import { formatLetter } from './service-actions.js'
 
-const errors = new Map(Object.entries(ErrorCode).map(([name, code]) => [code as number, name]))
-const events = new Map(Object.entries(EventType).map(([name, code]) => [code as number, name]))
+const clientOf = (connection: number): number => Math.floor(connection / 100) - 1
+
+export const formatOwner = (connection: number): string => `client ${clientOf(connection) + 1}`
+
+export const formatEvent = ({ type, path }: WatcherEvent): string => `${formatCode(EventType, type)} ${path}`
+
+/** The request that a step serves, or else its event. */
+export function formatCause(taken: Taken): string {
+  const served = servedIn(taken)
+  return served === undefined ? taken.event.type : formatRequest(served.request as Operation)
+}
 
 /** The messages between clients and the service, which is the last process. */
 export function messagesOf(
@@ -17,7 +29,6 @@ export function messagesOf(
   const texts: string[] = []
   const messages: ToldMessage[] = []
   for (const { event, after, before } of taken) {
-    const clientOf = (connection: number): number => Math.floor(connection / 100) - 1
     if (event.type === 'connect' || event.type === 'request') {
       const text = event.type === 'connect' ? 'connect' : event.request.op
       messages.push({ from: clientOf(event.connection), to: service, text, as: 'sent' })
@@ -33,7 +44,7 @@ export function messagesOf(
   return { texts, messages }
 }
 
-function formatOutput(output: ServiceOutput): { readonly said: string; readonly short: string } {
+export function formatOutput(output: ServiceOutput): { readonly said: string; readonly short: string } {
   switch (output.type) {
     case 'connected': {
       const short = output.response.timeOut === 0 ? 'refused' : 'welcome'
@@ -42,16 +53,15 @@ function formatOutput(output: ServiceOutput): { readonly said: string; readonly 
     case 'closed':
       return { said: 'is disconnected', short: 'closed' }
     case 'notification': {
-      const { type, path } = output.notification.event
-      const short = `${events.get(type)} ${path}`
+      const short = formatEvent(output.notification.event)
       return { said: `is told ${short}`, short }
     }
     case 'reply': {
       const { result, err } = output.reply
       const parts = result?.op === 'multi' ? result.results : []
       const part = parts.findIndex((each) => each.op === 'error' && each.err !== ErrorCode.Ok)
-      const failed = parts[part]?.op === 'error' ? `part ${part + 1}: ${errors.get(parts[part].err)}` : null
-      const short = failed ?? errors.get(err)!
+      const failed = parts[part]?.op === 'error' ? `part ${part + 1}: ${formatError(parts[part].err)}` : null
+      const short = failed ?? formatError(err)
       return { said: `is answered ${short}`, short }
     }
   }

@@ -4,12 +4,13 @@
  */
 import { invariants, stepInvariants } from '../../../../spec/service/service-invariants.js'
 import type { Service } from '../../../../spec/service/service-state.js'
-import { treeInvariants } from '../../../../spec/tree/tree-invariants.js'
+import { treeInvariants, treeStepInvariants } from '../../../../spec/tree/tree-invariants.js'
 import { ErrorCode, type Reply } from '../../../../spec/vocabulary/index.js'
-import type { Watches } from '../../../../spec/watcher/watcher-model.js'
 import type { Invariant } from '../../model/model.js'
 import { type Broken, type Statement, statement, violationsOf } from '../statements.js'
-import { type Taken, notificationStatements } from './client-watches.js'
+import { formatError } from '../format-codes.js'
+import { notificationStatements } from './client-watches.js'
+import { listWatches, replyIn, servedIn, type Taken } from './taken.js'
 
 /** The names of the spec's invariants, which have only rules there. */
 const specNames: Readonly<Record<string, string>> = {
@@ -24,8 +25,15 @@ const specNames: Readonly<Record<string, string>> = {
   'SERVICE-59': 'what belongs to a session exists only while it does',
 }
 
-const replyOf = ({ after }: Taken): Reply | undefined =>
-  after.outputs.find((output) => output.type === 'reply')?.reply
+/** The reply of a step, unless it is one of those without a zxid (SERVICE-13, SERVICE-34, SERVICE-35, WIRE-58). */
+function replyOf(taken: Taken): Reply | undefined {
+  const reply = replyIn(taken.after)
+  if (reply === undefined || reply.zxid > 0n) return reply
+  const op = servedIn(taken)?.request.op
+  const isTurnedAway =
+    reply.err === ErrorCode.Unimplemented || reply.err === ErrorCode.SessionClosedRequireSaslAuth
+  return op === 'auth' || op === 'sasl' || isTurnedAway ? undefined : reply
+}
 
 const stepGuarantees: readonly Invariant<Taken>[] = [
   {
@@ -57,8 +65,10 @@ const stepGuarantees: readonly Invariant<Taken>[] = [
       const reply = replyOf(taken)
       if (reply === undefined || taken.before.tree === taken.after.tree) return null
       const parts = reply.result?.op === 'multi' ? reply.result.results : []
-      const err = parts.find((part) => part.op === 'error')?.err ?? reply.err
-      return err === ErrorCode.Ok ? null : `a request failed with ${err}, and changed the tree`
+      const err =
+        parts.filter((part) => part.op === 'error').find((part) => part.err !== ErrorCode.Ok)?.err ??
+        reply.err
+      return err === ErrorCode.Ok ? null : `a request failed with ${formatError(err)}, and changed the tree`
     },
   },
   {
@@ -76,12 +86,11 @@ const stepGuarantees: readonly Invariant<Taken>[] = [
     rule: 'SERVICE-25',
     name: 'a read sees every write that was applied',
     broken(taken) {
-      const { event, before } = taken
-      const request =
-        event.type === 'serve' ? before.connections.get(event.connection)?.waiting[0]?.request : undefined
+      const { before } = taken
+      const request = servedIn(taken)?.request
       const reply = replyOf(taken)
       if (reply === undefined || (request?.op !== 'getData' && request?.op !== 'exists')) return null
-      if (reply.err === ErrorCode.SessionExpired) return null
+      if (reply.err !== ErrorCode.Ok && reply.err !== ErrorCode.NoNode) return null
       const now = before.tree.get(request.path)?.mzxid
       const { result } = reply
       const shown = result?.op === 'getData' || result?.op === 'exists' ? result.stat.mzxid : undefined
@@ -147,16 +156,16 @@ const stepGuarantees: readonly Invariant<Taken>[] = [
     rule: 'SERVICE-44',
     name: 'a connection that is gone has no watches',
     broken({ after }) {
-      const { data, child } = after.watches as Watches
-      for (const table of [data, child])
-        for (const [path, watchers] of table)
-          for (const connection of watchers.keys())
-            if (after.connections.get(connection)?.life !== 'open')
-              return `connection ${connection} is gone, and watches ${path}`
-      return null
+      const left = listWatches(after.watches).find(
+        ({ connection }) => after.connections.get(connection)?.life !== 'open',
+      )
+      return left === undefined ? null : `connection ${left.connection} is gone, and watches ${left.path}`
     },
   },
 ]
+
+/** The other step invariants of the tree are about an evaluation, which the service doesn't show. */
+const ofWrites = treeStepInvariants.filter(({ rule }) => rule === 'TREE-21' || rule === 'TREE-61')
 
 /** What the model checks across several steps. */
 export const inOrder = statement(
@@ -169,6 +178,7 @@ export const allWatched = statement('SERVICE-47', 'the service watches what its 
 export const statements: readonly Statement[] = [
   ...Object.entries(specNames).map(([rule, name]) => statement(rule, name)),
   ...treeInvariants,
+  ...ofWrites,
   ...stepGuarantees,
   inOrder,
   ...notificationStatements,
@@ -181,10 +191,20 @@ export function brokenGuarantees(taken: Taken): readonly Broken[] {
   const broken: Broken[] = []
   const byRule = [...invariants(after), ...stepInvariants(before, event, after)]
   for (const { rule, found } of byRule) broken.push({ rule, name: specNames[rule]!, found })
-  if (after.tree !== before.tree)
+  if (after.tree !== before.tree) {
+    const { tree, settings, zxid } = after
+    const found = () => [...tree.keys()].join(' ')
     broken.push(
-      ...violationsOf(treeInvariants, () => [...after.tree.keys()].join(' '), after.tree, after.settings),
+      ...violationsOf(treeInvariants, found, tree, settings),
+      ...violationsOf(
+        ofWrites,
+        found,
+        before.tree,
+        { tree, err: ErrorCode.Ok, changes: [], rule: '' },
+        { zxid, now: event.now },
+      ),
     )
+  }
   for (const guarantee of stepGuarantees) {
     const found = guarantee.broken(taken)
     if (found !== null) broken.push({ rule: guarantee.rule, name: guarantee.name, found })

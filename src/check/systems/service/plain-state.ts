@@ -40,6 +40,8 @@ export interface PlainConnection {
 /** A client with its session, its connections (oldest first) and its knowledge. */
 export interface PlainClient {
   readonly session: 'none' | 'living' | 'given up' | 'over'
+  /** A state of a variant's machine `session` that the other fields don't imply. */
+  readonly state?: string
   /** The last zxid that it received, by its place; 0 if it watches nothing. */
   readonly seen: number
   readonly connections: readonly PlainConnection[]

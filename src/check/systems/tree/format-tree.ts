@@ -1,8 +1,14 @@
 /** The requests and znodes of the model `tree` in words. */
 import type { Operation } from '../../../../spec/variants/step-invariants.js'
-import { type AskedAcl, CreateMode, openAcl } from '../../../../spec/vocabulary/index.js'
+import {
+  AddWatchMode,
+  type AskedAcl,
+  CreateMode,
+  openAcl,
+  WatcherType,
+} from '../../../../spec/vocabulary/index.js'
 import { isSameValue } from '../../../core/machine/same-value.js'
-import { formatAcl } from '../format-codes.js'
+import { formatAcl, formatCode } from '../format-codes.js'
 import type { TreeNode } from './plain-tree.js'
 
 /** @param isBrief whether to name only path, mode and version, as the lines of traces do */
@@ -19,25 +25,33 @@ export function formatRequest(
     ...(typeof flags === 'number' ? [modeName(flags)] : []),
     ...(typeof version === 'number' ? [`version ${version}`] : []),
   ]
-  return (isBrief ? words : [...words, ...Object.entries(others).map(formatArgument)].filter(Boolean)).join(
-    ' ',
-  )
+  return (
+    isBrief
+      ? words
+      : [...words, ...Object.entries(others).map((each) => formatArgument(op, each))].filter(Boolean)
+  ).join(' ')
 }
 
 const modeName = (flags: number): string =>
   Object.entries(CreateMode).find(([, mode]) => mode === flags)?.[0] ?? `mode ${flags}`
 
 /** Empty for a usual value. */
-function formatArgument([name, value]: readonly [string, unknown]): string {
+function formatArgument(op: string, [name, value]: readonly [string, unknown]): string {
   if (name === 'acl')
     return isSameValue(value, openAcl) ? '' : `with ${formatAcl(value as AskedAcl[] | null)}`
   if (value === null || value === false) return ''
+  if (value === true) return name
+  if (op === 'addWatch') return formatCode(AddWatchMode, value as number)
+  if (op === 'checkWatches' || op === 'removeWatches') return formatCode(WatcherType, value as number)
   if (value instanceof Uint8Array) return `${name} ${formatData([...value])}`
   return `${name} ${JSON.stringify(value, (_, each: unknown) => (typeof each === 'bigint' ? Number(each) : each))}`
 }
 
-const formatData = (data: readonly number[]): string =>
-  data.length > 8 ? `of ${data.length} bytes` : `[${data.join(' ')}]`
+function formatData(data: readonly number[]): string {
+  if (data.length > 16) return `of ${data.length} bytes`
+  const text = String.fromCharCode(...data)
+  return /^[\w:]+$/.test(text) ? `"${text}"` : `[${data.join(' ')}]`
+}
 
 export const formatNodes = (nodes: readonly TreeNode[]): string =>
   nodes

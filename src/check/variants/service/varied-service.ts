@@ -17,6 +17,7 @@ import type { Statement } from '../../systems/statements.js'
 import { sameDecision } from '../../systems/tree/tree-differences.js'
 import { sameTold, sameWatches } from '../../systems/watcher/watch-differences.js'
 import { accessByMachines, withPermissions } from './by-acl.js'
+import { submodelsWithRequests, withNewWrites } from './by-requests.js'
 import { withSessions } from './by-session.js'
 import { evaluateByMachines } from './by-tree.js'
 import { watchesByMachine } from './by-watches.js'
@@ -43,7 +44,7 @@ export function variedService(variant: Variant | undefined, observers: Observers
   if (variant === undefined) return { submodels: spec, machine: serviceMachine }
   const access = accessByMachines(variant, observers)
   const { withAcl } = access
-  const submodels: Submodels<Watches> = {
+  const changed: Submodels<Watches> = {
     ...spec,
     evaluate: changes(variant, treeMachine, permissionMachine)
       ? evaluateByMachines(variant, observers, access)
@@ -53,8 +54,13 @@ export function variedService(variant: Variant | undefined, observers: Observers
       spec.authenticate(scheme, auth, known, withAcl(settings)),
     ...(changes(variant, watchesMachine, watcherMachine) && watchesByMachine(variant, observers)),
   }
+  const submodels = submodelsWithRequests(changed, variant.requests)
   const parts = submodels as Submodels<unknown>
-  const machine = withPermissions(abstractService(parts).machine, parts, access)
+  const machine = withPermissions(
+    withNewWrites(abstractService(parts).machine, variant.requests),
+    parts,
+    access,
+  )
   return {
     submodels,
     machine: changes(variant, sessionMachine) ? withSessions(machine, parts, variant, observers) : machine,

@@ -1,0 +1,78 @@
+/** Validates the fields by which a variant adds to the client protocol: `requests` and `samples`. */
+import { isPath } from '../../../spec/tree/paths.js'
+import { OpCode } from '../../../spec/vocabulary/index.js'
+import { isFields } from '../values/canonical.js'
+
+/** Throws the error for a field. */
+export type Wrong = (field: string, expected: string, found: unknown) => never
+
+type Shape = readonly [expected: string, fits: (value: unknown) => boolean]
+
+const listOf = (fits: Shape[1]) => (value: unknown) => Array.isArray(value) && value.every(fits)
+const optional = (fits: Shape[1]) => (value: unknown) => value === undefined || fits(value)
+const oneOf =
+  (...values: readonly unknown[]) =>
+  (value: unknown) =>
+    values.includes(value)
+
+const isId = (id: unknown) => isFields(id) && typeof id['scheme'] === 'string' && typeof id['id'] === 'string'
+const isEntry = (entry: unknown) => isFields(entry) && Number.isInteger(entry['perms']) && isId(entry['id'])
+const isArguments = (args: unknown) => isFields(args) && !('op' in args)
+
+const requestFields: Readonly<Record<string, Shape>> = {
+  kind: ["'read' or 'write'", oneOf('read', 'write')],
+  samples: [
+    "a list of one or more arguments without op, such as [{ path: '/a' }]",
+    (list) => Array.isArray(list) && list.length > 0 && list.every(isArguments),
+  ],
+  watchesLike: ["'exists', 'getData' or 'getChildren'", optional(oneOf('exists', 'getData', 'getChildren'))],
+  evaluate: [
+    'a function of the tree, the request and a context',
+    optional((value) => typeof value === 'function'),
+  ],
+}
+
+const sampleFields = (ops: readonly string[]): Readonly<Record<string, Shape>> => ({
+  paths: [
+    "a list of valid paths, such as ['/a/z']",
+    optional(listOf((path) => typeof path === 'string' && isPath(path))),
+  ],
+  acls: ['a list of ACLs, each a list of { perms, id: { scheme, id } }', optional(listOf(listOf(isEntry)))],
+  identities: ['a list of { scheme, id }', optional(listOf(isId))],
+  data: ['a list of Uint8Arrays', optional(listOf((data) => data instanceof Uint8Array))],
+  requests: [
+    'a list of requests, each with a known op',
+    optional(listOf((request) => isFields(request) && oneOf(...ops)(request['op']))),
+  ],
+})
+
+export function checkAdditions(
+  { requests = {}, samples = {}, machines }: Readonly<Record<string, unknown>>,
+  wrong: Wrong,
+): void {
+  if (!isFields(requests)) return wrong('requests', 'an object of new requests by their op', requests)
+  for (const [op, request] of Object.entries(requests)) {
+    if (op in OpCode || op === 'reap' || op === 'malformed')
+      wrong('each key of requests', "an op that the spec doesn't have", op)
+    const { kind, evaluate, watchesLike } = checkFields(request, `requests.${op}`, requestFields, wrong)
+    if (kind === 'write' && watchesLike !== undefined)
+      wrong(`requests.${op}.watchesLike`, 'absent for a write', watchesLike)
+    if (evaluate === undefined && !('service' in Object(machines)))
+      wrong(
+        `requests.${op}.evaluate`,
+        'a function, unless a changed machine service serves the request',
+        evaluate,
+      )
+  }
+  checkFields(samples, 'samples', sampleFields([...Object.keys(OpCode), ...Object.keys(requests)]), wrong)
+}
+
+function checkFields(value: unknown, at: string, shapes: Readonly<Record<string, Shape>>, wrong: Wrong) {
+  const names = Object.keys(shapes).join(', ')
+  if (!isFields(value)) return wrong(at, `an object with ${names}`, value)
+  for (const name of Object.keys(value))
+    if (!Object.hasOwn(shapes, name)) wrong(`each field of ${at}`, `one of ${names}`, name)
+  for (const [name, [expected, fits]] of Object.entries(shapes))
+    if (!fits(value[name])) wrong(`${at}.${name}`, expected, value[name])
+  return value
+}

@@ -1,0 +1,178 @@
+/** The service of a variant, with each step checked against the guarantees and compared with the spec's. */
+import type { ServiceEvent } from '../../../../spec/service/service-events.js'
+import type { Service } from '../../../../spec/service/service-state.js'
+import type { Submodels } from '../../../../spec/service/submodels.js'
+import type { Settings } from '../../../../spec/tree/tree-types.js'
+import { isNewRequest } from '../../../../spec/variants/new-requests.js'
+import { type Variant, varied } from '../../../../spec/variants/variant.js'
+import { ErrorCode } from '../../../../spec/vocabulary/index.js'
+import { steady } from '../../../core/machine/compile-steady.js'
+import { isSameValue } from '../../../core/machine/same-value.js'
+import type { Coverage } from '../../coverage/coverage.js'
+import { coveredSteady } from '../../coverage/covered-steps.js'
+import { MachineFailure } from '../../coverage/pure-steps.js'
+import type { Invariant } from '../../model/model.js'
+import { accessByMachines } from '../../variants/service/by-acl.js'
+import { ImpossibleStep } from '../../variants/service/by-tree.js'
+import { comparisons, variedService } from '../../variants/service/varied-service.js'
+import { unexcused } from '../replaced-rules.js'
+import { type Broken, ownStatement, ownViolations, type Statement, takesEffect } from '../statements.js'
+import { brokenGuarantees, statements as guarantees } from './guarantees.js'
+import { checkNotifications, watchStatements } from './notifications.js'
+import { ownStepInvariants } from './own-steps.js'
+import { checkPermissions, findReads, findWrites, permissionStatements } from './permissions.js'
+import {
+  decidingRules,
+  refusedStep,
+  sameStep,
+  serviceDifferences,
+  type Sides,
+} from './service-differences.js'
+import { replyIn, servedIn, type Taken } from './taken.js'
+import { findChanges } from './tree-changes.js'
+
+export interface CheckedStep extends Taken {
+  readonly broken: readonly Broken[]
+}
+
+/** Guarantees of the service that restate a rule of a subsystem. A variant that replaces that rule needn't name both. */
+const restated: Readonly<Record<string, string>> = {
+  'SERVICE-14': 'SESSION-25',
+  'SERVICE-44': 'WATCHER-81',
+  'WATCHER-36': 'WATCHER-80',
+}
+
+export class CheckedService {
+  /** Everything that a step can violate. */
+  readonly statements: readonly Statement[]
+  /** The variant's machine `service` and the spec's. Both run the variant's subsystems, which report their differences. */
+  private readonly observed: Sides
+  /** The same without counts and reports. */
+  private readonly sides: Sides
+  /** Events that a changed machine `service` handles as the spec's does. They need no comparison, which saves most of the time. */
+  private readonly unchangedEvents: ReadonlySet<string> | undefined
+  private readonly submodels: Submodels<unknown>
+  private readonly withAcl: (settings: Settings) => Settings
+  private readonly own: readonly Invariant<Taken>[]
+  /** The differences of the subsystems in the current step. */
+  private differences: Broken[] = []
+
+  constructor(
+    private readonly variant: Variant | undefined,
+    private readonly coverage: Coverage,
+    private readonly options: { readonly onlyCompares?: boolean } = {},
+  ) {
+    const onDifference = (difference: Broken) => void this.differences.push(difference)
+    const { machine } = variedService(variant, { coverage, onDifference })
+    this.observed = { variant: coveredSteady(machine, variant, coverage), spec: steady(machine) }
+    this.unchangedEvents = variant?.machines['service'] && findUnchangedEvents(coverage)
+    const unobserved = variedService(variant)
+    this.sides = { variant: steady(varied(unobserved.machine, variant)), spec: steady(unobserved.machine) }
+    this.submodels = unobserved.submodels as Submodels<unknown>
+    this.withAcl = accessByMachines(variant, {}).withAcl
+    this.own = ownStepInvariants(variant)
+    this.statements = [
+      ...guarantees,
+      takesEffect,
+      ...watchStatements,
+      ...permissionStatements,
+      ...this.own.map(ownStatement),
+      ...comparisons,
+      sameStep,
+    ]
+    for (const rule of decidingRules) coverage.specRules.add(rule)
+    coverage.expectRequests(Object.keys(variant?.requests ?? {}))
+  }
+
+  /** Null if no rule allows the event. */
+  step(before: Service, event: ServiceEvent): CheckedStep | null {
+    this.differences = []
+    try {
+      const after = this.observed[this.unchangedEvents?.has(event.type) ? 'spec' : 'variant'](before, event)
+      return after && { before, event, after, broken: this.check({ before, event, after }) }
+    } catch (error) {
+      const impossible = [error, (error as Error).cause].find((each) => each instanceof ImpossibleStep)
+      if (impossible === undefined) throw error
+      const after = { ...before, outputs: [], rules: [impossible.rule] }
+      return { before, event, after, broken: [{ ...takesEffect, found: impossible.message }] }
+    }
+  }
+
+  /** The differences of an event that {@link step} has just refused. The service may omit a step that only takes a zxid. */
+  checkRefusal(before: Service, event: ServiceEvent): readonly Broken[] {
+    if (!this.isChanged(event)) return this.differences
+    const after = this.isNew({ before, event }) ? null : this.sides.spec(before, event)
+    if (after === null || (event.type === 'reap' && after.tree === before.tree)) return []
+    return [refusedStep({ before, event, after })]
+  }
+
+  /** Whether `replaces` leaves a violation or a difference. */
+  isViolated(broken: readonly Broken[]): boolean {
+    return unexcused(broken, this.variant?.replaces ?? [], undefined).length > 0
+  }
+
+  private check(taken: Taken): readonly Broken[] {
+    const isNew = this.isNew(taken)
+    const differences = this.isChanged(taken.event) ? this.compare(taken, isNew) : this.differences
+    if (this.options.onlyCompares) return differences
+    if (isNew) this.recordNew(taken)
+    const violations = this.violations(taken, isNew).filter(({ rule }) => !this.replaces(restated[rule]))
+    const broken = [...violations, ...ownViolations(this.own, taken)]
+    // A violated rule says more than the difference of a whole step.
+    return this.isViolated(broken)
+      ? [...broken, ...differences.filter(({ name }) => name !== sameStep.name)]
+      : [...broken, ...differences]
+  }
+
+  private compare(taken: Taken, isNew: boolean): readonly Broken[] {
+    if (isNew) return []
+    // A changed machine repeats earlier steps to test its purity, so the differences so far may be theirs.
+    this.differences = []
+    const expected = this.observed.spec(taken.before, taken.event)
+    return [...this.differences, ...serviceDifferences(taken, expected, this.sides)]
+  }
+
+  private violations(taken: Taken, isNew: boolean): readonly Broken[] {
+    const changes = findChanges(taken.before.tree, taken.after.tree)
+    const broken = [...brokenGuarantees(taken), ...checkNotifications(taken, changes, this.submodels, !isNew)]
+    const served = servedIn(taken)
+    // A variant with other permissions states them for the spec's requests, and the comparison checks those.
+    if (served === undefined || this.replaces('ACL-50') || (!isNew && this.variant?.machines['permission']))
+      return broken
+    const isRead = this.variant?.requests?.[served.request.op]?.kind === 'read'
+    const accesses = [
+      ...findWrites(taken, served, changes),
+      ...(isNew ? findReads(taken, served, isRead) : []),
+    ]
+    return [...broken, ...checkPermissions(taken, served, accesses, this.withAcl(taken.before.settings))]
+  }
+
+  /** Counts a new request that succeeds. Throws a {@link MachineFailure} if its evaluation is not a function of its arguments. */
+  private recordNew(taken: Taken): void {
+    const { op } = servedIn(taken)!.request
+    if (!isSameValue(taken.after, this.sides.variant(taken.before, taken.event)))
+      throw new MachineFailure(
+        `the same ${op} had two different outcomes; evaluate may depend only on its arguments`,
+      )
+    this.coverage.serveNew(op, replyIn(taken.after)?.err === ErrorCode.Ok)
+  }
+
+  private isChanged({ type }: ServiceEvent): boolean {
+    return this.unchangedEvents?.has(type) === false
+  }
+
+  private isNew(step: Pick<Taken, 'before' | 'event'>): boolean {
+    const served = this.variant?.requests && servedIn(step)
+    return served !== undefined && isNewRequest(served.request, this.variant?.requests)
+  }
+
+  private replaces(rule: string | undefined): boolean {
+    return this.variant?.replaces?.some((each) => each === rule) === true
+  }
+}
+
+function findUnchangedEvents(coverage: Coverage): ReadonlySet<string> {
+  const transitions = coverage.covered().transitions.filter(({ machine }) => machine === 'service')
+  const changed = transitions.filter(({ change }) => change !== undefined).map(({ event }) => event)
+  return new Set(transitions.map(({ event }) => event).filter((event) => !changed.includes(event)))
+}

@@ -1,0 +1,159 @@
+/** Compares the changes of the tree in a step with its notifications, for every kind of watch. */
+import type { Submodels } from '../../../../spec/service/submodels.js'
+import type { Change, ZnodeChange } from '../../../../spec/tree/tree-types.js'
+import { EventType } from '../../../../spec/vocabulary/index.js'
+import type { Fired } from '../../../../spec/watcher/watcher-model.js'
+import { type Broken, type Statement, statement } from '../statements.js'
+import { formatEvent, formatOwner } from './format-service.js'
+import { listWatches, notificationsIn, servedIn, type Taken } from './taken.js'
+
+/** The variant's machines decide which watches fire, and who may read. They are compared with the spec's elsewhere. */
+type Watching = Pick<Submodels<unknown>, 'fire' | 'mayHear'>
+
+const notified: Readonly<Record<Change['type'], Statement>> = {
+  created: statement('WATCHER-30', 'a creation notifies its watchers'),
+  dataChanged: statement('WATCHER-31', 'a change of data notifies its watchers'),
+  deleted: statement('WATCHER-32', 'a deletion notifies its watchers'),
+  childrenChanged: statement('WATCHER-33', 'a change of children notifies its watchers'),
+}
+const caused = statement('WATCHER-34', 'a notification reports a change that a watch waits for')
+const once = statement('WATCHER-35', 'a change is notified once')
+const usedUp = statement('WATCHER-36', 'a change uses up the one-shot watches that it fires, and no others')
+const readable = statement('WATCHER-39', 'clients are not notified about znodes they may not read')
+const missedReadable = statement(
+  'WATCHER-67',
+  'setWatches notifies only about znodes that the client may read',
+)
+
+export const watchStatements = [...Object.values(notified), caused, once, usedUp, readable, missedReadable]
+
+const changeTypes: Readonly<Record<number, Change['type']>> = {
+  [EventType.NodeCreated]: 'created',
+  [EventType.NodeDataChanged]: 'dataChanged',
+  [EventType.NodeDeleted]: 'deleted',
+  [EventType.NodeChildrenChanged]: 'childrenChanged',
+}
+
+/** The rule by which a type of event is sent. */
+export const ruleOfEvent = (type: number): string =>
+  (type in changeTypes ? notified[changeTypes[type]!] : caused).rule
+
+export const isSameNotification = (a: Fired, b: Fired): boolean =>
+  a.connection === b.connection && a.event.type === b.event.type && a.event.path === b.event.path
+
+/** @param isCompared whether the spec has the step too, so that a comparison finds notifications without a change */
+export function checkNotifications(
+  taken: Taken,
+  changes: readonly ZnodeChange[],
+  watching: Watching,
+  isCompared: boolean,
+): readonly Broken[] {
+  const sent = notificationsIn(taken.after)
+  if (changes.length + sent.length === 0) return []
+  const disclosed = findDisclosed(taken, sent, watching)
+  if (changes.length === 0 && isCompared) return disclosed
+  const lost = findLost(taken, changes, sent, watching)
+  // The parts of a multi can undo or repeat each other, so the trees don't show all its changes.
+  if (servedIn(taken)?.request.op === 'multi') return [...lost, ...disclosed]
+  return [
+    ...lost,
+    ...disclosed,
+    ...findSurplus(taken, changes, sent, watching),
+    ...findWrongWatches(taken, changes, watching),
+  ]
+}
+
+function findLost(
+  { before }: Taken,
+  changes: readonly ZnodeChange[],
+  sent: readonly Fired[],
+  { fire, mayHear }: Watching,
+): readonly Broken[] {
+  const { settings, connections } = before
+  /** Another event of the step can have used up a one-shot watch. */
+  const stillWaits = (due: Fired, change: Change): boolean => {
+    const left = sent
+      .filter(({ connection, event }) => connection === due.connection && event.type in changeTypes)
+      .reduce(
+        (watches, { event }) =>
+          fire(watches, { type: changeTypes[event.type]!, path: event.path }, settings).watches,
+        before.watches,
+      )
+    return fire(left, change, settings).notifications.some((each) => isSameNotification(each, due))
+  }
+  return changes.flatMap((change) =>
+    fire(before.watches, change, settings)
+      .notifications.filter((due) => !sent.some((each) => isSameNotification(each, due)))
+      .filter(
+        (due) =>
+          mayHear(change, connections.get(due.connection)!.identities, settings) && stillWaits(due, change),
+      )
+      .map(({ connection, event }) => ({
+        ...notified[change.type],
+        found: `${formatOwner(connection)} has a watch for ${formatEvent(event)}, and is not notified`,
+      })),
+  )
+}
+
+function findDisclosed(taken: Taken, sent: readonly Fired[], { mayHear }: Watching): readonly Broken[] {
+  const { before, after } = taken
+  const isMissed = servedIn(taken)?.request.op.startsWith('setWatches') === true
+  if (isMissed && before.settings.missedNeedsRead !== true) return []
+  const isUnreadable = ({ connection, event: { path } }: Fired): boolean => {
+    const { identities = [] } = after.connections.get(connection) ?? {}
+    const nodes = [before, after].flatMap(({ tree }) => tree.get(path) ?? [])
+    return (
+      nodes.length > 0 &&
+      !nodes.some(({ acl }) => mayHear({ type: 'dataChanged', path, acl }, identities, before.settings))
+    )
+  }
+  return sent
+    .filter(isUnreadable)
+    .map((each) => ({ ...(isMissed ? missedReadable : readable), found: `${formatSent(each)} without READ` }))
+}
+
+function findSurplus(
+  { before, after }: Taken,
+  changes: readonly Change[],
+  sent: readonly Fired[],
+  { fire }: Watching,
+): readonly Broken[] {
+  // A request that creates a znode can write it too.
+  const writes = changes
+    .filter(({ type, path }) => type === 'created' && after.tree.get(path)!.version > 0)
+    .map(({ path }): Change => ({ type: 'dataChanged', path }))
+  const due = [...changes, ...writes].flatMap(
+    (change) => fire(before.watches, change, before.settings).notifications,
+  )
+  return sent.flatMap((each, at) => {
+    const isSame = (other: Fired) => isSameNotification(each, other)
+    if (!due.some(isSame))
+      return { ...caused, found: `${formatSent(each)}, which did not happen or is not watched` }
+    // Children and data can change several times in a step.
+    const happensOnce = each.event.type === EventType.NodeCreated || each.event.type === EventType.NodeDeleted
+    return happensOnce && sent.findIndex(isSame) < at ? { ...once, found: `${formatSent(each)} twice` } : []
+  })
+}
+
+function findWrongWatches(
+  { before, after }: Taken,
+  changes: readonly Change[],
+  { fire }: Watching,
+): readonly Broken[] {
+  const expected = changes.reduce(
+    (watches, change) => fire(watches, change, before.settings).watches,
+    before.watches,
+  )
+  if (expected === after.watches) return []
+  const list = (watches: unknown) =>
+    listWatches(watches)
+      .filter(({ connection }) => after.connections.get(connection)?.life === 'open')
+      .map(({ table, path, connection }) => `the ${table} watch of ${formatOwner(connection)} on ${path}`)
+  const [due, kept] = [new Set(list(expected)), new Set(list(after.watches))]
+  return list(before.watches)
+    .filter((watch) => due.has(watch) !== kept.has(watch))
+    .map((watch) => ({ ...usedUp, found: `${watch} ${kept.has(watch) ? 'stays' : 'is gone'}` }))
+}
+
+const formatSent = ({ connection, event }: Fired): string =>
+  `${formatOwner(connection)} gets ${formatEvent(event)}`

@@ -1,0 +1,45 @@
+/** A variant's own invariants as conditions on the steps of the service. */
+import type { Service } from '../../../../spec/service/service-state.js'
+import type { Operation, Step } from '../../../../spec/variants/step-invariants.js'
+import type { Variant } from '../../../../spec/variants/variant.js'
+import type { Watches } from '../../../../spec/watcher/watcher-model.js'
+import type { Invariant } from '../../model/model.js'
+import { notificationsIn, replyIn, servedIn, type Taken } from './taken.js'
+
+/** Its step invariants, and its invariants of the tree. */
+export function ownStepInvariants({
+  stepInvariants = [],
+  invariants = [],
+}: Partial<Variant> = {}): readonly Invariant<Taken>[] {
+  const ofSteps = stepInvariants.map((own) => ({
+    ...own,
+    broken(taken: Taken) {
+      const step = toStep(taken)
+      return own.model === 'service'
+        ? own.broken(step)
+        : own.broken({ ...step, before: step.before.tree, after: step.after.tree })
+    },
+  }))
+  const ofTrees = invariants
+    .filter((own) => own.model === 'tree')
+    .map((own) => ({ ...own, broken: ({ after }: Taken) => own.broken(after.tree, after.settings) }))
+  return [...ofSteps, ...ofTrees]
+}
+
+function toStep(taken: Taken): Step<Service<Watches>> {
+  const { request, by } = servedIn(taken) ?? {}
+  const [before, after] = [taken.before as Service<Watches>, taken.after as Service<Watches>]
+  const notifications = notificationsIn(after).map(({ connection, event: { type, path } }) => ({
+    session: after.connections.get(connection)!.session,
+    type,
+    path,
+  }))
+  return {
+    before,
+    request: request as Operation | undefined,
+    by,
+    reply: replyIn(after) as Step<unknown>['reply'],
+    notifications,
+    after,
+  }
+}

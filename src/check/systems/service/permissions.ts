@@ -1,0 +1,119 @@
+/** Checks that a client had the permissions for what its request changed and revealed (ACL-50), whatever the request is called. */
+import { permits } from '../../../../spec/acl/acl-model.js'
+import { sessionOf } from '../../../../spec/tree/owners.js'
+import { parentOf } from '../../../../spec/tree/paths.js'
+import type { Change, Settings, Tree } from '../../../../spec/tree/tree-types.js'
+import { ErrorCode, Perms } from '../../../../spec/vocabulary/index.js'
+import { isSameValue } from '../../../core/machine/same-value.js'
+import { formatAcl, formatPerms } from '../format-codes.js'
+import { type Broken, statement } from '../statements.js'
+import { replyIn, type Served, type Taken } from './taken.js'
+
+const needs = {
+  creates: { perms: Perms.CREATE, ...statement('TREE-36', 'a creation needs CREATE on the parent') },
+  deletes: { perms: Perms.DELETE, ...statement('TREE-47', 'a deletion needs DELETE on the parent') },
+  writes: { perms: Perms.WRITE, ...statement('TREE-57', 'a change of data needs WRITE') },
+  'sets the ACL of': { perms: Perms.ADMIN, ...statement('TREE-63', 'a change of an ACL needs ADMIN') },
+  reveals: { perms: Perms.READ, ...statement('TREE-72', 'data and children are shown only with READ') },
+  reads: {
+    perms: Perms.READ | Perms.ADMIN,
+    ...statement('TREE-72', 'a read needs a permission on its znode'),
+  },
+}
+
+export const permissionStatements = Object.values(needs)
+
+/** What a request does to a znode, and the znode whose ACL must permit that. */
+type Access = readonly [does: keyof typeof needs, path: string, guardedBy: string]
+
+/** @param settings those with which `permits` asks the variant's machine */
+export function checkPermissions(
+  { before, after }: Taken,
+  { request, by }: Served,
+  accesses: readonly Access[],
+  settings: Settings,
+): readonly Broken[] {
+  return accesses.flatMap(([does, path, guardedBy]) => {
+    const { perms, rule, name } = needs[does]
+    const [was, is] = [before.tree.get(guardedBy), after.tree.get(guardedBy)]
+    // The step can have created the parent too.
+    const acl = (does === 'creates' && is?.czxid !== was?.czxid ? is : was)?.acl
+    if (acl === undefined || permits(acl, perms, by.identities, settings)) return []
+    const found = `${request.op} ${does} ${path} without ${formatPerms(perms)} on ${guardedBy}, whose ACL is ${formatAcl(acl)}`
+    return { rule, name, found }
+  })
+}
+
+export function findWrites(
+  { before, after }: Taken,
+  { request, by }: Served,
+  changes: readonly Change[],
+): readonly Access[] {
+  if (before.tree === after.tree) return []
+  // ACL-60
+  const endsWithSession = (path: string): boolean => {
+    const owner = sessionOf(before.tree.get(path)!.ephemeralOwner, before.settings)
+    return (
+      owner !== undefined &&
+      (!after.sessions.has(owner) || (request.op === 'closeSession' && owner === by.sessionId))
+    )
+  }
+  const accesses: Access[] = []
+  for (const { type, path } of changes) {
+    const parent = parentOf(path) ?? path
+    if (type === 'created') accesses.push(['creates', path, parent])
+    if (type === 'deleted' && !endsWithSession(path)) accesses.push(['deletes', path, parent])
+    if (type === 'dataChanged') accesses.push(['writes', path, path])
+  }
+  for (const [path, { czxid, acl }] of after.tree) {
+    const was = before.tree.get(path)
+    if (was?.czxid === czxid && !isSameValue(was.acl, acl)) accesses.push(['sets the ACL of', path, path])
+  }
+  return accesses
+}
+
+/** The znodes whose data or name is in the reply to a new request, and wasn't in the request. */
+export function findReads(
+  { before, after }: Taken,
+  { request, by }: Served,
+  isRead: boolean,
+): readonly Access[] {
+  const reply = replyIn(after)
+  if (reply?.err !== ErrorCode.Ok) return []
+  const [known, shown] = [contentOf(request), contentOf(reply.result)]
+  const isRevealed = (content: string) => shown.has(content) && !known.has(content)
+  const accesses: Access[] = isRead && 'path' in request ? [['reads', request.path, request.path]] : []
+  for (const [path, { data, ephemeralOwner }] of before.tree) {
+    if (data?.length && isRevealed(decode(data)) && hasOwnData(before.tree, path))
+      accesses.push(['reveals', `the data of ${path}`, path])
+    // TREE-77: a client may list its own ephemerals.
+    if (
+      path !== '/' &&
+      ephemeralOwner !== by.sessionId &&
+      isRevealed(nameOf(path)) &&
+      hasOwnName(before.tree, path)
+    )
+      accesses.push(['reveals', path, parentOf(path)!])
+  }
+  return accesses
+}
+
+const decoder = new TextDecoder()
+const decode = (data: Uint8Array): string => decoder.decode(data)
+const nameOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1)
+
+// If two znodes share their data or name, a reply doesn't show which of them it reveals.
+const hasOwnData = (tree: Tree, path: string): boolean =>
+  [...tree].every(([other, { data }]) => other === path || !isSameValue(data, tree.get(path)!.data))
+const hasOwnName = (tree: Tree, path: string): boolean =>
+  [...tree.keys()].every((other) => other === path || nameOf(other) !== nameOf(path))
+
+/** The data, the keys and the segments of the strings in a value. */
+function contentOf(value: unknown, content = new Set<string>()): ReadonlySet<string> {
+  if (value instanceof Uint8Array) content.add(decode(value))
+  else if (typeof value === 'string') for (const segment of value.split('/')) content.add(segment)
+  else if (typeof value === 'object' && value !== null)
+    for (const item of Symbol.iterator in value ? (value as Iterable<unknown>) : Object.entries(value))
+      contentOf(item, content)
+  return content
+}

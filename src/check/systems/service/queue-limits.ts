@@ -1,0 +1,48 @@
+/** How much of the runs with queues a variant needs. They have many states, and only `service` and `session` see the queues. */
+import type { Variant } from '../../../../spec/variants/variant.js'
+import { clientRequests } from './client-requests.js'
+import type { ServiceView } from './plain-state.js'
+import type { ServiceAction } from './service-actions.js'
+
+interface Bounds {
+  readonly sessions: number
+  readonly requests: number
+}
+
+export interface QueueLimits extends Bounds {
+  /** The most requests of a run with one session, and of a run with several. */
+  readonly alone: number
+  readonly shared: number
+}
+
+export function queueLimits({ sessions, requests }: Bounds, variant: Variant | undefined): QueueLimits {
+  const whole = { sessions, requests, alone: requests, shared: requests }
+  if (variant === undefined || variant.goals?.some(({ model }) => model === 'service')) return whole
+  const { machines, invariants = [] } = variant
+  const fewer = (min: number): number => (sessions > 1 && requests > min ? requests - 1 : requests)
+  if (invariants.some(({ model }) => model === 'service'))
+    return { ...whole, alone: fewer(2), shared: fewer(2) }
+  const limited = { ...whole, alone: fewer(2), shared: fewer(1) }
+  if ('service' in machines || 'session' in machines) return limited
+  // One session shows whether a changed tree still serves writes.
+  return { ...limited, sessions: 'tree' in machines ? 1 : 0 }
+}
+
+export function isWithin(
+  limits: QueueLimits,
+  { clients, left }: ServiceView,
+  action: ServiceAction,
+): boolean {
+  const opens = action.kind === 'connect' && action.as === 'new'
+  const sessions = clients.filter(({ session }) => session !== 'none').length + Number(opens)
+  const requests = limits.requests - left + Number(action.kind === 'request')
+  return sessions <= limits.sessions && requests <= (sessions > 1 ? limits.shared : limits.alone)
+}
+
+export function formatQueued({ sessions, alone, shared }: QueueLimits): readonly string[] {
+  if (sessions === 0) return []
+  const several = sessions > 1 ? ` or ${shared} from several` : ''
+  return [
+    `in queues, ${alone} from one session${several}: ${clientRequests.map(({ text }) => text).join('; ')}`,
+  ]
+}

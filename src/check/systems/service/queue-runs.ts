@@ -1,0 +1,260 @@
+/**
+ * The part of the model `service` in which a few kinds of requests wait in queues. Time passes only for silent clients, whose
+ * sessions then expire.
+ */
+import type { Service } from '../../../../spec/service/service-state.js'
+import type { Watches } from '../../../../spec/watcher/watcher-model.js'
+import type { Told } from '../../model/model.js'
+import { byKey } from '../../values/canonical.js'
+import {
+  isOpen,
+  formatAction,
+  formatLetter,
+  tracedEvent,
+  attempts,
+  eventsOf,
+  type ServiceAction,
+} from './service-actions.js'
+import { container, node } from './client-requests.js'
+import { allWatched, inOrder } from './guarantees.js'
+import { decode } from './decode-service.js'
+import { encode, watchedBy, type Known } from './encode-service.js'
+import {
+  kept,
+  sessionOf,
+  viewOf,
+  type PlainConnection,
+  type PlainNode,
+  type ServiceState,
+  type ServiceView,
+  nodesOf,
+} from './plain-state.js'
+import { formatService, messagesOf } from './format-service.js'
+import { followWatches } from './client-watches.js'
+import type { CheckedService } from './checked-service.js'
+import type { Taken } from './taken.js'
+import type { Broken } from '../statements.js'
+
+interface Bounds {
+  readonly sessions: number
+  readonly requests: number
+  readonly symmetry: boolean
+}
+
+/** The outcome of an action before clients are sorted; null if the spec doesn't allow it. */
+interface Outcome {
+  readonly state: ServiceState
+  readonly taken: readonly Taken[]
+  readonly rules: readonly string[]
+}
+
+const nodeOf = (path: string, owner: PlainNode['owner']): PlainNode => ({
+  path,
+  owner,
+  version: 0,
+  cversion: 0,
+  mzxid: 0,
+})
+
+export function queueRuns(checked: CheckedService, { sessions, requests, symmetry }: Bounds) {
+  const sorted = (state: ServiceState): ServiceState => rename(state, canonicalPlaces(state))
+  const settle = (state: ServiceState): ServiceState => (symmetry ? sorted(state) : state)
+  const clients = Array.from({ length: sessions }, () => ({
+    session: 'none' as const,
+    seen: 0,
+    connections: [],
+    watches: [],
+  }))
+  const nodes = [nodeOf(node, 0), nodeOf(container, 'container')]
+  /** The outcomes of the last `actions`, for `next`. */
+  let known: { readonly from: ServiceState; readonly outcomes: Map<ServiceAction, Outcome> } | null = null
+  const outcomeOf = (state: ServiceState, action: ServiceAction): Outcome => {
+    const found = known?.from === state ? known.outcomes.get(action) : undefined
+    if (found !== undefined) return found
+    const view = viewOf(state)
+    const outcome = tryAction(checked, state, view, action, decode(view))
+    if (outcome === null) throw new Error(`${formatAction(view, action)}: no rule allows it`)
+    return outcome
+  }
+
+  return {
+    first: kept({ nodes, zxid: 0, clients, left: requests, broken: [] }),
+    sorted,
+    isFirst: (state: ServiceState) => state.zxid === 0 && state.broken.length === 0,
+    actions(
+      state: ServiceState,
+      isWanted: (view: ServiceView, action: ServiceAction) => boolean,
+    ): readonly ServiceAction[] {
+      if (state.broken.length > 0) return []
+      const view = viewOf(state)
+      const before = decode(view)
+      const outcomes = new Map<ServiceAction, Outcome>()
+      for (const action of attempts(view)) {
+        const outcome = isWanted(view, action) ? tryAction(checked, state, view, action, before) : null
+        if (outcome !== null) outcomes.set(action, outcome)
+      }
+      known = { from: state, outcomes }
+      return [...outcomes.keys()]
+    },
+    next: (state: ServiceState, action: ServiceAction) => settle(outcomeOf(state, action).state),
+    mayEnd: (state: ServiceState) =>
+      state.broken.length > 0 ||
+      viewOf(state).clients.every(
+        ({ session, connections }) => session === 'over' && connections.length === 0,
+      ),
+    hasNoSession: (state: ServiceState) =>
+      viewOf(state).clients.every(({ session }) => session === 'none' || session === 'over'),
+    /** Whether so many clients have had their session, so many requests are answered, and a write has taken effect. */
+    isDone(state: ServiceState, served: number, asked: number): boolean {
+      const { left, clients, nodes } = viewOf(state)
+      const isAnswered = clients.every(({ connections }) =>
+        connections.every(({ waiting }) => waiting.length === 0),
+      )
+      const isChanged = nodes.some(({ path, version }) => path === node && version > 0)
+      const over = clients.filter(({ session }) => session === 'over').length
+      return requests - left >= asked && isAnswered && (isChanged || requests === 0) && over >= served
+    },
+    tell(before: ServiceState, action: ServiceAction): Told {
+      const { state, taken, rules } = outcomeOf(before, action)
+      const places = symmetry ? canonicalPlaces(state) : []
+      const moved = places.flatMap((from, to) => (from === to ? [] : [`${from + 1} is called ${to + 1}`]))
+      const messages = messagesOf(taken, sessions)
+      const text = [formatAction(viewOf(before), action), ...messages.texts].join('; ')
+      return {
+        text: moved.length === 0 ? text : `${text} (from here on client ${moved.join(', ')})`,
+        rules,
+        process: action.kind === 'connect' || action.kind === 'request' ? action.client : sessions,
+        messages: messages.messages,
+        event: tracedEvent(action),
+      }
+    },
+    view(state: ServiceState) {
+      const { nodes, zxid, clients } = viewOf(state)
+      const asWritten = (connection: PlainConnection) => ({
+        ...connection,
+        waiting: connection.waiting.map(({ letter, ...waiting }) => {
+          return { ...waiting, request: formatLetter(letter) }
+        }),
+      })
+      return {
+        nodes,
+        zxid,
+        clients: clients.map((each) => ({ ...each, connections: each.connections.map(asWritten) })),
+      }
+    },
+    show: (state: ServiceState) => formatService(viewOf(state)),
+  }
+}
+
+/** Takes an action's events one by one, judges each, and keeps what clients know. */
+function tryAction(
+  checked: CheckedService,
+  from: ServiceState,
+  state: ServiceView,
+  action: ServiceAction,
+  decoded: Service<Watches>,
+): Outcome | null {
+  let before = action.kind === 'giveUp' && action.isSilent ? decode(state, action.client) : decoded
+  let known: readonly Known[] = state.clients.map(({ session, watches }) => ({
+    started: session !== 'none',
+    served: 0,
+    watches,
+  }))
+  const taken: Taken[] = []
+  const rules = new Set<string>()
+  const broken: Broken[] = []
+  for (const event of eventsOf(state, action)) {
+    if (event.type === 'request' && !isOpen(before, event.connection) && taken.length > 0) break
+    const now = checked.step(before, event)
+    if (now === null) return null
+    const { after } = now
+    taken.push(now)
+    after.rules.forEach((rule) => rules.add(rule))
+    broken.push(...now.broken)
+    known = known.map((each, client) => advance(each, now, client, broken))
+    before = after as Service<Watches>
+  }
+  broken.push(...unwatched(before, known))
+  const left = state.left - (action.kind === 'request' ? 1 : 0)
+  return {
+    state: { ...encode(before, known, left, from, taken[0]!.before as Service<Watches>), broken },
+    taken,
+    rules: [...rules],
+  }
+}
+
+/** What a client knows after a step; adds what it finds broken. */
+function advance(known: Known, taken: Taken, client: number, broken: Broken[]): Known {
+  const { before, after } = taken
+  const id = sessionOf(client)
+  const isOwn = (connection: number) =>
+    (after.connections.get(connection) ?? before.connections.get(connection))?.session === id
+  const followed = followWatches(known.watches, taken, isOwn)
+  broken.push(...followed.complaints)
+  const started = known.started || after.sessions.has(id)
+  return { started, served: servedBy(known.served, taken, isOwn, broken), watches: followed.watches }
+}
+
+/** The last request of a client that was served; an earlier one that takes a zxid after it is out of order. */
+function servedBy(
+  served: number,
+  { before, event, after }: Taken,
+  isOwn: (connection: number) => boolean,
+  broken: Broken[],
+): number {
+  if (event.type !== 'serve' || !isOwn(event.connection)) return served
+  const { xid, request } = before.connections.get(event.connection)!.waiting[0]!
+  if (request.op === 'setWatches') return served
+  if (xid < served && after.zxid !== before.zxid)
+    broken.push({
+      ...inOrder,
+      found: `connection ${event.connection}'s request came before one that has taken effect already`,
+    })
+  return Math.max(served, xid)
+}
+
+/** Where the service's watches are not what its clients wait for: all that they do, once setWatches is answered. */
+function unwatched(service: Service<Watches>, known: readonly Known[]): readonly Broken[] {
+  const broken: Broken[] = []
+  for (const { id, life, session, waiting } of service.connections.values()) {
+    if (life !== 'open') continue
+    const isNew = waiting.some(({ request }) => request.op === 'setWatches')
+    const { watches } = known[Number(session) - 1]!
+    const expected = isNew ? [] : watches.map(({ path }) => path)
+    const watched = watchedBy(service.watches.data, id)
+    if (watched.join() !== expected.join())
+      broken.push({
+        ...allWatched,
+        found: `connection ${id} watches ${expected.join(' ') || 'nothing'}, and the service watches ${watched.join(' ') || 'nothing'} for it`,
+      })
+  }
+  return broken
+}
+
+// Clients are interchangeable, so states that differ only in their names are one: the one with sorted clients.
+
+/** The old places of the clients, in their new order. */
+function canonicalPlaces(state: ServiceState): readonly number[] {
+  const nodes = nodesOf(state)
+  const keyed = state.clients.map((client, at) => {
+    const owned = nodes.filter(({ owner }) => owner === at + 1).map(({ path }) => path)
+    return { at, key: owned.length === 0 ? client : `${client} ${owned.join(' ')}` }
+  })
+  return keyed.sort(byKey).map(({ at }) => at)
+}
+
+/** The state with reordered clients. */
+function rename(state: ServiceState, places: readonly number[]): ServiceState {
+  if (places.every((from, to) => from === to)) return state
+  return {
+    ...state,
+    clients: places.map((from) => state.clients[from]!),
+    nodes: JSON.stringify(
+      nodesOf(state).map((node) =>
+        typeof node.owner === 'number' && node.owner > 0
+          ? { ...node, owner: places.indexOf(node.owner - 1) + 1 }
+          : node,
+      ),
+    ),
+  }
+}

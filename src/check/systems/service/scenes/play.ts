@@ -1,0 +1,65 @@
+/** Plays the moves of a scene on the service, and checks each step. */
+import { service as spec } from '../../../../../spec/service/standard-service.js'
+import type { Service } from '../../../../../spec/service/service-state.js'
+import { isSameValue } from '../../../../core/machine/same-value.js'
+import type { Broken } from '../../statements.js'
+import type { CheckedService } from '../checked-service.js'
+import { connectionOf, now } from '../plain-state.js'
+import { isOpen } from '../service-actions.js'
+import type { Taken } from '../taken.js'
+import { advance, eventsOf, isPossible, type Move, type World } from './moves.js'
+import type { Scene } from './scenes.js'
+
+export interface Played {
+  readonly move: Move
+  readonly world: World
+  readonly taken: readonly Taken[]
+  readonly broken: readonly Broken[]
+}
+
+export function play(checked: CheckedService, world: World, move: Move): Played {
+  let { service } = world
+  const taken: Taken[] = []
+  const broken: Broken[] = []
+  for (const event of eventsOf(world, move)) {
+    if (event.type === 'request' && !isOpen(service, event.connection)) break
+    const step = checked.step(service, event)
+    broken.push(...(step?.broken ?? checked.checkRefusal(service, event)))
+    if (step === null) break
+    taken.push(step)
+    service = step.after
+    if (checked.isViolated(step.broken)) break
+  }
+  const clients = world.clients.map((client, at) => advance(client, at, service))
+  return { move, world: { service, clients }, taken, broken }
+}
+
+/** Plays a scene's setup, up to the first violation. */
+export function setUp(checked: CheckedService, { settings, identities, setup }: Scene): readonly Played[] {
+  const service = spec.initial(settings, { now })
+  const clients = setup
+    .filter(({ kind }) => kind === 'open')
+    .map((_, at) => ({
+      identities: at === 0 ? identities : [],
+      connection: connectionOf(at, 0),
+      lastSeen: service,
+    }))
+  const played: Played[] = []
+  for (const move of setup) {
+    const world = played.at(-1)?.world ?? { service, clients }
+    if (isPossible(world, move)) played.push(play(checked, world, move))
+    if (checked.isViolated(played.at(-1)!.broken)) break
+  }
+  return played
+}
+
+/** Whether more than the time and the zxid has changed. After a read or a refusal there is nothing new to explore. */
+export const hasChanged = (before: World, after: World): boolean =>
+  !isSameValue(lasting(before.service), lasting(after.service))
+
+const lasting = ({ tree, watches, sessions, connections }: Service) => [
+  tree,
+  watches,
+  [...sessions.values()].map((session) => ({ ...session, heard: 0, seen: 0n })),
+  [...connections.values()].filter(({ life }) => life === 'open'),
+]

@@ -1,0 +1,133 @@
+/**
+ * The part of the model `service` in which clients send the catalogue. A state is a scene and the moves since its setup, so the
+ * service keeps everything that a variant stores in it, and its real zxids and times.
+ */
+import type { Told } from '../../../model/model.js'
+import type { Broken } from '../../statements.js'
+import type { CheckedService } from '../checked-service.js'
+import { tellMove, tellSetup } from './format-scene.js'
+import { followUps, isPossible, type World } from './moves.js'
+import { hasChanged, play, type Played, setUp } from './play.js'
+import { byDescription, type Repertoire } from './repertoire.js'
+import type { Scene } from './scenes.js'
+
+export interface SceneState {
+  readonly scene: string
+  readonly moves: readonly string[]
+  /** The moves that count as requests: all but the follow-ups. */
+  readonly counted: readonly string[]
+  readonly broken: readonly Broken[]
+}
+
+export interface SetUp {
+  readonly kind: 'setUp'
+  readonly scene: string
+}
+
+export interface SceneAction {
+  readonly kind: 'move'
+  readonly move: string
+}
+
+/** A variant's expiry may never end. */
+const maxFollowUps = 4
+const maxCachedWorlds = 20_000
+
+export class SceneRuns {
+  private readonly worlds = new Map<string, World>()
+
+  constructor(
+    private readonly checked: CheckedService,
+    private readonly repertoire: Repertoire,
+    private readonly requests: number,
+  ) {}
+
+  setUps(): readonly SetUp[] {
+    return this.repertoire.scenes.map(({ name }) => ({ kind: 'setUp', scene: name }))
+  }
+
+  begin({ scene }: SetUp): SceneState {
+    const played = setUp(this.checked, this.sceneNamed(scene))
+    const state = { scene, moves: [], counted: [], broken: played.flatMap(({ broken }) => broken) }
+    this.remember(state, played.at(-1)!.world)
+    return state
+  }
+
+  /** The moves that the search takes. */
+  actions(state: SceneState): readonly SceneAction[] {
+    return this.possible(state, () => this.repertoire.movesAfter(this.sceneNamed(state.scene), state.counted))
+  }
+
+  allActions(state: SceneState): readonly SceneAction[] {
+    return this.possible(state, () => [...this.repertoire.all.keys()])
+  }
+
+  next(state: SceneState, { move }: SceneAction): SceneState {
+    const before = this.worldOf(state)
+    const { world, broken } = this.play(before, move)
+    if (!hasChanged(before, world)) return { ...state, broken }
+    const counted = this.followUps(state).includes(move) ? state.counted : [...state.counted, move]
+    const after = { scene: state.scene, moves: [...state.moves, move], counted, broken }
+    this.remember(after, world)
+    return after
+  }
+
+  tellSetUp({ scene }: SetUp): Told {
+    const named = this.sceneNamed(scene)
+    const played = setUp(this.checked, named)
+    return tellSetup(named, played, this.checked.isViolated(played.at(-1)!.broken))
+  }
+
+  tell(state: SceneState, { move }: SceneAction): Told {
+    return tellMove(this.play(this.worldOf(state), move))
+  }
+
+  worldOf(run: Run): World {
+    const known = this.worlds.get(keyOf(run))
+    if (known !== undefined) return known
+    const { scene, moves } = run
+    const { world } =
+      moves.length === 0
+        ? setUp(this.checked, this.sceneNamed(scene)).at(-1)!
+        : this.play(this.worldOf({ scene, moves: moves.slice(0, -1) }), moves.at(-1)!)
+    this.remember(run, world)
+    return world
+  }
+
+  private possible(state: SceneState, offered: () => readonly string[]): readonly SceneAction[] {
+    if (state.broken.length > 0) return []
+    const world = this.worldOf(state)
+    const counting = state.counted.length < this.requests ? offered() : []
+    const moves = [
+      ...this.followUps(state),
+      ...counting.filter((move) => isPossible(world, this.repertoire.all.get(move)!)),
+    ]
+    return [...new Set(moves)].map((move) => ({ kind: 'move', move }))
+  }
+
+  private followUps(state: SceneState): readonly string[] {
+    if (state.moves.length - state.counted.length >= maxFollowUps) return []
+    return [...byDescription(followUps(this.worldOf(state))).keys()]
+  }
+
+  private play(world: World, move: string): Played {
+    return play(
+      this.checked,
+      world,
+      this.repertoire.all.get(move) ?? byDescription(followUps(world)).get(move)!,
+    )
+  }
+
+  private sceneNamed(name: string): Scene {
+    return this.repertoire.scenes.find((scene) => scene.name === name)!
+  }
+
+  private remember(run: Run, world: World): void {
+    if (this.worlds.size >= maxCachedWorlds) this.worlds.clear()
+    this.worlds.set(keyOf(run), world)
+  }
+}
+
+type Run = Pick<SceneState, 'scene' | 'moves'>
+
+const keyOf = ({ scene, moves }: Run): string => [scene, ...moves].join('\n')

@@ -1,0 +1,189 @@
+/** The situations in which clients send the catalogue. The variant's own machines build each, so all are reachable. */
+import { digestOf } from '../../../../../spec/acl/identities.js'
+import { apacheSettings, defaultSettings } from '../../../../../spec/tree/default-settings.js'
+import type { Settings } from '../../../../../spec/tree/tree-types.js'
+import { sampleRequests, type Samples } from '../../../../../spec/variants/new-requests.js'
+import type { Variant } from '../../../../../spec/variants/variant.js'
+import {
+  type Acl,
+  AddWatchMode,
+  CreateMode,
+  type Id,
+  Perms,
+  type Request,
+} from '../../../../../spec/vocabulary/index.js'
+import { withAncestors } from '../../../../../spec/watcher/watch-tables.js'
+import { formatAcl } from '../../format-codes.js'
+import {
+  addWatch,
+  alice,
+  bytes,
+  create,
+  forAnyone,
+  onlyFor,
+  setAcl,
+  setData,
+  superPassword,
+  usualPaths,
+  watch,
+} from './catalogue.js'
+import { type Move, sends } from './moves.js'
+
+export interface Scene {
+  readonly name: string
+  readonly settings: Settings
+  /** What the first client proves in its handshakes. */
+  readonly identities: readonly Id[]
+  readonly setup: readonly Move[]
+  /** `all` includes the invalid and unusual requests. With `none`, only follow-ups happen. */
+  readonly catalogue?: 'all' | 'usual' | 'none'
+  /** Whether each request that reaches the change can follow any other. */
+  readonly hasPairs?: boolean
+}
+
+/** A scene by what it adds to the usual tree and settings. */
+type Addition = Partial<Omit<Scene, 'settings'>> & {
+  readonly name: string
+  readonly settings?: Partial<Settings>
+}
+
+const usualSettings: Settings = {
+  ...apacheSettings,
+  extendedTypes: true,
+  superDigest: digestOf(superPassword),
+  userSchemes: ['digest', 'sasl', 'x509'],
+}
+
+const branch = ['/a', '/a/b', '/a/b/c']
+
+export function buildScenes(
+  sessions: number,
+  { samples = {}, requests, machines = {} }: Partial<Variant> = {},
+): readonly Scene[] {
+  const last = sessions - 1
+  const connected = Array.from({ length: sessions }, (_, client): Move => ({ kind: 'open', client }))
+  const sampled = (samples.paths ?? []).flatMap((path) => withAncestors(path).toReversed().slice(1))
+  const persistent = [...new Set([...branch, ...sampled])]
+  const tree = [
+    ...sends(0, ...branch.map((path) => create(path)), create('/a/d', CreateMode.ephemeral)),
+    ...sends(
+      0,
+      { ...create('/q', CreateMode.container), op: 'createContainer' },
+      create('/q/f', CreateMode.ephemeral),
+    ),
+    ...sends(last, create('/a/e', CreateMode.ephemeral)),
+    ...sends(0, ...persistent.slice(branch.length).map((path) => create(path))),
+  ]
+  const named = sampleRequests(requests).flatMap((request) => Object.values(request).filter(isAbsolute))
+  const watched = [...new Set([...usualPaths, '/q', ...sampled, ...named])]
+  // The machine `watcher` describes Apache 3.8.
+  const release = 'watcher' in machines && { keepsWatchesByMode: false }
+  const complete = (first: readonly Move[], { setup = [], settings, ...rest }: Addition): Scene => ({
+    identities: [],
+    ...rest,
+    settings: { ...usualSettings, ...settings, ...release },
+    setup: [...connected, ...first, ...setup],
+  })
+  const additions: readonly Addition[] = [
+    ...withWatches(watched, last),
+    { name: 'no watches', catalogue: 'all', hasPairs: true },
+    ...withAcls(persistent, samples, last),
+    ...withOtherSettings,
+  ]
+  const scenes = [
+    ...additions.map((each) => complete(tree, each)),
+    complete([], { name: 'an empty tree', hasPairs: true }),
+  ]
+  // A sample can repeat a value of the model.
+  return [...new Map(scenes.map((scene) => [scene.name, scene])).values()]
+}
+
+const isAbsolute = (value: unknown): value is string => typeof value === 'string' && value.startsWith('/')
+
+/** Each kind of watch has scenes of its own, since one notification stands for all watches of a client (WATCHER-35). */
+function withWatches(paths: readonly string[], last: number): readonly Addition[] {
+  const onPath: Readonly<Record<string, (path: string) => Request>> = {
+    data: (path) => watch('exists', path),
+    child: (path) => watch('getChildren', path),
+    persistent: (path) => addWatch(path, AddWatchMode.persistent),
+    recursive: (path) => addWatch(path, AddWatchMode.persistentRecursive),
+  }
+  const away: Move = { kind: 'disconnect', client: last }
+  const allKinds = Object.values(onPath).map((request) => request('/a/b'))
+  const missed = sends(0, setData('/a/b'), create('/a/b/y'))
+  return [
+    ...Object.entries(onPath).flatMap(([kind, request]): Addition[] => {
+      const watching = sends(last, ...(kind === 'recursive' ? ['/'] : paths).map(request))
+      return [
+        { name: `${kind} watches`, setup: [...watching, ...sends(0, request('/a/b'))] },
+        { name: `${kind} watches of a disconnected client`, setup: [...watching, away] },
+        {
+          name: `${kind} watches that missed unreadable changes`,
+          catalogue: 'none',
+          setup: [...watching, away, ...missed, ...sends(0, setAcl('/a/b', onlyFor(alice)))],
+        },
+      ]
+    }),
+    {
+      name: 'watches of all kinds',
+      setup: [...sends(0, setData('/a/b'), ...allKinds), ...sends(last, ...allKinds)],
+    },
+  ]
+}
+
+function withAcls(
+  paths: readonly string[],
+  { acls = [], identities = [] }: Samples,
+  last: number,
+): readonly Addition[] {
+  const watching = sends(
+    last,
+    addWatch('/', AddWatchMode.persistentRecursive),
+    addWatch('/a/b', AddWatchMode.persistent),
+  )
+  const scene = (path: string, acl: readonly Acl[], identity?: Id): Addition => ({
+    name: `${path} has ${formatAcl(acl)}${identity ? `, and client 1 is ${identity.scheme}:${identity.id}` : ''}`,
+    identities: identity ? [identity] : [],
+    setup: [...sends(0, setAcl(path, acl)), ...watching],
+  })
+  const lacking = [Perms.READ, Perms.WRITE, Perms.CREATE, Perms.DELETE, Perms.ADMIN].map((perm) =>
+    forAnyone(Perms.ALL & ~perm),
+  )
+  const byAddress = [
+    { perms: Perms.READ, id: { scheme: 'ip', id: '127.0.0.0/8' } },
+    ...onlyFor({ scheme: 'ip', id: '10.0.0.1' }),
+    ...onlyFor(alice),
+  ]
+  return [
+    ...paths.flatMap((path) => [...lacking, onlyFor(alice), ...acls].map((acl) => scene(path, acl))),
+    scene('/', forAnyone(Perms.READ)),
+    scene('/a/b', byAddress),
+    scene('/a/b', onlyFor(alice), { scheme: 'super', id: '' }),
+    ...[alice, ...identities].flatMap((identity) =>
+      [onlyFor(alice), onlyFor(identity), ...acls].map((acl) => scene('/a/b', acl, identity)),
+    ),
+  ]
+}
+
+const quota = '/zookeeper/quota/a'
+
+const withOtherSettings: readonly Addition[] = [
+  {
+    name: "the default settings of zoospec's server",
+    settings: defaultSettings,
+    setup: sends(0, addWatch('/a/b', AddWatchMode.persistent), setAcl('/a', onlyFor(alice))),
+    catalogue: 'all',
+  },
+  { name: 'skipACL', settings: { skipAcl: true }, setup: sends(0, setAcl('/a/b', onlyFor(alice))) },
+  {
+    name: '/a has used up its hard quota',
+    settings: { enforceQuota: true },
+    setup: sends(
+      0,
+      create(quota),
+      { ...create(`${quota}/zookeeper_limits`), data: bytes('countHardLimit=5,byteHardLimit=10') },
+      create(`${quota}/zookeeper_stats`),
+    ),
+  },
+  { name: 'enforced authentication', settings: { enforcedSchemes: ['digest'] }, identities: [alice] },
+]

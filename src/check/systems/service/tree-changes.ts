@@ -1,0 +1,34 @@
+/** Finds what a step changed by comparing two trees. A variant's own list of changes may be wrong. */
+import { parentOf } from '../../../../spec/tree/paths.js'
+import { countName, quotaFor } from '../../../../spec/tree/quota.js'
+import type { Change, Tree, Znode, ZnodeChange } from '../../../../spec/tree/tree-types.js'
+import { isSameValue } from '../../../core/machine/same-value.js'
+
+export function findChanges(before: Tree, after: Tree): readonly ZnodeChange[] {
+  if (before === after) return []
+  const changes: ZnodeChange[] = []
+  const parents = new Set<string | undefined>()
+  for (const path of new Set([...before.keys(), ...after.keys()])) {
+    const [was, is] = [before.get(path), after.get(path)]
+    if (was === is) continue
+    const add = (type: Change['type'], { acl }: Znode) => changes.push({ type, path, acl })
+    if (was !== undefined && is?.czxid === was.czxid) {
+      if (isWritten(path, was, is)) add('dataChanged', was)
+      // A child that came and went within the step shows only here.
+      if (is.cversion !== was.cversion) parents.add(path)
+      continue
+    }
+    if (was !== undefined) add('deleted', was)
+    if (is !== undefined) add('created', is)
+    parents.add(parentOf(path))
+  }
+  for (const path of parents) {
+    const parent = path === undefined ? undefined : (before.get(path) ?? after.get(path))
+    if (parent !== undefined) changes.push({ type: 'childrenChanged', path: path!, acl: parent.acl })
+  }
+  return changes
+}
+
+/** The counts of a quota change without a write (TREE-93). */
+const isWritten = (path: string, was: Znode, is: Znode): boolean =>
+  was.version !== is.version || (!isSameValue(was.data, is.data) && quotaFor(path, countName) === undefined)

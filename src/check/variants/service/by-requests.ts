@@ -1,0 +1,36 @@
+/** Lets the service serve a variant's new requests as it serves the spec's reads and writes. */
+import { named } from '../../../../spec/notation/named.js'
+import { waitsToOwn } from '../../../../spec/service/local-sessions.js'
+import { isWrite, next } from '../../../../spec/service/serve-requests.js'
+import type { ServiceEvent } from '../../../../spec/service/service-events.js'
+import type { ServiceMachine } from '../../../../spec/service/service-machine.js'
+import type { Service } from '../../../../spec/service/service-state.js'
+import type { Submodels } from '../../../../spec/service/submodels.js'
+import { type NewRequests, withNewRequests } from '../../../../spec/variants/new-requests.js'
+import type { Request } from '../../../../spec/vocabulary/index.js'
+
+export function submodelsWithRequests<W>(
+  submodels: Submodels<W>,
+  requests: NewRequests | undefined,
+): Submodels<W> {
+  if (requests === undefined) return submodels
+  const asWatching = (request: Request) =>
+    ({ ...request, op: requests[request.op]?.watchesLike ?? request.op }) as Request
+  return {
+    ...submodels,
+    evaluate: withNewRequests(submodels.evaluate, requests),
+    watch: (watches, connection, request, ...rest) =>
+      submodels.watch(watches, connection, asWatching(request), ...rest),
+  }
+}
+
+/** The machine takes every other request for a read. */
+export function withNewWrites(machine: ServiceMachine, requests: NewRequests | undefined): ServiceMachine {
+  if (requests === undefined) return machine
+  const { when } = named<Service, ServiceEvent>()
+  const isAnyWrite = when<'serve'>((service, event) => {
+    const added = requests[next(service, event.connection)?.request.op ?? '']
+    return added ? added.kind === 'write' : isWrite(service, event) && !waitsToOwn(service, event.connection)
+  })
+  return machine.provide({ guards: { isWrite: isAnyWrite } })
+}
