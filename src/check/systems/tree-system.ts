@@ -5,7 +5,14 @@
 import { apacheSettings as settings } from '../../../spec/tree/default-settings.js'
 import { treeInvariants, treeStepInvariants } from '../../../spec/tree/tree-invariants.js'
 import { closeSession, evaluate, reapable } from '../../../spec/tree/tree-model.js'
-import type { Evaluation, Reaping, Requester, Settings, Tree } from '../../../spec/tree/tree-types.js'
+import type {
+  Evaluate,
+  Evaluation,
+  Reaping,
+  Requester,
+  Settings,
+  Tree,
+} from '../../../spec/tree/tree-types.js'
 import { isNewRequest, withNewRequests } from '../../../spec/variants/new-requests.js'
 import type { Operation, Step } from '../../../spec/variants/step-invariants.js'
 import type { Variant } from '../../../spec/variants/variant.js'
@@ -26,6 +33,7 @@ import {
   violationsOf,
 } from './statements.js'
 import { formatNodes, formatRequest } from './tree/format-tree.js'
+import { newRequestChecker, newRequestStatements } from './tree/new-request-checks.js'
 import { decodeTree, encodeTree, session, type TreeNode } from './tree/plain-tree.js'
 import { sameDecision, treeDifferences } from './tree/tree-differences.js'
 import { basicRequests, declaredRequests, furtherRequests, isRead } from './tree/tree-requests.js'
@@ -72,6 +80,7 @@ const statements: readonly Statement[] = [
   ...treeStepInvariants,
   nothingLeft,
   takesEffect,
+  ...newRequestStatements,
 ]
 
 /** The model within bounds, with the spec's machine or a variant's. */
@@ -90,6 +99,7 @@ export function tree(
   const letters = [...usual, ...furtherRequests]
   const senders = [{}, ...(variant?.samples?.identities ?? []).map((identity) => ({ identity }))]
   const ownInvariants = (variant?.stepInvariants ?? []).filter((each) => each.model === 'tree')
+  const checkNew = newRequestChecker(variant)
   const isNew = ({ request }: Served) => request !== undefined && isNewRequest(request, variant?.requests)
 
   function serve({ nodes }: TreeState, action: TreeAction): Served {
@@ -118,15 +128,16 @@ export function tree(
     }
   }
 
-  function differences({ nodes }: TreeState, served: Served): readonly Broken[] {
+  function checkRequest({ nodes }: TreeState, served: Served): readonly Broken[] {
     const { before, request, identity, after } = served
     if (request === undefined) return []
+    const asked: Parameters<Evaluate> = [before, request, clientWith(identity), at, settings]
     if (isNew(served)) {
       coverage.serveNew(request.op, after.err === ErrorCode.Ok)
-      return []
+      return checkNew(asked, after)
     }
     const example = () => `${formatServed(served)}, on ${formatNodes(nodes) || 'an empty tree'}`
-    return treeDifferences(sides, [before, request, clientWith(identity), at, settings], after, example)
+    return treeDifferences(sides, asked, after, example)
   }
 
   return {
@@ -162,7 +173,7 @@ export function tree(
         nodes: served.after.tree === served.before ? state.nodes : encodeTree(served.after.tree),
         left: isFree ? state.left : state.left - 1,
         broken: [
-          ...differences(state, served),
+          ...checkRequest(state, served),
           ...violations(served),
           ...ownViolations(ownInvariants, stepSeen(served)),
         ],

@@ -19,6 +19,6 @@ test('a step changes the connection that it names, and the path replays', async 
   const [, name] = /^(connection \d)/.exec(watch!.text)!
   t.true(watch!.changes.some(({ what }) => what === name))
   t.is(loss!.text, `${name} is lost`)
-  t.regex(counterexample.violation.found, new RegExp(`: ${name} is lost: data standard`))
+  t.is(counterexample.violation.found, `${name} is lost`)
   t.regex(JSON.stringify(counterexample.end?.[name!]), /data standard/)
 })

@@ -3,6 +3,7 @@
 import test from 'ava'
 import * as checks from '../../../spec/tree/checks.js'
 import type { treeMachine } from '../../../spec/tree/tree-machine.js'
+import { evaluate } from '../../../spec/tree/tree-model.js'
 import { deleted } from '../../../spec/tree/writes.js'
 import { add, chain, newRequest, patch, provide } from '../../../spec/variants/index.js'
 import type { Variant } from '../../../spec/variants/variant.js'
@@ -122,6 +123,23 @@ test('TREE-12: a new request is checked against the invariants of the tree', asy
   })
   t.is(await judge('tree', { requests: { drop: careful } }), 'holds')
   t.is(await judge('tree', { requests: { drop: careless } }), 'TREE-12')
+})
+
+test('TREE-57, WATCHER-31: a new write needs its permission, and fires watches', async (t) => {
+  const write = { op: 'setData', path: '/a', data: null, version: -1 } as const
+  const unchecked = newRequest({
+    kind: 'write',
+    samples: [{}],
+    evaluate: (tree, _, { by, at, settings }) =>
+      evaluate(tree, write, by, at, { ...settings, skipAcl: true }),
+  })
+  const silent = newRequest({
+    kind: 'write',
+    samples: [{}],
+    evaluate: (tree, _, { run }) => ({ ...run(tree, write), changes: [] }),
+  })
+  t.is(await judge('tree', { requests: { clear: unchecked } }), 'TREE-57')
+  t.is(await judge('tree', { requests: { clear: silent } }), 'WATCHER-31')
 })
 
 test('an invariant over a step sees the samples of the variant', async (t) => {

@@ -142,7 +142,7 @@ export class CheckedService {
     const isRead = this.variant?.requests?.[served.request.op]?.kind === 'read'
     const accesses = [
       ...findWrites(taken, served, changes),
-      ...(isNew ? findReads(taken, served, isRead) : []),
+      ...(isNew ? findReads(taken, served, replyIn(taken.after), isRead) : []),
     ]
     return [...broken, ...checkPermissions(taken, served, accesses, this.withAcl(taken.before.settings))]
   }

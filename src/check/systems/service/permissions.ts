@@ -3,11 +3,11 @@ import { permits } from '../../../../spec/acl/acl-model.js'
 import { sessionOf } from '../../../../spec/tree/owners.js'
 import { parentOf } from '../../../../spec/tree/paths.js'
 import type { Change, Settings, Tree } from '../../../../spec/tree/tree-types.js'
-import { ErrorCode, Perms } from '../../../../spec/vocabulary/index.js'
+import { ErrorCode, Perms, type Reply, type SessionId } from '../../../../spec/vocabulary/index.js'
 import { isSameValue } from '../../../core/machine/same-value.js'
 import { formatAcl, formatPerms } from '../format-codes.js'
 import { type Broken, statement } from '../statements.js'
-import { replyIn, type Served, type Taken } from './taken.js'
+import type { Served } from './taken.js'
 
 const needs = {
   creates: { perms: Perms.CREATE, ...statement('TREE-36', 'a creation needs CREATE on the parent') },
@@ -23,12 +23,18 @@ const needs = {
 
 export const permissionStatements = Object.values(needs)
 
+/** The part of a step that the model `tree` has too. */
+interface TreeStep {
+  readonly before: { readonly tree: Tree; readonly settings: Settings }
+  readonly after: { readonly tree: Tree; readonly sessions: { has(id: SessionId): boolean } }
+}
+
 /** What a request does to a znode, and the znode whose ACL must permit that. */
 type Access = readonly [does: keyof typeof needs, path: string, guardedBy: string]
 
 /** @param settings those with which `permits` asks the variant's machine */
 export function checkPermissions(
-  { before, after }: Taken,
+  { before, after }: TreeStep,
   { request, by }: Served,
   accesses: readonly Access[],
   settings: Settings,
@@ -45,7 +51,7 @@ export function checkPermissions(
 }
 
 export function findWrites(
-  { before, after }: Taken,
+  { before, after }: TreeStep,
   { request, by }: Served,
   changes: readonly Change[],
 ): readonly Access[] {
@@ -74,11 +80,11 @@ export function findWrites(
 
 /** The znodes whose data or name is in the reply to a new request, and wasn't in the request. */
 export function findReads(
-  { before, after }: Taken,
+  { before }: TreeStep,
   { request, by }: Served,
+  reply: Pick<Reply, 'err' | 'result'> | undefined,
   isRead: boolean,
 ): readonly Access[] {
-  const reply = replyIn(after)
   if (reply?.err !== ErrorCode.Ok) return []
   const [known, shown] = [contentOf(request), contentOf(reply.result)]
   const isRevealed = (content: string) => shown.has(content) && !known.has(content)

@@ -1,0 +1,41 @@
+/** The spec has no answer to a new request. So its permissions and events are checked against what it did to the tree. */
+import type { Evaluate, Evaluation } from '../../../../spec/tree/tree-types.js'
+import type { Variant } from '../../../../spec/variants/variant.js'
+import type { Request } from '../../../../spec/vocabulary/index.js'
+import { accessByMachines } from '../../variants/service/by-acl.js'
+import { checkPermissions, findReads, findWrites, permissionStatements } from '../service/permissions.js'
+import { findChanges } from '../service/tree-changes.js'
+import { type Broken, statement, type Statement } from '../statements.js'
+import { isRead } from './tree-requests.js'
+
+const firesWatches = statement('WATCHER-31', 'a change of data fires watches')
+
+export const newRequestStatements: readonly Statement[] = [...permissionStatements, firesWatches]
+
+export function newRequestChecker(variant: Variant | undefined) {
+  const { withAcl } = accessByMachines(variant, {})
+  return ([tree, request, by, , settings]: Parameters<Evaluate>, after: Evaluation): readonly Broken[] => {
+    const changes = findChanges(tree, after.tree)
+    // The invariant of TREE-41 covers creations and deletions.
+    const silent = changes
+      .filter(
+        ({ type, path }) =>
+          type === 'dataChanged' && !after.changes.some((each) => each.type === type && each.path === path),
+      )
+      .map(({ path }) => ({
+        ...firesWatches,
+        found: `${request.op} writes ${path}, and its changes lack that`,
+      }))
+    if (variant?.replaces?.includes('ACL-50')) return silent
+    const step = {
+      before: { tree, settings },
+      after: { tree: after.tree, sessions: new Set([by.sessionId]) },
+    }
+    const served = { request: request as Request, by }
+    const accesses = [
+      ...findWrites(step, served, changes),
+      ...findReads(step, served, after, isRead(served.request, variant)),
+    ]
+    return [...silent, ...checkPermissions(step, served, accesses, withAcl(settings))]
+  }
+}
