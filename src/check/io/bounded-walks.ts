@@ -14,6 +14,8 @@ export interface BoundedWalkOptions {
   /** The number of walks at each bounds. They are the first that `--walk` takes. */
   readonly walks: readonly number[]
   readonly guided?: boolean
+  /** The budget at each bounds. */
+  readonly maxSteps?: number
   readonly signal: AbortSignal
 }
 
@@ -23,10 +25,10 @@ const idleThreads: Worker[] = []
 /** Yields the result for each request in order. There are fewer if memory runs out, or a function never returns. */
 export async function* boundedWalks(
   requests: readonly ModelRequest[],
-  { walks, guided = false, signal }: BoundedWalkOptions,
+  { walks, guided = false, maxSteps = Infinity, signal }: BoundedWalkOptions,
 ): AsyncGenerator<ThreadWalks> {
   for (const [at, request] of requests.entries()) {
-    const options = { request, walks: walks[at]!, guided, seed: 1, depth: usualDepth }
+    const options = { request, walks: walks[at]!, guided, maxSteps, seed: 1, depth: usualDepth }
     const walked = signal.aborted
       ? undefined
       : await walkInThread({ source: sourceOf(request), options }, signal)

@@ -3,6 +3,7 @@ import type { Covered } from '../coverage/coverage.js'
 import { isExercised } from '../coverage/untested-parts.js'
 import type { CheckResult } from '../engine/check-result.js'
 import { type Bounds, flagsBeyond, isIncluded } from '../larger-bounds/raise-bounds.js'
+import type { SearchBudget } from '../larger-bounds/search-budget.js'
 import type { Counterexample, ModelRequest } from '../model/counterexample.js'
 import { InputError } from '../model/input-error.js'
 import type { ModelOption } from '../model/model-options.js'
@@ -17,6 +18,8 @@ export interface Probe {
   readonly walks: number
   /** Whether the walks are the pieces of a guided one. */
   readonly guided?: boolean
+  /** Whether the budget has ended the walks early. */
+  readonly isCut?: boolean
   readonly complete: boolean
   readonly covered: Covered
   readonly broken: Counterexample | null
@@ -46,12 +49,13 @@ export class Prober {
     private readonly request: ModelRequest,
     private readonly model: ModelOption,
     private readonly signal: AbortSignal,
+    private readonly budget: SearchBudget = { states: Infinity, walkSteps: Infinity },
   ) {}
 
   /** Explores the states of some bounds, up to the limit. */
   async explore(bounds: Bounds, { stop = this.signal, states = Infinity } = {}): Promise<Probe> {
     const signal = AbortSignal.any([this.signal, stop])
-    const options = { ...oneThread, states: Math.min(states, mostStates(bounds)) }
+    const options = { ...oneThread, states: Math.min(states, mostStates(bounds), this.budget.states) }
     const run = (at: Bounds) => this.on.runCheck({ ...this.request, bounds: at }, options, () => {}, signal)
     // A variant may tell servers apart only in larger ensembles. Symmetry fails or is refused there, and the variant isn't to blame.
     const plain = this.withoutReductions(bounds)
@@ -73,7 +77,13 @@ export class Prober {
     // Walks of more than five servers seldom meet a known state, and take five times as long.
     const walks = all.map(({ servers }) => (Number(servers) > 5 ? Math.ceil(usual / 5) : usual))
     const probes: Probe[] = []
-    for await (const { met, covered } of this.on.walkEach(requests, { walks, guided, signal })) {
+    const maxSteps = this.budget.walkSteps
+    for await (const { met, covered, isCut = false } of this.on.walkEach(requests, {
+      walks,
+      guided,
+      maxSteps,
+      signal,
+    })) {
       const [first] = met
       const taken = first === undefined ? walks[probes.length]! : first.walk + 1
       const broken = first?.counterexample ?? null
@@ -82,6 +92,7 @@ export class Prober {
         states: 0,
         walks: taken,
         guided,
+        isCut,
         complete: false,
         covered,
         broken,

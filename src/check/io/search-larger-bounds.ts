@@ -29,7 +29,7 @@ export function searchAbove(
   return search
 }
 
-/** Fewer states than this are not worth a start. */
+/** Fewer states than this are not worth a start, unless the budget is small. */
 const leastStates = 5000
 
 /** Explores the next bounds of a search, one after the other. */
@@ -47,7 +47,8 @@ export async function* exploreLargerBounds(
   for (let left = states; !ends.aborted;) {
     // Half of what is left: the first bounds matter most, and the others still get a share.
     const most = Math.ceil(left / 2)
-    const larger = most < leastStates ? null : search.next((until - performance.now()) / 1000)
+    const larger =
+      most < Math.min(leastStates, states / 8) ? null : search.next((until - performance.now()) / 1000)
     if (larger === null) return
     const above = { ...request, bounds: larger.bounds }
     const result = await on.runCheck(above, { ...options, states: most }, onProgress, ends)

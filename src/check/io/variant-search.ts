@@ -22,6 +22,7 @@ import {
 } from '../larger-bounds/demanded-bounds.js'
 import { type Bounds, boundsAbove, flagsBeyond, keyOfBounds } from '../larger-bounds/raise-bounds.js'
 import type { Ahead, Difference, ExploredCorner } from '../larger-bounds/reached-bounds.js'
+import { budgetFor, type SearchBudget } from '../larger-bounds/search-budget.js'
 import type { Engine } from './engine.js'
 import { firstWalks, mostServers, oneThread, type Probe, probeOf, Prober } from './prober.js'
 import { type CompleteRun, exploreLargerBounds, searchAbove } from './search-larger-bounds.js'
@@ -70,6 +71,7 @@ export async function searchBeyond(
 export class VariantSearch {
   private readonly probes: Probe[] = []
   private readonly taken = new Set<string>()
+  private readonly budget: SearchBudget
   private readonly prober: Prober
   private readonly corners: readonly Corner[]
   private readonly next: readonly Bounds[]
@@ -80,10 +82,11 @@ export class VariantSearch {
     private readonly options: SearchOptions,
   ) {
     const { request, model, result } = run
-    this.prober = new Prober(on, request, model, options.signal)
     // Walks can't check a goal, and a goal may need the writes or servers that a corner leaves out.
     this.corners = 'goal' in request.bounds ? [] : cornersAround(request.bounds, model)
     this.next = options.isBrief ? [] : boundsToWalk(request.bounds, model, result.covered)
+    this.budget = budgetFor(model.name, result, this.next.length)
+    this.prober = new Prober(on, request, model, options.signal, this.budget)
   }
 
   get hasViolation(): boolean {
@@ -139,6 +142,7 @@ export class VariantSearch {
       explored: searched.flatMap(({ bounds, complete }) => (complete ? [bounds] : [])),
       begun: searched.flatMap(({ bounds, complete }) => (complete ? [] : [bounds])),
       corners: this.rankCorners().flatMap(({ bounds }) => summarize(bounds, this.probesAt(bounds))),
+      ...(this.budget.states === Infinity ? {} : { overBudget: this.findOverBudget() }),
       broken: least?.broken ?? null,
       ...(least === undefined ? {} : { repeat: prober.flagsFor(least) }),
     }
@@ -153,6 +157,11 @@ export class VariantSearch {
     if (!isBroken(difference)) return { ahead, exercise: { bounds: difference.bounds }, tried: [] }
     const late = await prober.fewestFlags(difference)
     return { ahead: { ...ahead, broken: late.broken, repeat: prober.flagsFor(late) } }
+  }
+
+  private findOverBudget(): NonNullable<Ahead['overBudget']> {
+    const open = this.next.filter((bounds) => !this.probesAt(bounds).some(({ complete }) => complete))
+    return { states: open, walks: open.filter((bounds) => this.probesAt(bounds).some(({ isCut }) => isCut)) }
   }
 
   private glance(): readonly Task[] {
@@ -177,7 +186,7 @@ export class VariantSearch {
     const all = this.everywhere.toSorted((a, b) => serversIn(a) - serversIn(b))
     const unfinished = all.filter((bounds) => !this.probesAt(bounds).some(({ complete }) => complete))
     const unwalked = unfinished.filter((bounds) =>
-      this.probesAt(bounds).every(({ walks }) => walks < firstWalks),
+      this.probesAt(bounds).every(({ walks, isCut }) => walks < firstWalks && !isCut),
     )
     const isOpen = this.hasUnexercisedPart()
     // A leader of many learners has so many states that a guided walk never gets far.
@@ -239,7 +248,7 @@ export class VariantSearch {
     const { on, run } = this
     const probes: Probe[] = []
     // As many states at all next bounds together as the run had, within limits.
-    const deadline = { states: Math.min(400_000, Math.max(50_000, run.result.distinct)) }
+    const deadline = { states: Math.min(400_000, this.budget.states, Math.max(50_000, run.result.distinct)) }
     const search = searchAbove(run, this.rankNext())
     const signal = AbortSignal.any([this.options.signal, stop])
     const explored = exploreLargerBounds(on, run.request, search, deadline, oneThread, signal)

@@ -32,6 +32,8 @@ interface WalkOptions {
   readonly seed: number
   /** How many walks. */
   readonly walks: number
+  /** No further walk begins once a thread has generated so many states (no limit). */
+  readonly maxSteps?: number
   /** Steps of a walk. */
   readonly depth: number
   /** Whether the walks are the pieces of one guided walk. It takes one thread. */
@@ -76,6 +78,8 @@ interface WalkResult {
 /** What a thread's walks came to. */
 export interface ThreadWalks {
   readonly met: readonly MetByWalk[]
+  /** Whether `maxSteps` has ended them. */
+  readonly isCut?: boolean
   readonly covered: Covered
   readonly walked: WalkedSteps
 }
@@ -177,7 +181,7 @@ export async function takeWalks(
   start: Omit<WalkStart, 'task' | 'source'>,
 ): Promise<ThreadWalks> {
   const { options, shared, stride, thread } = start
-  const { walks, first = 0, maxViolations = 1 } = options
+  const { walks, first = 0, maxViolations = 1, maxSteps = Infinity } = options
   const rare = options.earlier && new RareSteps(space, options.earlier)
   const walker = options.guided
     ? new GuidedWalker(space, options.seed)
@@ -189,11 +193,17 @@ export async function takeWalks(
     shared.counts[counterAt(thread, 0)] = walker.generated
     shared.counts[counterAt(thread, 1)]!++
     if (met.size >= maxViolations) stopAll(shared)
+    if (walker.generated >= maxSteps) break
     if (performance.now() < turnEnds) continue
     await new Promise<void>((resolve) => setImmediate(resolve))
     turnEnds = performance.now() + turn
   }
-  return { met: [...met.values()], covered: space.coverage(), walked: rare?.walked() ?? {} }
+  return {
+    met: [...met.values()],
+    covered: space.coverage(),
+    walked: rare?.walked() ?? {},
+    isCut: walker.generated >= maxSteps,
+  }
 }
 
 /** The first of those that break the same thing, by the number of the walk. */

@@ -23,8 +23,8 @@ export function formatBeyond({ leftOut, next }: Beyond, bounds: Bounds): Rows {
 const formatEstimate = ({ states, seconds }: Estimated): string =>
   `about ${amount(Number(states.toPrecision(1)))} states, ${duration(seconds)}`
 
-/** The row `beyond`. */
-export function formatAhead({ tried, explored, begun, broken }: Ahead, from: Bounds): Rows {
+/** The rows `beyond` and `budget`. */
+export function formatAhead({ tried, explored, begun, broken, overBudget }: Ahead, from: Bounds): Rows {
   if (broken !== null || tried.length + explored.length + begun.length === 0) return []
   const searched = [
     ...(explored.length === 0 ? [] : [`at ${flagsOfAll(explored, from)}`]),
@@ -34,7 +34,13 @@ export function formatAhead({ tried, explored, begun, broken }: Ahead, from: Bou
     searched.length === 0
       ? 'random walks at larger bounds found no violation'
       : `no violation ${searched.join(', ')}, nor in random walks at larger bounds`
-  return [['beyond', nothing]]
+  if (!overBudget?.states.length) return [['beyond', nothing]]
+  const walks = overBudget.walks.length === 0 ? '' : `, and walks at ${overBudget.walks.length} of these`
+  const left = `left out states at ${flagsOfAll(overBudget.states, from)}${walks}. These flags, or --raise-bounds, explore them`
+  return [
+    ['beyond', nothing],
+    ['budget', left],
+  ]
 }
 
 const flagsOfAll = (all: readonly Bounds[], from: Bounds): string =>

@@ -38,6 +38,8 @@ export interface Ahead {
   /** Bounds of which only the first states were explored. */
   readonly begun: readonly Bounds[]
   readonly corners: readonly ExploredCorner[]
+  /** For a search with a budget: the bounds at which it has left out states, and those with fewer walks than usual. */
+  readonly overBudget?: { readonly states: readonly Bounds[]; readonly walks: readonly Bounds[] }
   readonly broken: Counterexample | null
   /** The flags that repeat the violation, when they are added to the command. */
   readonly repeat?: string

@@ -10,6 +10,9 @@ import { defaultsOf } from '../../../src/check/model/model-options.js'
 import { engine, type Engine } from '../../../src/check/io/engine.js'
 import { searchBeyond } from '../../../src/check/io/variant-search.js'
 import { oneThread } from '../../../src/check/io/prober.js'
+import { spaceOf } from '../../../src/check/io/requested-space.js'
+import { walk } from '../../../src/check/io/walk-space.js'
+import { formatAhead } from '../../../src/check/larger-bounds/format-larger-bounds.js'
 import { smallEngine } from '../../support/small-engine.js'
 
 const modelNamed = (name: string) => engine.models.find((model) => model.name === name)!
@@ -118,4 +121,36 @@ test('limits count states, so that a busy machine and more workers reach the sam
     [25_000, 12_500, 6250],
   )
   t.deepEqual(await search(() => true, { workers: 2 }), alone)
+})
+
+test('a model with costly steps has a budget, and the summary names what it left out', async (t) => {
+  const never = new AbortController().signal
+  const quiet = await smallEngine().runCheck({ model: 'quiet', bounds: {} }, oneThread, () => {}, never)
+  const result = { ...quiet, generated: 2000, distinct: 100 }
+  let steps = 0
+  const on: Engine = {
+    ...smallEngine(),
+    async *walkEach(_, { maxSteps }) {
+      steps += maxSteps!
+      yield { met: [], walked: {}, covered: result.covered, isCut: true }
+    },
+    async runCheck(_, { states }) {
+      steps += 20 * states!
+      return { ...result, distinct: states!, exhausted: false }
+    },
+  }
+  const model = modelNamed('watcher')
+  const request = { model: 'watcher', bounds: defaultsOf(model) }
+  const { ahead } = await searchBeyond(on, { request, model, result }, { workers: 1, signal: never })
+  t.true(steps > 10_000 && steps < 300_000, `${steps} steps`)
+  t.regex(
+    formatAhead(ahead, request.bounds).at(-1)!.join(' '),
+    /^budget left out states at .*--paths \d.*, and walks at/,
+  )
+})
+
+test('walks end when their budget is used up', async (t) => {
+  const request = { model: 'wire', bounds: defaultsOf(modelNamed('wire')) }
+  const options = { request, seed: 1, walks: 1000, depth: 10, maxSteps: 1 }
+  t.is((await walk(await spaceOf(request), options)).walks, 1)
 })

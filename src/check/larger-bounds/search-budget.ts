@@ -1,0 +1,32 @@
+/**
+ * The budget of a search at larger bounds. It counts steps, so that a busy machine reaches the same verdict.
+ * The models of ensembles have none: they cache their steps, and their corners are chosen by cost.
+ */
+import type { CheckResult } from '../engine/check-result.js'
+
+/** About 20 s of one core for each model. A variant has two or three of these models. */
+const maxSteps: Readonly<Record<string, number>> = {
+  acl: 100_000,
+  lease: 200_000,
+  service: 100_000,
+  session: 200_000,
+  tree: 100_000,
+  watcher: 100_000,
+}
+
+/** The passes `glance` and `wide` walk at each of the next bounds up to three times. */
+const walksPerBounds = 3
+
+export interface SearchBudget {
+  /** Distinct states at all next bounds together. */
+  readonly states: number
+  /** Generated steps, for each probe by walks. */
+  readonly walkSteps: number
+}
+
+/** Half of the steps go to exploration, and half to walks. @param own the run at the variant's own bounds @param places the number of next bounds */
+export function budgetFor(model: string, own: CheckResult, places: number): SearchBudget {
+  const half = (maxSteps[model] ?? Infinity) / 2
+  const stepsPerState = Math.max(1, own.generated / Math.max(1, own.distinct))
+  return { states: Math.ceil(half / stepsPerState), walkSteps: half / (walksPerBounds * Math.max(1, places)) }
+}
