@@ -42,7 +42,10 @@ export function mutantsOf(machine: AnyStateMachine): readonly SpecMutant[] {
     const times = found.filter(({ id }) => id === plain || id.startsWith(`${plain}~`)).length
     const id = times === 0 ? plain : `${plain}~${times + 1}`
     const variant: Variant = {
-      id: id.toLowerCase().replace(/[^a-z0-9]+/g, '-'),
+      id: id
+        .toLowerCase()
+        .match(/[a-z0-9]+/g)!
+        .join('-'),
       title: `${machine.id}, ${place}: ${description}`,
       forbidden: [],
       bounds: {},
