@@ -243,11 +243,6 @@ export const survivors: readonly Survivor[] = [
     'session/attached.LEARNER_SILENT/remove',
     'session/detached.LEARNER_SILENT/remove',
   ),
-  ...because('liveness only', 'a session whose leader never changes has fewer faults')(
-    'session/attached.NEW_LEADER/remove',
-    'session/detached.NEW_LEADER/remove',
-    'session/closing.NEW_LEADER/remove',
-  ),
 
   // Server
   ...because('equivalent', 'a restart loads the tree from disk, whatever is in memory')(

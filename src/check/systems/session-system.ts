@@ -117,10 +117,16 @@ export function session(
     return machine.step(value, context, eventOf(action, epoch + state.phase))
   }
 
-  /** The spec's step with what a client or the network does, for a machine that ignores it. */
+  /** The spec's step with what a client, the network or a new leader does, for a machine that ignores it. */
   function ignored(state: SessionState, action: SessionStep) {
-    if (!isChanged || !outside.includes(action.kind)) return null
+    if (!isChanged) return null
     const before = machineState(state, action.session)
+    // The transitions for a new leader lead to `detached`: a variant that removes this state loses them, and added states have none.
+    const isFailover =
+      action.kind === 'new leader' &&
+      before.value in sessionMachine.states &&
+      machine.values.includes('detached')
+    if (!isFailover && !outside.includes(action.kind)) return null
     // An added state without a connection need not expect requests, only handshakes.
     const isQuiet = !(before.value in sessionMachine.states) && before.context.connection === null
     return isQuiet && action.kind !== 'renew'

@@ -37,6 +37,14 @@ test('SESSION-72: a new leader that keeps the old deadline is found', async (t) 
   t.regex(violations[0]!.steps.at(-1)!.text, /^a new leader/)
 })
 
+test('SESSION-72: a session that ignores a new leader is found', async (t) => {
+  for (const state of ['attached', 'detached', 'closing']) {
+    const change = patch({ states: { [state]: { on: { NEW_LEADER: null } } } })
+    const { violations } = await explore(session({ sessions: 1 }, variantOf('session', change)))
+    t.regex(violations[0]!.steps.at(-1)!.text, /^a new leader/, state)
+  }
+})
+
 test('SESSION-55: a session that one silent learner ends is found', async (t) => {
   const [rule, , steps] = await firstBroken(session({ sessions: 1 }, silentLearner))
   t.deepEqual([rule, steps], ['SESSION-83', 3])
