@@ -26,7 +26,7 @@ export interface Trial {
   readonly replaced: string
   readonly outcome: Outcome
   /** A program whose clients can tell the mutant from the spec. */
-  readonly program: Program | undefined
+  readonly program: Program
 }
 
 const allMutants = specMachines
@@ -34,7 +34,7 @@ const allMutants = specMachines
   .flatMap(mutantsOf)
 
 /** Draws from each subsystem in turn, while it has mutants left. */
-export function chooseMutants(count: number, seed: number): readonly SpecMutant[] {
+export function shuffleMutants(seed: number): readonly SpecMutant[] {
   const random = new Random(seed)
   const pools = Object.values(subsystems).map((ids) =>
     allMutants.filter(({ machine }) => ids.includes(machine)),
@@ -42,7 +42,7 @@ export function chooseMutants(count: number, seed: number): readonly SpecMutant[
   const chosen: SpecMutant[] = []
   while (pools.some((pool) => pool.length > 0))
     for (const pool of pools) chosen.push(...pool.splice(random.below(pool.length), 1))
-  return chosen.slice(0, count)
+  return chosen
 }
 
 /** The generated files of variants call this. */
@@ -50,8 +50,7 @@ export function mutantVariant(id: string, replaced: string): Variant {
   return { ...allMutants.find((each) => each.id === id)!.variant, replaces: [replaced] }
 }
 
-export const isFalseHolds = ({ outcome, program }: Trial): boolean =>
-  outcome === 'holds' && program !== undefined
+const programs = 300
 
 export class MutantTrials {
   private readonly expected: ReadonlyMap<Program, ReturnType<typeof runProgram>>
@@ -60,13 +59,13 @@ export class MutantTrials {
   constructor(
     private readonly folder: string,
     private readonly seed: number,
-    programs = 300,
   ) {
     const spec = steady(serviceMachine)
     this.expected = new Map(generatePrograms(programs, seed).map((each) => [each, runProgram(spec, each)]))
   }
 
-  async run(mutant: SpecMutant): Promise<Trial> {
+  /** Null if no program notices the mutant. Then no verdict is provably false, and a check that holds takes long. */
+  async run(mutant: SpecMutant): Promise<Trial | null> {
     const related = new Set(mutant.rules)
     const { machine } = variedService(mutant.variant, {
       onDifference({ difference }) {
@@ -76,6 +75,7 @@ export class MutantTrials {
     })
     const step = steady(machine)
     const program = [...this.expected.keys()].find((each) => this.isNoticed(step, each))
+    if (program === undefined) return null
     const replaced = this.chooseUnrelated(mutant, related)
     const file = join(this.folder, `${mutant.variant.id}.mjs`)
     writeFileSync(
