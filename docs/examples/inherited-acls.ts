@@ -4,18 +4,19 @@ import type { Case } from 'zoospec/spec/tree/checks'
 import { parentOf } from 'zoospec/spec/tree/paths'
 import type { TreeContext, TreeEvent } from 'zoospec/spec/tree/tree-machine'
 import type { Acl } from 'zoospec/spec/vocabulary/index'
-import { defineVariant, provide } from 'zoospec/variant'
+import { bring, chain, defineVariant, patch } from 'zoospec/variant'
 
 const { does } = named<TreeContext, TreeEvent>()
 
-/** The machine checks and applies the request that its action `keepRequest` stores. */
+/** The machine checks and applies the request that it stores. Its first transition is for creations. */
 export function inheriting(inherit: (ofParent: readonly Acl[]) => readonly Acl[]) {
   const rewrite = ({ request, tree }: Case) => {
     if (!('flags' in request) || request.acl?.length !== 0) return request
     return { ...request, acl: inherit(tree.get(parentOf(request.path) ?? '')?.acl ?? []) }
   }
-  const keepRequest = does((_, { asked }) => ({ asked: { ...asked, request: rewrite(asked) } }))
-  return provide({ actions: { keepRequest } })
+  const keepCreation = does((_, { asked }) => ({ asked: { ...asked, request: rewrite(asked) } }))
+  const on = { REQUEST: { '#1': { actions: 'keepCreation' } } }
+  return chain(bring({ actions: { keepCreation } }), patch({ states: { asked: { on } } }))
 }
 
 const anyoneCreates = { perms: 4, id: { scheme: 'world', id: 'anyone' } }

@@ -45,6 +45,10 @@ export function formatDifferences(
     judgementLines(variant, at === 0 ? '-' : '+', look),
   )
   const quorums = quorumLines(before.variant, after.variant, look)
+  const requests = [
+    ...requestLines(before.variant, '-').map(paint.bad),
+    ...requestLines(after.variant, '+').map(paint.good),
+  ]
   const lines = [
     ...changed.flatMap((machine) => [...machineLines(machine, look), '']),
     ...(rules.length > 0
@@ -53,9 +57,10 @@ export function formatDifferences(
     ...(files.length > 0
       ? [paint.strong('files'), ...files.map((file) => `  ${paint.old('~')} ${file}`), '']
       : []),
+    ...(requests.length > 0 ? [paint.strong('requests'), ...requests, ''] : []),
     ...(judged.length > 0 ? [paint.strong('invariants'), ...judged, ''] : []),
     ...(quorums.length > 0 ? [paint.strong('quorums'), ...quorums, ''] : []),
-    ...(changed.length + rules.length + files.length + judged.length + quorums.length === 0
+    ...([changed, rules, files, requests, judged, quorums].every(({ length }) => length === 0)
       ? ['nothing differs', '']
       : []),
   ]
@@ -65,6 +70,13 @@ export function formatDifferences(
 /** A function's source, with a mark before its first line. */
 const block = (mark: string, text: string): string[] =>
   linesOf(text).map((line, at) => `      ${at === 0 ? mark : ' '} ${line}`)
+
+/** The requests that a variant adds. */
+const requestLines = (variant: Variant | undefined, sign: '-' | '+'): string[] =>
+  Object.entries(variant?.requests ?? {}).flatMap(([op, { kind, evaluate }]) => [
+    `  ${sign} ${op}, a ${kind}`,
+    ...(evaluate ? block(' ', sourceOf(evaluate)) : []),
+  ])
 
 /** The quorums of both versions. */
 function quorumLines(before: Variant | undefined, after: Variant | undefined, { paint }: Look): string[] {
@@ -83,7 +95,7 @@ function quorumLines(before: Variant | undefined, after: Variant | undefined, { 
 function judgementLines(variant: Variant | undefined, sign: '-' | '+', { paint }: Look): string[] {
   const [own, other] = sign === '+' ? [paint.good, paint.bad] : [paint.bad, paint.good]
   return [
-    ...(variant?.invariants ?? []).map(
+    ...[...(variant?.invariants ?? []), ...(variant?.stepInvariants ?? [])].map(
       ({ model, rule, name }) => `  ${own(sign)} ${paint.rule(rule)}  ${name} (${model})`,
     ),
     ...(variant?.replaces ?? []).map(

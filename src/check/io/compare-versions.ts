@@ -3,6 +3,7 @@ import { spawn } from 'node:child_process'
 import { join } from 'node:path'
 import type { CheckOptions, Engine } from './engine.js'
 import type { ModelRequest } from '../model/counterexample.js'
+import { withFinalPass, withinFinalPass } from '../model/final-pass.js'
 import { defaultsOf, type ModelOption, modelsFor } from '../model/model-options.js'
 import type { VersionComparison } from '../diff/format-comparison.js'
 import type { CheckResult, Progress } from '../engine/check-result.js'
@@ -26,13 +27,18 @@ function requestsOf(
     named === null
       ? modelsFor(models, changed, Object.keys(shown))
       : models.filter(({ name }) => named.includes(name))
-  return asked.map(({ name, bounds }) => ({
+  const all = versions.reduce(
+    (chosen, { variant }) => (variant ? withFinalPass(chosen, variant, models) : chosen),
+    asked,
+  )
+  const requests = all.map(({ name, bounds }) => ({
     model: name,
     bounds: {
       ...defaultsOf({ bounds }),
       ...Object.fromEntries(Object.entries(shown).filter(([bound]) => Object.hasOwn(bounds, bound))),
     },
   }))
+  return requests.map((request) => withinFinalPass(request, asked, models))
 }
 
 export async function compareVersions(

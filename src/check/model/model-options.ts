@@ -73,9 +73,6 @@ export interface ModelOption {
 export const runs = ({ machines, alsoRuns = [] }: ModelOption, machine: string): boolean =>
   machines.includes(machine) || alsoRuns.includes(machine)
 
-export const isFinalPass = (model: string, models: readonly ModelOption[]): boolean =>
-  models.some(({ name, finalPass }) => name === model && finalPass !== undefined)
-
 /** Whether `--model` accepts a model for a variant. */
 export const runsAllOf = (model: ModelOption, { machines }: VariantParts): boolean =>
   Object.keys(machines).every((machine) => runs(model, machine))

@@ -6,6 +6,7 @@ import { canonical, isFields } from '../values/canonical.js'
 
 /** The most states searched for the actions of a model without a vocabulary. */
 const enough = 20_000
+const maxListed = 100
 
 /**
  * The mistake in an action that no state could allow; null if a state could. @param allowed the actions that the
@@ -76,7 +77,10 @@ function unseen(model: AnyModel, action: unknown): string | null {
   const queue = [...model.initial()]
   const seen = new Set(queue.map(canonical))
   for (let at = 0; at < queue.length; at++) {
-    for (const each of model.actions(queue[at])) {
+    // A model that chooses among its actions has more than a search takes.
+    const all = model.allActions?.(queue[at])
+    if (all?.some((each) => formOf(each) === wanted)) return null
+    for (const each of (at === 0 && all) || model.actions(queue[at])) {
       const form = formOf(each)
       if (form === wanted) return null
       forms.add(form)
@@ -98,5 +102,5 @@ function formOf(action: unknown): string {
 }
 
 function listed(names: readonly string[], wanted: string): string {
-  return names.join(', ') + didYouMean(wanted, names)
+  return (names.length > maxListed ? `${names.length} others` : names.join(', ')) + didYouMean(wanted, names)
 }

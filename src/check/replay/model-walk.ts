@@ -239,12 +239,12 @@ function pathWithNames<State, Action>(
   for (const action of actions as readonly Action[]) {
     at = reduced.next(at, action)
     const aim = key(at)
-    const after = new Map(model.actions(end).map((each) => [each, model.next(end, each)]))
-    const same = [...after].filter(([, state]) => key(state) === aim)
-    const [found] = same.toSorted(([one], [other]) => unlike(one, action) - unlike(other, action))
+    // The nearest action comes first, so others that throw are rarely taken.
+    const nearest = model.actions(end).toSorted((one, other) => unlike(one, action) - unlike(other, action))
+    const found = nearest.find((each) => key(model.next(end, each)) === aim)
     if (found === undefined) return null
-    taken.push(found[0])
-    end = found[1]
+    taken.push(found)
+    end = model.next(end, found)
   }
   return { bounds, model, first, actions: taken, end }
 }

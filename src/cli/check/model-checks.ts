@@ -9,13 +9,8 @@ import type { Engine } from '../../check/io/engine.js'
 import type { CompleteRun } from '../../check/io/search-larger-bounds.js'
 import type { LargerBounds } from '../../check/larger-bounds/reached-bounds.js'
 import type { ModelRequest } from '../../check/model/counterexample.js'
-import {
-  alsoRunning,
-  defaultsOf,
-  elsewhere,
-  isFinalPass,
-  type ModelOption,
-} from '../../check/model/model-options.js'
+import { isFinalPass } from '../../check/model/final-pass.js'
+import { alsoRunning, defaultsOf, elsewhere, type ModelOption } from '../../check/model/model-options.js'
 import type { Beside } from '../../check/report/format-result.js'
 import { type ProgressLine, progressLine } from '../../check/report/progress-line.js'
 import { neverTests } from '../../check/variants/changed-events.js'

@@ -3,6 +3,7 @@ import type { Variant } from '../../../spec/variants/variant.js'
 import { isModelFile } from '../../check/io/counterexample-files.js'
 import { loadVariant } from '../../check/io/variant-file.js'
 import type { ModelRequest } from '../../check/model/counterexample.js'
+import { withFinalPass, withinFinalPass } from '../../check/model/final-pass.js'
 import { didYouMean } from '../../check/model/input-error.js'
 import {
   alsoRunning,
@@ -128,33 +129,6 @@ function chosenModels(
         `${shown.map((model) => model.name).join(', ')}; choose a model with --model, or with model in the variant's bounds`,
     )
   return shown
-}
-
-/** The chosen models, and those that have the last word on a change which they run. */
-function withFinalPass(
-  chosen: readonly ModelOption[],
-  variant: Variant,
-  models: readonly ModelOption[],
-): readonly ModelOption[] {
-  const isNeeded = (model: ModelOption) =>
-    changedMachines(variant).some((machine) => runs(model, machine)) ||
-    variant.stepInvariants?.some((own) => canCheck(model, own))
-  return [...new Set([...chosen, ...models.filter((model) => model.finalPass && isNeeded(model))])]
-}
-
-/** A bound that is meant for a small model can be too large for the final pass. */
-function withinFinalPass(
-  request: ModelRequest,
-  chosen: readonly ModelOption[],
-  models: readonly ModelOption[],
-): ModelRequest {
-  const model = models.find(({ name }) => name === request.model)!
-  if (chosen.includes(model)) return request
-  const shared = Object.entries(model.finalPass ?? {}).filter(([name]) =>
-    Object.hasOwn(boundsOf(chosen), name),
-  )
-  const limited = shared.map(([name, max]) => [name, Math.min(Number(request.bounds[name]), max)] as const)
-  return { ...request, bounds: { ...request.bounds, ...Object.fromEntries(limited) } }
 }
 
 /** The model itself. Throws a {@link UsageError} if it doesn't run everything that the variant changes. */

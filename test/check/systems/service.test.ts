@@ -36,7 +36,8 @@ test('the names of clients make no difference to the verdict, only to the count'
 
 /** Only the runs with queues, which continue after a difference from the spec. `service-scenes.test.ts` has the rest. */
 function inQueues(...given: Parameters<typeof service>): ServiceModel {
-  const { unreduced: _, ...model } = service(...given)
+  const model = service(...given)
+  delete model.unreduced
   return {
     ...model,
     actions: (state) => model.actions(state).filter(({ kind }) => kind !== 'setUp'),

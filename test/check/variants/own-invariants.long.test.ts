@@ -102,8 +102,12 @@ for (const system of systems) {
     )
     const usual = defaultsOf(system)
     const due =
-      { answers: ['OWN-0', 'OWN-1'], broadcast: ['OWN-1'], composed: ['OWN-1', 'OWN-2'] }[name] ??
-      soon.filter(({ model }) => model === name).map(({ rule }) => rule)
+      {
+        answers: ['OWN-0', 'OWN-1'],
+        broadcast: ['OWN-1'],
+        composed: ['OWN-1', 'OWN-2'],
+        service: ['OWN-4', 'OWN-7'],
+      }[name] ?? soon.filter(({ model }) => model === name).map(({ rule }) => rule)
     const { violations } = await check(make(usual, asking), {
       request: { model: name, bounds: usual },
       maxViolations: due.length,

@@ -182,11 +182,11 @@ export const services: readonly Case[] = [
     rule: 'SERVICE-11',
   },
   {
-    change: 'a service without reconfiguration says so in the same way',
+    change: 'a service that makes no local session global',
     why: 'nobody asks for it here',
     model: 'service',
     bounds: oneRequest,
-    machines: { service: provide({ actions: { refuseReconfig: nothing } }) },
+    machines: { service: provide({ actions: { makeGlobal: nothing } }) },
     verdict: 'not exercised',
     isLong: true,
   },

@@ -66,7 +66,7 @@ export class Repertoire {
     )
     const chosen = new Set(this.choice?.chosen.map(({ move }) => move.replace('client 1 asks: ', '')))
     return [
-      `${this.all.size} requests and faults in ${this.scenes.length} scenes (spec/variants/README.md#what-clients-send): ${[...ops].join(', ')}`,
+      `${this.all.size} requests and faults in ${this.scenes.length} scenes (see "What clients send" in the reference of variants): ${[...ops].join(', ')}`,
       ...(chosen.size === 0
         ? []
         : [`chosen for longer runs, since they reach the change: ${[...chosen].join('; ')}`]),
