@@ -26,7 +26,7 @@ export const variant = defineVariant({
   id: 'inherited-acls',
   title: "a znode without an ACL inherits its parent's",
   forbidden: [],
-  bounds: { requests: 3 },
+  bounds: { model: 'service', sessions: 2, requests: 3 },
   replaces: ['TREE-34'],
   machines: { tree: inheriting((acl) => acl) },
   samples: { acls: [[], [anyoneCreates, ownerDoesAll]] },

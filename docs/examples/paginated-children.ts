@@ -27,7 +27,7 @@ export function paginated(follows: (child: Child, last: Child) => boolean) {
     id: 'paginated-children',
     title: 'getChildrenPage lists children in pages',
     forbidden: [],
-    bounds: { requests: 3 },
+    bounds: { model: 'service', sessions: 2, requests: 3 },
     machines: {},
     requests: { getChildrenPage },
     stepInvariants: [

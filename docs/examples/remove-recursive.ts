@@ -24,7 +24,7 @@ export const variant = defineVariant({
   id: 'remove-recursive',
   title: 'removeRecursive deletes a znode with all its descendants',
   forbidden: [],
-  bounds: { requests: 3 },
+  bounds: { model: 'service', sessions: 2, requests: 3 },
   machines: {},
   requests: { removeRecursive },
   stepInvariants: [

@@ -97,7 +97,7 @@ export class VariantSearch {
   async take(pass: Pass): Promise<void> {
     const { workers, signal, onProbe } = this.options
     const planned = !this.options.isBrief ? this[pass]() : pass === 'wide' ? this.brief() : []
-    const tasks = planned.filter((task) => !this.taken.has(keyOf(task)))
+    const tasks = planned.filter((task) => !this.taken.has(keyOf(task)) && this.hasBudgetFor(task))
     for (const task of tasks) this.taken.add(keyOf(task))
     const stop = new AbortController()
     const started: Promise<readonly Probe[]>[] = []
@@ -137,7 +137,10 @@ export class VariantSearch {
       (each) => each.walks === 0 && !this.isCorner(each.bounds) && !isBroken(each),
     )
     const ahead: Ahead = {
-      tried: this.everywhere.filter((bounds) => this.probesAt(bounds).length > 0),
+      tried:
+        this.budget.walkSteps === 0
+          ? []
+          : this.everywhere.filter((bounds) => this.probesAt(bounds).length > 0),
       ranked: this.rankNext(),
       explored: searched.flatMap(({ bounds, complete }) => (complete ? [bounds] : [])),
       begun: searched.flatMap(({ bounds, complete }) => (complete ? [] : [bounds])),
@@ -151,12 +154,18 @@ export class VariantSearch {
       return { ahead, exercise: { bounds: least.bounds, breaks: least.broken.violation.rule }, tried: [] }
     const differing = probes.filter(({ covered }) => covered.exercised && isExercised(covered))
     const nearest = differing.find(({ bounds }) => !this.isCorner(bounds)) ?? differing[0]
+    if (this.budget.walkSteps === 0)
+      return { ahead, ...(nearest && { exercise: { bounds: nearest.bounds }, tried: [] }) }
     if (nearest === undefined)
       return { ahead, exercise: null, tried: ahead.tried.filter((each) => !this.isCorner(each)) }
     const difference = await prober.nearestDifference(nearest)
     if (!isBroken(difference)) return { ahead, exercise: { bounds: difference.bounds }, tried: [] }
     const late = await prober.fewestFlags(difference)
     return { ahead: { ...ahead, broken: late.broken, repeat: prober.flagsFor(late) } }
+  }
+
+  private hasBudgetFor({ method }: Task): boolean {
+    return (method === 'states' ? this.budget.states : this.budget.walkSteps) > 0
   }
 
   private findOverBudget(): NonNullable<Ahead['overBudget']> {
@@ -255,7 +264,7 @@ export class VariantSearch {
     for await (const { request, result } of explored) {
       if (result.inSpec === undefined || result.violations.length > 0)
         probes.push(probeOf(request.bounds, result))
-      if (result.violations.length > 0) break
+      if (result.violations.length > 0 || this.budget.only !== undefined) break
     }
     return probes
   }
@@ -275,7 +284,10 @@ export class VariantSearch {
     const byShare = boundsAbove(request.bounds, model).toSorted(
       (a, b) => shareAt(b.bounds) - shareAt(a.bounds),
     )
-    return byDemand(byShare, model, result.covered).map(({ bounds }) => bounds)
+    const ranked = byDemand(byShare, model, result.covered).map(({ bounds }) => bounds)
+    const { only = '' } = this.budget
+    const isFirst = (bounds: Bounds) => Number(bounds[only] !== request.bounds[only])
+    return ranked.toSorted((a, b) => isFirst(b) - isFirst(a))
   }
 
   /** Also where that is unknown: the walks there failed, or the variant changes no machine. */

@@ -19,6 +19,8 @@ export interface Estimated extends RaisedBounds {
 
 /** The least rate assumed: short runs are slow because of their start. */
 const leastRate = 30_000
+/** Each step of `service` runs the whole service, and compares its trees. */
+const minRateOfService = 1000
 
 export class BoundsSearch {
   private readonly explored: Explored[] = []
@@ -85,7 +87,8 @@ export class BoundsSearch {
 
   private estimate(from: Explored, larger: RaisedBounds): Estimated {
     const states = from.states * (this.growthSeen(larger.raised) ?? growthOf(this.model.name, larger.raised))
-    return { ...larger, states, seconds: states / Math.max(leastRate, from.states / from.seconds) }
+    const minRate = this.model.name === 'service' ? minRateOfService : leastRate
+    return { ...larger, states, seconds: states / Math.max(minRate, from.states / from.seconds) }
   }
 
   /** By what factor the states grew when a bound was last raised. */

@@ -25,7 +25,7 @@ const formatEstimate = ({ states, seconds }: Estimated): string =>
 
 /** The rows `beyond` and `budget`. */
 export function formatAhead({ tried, explored, begun, broken, overBudget }: Ahead, from: Bounds): Rows {
-  if (broken !== null || tried.length + explored.length + begun.length === 0) return []
+  if (broken !== null) return []
   const searched = [
     ...(explored.length === 0 ? [] : [`at ${flagsOfAll(explored, from)}`]),
     ...(begun.length === 0 ? [] : [`in the first states at ${flagsOfAll(begun, from)}`]),
@@ -33,14 +33,12 @@ export function formatAhead({ tried, explored, begun, broken, overBudget }: Ahea
   const nothing =
     searched.length === 0
       ? 'random walks at larger bounds found no violation'
-      : `no violation ${searched.join(', ')}, nor in random walks at larger bounds`
-  if (!overBudget?.states.length) return [['beyond', nothing]]
+      : `no violation ${searched.join(', ')}${tried.length === 0 && overBudget ? '' : ', nor in random walks at larger bounds'}`
+  const beyond: Rows = tried.length + searched.length === 0 ? [] : [['beyond', nothing]]
+  if (!overBudget?.states.length) return beyond
   const walks = overBudget.walks.length === 0 ? '' : `, and walks at ${overBudget.walks.length} of these`
   const left = `left out states at ${flagsOfAll(overBudget.states, from)}${walks}. These flags, or --raise-bounds, explore them`
-  return [
-    ['beyond', nothing],
-    ['budget', left],
-  ]
+  return [...beyond, ['budget', left]]
 }
 
 const flagsOfAll = (all: readonly Bounds[], from: Bounds): string =>

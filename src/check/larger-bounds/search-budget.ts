@@ -8,7 +8,6 @@ import type { CheckResult } from '../engine/check-result.js'
 const maxSteps: Readonly<Record<string, number>> = {
   acl: 100_000,
   lease: 200_000,
-  service: 100_000,
   session: 200_000,
   tree: 100_000,
   watcher: 100_000,
@@ -22,11 +21,27 @@ export interface SearchBudget {
   readonly states: number
   /** Generated steps, for each probe by walks. */
   readonly walkSteps: number
+  /** Present if the search raises this bound alone, and once. */
+  readonly only?: string
 }
 
 /** Half of the steps go to exploration, and half to walks. @param own the run at the variant's own bounds @param places the number of next bounds */
 export function budgetFor(model: string, own: CheckResult, places: number): SearchBudget {
+  if (model === 'service') return budgetForService(own)
   const half = (maxSteps[model] ?? Infinity) / 2
   const stepsPerState = Math.max(1, own.generated / Math.max(1, own.distinct))
   return { states: Math.ceil(half / stepsPerState), walkSteps: half / (walksPerBounds * Math.max(1, places)) }
 }
+
+/** With one more request, a larger run of `service` would take more than 20 s. */
+const maxOwnStepsOfService = 25_000
+
+/**
+ * Each walk of `service` would set up all scenes again, and the beginning of a larger run only repeats the variant's own. So it gets
+ * the states for one more request, or nothing.
+ */
+const budgetForService = ({ generated }: CheckResult): SearchBudget => ({
+  states: generated > maxOwnStepsOfService ? 0 : 50_000,
+  walkSteps: 0,
+  only: 'requests',
+})
