@@ -28,7 +28,9 @@ export function fixup(
     const hasNoId = first?.id === null && ['world', 'ip', ...userSchemesOf(settings)].includes(first.scheme)
     return { err: hasNoId ? ErrorCode.MarshallingError : ErrorCode.InvalidACL } // ACL-45
   }
-  const unique = asked!.filter((entry, at) => asked!.findIndex((other) => isSame(other, entry)) === at)
+  const unique = (asked ?? []).filter(
+    (entry, at, all) => all.findIndex((other) => isSame(other, entry)) === at,
+  )
   return {
     acl: unique.flatMap(({ perms, id }) =>
       (id.scheme === 'auth' ? usersOf(client) : [id as Id]).map((each) => ({ perms, id: each })),

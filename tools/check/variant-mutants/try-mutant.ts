@@ -6,7 +6,7 @@ import type { Variant } from '../../../spec/variants/variant.js'
 import { Random } from '../../../src/base/random/random.js'
 import { MachineFailure } from '../../../src/check/coverage/pure-steps.js'
 import { mutantsOf, type SpecMutant } from '../../../src/check/mutate/mutants.js'
-import { variedService } from '../../../src/check/variants/service/varied-service.js'
+import { variedService } from '../../../src/check/systems/varied/varied-service.js'
 import { specMachines } from '../../../src/check/variants/spec-machines.js'
 import { steady } from '../../../src/core/machine/compile-steady.js'
 import { isSameValue } from '../../../src/core/machine/same-value.js'
@@ -89,8 +89,8 @@ export class MutantTrials {
     try {
       return !isSameValue(runProgram(step, program), this.expected.get(program))
     } catch (error) {
-      // The spec answers every request, and the mutant has no answer.
-      if (error instanceof MachineFailure) return true
+      // The spec answers every request, and the mutant has no answer, or one that the effects can't apply.
+      if (error instanceof MachineFailure || error instanceof TypeError) return true
       throw error
     }
   }
