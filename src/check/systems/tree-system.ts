@@ -20,7 +20,7 @@ import { ErrorCode, type Id, type Request } from '../../../spec/vocabulary/index
 import { Coverage } from '../coverage/coverage.js'
 import { type BoundOptions, type BoundValues, furtherSamples, withDefaults } from '../model/model-options.js'
 import type { Model } from '../model/model.js'
-import { evaluateByMachines, ImpossibleStep } from '../variants/service/by-tree.js'
+import { evaluateByMachines, ImpossibleStep } from './varied/by-tree.js'
 import { formatError } from './format-codes.js'
 import {
   brokenOf,

@@ -21,10 +21,10 @@ import { mayBeExpired } from '../../../../spec/session/timeouts.js'
 import type { Variant } from '../../../../spec/variants/variant.js'
 import type { SessionId } from '../../../../spec/vocabulary/index.js'
 import type { PureState } from '../../../core/machine/compile-pure.js'
-import { openingDifferences, sessionDifferences } from '../../systems/session/session-differences.js'
+import { openingDifferences, sessionDifferences } from '../session/session-differences.js'
 import { applySessionStep, type Occasion, type SessionStep } from './session-actions.js'
 import { toMachineState } from './session-record.js'
-import { type Observers, report, variedMachine } from './varied-machine.js'
+import { type Observers, report, variedMachine } from './varied-steps.js'
 
 type Parts = Submodels<unknown>
 

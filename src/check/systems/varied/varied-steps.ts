@@ -3,7 +3,7 @@ import type { AnyStateMachine, EventFrom } from 'xstate'
 import type { Variant } from '../../../../spec/variants/variant.js'
 import type { Coverage } from '../../coverage/coverage.js'
 import { coveredMachine, uncountedMachine } from '../../coverage/covered-steps.js'
-import type { Broken } from '../../systems/statements.js'
+import type { Broken } from '../statements.js'
 
 export interface Observers {
   readonly coverage?: Coverage

@@ -4,9 +4,9 @@ import type { Variant } from '../../../../spec/variants/variant.js'
 import type { EffectOf } from '../../../../spec/watcher/watch-events.js'
 import { checkWatches, fire, forget, watch, type Watches } from '../../../../spec/watcher/watcher-model.js'
 import { Coverage } from '../../coverage/coverage.js'
-import { effectsOf } from '../../systems/watcher/watch-effects.js'
-import { watchRelease } from '../../systems/watcher/watch-release.js'
-import type { Observers } from './varied-machine.js'
+import { effectsOf } from '../watcher/watch-effects.js'
+import { watchRelease } from '../watcher/watch-release.js'
+import type { Observers } from './varied-steps.js'
 
 export function watchesByMachine(
   variant: Variant,

@@ -10,10 +10,10 @@ import type { Operation } from '../../../../spec/variants/step-invariants.js'
 import type { Variant } from '../../../../spec/variants/variant.js'
 import { ErrorCode } from '../../../../spec/vocabulary/index.js'
 import { MachineFailure } from '../../coverage/pure-steps.js'
-import { formatRequest } from '../../systems/tree/format-tree.js'
-import { type Evaluators, treeDifferences } from '../../systems/tree/tree-differences.js'
+import { formatRequest } from '../tree/format-tree.js'
+import { type Evaluators, treeDifferences } from '../tree/tree-differences.js'
 import { accessByMachines } from './by-acl.js'
-import { changes, type Observers, report, variedMachine } from './varied-machine.js'
+import { changes, type Observers, report, variedMachine } from './varied-steps.js'
 
 /** The machine doesn't decide a request, or grants one that can't take effect, such as the deletion of a missing znode. */
 export class ImpossibleStep extends MachineFailure {

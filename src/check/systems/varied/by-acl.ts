@@ -20,10 +20,10 @@ import { at } from '../../../../spec/tree/stat.js'
 import type { Settings } from '../../../../spec/tree/tree-types.js'
 import type { Variant } from '../../../../spec/variants/variant.js'
 import { ErrorCode, type Request } from '../../../../spec/vocabulary/index.js'
-import { aclDifferences } from '../../systems/acl/acl-differences.js'
-import { permissionDifferences } from '../../systems/acl/permission-differences.js'
-import { formatAcl, formatPerms } from '../../systems/format-codes.js'
-import { changes, type Observers, report, variedMachine } from './varied-machine.js'
+import { aclDifferences } from '../acl/acl-differences.js'
+import { permissionDifferences } from '../acl/permission-differences.js'
+import { formatAcl, formatPerms } from '../format-codes.js'
+import { changes, type Observers, report, variedMachine } from './varied-steps.js'
 
 export interface Access {
   /** Settings with which the spec's functions ask the variant's machine `acl`. */
