@@ -86,6 +86,14 @@ export const modelBounds = {
   },
   service: { sessions: 'number', requests: 'number', symmetry: 'boolean' },
   session: { sessions: 'number', connections: 'number', failovers: 'boolean' },
+  lease: {
+    timeout: 'number',
+    'sync-limit': 'number',
+    delay: 'number',
+    faults: 'number',
+    'any-answer': 'boolean',
+    'stop-on-disconnect': 'boolean',
+  },
   watcher: {
     connections: 'number',
     paths: 'number',

@@ -15,6 +15,7 @@ import type { Invariant } from '../notation/invariant.js'
 import { type RecipeName, recipeNames } from '../recipes/recipe.js'
 import type { RecipeWorld } from '../recipes/recipe-world.js'
 import type { Service } from '../service/service-state.js'
+import type { LeaseWorld } from '../session/lease/lease-world.js'
 import type { SessionInvariant } from '../session/session-invariants.js'
 import type { TreeInvariant } from '../tree/tree-invariants.js'
 import type { Acl, Id } from '../vocabulary/index.js'
@@ -48,6 +49,7 @@ export interface ModelStates extends Readonly<Record<RecipeName, [world: RecipeW
   readonly election: [state: ElectionState]
   readonly service: [service: Service<Watches>]
   readonly session: Parameters<SessionInvariant['broken']>
+  readonly lease: [world: LeaseWorld]
   readonly watcher: [watches: Watches]
   readonly tree: Parameters<TreeInvariant['broken']>
   /** The identities of each connection, and the znode's ACL. */
@@ -67,6 +69,7 @@ export const judgedModels = [
   'election',
   'service',
   'session',
+  'lease',
   'watcher',
   'tree',
   'acl',

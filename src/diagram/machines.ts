@@ -18,6 +18,8 @@ import { readOnlyMachineOver } from '../../spec/service/read-only-machine.js'
 import type { Submodels } from '../../spec/service/submodels.js'
 import type { Service } from '../../spec/service/service-state.js'
 import { localSessionMachine } from '../../spec/session/local-session-machine.js'
+import { leaseMachine } from '../../spec/session/lease-machine.js'
+import { sessionServerMachine } from '../../spec/session/session-server-machine.js'
 import { lockMachine } from '../../spec/recipes/lock/lock-machine.js'
 import { membershipMachine } from '../../spec/recipes/membership/membership-machine.js'
 import { semaphoreMachine } from '../../spec/recipes/semaphore/semaphore-machine.js'
@@ -80,6 +82,8 @@ export const machines: readonly RegisteredMachine[] = [
   machineOf('spec/authentication/authentication-machine.ts', authenticationMachine),
   machineOf('spec/session/session-machine.ts', sessionMachine),
   machineOf('spec/session/local-session-machine.ts', localSessionMachine),
+  machineOf('spec/session/session-server-machine.ts', sessionServerMachine),
+  machineOf('spec/session/lease-machine.ts', leaseMachine),
   machineOf('spec/watcher/watch-life-machine.ts', watchLifeMachine),
   machineOf('spec/watcher/watches-machine.ts', watchesMachine),
   machineOf('spec/watcher/watcher-machine.ts', watcherMachine),

@@ -1,5 +1,5 @@
 /**
- * The model test of sessions. Three real members and the spec's two session machines get the same commands: aimed blocks, paths
+ * The model test of sessions. Three real members and the spec's session machines get the same commands: aimed blocks, paths
  * through the machines, and random programs. After each step the leader's transactions, the clients' outputs and each server's
  * sessions and znodes must be equal. A standalone server is compared with the spec's service.
  */

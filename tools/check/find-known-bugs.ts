@@ -1,6 +1,6 @@
 /**
  * `npm run task bugs`: finds each known bug with the checker, and writes the counterexamples to `docs/bugs` and the table of
- * `docs/known-bugs.md`. `npm run task bugs -- ID ...` does this for some bugs, without the table.
+ * `docs/known-bugs.md`. `npm run task bugs -- ID ...` does this for some bugs, and keeps the other rows.
  */
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -59,6 +59,4 @@ for (const id of asked.length > 0 ? asked : knownBugs()) {
     `${id.padEnd(26)} ${violation.rule.padEnd(13)} ${steps.length} steps, ${distinct.toLocaleString('en-US')} states, ${seconds.toFixed(1)} s\n`,
   )
 }
-if (asked.length === 0) {
-  writeFileSync(table, bugPage(existsSync(table) ? readFileSync(table, 'utf8') : undefined, bugs))
-}
+writeFileSync(table, bugPage(existsSync(table) ? readFileSync(table, 'utf8') : undefined, bugs, knownBugs()))

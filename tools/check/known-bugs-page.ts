@@ -15,10 +15,21 @@ export interface FoundBug {
 
 const mark = '<!-- Written by `npm run task bugs`; written by hand only above this line. -->'
 
-/** The page with a new table; the text above the table stays. */
-export function bugPage(before: string | undefined, bugs: readonly FoundBug[]): string {
+/** The page with a new table; the text above the table stays. @param ids all rows; those of other bugs stay too */
+export function bugPage(
+  before: string | undefined,
+  bugs: readonly FoundBug[],
+  ids: readonly string[] = bugs.map(({ id }) => id),
+): string {
   const head = before?.split(mark)[0]?.trimEnd() ?? '# Known bugs'
-  const rows = bugs.map((bug) => {
+  const rows = ids.map((id) => {
+    const bug = bugs.find((each) => each.id === id)
+    if (bug === undefined)
+      return (
+        rowOf(before ?? '', id)
+          ?.slice(2, -2)
+          .split(' | ') ?? [id]
+      )
     const { violation, steps } = bug.counterexample
     return [
       `[${bug.id}](../spec/variants/README.md#${bug.id})`,
@@ -58,10 +69,14 @@ export function formatBounds(bounds: FoundBug['bounds']): string {
   return flags.length === 0 ? 'the usual ones' : `\`${flags.join(' ')}\``
 }
 
+const rowOf = (page: string, id: string): string | undefined =>
+  page.split('\n').find((line) => line.startsWith(`| [${id}](`))
+
 /** The steps and distinct states of a variant in the page's table. */
 export function recordedOf(page: string, id: string): { depth: number; distinct: number } | undefined {
-  const row = page.split('\n').find((line) => line.startsWith(`| [${id}](`))
-  const cells = row?.split('|').map((cell) => cell.trim())
+  const cells = rowOf(page, id)
+    ?.split('|')
+    .map((cell) => cell.trim())
   if (cells === undefined) return undefined
   return { depth: Number(cells[7]), distinct: Number(cells[9]?.replaceAll(',', '')) }
 }

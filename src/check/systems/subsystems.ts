@@ -6,6 +6,7 @@ import type { AnyModel } from '../model/space.js'
 import type { Model } from '../model/model.js'
 import { acl, aclBounds } from './acl-system.js'
 import { client, clientBounds } from './client-system.js'
+import { lease, leaseBounds } from './lease-system.js'
 import { modelWithChecks } from './variant-checks.js'
 import { recipeSystems } from './recipes/recipe-systems.js'
 import { serviceBounds, service } from './service-system.js'
@@ -47,6 +48,14 @@ export const subsystems: readonly Subsystem[] = [
     about: 'sessions on a server',
     machines: ['session'],
     bounds: sessionBounds,
+  },
+  {
+    ...withChecks('lease', lease, ({ world }) => [world]),
+    about: "one session on three servers, with time: its expiry, and its client's lease",
+    machines: ['lease', 'sessionServer'],
+    alsoRuns: ['session'],
+    bounds: leaseBounds,
+    assumes: "no process pauses, no clock drifts, and the client's own packets take no time",
   },
   {
     ...withChecks('watcher', watcher, watchesSeen),

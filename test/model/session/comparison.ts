@@ -1,11 +1,19 @@
 /** Runs commands on the real ensemble and on the spec's, and throws at the first observation that differs. */
+import { SessionEnsemble } from '../../../spec/session/ensemble/session-ensemble.js'
 import { passwordOf } from '../../../spec/session/password.js'
 import type { SessionId } from '../../../spec/vocabulary/index.js'
 import type { TransitionCoverage } from '../support/transition-coverage.js'
-import type { Command, Fault, Handshake, SessionKind, Step } from './commands.js'
+import {
+  type Command,
+  type Fault,
+  type Handshake,
+  phase,
+  type SessionKind,
+  settings,
+  type Step,
+} from './commands.js'
 import { Ensemble } from './ensemble.js'
-import type { Observation } from './observation.js'
-import { SpecEnsemble } from './spec-ensemble.js'
+import { type Observation, observe } from './observation.js'
 
 export interface Program {
   readonly kind: SessionKind
@@ -21,7 +29,7 @@ export async function compare({ kind, commands }: Program, coverage: TransitionC
 
 class Comparison {
   private readonly real: Ensemble
-  private readonly spec: SpecEnsemble
+  private readonly spec: SessionEnsemble
   private readonly transcript: string[] = []
   /** Each client's latest connection, and the latest session that it was told. */
   private readonly connections = new Map<string, number>()
@@ -30,7 +38,7 @@ class Comparison {
 
   constructor(kind: SessionKind, coverage: TransitionCoverage) {
     this.real = new Ensemble(kind)
-    this.spec = new SpecEnsemble(kind, coverage)
+    this.spec = new SessionEnsemble(kind, settings, phase, (taken) => coverage.add(taken))
   }
 
   async perform(command: Command): Promise<void> {
@@ -46,7 +54,7 @@ class Comparison {
       ordered: real.ordered.map(({ header }) => header.clientId),
       leader: real.leader,
     })
-    const expected = spec.observe()
+    const expected = observe(spec)
     const found = real.observe((sid, session) => spec.isUncertain(sid, session))
     if (format(expected) !== format(found))
       throw new Error(

@@ -1,4 +1,6 @@
 /** What the model test of sessions compares after each step, as lines of text. */
+import type { Output } from '../../../spec/session/ensemble/ensemble-member.js'
+import type { SessionEnsemble } from '../../../spec/session/ensemble/session-ensemble.js'
 import { type ConnectResponse, errorName, type SessionId } from '../../../spec/vocabulary/index.js'
 import { formatHex } from '../../../src/core/tree/zxid.js'
 
@@ -9,6 +11,22 @@ export interface Observation {
   readonly outputs: readonly string[]
   /** The sessions and znodes of each server that serves. */
   readonly servers: readonly string[]
+}
+
+/** Takes what the spec's ensemble has done since the last call. */
+export const observe = ({ log, connections, servers }: SessionEnsemble): Observation => ({
+  ordered: log.ordered.splice(0).map(({ zxid, op, session }) => formatTransaction(zxid, op, session)),
+  outputs: [...connections].flatMap(([number, { outputs }]) =>
+    outputs.splice(0).map((output) => `${number}: ${formatOutput(output)}`),
+  ),
+  servers: servers
+    .filter(({ mode }) => mode !== 'down')
+    .map(({ sid, data }) => formatServer(sid, data.sessions, data.znodes)),
+})
+
+function formatOutput(output: Output): string {
+  if (output === 'closed') return output
+  return 'xid' in output ? formatReply(output.xid, output.err) : formatResponse(output)
 }
 
 export const formatTransaction = (zxid: bigint, op: string, session: SessionId): string =>

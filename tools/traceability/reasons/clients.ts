@@ -108,7 +108,7 @@ export const ofClients: readonly Reason[] = [
   },
   {
     rules: ['CLIENT-24'],
-    forms: ['machine', 'code'],
+    forms: ['code'],
     because: 'it tells how far the other rules can be relied on',
   },
 ]

@@ -1,26 +1,29 @@
 /** One server in the model of sessions: its connections, the order of their replies, and the transactions that it has applied. */
-import assert from 'node:assert/strict'
-import { passwordOf } from '../../../spec/session/password.js'
-import { ErrorCode, type SessionId } from '../../../spec/vocabulary/index.js'
-import { formatHex } from '../../../src/core/tree/zxid.js'
-import { formatReply, formatResponse } from './observation.js'
-import { creatorOf } from './spec-session.js'
+import { passwordOf } from '../password.js'
+import { type ConnectResponse, ErrorCode, type SessionId } from '../../vocabulary/index.js'
+import { creatorOf } from './tracked-session.js'
 
-export interface SpecConnection {
+/** What a client receives. */
+export type Output =
+  | Omit<ConnectResponse, 'protocolVersion'>
+  | { readonly xid: number; readonly err: number }
+  | 'closed'
+
+export interface MemberConnection {
   readonly number: number
-  readonly server: SpecServer
+  readonly server: EnsembleMember
   readonly timeOut: number
   /** Its handshake has no `readOnly` byte. */
   readonly isOld: boolean
   session: SessionId
   /** `waiting` for the handshake's answer; `leaving` after `closeSession` (SESSION-63). */
   state: 'waiting' | 'open' | 'leaving' | 'closed'
-  readonly outputs: string[]
+  readonly outputs: Output[]
 }
 
 /** A request without an answer. */
 interface Unanswered {
-  readonly connection: SpecConnection
+  readonly connection: MemberConnection
   readonly xid: number
   /** It waits for its transaction, and not only for its turn. */
   readonly isWrite: boolean
@@ -28,13 +31,13 @@ interface Unanswered {
   readonly afterwards?: () => void
 }
 
-export class SpecServer {
+export class EnsembleMember {
   /** The applied transactions: the last zxid, the sessions with the timeouts of their creation, and the znodes with their owners. */
   data = { zxid: 0n, sessions: new Map<SessionId, number>(), znodes: new Map<string, SessionId>() }
   mode: 'down' | 'serving' | 'readOnly' = 'down'
   /** SESSION-80: the one connection of each session here. */
-  readonly attached = new Map<SessionId, SpecConnection>()
-  /** BROADCAST-59: the touches since the last report, with their timeouts. */
+  readonly attached = new Map<SessionId, MemberConnection>()
+  /** BROADCAST-59: the timeouts of the touches since the last report. */
   readonly heard = new Map<SessionId, number>()
   /** SESSION-53: the sessions that the leader has confirmed, whether or not their creation is applied here. */
   readonly confirmed = new Set<SessionId>()
@@ -48,21 +51,20 @@ export class SpecServer {
 
   constructor(
     readonly sid: number,
-    private readonly onClosed: (connection: SpecConnection) => void,
+    private readonly onClosed: (connection: MemberConnection) => void,
   ) {}
 
   /** Checks the id that the real server has chosen for a new session (SESSION-11, SESSION-12). */
   acceptId(id: SessionId): void {
-    const which = `SESSION-12: the id ${formatHex(id)} from server ${this.sid}`
-    assert.equal(creatorOf(id), this.sid, `${which} names another server`)
-    if (this.lastId !== undefined) assert.equal(id, this.lastId + 1n, `${which} isn't the next one`)
+    const which = `SESSION-12: the id 0x${id.toString(16)} from server ${this.sid}`
+    if (creatorOf(id) !== this.sid) throw new RangeError(`${which} names another server`)
+    if (this.lastId !== undefined && id !== this.lastId + 1n)
+      throw new RangeError(`${which} isn't the next one`)
     // Only the disk remembers the ids of ended sessions. After its loss the server skips the living sessions' ids, but doesn't
     // save that skip. So while its clock is behind, a later start may repeat the ids of ended sessions too.
     const taken = [...this.data.sessions.keys(), ...(this.hasLostDisk ? [] : [this.earlierId])]
-    assert.ok(
-      taken.every((other) => creatorOf(other) !== this.sid || other < id),
-      `${which} isn't after all earlier ones`,
-    )
+    if (taken.some((other) => creatorOf(other) === this.sid && other >= id))
+      throw new RangeError(`${which} isn't after all earlier ones`)
     this.lastId = this.earlierId = id
   }
 
@@ -78,25 +80,25 @@ export class SpecServer {
     for (const message of messages) message()
   }
 
-  attach(connection: SpecConnection, session: SessionId): void {
+  attach(connection: MemberConnection, session: SessionId): void {
     connection.session = session
     this.attached.set(session, connection)
   }
 
   /** SESSION-18 */
-  welcome(connection: SpecConnection): void {
+  welcome(connection: MemberConnection): void {
     if (connection.state !== 'waiting') return
     connection.state = 'open'
     this.respond(connection, connection.session, connection.timeOut, passwordOf(connection.session))
   }
 
   /** SESSION-42 */
-  refuse(connection: SpecConnection): void {
+  refuse(connection: MemberConnection): void {
     this.respond(connection, 0n, 0, new Uint8Array(16))
     this.close(connection)
   }
 
-  close(connection: SpecConnection | undefined): void {
+  close(connection: MemberConnection | undefined): void {
     if (connection === undefined || connection.state === 'closed') return
     connection.state = 'closed'
     connection.outputs.push('closed')
@@ -135,23 +137,21 @@ export class SpecServer {
   }
 
   private reply({ connection, xid, err = ErrorCode.Ok, afterwards }: Unanswered): void {
-    if (connection.state !== 'closed') connection.outputs.push(formatReply(xid, err))
+    if (connection.state !== 'closed') connection.outputs.push({ xid, err })
     afterwards?.()
   }
 
   private respond(
-    connection: SpecConnection,
+    connection: MemberConnection,
     sessionId: SessionId,
     timeOut: number,
     passwd: Uint8Array,
   ): void {
-    connection.outputs.push(
-      formatResponse({
-        sessionId,
-        timeOut,
-        passwd,
-        ...(connection.isOld ? {} : { readOnly: this.mode === 'readOnly' }),
-      }),
-    )
+    connection.outputs.push({
+      sessionId,
+      timeOut,
+      passwd,
+      ...(connection.isOld ? {} : { readOnly: this.mode === 'readOnly' }),
+    })
   }
 }

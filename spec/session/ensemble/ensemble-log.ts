@@ -1,29 +1,27 @@
 /** The leader's order of transactions in the model of sessions, and their way to the servers. */
-import type { SessionId } from '../../../spec/vocabulary/index.js'
-import { makeZxid } from '../../../src/core/tree/zxid.js'
-import { formatTransaction } from './observation.js'
-import type { SpecServer } from './spec-server.js'
+import type { SessionId } from '../../vocabulary/index.js'
+import type { EnsembleMember } from './ensemble-member.js'
 
 /** Called when a transaction is committed. It returns what each server does when it applies the transaction. */
-type Commit = () => (server: SpecServer) => void
+type Commit = () => (server: EnsembleMember) => void
 
-export class SpecLog {
+export class EnsembleLog {
   /** The transactions since the last observation. */
-  readonly ordered: string[] = []
+  readonly ordered: { readonly zxid: bigint; readonly op: string; readonly session: SessionId }[] = []
   isHeld = false
   private epoch = 0
   private counter = 0
   private pending: { readonly zxid: bigint; readonly commit: Commit }[] = []
 
-  constructor(private readonly servers: readonly SpecServer[]) {}
+  constructor(private readonly servers: readonly EnsembleMember[]) {}
 
   /** A zxid that no server has applied. */
   get nextZxid(): bigint {
-    return makeZxid(this.epoch, this.counter + 1)
+    return (BigInt(this.epoch) << 32n) + BigInt(this.counter + 1)
   }
 
   order(op: 'createSession' | 'closeSession' | 'write', session: SessionId, commit: Commit): void {
-    this.ordered.push(formatTransaction(this.nextZxid, op, session))
+    this.ordered.push({ zxid: this.nextZxid, op, session })
     this.pending.push({ zxid: this.nextZxid, commit })
     this.counter++
   }

@@ -1,11 +1,10 @@
-/** The spec's counterpart of `ensemble.ts`: it takes the same steps, and predicts each observation. */
-import { negotiate } from '../../../spec/session/timeouts.js'
-import type { SessionId } from '../../../spec/vocabulary/index.js'
-import { type Fault, settings, type Step } from './commands.js'
-import { formatServer, type Observation } from './observation.js'
-import type { SpecConnection, SpecServer } from './spec-server.js'
-import { creatorOf } from './spec-session.js'
-import { SpecSessions } from './spec-sessions.js'
+/** Many sessions on three servers, one tick at a time. It predicts the transactions and answers of a real ensemble that takes the same steps. */
+import { negotiate } from '../timeouts.js'
+import type { SessionId } from '../../vocabulary/index.js'
+import { type Fault, type Step } from './ensemble-steps.js'
+import type { MemberConnection, EnsembleMember } from './ensemble-member.js'
+import { creatorOf } from './tracked-session.js'
+import { SessionRequests } from './session-requests.js'
 
 /** The real servers' choices where the spec leaves one. */
 interface Choices {
@@ -17,23 +16,23 @@ interface Choices {
   readonly leader: number
 }
 
-export class SpecEnsemble extends SpecSessions {
-  readonly connections = new Map<number, SpecConnection>()
+export class SessionEnsemble extends SessionRequests {
+  readonly connections = new Map<number, MemberConnection>()
   /** In the order in which they have joined, which is that of their reports. */
-  private learners: readonly SpecServer[] = []
+  private learners: readonly EnsembleMember[] = []
 
-  server(sid: number): SpecServer {
+  server(sid: number): EnsembleMember {
     return this.servers[sid - 1]!
   }
 
   perform(step: Step, { granted, ordered, leader }: Choices): void {
     if (step.type === 'connect') {
-      const connection: SpecConnection = {
+      const connection: MemberConnection = {
         number: step.connection,
         server: this.server(step.server),
         session: 0n,
         state: 'waiting',
-        timeOut: negotiate(step.request.timeOut, settings),
+        timeOut: negotiate(step.request.timeOut, this.settings),
         isOld: step.request.readOnly === undefined,
         outputs: [],
       }
@@ -47,18 +46,6 @@ export class SpecEnsemble extends SpecSessions {
     } else if (step.type === 'tick') this.tick(ordered)
     else this.suffer(step.type === 'elect' ? { ...step, server: leader } : step, ordered)
     this.log.commit()
-  }
-
-  observe(): Observation {
-    return {
-      ordered: this.log.ordered.splice(0),
-      outputs: [...this.connections].flatMap(([number, { outputs }]) =>
-        outputs.splice(0).map((line) => `${number}: ${line}`),
-      ),
-      servers: this.servers
-        .filter(({ mode }) => mode !== 'down')
-        .map(({ sid, data }) => formatServer(sid, data.sessions, data.znodes)),
-    }
   }
 
   /** SESSION-53: a learner may list a session that its leader has confirmed before the creation arrives. */
@@ -89,7 +76,7 @@ export class SpecEnsemble extends SpecSessions {
         for (const server of this.servers)
           this.leave(server, server.sid === fault.server ? 'keepsRunning' : 'crashes')
         this.learners = []
-        this.now += 2 * settings.tickTime
+        this.now += 2 * this.settings.tickTime
         this.server(fault.server).mode = 'readOnly' // SERVICE-80
         return
       // SESSION-30: sessions don't go by this clock.
@@ -101,25 +88,31 @@ export class SpecEnsemble extends SpecSessions {
   private tick(ordered: readonly SessionId[]): void {
     for (const learner of this.learners) {
       if (learner.inbox !== undefined) this.fallSilent(learner)
-      learner.receive(() => {
-        for (const [id, timeOut] of learner.heard) this.sessions.get(id)?.touch(timeOut, this.now)
-        learner.heard.clear()
-      })
+      learner.receive(() => this.report(learner))
     }
-    this.now += settings.tickTime
+    this.now += this.settings.tickTime
     const living = [...this.sessions.values()].filter(({ state }) => state !== 'ended')
     for (const session of living.sort((a, b) => ordered.indexOf(a.id) - ordered.indexOf(b.id)))
       this.checkExpiry(session)
   }
 
+  private report({ sid, heard }: EnsembleMember): void {
+    for (const [id, timeOut] of heard) {
+      const session = this.sessions.get(id)
+      if (!session?.stepServer({ type: 'PING' }, sid).includes('report')) continue
+      if (session.stepServer({ type: 'REPORT' }).includes('touch')) session.touch(timeOut, this.now)
+    }
+    heard.clear()
+  }
+
   /** SESSION-55 */
-  private fallSilent({ sid }: SpecServer): void {
+  private fallSilent({ sid }: EnsembleMember): void {
     for (const session of this.sessions.values())
       if (!session.isLocal && session.owner === sid)
         session.step({ type: 'LEARNER_SILENT', connection: session.connection ?? 0 })
   }
 
-  private restart(learner: SpecServer, losesDisk: boolean): void {
+  private restart(learner: EnsembleMember, losesDisk: boolean): void {
     this.leave(learner, losesDisk ? 'losesDisk' : 'crashes')
     this.fallSilent(learner)
     learner.data = structuredClone(this.leader.data)
@@ -127,7 +120,7 @@ export class SpecEnsemble extends SpecSessions {
     this.learners = [...this.learners.filter((other) => other !== learner), learner]
   }
 
-  private elect(leader: SpecServer, keepsHeld: boolean): void {
+  private elect(leader: EnsembleMember, keepsHeld: boolean): void {
     const known = new Map(this.sessions)
     // These sessions get no DISCONNECT, so that NEW_LEADER has to end their connections.
     for (const { id, state, localState } of known.values())
@@ -143,9 +136,14 @@ export class SpecEnsemble extends SpecSessions {
   }
 
   /** SESSION-93, SESSION-98 */
-  private leave(server: SpecServer, how: Parameters<SpecServer['leave']>[0], isCreationKept = true): void {
+  private leave(
+    server: EnsembleMember,
+    how: Parameters<EnsembleMember['leave']>[0],
+    isCreationKept = true,
+  ): void {
     server.leave(how)
     for (const session of this.sessions.values()) {
+      session.parts.delete(server.sid)
       if (creatorOf(session.id) !== server.sid) continue
       session.stepLocal({ type: 'LEADER_LOST', isCreationKept })
       if (session.localState === 'ended') this.sessions.delete(session.id)

@@ -1,31 +1,32 @@
 /** One session in the spec's machines. Each step returns the names of the machine's actions, which the model then carries out. */
-import { initialTransition, type SnapshotFrom, transition } from 'xstate'
-import { type LocalSessionEvents, localSessionMachine } from '../../../spec/session/local-session-machine.js'
-import {
-  type SessionEvents,
-  type SessionInput,
-  sessionMachine,
-} from '../../../spec/session/session-machine.js'
-import { check } from '../../../spec/session/session-model.js'
-import type { SessionId } from '../../../spec/vocabulary/index.js'
-import type { TransitionCoverage } from '../support/transition-coverage.js'
+import { type AnyStateMachine, initialTransition, type SnapshotFrom, transition } from 'xstate'
+import { type LocalSessionEvents, localSessionMachine } from '../local-session-machine.js'
+import { type SessionEvents, type SessionInput, sessionMachine } from '../session-machine.js'
+import { type SessionServerEvent, sessionServerMachine } from '../session-server-machine.js'
+import { ErrorCode, type SessionId } from '../../vocabulary/index.js'
 
 /** SESSION-12: the server that has given out an id. */
 export const creatorOf = (id: SessionId): number => Number(id >> 56n)
 
-export class SpecSession {
+/** What a session needs of its ensemble. */
+export interface Setting {
+  readonly leader: { readonly sid: number }
+  onTransition(taken: ReturnType<AnyStateMachine['getTransitionData']>[number]): void
+}
+
+export class TrackedSession {
   readonly id: SessionId
   /** The timeout of its creation. */
   readonly created: number
-  /** SESSION-50; null after an election. */
-  owner: number | null = null
+  /** The parts of the servers that have met the session in their present role. */
+  readonly parts = new Map<number, SnapshotFrom<typeof sessionServerMachine>>()
   private life: SnapshotFrom<typeof sessionMachine>
   private local: SnapshotFrom<typeof localSessionMachine> | undefined
   private isUpgraded = false
 
   /** @param local the input of a local session's machine */
   constructor(
-    private readonly coverage: TransitionCoverage,
+    private readonly setting: Setting,
     input: SessionInput,
     local?: { readonly mayBecomeGlobal: boolean },
   ) {
@@ -52,8 +53,24 @@ export class SpecSession {
     return this.life.context.connection
   }
 
+  /** SESSION-50 */
+  get owner(): number | null {
+    return this.parts.get(this.setting.leader.sid)?.context.owner ?? null
+  }
+
+  /** Steps a server's part; by default the leader's. */
+  stepServer(event: SessionServerEvent, sid = this.setting.leader.sid): readonly string[] {
+    const [part, actions] = transition(
+      sessionServerMachine,
+      this.parts.get(sid) ?? this.firstPart(sid),
+      event,
+    )
+    this.parts.set(sid, part)
+    return actions.map(({ type }) => type)
+  }
+
   step(event: SessionEvents): readonly string[] {
-    for (const taken of sessionMachine.getTransitionData(this.life, event)) this.coverage.add(taken)
+    for (const taken of sessionMachine.getTransitionData(this.life, event)) this.setting.onTransition(taken)
     const [life, actions] = transition(sessionMachine, this.life, event)
     this.life = life
     return actions.map(({ type }) => type)
@@ -62,7 +79,8 @@ export class SpecSession {
   /** @returns undefined if the local session's machine doesn't decide, because the session is global or has ended */
   stepLocal(event: LocalSessionEvents): readonly string[] | undefined {
     if (this.local?.status !== 'active') return undefined
-    for (const taken of localSessionMachine.getTransitionData(this.local, event)) this.coverage.add(taken)
+    for (const taken of localSessionMachine.getTransitionData(this.local, event))
+      this.setting.onTransition(taken)
     const [local, actions] = transition(localSessionMachine, this.local, event)
     this.local = local
     this.isUpgraded ||= local.value === 'becomingGlobal'
@@ -77,7 +95,17 @@ export class SpecSession {
 
   /** SESSION-51: the error of a write that comes through a server. */
   check(through: number): number {
-    const session = { ...this.life.context, owner: this.owner, closing: this.state === 'closing' }
-    return check(new Map(this.state === 'ended' ? [] : [[this.id, session]]), this.id, through)
+    const isAlive = this.state !== 'closing' && this.state !== 'ended'
+    const actions = this.stepServer({ type: 'WRITE', from: through, isAlive })
+    if (actions.includes('failExpired')) return ErrorCode.SessionExpired
+    return actions.includes('failMoved') ? ErrorCode.SessionMoved : ErrorCode.Ok
+  }
+
+  /** Servers lose each other only by the steps of the ensemble, and never by a timeout. */
+  private firstPart(sid: number): SnapshotFrom<typeof sessionServerMachine> {
+    const [looking] = initialTransition(sessionServerMachine, { sid, maxSilence: Infinity })
+    return transition(sessionServerMachine, looking, {
+      type: sid === this.setting.leader.sid ? 'LEAD' : 'FOLLOW',
+    })[0]
   }
 }

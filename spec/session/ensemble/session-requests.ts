@@ -1,29 +1,30 @@
 /**
- * The sessions of an ensemble by the spec: handshakes, requests and expiry. The two machines decide what happens to a session.
+ * The sessions of an ensemble by the spec: handshakes, requests and expiry. The machines decide what happens to a session.
  * This file brings them their events, and carries out their actions on the server that the rules name.
  */
-import { passwordOf } from '../../../spec/session/password.js'
-import { type ConnectRequest, ErrorCode, type SessionId } from '../../../spec/vocabulary/index.js'
-import type { TransitionCoverage } from '../support/transition-coverage.js'
-import { type Numbered, pathOf, phase, type SessionKind, settings, sids } from './commands.js'
-import { SpecLog } from './spec-log.js'
-import { type SpecConnection, SpecServer } from './spec-server.js'
-import { creatorOf, SpecSession } from './spec-session.js'
+import { passwordOf } from '../password.js'
+import type { SessionSettings } from '../timeouts.js'
+import { type ConnectRequest, ErrorCode, type SessionId } from '../../vocabulary/index.js'
+import { type Numbered, pathOf, type SessionKind } from './ensemble-steps.js'
+import { EnsembleLog } from './ensemble-log.js'
+import { type MemberConnection, EnsembleMember } from './ensemble-member.js'
+import { creatorOf, type Setting, TrackedSession } from './tracked-session.js'
 
-export class SpecSessions {
-  readonly sessions = new Map<SessionId, SpecSession>()
-  readonly servers = sids.map((sid) => new SpecServer(sid, (connection) => this.closed(connection)))
-  readonly log = new SpecLog(this.servers)
+export class SessionRequests {
+  readonly sessions = new Map<SessionId, TrackedSession>()
+  readonly servers = [1, 2, 3].map((sid) => new EnsembleMember(sid, (connection) => this.closed(connection)))
+  readonly log = new EnsembleLog(this.servers)
   leader = this.servers[0]!
-  now = phase
 
   constructor(
     private readonly kind: SessionKind,
-    private readonly coverage: TransitionCoverage,
+    readonly settings: SessionSettings,
+    public now: number,
+    readonly onTransition: Setting['onTransition'],
   ) {}
 
   /** SESSION-40. @param granted the id that the real server has chosen, if it has opened a session */
-  connect(connection: SpecConnection, request: ConnectRequest, granted: SessionId): void {
+  connect(connection: MemberConnection, request: ConnectRequest, granted: SessionId): void {
     const { server } = connection
     const needsQuorum = request.readOnly !== true || server.data.sessions.has(request.sessionId)
     if (server.mode === 'readOnly' && needsQuorum) return server.close(connection) // SESSION-48, SESSION-49
@@ -32,7 +33,7 @@ export class SpecSessions {
     else this.renew(connection, request)
   }
 
-  request(connection: SpecConnection, { kind, number: xid }: Numbered): void {
+  request(connection: MemberConnection, { kind, number: xid }: Numbered): void {
     if (connection.state !== 'open') return // SESSION-63
     const { server } = connection
     const session = this.sessions.get(connection.session)!
@@ -46,13 +47,13 @@ export class SpecSessions {
   }
 
   /** Whether a connection's server knows that the session's end is decided. A learner finds out when it applies the end. */
-  isEnding({ server, session: id }: SpecConnection): boolean {
+  isEnding({ server, session: id }: MemberConnection): boolean {
     const session = this.sessions.get(id)!
     return session.state === 'closing' && (session.isLocal || server === this.leader)
   }
 
   /** SESSION-31 */
-  checkExpiry(session: SpecSession): void {
+  checkExpiry(session: TrackedSession): void {
     // SESSION-98: it is alive until its creation is applied.
     if (session.localState === 'becomingGlobal') return
     if (!session.isLocal && this.leader.mode !== 'serving') return // SERVICE-85
@@ -63,19 +64,19 @@ export class SpecSessions {
   }
 
   /** SESSION-72: a new leader has a session in its data, with this timeout. */
-  recover(session: SpecSession, timeOut: number): void {
+  recover(session: TrackedSession, timeOut: number): void {
     session.step({ type: 'NEW_LEADER', timeOut, now: this.now })
-    session.owner = null
+    session.parts.clear()
     this.sessions.set(session.id, session)
   }
 
-  private open(connection: SpecConnection, asked: number, id: SessionId): void {
+  private open(connection: MemberConnection, asked: number, id: SessionId): void {
     const { server } = connection
     server.acceptId(id)
     const isLocal = this.kind !== 'global' || server.mode === 'readOnly' // SESSION-90, SERVICE-83
-    const input = { id, settings, asked, connection: connection.number, now: this.now }
-    const session = new SpecSession(
-      this.coverage,
+    const input = { id, settings: this.settings, asked, connection: connection.number, now: this.now }
+    const session = new TrackedSession(
+      this,
       input,
       isLocal ? { mayBecomeGlobal: this.kind === 'upgraded' } : undefined,
     )
@@ -85,7 +86,7 @@ export class SpecSessions {
     else if (session.step({ type: 'CREATED' }).includes('welcome')) server.welcome(connection)
   }
 
-  private renew(connection: SpecConnection, request: ConnectRequest): void {
+  private renew(connection: MemberConnection, request: ConnectRequest): void {
     const { server } = connection
     const { sessionId: id } = request
     const session = this.sessions.get(id)
@@ -98,8 +99,7 @@ export class SpecSessions {
     const actions = session === undefined ? [] : this.decideRenewal(session, connection, request, isRight)
     if (isStale || actions.includes('closeEarlierConnection')) server.close(earlier)
     server.attach(connection, id)
-    const isAlive = actions.includes('welcome')
-    if (isAlive) session!.owner = server.sid // SESSION-54
+    const isAlive = actions.includes('welcome') && (session!.isLocal || this.revalidate(session!, server))
     const answer = (): void => {
       const waiting = server.attached.get(id)
       if (waiting?.state !== 'waiting') return
@@ -112,9 +112,16 @@ export class SpecSessions {
     else answer()
   }
 
+  /** SESSION-53, SESSION-54: the leader makes this server the owner of a living session. */
+  private revalidate(session: TrackedSession, { sid }: EnsembleMember): boolean {
+    const actions = session.stepServer({ type: 'HANDSHAKE', isAlive: true }, sid)
+    if (!actions.includes('askLeader')) return actions.includes('welcome')
+    return session.stepServer({ type: 'REVALIDATE', from: sid, isAlive: true }).includes('confirm')
+  }
+
   private decideRenewal(
-    session: SpecSession,
-    { server, number }: SpecConnection,
+    session: TrackedSession,
+    { server, number }: MemberConnection,
     { passwd, timeOut: asked }: ConnectRequest,
     isRight: boolean,
   ): readonly string[] {
@@ -132,12 +139,20 @@ export class SpecSessions {
   }
 
   /** SESSION-31, SESSION-91: a learner's touch of a global session counts when the leader gets its report. */
-  private touch({ server, timeOut }: SpecConnection, session: SpecSession): void {
-    if (session.isLocal || server === this.leader) session.touch(timeOut, this.now)
+  private touch({ server, timeOut }: MemberConnection, session: TrackedSession): void {
+    if (
+      session.isLocal ||
+      session.stepServer({ type: 'REQUEST', kind: 'read' }, server.sid).includes('touch')
+    )
+      session.touch(timeOut, this.now)
     else server.heard.set(session.id, timeOut)
   }
 
-  private write(connection: SpecConnection, session: SpecSession, { kind, number: xid }: Numbered): void {
+  private write(
+    connection: MemberConnection,
+    session: TrackedSession,
+    { kind, number: xid }: Numbered,
+  ): void {
     const { server } = connection
     const { id } = session
     const actions = kind === 'write' ? undefined : session.stepLocal({ type: 'ASK_TO_OWN' })
@@ -162,13 +177,13 @@ export class SpecSessions {
   }
 
   /** SESSION-51, SESSION-95, SESSION-99 */
-  private errorOf(session: SpecSession, { sid }: SpecServer, wantsToOwn: boolean): number {
+  private errorOf(session: TrackedSession, { sid }: EnsembleMember, wantsToOwn: boolean): number {
     if (!session.isLocal && session.state !== 'ended') return session.check(sid)
     const mayBeLocal = this.kind !== 'global' && creatorOf(session.id) === sid
     return mayBeLocal && !wantsToOwn ? ErrorCode.Ok : ErrorCode.SessionExpired
   }
 
-  private close(connection: SpecConnection, session: SpecSession, xid: number): void {
+  private close(connection: MemberConnection, session: TrackedSession, xid: number): void {
     const { server } = connection
     connection.state = 'leaving'
     session.step({ type: 'CLOSE' })
@@ -184,8 +199,8 @@ export class SpecSessions {
   }
 
   /** SESSION-16, SESSION-96 */
-  private orderCreation(session: SpecSession, connection: SpecConnection): void {
-    session.owner = connection.server.sid
+  private orderCreation(session: TrackedSession, connection: MemberConnection): void {
+    session.stepServer({ type: 'CREATE', from: connection.server.sid })
     this.log.order('createSession', session.id, () => {
       const actions = session.stepLocal({ type: 'CREATED' }) ?? session.step({ type: 'CREATED' })
       return (at) => {
@@ -196,7 +211,7 @@ export class SpecSessions {
   }
 
   /** SESSION-33, SESSION-62. @param origin the server of the client that has asked for it */
-  private orderEnd(session: SpecSession, origin?: SpecServer): void {
+  private orderEnd(session: TrackedSession, origin?: EnsembleMember): void {
     const { id } = session
     this.log.order('closeSession', id, () => {
       const actions = session.step({ type: 'ENDED' })
@@ -213,13 +228,13 @@ export class SpecSessions {
   }
 
   /** SESSION-94 */
-  private endLocal(session: SpecSession, actions: readonly string[]): void {
+  private endLocal(session: TrackedSession, actions: readonly string[]): void {
     session.step({ type: 'ENDED' })
     const server = this.servers[creatorOf(session.id) - 1]!
     if (actions.includes('closeConnection')) server.close(server.attached.get(session.id))
   }
 
-  private closed({ session: id, number }: SpecConnection): void {
+  private closed({ session: id, number }: MemberConnection): void {
     const session = this.sessions.get(id)
     if (session?.connection === number) session.step({ type: 'DISCONNECT' })
   }

@@ -1,0 +1,126 @@
+/** The lease of a client that holds a lock and has no other requests. Times are in half ticks. Requests are names of actions. */
+import { assign, setup } from 'xstate'
+import { named } from '../notation/named.js'
+
+export interface LeaseInput {
+  readonly timeout: number
+  /** Any answer renews the lease (CLIENT-22), and not only a quorum's (CLIENT-51). */
+  readonly trustsAnyAnswer: boolean
+  /** The holder stops when it loses its connection, as Curator's leaders do. */
+  readonly stopsOnDisconnect: boolean
+}
+
+export interface LeaseContext extends LeaseInput {
+  /** The rest of the lease. */
+  readonly left: number
+  /** The rest of the lease that the current renewal will bring. */
+  readonly promised: number
+  /** The time since the last handshake, ping or sync. */
+  readonly quiet: number
+}
+
+export interface LeaseEvent {
+  readonly type: 'CONNECT' | 'WELCOME' | 'KEEP_ALIVE' | 'ANSWER' | 'DISCONNECT' | 'HALF_TICK'
+}
+
+const nothing = (): void => {}
+const { when, does } = named<LeaseContext, LeaseEvent>()
+
+/** Rounded up, so that pings are never more frequent than real ones, and the lease is never shorter. */
+const thirds = (count: number, timeout: number): number => Math.ceil((count * timeout) / 3)
+
+const whileWaiting = {
+  KEEP_ALIVE: { guard: 'isDue', actions: ['noteRequest', 'sendPing'], meta: { rule: 'CLIENT-20' } },
+} as const
+
+export const leaseMachine = setup({
+  types: { context: {} as LeaseContext, events: {} as LeaseEvent, input: {} as LeaseInput },
+  guards: {
+    isDue: when(({ quiet, timeout }) => quiet >= thirds(1, timeout)),
+    trustsAnyAnswer: when(({ trustsAnyAnswer }) => trustsAnyAnswer),
+    stopsOnDisconnect: when(({ stopsOnDisconnect }) => stopsOnDisconnect),
+  },
+  actions: {
+    countDown: does(({ left, promised, quiet, timeout }) => ({
+      left: Math.max(0, left - 1),
+      promised: Math.max(0, promised - 1),
+      quiet: Math.min(timeout, quiet + 1),
+    })),
+    countFromNow: does(({ timeout }) => ({ promised: thirds(2, timeout) })),
+    countFromLastRequest: does(({ timeout, quiet }) => ({ promised: timeout - quiet })),
+    noteRequest: assign({ quiet: 0 }),
+    renew: does(({ left, promised }) => ({ left: Math.max(left, promised), promised: 0 })),
+    abandonRenewal: does(({ timeout }) => ({ promised: 0, quiet: timeout })),
+    endLease: assign({ left: 0 }),
+    sendPing: nothing,
+    sendSync: nothing,
+    sendWrite: nothing,
+  },
+}).createMachine({
+  id: 'lease',
+  description: 'How the holder of a lock renews its lease',
+  context: ({ input }) => ({ ...input, left: 0, promised: 0, quiet: input.timeout }),
+  initial: 'disconnected',
+  on: {
+    HALF_TICK: { actions: 'countDown', meta: { rule: 'CLIENT-23' } },
+    DISCONNECT: [
+      {
+        guard: 'stopsOnDisconnect',
+        target: '.disconnected',
+        actions: ['abandonRenewal', 'endLease'],
+        meta: { rule: 'CLIENT-24', way: 'error' },
+      },
+      { target: '.disconnected', actions: 'abandonRenewal', meta: { rule: 'CLIENT-53', way: 'error' } },
+    ],
+  },
+  states: {
+    disconnected: {
+      on: {
+        CONNECT: {
+          target: 'connecting',
+          actions: ['countFromNow', 'noteRequest'],
+          meta: { rule: 'CLIENT-22' },
+        },
+      },
+    },
+    connecting: {
+      on: {
+        WELCOME: [
+          { guard: 'trustsAnyAnswer', target: 'idle', actions: 'renew', meta: { rule: 'CLIENT-22' } },
+          { target: 'writing', actions: 'sendWrite', meta: { rule: 'CLIENT-53' } },
+        ],
+      },
+    },
+    idle: { on: { KEEP_ALIVE: { guard: 'isDue', target: 'renewing', meta: { rule: 'CLIENT-20' } } } },
+    renewing: {
+      always: [
+        {
+          guard: 'trustsAnyAnswer',
+          target: 'pinging',
+          actions: ['countFromNow', 'noteRequest', 'sendPing'],
+          meta: { rule: 'CLIENT-22' },
+        },
+        {
+          target: 'syncing',
+          actions: ['countFromLastRequest', 'noteRequest', 'sendSync'],
+          meta: { rule: 'CLIENT-52' },
+        },
+      ],
+    },
+    pinging: {
+      description: 'a server that is cut off answers too',
+      on: { ANSWER: { target: 'idle', actions: 'renew', meta: { rule: 'CLIENT-22' } }, ...whileWaiting },
+    },
+    syncing: {
+      description: 'the answer shows that the follower has reported the earlier requests',
+      on: {
+        ANSWER: { target: 'writing', actions: 'sendWrite', meta: { rule: 'CLIENT-52' } },
+        ...whileWaiting,
+      },
+    },
+    writing: {
+      description: 'the answer shows that a leader with a quorum has got that report in time',
+      on: { ANSWER: { target: 'idle', actions: 'renew', meta: { rule: 'CLIENT-51' } }, ...whileWaiting },
+    },
+  },
+})

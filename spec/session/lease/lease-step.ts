@@ -1,0 +1,353 @@
+/** Takes a step of lease-world.ts: brings the three machines their events, and carries out their actions. */
+import type { Sid } from '../../quorum/quorum.js'
+import type { LeaseContext, LeaseEvent } from '../lease-machine.js'
+import type { SessionContext, SessionEvents } from '../session-machine.js'
+import type { SessionServerContext, SessionServerEvent } from '../session-server-machine.js'
+import {
+  hasQuorum,
+  healthyServer,
+  isLeading,
+  isLinked,
+  type LeaseServer,
+  type LeaseStep,
+  type LeaseWorld,
+  type MachineState,
+  type Packet,
+  serverOf,
+  sids,
+  type Timing,
+} from './lease-world.js'
+
+/** A machine as a function. The result is null if it ignores the event. */
+type StepMachine<Context, Event> = (
+  value: string,
+  context: Context,
+  event: Event,
+) => (MachineState<Context> & { readonly transition: Taken }) | null
+
+interface Taken {
+  readonly actions: readonly string[]
+  readonly rules: readonly string[]
+}
+
+export interface LeaseMachines {
+  readonly lease: StepMachine<LeaseContext, LeaseEvent>
+  readonly server: StepMachine<SessionServerContext, SessionServerEvent>
+  readonly session: StepMachine<SessionContext, SessionEvents>
+}
+
+/** The server that a request has come through, and whether its connection is still the client's. */
+interface Origin {
+  readonly from: Sid
+  readonly isCurrent: boolean
+}
+
+const packet = (type: Packet['type'], isCurrent = false): Packet => ({ type, isCurrent, age: 0 })
+
+const isAlive = ({ session }: LeaseServer): boolean =>
+  session !== null && !/^(closing|ended)/.test(session.value)
+
+/** One step. `world` is replaced while it runs, and never changed. */
+export class LeaseStepper {
+  /** The transitions of all machines, in their order. */
+  readonly taken: Taken[] = []
+
+  constructor(
+    public world: LeaseWorld,
+    private readonly machines: LeaseMachines,
+    private readonly timing: Timing,
+  ) {}
+
+  take(step: LeaseStep): void {
+    const { connection, leader } = this.world
+    switch (step.kind) {
+      case 'connect':
+        this.set({ connection: { sid: step.sid, state: 'handshake', isHealthy: this.isInQuorum(step.sid) } })
+        this.stepClient('CONNECT')
+        return this.stepServer(step.sid, { type: 'HANDSHAKE', isAlive: isAlive(this.server(step.sid)) })
+      case 'keep alive':
+        return this.stepClient('KEEP_ALIVE')
+      case 'down':
+      case 'up':
+        return this.deliver(step.sid, step.kind)
+      case 'commit':
+        return this.commit(leader)
+      case 'expire':
+        // SESSION-31: the phase of the leader's ticks is unknown. This is the earliest moment, and `passTime` has the latest.
+        return this.stepSession(step.sid, { type: 'CHECK_EXPIRY', now: 1 })
+      case 'half tick':
+        return this.passTime()
+      case 'disconnect':
+        return this.disconnect()
+      case 'die':
+        this.disconnect()
+        return this.set({ deadFor: 0 })
+      case 'cut':
+        return this.set({ cut: step.sid, connection: connection && { ...connection, isHealthy: false } })
+      case 'heal':
+        return this.set({ cut: null })
+      case 'crash':
+        return this.stepServer(step.sid, { type: 'LEAVE' })
+      case 'elect':
+        return this.elect(step.sid)
+      case 'join':
+        return this.follow(step.sid)
+    }
+  }
+
+  // The client
+
+  private stepClient(type: LeaseEvent['type']): void {
+    const { client } = this.world
+    const after = this.machines.lease(client.value, client.context, { type })
+    if (after === null) return
+    this.taken.push(after.transition)
+    this.set({ client: { value: after.value, context: after.context } })
+    for (const action of after.transition.actions) {
+      const kind = ({ sendPing: 'read', sendSync: 'sync', sendWrite: 'write' } as const)[action]
+      const { connection } = this.world
+      if (kind === undefined || connection === null || connection.state === 'handshake') continue
+      // SERVICE-11: a ping's answer would wait behind that of an earlier request, so it brings no news.
+      const isCurrent = kind !== 'read' || connection.state === 'open'
+      this.set({ connection: { ...connection, state: 'waiting' } })
+      this.stepServer(connection.sid, { type: 'REQUEST', kind }, { from: connection.sid, isCurrent })
+    }
+  }
+
+  /** The handshake or the request that the client waits for is answered. */
+  private answer(type: 'WELCOME' | 'ANSWER'): void {
+    this.set({ connection: { ...this.world.connection!, state: 'open' } })
+    this.stepClient(type)
+  }
+
+  private disconnect(): void {
+    const stale = (packets: readonly Packet[]) => packets.map((each) => ({ ...each, isCurrent: false }))
+    const servers = this.world.servers.map(({ down, up, log, ...server }) => ({
+      ...server,
+      down: down.filter(({ type }) => type === 'PING'),
+      up: stale(up),
+      log: log.filter(({ type }) => type === 'ENDED'),
+    }))
+    this.set({ connection: null, servers })
+    this.stepClient('DISCONNECT')
+  }
+
+  // A server
+
+  private stepServer(
+    sid: Sid,
+    event: SessionServerEvent,
+    origin: Origin = { from: sid, isCurrent: true },
+  ): void {
+    const { value, context } = this.server(sid)
+    const after = this.machines.server(value, context, event)
+    if (after === null) return
+    this.taken.push(after.transition)
+    this.update(sid, { value: after.value, context: after.context })
+    for (const action of after.transition.actions) this.act(sid, action, event, origin)
+  }
+
+  private act(sid: Sid, action: string, event: SessionServerEvent, { from, isCurrent }: Origin): void {
+    const { connection } = this.world
+    const isHere = connection?.sid === sid && isCurrent
+    switch (action) {
+      case 'touch':
+        return this.stepSession(sid, { type: 'TOUCH', now: 0 })
+      case 'restartTimeout':
+        return this.stepSession(sid, { type: 'NEW_LEADER', timeOut: this.timing.timeout, now: 0 })
+      case 'welcome':
+        return isHere ? this.answer('WELCOME') : undefined
+      case 'refuse':
+        return isHere ? this.disconnect() : undefined
+      case 'answer':
+        return isHere ? this.answer('ANSWER') : undefined
+      case 'closeConnections':
+        return this.closeConnections(sid)
+      case 'askLeader':
+        return this.send(sid, 'up', packet('REVALIDATE', isCurrent))
+      case 'forward':
+        return this.send(
+          sid,
+          'up',
+          packet('kind' in event && event.kind === 'write' ? 'WRITE' : 'SYNC', isCurrent),
+        )
+      case 'report':
+        return this.send(sid, 'up', packet('REPORT'))
+      case 'confirm':
+      case 'deny':
+        return isCurrent
+          ? this.send(from, 'down', packet(action === 'deny' ? 'DENIED' : 'CONFIRMED', true))
+          : undefined
+      case 'orderWrite':
+      case 'failExpired':
+      case 'failMoved':
+        if (action === 'orderWrite') this.judgeWrite(sid, from)
+        return isCurrent
+          ? this.order(sid, packet(action === 'orderWrite' ? 'ANSWER' : 'ERROR', true))
+          : undefined
+    }
+  }
+
+  /** SESSION-51 */
+  private judgeWrite(leader: Sid, from: Sid): void {
+    if (!isAlive(this.server(leader))) this.set({ misjudged: 'write after the end' })
+    else if ((healthyServer(this.world) ?? from) !== from) this.set({ misjudged: 'stray write' })
+  }
+
+  // A leader's session and log
+
+  private stepSession(sid: Sid, event: SessionEvents): void {
+    const { session } = this.server(sid)
+    if (session === null) return
+    const { timeout } = this.timing
+    const settings = { tickTime: 1, minSessionTimeout: timeout, maxSessionTimeout: timeout }
+    const context = { id: 1n, settings, timeOut: timeout, expiresAt: session.expiresIn, connection: null }
+    const after = this.machines.session(session.value, context, event)
+    if (after === null) return
+    this.taken.push(after.transition)
+    const isEnding = after.transition.actions.includes('orderCloseSession')
+    this.update(sid, { session: { value: after.value, expiresIn: isEnding ? 0 : after.context.expiresAt } })
+    if (!isEnding) return
+    this.order(sid, packet('ENDED'))
+    if (sid === this.world.leader && healthyServer(this.world) !== null)
+      this.set({ misjudged: 'early expiry' })
+  }
+
+  private order(leader: Sid, result: Packet): void {
+    this.update(leader, { log: [...this.server(leader).log, result] })
+  }
+
+  private commit(leader: Sid): void {
+    const [result, ...log] = this.server(leader).log as [Packet, ...Packet[]]
+    this.update(leader, { log })
+    if (result.type === 'ENDED') {
+      this.set({ hasEnded: true, deadFor: this.world.deadFor && 0 })
+      this.stepSession(leader, { type: 'ENDED' })
+    }
+    const sid = this.world.connection?.sid
+    if (sid === leader || (sid !== undefined && this.server(sid).leader === leader))
+      this.send(sid, 'down', result)
+  }
+
+  // The network
+
+  /** A leader's packets to itself arrive at once. */
+  private send(sid: Sid, way: 'down' | 'up', sent: Packet): void {
+    const server = this.server(sid)
+    if (isLeading(server)) this.receive(sid, sent)
+    else if (server.leader !== null) this.update(sid, { [way]: [...server[way], sent] })
+  }
+
+  private deliver(sid: Sid, way: 'down' | 'up'): void {
+    const [first, ...rest] = this.server(sid)[way]
+    this.update(sid, { [way]: rest })
+    this.receive(sid, first!)
+  }
+
+  /** @param from the follower at one end of the packet's connection */
+  private receive(from: Sid, { type, isCurrent }: Packet): void {
+    const leader = this.server(from).leader ?? from
+    switch (type) {
+      case 'PING':
+        return this.stepServer(from, { type })
+      case 'REPORT':
+        return this.stepServer(leader, { type })
+      case 'REVALIDATE':
+      case 'WRITE':
+        return this.stepServer(
+          leader,
+          { type, from, isAlive: isAlive(this.server(leader)) },
+          { from, isCurrent },
+        )
+      case 'SYNC':
+        if (!isCurrent) return
+        // SERVICE-33: a sync waits for the outstanding transactions. Without any, it needs no quorum.
+        if (this.server(leader).log.length > 0) return this.order(leader, packet('ANSWER', true))
+        return this.send(from, 'down', packet('ANSWER', true))
+      case 'CONFIRMED':
+      case 'DENIED':
+        return this.stepServer(from, { type: 'REVALIDATED', isAlive: type === 'CONFIRMED' })
+      case 'ANSWER':
+        return this.answer(type)
+      case 'ERROR':
+      case 'ENDED':
+        return this.disconnect() // SESSION-34, SESSION-52
+    }
+  }
+
+  // Time and roles
+
+  private passTime(): void {
+    const { deadFor, hasEnded, leader, cut } = this.world
+    // SESSION-57 allows more time for the late reports of a follower that is cut off.
+    const isHealthy = hasQuorum(this.world, leader) && (cut === null || this.server(cut).leader === null)
+    if (deadFor !== null && !hasEnded) this.set({ deadFor: isHealthy ? deadFor + 1 : 0 })
+    this.stepClient('HALF_TICK')
+    for (const sid of sids) this.passTimeAt(sid)
+    for (const sid of sids) if (this.server(sid).leader !== null) this.ping(sid)
+  }
+
+  private passTimeAt(sid: Sid): void {
+    const { delay, timeout } = this.timing
+    const server = this.server(sid)
+    const { down, up, session } = server
+    const older = (packets: readonly Packet[]) =>
+      packets.map((each) => ({ ...each, age: Math.min(delay, each.age + 1) }))
+    this.update(sid, { down: older(down), up: older(up) })
+    if (session !== null && isAlive(server))
+      this.update(sid, { session: { ...session, expiresIn: Math.max(-timeout, session.expiresIn - 1) } })
+    this.stepSession(sid, { type: 'CHECK_EXPIRY', now: -1 })
+    this.stepServer(sid, { type: 'HALF_TICK', hearsQuorum: hasQuorum(this.world, sid) })
+  }
+
+  /** BROADCAST-59. Only the client's server shows a PING's delay, so the others get theirs at once. */
+  private ping(sid: Sid): void {
+    const { down } = this.server(sid)
+    const isCut = !isLinked(this.world, sid)
+    // The PINGs that a cut holds back arrive together, so one stands for all.
+    if (isCut && down.at(-1)?.type === 'PING') return
+    if (isCut || sid === this.world.connection?.sid) this.send(sid, 'down', packet('PING'))
+    else this.receive(sid, packet('PING'))
+  }
+
+  private closeConnections(sid: Sid): void {
+    const unlinked = { leader: null, down: [], up: [] }
+    if (this.world.connection?.sid === sid) this.disconnect()
+    this.update(sid, { ...unlinked, session: null, log: [] })
+    for (const follower of sids.filter((each) => this.server(each).leader === sid))
+      if (isLinked(this.world, follower)) this.stepServer(follower, { type: 'LEAVE' })
+      else this.update(follower, unlinked)
+  }
+
+  /** The transactions that were not committed are lost. */
+  private elect(leader: Sid): void {
+    const { cut, hasEnded, deadFor } = this.world
+    const quorum = sids.filter((sid) => sid !== cut)
+    for (const sid of quorum) this.stepServer(sid, { type: 'LEAVE' })
+    this.set({ leader, deadFor: deadFor && 0 })
+    this.update(leader, { session: { value: hasEnded ? 'ended' : 'detached', expiresIn: 0 } })
+    this.stepServer(leader, { type: 'LEAD' })
+    for (const sid of quorum) if (sid !== leader) this.follow(sid)
+  }
+
+  private follow(sid: Sid): void {
+    this.update(sid, { leader: this.world.leader })
+    this.stepServer(sid, { type: 'FOLLOW' })
+  }
+
+  private isInQuorum(sid: Sid): boolean {
+    return isLinked(this.world, sid) || hasQuorum(this.world, sid)
+  }
+
+  private server(sid: Sid): LeaseServer {
+    return serverOf(this.world, sid)
+  }
+
+  private update(sid: Sid, change: Partial<LeaseServer>): void {
+    this.set({ servers: this.world.servers.with(sid - 1, { ...this.server(sid), ...change }) })
+  }
+
+  private set(change: Partial<LeaseWorld>): void {
+    this.world = { ...this.world, ...change }
+  }
+}

@@ -1,0 +1,136 @@
+/**
+ * One session on three servers, in discrete time: the state, and the steps that it allows. Time passes in half ticks, and every
+ * timer is relative, so the states are finite. Broadcast is abstract: the leader has a log, which a quorum commits.
+ */
+import type { Sid } from '../../quorum/quorum.js'
+import type { LeaseContext } from '../lease-machine.js'
+import type { SessionServerContext } from '../session-server-machine.js'
+
+export const sids: readonly Sid[] = [1, 2, 3]
+
+/** In half ticks. */
+export interface Timing {
+  readonly timeout: number
+  readonly syncLimit: number
+  /** The longest delay of a packet between two servers that are not cut off. */
+  readonly delay: number
+}
+
+export interface MachineState<Context> {
+  readonly value: string
+  readonly context: Context
+}
+
+export interface Packet {
+  readonly type:
+    | 'PING'
+    | 'REPORT'
+    | 'REVALIDATE'
+    | 'CONFIRMED'
+    | 'DENIED'
+    | 'SYNC'
+    | 'WRITE'
+    | 'ANSWER'
+    | 'ERROR'
+    | 'ENDED'
+  /** Whether it belongs to the client's present connection. */
+  readonly isCurrent: boolean
+  readonly age: number
+}
+
+export interface LeaseServer extends MachineState<SessionServerContext> {
+  /** The server that it follows; null once their connection has ended, even if it hasn't noticed. */
+  readonly leader: Sid | null
+  /** A follower's connection: the packets from its leader, and those to it. */
+  readonly down: readonly Packet[]
+  readonly up: readonly Packet[]
+  /** A leader's session: the state of its machine, and the time until it is overdue. */
+  readonly session: { readonly value: string; readonly expiresIn: number } | null
+  /** A leader's outstanding transactions, as the packets that their commits send. */
+  readonly log: readonly Packet[]
+}
+
+export interface Connection {
+  readonly sid: Sid
+  /** `waiting`: for the answer to a request. */
+  readonly state: 'handshake' | 'open' | 'waiting'
+  /** Whether its server has been in the quorum since the handshake was sent. */
+  readonly isHealthy: boolean
+}
+
+export interface LeaseWorld {
+  readonly client: MachineState<LeaseContext>
+  readonly connection: Connection | null
+  readonly servers: readonly LeaseServer[]
+  /** The leader of the newest epoch. A deposed leader may not have noticed yet. */
+  readonly leader: Sid
+  /** The server that is cut off from the others. Clients still reach it. */
+  readonly cut: Sid | null
+  /** Whether `closeSession` is committed. */
+  readonly hasEnded: boolean
+  /** How long a healthy leader has had to expire the session of the dead client; null while the client lives. */
+  readonly deadFor: number | null
+  /** What a leader has decided wrongly, for the invariants. */
+  readonly misjudged: 'early expiry' | 'stray write' | 'write after the end' | null
+}
+
+export type LeaseStep =
+  | { readonly kind: 'half tick' | 'keep alive' | 'disconnect' | 'die' | 'commit' | 'heal' }
+  | {
+      readonly kind: 'connect' | 'down' | 'up' | 'expire' | 'cut' | 'crash' | 'elect' | 'join'
+      readonly sid: Sid
+    }
+
+export const serverOf = ({ servers }: LeaseWorld, sid: Sid): LeaseServer => servers[sid - 1]!
+
+export const isLeading = ({ value }: LeaseServer): boolean => value.startsWith('leading')
+export const isLooking = ({ value }: LeaseServer): boolean => value.startsWith('looking')
+
+/** Whether packets travel between a follower and its leader. A cut holds them back until it heals. */
+export function isLinked(world: LeaseWorld, sid: Sid): boolean {
+  const { leader } = serverOf(world, sid)
+  return leader !== null && world.cut !== sid && world.cut !== leader
+}
+
+export const hasQuorum = (world: LeaseWorld, leader: Sid): boolean =>
+  sids.some((sid) => serverOf(world, sid).leader === leader && isLinked(world, sid))
+
+/** The server that has welcomed the client, if it has been in the quorum all the time. */
+export const healthyServer = ({ connection }: LeaseWorld): Sid | null =>
+  connection?.isHealthy && connection.state !== 'handshake' ? connection.sid : null
+
+/** @param isDue whether the client must send something now */
+export function possibleSteps(world: LeaseWorld, { delay }: Timing, isDue: boolean): readonly LeaseStep[] {
+  const { connection, leader, cut, deadFor } = world
+  const isHealthy = hasQuorum(world, leader)
+  const isAlive = deadFor === null
+  const canCommit = isHealthy && serverOf(world, leader).log.length > 0
+  const isLate = world.servers.some(
+    ({ down, up }, at) => isLinked(world, at + 1) && [...down, ...up].some(({ age }) => age >= delay),
+  )
+  // A fault of the third server alone changes nothing for the session.
+  const matters = (sid: Sid) => sid === leader || sid === connection?.sid
+  const once = (kind: Exclude<LeaseStep, { sid: Sid }>['kind'], isPossible: boolean) =>
+    isPossible ? [{ kind }] : []
+  const at = (
+    kind: Extract<LeaseStep, { sid: Sid }>['kind'],
+    can: (server: LeaseServer, sid: Sid) => boolean,
+  ) => sids.filter((sid) => can(serverOf(world, sid), sid)).map((sid) => ({ kind, sid }))
+  return [
+    ...at('connect', (server) => isAlive && connection === null && !isLooking(server)),
+    ...once('keep alive', isDue),
+    ...at('down', ({ down }, sid) => down.length > 0 && isLinked(world, sid)),
+    ...at('up', ({ up }, sid) => up.length > 0 && isLinked(world, sid)),
+    ...once('commit', canCommit),
+    ...at('expire', ({ session }) => session !== null),
+    ...once('half tick', !isDue && !canCommit && !isLate),
+    ...once('disconnect', isAlive && connection !== null),
+    ...once('die', isAlive && world.client.context.quiet === 0),
+    ...at('cut', (server, sid) => cut === null && matters(sid) && !isLooking(server)),
+    ...once('heal', cut !== null),
+    ...at('crash', (server, sid) => matters(sid) && !isLooking(server)),
+    // An election ends all connections of the quorum, so the winner's name makes no difference.
+    ...at('elect', (_, sid) => !isHealthy && sid === sids.findLast((each) => each !== cut)),
+    ...at('join', (server, sid) => isHealthy && sid !== cut && isLooking(server)),
+  ]
+}

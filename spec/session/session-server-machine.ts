@@ -1,0 +1,152 @@
+/**
+ * One server's part in one session of an ensemble. The leader decides the session's life (session-machine.ts); a follower only
+ * asks and reports. Effects are names of actions.
+ */
+import { assign, setup } from 'xstate'
+import { named } from '../notation/named.js'
+import type { Sid } from '../quorum/quorum.js'
+
+export interface SessionServerInput {
+  readonly sid: Sid
+  /** In half ticks, which is the time between two PINGs. */
+  readonly maxSilence: number
+}
+
+export interface SessionServerContext extends SessionServerInput {
+  /** Half ticks since a follower heard from its leader, or a leader from a quorum. */
+  readonly silence: number
+  /** At the leader: the only server whose writes count, if there is one (SESSION-50). */
+  readonly owner: Sid | null
+}
+
+/** `isAlive`: the leader has the session, and has not decided its end. */
+export type SessionServerEvent =
+  | { readonly type: 'LEAD' | 'FOLLOW' | 'LEAVE' | 'PING' | 'REPORT' }
+  | { readonly type: 'HALF_TICK'; readonly hearsQuorum: boolean }
+  /** The client reconnects to this server. Only a leader knows `isAlive`. */
+  | { readonly type: 'HANDSHAKE'; readonly isAlive: boolean }
+  /** A request of the client. A ping counts as a read. */
+  | { readonly type: 'REQUEST'; readonly kind: 'read' | 'sync' | 'write' }
+  | { readonly type: 'CREATE'; readonly from: Sid }
+  | { readonly type: 'REVALIDATE'; readonly from: Sid; readonly isAlive: boolean }
+  | { readonly type: 'REVALIDATED'; readonly isAlive: boolean }
+  | { readonly type: 'WRITE'; readonly from: Sid; readonly isAlive: boolean }
+
+const nothing = (): void => {}
+const { when, does } = named<SessionServerContext, SessionServerEvent>()
+
+const leaving = { target: 'looking', actions: ['forget', 'closeConnections'] } as const
+
+export const sessionServerMachine = setup({
+  types: {
+    context: {} as SessionServerContext,
+    events: {} as SessionServerEvent,
+    input: {} as SessionServerInput,
+  },
+  guards: {
+    isRead: when<'REQUEST'>((_, { kind }) => kind === 'read'),
+    isAlive: when<'HANDSHAKE' | 'REVALIDATE' | 'REVALIDATED'>((_, { isAlive }) => isAlive),
+    hasExpired: when<'WRITE'>((_, { isAlive }) => !isAlive),
+    hasMoved: when<'WRITE'>(({ owner }, { from }) => owner !== null && owner !== from),
+    hearsQuorum: when<'HALF_TICK'>((_, { hearsQuorum }) => hearsQuorum),
+    hasTimedOut: when(({ silence, maxSilence }) => silence >= maxSilence),
+  },
+  actions: {
+    countSilence: does(({ silence }) => ({ silence: silence + 1 })),
+    endSilence: assign({ silence: 0 }),
+    forget: assign({ silence: 0, owner: null }),
+    becomeOwner: does(({ sid }) => ({ owner: sid })),
+    setOwner: does<'CREATE' | 'REVALIDATE'>((_, { from }) => ({ owner: from })),
+    touch: nothing,
+    restartTimeout: nothing,
+    welcome: nothing,
+    refuse: nothing,
+    answer: nothing,
+    closeConnections: nothing,
+    askLeader: nothing,
+    forward: nothing,
+    report: nothing,
+    confirm: nothing,
+    deny: nothing,
+    orderWrite: nothing,
+    failExpired: nothing,
+    failMoved: nothing,
+  },
+}).createMachine({
+  id: 'sessionServer',
+  description: 'A session across an ensemble: the part of one server',
+  context: ({ input }) => ({ ...input, silence: 0, owner: null }),
+  initial: 'looking',
+  states: {
+    looking: {
+      description: 'it serves no client',
+      on: {
+        FOLLOW: { target: 'following', meta: { rule: 'SESSION-53', way: 'normal' } },
+        LEAD: { target: 'leading', actions: 'restartTimeout', meta: { rule: 'SESSION-72', way: 'normal' } },
+      },
+    },
+    following: {
+      description: 'it answers reads and pings by itself, also while it is cut off',
+      initial: 'reported',
+      states: {
+        reported: { on: { PING: { actions: 'endSilence', meta: { rule: 'BROADCAST-59' } } } },
+        touched: {
+          description: "the leader doesn't know of the last request yet",
+          on: {
+            PING: {
+              target: 'reported',
+              actions: ['endSilence', 'report'],
+              meta: { rule: 'SESSION-31', way: 'normal' },
+            },
+          },
+        },
+      },
+      on: {
+        REQUEST: [
+          { guard: 'isRead', target: '.touched', actions: 'answer', meta: { rule: 'SESSION-25' } },
+          { target: '.touched', actions: 'forward', meta: { rule: 'SESSION-25' } },
+        ],
+        HANDSHAKE: { actions: 'askLeader', meta: { rule: 'SESSION-53' } },
+        REVALIDATED: [
+          { guard: 'isAlive', target: '.touched', actions: 'welcome', meta: { rule: 'SESSION-43' } },
+          { actions: 'refuse', meta: { rule: 'SESSION-42' } },
+        ],
+        HALF_TICK: [
+          { guard: 'hasTimedOut', ...leaving, meta: { rule: 'BROADCAST-60', way: 'error' } },
+          { actions: 'countSilence', meta: { rule: 'BROADCAST-60' } },
+        ],
+        LEAVE: { ...leaving, meta: { rule: 'BROADCAST-60', way: 'error' } },
+      },
+    },
+    leading: {
+      description: "it keeps the session's deadline; a write that a follower forwards doesn't move it",
+      on: {
+        REQUEST: [
+          { guard: 'isRead', actions: ['touch', 'answer'], meta: { rule: 'SESSION-25' } },
+          { actions: ['touch', 'forward'], meta: { rule: 'SESSION-25' } },
+        ],
+        REPORT: { actions: 'touch', meta: { rule: 'SESSION-31' } },
+        CREATE: { actions: 'setOwner', meta: { rule: 'SESSION-50' } },
+        WRITE: [
+          { guard: 'hasExpired', actions: 'failExpired', meta: { rule: 'SESSION-51' } },
+          { guard: 'hasMoved', actions: 'failMoved', meta: { rule: 'SESSION-51' } },
+          { actions: 'orderWrite', meta: { rule: 'SESSION-51' } },
+        ],
+        HANDSHAKE: [
+          { guard: 'isAlive', actions: ['touch', 'becomeOwner', 'welcome'], meta: { rule: 'SESSION-54' } },
+          { actions: 'refuse', meta: { rule: 'SESSION-42' } },
+        ],
+        REVALIDATE: [
+          { guard: 'isAlive', actions: ['touch', 'setOwner', 'confirm'], meta: { rule: 'SESSION-54' } },
+          { actions: 'deny', meta: { rule: 'SESSION-53' } },
+        ],
+        HALF_TICK: [
+          { guard: 'hearsQuorum', actions: 'endSilence', meta: { rule: 'BROADCAST-62' } },
+          { guard: 'hasTimedOut', ...leaving, meta: { rule: 'BROADCAST-62', way: 'error' } },
+          { actions: 'countSilence', meta: { rule: 'BROADCAST-62' } },
+        ],
+        LEAVE: { ...leaving, meta: { rule: 'BROADCAST-62', way: 'error' } },
+      },
+    },
+  },
+})
