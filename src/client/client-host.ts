@@ -49,6 +49,8 @@ export interface SessionOptions {
   readonly maxBuffer: number
   /** Whether a server without a quorum is better than none. */
   readonly readOnly: boolean
+  /** CLIENT-51 */
+  readonly quorumLease?: boolean
   /** A session to continue. */
   readonly session?: { readonly id: SessionId; readonly password: Uint8Array }
 }

@@ -26,6 +26,8 @@ export interface ConnectOptions extends Call {
   readonly readOnly?: boolean
   /** Whether the process lives until the client is closed, as for one that leads or waits for work; false by default. */
   readonly keepProcessAlive?: boolean
+  /** Whether only a quorum renews the lease of a lock, at three writes per timeout; true by default. Otherwise any answer does. */
+  readonly quorumLease?: boolean
   /** Identities for access control lists, such as `{ scheme: 'digest', credentials: 'user:password' }`. */
   readonly auth?: readonly { readonly scheme: string; readonly credentials: Data }[]
   /** The longest request that the servers take, in bytes: their `jute.maxbuffer`; 1,048,575 by default. */

@@ -38,6 +38,7 @@ const known = amongOthers({
   sessionTimeout: wholeNumber('milliseconds'),
   readOnly: flag,
   keepProcessAlive: flag,
+  quorumLease: flag,
   auth: identities,
   // Programs write `sasl: username && { username, password }`.
   sasl: { ...object, is: (value) => !value || object.is(value) },

@@ -84,6 +84,7 @@ export async function startClient(
       servers,
       maxBuffer,
       readOnly: Boolean(readOnly),
+      quorumLease: Boolean(options.quorumLease ?? true),
       authentication,
       identities: auth.map(({ scheme, credentials }) => ({ scheme, credentials: Buffer.from(credentials) })),
       ...(session === undefined ? {} : { session }),

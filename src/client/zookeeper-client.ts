@@ -40,6 +40,7 @@ import { withJson } from './json.js'
 import { hadNoEffect } from './session/lost-writes.js'
 import { isMarked, type MarkedCall, type RecipeClient } from './recipes/recipe-client.js'
 import { canChangeEphemerals } from './session/own-ephemerals.js'
+import type { Hold } from './session/quorum-lease.js'
 import { partOf, absolute, aclOf, bytesOf, creationOf, relative } from './requests-of-api.js'
 import { failureOf, orNull, resultOf } from './result-of.js'
 import { retry } from './retry.js'
@@ -230,6 +231,12 @@ export class ZooKeeperClient implements RecipeClient {
   /** @hidden */
   hadNoEffect(error: unknown, { signal }: Call = {}): Promise<boolean> {
     return hadNoEffect(this.asking('multi', { signal }), error)
+  }
+
+  /** @hidden */
+  async holdLease(signal: AbortSignal): Promise<Hold | undefined> {
+    const { quorumLease } = this.shared.connection
+    return quorumLease && this.shared.holding(quorumLease.hold(signal))
   }
 
   /** @hidden */

@@ -1,6 +1,7 @@
 /** What a client holds while its session exists: a lock, a place, an item. */
 import { endingCall } from '../check-options.js'
 import type { Call, Lease, Session } from '../client-types.js'
+import type { Hold } from '../session/quorum-lease.js'
 import { ZooKeeperError } from '../zookeeper-error.js'
 import type { RecipeClient } from './recipe-client.js'
 import { untilGone } from './until-gone.js'
@@ -23,20 +24,23 @@ export class Held {
     client: RecipeClient,
     znode: string,
     private readonly remove: (isDeleted: boolean) => Promise<void>,
+    /** @hidden */
+    protected readonly hold?: Hold,
   ) {
     this.session = client.session
-    this.lease = this.session.lease
+    this.lease = hold?.lease ?? this.session.lease
     // LOCK-25, LOCK-47, SEMAPHORE-16, QUEUE-25
     this.stopWatching =
       client.onDeleted?.(znode, () => {
         this.isDeleted = true
+        hold?.release()
         this.releasing.abort(
           new ZooKeeperError('NoNode', 'hold', { path: znode, hint: 'somebody has deleted the znode' }),
         )
       }) ?? (() => {})
   }
 
-  /** Aborts before another client can have it: when it is released, and before the session can end (CLIENT-22). It also aborts when somebody deletes its znode. */
+  /** Aborts before another client can have it: when it is released, and before the session can end (CLIENT-51). It also aborts when somebody deletes its znode. */
   get signal(): AbortSignal {
     return (this.either ??= AbortSignal.any([this.lease.signal, this.releasing.signal]))
   }
@@ -53,6 +57,7 @@ export class Held {
   async release(argument?: unknown): Promise<void> {
     const call = endingCall('release', undefined, argument)
     this.releasing.abort()
+    this.hold?.release()
     const removal = this.remove(this.isDeleted)
     this.stopWatching()
     await untilGone(removal, this.session, call)

@@ -2,6 +2,7 @@
 import { callOptions, checkOptions, type Options } from '../check-options.js'
 import type { Call, Data, Operation, Results } from '../client-types.js'
 import { orNull } from '../result-of.js'
+import type { Hold } from '../session/quorum-lease.js'
 import { ZooKeeperError } from '../zookeeper-error.js'
 import { contend } from './contend.js'
 import { childOf, type ContenderKind, contendersIn, isReader, lastAhead, nameEnds } from './contenders.js'
@@ -23,9 +24,10 @@ export class Lock extends Held {
     /** LOCK-20: greater than that of each earlier holder. */
     readonly token: bigint,
     remove: () => Promise<void>,
+    hold?: Hold,
   ) {
     const marks = new Set<Promise<void>>()
-    super(client, znode, async () => void (await Promise.all([remove(), ...marks])))
+    super(client, znode, async () => void (await Promise.all([remove(), ...marks])), hold)
     this.marks = marks
   }
 
@@ -150,7 +152,7 @@ function contendForLock(
     const place = await queueUp(client, folder, own, signal, waits)
     if (place === null) return null
     const { path, token } = place
-    return new Lock(client, path, token, () => own.remove(path))
+    return new Lock(client, path, token, () => own.remove(path), await client.holdLease?.(signal))
   })
 }
 

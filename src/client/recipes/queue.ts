@@ -1,6 +1,7 @@
 /** A queue whose items are handled by one client at a time, until one has finished them (QUEUE-10 to QUEUE-24). */
 import type { Call, Data, Session } from '../client-types.js'
 import { callOptions, checkOptions, waitOptions } from '../check-options.js'
+import type { Hold } from '../session/quorum-lease.js'
 import { type Effect, hasCode, ZooKeeperError } from '../zookeeper-error.js'
 import { childOf } from './contenders.js'
 import type { FreeItem } from './free-items.js'
@@ -16,11 +17,15 @@ export class Item extends Held {
     private readonly client: RecipeClient,
     readonly paths: { readonly item: string; readonly claim: string },
     readonly data: Buffer,
+    hold?: Hold,
   ) {
     const { session } = client
     // QUEUE-25: a claim with the same name may be another client's by now.
-    super(client, paths.claim, async (isDeleted) =>
-      isDeleted ? undefined : giveBack(client, paths.claim, session),
+    super(
+      client,
+      paths.claim,
+      async (isDeleted) => (isDeleted ? undefined : giveBack(client, paths.claim, session)),
+      hold,
     )
   }
 
@@ -37,11 +42,12 @@ export class Item extends Held {
         // The client's own deletion of the claim is no loss.
         this.stopWatching()
         await finished
-        return
+        return this.hold?.release()
       } catch (error) {
         if (gone.aborted && call.signal?.aborted !== true) break
         if (!(error instanceof ZooKeeperError)) throw error
-        if (error.code === 'NoNode' && error.path !== paths.claim) return // A lost answer was to a write that took effect.
+        // A lost answer was to a write that took effect.
+        if (error.code === 'NoNode' && error.path !== paths.claim) return this.hold?.release()
         if (error.effect === 'none') throw error
         effect = 'unknown'
       }
@@ -95,7 +101,7 @@ export class Queue {
         items.taken(free)
         if (isClaimed) {
           const { data } = await client.getData(paths.item, { signal })
-          return new Item(client, paths, data)
+          return new Item(client, paths, data, await client.holdLease?.(signal))
         }
       } catch (error) {
         items.giveBack(free)

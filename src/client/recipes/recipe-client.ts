@@ -12,6 +12,7 @@ import type {
   VersionedCall,
   Znode,
 } from '../client-types.js'
+import type { Hold } from '../session/quorum-lease.js'
 
 /** LOCK-23: an option of `multi` for a write that creates a mark. After a lost connection it is sent again in its place. */
 export const isMarked = Symbol('isMarked')
@@ -37,6 +38,8 @@ export interface RecipeClient {
   hadNoEffect(error: unknown, call?: Call): Promise<boolean>
   /** LOCK-25: calls once if an ephemeral znode of the present session is deleted. It doesn't keep the process alive. A test double may leave it out. @returns what ends the watch */
   onDeleted?(path: string, action: () => void): () => void
+  /** @hidden CLIENT-51: waits for a lease that a quorum renews. Without one, a holder relies on the session's lease. */
+  holdLease?(signal: AbortSignal): Promise<Hold | undefined>
   watchChildren(path: string, call?: Call): AsyncGenerator<readonly string[] | null, void>
   watchData(path: string, call?: Call): AsyncGenerator<Znode | null, void>
 }

@@ -43,7 +43,8 @@ export function waitForLease(
     for (;;) {
       await own.create(signal)
       const path = await whenAmongFirst(client, folder, leases, own, signal)
-      if (path !== null) return new Held(client, path, () => own.remove(path))
+      if (path !== null)
+        return new Held(client, path, () => own.remove(path), await client.holdLease?.(signal))
     }
   })
 }

@@ -16,6 +16,7 @@ import { ZooKeeperError } from '../zookeeper-error.js'
 import type { Cancel } from '../../base/platform/clock.js'
 import { clientConnectionMachine, type SessionContext, type SessionEvent } from './connection-machine.js'
 import { KeepAlive } from './keep-alive.js'
+import { QuorumLease } from './quorum-lease.js'
 import { type Asked, isForEveryServer, RequestQueue } from './request-queue.js'
 import { RequestWriter } from './request-writer.js'
 import { type LoginHost, saslXid, ServerLogin } from './server-login.js'
@@ -35,6 +36,8 @@ const longestPause = 1000
 export class SessionConnection implements SessionContext, LoginHost {
   /** CLIENT-22 */
   lease: SessionLease
+  /** CLIENT-51 */
+  readonly quorumLease: QuorumLease | undefined
   /** CLIENT-25 */
   readonly outage: SessionOutage
   private readonly requests = new RequestQueue()
@@ -71,11 +74,14 @@ export class SessionConnection implements SessionContext, LoginHost {
     this.timer = new LateTimer(host)
     this.lease = new SessionLease(host)
     this.lease.end('ConnectionLoss', 'there is no session yet')
+    if (options.quorumLease) this.quorumLease = new QuorumLease(host, (asked) => this.ask(asked))
     this.outage = new SessionOutage(host)
     this.search = new WritableSearch(host, () => this.giveUp())
     this.login = new ServerLogin(options.authentication, this)
     this.writer = new RequestWriter(options, (frame, now = host.now()) => {
       this.traffic.sent(now)
+      // SESSION-25: SASL doesn't touch the session.
+      if (!this.login.isPending) this.quorumLease?.sent(now)
       host.send(frame)
     })
   }
@@ -152,6 +158,7 @@ export class SessionConnection implements SessionContext, LoginHost {
     // CLIENT-28: a connection that the client has given up says nothing about the server's limit.
     if (this.isOpen) this.writer.lost(this.requests.longest, this.host.now())
     this.isOpen = false
+    this.quorumLease?.disconnected()
     const isWelcome = !machine.matches(this.state, 'greeting') && !this.login.isPending
     this.login.forget()
     this.awaitsLease = false
@@ -191,6 +198,7 @@ export class SessionConnection implements SessionContext, LoginHost {
     this.outage.end()
     this.failures = 0
     this.renewLease(this.traffic.sentAt)
+    this.quorumLease?.connected(this.traffic.sentAt, this.session.timeout)
     this.checkConnection()
   }
 
@@ -251,7 +259,7 @@ export class SessionConnection implements SessionContext, LoginHost {
 
   /** What is asked from now on, also by those who hear of the end, belongs to the next session. */
   reportEnd(): void {
-    this.lease.end('SessionExpired', 'the session has ended')
+    this.endLeases('the session has ended')
     this.requests.expire()
     this.events.expired()
   }
@@ -267,7 +275,8 @@ export class SessionConnection implements SessionContext, LoginHost {
   }
 
   closeSession(): void {
-    this.lease.end('SessionExpired', 'the client is closed')
+    this.quorumLease?.disconnected()
+    this.endLeases('the client is closed')
     const done: Asked['done'] = (outcome) => {
       if (!(outcome instanceof ZooKeeperError)) this.step({ type: 'ENDED' })
     }
@@ -282,7 +291,7 @@ export class SessionConnection implements SessionContext, LoginHost {
     this.search.stop()
     this.outage.end()
     this.drop()
-    this.lease.end('SessionExpired', 'the client is closed')
+    this.endLeases('the client is closed')
     this.requests.failAll(this.endedBy, this.failure)
     this.events.closed()
   }
@@ -344,12 +353,14 @@ export class SessionConnection implements SessionContext, LoginHost {
     const { oldest } = this.requests
     if (oldest?.xid !== xid) return this.giveUp() // CLIENT-35
     this.writer.answered(oldest.length)
-    if (endings.has(err) && !this.isOnlyForReads()) this.lease.end('SessionExpired', 'the session has ended')
+    if (endings.has(err) && !this.isOnlyForReads()) this.endLeases('the session has ended')
     else this.renewLease(oldest.sentAt)
     const { op } = oldest.asked.request
     // A failed multi has its errors in the record (WIRE-34).
     const result = err === ErrorCode.Ok ? { result: readResult(op, reader) } : {}
-    this.requests.answer({ xid, zxid, err, ...result })
+    const reply = { xid, zxid, err, ...result }
+    this.requests.answer(reply)
+    this.quorumLease?.answered(reply)
   }
 
   /** CLIENT-20, CLIENT-21, CLIENT-26. @param standstill how long the client didn't run before */
@@ -376,7 +387,13 @@ export class SessionConnection implements SessionContext, LoginHost {
     this.lease.lastUntil(this.answeredSince + (this.session.timeout * 2) / 3)
   }
 
+  private endLeases(why: string): void {
+    this.lease.end('SessionExpired', why)
+    this.quorumLease?.end(why)
+  }
+
   private drop(): void {
+    this.quorumLease?.disconnected()
     this.isOpen = false
     this.host.close()
   }
