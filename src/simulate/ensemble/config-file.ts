@@ -1,8 +1,17 @@
 /** The `zoo.cfg` of simulated servers. */
+import { digestOf } from '../../../spec/acl/acl-model.js'
 
 export const clientPort = 2181
 /** Ticks. */
 export const syncLimit = 4
+
+/** The password of the superuser, who changes the members. */
+export const password = 'secret'
+export const changingKeys = {
+  reconfigEnabled: true,
+  standaloneEnabled: false,
+  'DigestAuthenticationProvider.superDigest': digestOf(Buffer.from(`super:${password}`)),
+}
 
 /** A server's line. @param isMoved whether it has other ports for servers */
 export function memberLine(sid: number, role: 'participant' | 'observer', isMoved = false): string {

@@ -17,7 +17,7 @@ import { drawLimits } from '../overload/small-limits.js'
 import { RecipesInUse } from '../recipes/recipes-in-use.js'
 import { type Workloads, workloads } from '../recipes/workloads.js'
 import { Administrator } from './administrator.js'
-import { configFile, syncLimit } from './config-file.js'
+import { changingKeys, configFile, password, syncLimit } from './config-file.js'
 import type { EnsembleClient, EnsembleClientOptions } from './ensemble-client.js'
 import { EventQueue } from './event-queue.js'
 import type { Schedule } from './fault.js'
@@ -30,7 +30,6 @@ import { ProofSteps } from './judge/proof-steps.js'
 import { DurableQuorum } from './judge/durable-quorum.js'
 import { SpecOrder } from './judge/spec-order.js'
 import { Violation } from './judge/violation.js'
-import { digestOf } from '../../../spec/acl/acl-model.js'
 import { service } from '../../../spec/service/standard-service.js'
 import { ServerValidator } from '../../compare/traces/server-validator.js'
 import type { TraceEvent } from '../../server/trace/trace-event.js'
@@ -389,12 +388,6 @@ export class SimulatedEnsemble {
   }
 }
 
-const password = 'secret'
-const changingKeys = {
-  reconfigEnabled: true,
-  standaloneEnabled: false,
-  'DigestAuthenticationProvider.superDigest': digestOf(Buffer.from(`super:${password}`)),
-}
 /** Requested session timeouts in milliseconds. Some get longer ones, some shorter ones. */
 const timeOuts = [4000, 4000, 1500, 100, 60_000]
 /**

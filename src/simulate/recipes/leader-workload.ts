@@ -20,8 +20,11 @@ export class LeaderWorkload implements RecipeWorkload {
     const { client, random, name } = user
     const lead = await client.lead(folder, name, { signal: user.patience(1000) })
     user.tell(`leads with token ${formatHex(lead.token)}`)
+    user.holds(lead)
     this.holders.add(lead.token)
-    await user.sleep(random.part() * 600)
+    // Only a long term needs renewals, and outlasts a session that is cut off.
+    const isLong = !user.isLast && random.below(4) === 0
+    await user.sleep(random.part() * (isLong ? 4000 : 600))
     this.holders.delete(lead.token)
     user.tell('leads no more')
     await lead.release()

@@ -28,6 +28,7 @@ export class LockWorkload implements RecipeWorkload {
     const { client, random } = user
     const lock = await this.acquire(client, folder, { signal: user.patience(600) })
     user.tell(`has the lock with token ${formatHex(lock.token)}`)
+    user.holds(lock)
     this.holders.add(lock.token)
     for (let left = random.below(4); left > 0; left--) {
       await user.sleep(random.part() * 300)

@@ -66,6 +66,7 @@ export class QueueWorkload implements RecipeWorkload {
     const name = item.data.toString()
     const session = user.client.session.id
     user.tell(`handles ${name}`)
+    user.holds(item)
     // Its session may have ended, and it doesn't know yet.
     if (!this.committed.isAlive(session)) return name
     const other = this.handled.get(name)

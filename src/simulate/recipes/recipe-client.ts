@@ -1,6 +1,7 @@
 /** A process with the real client, which uses several recipes at the same time. */
 import { startClient } from '../../client/start-client.js'
 import type { Client } from '../../client/recipes/client.js'
+import type { Held } from '../../client/recipes/held.js'
 import { ZooKeeperError } from '../../client/zookeeper-error.js'
 import type { EnsembleClient, EnsembleClientOptions } from '../ensemble/ensemble-client.js'
 import { Violation } from '../ensemble/judge/violation.js'
@@ -30,6 +31,7 @@ class PatienceEnded extends Error {}
 export class RecipeClient implements EnsembleClient {
   private client: Client | undefined
   private readonly host: ProcessHost
+  private held: readonly Held[] = []
   private isBusy = true
   isGone = false
   /** Aborts when the process is told to end. */
@@ -65,6 +67,11 @@ export class RecipeClient implements EnsembleClient {
   /** Whether the client relies on a session. */
   reliesOn(session: bigint): boolean {
     return this.client?.session.id === session && this.client.session.lease.isValid
+  }
+
+  /** Whether the client sees `isHeld` of something that it has in a session. */
+  holdsIn(session: bigint): boolean {
+    return this.sessionId === session && this.held.some(({ isHeld }) => isHeld)
   }
 
   /** CLIENT-24: for how many milliseconds its lease may be wrong, if it began after a gap, and after this time. */
@@ -184,6 +191,7 @@ export class RecipeClient implements EnsembleClient {
       isLast,
       tell,
       clients,
+      holds: (held) => void (this.held = [...this.held.filter(({ isHeld }) => isHeld), held]),
       sleep: (ms) => this.host.sleep(ms),
       patience: (most, part = 1 / 4) => {
         const { signal } = this.stopping

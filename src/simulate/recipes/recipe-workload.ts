@@ -2,6 +2,7 @@
 import type { SessionId } from '../../../spec/vocabulary/index.js'
 import type { Tree } from '../../../spec/tree/tree-types.js'
 import type { Client } from '../../client/recipes/client.js'
+import type { Held } from '../../client/recipes/held.js'
 import type { Random } from '../../base/random/random.js'
 
 /** The state of the committed writes, whatever single servers and clients have seen of it. */
@@ -24,6 +25,8 @@ export interface User {
   readonly clients: number
   /** A signal for a part of the uses, which aborts after some simulated milliseconds. There is none for the last use. */
   patience(most: number, part?: number): AbortSignal | undefined
+  /** Registers a lock, a lease or an item, which must not count as held when the session ends (SESSION-85). */
+  holds(held: Held): void
   /** Adds a line to the story of the run: `has the lock`. */
   tell(what: string): void
 }

@@ -61,6 +61,13 @@ export class RecipesInUse {
    * its leader still answers. A lease that began after a gap may be wrong too, unless the leader has had a tick to hear of it.
    */
   ended(session: SessionId): void {
+    // Each workload checks that holders with living sessions exclude each other. So no two clients see `isHeld` at once.
+    const holder = this.clients.find((client) => !client.isGone && client.holdsIn(session))
+    if (holder !== undefined)
+      throw new Violation(
+        'SESSION-85',
+        `${holder.name} sees isHeld, but its session ${formatHex(session)} has ended`,
+      )
     const reliesOn = (): RecipeClient | undefined =>
       this.clients.find((client) => !client.isGone && client.reliesOn(session))
     const relying = reliesOn()

@@ -18,6 +18,7 @@ export class SemaphoreWorkload implements RecipeWorkload {
     const held = await client.semaphore(folder, leases, { signal: user.patience(1000) })
     const session = client.session.id
     user.tell('has a lease')
+    user.holds(held)
     this.holders.add(session)
     this.countHolders()
     await user.sleep(random.part() * 600)

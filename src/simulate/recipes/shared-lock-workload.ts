@@ -22,6 +22,7 @@ export class SharedLockWorkload implements RecipeWorkload {
     const call = { signal: user.patience(600) }
     const lock = await (isWriter ? client.writeLock(folder, call) : client.readLock(folder, call))
     user.tell(`${isWriter ? 'may write' : 'may read'} with token ${formatHex(lock.token)}`)
+    user.holds(lock)
     this.holders.add(lock.token)
     if (isWriter) await this.value.write(user, lock)
     await user.sleep(random.part() * 300)
