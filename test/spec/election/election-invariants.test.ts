@@ -1,6 +1,8 @@
 /** Each invariant of the election fails on a machine, or an ensemble, that breaks it. */
 // runner: computes, large
 import test from 'ava'
+import { compareHistories, serverOf, type VoteOrder } from '../../../spec/election/vote.js'
+import { serverInvariants } from '../../../spec/election/election-invariants.js'
 import { assign } from 'xstate'
 import { majority, type QuorumSystem, weighted } from '../../../spec/quorum/quorum.js'
 import { followRound, joinRound } from '../../../spec/election/election-actions.js'
@@ -185,4 +187,18 @@ test('ELECTION-87: is broken when what was dropped is never told again', (t) => 
   const { stuck, broken } = explore(boundedElection(within, compiledElection(silent as ElectionMachine)))
   t.is(broken, null)
   t.not(stuck, null)
+})
+
+test('ELECTION-89: an order of votes may break ties in any way, but a later history must win', (t) => {
+  const { broken } = serverInvariants.find(({ rule }) => rule === 'ELECTION-89')!
+  const server = serverOf(1, { quorums: [majority([1, 2])], observers: [] })
+  const judge = (order: VoteOrder) => broken(server, { value: 'stopped' } as never, order)
+  t.is(
+    judge((a, b) => compareHistories(a, b) || b.leader - a.leader),
+    null,
+  )
+  t.regex(
+    judge((a, b) => a.leader - b.leader || compareHistories(a, b))!,
+    /doesn't win over/,
+  )
 })

@@ -107,6 +107,11 @@ export const ofClients: readonly Reason[] = [
     because: 'for the machine, a refused certificate is an attempt that fails',
   },
   {
+    rules: ['SESSION-84', 'SESSION-85'],
+    forms: ['code', 'case'],
+    because: 'it follows from the rules of servers and clients together, which the model lease checks',
+  },
+  {
     rules: ['CLIENT-24'],
     forms: ['code'],
     because: 'it tells how far the other rules can be relied on',
