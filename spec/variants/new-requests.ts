@@ -1,7 +1,14 @@
 /** What a variant adds to the client protocol: requests, and sample values for the clients of the models. */
 import { failedMulti } from '../tree/multi.js'
 import type { At, Evaluate, Evaluation, Requester, Settings, Tree } from '../tree/tree-types.js'
-import { type Acl, type Bytes, ErrorCode, type Id, type MultiResult, type Request } from '../vocabulary/index.js'
+import {
+  type Acl,
+  type Bytes,
+  ErrorCode,
+  type Id,
+  type MultiResult,
+  type Request,
+} from '../vocabulary/index.js'
 
 /** A request that the spec doesn't have. `Args` are its fields beside `op`. */
 export interface NewRequest<Args extends object = object> {

@@ -20,7 +20,11 @@ export interface Step<State> {
   /** Absent without a request, or if its connection is lost. */
   readonly reply?: { readonly err: number; readonly result?: Operation | undefined } | undefined
   /** In the order in which they are sent. `type` is an `EventType`. */
-  readonly notifications: readonly { readonly session: bigint; readonly type: number; readonly path: string }[]
+  readonly notifications: readonly {
+    readonly session: bigint
+    readonly type: number
+    readonly path: string
+  }[]
   readonly after: State
 }
 
