@@ -2,19 +2,29 @@
 // runner: computes
 import test from 'ava'
 import { named } from '../../../spec/notation/named.js'
-import { serveWrite } from '../../../spec/service/serve-requests.js'
+import { serveRead, serveWrite } from '../../../spec/service/serve-requests.js'
+import { endSession, lose } from '../../../spec/service/serve-sessions.js'
 import type { ServiceEvent } from '../../../spec/service/service-events.js'
 import type { Service } from '../../../spec/service/service-state.js'
 import { standardSubmodels } from '../../../spec/service/standard-service.js'
 import type { Submodels } from '../../../spec/service/submodels.js'
 import { childrenOf } from '../../../spec/tree/stat.js'
 import { evaluate as bySpec } from '../../../spec/tree/tree-model.js'
+import type { Znode } from '../../../spec/tree/tree-types.js'
 import { deleted } from '../../../spec/tree/writes.js'
+import { changed } from '../../../spec/tree/znode-map.js'
 import { type NewRequest, provide, type Variant } from '../../../spec/variants/index.js'
-import { ErrorCode, openAcl, type Request } from '../../../spec/vocabulary/index.js'
+import { ErrorCode, openAcl, Perms, type Request } from '../../../spec/vocabulary/index.js'
 import { findUntested } from '../../../src/check/coverage/untested-parts.js'
 import { checkAdditions } from '../../../src/check/io/variant-additions.js'
 import { ModelWalk } from '../../../src/check/replay/model-walk.js'
+import {
+  alice,
+  create,
+  forAnyone,
+  setAcl,
+  setData,
+} from '../../../src/check/systems/service/scenes/catalogue.js'
 import { subsystems } from '../../../src/check/systems/subsystems.js'
 import { systems } from '../../../src/check/systems/systems-table.js'
 import { modelRequests } from '../../../src/cli/check/model-requests.js'
@@ -23,6 +33,8 @@ import { explore, firstBroken } from './explore-system.js'
 
 type Parts = Partial<Variant>
 type Evaluate = NonNullable<NewRequest<{ path: string }>['evaluate']>
+
+const submodels = standardSubmodels as Submodels<unknown>
 
 const variantWith = (parts: Parts): Variant => ({
   id: 'test',
@@ -130,6 +142,94 @@ for (const [rule, permission, request] of [
     t.deepEqual(rulesAfter(unchecked, lacking('READ'), 'mine /a'), [])
   })
 
+for (const [rule, field, path, request] of [
+  ['TREE-59', 'version', '/a/b', setData('/a/b')],
+  ['TREE-65', 'aversion', '/a/b', setAcl('/a/b', forAnyone(Perms.READ))],
+  ['TREE-20', 'pzxid', '/a/b', create('/a/b/y')],
+  [
+    'TREE-22',
+    'cversion',
+    '/a/b',
+    { op: 'multi', ops: [{ op: 'delete', path: '/a/b/c', version: -1 }, create('/a/b/y')] },
+  ],
+  ['TREE-93', 'data', '/zookeeper/quota/a/zookeeper_stats', create('/a/b/y')],
+] satisfies [string, keyof Znode, string, Request][])
+  test(`${rule}: a new write must update the ${field} of ${path}`, (t) => {
+    const right = adding((tree, _, { run }) => run(tree, request))
+    const wrong = adding((tree, _, { run }) => {
+      const done = run(tree, request)
+      const stale = { ...done.tree.get(path)!, [field]: tree.get(path)![field] }
+      return { ...done, tree: changed(done.tree, [path, stale]) }
+    })
+    t.deepEqual(rulesAfter(right, '/a has a soft quota', 'mine /a'), [])
+    t.deepEqual(rulesAfter(wrong, '/a has a soft quota', 'mine /a'), [rule])
+  })
+
+test('TREE-40: a new write adds nothing to a used-up quota', (t) => {
+  const unlimited = adding((tree, { path }, { by, at, settings }) =>
+    bySpec(tree, create(`${path}/y`), by, at, { ...settings, enforceQuota: false }),
+  )
+  t.deepEqual(rulesAfter(unlimited, '/a has used up its hard quota', 'mine /a'), ['TREE-40'])
+  t.deepEqual(rulesAfter(unlimited, '/a has used up its hard quota', 'mine /zookeeper'), [])
+})
+
+test('TREE-72: a copy of unreadable data must stay unreadable', (t) => {
+  const copying = (perms: number) =>
+    adding((tree, _, { run }) =>
+      run(tree, { ...create('/a/x'), data: tree.get('/a/b')!.data, acl: forAnyone(perms) }),
+    )
+  t.deepEqual(rulesAfter(copying(Perms.READ), lacking('READ'), 'mine /a'), ['TREE-72'])
+  t.deepEqual(rulesAfter(copying(Perms.WRITE), lacking('READ'), 'mine /a'), [])
+})
+
+test('TREE-47: a session takes over only a znode that it may delete', (t) => {
+  const adopting = adding((tree, { path }, { by }) => ({
+    tree: changed(tree, [path, { ...tree.get(path)!, ephemeralOwner: by.sessionId }]),
+  }))
+  t.deepEqual(rulesAfter(adopting, lacking('DELETE'), 'mine /a/b/c'), ['TREE-47'])
+  t.deepEqual(rulesAfter(adopting, lacking('WRITE'), 'mine /a/b/c'), [])
+})
+
+test('ACL-51: a new read shows digests only with ADMIN', (t) => {
+  const showing = adding((tree) => ({ result: { acl: tree.get('/a/b')!.acl } }), 'read')
+  const scene = `/a/b has digest:${alice.id}:ALL`
+  t.deepEqual(rulesAfter(showing, scene, 'mine /a'), ['ACL-51'])
+  t.deepEqual(rulesAfter(showing, `${scene}, and client 1 is super:`, 'mine /a'), [])
+})
+
+test("WATCHER-36: a new request removes only its own client's watches", (t) => {
+  const leaving = (left: typeof submodels.forget): Parts => {
+    const evaluate = (tree: Service['tree']) => ({ tree, err: ErrorCode.Ok, changes: [], rule: 'mine' })
+    const unwatch = named<Service, ServiceEvent>().does<'serve'>((service, event) => ({
+      ...serveRead(service, event, { ...submodels, evaluate }),
+      watches: left(service.watches, event.connection),
+    }))
+    return {
+      ...adding(() => ({}), 'read'),
+      machines: { service: provide({ actions: { serveRead: unwatch } }) },
+    }
+  }
+  const removingAll = leaving(() => submodels.noWatches)
+  t.deepEqual(rulesAfter(removingAll, 'persistent watches', 'mine /a'), ['WATCHER-36'])
+  t.deepEqual(rulesAfter(leaving(submodels.forget), 'persistent watches', 'mine /a'), [])
+})
+
+test('a lost connection is owed no notification of what its loss deletes', (t) => {
+  const ending = named<Service, ServiceEvent>().does<'disconnect'>((service, event) => {
+    const { session } = service.connections.get(event.connection)!
+    return endSession(lose(service, event, submodels), session, event.now, submodels)
+  })
+  const machines = { service: provide({ actions: { lose: ending } }) }
+  const replaces = ['SERVICE-55', 'SERVICE-56']
+  t.deepEqual(rulesAfter({ machines, replaces }, 'data watches of a disconnected client'), [])
+})
+
+test('the hint for a changed permission names the rule of its operation', (t) => {
+  const machines = { permission: provide({ actions: { needWrite: () => {} } }) }
+  const broken = walk({ machines }, lacking('WRITE'), 'setData /a/b version -1 data "new"').broken()
+  t.regex(broken[0]!.found, /^TREE-57 is changed/)
+})
+
 test('TREE-81: a multi that fails undoes its new part', (t) => {
   const nodesAfter = (...requests: string[]) => {
     const { plain, state } = walk(adding(remove), 'no watches', ...requests)
@@ -174,7 +274,7 @@ test('a step invariant sees the whole step, even under the id of a replaced rule
 
 test('a difference of the machine service is excused only by its own rule', (t) => {
   const reordering = named<Service, ServiceEvent>().does<'serve'>((service, event) => {
-    const after = serveWrite(service, event, standardSubmodels as Submodels<unknown>)
+    const after = serveWrite(service, event, submodels)
     return { ...after, outputs: [...after.outputs.slice(0, -1).toReversed(), ...after.outputs.slice(-1)] }
   })
   const machines = { service: provide({ actions: { serveWrite: reordering } }) }

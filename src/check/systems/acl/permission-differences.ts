@@ -25,7 +25,8 @@ export function permissionDifferences(
     return { outcome: step?.value ?? 'no answer', rules: needsSame ? lastCheck(rules) : rules.slice(0, 1) }
   }
   const [variant, spec] = [decisionOf(found), decisionOf(expected)]
-  const changes = needsSame ? spec.rules : ['ACL-50', ...permissionRulesOf(op)]
+  // The hint names the first rule, and ACL-50 would excuse every operation.
+  const changes = needsSame ? spec.rules : [...permissionRulesOf(op), 'ACL-50']
   const example = `${op} of a znode with ${formatAcl(znode)}, below one with ${formatAcl(parent)}`
   return [differs(permitAlike, { variant, spec, example }, changes)]
 }

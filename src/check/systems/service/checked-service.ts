@@ -17,6 +17,7 @@ import { ImpossibleStep } from '../varied/by-tree.js'
 import { comparisons, variedService } from '../varied/varied-service.js'
 import { unexcused } from '../replaced-rules.js'
 import { type Broken, ownStatement, ownViolations, type Statement, takesEffect } from '../statements.js'
+import { bookkeepingStatements, checkBookkeeping } from './bookkeeping.js'
 import { brokenGuarantees, statements as guarantees } from './guarantees.js'
 import { checkNotifications, watchStatements } from './notifications.js'
 import { ownStepInvariants } from './own-steps.js'
@@ -76,6 +77,7 @@ export class CheckedService {
       takesEffect,
       ...watchStatements,
       ...permissionStatements,
+      ...bookkeepingStatements,
       ...this.own.map(ownStatement),
       ...comparisons,
       sameStep,
@@ -133,8 +135,14 @@ export class CheckedService {
   }
 
   private violations(taken: Taken, isNew: boolean): readonly Broken[] {
-    const changes = findChanges(taken.before.tree, taken.after.tree)
-    const broken = [...brokenGuarantees(taken), ...checkNotifications(taken, changes, this.submodels, !isNew)]
+    const { tree: before, settings } = taken.before
+    const { tree: after, zxid } = taken.after
+    const changes = findChanges(before, after)
+    const broken = [
+      ...brokenGuarantees(taken),
+      ...checkNotifications(taken, changes, this.submodels, !isNew),
+      ...(isNew ? checkBookkeeping({ before, after, changes, zxid, settings }) : []),
+    ]
     const served = servedIn(taken)
     // A variant with other permissions states them for the spec's requests, and the comparison checks those.
     if (served === undefined || this.replaces('ACL-50') || (!isNew && this.variant?.machines['permission']))
@@ -144,7 +152,7 @@ export class CheckedService {
       ...findWrites(taken, served, changes),
       ...(isNew ? findReads(taken, served, replyIn(taken.after), isRead) : []),
     ]
-    return [...broken, ...checkPermissions(taken, served, accesses, this.withAcl(taken.before.settings))]
+    return [...broken, ...checkPermissions(taken, served, accesses, this.withAcl(settings))]
   }
 
   /** Counts a new request that succeeds. Throws a {@link MachineFailure} if its evaluation is not a function of its arguments. */

@@ -49,7 +49,7 @@ export function checkNotifications(
   isCompared: boolean,
 ): readonly Broken[] {
   const sent = notificationsIn(taken.after)
-  if (changes.length + sent.length === 0) return []
+  if (changes.length + sent.length === 0 && isCompared) return []
   const disclosed = findDisclosed(taken, sent, watching)
   if (changes.length === 0 && isCompared) return disclosed
   const lost = findLost(taken, changes, sent, watching)
@@ -64,12 +64,13 @@ export function checkNotifications(
 }
 
 function findLost(
-  { before }: Taken,
+  { before, event: cause }: Taken,
   changes: readonly ZnodeChange[],
   sent: readonly Fired[],
   { fire, mayHear }: Watching,
 ): readonly Broken[] {
   const { settings, connections } = before
+  const lost = cause.type === 'disconnect' ? cause.connection : undefined
   /** Another event of the step can have used up a one-shot watch. */
   const stillWaits = (due: Fired, change: Change): boolean => {
     const left = sent
@@ -83,7 +84,9 @@ function findLost(
   }
   return changes.flatMap((change) =>
     fire(before.watches, change, settings)
-      .notifications.filter((due) => !sent.some((each) => isSameNotification(each, due)))
+      .notifications.filter(
+        (due) => due.connection !== lost && !sent.some((each) => isSameNotification(each, due)),
+      )
       .filter(
         (due) =>
           mayHear(change, connections.get(due.connection)!.identities, settings) && stillWaits(due, change),
@@ -136,7 +139,7 @@ function findSurplus(
 }
 
 function findWrongWatches(
-  { before, after }: Taken,
+  { before, event, after }: Taken,
   changes: readonly Change[],
   { fire }: Watching,
 ): readonly Broken[] {
@@ -145,9 +148,11 @@ function findWrongWatches(
     before.watches,
   )
   if (expected === after.watches) return []
+  // A request that changes no znode may be about its client's own watches.
+  const own = changes.length === 0 && event.type === 'serve' ? event.connection : undefined
   const list = (watches: unknown) =>
     listWatches(watches)
-      .filter(({ connection }) => after.connections.get(connection)?.life === 'open')
+      .filter(({ connection }) => connection !== own && after.connections.get(connection)?.life === 'open')
       .map(({ table, path, connection }) => `the ${table} watch of ${formatOwner(connection)} on ${path}`)
   const [due, kept] = [new Set(list(expected)), new Set(list(after.watches))]
   return list(before.watches)

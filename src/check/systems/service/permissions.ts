@@ -3,7 +3,7 @@ import { permits } from '../../../../spec/acl/acl-model.js'
 import { sessionOf } from '../../../../spec/tree/owners.js'
 import { parentOf } from '../../../../spec/tree/paths.js'
 import type { Change, Settings, Tree } from '../../../../spec/tree/tree-types.js'
-import { ErrorCode, Perms, type Reply, type SessionId } from '../../../../spec/vocabulary/index.js'
+import { ErrorCode, type Id, Perms, type Reply, type SessionId } from '../../../../spec/vocabulary/index.js'
 import { isSameValue } from '../../../core/machine/same-value.js'
 import { formatAcl, formatPerms } from '../format-codes.js'
 import { type Broken, statement } from '../statements.js'
@@ -12,9 +12,14 @@ import type { Served } from './taken.js'
 const needs = {
   creates: { perms: Perms.CREATE, ...statement('TREE-36', 'a creation needs CREATE on the parent') },
   deletes: { perms: Perms.DELETE, ...statement('TREE-47', 'a deletion needs DELETE on the parent') },
+  'gives a session': {
+    perms: Perms.DELETE,
+    ...statement('TREE-47', 'a znode gets a new owner only with DELETE on the parent'),
+  },
   writes: { perms: Perms.WRITE, ...statement('TREE-57', 'a change of data needs WRITE') },
   'sets the ACL of': { perms: Perms.ADMIN, ...statement('TREE-63', 'a change of an ACL needs ADMIN') },
   reveals: { perms: Perms.READ, ...statement('TREE-72', 'data and children are shown only with READ') },
+  unmasks: { perms: Perms.ADMIN, ...statement('ACL-51', 'digests are shown only with ADMIN') },
   reads: {
     perms: Perms.READ | Perms.ADMIN,
     ...statement('TREE-72', 'a read needs a permission on its znode'),
@@ -71,16 +76,21 @@ export function findWrites(
     if (type === 'deleted' && !endsWithSession(path)) accesses.push(['deletes', path, parent])
     if (type === 'dataChanged') accesses.push(['writes', path, path])
   }
-  for (const [path, { czxid, acl }] of after.tree) {
+  for (const [path, { czxid, acl, ephemeralOwner }] of after.tree) {
     const was = before.tree.get(path)
-    if (was?.czxid === czxid && !isSameValue(was.acl, acl)) accesses.push(['sets the ACL of', path, path])
+    if (was?.czxid !== czxid) continue
+    if (!isSameValue(was.acl, acl)) accesses.push(['sets the ACL of', path, path])
+    // ACL-60: the new owner can delete the znode by closing its session, as the old one could.
+    const isTaken = was.ephemeralOwner !== ephemeralOwner && was.ephemeralOwner !== by.sessionId
+    if (isTaken && sessionOf(ephemeralOwner, before.settings) !== undefined)
+      accesses.push(['gives a session', path, parentOf(path) ?? path])
   }
   return accesses
 }
 
-/** The znodes whose data or name is in the reply to a new request, and wasn't in the request. */
+/** The znodes whose data, name or digests a new request shows to its client, who didn't send them. */
 export function findReads(
-  { before }: TreeStep,
+  { before, after }: TreeStep,
   { request, by }: Served,
   reply: Pick<Reply, 'err' | 'result'> | undefined,
   isRead: boolean,
@@ -89,7 +99,16 @@ export function findReads(
   const [known, shown] = [contentOf(request), contentOf(reply.result)]
   const isRevealed = (content: string) => shown.has(content) && !known.has(content)
   const accesses: Access[] = isRead && 'path' in request ? [['reads', request.path, request.path]] : []
-  for (const [path, { data, ephemeralOwner }] of before.tree) {
+  const copied = contentOf(readableWrites({ before, after }, by))
+  const isCopied = (content: string) => copied.has(content) && !known.has(content)
+  const isUnmasked = (id: Id) =>
+    id.scheme === 'digest' && isRevealed(id.id) && !by.identities.some((own) => isSameValue(own, id))
+  for (const [path, { data, version, acl, ephemeralOwner }] of before.tree) {
+    if (acl.some(({ id }) => isUnmasked(id) && hasOwnId(before.tree, path, id)))
+      accesses.push(['unmasks', `a digest of ${path}`, path])
+    // Data that an earlier request has written can be a constant that this one writes again.
+    if (data?.length && version === 0 && isCopied(decode(data)) && hasOwnData(before.tree, path))
+      accesses.push(['reveals', `a copy of the data of ${path}`, path])
     if (data?.length && isRevealed(decode(data)) && hasOwnData(before.tree, path))
       accesses.push(['reveals', `the data of ${path}`, path])
     // TREE-77: a client may list its own ephemerals.
@@ -104,20 +123,29 @@ export function findReads(
   return accesses
 }
 
+/** The new data of the znodes that the client may read. */
+const readableWrites = ({ before, after }: TreeStep, { identities }: Served['by']) =>
+  [...after.tree]
+    .filter(([path, { data }]) => !isSameValue(data, before.tree.get(path)?.data))
+    .filter(([, { acl }]) => permits(acl, Perms.READ, identities, before.settings))
+    .map(([, { data }]) => data)
+
 const decoder = new TextDecoder()
 const decode = (data: Uint8Array): string => decoder.decode(data)
 const nameOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1)
 
-// If two znodes share their data or name, a reply doesn't show which of them it reveals.
+// If two znodes share their data, name or digest, a reply doesn't show which of them it reveals.
 const hasOwnData = (tree: Tree, path: string): boolean =>
   [...tree].every(([other, { data }]) => other === path || !isSameValue(data, tree.get(path)!.data))
 const hasOwnName = (tree: Tree, path: string): boolean =>
   [...tree.keys()].every((other) => other === path || nameOf(other) !== nameOf(path))
+const hasOwnId = (tree: Tree, path: string, id: Id): boolean =>
+  [...tree].every(([other, { acl }]) => other === path || !acl.some((entry) => isSameValue(entry.id, id)))
 
-/** The data, the keys and the segments of the strings in a value. */
+/** The data, the keys, the strings and their segments in a value. */
 function contentOf(value: unknown, content = new Set<string>()): ReadonlySet<string> {
   if (value instanceof Uint8Array) content.add(decode(value))
-  else if (typeof value === 'string') for (const segment of value.split('/')) content.add(segment)
+  else if (typeof value === 'string') for (const part of [value, ...value.split('/')]) content.add(part)
   else if (typeof value === 'object' && value !== null)
     for (const item of Symbol.iterator in value ? (value as Iterable<unknown>) : Object.entries(value))
       contentOf(item, content)

@@ -3,6 +3,7 @@ import type { Evaluate, Evaluation } from '../../../../spec/tree/tree-types.js'
 import type { Variant } from '../../../../spec/variants/variant.js'
 import type { Request } from '../../../../spec/vocabulary/index.js'
 import { accessByMachines } from '../varied/by-acl.js'
+import { bookkeepingStatements, checkBookkeeping } from '../service/bookkeeping.js'
 import { checkPermissions, findReads, findWrites, permissionStatements } from '../service/permissions.js'
 import { findChanges } from '../service/tree-changes.js'
 import { type Broken, statement, type Statement } from '../statements.js'
@@ -10,11 +11,18 @@ import { isRead } from './tree-requests.js'
 
 const firesWatches = statement('WATCHER-31', 'a change of data fires watches')
 
-export const newRequestStatements: readonly Statement[] = [...permissionStatements, firesWatches]
+export const newRequestStatements: readonly Statement[] = [
+  ...permissionStatements,
+  ...bookkeepingStatements,
+  firesWatches,
+]
 
 export function newRequestChecker(variant: Variant | undefined) {
   const { withAcl } = accessByMachines(variant, {})
-  return ([tree, request, by, , settings]: Parameters<Evaluate>, after: Evaluation): readonly Broken[] => {
+  return (
+    [tree, request, by, { zxid }, settings]: Parameters<Evaluate>,
+    after: Evaluation,
+  ): readonly Broken[] => {
     const changes = findChanges(tree, after.tree)
     // The invariant of TREE-41 covers creations and deletions.
     const silent = changes
@@ -26,7 +34,11 @@ export function newRequestChecker(variant: Variant | undefined) {
         ...firesWatches,
         found: `${request.op} writes ${path}, and its changes lack that`,
       }))
-    if (variant?.replaces?.includes('ACL-50')) return silent
+    const broken = [
+      ...silent,
+      ...checkBookkeeping({ before: tree, after: after.tree, changes, zxid, settings }),
+    ]
+    if (variant?.replaces?.includes('ACL-50')) return broken
     const step = {
       before: { tree, settings },
       after: { tree: after.tree, sessions: new Set([by.sessionId]) },
@@ -36,6 +48,6 @@ export function newRequestChecker(variant: Variant | undefined) {
       ...findWrites(step, served, changes),
       ...findReads(step, served, after, isRead(served.request, variant)),
     ]
-    return [...silent, ...checkPermissions(step, served, accesses, withAcl(settings))]
+    return [...broken, ...checkPermissions(step, served, accesses, withAcl(settings))]
   }
 }

@@ -89,6 +89,7 @@ export function buildScenes(
     { name: 'no watches', catalogue: 'all', hasPairs: true },
     ...withAcls(persistent, samples, last),
     ...withOtherSettings,
+    ...(requests ? [{ name: '/a has a soft quota', setup: setQuota('count=9') }] : []),
   ]
   const scenes = [
     ...additions.map((each) => complete(tree, each)),
@@ -166,6 +167,13 @@ function withAcls(
 }
 
 const quota = '/zookeeper/quota/a'
+const setQuota = (limits: string) =>
+  sends(
+    0,
+    create(quota),
+    { ...create(`${quota}/zookeeper_limits`), data: bytes(limits) },
+    create(`${quota}/zookeeper_stats`),
+  )
 
 const withOtherSettings: readonly Addition[] = [
   {
@@ -178,12 +186,7 @@ const withOtherSettings: readonly Addition[] = [
   {
     name: '/a has used up its hard quota',
     settings: { enforceQuota: true },
-    setup: sends(
-      0,
-      create(quota),
-      { ...create(`${quota}/zookeeper_limits`), data: bytes('countHardLimit=5,byteHardLimit=10') },
-      create(`${quota}/zookeeper_stats`),
-    ),
+    setup: setQuota('countHardLimit=5,byteHardLimit=10'),
   },
   { name: 'enforced authentication', settings: { enforcedSchemes: ['digest'] }, identities: [alice] },
 ]

@@ -1,0 +1,81 @@
+/** A new request can edit znodes directly. Checks that it updates their versions, counts and quotas as the spec's writes do. */
+import { parentOf } from '../../../../spec/tree/paths.js'
+import { counting, countName, exceedsQuota, quotaFor } from '../../../../spec/tree/quota.js'
+import type { Change, Settings, Tree } from '../../../../spec/tree/tree-types.js'
+import type { Zxid } from '../../../../spec/vocabulary/index.js'
+import { isSameValue } from '../../../core/machine/same-value.js'
+import { type Broken, type Statement, statement } from '../statements.js'
+
+const version = statement('TREE-59', 'a change of data raises the version')
+const aversion = statement('TREE-65', 'a change of an ACL raises the aversion')
+const cversion = statement('TREE-22', 'a znode counts every child that was ever created in it')
+const pzxid = statement('TREE-20', 'pzxid is the zxid of the last change of children')
+const counted = statement('TREE-93', 'a write updates the counts of its quota')
+const limited = statement('TREE-40', 'nothing is added to a used-up hard quota')
+
+export const bookkeepingStatements = [version, aversion, cversion, pzxid, counted, limited]
+
+interface Write {
+  readonly before: Tree
+  readonly after: Tree
+  readonly changes: readonly Change[]
+  readonly zxid: Zxid
+  readonly settings: Settings
+}
+
+export const checkBookkeeping = (write: Write): readonly Broken[] =>
+  write.before === write.after ? [] : [...checkStats(write), ...checkQuotas(write)]
+
+function checkStats({ before, after, changes, zxid }: Write): readonly Broken[] {
+  const broken: Broken[] = []
+  for (const [path, is] of after) {
+    const was = before.get(path)
+    if (was?.czxid !== is.czxid) continue
+    const has = (type: Change['type']) => changes.some((each) => each.type === type && each.path === path)
+    const children = (type: Change['type']) =>
+      changes.filter((each) => each.type === type && parentOf(each.path) === path).length
+    // A request can write several times, so the trees show only a lower bound.
+    const atLeast = (
+      rule: Statement,
+      field: 'version' | 'aversion' | 'cversion' | 'pzxid',
+      least: number | Zxid,
+    ) => {
+      const value = is[field]
+      if (value < least)
+        broken.push({ ...rule, found: `${path} has ${field} ${value}, expected at least ${least}` })
+    }
+    atLeast(version, 'version', was.version + (has('dataChanged') ? 1 : 0))
+    atLeast(aversion, 'aversion', was.aversion + (isSameValue(was.acl, is.acl) ? 0 : 1))
+    atLeast(cversion, 'cversion', was.cversion + children('created'))
+    atLeast(pzxid, 'pzxid', children('created') + children('deleted') > 0 ? zxid : was.pzxid)
+  }
+  return broken
+}
+
+function checkQuotas({ before, after, changes, settings }: Write): readonly Broken[] {
+  // A write to the quotas themselves can set any counts.
+  if (changes.some(({ path }) => path.startsWith('/zookeeper/quota/'))) return []
+  const growths = [...new Set(changes.map(({ path }) => path))].map((path) => ({
+    path,
+    count: Number(after.has(path)) - Number(before.has(path)),
+    bytes: (after.get(path)?.data?.length ?? 0) - (before.get(path)?.data?.length ?? 0),
+  }))
+  const expected = growths.reduce(
+    (tree, { path, count, bytes }) => counting(tree, path, count, bytes),
+    before,
+  )
+  return [...before.keys()].flatMap((counts) => {
+    const root = quotaFor(counts, countName)
+    if (root === undefined) return []
+    const [is, due] = [after, expected].map((tree) =>
+      new TextDecoder().decode(tree.get(counts)!.data ?? undefined),
+    )
+    if (is !== due) return { ...counted, found: `the quota of ${root} has ${is}, expected ${due}` }
+    const within = growths.filter(({ path }) => `${path}/`.startsWith(`${root}/`))
+    // TREE-92: parts that each fit may exceed a limit together, so only the first znode or byte must fit.
+    const first = (unit: 'count' | 'bytes') => (within.reduce((sum, each) => sum + each[unit], 0) > 0 ? 1 : 0)
+    return settings.enforceQuota && exceedsQuota(before, root, first('count'), first('bytes'))
+      ? { ...limited, found: `${root} grows to ${is}` }
+      : []
+  })
+}
