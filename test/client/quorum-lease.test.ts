@@ -90,3 +90,15 @@ test('with quorumLease: false, a lock has no lease of its own', async (t) => {
   t.is(await trusting.holdLease(trusting.session.signal), undefined)
   t.true((await trusting.lock('/lock')).isHeld)
 })
+
+test('SESSION-43: a shorter timeout after a reconnection shortens the lease', async (t) => {
+  const { server, hold } = connected()
+  const { lease } = await hold()
+  server.client.lost()
+  server.pass(100)
+  server.welcome(7n, 1500)
+  server.pass(999)
+  t.true(lease.isValid)
+  server.pass(1)
+  t.true(lease.signal.aborted)
+})

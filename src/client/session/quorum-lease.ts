@@ -69,6 +69,9 @@ export class QuorumLease {
   connected(handshakeAt: number, timeout: number): void {
     const byHandshake = handshakeAt + (timeout * 2) / 3
     this.link = { timeout, byHandshake, touches: [handshakeAt], idleUntil: -Infinity }
+    // SESSION-43: this server may have granted a shorter timeout.
+    this.until = Math.min(this.until, byHandshake)
+    if (this.lease?.isValid) this.lease.lastUntil(this.until)
     this.schedule()
   }
 

@@ -33,6 +33,12 @@ const longestFrame = 0x7fff_ffff
 const longestWelcome = 1024
 const longestPause = 1000
 
+/** SESSION-25: `auth` and SASL don't. The xid follows the frame's length. */
+function touchesSession(frame: Uint8Array): boolean {
+  const xid = (frame[4]! << 24) | (frame[5]! << 16) | (frame[6]! << 8) | frame[7]!
+  return xid !== Xid.auth && xid !== saslXid
+}
+
 export class SessionConnection implements SessionContext, LoginHost {
   /** CLIENT-22 */
   lease: SessionLease
@@ -80,8 +86,7 @@ export class SessionConnection implements SessionContext, LoginHost {
     this.login = new ServerLogin(options.authentication, this)
     this.writer = new RequestWriter(options, (frame, now = host.now()) => {
       this.traffic.sent(now)
-      // SESSION-25: SASL doesn't touch the session.
-      if (!this.login.isPending) this.quorumLease?.sent(now)
+      if (touchesSession(frame)) this.quorumLease?.sent(now)
       host.send(frame)
     })
   }
