@@ -68,9 +68,15 @@ export const leaseMachine = setup({
         guard: 'stopsOnDisconnect',
         target: '.disconnected',
         actions: ['abandonRenewal', 'endLease'],
+        description: 'the connection is lost; a cautious holder stops',
         meta: { rule: 'CLIENT-24', way: 'error' },
       },
-      { target: '.disconnected', actions: 'abandonRenewal', meta: { rule: 'CLIENT-53', way: 'error' } },
+      {
+        target: '.disconnected',
+        actions: 'abandonRenewal',
+        description: 'the connection is lost; the lease runs on',
+        meta: { rule: 'CLIENT-53', way: 'error' },
+      },
     ],
   },
   states: {
@@ -79,6 +85,7 @@ export const leaseMachine = setup({
         CONNECT: {
           target: 'connecting',
           actions: ['countFromNow', 'noteRequest'],
+          description: 'it sends a handshake',
           meta: { rule: 'CLIENT-22' },
         },
       },
@@ -86,41 +93,84 @@ export const leaseMachine = setup({
     connecting: {
       on: {
         WELCOME: [
-          { guard: 'trustsAnyAnswer', target: 'idle', actions: 'renew', meta: { rule: 'CLIENT-22' } },
-          { target: 'writing', actions: 'sendWrite', meta: { rule: 'CLIENT-53' } },
+          {
+            guard: 'trustsAnyAnswer',
+            target: 'idle',
+            actions: 'renew',
+            description: 'it trusts any answer: the lease is renewed',
+            meta: { rule: 'CLIENT-22' },
+          },
+          {
+            target: 'writing',
+            actions: 'sendWrite',
+            description: 'it is welcomed, and sends a write',
+            meta: { rule: 'CLIENT-53' },
+          },
         ],
       },
     },
-    idle: { on: { KEEP_ALIVE: { guard: 'isDue', target: 'renewing', meta: { rule: 'CLIENT-20' } } } },
+    idle: {
+      on: {
+        KEEP_ALIVE: {
+          guard: 'isDue',
+          target: 'renewing',
+          description: 'a third of the timeout has passed',
+          meta: { rule: 'CLIENT-20' },
+        },
+      },
+    },
     renewing: {
       always: [
         {
           guard: 'trustsAnyAnswer',
           target: 'pinging',
           actions: ['countFromNow', 'noteRequest', 'sendPing'],
+          description: 'it trusts any answer, and pings',
           meta: { rule: 'CLIENT-22' },
         },
         {
           target: 'syncing',
           actions: ['countFromLastRequest', 'noteRequest', 'sendSync'],
+          description: 'it sends a sync',
           meta: { rule: 'CLIENT-52' },
         },
       ],
     },
     pinging: {
       description: 'a server that is cut off answers too',
-      on: { ANSWER: { target: 'idle', actions: 'renew', meta: { rule: 'CLIENT-22' } }, ...whileWaiting },
+      on: {
+        ANSWER: {
+          target: 'idle',
+          actions: 'renew',
+          description: 'the lease is renewed',
+          meta: { rule: 'CLIENT-22' },
+        },
+        ...whileWaiting,
+      },
     },
     syncing: {
       description: 'the answer shows that the follower has reported the earlier requests',
       on: {
-        ANSWER: { target: 'writing', actions: 'sendWrite', meta: { rule: 'CLIENT-52' } },
+        ANSWER: {
+          target: 'writing',
+          actions: 'sendWrite',
+          description: 'it sends a write',
+          meta: { rule: 'CLIENT-52' },
+        },
         ...whileWaiting,
       },
     },
     writing: {
       description: 'the answer shows that a leader with a quorum has got that report in time',
-      on: { ANSWER: { target: 'idle', actions: 'renew', meta: { rule: 'CLIENT-51' } }, ...whileWaiting },
+      on: {
+        ANSWER: {
+          target: 'idle',
+          actions: 'renew',
+          description: 'the lease is renewed',
+          meta: { rule: 'CLIENT-51' },
+        },
+        ...whileWaiting,
+      },
     },
   },
 })

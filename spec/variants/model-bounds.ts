@@ -90,7 +90,7 @@ export const modelBounds = {
     timeout: 'number',
     'sync-limit': 'number',
     delay: 'number',
-    faults: 'number',
+    failures: 'number',
     'any-answer': 'boolean',
     'stop-on-disconnect': 'boolean',
   },

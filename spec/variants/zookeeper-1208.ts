@@ -6,6 +6,6 @@ export const variant = defineVariant({
   id: 'zookeeper-1208',
   title: 'a write follows the end of its session',
   forbidden: ['SESSION-32'],
-  bounds: { model: 'lease', timeout: 2, delay: 0, faults: 2 },
+  bounds: { model: 'lease', timeout: 2, delay: 0, failures: 2 },
   machines: { sessionServer: provide({ guards: { hasExpired: () => false } }) },
 })

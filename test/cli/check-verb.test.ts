@@ -37,8 +37,8 @@ test('without arguments every model is checked at its default bounds', async (t)
   t.deepEqual(
     asked.map(({ request }) => request),
     [
-      { model: 'lease', bounds: { lease: false, servers: 1 } },
       { model: 'quiet', bounds: { servers: 1 } },
+      { model: 'lease', bounds: { lease: false, servers: 1 } },
     ],
   )
   const { options } = asked[0]!
@@ -148,7 +148,7 @@ test('what holds exits with 0, and says what was covered; progress goes aside', 
   t.is(await checkWith(smallEngine(), [], output, never), 0)
   t.regex(
     output.text(),
-    /^holds: lease, no lease, servers 1\n {2}states +\d+ generated, \d+ distinct, depth \d+/,
+    /^holds: lease, no lease, servers 1\n {2}states +\d+ generated, \d+ distinct, depth \d+/m,
   )
   t.regex(output.text(), /explored +every state reachable within the bounds/)
   t.regex(output.text(), /\n2 models: 2 hold; [\d.]+ s\n$/)
@@ -223,8 +223,8 @@ test('for programs: one line of JSON a model, and nothing else', async (t) => {
   t.deepEqual(
     results.map(({ format, verdict }) => [format, verdict]),
     [
-      ['zoospec-check/1', 'violated'],
       ['zoospec-check/1', 'holds'],
+      ['zoospec-check/1', 'violated'],
     ],
   )
 })
@@ -240,8 +240,8 @@ test('Ctrl-C: a summary of what was seen, what was not checked, and 3', async (t
     stop.signal,
   )
   t.is(code, 3)
-  t.regex(output.text(), /^unfinished: lease[^]*part of the reachable states: it was interrupted/)
-  t.regex(output.text(), /not checked: quiet\n2 models: 0 hold, 1 unfinished/)
+  t.regex(output.text(), /^unfinished: quiet[^]*part of the reachable states: it was interrupted/)
+  t.regex(output.text(), /not checked: lease\n2 models: 0 hold, 1 unfinished/)
 })
 
 test('--resume goes on with a variant as it was, not with one that has changed since', async (t) => {

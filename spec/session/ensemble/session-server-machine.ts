@@ -3,8 +3,8 @@
  * asks and reports. Effects are names of actions.
  */
 import { assign, setup } from 'xstate'
-import { named } from '../notation/named.js'
-import type { Sid } from '../quorum/quorum.js'
+import { named } from '../../notation/named.js'
+import type { Sid } from '../../quorum/quorum.js'
 
 export interface SessionServerInput {
   readonly sid: Sid
@@ -81,8 +81,17 @@ export const sessionServerMachine = setup({
     looking: {
       description: 'it serves no client',
       on: {
-        FOLLOW: { target: 'following', meta: { rule: 'SESSION-53', way: 'normal' } },
-        LEAD: { target: 'leading', actions: 'restartTimeout', meta: { rule: 'SESSION-72', way: 'normal' } },
+        FOLLOW: {
+          target: 'following',
+          description: 'it joins a leader',
+          meta: { rule: 'SESSION-53', way: 'normal' },
+        },
+        LEAD: {
+          target: 'leading',
+          actions: 'restartTimeout',
+          description: "it leads, and restarts the session's timeout",
+          meta: { rule: 'SESSION-72', way: 'normal' },
+        },
       },
     },
     following: {
@@ -96,6 +105,7 @@ export const sessionServerMachine = setup({
             PING: {
               target: 'reported',
               actions: ['endSilence', 'report'],
+              description: "the leader's PING: it reports the session",
               meta: { rule: 'SESSION-31', way: 'normal' },
             },
           },
@@ -103,19 +113,45 @@ export const sessionServerMachine = setup({
       },
       on: {
         REQUEST: [
-          { guard: 'isRead', target: '.touched', actions: 'answer', meta: { rule: 'SESSION-25' } },
-          { target: '.touched', actions: 'forward', meta: { rule: 'SESSION-25' } },
+          {
+            guard: 'isRead',
+            target: '.touched',
+            actions: 'answer',
+            description: 'it answers a read or a ping',
+            meta: { rule: 'SESSION-25' },
+          },
+          {
+            target: '.touched',
+            actions: 'forward',
+            description: 'it forwards a write or a sync',
+            meta: { rule: 'SESSION-25' },
+          },
         ],
         HANDSHAKE: { actions: 'askLeader', meta: { rule: 'SESSION-53' } },
         REVALIDATED: [
-          { guard: 'isAlive', target: '.touched', actions: 'welcome', meta: { rule: 'SESSION-43' } },
+          {
+            guard: 'isAlive',
+            target: '.touched',
+            actions: 'welcome',
+            description: 'the leader confirms a reconnection',
+            meta: { rule: 'SESSION-43' },
+          },
           { actions: 'refuse', meta: { rule: 'SESSION-42' } },
         ],
         HALF_TICK: [
-          { guard: 'hasTimedOut', ...leaving, meta: { rule: 'BROADCAST-60', way: 'error' } },
+          {
+            guard: 'hasTimedOut',
+            ...leaving,
+            description: 'the leader is silent for syncLimit ticks',
+            meta: { rule: 'BROADCAST-60', way: 'error' },
+          },
           { actions: 'countSilence', meta: { rule: 'BROADCAST-60' } },
         ],
-        LEAVE: { ...leaving, meta: { rule: 'BROADCAST-60', way: 'error' } },
+        LEAVE: {
+          ...leaving,
+          description: 'it crashes, or loses its leader',
+          meta: { rule: 'BROADCAST-60', way: 'error' },
+        },
       },
     },
     leading: {
@@ -142,10 +178,19 @@ export const sessionServerMachine = setup({
         ],
         HALF_TICK: [
           { guard: 'hearsQuorum', actions: 'endSilence', meta: { rule: 'BROADCAST-62' } },
-          { guard: 'hasTimedOut', ...leaving, meta: { rule: 'BROADCAST-62', way: 'error' } },
+          {
+            guard: 'hasTimedOut',
+            ...leaving,
+            description: 'no quorum answers for syncLimit ticks',
+            meta: { rule: 'BROADCAST-62', way: 'error' },
+          },
           { actions: 'countSilence', meta: { rule: 'BROADCAST-62' } },
         ],
-        LEAVE: { ...leaving, meta: { rule: 'BROADCAST-62', way: 'error' } },
+        LEAVE: {
+          ...leaving,
+          description: 'it crashes, or is deposed',
+          meta: { rule: 'BROADCAST-62', way: 'error' },
+        },
       },
     },
   },

@@ -2,7 +2,7 @@
 import { type AnyStateMachine, initialTransition, type SnapshotFrom, transition } from 'xstate'
 import { type LocalSessionEvents, localSessionMachine } from '../local-session-machine.js'
 import { type SessionEvents, type SessionInput, sessionMachine } from '../session-machine.js'
-import { type SessionServerEvent, sessionServerMachine } from '../session-server-machine.js'
+import { type SessionServerEvent, sessionServerMachine } from './session-server-machine.js'
 import { ErrorCode, type SessionId } from '../../vocabulary/index.js'
 
 /** SESSION-12: the server that has given out an id. */

@@ -1,8 +1,8 @@
 /** Takes a step of lease-world.ts: brings the three machines their events, and carries out their actions. */
 import type { Sid } from '../../quorum/quorum.js'
-import type { LeaseContext, LeaseEvent } from '../lease-machine.js'
+import type { LeaseContext, LeaseEvent } from '../../client/lease-machine.js'
 import type { SessionContext, SessionEvents } from '../session-machine.js'
-import type { SessionServerContext, SessionServerEvent } from '../session-server-machine.js'
+import type { SessionServerContext, SessionServerEvent } from '../ensemble/session-server-machine.js'
 import {
   hasQuorum,
   healthyServer,

@@ -1,5 +1,5 @@
 /** The model `lease`: one session on three servers in discrete time, with a budget of faults. */
-import { leaseMachine } from '../../../spec/session/lease-machine.js'
+import { leaseMachine } from '../../../spec/client/lease-machine.js'
 import { leaseInvariants } from '../../../spec/session/lease/lease-invariants.js'
 import { LeaseStepper } from '../../../spec/session/lease/lease-step.js'
 import {
@@ -9,7 +9,7 @@ import {
   sids,
 } from '../../../spec/session/lease/lease-world.js'
 import { sessionMachine } from '../../../spec/session/session-machine.js'
-import { sessionServerMachine } from '../../../spec/session/session-server-machine.js'
+import { sessionServerMachine } from '../../../spec/session/ensemble/session-server-machine.js'
 import type { Variant } from '../../../spec/variants/variant.js'
 import { Coverage } from '../coverage/coverage.js'
 import { coveredMachine } from '../coverage/covered-steps.js'
@@ -21,7 +21,7 @@ export const leaseBounds = {
   timeout: { default: 3, min: 2, max: 100, about: 'the session timeout, in ticks' },
   'sync-limit': { default: 5, min: 1, max: 100, about: 'syncLimit, in ticks' },
   delay: { default: 1, max: 10, demands: true, about: 'the longest delay between servers, in half ticks' },
-  faults: {
+  failures: {
     default: 1,
     fault: true,
     about: 'partitions and their ends, crashes and lost connections, together',
@@ -85,7 +85,7 @@ export function lease(
 
   function actions({ world, faults, connections }: LeaseState): readonly LeaseStep[] {
     // The two followers are alike at first.
-    if (faults === bounds.faults && connections > 0) return [1, 3].map((sid) => ({ kind: 'connect', sid }))
+    if (faults === bounds.failures && connections > 0) return [1, 3].map((sid) => ({ kind: 'connect', sid }))
     if (isOver({ world, faults, connections })) return []
     const isDue = client.can(world.client.value, world.client.context, { type: 'KEEP_ALIVE' })
     return possibleSteps(world, timing, isDue).filter((step) => {
@@ -112,7 +112,7 @@ export function lease(
     name: 'lease',
     coverage,
     processes: ['client', ...sids.map((sid) => `server ${sid}`)],
-    initial: () => [{ world: firstWorld(), faults: bounds.faults, connections: 1 }],
+    initial: () => [{ world: firstWorld(), faults: bounds.failures, connections: 1 }],
     actions,
     next,
     invariants: leaseInvariants.map((each) => ({

@@ -60,5 +60,5 @@ test.serial("SESSION-57: a dead client's session must expire, whichever machine 
 
 test.serial('CLIENT-51: a client that never gets a lease is no solution', async (t) => {
   const lease = patch({ states: { writing: { on: { ANSWER: { actions: [] } } } } })
-  t.is(await verdictOn({ delay: 0, faults: 0 }, { lease }), 'CLIENT-51')
+  t.is(await verdictOn({ delay: 0, failures: 0 }, { lease }), 'CLIENT-51')
 })

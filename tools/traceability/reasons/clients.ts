@@ -66,7 +66,7 @@ export const ofClients: readonly Reason[] = [
     because: 'it concerns watches, and the machine has the connection and the requests',
   },
   {
-    rules: ['CLIENT-20', 'CLIENT-22', 'CLIENT-23', 'CLIENT-25', 'LOCK-24'],
+    rules: ['CLIENT-25', 'LOCK-24'],
     forms: ['machine'],
     because: 'it concerns durations, and the machine has no clock',
   },

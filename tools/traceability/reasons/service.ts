@@ -70,12 +70,12 @@ export const ofService: readonly Reason[] = [
     because: 'it concerns time, and the abstract service has no clock',
   },
   {
-    rules: ['SESSION-52', 'SESSION-54', 'SESSION-56'],
+    rules: ['SESSION-56'],
     forms: ['machine'],
-    because: 'it concerns sessions that move between servers, and the machines are those of one server',
+    because: 'it concerns pauses and full connections, which the models lack',
   },
   {
-    rules: ['SESSION-11', 'SESSION-12', 'SESSION-13'],
+    rules: ['SESSION-13'],
     forms: ['machine'],
     because: 'the machines get the id of a new session as input',
   },
@@ -83,11 +83,6 @@ export const ofService: readonly Reason[] = [
     rules: ['SESSION-71'],
     forms: ['machine'],
     because: 'it concerns configuration, which the machines get as input',
-  },
-  {
-    rules: ['SESSION-95'],
-    forms: ['machine'],
-    because: "it concerns a leader's limited knowledge of other servers, and the machines know everything",
   },
   {
     rules: ['SESSION-19'],
