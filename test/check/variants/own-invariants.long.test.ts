@@ -55,6 +55,7 @@ const soon: readonly OwnInvariant[] = [
     broken: (sessions, settings, heard) =>
       said([...sessions].some(([id, { timeOut }]) => heard.has(id) && timeOut >= settings.minSessionTimeout)),
   },
+  { model: 'lease', rule: 'OWN-30', name: 'no lease', broken: ({ client }) => said(client.context.left > 0) },
   { model: 'watcher', rule: 'OWN-6', name: 'no watch', broken: ({ data }) => said(data.size > 0) },
   { model: 'tree', rule: 'OWN-7', name: 'no znode', broken: (tree) => said(tree.has('/a')) },
   {

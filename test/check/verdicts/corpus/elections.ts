@@ -121,6 +121,14 @@ export const elections: readonly Case[] = [
     verdict: 'holds',
   })),
   {
+    change: 'a priority breaks ties, and the histories differ',
+    why: 'there is no tie to break',
+    model: 'election',
+    bounds: { servers: 2, unequal: true },
+    machines: leaderPriority.machines,
+    verdict: 'not exercised',
+  },
+  {
     change: 'a priority comes before the history',
     why: 'the preferred server may lack writes, although it lacks none within these bounds',
     model: 'election',
