@@ -18,7 +18,7 @@ import { readOnlyMachineOver } from '../../spec/service/read-only-machine.js'
 import type { Submodels } from '../../spec/service/submodels.js'
 import type { Service } from '../../spec/service/service-state.js'
 import { localSessionMachine } from '../../spec/session/local-session-machine.js'
-import { leaseMachine } from '../../spec/client/lease-machine.js'
+import { leaseMachine } from '../../spec/session/ensemble/lease-machine.js'
 import { sessionServerMachine } from '../../spec/session/ensemble/session-server-machine.js'
 import { lockMachine } from '../../spec/recipes/lock/lock-machine.js'
 import { membershipMachine } from '../../spec/recipes/membership/membership-machine.js'
@@ -94,12 +94,12 @@ export const machines: readonly RegisteredMachine[] = [
   machineOf('spec/broadcast/learner-handler-machine.ts', learnerHandlerMachine),
   machineOf('spec/ensemble/server-machine.ts', serverMachine),
   machineOf('spec/session/ensemble/session-server-machine.ts', sessionServerMachine),
+  machineOf('spec/session/ensemble/lease-machine.ts', leaseMachine),
   machineOf('spec/answers/answers-machine.ts', answersMachine),
   machineOf('spec/restoration/restoration-machine.ts', restorationMachine),
   machineOf('spec/election/election-machine.ts', electionMachine),
   machineOf('spec/client/client-machine.ts', clientMachine),
   machineOf('spec/client/keeper-state-machine.ts', keeperStateMachine),
-  machineOf('spec/client/lease-machine.ts', leaseMachine),
   machineOf('spec/recipes/lock/lock-machine.ts', lockMachine),
   machineOf('spec/recipes/membership/membership-machine.ts', membershipMachine),
   machineOf('spec/recipes/semaphore/semaphore-machine.ts', semaphoreMachine),

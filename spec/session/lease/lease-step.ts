@@ -1,6 +1,6 @@
 /** Takes a step of lease-world.ts: brings the three machines their events, and carries out their actions. */
 import type { Sid } from '../../quorum/quorum.js'
-import type { LeaseContext, LeaseEvent } from '../../client/lease-machine.js'
+import type { LeaseContext, LeaseEvent } from '../ensemble/lease-machine.js'
 import type { SessionContext, SessionEvents } from '../session-machine.js'
 import type { SessionServerContext, SessionServerEvent } from '../ensemble/session-server-machine.js'
 import {

@@ -3,7 +3,7 @@
  * timer is relative, so the states are finite. Broadcast is abstract: the leader has a log, which a quorum commits.
  */
 import type { Sid } from '../../quorum/quorum.js'
-import type { LeaseContext } from '../../client/lease-machine.js'
+import type { LeaseContext } from '../ensemble/lease-machine.js'
 import type { SessionServerContext } from '../ensemble/session-server-machine.js'
 
 export const sids: readonly Sid[] = [1, 2, 3]

@@ -1,5 +1,5 @@
 /** The model `lease`: one session on three servers in discrete time, with a budget of faults. */
-import { leaseMachine } from '../../../spec/client/lease-machine.js'
+import { leaseMachine } from '../../../spec/session/ensemble/lease-machine.js'
 import { leaseInvariants } from '../../../spec/session/lease/lease-invariants.js'
 import { LeaseStepper } from '../../../spec/session/lease/lease-step.js'
 import {

@@ -47,7 +47,7 @@ test('a rule is told whole: text, transitions, and who carries it', (t) => {
 })
 
 test('a rule says what it does without, and what real servers do otherwise', (t) => {
-  t.regex(explain('SESSION-12').text, /\n {2}no machine {3}the machines get the id of a new session/)
+  t.regex(explain('SESSION-13').text, /\n {2}no machine {3}the machines get the id of a new session/)
   t.regex(explain('SESSION-31').text, /\n {2}otherwise {4}Apache 3\.8\.0: after a pause/)
 })
 

@@ -1,6 +1,6 @@
 /** The lease of a client that holds a lock and has no other requests. Times are in half ticks. Requests are names of actions. */
 import { assign, setup } from 'xstate'
-import { named } from '../notation/named.js'
+import { named } from '../../notation/named.js'
 
 export interface LeaseInput {
   readonly timeout: number
