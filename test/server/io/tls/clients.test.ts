@@ -104,9 +104,7 @@ test('TLS-41: a connection beyond the limit of handshakes is closed at once', as
   await new Promise((resolve) => silent.once('connect', resolve))
   t.false(await isServed(server.securePort, ann))
   silent.destroy()
-  let isOver = false
-  const poll = async (): Promise<void> => void (isOver ||= await isServed(server.securePort, ann))
-  t.true(await eventually(() => (void poll(), isOver)))
+  t.true(await eventually(() => isServed(server.securePort, ann)))
 })
 
 test('a server in a program can have a port for TLS only, and keeps it', async (t) => {
