@@ -102,7 +102,8 @@ export class SessionRequests {
     const isAlive = actions.includes('welcome') && (session!.isLocal || this.revalidate(session!, server))
     const answer = (): void => {
       const waiting = server.attached.get(id)
-      if (waiting?.state !== 'waiting') return
+      // SESSION-53: the answer to an earlier connection's question doesn't count.
+      if (waiting !== connection || waiting.state !== 'waiting') return
       if (!isAlive) return server.refuse(waiting)
       if (asksLeader) server.confirmed.add(id)
       this.touch(waiting, session!) // SESSION-43

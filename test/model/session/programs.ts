@@ -107,6 +107,33 @@ export const plainPrograms: readonly Program[] = Object.values(blocks).flatMap((
 
 /** Programs on which server and spec have differed, by the seed that found each. */
 export const regressions: Readonly<Record<number, Program>> = {
+  765635535: {
+    kind: 'global',
+    commands: [
+      { type: 'lag', server: 2 },
+      { type: 'connect', client: 'a', server: 1, timeOut: 4000 },
+      { type: 'send', client: 'a', requests: ['own'] },
+      { type: 'connect', client: 'b', server: 2, timeOut: 4000, session: 'a', oddity: 'seenLatest' },
+      { type: 'connect', client: 'b', server: 2, timeOut: 4000, session: 'a' },
+      { type: 'wait', ticks: 3 },
+      { type: 'connect', client: 'c', server: 2, timeOut: 4000, session: 'a' },
+      { type: 'wait', ticks: 1 },
+      { type: 'catchUp' },
+      { type: 'send', client: 'c', requests: ['read'] },
+      { type: 'connect', client: 'b', server: 1, timeOut: 4000, session: 'a', oddity: 'seenMore' },
+      { type: 'connect', client: 'a', server: 1, timeOut: 4000 },
+      { type: 'send', client: 'a', requests: ['own'] },
+      { type: 'wait', ticks: 2 },
+      { type: 'connect', client: 'b', server: 3, timeOut: -1, session: 'a' },
+      { type: 'wait', ticks: 2 },
+      { type: 'send', client: 'b', requests: ['read'] },
+      { type: 'wait', ticks: 2 },
+      { type: 'send', client: 'b', requests: ['read'] },
+      { type: 'wait', ticks: 2 },
+      { type: 'send', client: 'b', requests: ['auth'] },
+      { type: 'wait', ticks: 4 },
+    ],
+  },
   // A lagging follower's ACK is no reason to keep its overdue session.
   700008: { kind: 'global', commands: [hold, open('a', 3), lag(3), wait(6), commit, wait(2)] },
   // Neither is a request that it forwards, whether the session has moved there or was opened there.
