@@ -6,7 +6,7 @@ import { subsystemOf } from '../../src/diagram/machines.js'
 import type { IndexedRule, IndexedTransition, Place, SpecIndex } from '../../src/base/rules/spec-index.js'
 import { type Explained, forms, inPageOrder, type SourceFile, type Traceability } from './rule-forms.js'
 
-/** Known deviations of a server: lines `RULE: deviation` or `RULE in "case": deviation` in a file of waivers. */
+/** Known deviations of a server: lines `RULE: deviation` or `RULE in "case" as "code": deviation` in a file of waivers. */
 const waivers = /^docs\/waivers\/(.*?)(-timing)?\.txt$/
 
 export function indexSpec(
@@ -90,7 +90,7 @@ function transitionsByRule(): ReadonlyMap<string, readonly IndexedTransition[]> 
 function waived({ path, text }: SourceFile) {
   const [, server] = waivers.exec(path) ?? []
   if (server === undefined) return []
-  const lines = [...text.matchAll(/^([A-Z]+-\d+)(?: in (?:\w+ )?".+?")?: (.*)$/gm)]
+  const lines = [...text.matchAll(/^([A-Z]+-\d+)(?: in \w+)?(?:(?: in| as)? ".+?")?: (.*)$/gm)]
   return lines.map(([, rule, does = '']) => ({
     rule,
     server: server.replace(/^apache-/, 'Apache ').replaceAll('-', ', '),

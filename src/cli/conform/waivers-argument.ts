@@ -1,4 +1,4 @@
-/** Reads `--waive FILE`: accepted deviations, one a line, of a rule or of a rule in one case. */
+/** Reads `--waive FILE`: accepted deviations, one a line. */
 import { readFileSync } from 'node:fs'
 import { dirname, isAbsolute, join, resolve } from 'node:path'
 import { rules } from '../../base/io/read-rules.js'
@@ -28,18 +28,23 @@ function readWaivers(file: string, read: Set<string>): readonly Waiver[] {
   })
 }
 
+const waiverLine = /^([A-Z]+-\d+)(?: in(?= )(?! as )(?: (\w+))?(?: "(.+?)")?)?( as ".+?")?: (.+)$/
+
 function parseWaiver(line: string, where: string): Waiver {
-  const [, rule, suite, name, why] = /^([A-Z]+-\d+)(?: in (?:(\w+) )?"(.+?)")?: (.+)$/.exec(line) ?? []
+  const [, rule, suite, name, code = '', why] = waiverLine.exec(line) ?? []
   const refuse = (problem: string) => new UsageError(`${where}: ${problem}`)
   if (rule === undefined || why === undefined)
     throw refuse(
-      `expected "RULE-12: reason", found "${line}". For one case, write RULE-12 in "its title": reason`,
+      `expected "RULE-12: reason", found "${line}". For one failure of one case, write RULE-12 in "its title" as "its code": reason`,
     )
   if (!rules().has(rule)) throw refuse(`there is no rule ${rule}; npx zoospec explain finds rules`)
   if (suite !== undefined && !suites.some((each) => each === suite))
     throw refuse(`there is no suite ${suite}; expected one of ${suites.join(', ')}`)
-  if (name === undefined) return [rule, why]
-  return [`${rule} in ${suite === undefined ? '' : `${suite} `}"${titleOf(name)}"`, why]
+  // Otherwise the title would swallow a misspelt code, and the waiver would never apply.
+  if (name !== undefined && /^[^"]*" \w+ "[^"]*$/.test(name))
+    throw refuse(`expected as "its code" or a colon after the title, found "${line}"`)
+  const place = (suite === undefined ? '' : ` ${suite}`) + (name === undefined ? '' : ` "${titleOf(name)}"`)
+  return [`${rule}${place && ` in${place}`}${code}`, why]
 }
 
 function readText(file: string): string {

@@ -20,7 +20,7 @@ import type { Output } from '../terminal/output.js'
 export const reportFlags = {
   waive: flag.inputFile(
     'FILE',
-    'accepted deviations, one per line: RULE-12: reason, or RULE-12 in "title of a case": reason',
+    'accepted deviations, one per line: RULE-12 in "title of a case" as "code": reason',
   ),
   baseline: flag.repeated(
     'FILE',

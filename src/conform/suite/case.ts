@@ -61,6 +61,8 @@ export interface Case {
   /** The file, from the project's root. */
   readonly file: string
   readonly steps: readonly Step[]
+  /** A generator wrote its steps. It may fail in each way that a baseline knows from any case. */
+  readonly isGenerated?: boolean
   /** Instead of steps: bytes, with their paths below a znode. */
   readonly exchange?: (root: string) => Exchange
   /** Instead of steps: crashes while clients write. */

@@ -112,7 +112,11 @@ export async function runRandomPrograms(
 
 function caseOf(steps: readonly (readonly string[])[], seed: number): Case {
   const text = ['# SERVICE-22: a random program', ...steps.flat()].join('\n')
-  return { ...parseCases(text, `seed ${seed}`)[0]!, name: `a random program of seed ${seed}` }
+  return {
+    ...parseCases(text, `seed ${seed}`)[0]!,
+    name: `a random program of seed ${seed}`,
+    isGenerated: true,
+  }
 }
 
 /** A few paths, so that clients meet; parents, children, an impossible one now and then. */

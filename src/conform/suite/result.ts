@@ -9,6 +9,8 @@ export interface Result {
   readonly deviation?: Deviation
   /** Set if the words of the deviation, which otherwise decide its level, are withheld. */
   readonly level?: 'must' | 'should'
+  /** The deviation before its details were withheld, which waivers still apply to. No report prints it. */
+  readonly withheld?: Deviation
   /** Why it was skipped. */
   readonly why?: string
   /** The transcript: requests and outputs, one line each, with the case's own paths. */

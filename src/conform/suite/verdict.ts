@@ -1,22 +1,43 @@
 /** Whether a target is conformant: violations of a MUST count unless they are waived or known, deviations from a SHOULD don't. */
 import { titlesOf } from './earlier-titles.js'
 import { levelOf } from './judge/clauses.js'
-import type { Result } from './result.js'
+import { hashText } from './report/way-of-failing.js'
+import { type Result, titleOf } from './result.js'
 
 /** `incomplete`: nothing is broken, and nothing was tried either. */
 export type Verdict = 'conformant' | 'conformant with deviations' | 'not conformant' | 'incomplete'
 
 /**
- * Accepted deviations, with the reasons. A key is a rule, `TREE-49`, a rule in one case, `TREE-49 in "title"`, or in one case of one suite,
- * `TREE-49 in ensemble "title"`. The title is the case's name without its rules.
+ * Accepted deviations, with the reasons. A key is `TREE-49 in ensemble "title" as "code"`, where only the rule is required. The title is the
+ * case's name without its rules. Without a code, a waiver accepts any failure of its cases.
  */
 export type Waivers = ReadonlyMap<string, string>
 
-/** The keys of the waivers that cover a result, the narrowest first. */
-function keysOf({ case: of, suite }: Result, rules: readonly string[]): readonly string[] {
-  const scopes = suite === undefined ? [' in'] : [` in ${suite}`, ' in']
-  const places = [...scopes.flatMap((scope) => titlesOf(of.name).map((title) => `${scope} "${title}"`)), '']
-  return places.flatMap((place) => rules.map((rule) => rule + place))
+/** The keys without a code that cover a result, the narrowest first. */
+function scopesOf({ case: of, suite }: Result, rules: readonly string[]): readonly string[] {
+  const inSuite = suite === undefined ? [] : [` in ${suite}`]
+  const inCase = [...inSuite, ' in'].flatMap((each) => titlesOf(of.name).map((title) => `${each} "${title}"`))
+  return [...inCase, ...inSuite, ''].flatMap((place) => rules.map((rule) => rule + place))
+}
+
+/** The keys of the waivers that cover a result, the narrowest first. A code counts only with the violated rule. */
+function keysOf(result: Result, rules: readonly string[]): readonly string[] {
+  const { rule, code } = result.withheld ?? result.deviation ?? {}
+  if (rule === undefined || code === undefined) return scopesOf(result, rules)
+  const prefixes = code.split(' ').map((_, at, words) => words.slice(0, words.length - at).join(' '))
+  const codes = [hashText(code), ...prefixes]
+  const withCode = scopesOf(result, [rule]).flatMap((scope) => codes.map((each) => `${scope} as "${each}"`))
+  return [...withCode, ...scopesOf(result, rules)]
+}
+
+const withoutCode = (key: string): string => key.replace(/ as ".*"$/, '')
+
+/** The line of a waiver file that accepts only this failure, up to its reason. Undefined if the case has not failed with a code. */
+export function suggestWaiver({ case: of, deviation }: Result): string | undefined {
+  if (deviation?.code === undefined) return undefined
+  // Many generated programs meet the same mistake.
+  const place = of.isGenerated === true ? '' : ` in "${titleOf(of.name)}"`
+  return `${deviation.rule}${place} as "${deviation.code}"`
 }
 
 const rulesOf = ({ case: { rules }, deviation }: Result): readonly string[] =>
@@ -35,19 +56,22 @@ export function excuseOf(result: Result, waivers: Waivers): string | undefined {
   return waiverOf(result, waivers) ?? (standing === 'known' ? text : undefined)
 }
 
-/** Waivers whose cases were played, and all passed. */
+/** Waivers that cover no failure, though one of their cases has passed. */
 export function unusedWaivers(results: readonly Result[], waivers: Waivers): readonly string[] {
-  const covering = (outcome: Result['outcome']) =>
-    new Set(results.flatMap((each) => (each.outcome === outcome ? keysOf(each, rulesOf(each)) : [])))
-  const [passed, failed] = [covering('kept'), covering('broken')]
-  return [...waivers.keys()].filter((key) => passed.has(key) && !failed.has(key))
+  const covering = (outcome: Result['outcome'], rules: typeof rulesOf) =>
+    new Set(results.flatMap((each) => (each.outcome === outcome ? keysOf(each, rules(each)) : [])))
+  const failed = covering('broken', rulesOf)
+  // A case need not name the rule that it violates, so a waiver with a title and a code is looked up without its rule.
+  const passed = covering('kept', (each) => ['', ...rulesOf(each)])
+  const scopeOf = (key: string) => withoutCode(key.includes('" as "') ? key.replace(/^\S+/, '') : key)
+  return [...waivers.keys()].filter((key) => passed.has(scopeOf(key)) && !failed.has(key))
 }
 
 /** Waivers with a title that no result has: the case is of another suite, was not selected, or doesn't exist. */
 export function unmatchedWaivers(results: readonly Result[], waivers: Waivers): readonly string[] {
   const titles = new Set(results.flatMap(({ case: { name } }) => titlesOf(name)))
   return [...waivers.keys()].filter((key) => {
-    const title = /"(.*)"$/.exec(key)?.[1]
+    const title = /"(.*)"$/.exec(withoutCode(key))?.[1]
     return title !== undefined && !titles.has(title)
   })
 }

@@ -21,6 +21,46 @@ test('the waiver of a case covers no other case, rule or suite', (t) => {
   t.throws(() => codes('BROADCAST-41 in pear "TRUNC": known'), { message: /:1: there is no suite pear/ })
 })
 
+const expiry = (title: string, code: string) =>
+  fails(`SESSION-26: ${title}`, 'wrong', { rule: 'SERVICE-56', code })
+
+test('a waiver with a code covers one way of failing', (t) => {
+  const failures = [expiry('one', 'late a ""'), expiry('one', 'late b'), expiry('two', 'late b')]
+  const codes = (key: string) => failures.map((each) => report([each], waive(t, `${key}: a "b": c`)).code)
+  t.deepEqual(codes('SERVICE-56 in "one" as "late a """'), [0, 1, 1])
+  t.deepEqual(codes('SERVICE-56 in peer "one" as "late"'), [0, 0, 1])
+  t.deepEqual(codes('SERVICE-56 as "late b"'), [1, 0, 0])
+  t.deepEqual(codes('SERVICE-56 in peer as "late b"'), [1, 0, 0])
+  for (const key of ['SERVICE-56 in server as "late"', 'SERVICE-56 as "lat"', 'SESSION-26 as "late"'])
+    t.deepEqual(codes(key), [1, 1, 1], key)
+  for (const rest of ['in', 'in as "late"', 'as late', 'in "one" as late', 'in "one" with "late"', 'as ""'])
+    t.throws(
+      () => report([], waive(t, `SERVICE-56 ${rest}: known`)),
+      { message: /:1: .*as "its code"/ },
+      rest,
+    )
+})
+
+test('the report prints the waiver of a failure, and reports it once its case passes', (t) => {
+  const failure = expiry('one', 'late')
+  const args = waive(t, /to waive (.*)/.exec(report([failure]).text)![1]!)
+  const { code, text } = report([failure], args)
+  t.is(code, 0)
+  t.notRegex(text, /the waiver for/)
+  t.regex(report([passes('SESSION-26: one')], args).text, /SERVICE-56 in "one" as "late" is not needed/)
+})
+
+test('a withheld code is waived by its words or by its hash', (t) => {
+  const failure = expiry('one', 'secret b')
+  const results = [{ ...failure, case: { ...failure.case, destructive: '' } }]
+  for (const code of ['secret', /sha256:\w+/.exec(report(results, ['--json']).text)![0]]) {
+    const found = report(results, [...waive(t, `SERVICE-56 as "${code}": known`), '--json'])
+    t.is(found.code, 0)
+    t.regex(found.text, /"waived": "known"/)
+    t.notRegex(found.text, /secret/)
+  }
+})
+
 test('all generated schedules have one title', (t) => {
   const schedule = fails('schedule 3 of seed 7', 'wrong', { rule: 'BROADCAST-41' })
   const args = waive(t, 'BROADCAST-41 in "a schedule": known')
@@ -52,7 +92,7 @@ test('each shipped waiver names a case that exists', (t) => {
     const keys = [...waiversOf(`docs/waivers/${name}`).keys()]
     t.true(keys.length > 0, name)
     t.deepEqual(
-      keys.filter((key) => !known.has(/"(.*)"/.exec(key)?.[1] ?? '')),
+      keys.filter((key) => !/^\S+( in \w+)? as "/.test(key) && !known.has(/"(.*?)"/.exec(key)?.[1] ?? '')),
       [],
       name,
     )

@@ -10,7 +10,7 @@ const pendingPrograms = 12
 function caseOf(heading: string, file: string, program: fc.Arbitrary<readonly string[]>, seed: number): Case {
   const [lines] = fc.sample(program, { seed, numRuns: 1, unbiased: true })
   const [parsed] = parseCases([`# ${heading}`, ...lines!].join('\n'), `src/conform/suite/generated/${file}`)
-  return parsed!
+  return { ...parsed!, isGenerated: true }
 }
 
 function pendingCase(nth: number): Case {

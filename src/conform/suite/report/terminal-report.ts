@@ -6,7 +6,7 @@ import { indentedText } from '../../../base/io/read-rules.js'
 import { type Cause, causesOf } from '../causes.js'
 import { levelOf } from '../judge/clauses.js'
 import { choicesOf, type Result } from '../result.js'
-import { isWorse, unmatchedWaivers, unusedWaivers } from '../verdict.js'
+import { isWorse, suggestWaiver, unmatchedWaivers, unusedWaivers } from '../verdict.js'
 import type { NotTested } from './not-tested.js'
 import { headlineOf, otherChanges, type Report } from './report.js'
 import { formatVariant } from './variant-summary.js'
@@ -114,6 +114,7 @@ function linesOf(
   const { name, file, source } = example.case
   const { why, allowed, line } = example.deviation!
   const label = !isExcused ? levelOf(example).toUpperCase() : waived === undefined ? 'KNOWN' : 'WAIVED'
+  const waiver = isExcused ? undefined : suggestWaiver(example)
   const isOne = results.length === 1
   const others = results.filter((each) => each !== example && !unreached.includes(each))
   return [
@@ -130,6 +131,7 @@ function linesOf(
     ...(source === undefined ? [] : [`  known    ${source}`]),
     ...(waived === undefined ? [] : [`  waived   ${waived}`]),
     ...(example.baseline === undefined ? [] : [`  before   ${example.baseline.text}`]),
+    ...(waiver === undefined ? [] : [`  to waive ${waiver}: REASON`]),
     ...listed('also in', others),
     ...listed('not reached', unreached),
   ]

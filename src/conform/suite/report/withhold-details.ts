@@ -37,5 +37,6 @@ function withoutFindings(result: Result, all: readonly Result[]): Result {
   // The cases that were not reached are counted under this cause.
   const isCited = cause !== undefined && all.some(({ why }) => why === notReached(cause))
   const kept = { ...(isCited && { cause }), ...(code !== undefined && { code: hashText(code) }) }
-  return { ...result, level: levelOf(result), deviation: { rule, line, why: withheld, allowed: [], ...kept } }
+  const deviation = { rule, line, why: withheld, allowed: [], ...kept }
+  return { ...result, level: levelOf(result), deviation, withheld: result.deviation! }
 }
