@@ -5,8 +5,10 @@ import { allPeerCases } from '../../conform/peer/cases/index.js'
 import { runPeerSuite } from '../../conform/peer/run-peer-suite.js'
 import { type Case, serverActionsOf, serversOf } from '../../conform/suite/case.js'
 import { readCases } from '../../conform/suite/io/read-cases.js'
+import { severalAtOnce } from '../../conform/suite/played-cases.js'
 import type { Behaviours } from '../../conform/suite/report/behaviours.js'
 import type { Result, Suite } from '../../conform/suite/result.js'
+import type { SpareTarget } from '../../conform/suite/run-suite.js'
 import { Interrupted } from '../../conform/suite/visit-target.js'
 import { syntax as peer } from '../conform-peer/conform-peer-syntax.js'
 import { playUntilBroken, shippedScenarios } from '../conform-peer/conform-real.js'
@@ -18,7 +20,11 @@ import { failurePrinter, playTarget, withLaunched } from './play-target.js'
 import { printReport } from './write-report.js'
 
 const ensembleSize = 3
+/** Suites mostly wait for timeouts and restarts. These numbers are for two cores. */
+const suitesAtOnce = 2
+const spareTargets = { server: 1, ensemble: 2 }
 
+/** A group of cases with servers of its own. A suite may have several. */
 interface Planned {
   readonly suite: Suite
   readonly size: number
@@ -36,46 +42,42 @@ export async function conformAll(parsed: ConformArguments, command: string, outp
   const unusable = new AbortController()
   const signal = AbortSignal.any([unusable.signal, ...(options.signal === undefined ? [] : [options.signal])])
   const planned = planSuites({ ...parsed, options: { ...options, signal } }, command, signal)
-  const suites = planned.map(({ suite }) => suite)
+  const suites = [...new Set(planned.map(({ suite }) => suite))]
   const baseline = baselineOf(flags.baseline, suites)
-  const found = new Map<Suite, readonly Result[]>(suites.map((suite) => [suite, []]))
-  const count = () =>
-    planned.map(({ suite, size }) => `${suite} ${found.get(suite)!.length}/${size}`).join(', ')
+  const found = new Map<Planned, readonly Result[]>(planned.map((group) => [group, []]))
+  const count = () => [...found].map(([{ suite, size }, own]) => `${suite} ${own.length}/${size}`).join(', ')
   const behaviours: Partial<Record<Suite, Behaviours>> = {}
   let isPartial = false
 
-  const playInTurn = async (lane: readonly Planned[]): Promise<void> => {
-    for (const { suite, play } of lane) {
+  const runPlanned = async (group: Planned): Promise<void> => {
+    const { suite, play } = group
+    if (signal.aborted) return
+    const printFailure = failurePrinter(output, flags, { suite, waivers, baseline })
+    const ended = (result: Result): void => {
+      found.set(group, [...found.get(group)!, result])
+      printFailure(result)
+      progress(output, count())
+    }
+    try {
+      const played = await play(ended)
+      found.set(group, played.results)
+      if (played.behaviours !== undefined) behaviours[suite] = played.behaviours
+    } catch (error) {
       if (signal.aborted) return
-      const printFailure = failurePrinter(output, flags, { suite, waivers, baseline })
-      const ended = (result: Result): void => {
-        found.set(suite, [...found.get(suite)!, result])
-        printFailure(result)
-        progress(output, count())
-      }
-      try {
-        const played = await play(ended)
-        found.set(suite, played.results)
-        if (played.behaviours !== undefined) behaviours[suite] = played.behaviours
-      } catch (error) {
-        if (signal.aborted) return
-        isPartial = true
-        // A command that has served elsewhere can play the other suites.
-        const hasServed = [...found.values()].some((own) => own.length > 0)
-        if (!hasServed || !(error instanceof UnusableTarget)) unusable.abort()
-        if (!(error instanceof UnusableTarget)) throw error
-        progress(output, '')
-        output.aside.write(`${suite}: ${error.message}\n`)
-      }
+      isPartial = true
+      // A command that has served elsewhere can play the other suites.
+      const hasServed = [...found.values()].some((own) => own.length > 0)
+      if (!hasServed || !(error instanceof UnusableTarget)) unusable.abort()
+      if (!(error instanceof UnusableTarget)) throw error
+      progress(output, '')
+      output.aside.write(`${suite}: ${error.message}\n`)
     }
   }
 
   const began = performance.now()
-  // The ensemble takes as long as the others together, and mostly waits for timeouts.
-  const lanes = [true, false].map((is) => planned.filter(({ suite }) => (suite === 'ensemble') === is))
-  await withProgressLines(output, count, () => Promise.all(lanes.map(playInTurn)))
+  await withProgressLines(output, count, () => severalAtOnce(planned, suitesAtOnce, runPlanned))
   progress(output, '')
-  const results = [...found].flatMap(([suite, own]) => own.map((each) => ({ ...each, suite })))
+  const results = [...found].flatMap(([{ suite }, own]) => own.map((each) => ({ ...each, suite })))
   if (results.length === 0 && unusable.signal.aborted) return 2
   isPartial ||= signal.aborted
   if (isPartial) output.aside.write('the run ended early: the report covers the cases played so far\n')
@@ -98,14 +100,13 @@ function planSuites(parsed: ConformArguments, command: string, signal: AbortSign
     if (signal.aborted) throw new Interrupted('interrupted', [])
   }
 
-  const onServers = (suite: Suite, servers: number, own: readonly Case[]): Planned => ({
-    suite,
-    size: own.length,
-    play: (ended) =>
-      withLaunched({ ...parsed, servers, cases: own }, command, undefined, (launched) =>
-        playTarget(launched, { ended }),
-      ),
-  })
+  const onServers = (suite: keyof typeof spareTargets, servers: number, own: readonly Case[]): Planned => {
+    const launch = <T>(work: (launched: ConformArguments) => Promise<T>) =>
+      withLaunched({ ...parsed, servers, cases: own }, command, undefined, work)
+    const spare: SpareTarget = (work) => launch(({ addresses, options }) => work(addresses, options.control!))
+    const spares = Array.from({ length: spareTargets[suite] }, () => spare)
+    return { suite, size: own.length, play: (ended) => launch((main) => playTarget(main, { ended }, spares)) }
+  }
   const peerCases = allPeerCases.filter(isChosen)
   const playPeer: Planned['play'] = async (ended) => ({
     results: await runPeerSuite(peerCases, {

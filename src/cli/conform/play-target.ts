@@ -7,7 +7,7 @@ import { levelOf } from '../../conform/suite/judge/clauses.js'
 import { runRandomPrograms } from '../../conform/suite/random-programs.js'
 import { type Behaviours, behavioursOf } from '../../conform/suite/report/behaviours.js'
 import type { Result } from '../../conform/suite/result.js'
-import { runSuite } from '../../conform/suite/run-suite.js'
+import { runSuite, type SpareTarget } from '../../conform/suite/run-suite.js'
 import { connectWhenReady } from '../../conform/suite/suite-sessions.js'
 import { excuseOf } from '../../conform/suite/verdict.js'
 import { Interrupted, visitTarget } from '../../conform/suite/visit-target.js'
@@ -79,12 +79,16 @@ type Outcome = Pick<Run, 'target' | 'results'> & {
   readonly isPartial: boolean
 }
 
-export async function playTarget(parsed: ConformArguments, listeners: Listeners): Promise<Outcome> {
+export async function playTarget(
+  parsed: ConformArguments,
+  listeners: Listeners,
+  spares: readonly SpareTarget[] = [],
+): Promise<Outcome> {
   const { addresses, cases, waivers, random, options } = parsed
   const { ended, programEnded = () => {} } = listeners
   let known: Omit<Outcome, 'isPartial'> = { target: {}, behaviours: {}, results: [] }
   try {
-    const { target, faults, results } = await runSuite(addresses, cases, { ...options, ended })
+    const { target, faults, results } = await runSuite(addresses, cases, { ...options, ended }, spares)
     const { minSessionTimeout, maxSessionTimeout } = target.settings
     const found = { minSessionTimeout, maxSessionTimeout, missing: [...target.missing] }
     known = { target: found, behaviours: behavioursOf(target), results: [...faults, ...results] }

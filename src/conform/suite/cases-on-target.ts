@@ -26,7 +26,7 @@ import { playFiles } from './storage/play-files.js'
 import { type Address, type Feature, openTo, type Target } from './target/target.js'
 import type { SessionIds } from './judge/session-ids.js'
 import { ParallelSpec } from './judge/parallel-spec.js'
-import type { TargetServers } from './target/target-servers.js'
+import { outage, type TargetServers } from './target/target-servers.js'
 import type { VisitOptions } from './visit-options.js'
 import { succeeds } from './with-limit.js'
 import { codeOf, masked } from './judge/failure-code.js'
@@ -67,8 +67,8 @@ export class CasesOnTarget {
     const work = () => this.playOnAll(each)
     try {
       const { value, failure, isShared } = await (isAlone || needsTargetAlone(each, this.options)
-        ? outages.runAlone(work, isFine)
-        : outages.run(work, isFine))
+        ? outages.runAlone(work, isFine, each)
+        : outages.run(work, isFine, each))
       if (failure === undefined || value?.result.outcome === 'skipped') return value!.result
       const elsewhere = isShared === true ? ', or during a case that ran at the same time' : ''
       const op =
@@ -301,8 +301,10 @@ export class CasesOnTarget {
     const canRenew = (isStopping || isDestructive) && control?.renew !== undefined
     try {
       if (isStopping) servers.configure([])
-      if (canRenew && isBroken) await servers.renew()
-      else {
+      if (canRenew && isBroken) {
+        if (servers.hasOneExited) outages.record(outage('down'))
+        await servers.renew()
+      } else {
         if (isStopping) await servers.restore()
         if (!(await servers.areCommitting())) return { isClean: false }
         if (canRenew && isDestructive && isLast) await servers.renew()
@@ -314,6 +316,7 @@ export class CasesOnTarget {
       const isBack = canRenew && (await succeeds(servers.renew()))
       const why = `the server no longer serves: ${(error as Error).message}`
       const code = `does-not-serve ${codeOf(error)}`
+      outages.record({ code, text: 'stopped serving', isPermanent: !isBack })
       if (!isBack) outages.lost = { code, text: why, isPermanent: true }
       return { ended: { rule: each.rules[0]!, code, why, allowed: [], line: undefined }, isClean: true }
     }

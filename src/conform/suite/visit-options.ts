@@ -3,6 +3,7 @@ import type { Coverage } from '../../compare/traces/rule-coverage.js'
 import type { Case } from './case.js'
 import type { VariantSpec } from './judge/variant-spec.js'
 import type { Configured } from './target/configured.js'
+import type { Outage } from './target/outages.js'
 import type { Release } from './target/releases.js'
 import type { ServerControl, Feature } from './target/target.js'
 
@@ -25,6 +26,8 @@ export interface VisitOptions {
   readonly coverage?: Coverage
   /** Stops and starts the servers; without it, cases of crashes and pauses are skipped. */
   readonly control?: ServerControl
+  /** @internal Called when the target has stopped serving, after the attempt to restart it. */
+  readonly onOutage?: (outage: Outage) => void
   /** @internal Computes the expected answers in place of the spec. */
   readonly variantSpec?: VariantSpec
 }

@@ -95,7 +95,7 @@ class SuiteOnTarget {
       patience,
       sessionIds,
     )
-    const outages = new Outages(servers)
+    const outages = new Outages(servers, options.onOutage)
     this.outages = outages
     const creation = await this.unlessStopped(suiteRoot.ensureRoot().then(() => undefined, noAnswerOf))
     if (creation !== undefined) suiteRoot.offers = (feature) => feature !== 'create'

@@ -3,8 +3,15 @@
  * the running cases one at a time.
  */
 import { NoAnswer } from '../ask-within.js'
+import type { Case } from '../case.js'
 import { UnusableTarget } from '../../io/unusable-target.js'
 import { type Failure, outage, type TargetServers } from './target-servers.js'
+
+/** The target has stopped serving, although no case has stopped it. */
+export interface Outage extends Failure {
+  /** The cases that were running. */
+  readonly cases: readonly Case[]
+}
 
 /** The result of some work; `failure` if the target ended or hung during it. */
 interface Finished<T> {
@@ -22,15 +29,24 @@ export class Outages {
   private readonly gate = new Gate()
   private count = 0
   private looking: Promise<Failure | undefined> | undefined
+  private readonly running = new Set<Case>()
 
-  constructor(private readonly servers: TargetServers) {}
+  constructor(
+    private readonly servers: TargetServers,
+    private readonly onOutage?: (outage: Outage) => void,
+  ) {}
+
+  /** Reports an outage. One that doesn't recur fails no case, and would otherwise go unnoticed. */
+  record(failure: Failure): void {
+    this.onOutage?.({ ...failure, cases: [...this.running] })
+  }
 
   /**
    * Runs work that may end the target, concurrently with other work. Throws {@link UnusableTarget} if it can't be done on a running target.
    * @param isFine whether the result shows a running target, so that no check is needed
    */
-  async run<T>(work: () => Promise<T>, isFine: (value: T) => boolean): Promise<Finished<T>> {
-    const { first, failure } = await this.gate.together(async () => {
+  async run<T>(work: () => Promise<T>, isFine: (value: T) => boolean, of?: Case): Promise<Finished<T>> {
+    const { first, failure } = await this.during('together', of, async () => {
       const before = this.count
       const first = await attempt(work)
       if ('value' in first && isFine(first.value)) return { first }
@@ -38,17 +54,18 @@ export class Outages {
     })
     if (failure === undefined) return valueOf(first)
     if (this.lost !== undefined) return { failure: this.lost, isShared: true }
-    return this.runAlone(async () => {
+    const repeat = async () => {
       // Another suspect may have ended the new servers as well.
       await this.check()
       if (this.lost !== undefined) throw new UnusableTarget(this.lost.text)
       return work()
-    }, isFine)
+    }
+    return this.runAlone(repeat, isFine, of)
   }
 
   /** The same without other work at the same time. */
-  runAlone<T>(work: () => Promise<T>, isFine: (value: T) => boolean): Promise<Finished<T>> {
-    return this.gate.alone(async () => {
+  runAlone<T>(work: () => Promise<T>, isFine: (value: T) => boolean, of?: Case): Promise<Finished<T>> {
+    return this.during('alone', of, async () => {
       for (let times = 1; ; times++) {
         const found = await attempt(work)
         if ('value' in found && isFine(found.value)) return found
@@ -61,13 +78,24 @@ export class Outages {
     })
   }
 
+  private during<T>(mode: 'together' | 'alone', of: Case | undefined, work: () => Promise<T>): Promise<T> {
+    return this.gate[mode](() => {
+      if (of === undefined) return work()
+      this.running.add(of)
+      return work().finally(() => this.running.delete(of))
+    })
+  }
+
   /** What has happened to the target since the last check; undefined while it answers. Afterwards it serves again or is {@link lost}. */
   private async check(): Promise<Failure | undefined> {
     // A check that is under way may have missed the latest work.
     const earlier = await this.looking
     if (earlier !== undefined || this.lost !== undefined) return earlier ?? this.lost
     this.looking ??= this.servers.checkServers().then((failure) => {
-      if (failure !== undefined) this.count++
+      if (failure !== undefined) {
+        this.count++
+        this.record(failure)
+      }
       if (failure?.isPermanent === true) this.lost = failure
       this.looking = undefined
       return failure

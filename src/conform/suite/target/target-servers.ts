@@ -80,6 +80,11 @@ export class TargetServers {
     return 2 * (this.addresses.length - this.down.size) > this.addresses.length
   }
 
+  /** Whether a server that should run has exited, as far as that is known. */
+  get hasOneExited(): boolean {
+    return this.all.some((each) => !this.down.has(each) && this.control?.hasEnded?.(each) === true)
+  }
+
   /** The suite's own client on a server that runs. */
   clientOn(server: number): Client | undefined {
     return this.connections.get(server)

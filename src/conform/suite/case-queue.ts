@@ -1,0 +1,25 @@
+/** The cases that need a target alone, in an order that saves restarts: each change of zoo.cfg takes one. Several targets may share it. */
+export class CaseQueue<T> {
+  /** By configuration. The one that a target has changed to most recently comes last. */
+  private readonly groups = new Map<string, T[]>()
+
+  constructor(cases: readonly T[], linesOf: (each: T) => readonly string[]) {
+    for (const each of cases) {
+      const key = linesOf(each).join()
+      this.groups.set(key, [...(this.groups.get(key) ?? []), each])
+    }
+  }
+
+  /** @param lines the further lines of zoo.cfg with which the target runs */
+  take(lines: readonly string[] = []): T | undefined {
+    const fitting = this.groups.get(lines.join())?.shift()
+    if (fitting !== undefined) return fitting
+    for (const [key, group] of this.groups) {
+      if (group.length === 0) continue
+      this.groups.delete(key)
+      this.groups.set(key, group)
+      return group.shift()
+    }
+    return undefined
+  }
+}
