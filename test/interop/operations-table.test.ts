@@ -91,7 +91,7 @@ function onApache(row: Row): Row {
   if (!isAtLeast('3.9.6')) return row
   if (row.op === 'checkWatches') return { ...row, nullPath: 'NoWatcher' }
   if (row.op === 'multi') return { ...row, nullPath: 'MarshallingError' }
-  // docs/waivers has SERVICE-39 for this release.
+  // docs/waivers has the cases of SERVICE-39 for this release.
   return row.takesZxid ? { ...row, unreadable: '-' } : row
 }
 

@@ -6,6 +6,7 @@ import { runPeerSuite } from '../../conform/peer/run-peer-suite.js'
 import { type Case, serverActionsOf, serversOf } from '../../conform/suite/case.js'
 import { readCases } from '../../conform/suite/io/read-cases.js'
 import { severalAtOnce } from '../../conform/suite/played-cases.js'
+import type { Baseline } from '../../conform/suite/report/baseline.js'
 import type { Behaviours } from '../../conform/suite/report/behaviours.js'
 import type { Result, Suite } from '../../conform/suite/result.js'
 import type { SpareTarget } from '../../conform/suite/run-suite.js'
@@ -29,7 +30,7 @@ interface Planned {
   readonly suite: Suite
   readonly size: number
   /** Rejects with `Interrupted` if the signal ends it early. */
-  readonly play: (ended: (result: Result) => void) => Promise<Played>
+  readonly play: (ended: (result: Result) => void, baseline: Baseline | undefined) => Promise<Played>
 }
 
 interface Played {
@@ -59,7 +60,7 @@ export async function conformAll(parsed: ConformArguments, command: string, outp
       progress(output, count())
     }
     try {
-      const played = await play(ended)
+      const played = await play(ended, baseline)
       found.set(group, played.results)
       if (played.behaviours !== undefined) behaviours[suite] = played.behaviours
     } catch (error) {
@@ -105,7 +106,11 @@ function planSuites(parsed: ConformArguments, command: string, signal: AbortSign
       withLaunched({ ...parsed, servers, cases: own }, command, undefined, work)
     const spare: SpareTarget = (work) => launch(({ addresses, options }) => work(addresses, options.control!))
     const spares = Array.from({ length: spareTargets[suite] }, () => spare)
-    return { suite, size: own.length, play: (ended) => launch((main) => playTarget(main, { ended }, spares)) }
+    return {
+      suite,
+      size: own.length,
+      play: (ended, baseline) => launch((main) => playTarget(main, { ended, suite, baseline }, spares)),
+    }
   }
   const peerCases = allPeerCases.filter(isChosen)
   const playPeer: Planned['play'] = async (ended) => ({

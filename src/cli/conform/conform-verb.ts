@@ -80,7 +80,7 @@ async function report(
     parsed,
     baseline,
     output,
-    (listeners) => playTarget(parsed, listeners),
+    (listeners) => playTarget(parsed, { ...listeners, suite: suiteOf(parsed), baseline }),
   )
   progress(output, '')
   if (isPartial) output.aside.write('interrupted: the report covers the cases played so far\n')

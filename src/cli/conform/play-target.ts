@@ -9,7 +9,7 @@ import { type Behaviours, behavioursOf } from '../../conform/suite/report/behavi
 import type { Result } from '../../conform/suite/result.js'
 import { runSuite, type SpareTarget } from '../../conform/suite/run-suite.js'
 import { connectWhenReady } from '../../conform/suite/suite-sessions.js'
-import { excuseOf } from '../../conform/suite/verdict.js'
+import { excuseOf, violatedRules, waiverOf } from '../../conform/suite/verdict.js'
 import { Interrupted, visitTarget } from '../../conform/suite/visit-target.js'
 import { type Output, progress } from '../terminal/output.js'
 import { withProgressLines } from '../terminal/progress-lines.js'
@@ -81,11 +81,10 @@ type Outcome = Pick<Run, 'target' | 'results'> & {
 
 export async function playTarget(
   parsed: ConformArguments,
-  listeners: Listeners,
+  { ended, programEnded = () => {}, ...judging }: Listeners & Pick<Run, 'suite' | 'baseline'>,
   spares: readonly SpareTarget[] = [],
 ): Promise<Outcome> {
   const { addresses, cases, waivers, random, options } = parsed
-  const { ended, programEnded = () => {} } = listeners
   let known: Omit<Outcome, 'isPartial'> = { target: {}, behaviours: {}, results: [] }
   try {
     const { target, faults, results } = await runSuite(addresses, cases, { ...options, ended }, spares)
@@ -93,8 +92,16 @@ export async function playTarget(
     const found = { minSessionTimeout, maxSessionTimeout, missing: [...target.missing] }
     known = { target: found, behaviours: behavioursOf(target), results: [...faults, ...results] }
     if (random.milliseconds === 0) return { ...known, isPartial: false }
+    const failures = known.results.filter(({ outcome }) => outcome === 'broken')
+    const isKnown = (program: Result) => {
+      const result = compared({ ...judging, waivers, results: [...failures, program] }).at(-1)!
+      return (
+        result.baseline?.standing === 'known' ||
+        waiverOf(result, waivers, violatedRules(result)) !== undefined
+      )
+    }
     const programs = await visitTarget(addresses, options, (visit) =>
-      runRandomPrograms(visit, { ...random, destructive: options.destructive, waivers, ended: programEnded }),
+      runRandomPrograms(visit, { ...random, destructive: options.destructive, isKnown, ended: programEnded }),
     )
     return { ...known, results: [...known.results, programs], isPartial: false }
   } catch (error) {

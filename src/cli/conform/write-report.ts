@@ -10,7 +10,7 @@ import { formatReport } from '../../conform/suite/report/terminal-report.js'
 import { isUnexercised } from '../../conform/suite/report/variant-summary.js'
 import { withholdDetails } from '../../conform/suite/report/withhold-details.js'
 import type { Result, Suite } from '../../conform/suite/result.js'
-import { isWorse, verdictOf } from '../../conform/suite/verdict.js'
+import { isWorse, shareWaivers, verdictOf } from '../../conform/suite/verdict.js'
 import * as flag from '../arguments/flag.js'
 import { writeOrReport } from '../arguments/output-files.js'
 import type { Values } from '../arguments/syntax.js'
@@ -48,7 +48,8 @@ export interface Run extends Pick<
 /** The results with their suite, and their standing against the baseline. */
 export function compared(run: Pick<Run, 'results' | 'waivers' | 'suite' | 'baseline'>): readonly Result[] {
   const { suite, baseline, waivers } = run
-  const results = suite === undefined ? run.results : run.results.map((each) => ({ ...each, suite }))
+  const inSuite = suite === undefined ? run.results : run.results.map((each) => ({ ...each, suite }))
+  const results = shareWaivers(inSuite, waivers)
   return baseline?.compare(results, waivers) ?? results
 }
 

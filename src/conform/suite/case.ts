@@ -98,3 +98,10 @@ export function serverActionsOf(each: Case): readonly ServerAction[] {
 
 export const hasCommand = ({ steps }: Case, ...types: readonly CaseCommand['type'][]): boolean =>
   steps.some(({ commands }) => commands.some(({ type }) => types.includes(type)))
+
+/** Several clients send requests at once, so the case can take another course in each run. */
+export const hasRace = ({ steps }: Case): boolean =>
+  steps.some(
+    ({ commands }) =>
+      new Set(commands.flatMap((each) => (each.type === 'request' ? each.client : []))).size > 1,
+  )

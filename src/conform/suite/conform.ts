@@ -6,7 +6,7 @@ import type { Case } from './case.js'
 import { readCases } from './io/read-cases.js'
 import { runSuite, type SuiteOptions, type SuiteRun } from './run-suite.js'
 import type { Address } from './target/target.js'
-import { type Verdict, verdictOf, type Waivers } from './verdict.js'
+import { shareWaivers, type Verdict, verdictOf, type Waivers } from './verdict.js'
 
 export type { Case } from './case.js'
 export type { Deviation } from './judge/deviation.js'
@@ -40,11 +40,11 @@ export type Where = Partial<Address> & Pick<Address, 'port'>
  */
 export async function conform(
   target: Where | readonly Where[],
-  { cases = readCases(), waivers, ...options }: ConformOptions = {},
+  { cases = readCases(), waivers = new Map(), ...options }: ConformOptions = {},
 ): Promise<Conformance> {
   const addresses = [target].flat().map(({ host = '127.0.0.1', port }) => ({ host, port }))
   const run = await runSuite(addresses, cases, options)
   const suite = addresses.length > 1 ? ('ensemble' as const) : ('server' as const)
   const results = [...run.faults, ...run.results].map((each) => ({ ...each, suite }))
-  return { ...run, verdict: verdictOf(results, waivers) }
+  return { ...run, verdict: verdictOf(shareWaivers(results, waivers), waivers) }
 }

@@ -7,6 +7,7 @@ const earlierTitles = new Map(
     "a missing time to live is reported before an earlier part's error, except in 3.8": [
       'an earlier part that fails is reported before a missing time to live',
     ],
+    'a null path of checkWatches is answered -5 or -121': ['a null path of checkWatches is answered -5'],
     'a persistent watch stays after a standard one on its path has fired': [
       'addWatch turns a standard watch into a persistent one',
     ],
@@ -18,7 +19,10 @@ const earlierTitles = new Map(
       'addWatch in the other mode replaces the first watch',
     ],
     'an invalid administrative request takes no zxid': ['a truncated reconfig takes no zxid'],
-    'an invalid write takes no zxid': ['a multi with a null path takes no zxid'],
+    'an invalid write takes at most one zxid': [
+      'an invalid write takes no zxid',
+      'a multi with a null path takes no zxid',
+    ],
     "clients can't send the service's own operation": ["clients can't send deleteContainer"],
     'create2 in a multi returns the Stat, except in 3.8': ['create2 in a multi returns no Stat'],
     'createContainer with other flags creates a container, except in 3.8': [
@@ -37,7 +41,8 @@ const earlierTitles = new Map(
     'the reply to an operation for tests is only a header': [
       'the reply to a check outside a multi is only a header',
     ],
-    "the service's own operation is a bad argument, whatever its record": [
+    "the service's own operation is refused, whatever its record": [
+      "the service's own operation is a bad argument, whatever its record",
       'deleteContainer is a bad argument, whatever its record',
     ],
     'the type any removes a persistent watch': ['the type any removes both halves of a persistent watch'],

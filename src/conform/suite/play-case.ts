@@ -9,8 +9,8 @@ import { type Case, type CaseCommand, serversOf, type Step, type ToServer } from
 import type { CaseClient } from './case-client.js'
 import { type CaseClients, type CaseClientsOptions, newSession } from './case-clients.js'
 import { placed, placedRequest, unplaced } from './case-paths.js'
-import { DeviationError, type Deviation, deviationOf } from './judge/deviation.js'
-import { earlyExpiry, keptDeadline, lateExpiry } from './judge/ended-sessions.js'
+import { DeviationError, type Deviation, withSymptoms } from './judge/deviation.js'
+import { earlyExpiry, expiryInPause, keptDeadline, lateExpiry } from './judge/ended-sessions.js'
 import { OutputComparison } from './judge/output-comparison.js'
 import { isOverdue } from './judge/overdue.js'
 import { type ReapingOptions, refill, untilReaped } from './judge/reaping.js'
@@ -20,6 +20,7 @@ import { compareSubtrees, requireEqual, type Subtree } from './judge/read-subtre
 import type { DataFolder } from '../io/data-folder.js'
 import { SkippedCase } from './played-cases.js'
 import { beginLogs, causeSnapshots } from './storage/prepare-restart.js'
+import { traceBack } from './judge/first-deviation.js'
 import { readSlowly } from './judge/slow-reader.js'
 import { raceSync } from './judge/sync-race.js'
 
@@ -75,6 +76,8 @@ export class CasePlay {
   private isLate = false
   /** The clients that had lost their connections when one server's start restored the quorum. */
   private beforeElection: readonly CaseClient[] = []
+  /** The clients that were connected during a pause of the server. */
+  private readonly paused: CaseClient[] = []
 
   constructor(
     private readonly of: Case,
@@ -103,7 +106,7 @@ export class CasePlay {
       if (!(error instanceof DeviationError)) throw error
       this.comparison.transcribe(this.clients.all)
       const isUnclear = this.clients.all.some((each) => each.isCutShort || each.wasLate)
-      const deviation = deviationOf((await this.earlyExpiry()) ?? error, line)
+      const deviation = withSymptoms(await this.explain(error), line)
       return { deviation, isUnclear, isLate: this.isLate, transcript: this.transcript }
     }
   }
@@ -116,6 +119,17 @@ export class CasePlay {
       if (found !== undefined) return found
     }
     return undefined
+  }
+
+  /** Returns the cause of a deviation, followed by its symptoms. */
+  private async explain(noticed: DeviationError): Promise<readonly DeviationError[]> {
+    const early = await this.earlyExpiry()
+    const found = early === undefined ? traceBack(noticed, this.of, this.spec, this.clients.all) : [early]
+    const pinging = this.paused.filter(
+      ({ name, client }) => this.spec.hasSession(client.sessionId) && !this.clients.latest(name)!.isSilent,
+    )
+    const inPause = await expiryInPause(pinging, this.options)
+    return inPause === undefined ? found : [inPause, ...found]
   }
 
   private async take({ commands, text }: Step): Promise<void> {
@@ -201,6 +215,7 @@ export class CasePlay {
 
   /** SERVICE-16: a server may close a connection after a pause. The case checks the session. */
   private async checkAfterPause(each: CaseClient): Promise<void> {
+    if (this.spec.isOpen(each.id)) this.paused.push(each)
     await each.receiveAll()
     if (!each.client.isClosed || !this.spec.isOpen(each.id)) return
     this.spec.disconnect(each.id)

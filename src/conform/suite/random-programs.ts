@@ -9,7 +9,7 @@ import { pendingWrites } from './generated/pending-writes.js'
 import { featuresOf, featuresOfRequest } from './target/features-of.js'
 import type { Result } from './result.js'
 import type { Target } from './target/target.js'
-import { waiverOf, type Waivers } from './verdict.js'
+import { violatedRules, waiverOf, type Waivers } from './verdict.js'
 import type { Visit } from './visit-target.js'
 
 const client = fc.constantFrom('a', 'b', 'c')
@@ -18,7 +18,7 @@ const client = fc.constantFrom('a', 'b', 'c')
 const seesOthers = /^checkWatches/
 /** Apache may return MarshallingError instead while any client of the server has a recursive watch. */
 const unpredictable = /^(check|remove)Watches [^/]/
-/** Requests of the cases that are marked as destructive. */
+/** Requests of the cases that are marked as destructive. They may close the connection, which loses earlier replies (TREE-88). */
 const mayHarm = /^deleteContainer/
 
 /** Programs without requests that the target lacks. */
@@ -35,7 +35,7 @@ function programsFor(
   const together = fc
     .tuple(
       client,
-      offered.filter((text) => !seesOthers.test(text)),
+      offered.filter((text) => !seesOthers.test(text) && !mayHarm.test(text)),
     )
     .map(line)
   /** Lines of a case. */
@@ -71,6 +71,8 @@ export interface RandomOptions {
   readonly destructive?: boolean | undefined
   /** Known deviations of the target don't end the run. */
   readonly waivers?: Waivers
+  /** Nor do failures that this function accepts, such as those of a baseline. */
+  readonly isKnown?: (result: Result) => boolean
   /** Called with the number of programs so far. */
   readonly ended?: (programs: number) => void
 }
@@ -78,7 +80,7 @@ export interface RandomOptions {
 /** Plays programs until the time is up or one breaks a rule: the result of the shortest that does, or of all together. */
 export async function runRandomPrograms(
   { target, play }: Visit,
-  { seed, milliseconds, destructive = false, waivers = new Map(), ended }: RandomOptions,
+  { seed, milliseconds, destructive = false, waivers = new Map(), isKnown, ended }: RandomOptions,
 ): Promise<Result> {
   const began = performance.now()
   let programs = 0
@@ -90,7 +92,12 @@ export async function runRandomPrograms(
     programs++
     differsFromSpec ??= result.differsFromSpec
     ended?.(programs)
-    if (result.deviation === undefined || waiverOf(result, waivers, [result.deviation.rule])) return true
+    if (
+      result.deviation === undefined ||
+      waiverOf(result, waivers, violatedRules(result)) ||
+      isKnown?.(result)
+    )
+      return true
     broken = result // the last failure is the shortest
     return false
   })

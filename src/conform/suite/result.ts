@@ -11,6 +11,8 @@ export interface Result {
   readonly level?: 'must' | 'should'
   /** The deviation before its details were withheld, which waivers still apply to. No report prints it. */
   readonly withheld?: Deviation
+  /** The reason of another case's waiver, if this generated program has failed like that case. */
+  readonly sharedWaiver?: string
   /** Why it was skipped. */
   readonly why?: string
   /** The transcript: requests and outputs, one line each, with the case's own paths. */

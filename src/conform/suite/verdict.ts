@@ -40,14 +40,38 @@ export function suggestWaiver({ case: of, deviation }: Result): string | undefin
   return `${deviation.rule}${place} as "${deviation.code}"`
 }
 
-const rulesOf = ({ case: { rules }, deviation }: Result): readonly string[] =>
-  deviation === undefined ? rules : [deviation.rule, ...rules]
+/** The rule that a result violates, and those of its symptoms. */
+export const violatedRules = ({ deviation, withheld: found = deviation }: Result): readonly string[] =>
+  found === undefined ? [] : [found, ...(found.symptoms ?? [])].map(({ rule }) => rule)
+
+const rulesOf = (result: Result): readonly string[] => [...violatedRules(result), ...result.case.rules]
 
 /** The reason of the waiver that covers a result. @param rules by default the violated one and those of the case */
 export function waiverOf(result: Result, waivers: Waivers, rules = rulesOf(result)): string | undefined {
-  return keysOf(result, rules)
-    .map((key) => waivers.get(key))
-    .find((reason) => reason !== undefined)
+  return (
+    keysOf(result, rules)
+      .map((key) => waivers.get(key))
+      .find((reason) => reason !== undefined) ?? result.sharedWaiver
+  )
+}
+
+/**
+ * Extends each waiver without a code to the generated programs that fail like its case. Its author could not name programs that a later
+ * release of the suite adds.
+ */
+export function shareWaivers(results: readonly Result[], waivers: Waivers): readonly Result[] {
+  const broad = new Map([...waivers].filter(([key]) => key === withoutCode(key)))
+  const wayOf = ({ deviation }: Result) => deviation?.code && `${deviation.rule} ${deviation.code}`
+  const reasons = new Map(
+    results.flatMap((each) => {
+      const reason = wayOf(each) && waiverOf(each, broad)
+      return reason === undefined ? [] : [[wayOf(each), reason]]
+    }),
+  )
+  return results.map((each) => {
+    const sharedWaiver = each.case.isGenerated === true ? reasons.get(wayOf(each)) : undefined
+    return sharedWaiver === undefined ? each : { ...each, sharedWaiver }
+  })
 }
 
 /** Why a failed case does not count: its waiver, or the baseline. */

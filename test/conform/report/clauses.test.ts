@@ -2,6 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import test from 'ava'
 import { rules } from '../../../src/base/io/read-rules.js'
+import { allPeerCases } from '../../../src/conform/peer/cases/index.js'
 import { readCases } from '../../../src/conform/suite/io/read-cases.js'
 import { levelOf, testedClauses } from '../../../src/conform/suite/judge/clauses.js'
 import { DeviationError } from '../../../src/conform/suite/judge/deviation.js'
@@ -53,4 +54,25 @@ test('WIRE-54: only the answer to its check is recommended, under whichever rule
   t.is(levelWith('WIRE-54: a case', 'create is not answered'), 'must')
   t.is(levelWith('WIRE-54: a case', 'the server ends at check'), 'must')
   t.is(levelWith('TREE-69: a case', 'check is not answered'), 'must')
+})
+
+test('a defence against what no correct peer or client sends is recommended, and the rest of its rule is binding', (t) => {
+  const levels = (name: string, codes: readonly string[], more = {}) =>
+    codes.map((code) => levelOf(fails(name, 'x', { code, ...more }))).join()
+  for (const id of [38, 43, 47, 55, 67])
+    t.is(levels(`BROADCAST-${id}: a case`, ['not-refused COMMIT', 'closed']), 'should,must')
+  const named = (text: string) => allPeerCases.find(({ name }) => name.includes(text))!.name
+  t.is(levels(named('own sid is refused'), ['stays-open']), 'should')
+  t.is(levels(named('no participant is accepted'), ['stays-open']), 'must')
+  t.is(levels(named('does not stop the server'), ['exits']), 'should')
+  t.is(levels('BROADCAST-41: a case', ['exits']), 'must')
+  const ofNullPath = [
+    'wrong-error create BadArguments MarshallingError',
+    'wrong-error create Ok MarshallingError',
+    'unanswered create',
+  ]
+  t.is(levels('WIRE-45: a case', ofNullPath), 'should,must,must')
+  const [reused, rule] = [['zxid-reused error', 'zxid-reused write'], 'SERVICE-20']
+  t.is(levels('SERVICE-39: a case', reused, { rule }), 'should,must')
+  t.is(levels('SERVICE-20: a case', reused), 'must,must')
 })

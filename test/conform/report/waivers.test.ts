@@ -99,6 +99,25 @@ test('each shipped waiver names a case that exists', (t) => {
   }
 })
 
+test('each waiver of 3.9.6 has a code, and each shipped one a reason', (t) => {
+  for (const key of waiversOf('docs/waivers/apache-3.9.6.txt').keys()) t.regex(key, / as "/)
+  for (const name of readdirSync('docs/waivers'))
+    for (const reason of waiversOf(`docs/waivers/${name}`).values())
+      t.regex(reason, /^details withheld$|\(docs\/findings\.md#/)
+})
+
+test("Apache's waivers accept a late end of a session, and no early one", (t) => {
+  const cases = readCases().filter(({ rules }) => rules.includes('SESSION-26'))
+  for (const name of readdirSync('docs/waivers')) {
+    const isAccepted = (code: string) =>
+      cases.some((each) => {
+        const failure = fails(each.name, 'wrong', { rule: 'SERVICE-56', code })
+        return report([failure], ['--waive', `docs/waivers/${name}`], { suite: 'ensemble' }).code === 0
+      })
+    t.deepEqual(['never-expires', 'expired-early'].map(isAccepted), [true, false], name)
+  }
+})
+
 test('a green report fits on a screen, and --details shows what is waived', (t) => {
   const results = allPeerCases.map(({ name }, at) => (at % 2 === 0 ? fails(name) : passes(name)))
   const args = waive(t, allPeerCases.map(({ name, rules }) => `${rules[0]!} in "${name}": known`).join('\n'))

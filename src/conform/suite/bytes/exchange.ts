@@ -29,6 +29,8 @@ export interface Exchange {
   readonly forLimit?: (limit: number) => Pick<Exchange, 'sent' | 'replies'>
   /** A server may refuse the only request as an unknown type instead (WIRE-41). */
   readonly mayBeRefused?: boolean
+  /** Another behaviour that the rule allows: exchanges on one connection each, which must all pass. */
+  readonly otherwise?: readonly Pick<Exchange, 'sent' | 'replies' | 'closes' | 'zxids' | 'mayBeRefused'>[]
   /** The tested operation, if a target may lack it. */
   readonly type?: number
   readonly source?: string

@@ -22,6 +22,8 @@ function takingNoZxid(
   }
 }
 
+const invalidWrite = ask(6, 14, part(2, -1), buffer(null), int(-1), end)
+
 export const frameExchanges: Exchanges = (at) => [
   { rule: 'WIRE-16', title: 'a negative length closes the connection', sent: [int(-1)], closes: true },
   {
@@ -167,9 +169,10 @@ export const frameExchanges: Exchanges = (at) => [
   },
   {
     rule: 'WIRE-45',
-    title: 'an invalid write takes no zxid',
+    title: 'an invalid write takes at most one zxid',
     isDestructive: true,
-    ...takingNoZxid(at, ask(6, 14, part(2, -1), buffer(null), int(-1), end)),
+    ...takingNoZxid(at, invalidWrite),
+    otherwise: [{ ...takingNoZxid(at, invalidWrite), zxids: [1n, 1n] }],
   },
   {
     rule: 'ACL-30, ACL-33',

@@ -67,16 +67,29 @@ export async function playBytes(
 /** An exchange that counts zxids needs a target on which nobody else writes. */
 export async function playExchange(address: Address, asked: Exchange, patience: number): Promise<Exchanged> {
   const played = await compareExchange(address, asked, patience)
-  if (played.wrong === undefined || asked.mayBeRefused !== true) return played
-  const replies = asked.replies!.map(({ xid }) => ({
-    xid,
+  const { rule, title, otherwise = asked.mayBeRefused === true ? [refusalOf(asked)] : [] } = asked
+  if (played.wrong === undefined || otherwise.length === 0) return played
+  const transcript: string[] = []
+  for (const [at, each] of otherwise.entries()) {
+    const { wrong, transcript: lines } = await playExchange(address, { rule, title, ...each }, patience)
+    transcript.push(...lines)
+    // A server that comes as far as the last of several exchanges has chosen this behaviour.
+    if (wrong !== undefined) return at > 0 && at === otherwise.length - 1 ? { wrong, transcript } : played
+  }
+  return { wrong: undefined, transcript }
+}
+
+/** WIRE-41 */
+const refusalOf = ({ sent = [] }: Exchange) => ({
+  sent,
+  replies: sent.map((frame) => ({
+    xid: frame.readInt32BE(4),
     err: ErrorCode.Unimplemented,
     body: '',
     zxid: -1n,
-  }))
-  const refused = await compareExchange(address, { ...asked, replies, closes: true }, patience)
-  return refused.wrong === undefined ? refused : played
-}
+  })),
+  closes: true,
+})
 
 async function compareExchange(address: Address, asked: Exchange, patience: number): Promise<Exchanged> {
   const { sent = [], closes = false, welcome = welcomes } = asked

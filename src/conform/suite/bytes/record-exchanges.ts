@@ -28,7 +28,6 @@ const nullPathCases: readonly (readonly [title: string, type: number, err: numbe
   ['getChildren', 8, -5, nothing, no],
   ['getChildren2', 12, -5, nothing, no],
   ['getAllChildrenNumber', 104, -5, nothing],
-  ['checkWatches', 17, -5, nothing, int(3)],
   ['removeWatches', 18, -121, nothing, int(3)],
   ['sync', 9, 0, nothing],
   ['addWatch', 106, 0, nothing, int(0)],
@@ -45,7 +44,6 @@ const nullPaths = nullPathCases.map(([title, type, err, ...record]): Exchange =>
   title: `a null path of ${title} is ${err === 0 ? 'accepted' : `answered ${err}`}`,
   type,
   isDestructive: type === 106 && err === 0,
-  isOursAlone: type === 17,
   mayBeRefused: type === 13, // WIRE-54
   sent: [ask(5, type, ...record)],
   replies: [{ xid: 5, err }],
@@ -145,10 +143,18 @@ export const recordExchanges: Exchanges = (at) => [
     isOursAlone: true,
   },
   ...nullPaths,
+  {
+    rule: 'WIRE-45',
+    title: 'a null path of checkWatches is answered -5 or -121',
+    type: 17,
+    sent: [ask(5, 17, nothing, int(3))],
+    replies: [{ xid: 5, err: -5 }],
+    otherwise: [{ sent: [ask(5, 17, nothing, int(3))], replies: [{ xid: 5, err: -121 }] }],
+  },
   ...nullAcls(at),
   {
     rule: 'TREE-88',
-    title: 'the service’s own operation is a bad argument, whatever its record',
+    title: 'the service’s own operation is refused, whatever its record',
     isDestructive: true,
     type: 19,
     sent: [
@@ -163,6 +169,15 @@ export const recordExchanges: Exchanges = (at) => [
       { xid: 1, err: 0 },
       ...[2, 3, 4, 5].map((xid) => ({ xid, err: -8, body: '' })),
       { xid: 6, err: 0, body: '' },
+    ],
+    otherwise: [
+      { sent: [ask(1, 19, buffer(at('/kept')), buffer(''), openAcl, int(4))], replies: [{ xid: 1, err: 0 }] },
+      ...[Buffer.from(at('/kept')), buffer(at('/kept'))].map((record) => ({
+        sent: [ask(2, 20, record)],
+        closes: true,
+        mayBeRefused: true,
+      })),
+      { sent: [ask(3, 2, buffer(at('/kept')), int(-1))], replies: [{ xid: 3, err: 0, body: '' }] },
     ],
   },
   {

@@ -14,6 +14,8 @@ export interface Deviation {
    * default it is made from `rule` and `why`.
    */
   readonly cause?: string
+  /** How else the mistake has shown in this case. Baselines and waivers of earlier releases name one of these. */
+  readonly symptoms?: readonly Deviation[]
 }
 
 /** Ends a case. */
@@ -38,6 +40,12 @@ export function deviationOf(
   line: number | undefined,
 ): Deviation {
   return { rule, code, why, allowed, line, ...(cause === undefined ? {} : { cause }) }
+}
+
+/** The result of a case with the first of these deviations, which has caused the others. */
+export function withSymptoms(errors: readonly DeviationError[], line: number | undefined): Deviation {
+  const [first, ...symptoms] = errors.map((each) => deviationOf(each, line))
+  return { ...first!, ...(symptoms.length > 0 && { symptoms }) }
 }
 
 /** Why a case is skipped because of this deviation; the report counts it there. */

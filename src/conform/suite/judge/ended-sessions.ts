@@ -2,6 +2,7 @@
 import type { CaseClient } from '../case-client.js'
 import type { CaseClientsOptions } from '../case-clients.js'
 import { DeviationError } from './deviation.js'
+import type { OverdueOptions } from './overdue.js'
 import { withLimit } from '../with-limit.js'
 
 /** SESSION-33, SERVICE-56: an ephemeral znode is there though its client was silent for longer than its timeout. */
@@ -43,6 +44,26 @@ export async function earlyExpiry(
     [`it lives as long as ${of.name} sends a request every ${timeOut} ms`],
     op === undefined ? 'pings do not renew a session' : `${op} does not renew a session`,
   )
+}
+
+/** SESSION-31: a session has ended although its client pinged during a pause of the server. Undefined if all of them still exist. */
+export async function expiryInPause(
+  pinging: readonly CaseClient[],
+  options: CaseClientsOptions & OverdueOptions,
+): Promise<DeviationError | undefined> {
+  for (const each of pinging) {
+    // While a session is being closed, a handshake may get no answer.
+    await options.catchUp()
+    if (await isExpired(each, options))
+      return new DeviationError(
+        'SESSION-31',
+        'expired-in-pause',
+        `the session of ${each.name} has ended, though it pinged during the pause`,
+        ['the session continues'],
+        'a pause of the server ends live sessions',
+      )
+  }
+  return undefined
 }
 
 /** SESSION-72: a session expired less than its timeout after an election. */

@@ -39,11 +39,19 @@ export interface InitialState {
   readonly isEnsemble?: boolean
 }
 
+/** A step in which the spec has served a connection's next request. */
+export interface Served extends Pick<Service, 'outputs' | 'rules'> {
+  readonly before: Service
+  readonly connection: ConnectionId
+}
+
 export class ParallelSpec {
   readonly times: UnknownTimes
   readonly expected = new ExpectedOutputs((output) => this.times.inTargetsTime(output))
   /** Only its reply shows the zxid of such a write. */
   hasFailedWrite = false
+  /** The requests since {@link begin}, in the order in which the target has served them. */
+  readonly served: Served[] = []
   private state: Service
   private readonly firstTree: Tree
   /** The last write that was answered before the requests that are under way were sent. */
@@ -108,6 +116,8 @@ export class ParallelSpec {
 
   /** Applies a request, with its reply if one came. */
   request(connection: ConnectionId, xid: number, request: Asked, reply: Reply | undefined): void {
+    if (request.op === 'deleteContainer' && (reply === undefined || reply.err === ErrorCode.Unimplemented))
+      return this.refuseByClosing(connection, xid, reply !== undefined)
     this.step({ type: 'request', connection, xid, request, now: this.now() })
     const { zxid = 0n, err } = reply ?? {}
     if (this.initial.isEnsemble === true && zxid > 0n && zxid < this.state.zxid && !isWriteRequest(request))
@@ -120,6 +130,7 @@ export class ParallelSpec {
   /** Marks the time at which requests are sent, which a `sync` among them refers to. */
   begin(): void {
     this.answered = this.state.zxid
+    this.served.length = 0
     this.times.begin()
   }
 
@@ -245,6 +256,14 @@ export class ParallelSpec {
     this.state = { ...this.state, zxid: newest, tree }
   }
 
+  /** TREE-88: the server closes the connection, with or without the reply to an unknown type. */
+  private refuseByClosing(connection: ConnectionId, xid: number, isAnswered: boolean): void {
+    this.step({ type: 'disconnect', connection, now: this.now() })
+    const reply = { xid, zxid: -1n, err: ErrorCode.Unimplemented }
+    if (isAnswered) this.expected.add([{ type: 'reply', connection, reply }], ['TREE-88'], false)
+    this.expected.add([{ type: 'closed', connection }], ['TREE-88'], false)
+  }
+
   /** The tree after the write with the given zxid. */
   private treeAt(zxid: Zxid): Tree {
     let commit = this.state.history
@@ -272,6 +291,13 @@ export class ParallelSpec {
         `${formatEvent(event)}: ${step.why}`,
       )
     this.coverage?.record(step)
+    if (event.type === 'serve')
+      this.served.push({
+        before: this.state,
+        connection: event.connection,
+        outputs: step.outputs,
+        rules: step.rules,
+      })
     this.state = step.state
     this.expected.add(step.outputs, step.rules, unordered)
   }

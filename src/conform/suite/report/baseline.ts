@@ -1,5 +1,5 @@
 /** Compares the results of a run with those of earlier runs, so that only changes for the worse fail it. */
-import type { Step } from '../case.js'
+import { hasRace, type Step } from '../case.js'
 import { titlesOf } from '../earlier-titles.js'
 import {
   type Choice,
@@ -13,6 +13,7 @@ import {
 } from '../result.js'
 import { waiverOf, type Waivers } from '../verdict.js'
 import { type BehavioursBySuite, changedBehaviours } from './behaviours.js'
+import { KnownFailures } from './known-failures.js'
 import { isLaterSkip } from './later-skips.js'
 import { ascii, type Failure, isSameText, isSameWay } from './way-of-failing.js'
 
@@ -42,12 +43,16 @@ type Comparison = Result['baseline']
 export class Baseline {
   private readonly cases = new Map<string, EarlierResult[]>()
   private readonly choices: readonly Choice[]
+  private readonly known: KnownFailures
 
   constructor(private readonly runs: readonly EarlierRun[]) {
     this.choices = runs.flatMap(({ choices }) => choices)
-    for (const each of runs.flatMap(({ results }) => results)) {
+    const all = runs.flatMap(({ results }) => results)
+    this.known = new KnownFailures(all.flatMap(({ failure }) => failure ?? []))
+    for (const each of all) {
       const key = keyOf(each.suite, titleOf(each.name))
-      this.cases.set(key, [...(this.cases.get(key) ?? []), each])
+      if (!this.cases.has(key)) this.cases.set(key, [])
+      this.cases.get(key)!.push(each)
     }
   }
 
@@ -55,8 +60,9 @@ export class Baseline {
   compare(results: readonly Result[], waivers: Waivers): readonly Result[] {
     const made = choicesOf(results)
     return results.map((result) => {
-      const earlier = keysOf(result).flatMap((key) => this.cases.get(key) ?? [])
-      const found = compareOutcomes(result, earlier)
+      const earlier = this.findEarlier(result)
+      const isNew = earlier.every(({ outcome }) => outcome === 'skipped')
+      const found = this.known.explain(result, isNew) ? known : compareOutcomes(result, earlier)
       const isWaived = found?.standing === 'worse' && waiverOf(result, waivers) !== undefined
       const baseline = this.compareChoices(result, earlier, made, waivers) ?? (isWaived ? undefined : found)
       return baseline === undefined ? result : { ...result, baseline }
@@ -81,6 +87,14 @@ export class Baseline {
     const present = new Set(results.flatMap(keysOf))
     const isDue = ({ suite, outcome }: EarlierResult) => played.has(suite) && outcome !== 'skipped'
     return [...this.cases].filter(([key, earlier]) => !present.has(key) && earlier.some(isDue)).length
+  }
+
+  /** Programs of one generator share a title. Those with the result's own name are the same program. */
+  private findEarlier(result: Result): readonly EarlierResult[] {
+    const lists = keysOf(result).map((key) => this.cases.get(key) ?? [])
+    const same =
+      result.case.isGenerated === true ? lists[0]!.filter(({ name }) => name === result.case.name) : []
+    return same.length > 0 ? same : lists.flat()
   }
 
   /** @param made the choices of the whole run, because timing may move a choice to another case */
@@ -119,13 +133,20 @@ function compareOutcomes(result: Result, earlier: readonly EarlierResult[]): Com
   if (played.length === 0) return { standing: 'new', text: 'the baseline has not played this case' }
   const failure = failureOf(result)
   if (failure === undefined)
-    return failures.length === played.length
+    return failures.length === played.length && !hasRace(of)
       ? { standing: 'better', text: 'failed in the baseline' }
       : undefined
   // A step that the case no longer has can't be compared.
   const exists = ({ step = '' }: Failure) => of.steps.some((each) => isSameText(step, formatStep(each)))
-  if (failures.some((each) => isSameWay(exists(each) ? each : { ...each, step: undefined }, failure)))
-    return { standing: 'known', text: 'fails as in the baseline' }
+  const ways = [failure, ...(result.deviation!.symptoms ?? [])].map((each) => ({
+    ...each,
+    step: failure.step,
+  }))
+  const recurs = (each: Failure) =>
+    ways.some(
+      (way) => each.rule === way.rule && isSameWay(exists(each) ? each : { ...each, step: undefined }, way),
+    )
+  if (failures.some(recurs)) return known
   const [other] = failures
   if (other === undefined) return worse('passed in the baseline')
   const step = other.step === undefined || other.step === failure.step ? '' : ` at "${other.step}"`
@@ -136,10 +157,13 @@ function compareOutcomes(result: Result, earlier: readonly EarlierResult[]): Com
 export function failureOf({ case: { steps }, deviation }: Result): Failure | undefined {
   if (deviation === undefined) return undefined
   const step = steps.findLast(({ line }) => line <= (deviation.line ?? 0))
-  return { ...deviation, step: step && formatStep(step) }
+  const { rule, code, why, allowed, line, cause } = deviation
+  return { rule, code, why, allowed, line, cause, step: step && formatStep(step) }
 }
 
 export const formatStep = ({ text }: Step): string => text.map((line) => line.trim()).join('; ')
+
+const known: Comparison = { standing: 'known', text: 'fails as in the baseline' }
 
 const worse = (text: string): Comparison => ({ standing: 'worse', text })
 

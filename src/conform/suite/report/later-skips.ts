@@ -2,13 +2,7 @@
 import { mayHarm, type Result } from '../result.js'
 
 /** The cases that have become destructive, by their rules. */
-const markedLater = new Set([
-  'SERVICE-39',
-  'SERVICE-39,SERVICE-20',
-  'SESSION-25,SERVICE-14',
-  'TREE-88',
-  'WIRE-42',
-])
+const markedLater = new Set(['SERVICE-39', 'SERVICE-39,SERVICE-20', 'TREE-88', 'WIRE-42'])
 
 export const isLaterSkip = ({ case: { rules }, why = '' }: Result): boolean =>
   why === mayHarm ? markedLater.has(rules.join()) : why.endsWith('(CLIENT-85)')

@@ -8,6 +8,7 @@ export interface Failure {
   readonly code?: string | undefined
   readonly why: string
   readonly allowed: readonly string[]
+  readonly line?: number | undefined
   /** The mistake's own text, or else the `why` of a similar failure. */
   readonly cause?: string | undefined
   /** The commands at which a written case has failed. Reports of earlier releases lack them. */

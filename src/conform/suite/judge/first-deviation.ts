@@ -1,0 +1,138 @@
+/**
+ * Attributes a failure to the first request that deviates, in the order in which the target served them. After that request the target's
+ * state differs from the spec's, and a race decides which client notices it first.
+ */
+import { ErrorCode, type MultiOp, type Reply } from '../../../../spec/vocabulary/index.js'
+import { next } from '../../../../spec/service/serve-requests.js'
+import type { Asked } from '../../../../spec/service/service-events.js'
+import { multiBy } from '../../../../spec/tree/multi.js'
+import { parentOf } from '../../../../spec/tree/paths.js'
+import type { Tree } from '../../../../spec/tree/tree-types.js'
+import { write } from '../../../../spec/tree/writes.js'
+import { isSameOutput } from '../../../compare/traces/compare-outputs.js'
+import { formatError } from '../../../compare/traces/format-event.js'
+import { type Case, hasRace } from '../case.js'
+import type { CaseClient } from '../case-client.js'
+import { DeviationError } from './deviation.js'
+import { unexpectedOutput } from './judge-output.js'
+import type { ParallelSpec, Served } from './parallel-spec.js'
+import { type Mistake, wrongField } from './wrong-output.js'
+
+interface WrongReply {
+  readonly served: Served
+  readonly found: Reply
+  readonly due: Reply
+  readonly error: DeviationError
+}
+
+/** A request, or a part of a multi, with another error code than the spec's. */
+interface WrongError {
+  readonly request: Asked
+  readonly part?: number
+  readonly found: number
+  readonly due: number
+}
+
+/** Returns the cause of a failure, followed by its symptoms. @param noticed the deviation that has ended the case */
+export function traceBack(
+  noticed: DeviationError,
+  of: Case,
+  spec: ParallelSpec,
+  clients: readonly CaseClient[],
+): readonly DeviationError[] {
+  const first = findWrongReply(spec, clients)
+  if (first === undefined) return [noticed]
+  const { served, error } = first
+  const causedBy = ({ rule, code, cause }: Mistake) => [
+    new DeviationError(rule, code, error.message, error.allowed, cause),
+    error,
+    noticed,
+  ]
+  const wrong = findWrongError(first)
+  if (wrong !== undefined && missesAcl(wrong, spec.served.slice(0, spec.served.indexOf(served))))
+    return causedBy({
+      rule: 'ACL-61',
+      code: 'pending-acl-ignored',
+      cause: 'a write is checked against the ACL from before a pending setACL',
+    })
+  // Such a case fails alike in each run, and was written for the output that it notices.
+  if (of.isGenerated !== true && !hasRace(of)) return [noticed]
+  if (wrong?.part === undefined) return [error, noticed]
+  const field = { path: 'err', found: formatError(wrong.found), due: formatError(wrong.due) }
+  return causedBy(
+    wrongField('reply', wrong.request.op, [field], rulesOfParts(served)[wrong.part] ?? error.rule),
+  )
+}
+
+const requestOf = ({ before, connection }: Served): Asked => next(before, connection)!.request
+
+function findWrongReply(spec: ParallelSpec, clients: readonly CaseClient[]): WrongReply | undefined {
+  for (const served of spec.served) {
+    const due = served.outputs.find((each) => each.type === 'reply')
+    const from = clients.find(({ id }) => id === served.connection)
+    // Requests with a fixed xid can't be told apart.
+    if (due === undefined || from === undefined || due.reply.xid < 0) continue
+    const found = from.client.heard('reply').findLast(({ reply }) => reply.xid === due.reply.xid)?.reply
+    // Without a reply, the request's place in the order is unknown, and so are the later results.
+    if (found === undefined) return undefined
+    const output = { ...due, reply: found }
+    if (spec.times.learn(due, output) !== undefined) return undefined
+    if (isSameOutput(spec.times.inTargetsTime(due), output)) continue
+    const expected = { output: due, rules: served.rules, step: 0, unordered: false }
+    return { served, found, due: due.reply, error: unexpectedOutput(spec, from, output, expected, []) }
+  }
+  return undefined
+}
+
+function findWrongError({ served, found, due }: WrongReply): WrongError | undefined {
+  const request = requestOf(served)
+  if (found.err !== due.err) return { request, found: found.err, due: due.err }
+  if (request.op !== 'multi') return undefined
+  for (const [part, op] of request.ops.entries()) {
+    const errors = { found: errorOfPart(found, part), due: errorOfPart(due, part) }
+    if (errors.found !== errors.due) return { request: op, part, ...errors }
+    if (errors.due !== ErrorCode.Ok) break
+  }
+  return undefined
+}
+
+function errorOfPart({ result }: Reply, part: number): number {
+  const own = result?.op === 'multi' ? result.results[part] : undefined
+  return own?.op === 'error' ? own.err : ErrorCode.Ok
+}
+
+/** The rule that decides each part of a multi, as it would decide that request alone. */
+function rulesOfParts(served: Served): readonly string[] {
+  const { tree, settings, connections, zxid, now } = served.before
+  const { session: sessionId, identities } = connections.get(served.connection)!
+  const request = requestOf(served)
+  const rules: string[] = []
+  const writePart = (current: Tree, part: MultiOp) => {
+    const evaluation = write(current, part, { sessionId, identities }, { zxid, now }, settings, tree)
+    rules.push(evaluation.rule)
+    return evaluation
+  }
+  if (request.op === 'multi') multiBy(writePart, request, tree, settings)
+  return rules
+}
+
+/** ACL-61: a permission is wrong, and the ACL that decides it was set by a request that may still have been pending. */
+function missesAcl({ request, found, due }: WrongError, earlier: readonly Served[]): boolean {
+  const path = guardOf(request)
+  if (path === undefined || ![found, due].includes(ErrorCode.NoAuth)) return false
+  return earlier.some((served) => {
+    const each = requestOf(served)
+    const isDone = served.outputs.some(
+      (output) => output.type === 'reply' && output.reply.err === ErrorCode.Ok,
+    )
+    return each.op === 'setACL' && each.path === path && isDone
+  })
+}
+
+/** ACL-50: the znode whose ACL a write is checked against. */
+function guardOf(request: Asked): string | undefined {
+  if ('flags' in request || request.op === 'delete') return parentOf(request.path) ?? undefined
+  return request.op === 'setData' || request.op === 'setACL' || request.op === 'check'
+    ? request.path
+    : undefined
+}

@@ -1,0 +1,25 @@
+/** Recognizes a known mistake in generated programs and in races, which can meet it at any step, or not at all. */
+import { hasRace } from '../case.js'
+import type { Result } from '../result.js'
+import { type Failure, isSameWay } from './way-of-failing.js'
+
+export class KnownFailures {
+  private readonly ways: readonly Failure[]
+
+  constructor(failures: readonly Failure[]) {
+    const distinct = new Map(failures.map((each) => [`${each.rule} ${each.code ?? each.why}`, each]))
+    this.ways = [...distinct.values()]
+  }
+
+  /** Whether the result is such a case, and has failed like any of them. @param isNew the case has no earlier result */
+  explain({ case: of, deviation }: Result, isNew: boolean): boolean {
+    if (deviation === undefined || (of.isGenerated !== true && !hasRace(of))) return false
+    // Different mistakes can have one symptom, so it counts only if the case has no repeatable failure to compare with.
+    const symptoms = isNew || hasRace(of) ? (deviation.symptoms ?? []) : []
+    return [deviation, ...symptoms].some((now) => this.ways.some((known) => isSameMistake(known, now)))
+  }
+}
+
+/** A wrong field of a Stat has the rule of whichever request returns it first. */
+const isSameMistake = (known: Failure, now: Failure): boolean =>
+  isSameWay(known, now.code?.startsWith('wrong-field stat ') === true ? { ...now, rule: known.rule } : now)

@@ -1,0 +1,82 @@
+/** A server with a mistake passes against its own baseline, however the races of the cases end. */
+import test, { type ExecutionContext } from 'ava'
+import { baselineOf } from '../../../src/cli/conform/baseline-argument.js'
+import { conformArguments } from '../../../src/cli/conform/conform-arguments.js'
+import { playTarget } from '../../../src/cli/conform/play-target.js'
+import { type Case, hasCommand, hasRace } from '../../../src/conform/suite/case.js'
+import { parseCases } from '../../../src/conform/suite/case-file.js'
+import { readCases } from '../../../src/conform/suite/io/read-cases.js'
+import { runSuite } from '../../../src/conform/suite/run-suite.js'
+import type * as Embedded from '../../../src/server/io/embedded-server.js'
+import { importMutated } from '../../../tools/mutants/import-mutated.js'
+import { mutants } from '../../../tools/mutants/list/index.js'
+import { rotate } from '../../support/skips.js'
+import { baseline, report } from './runs.js'
+
+const inServer = { suite: 'server' } as const
+const quick = readCases().filter((each) => !hasCommand(each, 'expire', 'wait', 'keeping', 'readingSlowly'))
+const races = quick.filter(hasRace)
+const ofTree = quick.filter((each) => each.file.startsWith('spec/tree/') && !hasRace(each))
+
+async function startMutant(t: ExecutionContext, id: string) {
+  t.timeout(300_000)
+  const mutant = mutants.find((each) => each.id === id)!
+  const { startServer } = (await importMutated(
+    'dist/src/server/io/embedded-server.js',
+    mutant,
+  )) as typeof Embedded
+  const server = await startServer({ config: { maxClientCnxns: 0 } })
+  t.teardown(() => server.stop())
+  const { port } = server
+  const run = async (cases: readonly Case[]) =>
+    (await runSuite({ host: '127.0.0.1', port }, cases, { patience: 60_000 })).results
+  return { port, run }
+}
+
+const others = [
+  'check-in-multi-passes',
+  'version-check-off-by-one',
+  'sequence-from-cversion',
+  'pzxid-kept-on-delete',
+]
+
+for (const [declare, id] of [
+  [test.serial, 'delete-ignores-version'] as const,
+  ...rotate(test.serial, others, 4),
+])
+  declare(`${id} passes against its own baseline five times`, async (t) => {
+    const { run } = await startMutant(t, id)
+    const first = await run([...ofTree, ...races])
+    t.is(report(first, [], inServer).code, 1)
+    const args = baseline(t, first, inServer)
+    for (let times = 0; times < 5; times++) {
+      const { code, text } = report(await run(races), args, inServer)
+      t.is(code, 0, text)
+    }
+  })
+
+test.serial('a failure belongs to the first request that deviates, whoever notices it first', async (t) => {
+  const { run } = await startMutant(t, 'delete-ignores-version')
+  const programs = [
+    'delete /x version=7',
+    'multi create /y; delete /x version=7; delete /none',
+    'multi delete /x version=7',
+  ].map(
+    (request, at) =>
+      `# SERVICE-22: race ${at}\na: create /x\na: exists /x watch\nb: ${request}\n  b: create /x\n  a: exists /x\n`,
+  )
+  for (const { deviation } of await run(parseCases(programs.join(''), 'own.txt')))
+    t.like(deviation, { rule: 'TREE-49', code: 'wrong-error delete Ok BadVersion' })
+})
+
+test.serial('random programs continue after a failure that the baseline knows', async (t) => {
+  const { port, run } = await startMutant(t, 'sequence-nine-digits')
+  const parsed = conformArguments([`${port}`, '--only', 'TREE-42', '--patience', '60'])
+  const [, file] = baseline(t, await run(parsed.cases), inServer)
+  const { results } = await playTarget(
+    { ...parsed, random: { seed: 1, milliseconds: 3000 } },
+    { ...inServer, ended: () => {}, baseline: baselineOf([file!], ['server']) },
+  )
+  t.regex(results.at(-1)!.case.name, /random program/)
+  t.not(results.at(-1)!.deviation?.code, 'wrong-sequence-number')
+})
