@@ -23,31 +23,31 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 90
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         id: zoospec
         with:
           path: zoospec
           repository: ${{ env.ZOOSPEC_REPOSITORY }}
           ref: ${{ env.ZOOSPEC_REF }}
-      - uses: actions/cache/restore@v4
+      - uses: actions/cache/restore@0057852bfaa89a56745cba8c7296529d2fc39830 # v4.3.0
         id: baseline
         with:
           path: baseline.json
           key: baseline-${{ steps.zoospec.outputs.commit }}-${{ env.BASE }}
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           path: change
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         if: steps.baseline.outputs.cache-hit != 'true'
         with:
           path: base
           ref: ${{ env.BASE }}
-      - uses: actions/setup-java@v4
+      - uses: actions/setup-java@c5195efecf7bdfc987ee8bae7a71cb8b11521c00 # v4.7.1
         with:
           java-version: 17
           distribution: temurin
           cache: maven
-      - uses: actions/setup-node@v4
+      - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with:
           node-version: 22
       - name: Build zoospec
@@ -66,7 +66,7 @@ jobs:
         if: steps.baseline.outputs.cache-hit != 'true'
         # The base has known failures, so its exit code is 1.
         run: sh conform.sh base --json > baseline.json || test $? = 1
-      - uses: actions/cache/save@v4
+      - uses: actions/cache/save@0057852bfaa89a56745cba8c7296529d2fc39830 # v4.3.0
         if: steps.baseline.outputs.cache-hit != 'true'
         with:
           path: baseline.json
@@ -74,7 +74,7 @@ jobs:
       - name: Test the change
         if: github.event_name == 'pull_request'
         run: sh conform.sh change --baseline baseline.json --waive docs/waivers/apache-3.9.6-timing.txt --html conformance.html
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2
         if: failure()
         with:
           name: conformance
