@@ -82,6 +82,19 @@ test('an acquisition fails if the server refuses the renewal', async (t) => {
   await failed
 })
 
+test("an acquisition's signal ends its wait at a server that commits nothing", async (t) => {
+  const { server, serve } = connected()
+  const timeout = new AbortController()
+  const failed = t.throwsAsync(server.client.quorumLease!.hold(timeout.signal), { message: 'too late' })
+  t.deepEqual(await serve(1000, { commits: false }), ['multi 0'])
+  timeout.abort(new Error('too late'))
+  await failed
+  server.client.lost()
+  server.pass(2000)
+  server.welcome(7n)
+  t.deepEqual(await serve(1000), [], 'nobody waits for a renewal')
+})
+
 test('with quorumLease: false, a lock has no lease of its own', async (t) => {
   await using server = await startServer()
   await using usual = await connect(`127.0.0.1:${server.port}`)

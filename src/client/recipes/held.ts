@@ -10,7 +10,11 @@ export class Held {
   /** @hidden */
   protected readonly session: Session
   /** @hidden */
-  protected readonly stopWatching: () => void
+  protected stopWatching: () => void = () => {}
+  /** @hidden */
+  protected readonly watch: () => void
+  /** @hidden */
+  protected readonly markDeleted: () => void
   private readonly lease: Lease
   private readonly releasing = new AbortController()
   private either: AbortSignal | undefined
@@ -29,15 +33,19 @@ export class Held {
   ) {
     this.session = client.session
     this.lease = hold?.lease ?? this.session.lease
+    this.markDeleted = () => {
+      this.isDeleted = true
+      hold?.release()
+      this.releasing.abort(
+        new ZooKeeperError('NoNode', 'hold', { path: znode, hint: 'somebody has deleted the znode' }),
+      )
+    }
     // LOCK-25, LOCK-47, SEMAPHORE-16, QUEUE-25
-    this.stopWatching =
-      client.onDeleted?.(znode, () => {
-        this.isDeleted = true
-        hold?.release()
-        this.releasing.abort(
-          new ZooKeeperError('NoNode', 'hold', { path: znode, hint: 'somebody has deleted the znode' }),
-        )
-      }) ?? (() => {})
+    this.watch = () => {
+      this.stopWatching()
+      this.stopWatching = client.onDeleted?.(znode, this.markDeleted) ?? (() => {})
+    }
+    this.watch()
   }
 
   /** Aborts before another client can have it: when it is released, and before the session can end (CLIENT-51). It also aborts when somebody deletes its znode. */

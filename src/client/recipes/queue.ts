@@ -32,6 +32,18 @@ export class Item extends Held {
   /** QUEUE-22: removes the item from the queue. Rejects if the session has ended, or somebody has deleted the claim: then another client handles it, too. */
   async finish(call: Call = {}): Promise<void> {
     checkOptions('finish', this.paths.item, call, callOptions)
+    try {
+      await this.deleteWithClaim(call)
+      this.hold?.release()
+    } catch (error) {
+      // QUEUE-25: the claim was not watched during the attempt.
+      if (hasCode(error, 'NoNode')) this.markDeleted()
+      else if (this.isHeld) this.watch()
+      throw error
+    }
+  }
+
+  private async deleteWithClaim(call: Call): Promise<void> {
     const { client, paths } = this
     const { gone } = this.session
     const signal = call.signal === undefined ? gone : AbortSignal.any([call.signal, gone])
@@ -42,12 +54,12 @@ export class Item extends Held {
         // The client's own deletion of the claim is no loss.
         this.stopWatching()
         await finished
-        return this.hold?.release()
+        return
       } catch (error) {
         if (gone.aborted && call.signal?.aborted !== true) break
         if (!(error instanceof ZooKeeperError)) throw error
         // A lost answer was to a write that took effect.
-        if (error.code === 'NoNode' && error.path !== paths.claim) return this.hold?.release()
+        if (error.code === 'NoNode' && error.path !== paths.claim) return
         if (error.effect === 'none') throw error
         effect = 'unknown'
       }

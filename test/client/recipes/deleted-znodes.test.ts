@@ -67,6 +67,33 @@ test('QUEUE-25: a client whose claim is deleted leaves the item to the next one'
   t.false(second.signal.aborted)
 })
 
+test('QUEUE-25: an item is no longer held if finish finds its claim deleted', async (t) => {
+  await using server = await startServer()
+  await using client = await connect(server.address)
+  await using other = await connect(server.address)
+  const first = await taken(client)
+  const deletion = client.delete(first.paths.claim)
+  await t.throwsAsync(first.finish(), { code: 'NoNode' })
+  await deletion
+  t.false(first.isHeld)
+  const second = await other.queue('/held').take()
+  await first.release()
+  t.truthy(await other.exists(second.paths.claim))
+})
+
+test('QUEUE-25: after a refused finish, an item is held until its claim is deleted', async (t) => {
+  await using server = await startServer()
+  await using client = await connect(server.address)
+  const item = await taken(client)
+  await client.create(`${item.paths.item}/child`)
+  await t.throwsAsync(item.finish(), { code: 'NotEmpty' })
+  t.true(item.isHeld)
+  const aborted = once(item.signal, 'abort', { signal: AbortSignal.timeout(10_000) })
+  await client.delete(item.paths.claim)
+  await aborted
+  t.false(item.isHeld)
+})
+
 test('MEMBERSHIP-15: a member whose znode is deleted joins again, with its newest data', async (t) => {
   await using server = await startServer()
   await using client = await connect(server.address)
