@@ -22,7 +22,7 @@ const steady = (text: string): string =>
 
 test('the sample report is real output', async (t) => {
   const page = readFileSync('docs/testing-a-server.md', 'utf8')
-  const [, shown] = /```text\n(127\.0\.0\.1:2181: delete returns .*?)```/s.exec(page)!
+  const [, shown] = /```text\n(not conformant: delete returns .*?)```/s.exec(page)!
   const server = await startFaultyServer({
     alter: (frame, op) => {
       if (op === 'delete' && frame.readInt32BE(12) === ErrorCode.BadVersion)

@@ -8,8 +8,10 @@ import { readCases } from '../../conform/suite/io/read-cases.js'
 import { severalAtOnce } from '../../conform/suite/played-cases.js'
 import type { Baseline } from '../../conform/suite/report/baseline.js'
 import type { Behaviours } from '../../conform/suite/report/behaviours.js'
+import type { SuiteOutage } from '../../conform/suite/report/report.js'
 import type { Result, Suite } from '../../conform/suite/result.js'
 import type { SpareTarget } from '../../conform/suite/run-suite.js'
+import type { Outage } from '../../conform/suite/target/outages.js'
 import { Interrupted } from '../../conform/suite/visit-target.js'
 import { syntax as peer } from '../conform-peer/conform-peer-syntax.js'
 import { playUntilBroken, shippedScenarios } from '../conform-peer/conform-real.js'
@@ -36,6 +38,7 @@ interface Planned {
 interface Played {
   readonly results: readonly Result[]
   readonly behaviours?: Behaviours
+  readonly outages?: readonly Outage[]
 }
 
 export async function conformAll(parsed: ConformArguments, command: string, output: Output): Promise<number> {
@@ -48,6 +51,7 @@ export async function conformAll(parsed: ConformArguments, command: string, outp
   const found = new Map<Planned, readonly Result[]>(planned.map((group) => [group, []]))
   const count = () => [...found].map(([{ suite, size }, own]) => `${suite} ${own.length}/${size}`).join(', ')
   const behaviours: Partial<Record<Suite, Behaviours>> = {}
+  const outages: SuiteOutage[] = []
   let isPartial = false
 
   const runPlanned = async (group: Planned): Promise<void> => {
@@ -62,6 +66,7 @@ export async function conformAll(parsed: ConformArguments, command: string, outp
     try {
       const played = await play(ended, baseline)
       found.set(group, played.results)
+      for (const each of played.outages ?? []) outages.push({ ...each, suite })
       if (played.behaviours !== undefined) behaviours[suite] = played.behaviours
     } catch (error) {
       if (signal.aborted) return
@@ -84,7 +89,7 @@ export async function conformAll(parsed: ConformArguments, command: string, outp
   if (isPartial) output.aside.write('the run ended early: the report covers the cases played so far\n')
   const seconds = (performance.now() - began) / 1000
   const run = { subject: command, target: { command, suites }, results, waivers, baseline, seconds }
-  return printReport({ ...run, behaviours, isPartial }, flags, output)
+  return printReport({ ...run, behaviours, outages, isPartial }, flags, output)
 }
 
 /** The suites that `--only` and `--except` leave a case. */

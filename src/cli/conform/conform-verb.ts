@@ -76,7 +76,7 @@ async function report(
 ): Promise<number> {
   const { addresses, waivers, flags, options } = parsed
   const began = performance.now()
-  const { target, behaviours, results, isPartial } = await withProgress(
+  const { target, behaviours, results, outages, isPartial } = await withProgress(
     parsed,
     baseline,
     output,
@@ -89,7 +89,17 @@ async function report(
   const suite = suiteOf(parsed)
   const variant = options.variantSpec && summarizeVariant(options.variantSpec.variant, results)
   return printReport(
-    { ...common, suite, variant, behaviours: { [suite]: behaviours }, results, waivers, baseline, seconds },
+    {
+      ...common,
+      suite,
+      outages: outages.map((each) => ({ ...each, suite })),
+      variant,
+      behaviours: { [suite]: behaviours },
+      results,
+      waivers,
+      baseline,
+      seconds,
+    },
     flags,
     output,
   )

@@ -3,12 +3,14 @@ import { LaunchedTarget } from '../../conform/io/launched-target.js'
 import { onOtherPorts } from '../../conform/io/retried-process.js'
 import { UnusableTarget } from '../../conform/io/unusable-target.js'
 import { usualPatience } from '../../conform/suite/ask-within.js'
+import { symptomOf } from '../../conform/suite/causes.js'
 import { levelOf } from '../../conform/suite/judge/clauses.js'
 import { runRandomPrograms } from '../../conform/suite/random-programs.js'
 import { type Behaviours, behavioursOf } from '../../conform/suite/report/behaviours.js'
 import type { Result } from '../../conform/suite/result.js'
 import { runSuite, type SpareTarget } from '../../conform/suite/run-suite.js'
 import { connectWhenReady } from '../../conform/suite/suite-sessions.js'
+import type { Outage } from '../../conform/suite/target/outages.js'
 import { excuseOf, violatedRules, waiverOf } from '../../conform/suite/verdict.js'
 import { Interrupted, visitTarget } from '../../conform/suite/visit-target.js'
 import { type Output, progress } from '../terminal/output.js'
@@ -76,6 +78,7 @@ export interface Listeners {
 
 type Outcome = Pick<Run, 'target' | 'results'> & {
   readonly behaviours: Behaviours
+  readonly outages: readonly Outage[]
   readonly isPartial: boolean
 }
 
@@ -84,13 +87,19 @@ export async function playTarget(
   { ended, programEnded = () => {}, ...judging }: Listeners & Pick<Run, 'suite' | 'baseline'>,
   spares: readonly SpareTarget[] = [],
 ): Promise<Outcome> {
-  const { addresses, cases, waivers, random, options } = parsed
-  let known: Omit<Outcome, 'isPartial'> = { target: {}, behaviours: {}, results: [] }
+  const { addresses, cases, waivers, random } = parsed
+  const outages: Outage[] = []
+  const onOutage = (outage: Outage): void => {
+    // Ctrl-C ends the servers too.
+    if (parsed.options.signal?.aborted !== true) outages.push(outage)
+  }
+  const options = { ...parsed.options, onOutage }
+  let known: Omit<Outcome, 'isPartial'> = { target: {}, behaviours: {}, outages, results: [] }
   try {
     const { target, faults, results } = await runSuite(addresses, cases, { ...options, ended }, spares)
     const { minSessionTimeout, maxSessionTimeout } = target.settings
     const found = { minSessionTimeout, maxSessionTimeout, missing: [...target.missing] }
-    known = { target: found, behaviours: behavioursOf(target), results: [...faults, ...results] }
+    known = { target: found, behaviours: behavioursOf(target), outages, results: [...faults, ...results] }
     if (random.milliseconds === 0) return { ...known, isPartial: false }
     const failures = known.results.filter(({ outcome }) => outcome === 'broken')
     const isKnown = (program: Result) => {
@@ -121,7 +130,7 @@ export function failurePrinter(
     const { case: of, deviation } = result
     if (flags.json || deviation === undefined) return
     if (excuseOf(compared({ ...run, results: [result] })[0]!, run.waivers) !== undefined) return
-    const cause = deviation.cause ?? of.name
+    const cause = symptomOf(deviation)
     if (printed.has(cause)) return
     printed.add(cause)
     progress(output, '')

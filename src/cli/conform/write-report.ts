@@ -4,7 +4,7 @@ import { htmlReport } from '../../conform/suite/report/html-report.js'
 import { jsonReport } from '../../conform/suite/report/json-report.js'
 import { junitReport } from '../../conform/suite/report/junit-report.js'
 import { findNotTested } from '../../conform/suite/report/not-tested.js'
-import type { Report } from '../../conform/suite/report/report.js'
+import { exitCodeOf, type Report } from '../../conform/suite/report/report.js'
 import { tapReport } from '../../conform/suite/report/tap-report.js'
 import { formatReport } from '../../conform/suite/report/terminal-report.js'
 import { isUnexercised } from '../../conform/suite/report/variant-summary.js'
@@ -26,7 +26,7 @@ export const reportFlags = {
     'FILE',
     'the --json report of an earlier run: fail only for what is worse now. Repeat it for several runs',
   ),
-  details: flag.toggle('show waived and known failures in full'),
+  details: flag.toggle('show waived, known and related failures in full'),
   json: flag.toggle('print the report as JSON'),
   junit: flag.outputFile('also write the report as JUnit XML'),
   tap: flag.outputFile('also write it as TAP'),
@@ -38,7 +38,15 @@ export type ReportFlags = Values<typeof reportFlags>
 /** A run before it is judged. */
 export interface Run extends Pick<
   Report,
-  'subject' | 'target' | 'variant' | 'behaviours' | 'results' | 'waivers' | 'seconds' | 'isPartial'
+  | 'subject'
+  | 'target'
+  | 'variant'
+  | 'behaviours'
+  | 'results'
+  | 'waivers'
+  | 'seconds'
+  | 'isPartial'
+  | 'outages'
 > {
   /** That of all results; undefined if each names its own. */
   readonly suite?: Suite
@@ -72,6 +80,7 @@ export function judgeRun(run: Run): Report {
     seconds,
     verdict,
     isPartial,
+    outages: run.outages,
     notTested: findNotTested(cases),
     ...(baseline === undefined ? {} : { absent: baseline.countAbsent(results) }),
   }
@@ -84,11 +93,6 @@ export function writeReportFiles(report: Report, flags: ReportFlags, output: Out
     if (file !== undefined)
       writeOrReport(file, formats[name](withSuitesInFiles(withholdDetails(report))), output)
   }
-}
-
-export function exitCodeOf({ verdict }: Report): number {
-  if (verdict === 'incomplete') return 2
-  return verdict === 'not conformant' || verdict === 'worse than the baseline' ? 1 : 0
 }
 
 /** @returns the exit code */

@@ -1,13 +1,12 @@
 /** The cases that need a target alone, in an order that saves restarts: each change of zoo.cfg takes one. Several targets may share it. */
+import { groupBy } from './group-by.js'
+
 export class CaseQueue<T> {
   /** By configuration. The one that a target has changed to most recently comes last. */
-  private readonly groups = new Map<string, T[]>()
+  private readonly groups: Map<string, T[]>
 
   constructor(cases: readonly T[], linesOf: (each: T) => readonly string[]) {
-    for (const each of cases) {
-      const key = linesOf(each).join()
-      this.groups.set(key, [...(this.groups.get(key) ?? []), each])
-    }
+    this.groups = groupBy(cases, (each) => linesOf(each).join())
   }
 
   /** @param lines the further lines of zoo.cfg with which the target runs */

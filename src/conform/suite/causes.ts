@@ -1,11 +1,12 @@
 /** Groups failed cases by cause, because one mistake can fail hundreds. */
+import { groupBy } from './group-by.js'
 import { levelOf } from './judge/clauses.js'
 import { type Deviation, notReached } from './judge/deviation.js'
 import { outlineOf } from './report/way-of-failing.js'
 import type { Result } from './result.js'
 import { excuseOf, waiverOf, type Waivers } from './verdict.js'
 
-/** A mistake of the target, with the cases that it breaks. */
+/** One symptom of a mistake, with the cases that show it. `report/problems.ts` joins related ones. */
 export interface Cause {
   /** In words that fit all of its cases. */
   readonly text: string
@@ -30,11 +31,9 @@ const isBroken = (result: Result): result is Broken => result.deviation !== unde
 
 /** The cause with the most affected cases first, excused ones last. */
 export function causesOf(results: readonly Result[], waivers: Waivers = new Map()): readonly Cause[] {
-  const groups = new Map<string, Broken[]>()
-  for (const result of results.filter(isBroken)) {
-    const key = [excuseOf(result, waivers) ?? '', levelOf(result), keyOf(result.deviation)].join('\n')
-    groups.set(key, [...(groups.get(key) ?? []), result])
-  }
+  const groups = groupBy(results.filter(isBroken), (result) =>
+    [excuseOf(result, waivers) ?? '', levelOf(result), symptomOf(result.deviation)].join('\n'),
+  )
   const rank = ({ isExcused, cost }: Cause) => (isExcused ? 0 : results.length) + cost
   return [...groups.values()].map((own) => causeOf(own, results, waivers)).sort((a, b) => rank(b) - rank(a))
 }
@@ -43,7 +42,8 @@ function causeOf(results: readonly Broken[], all: readonly Result[], waivers: Wa
   const reached = [isAbout, isAtEnd].map((is) => results.filter(is)).find((found) => found.length > 0) ?? []
   const example = shortest(ofMostFrequentRule(reached.length > 0 ? reached : results))
   const { rule, why, cause } = example.deviation
-  const ended = results.filter((each) => each !== example && !reached.includes(each))
+  const tested = new Set([example, ...reached])
+  const ended = results.filter((each) => !tested.has(each))
   const notBegun = cause === undefined ? [] : all.filter((each) => each.why === notReached(cause))
   const cost = results.length + notBegun.length
   const excuse = { waived: waiverOf(example, waivers), isExcused: excuseOf(example, waivers) !== undefined }
@@ -51,7 +51,7 @@ function causeOf(results: readonly Broken[], all: readonly Result[], waivers: Wa
 }
 
 /** A case that names the violated rule has tested what it is for. */
-const isAbout = ({ case: { rules }, deviation }: Broken): boolean => rules.includes(deviation.rule)
+export const isAbout = ({ case: { rules }, deviation }: Result): boolean => rules.includes(deviation!.rule)
 
 /** If no case names the rule, one without remaining steps has. */
 const isAtEnd = ({ case: { steps }, deviation }: Broken): boolean =>
@@ -59,14 +59,14 @@ const isAtEnd = ({ case: { steps }, deviation }: Broken): boolean =>
 
 /** One mistake may show under several rules: most cases show it under its own. */
 function ofMostFrequentRule(results: readonly Broken[]): readonly Broken[] {
-  const ofRule = (of: Broken) => results.filter(({ deviation }) => deviation.rule === of.deviation.rule)
-  return results.map(ofRule).reduce((one, other) => (other.length > one.length ? other : one))
+  const byRule = groupBy(results, ({ deviation }) => deviation.rule)
+  return [...byRule.values()].reduce((one, other) => (other.length > one.length ? other : one))
 }
 
 const shortest = (results: readonly Broken[]): Broken =>
   results.reduce((one, other) => (other.transcript.length < one.transcript.length ? other : one))
 
 /** Without the case's own names and numbers, if the mistake has no text of its own. */
-function keyOf({ rule, why, cause }: Deviation): string {
+export function symptomOf({ rule, why, cause }: Deviation): string {
   return cause ?? `${rule} ${outlineOf(why)}`
 }

@@ -15,7 +15,7 @@ const other = passes('BROADCAST-20: a learner says who it is')
 const lacking = isSkipped(must, 'the server does not offer multi')
 
 const changes: readonly (readonly [string, Result | undefined, Result | undefined, number, RegExp])[] = [
-  ['a known failure', fails(must), fails(must), 0, /^1 failure as in the baseline .*: BROADCAST-41\n/],
+  ['a known failure', fails(must), fails(must), 0, /\n1 failure as in the baseline .*: BROADCAST-41\n/],
   ['a new failure', passes(must), fails(must), 1, /before +passed in the baseline[^]*it: not conformant\./],
   ['a new failure of a SHOULD', passes(should), fails(should), 1, /it: worse than the baseline\./],
   [
@@ -37,7 +37,7 @@ const changes: readonly (readonly [string, Result | undefined, Result | undefine
     fails(must, 'it ends', { code: 'exits' }),
     fails(must, 'it exits', { code: 'exits' }),
     0,
-    /^1 failure as in/,
+    /\n1 failure as in/,
   ],
   [
     'another code with the same words',
@@ -52,7 +52,7 @@ const changes: readonly (readonly [string, Result | undefined, Result | undefine
     passes(must),
     lacking,
     1,
-    /^it: played in the baseline, and skipped now: the server/,
+    /^worse than the baseline: played in the baseline, and skipped now: the server/,
   ],
   ['a case that is still skipped', lacking, lacking, 0, /1 case skipped/],
   [
@@ -112,7 +112,10 @@ test('CLIENT-82: another choice of a client fails the run, in both directions', 
   const client = { suite: 'client' } as const
   const against = (before: Result, now: Result, ...args: string[]) =>
     report([now], [...baseline(t, [before], client), ...args], client)
-  t.regex(against(keeps, drops).text, /^it: CLIENT-82: a choice that the baseline lacks: watches end\n/)
+  t.regex(
+    against(keeps, drops).text,
+    /^worse than the baseline: CLIENT-82: a choice that the baseline lacks: watches end\n/,
+  )
   const codes = [against(keeps, drops), against(drops, keeps), against(drops, drops)].map(({ code }) => code)
   t.deepEqual(codes, [1, 1, 0])
   t.is(against(keeps, drops, ...waive(t, 'CLIENT-82: either')).code, 0)

@@ -83,3 +83,22 @@ test('--all is incomplete after Ctrl-C, or if the command starts no server', asy
   t.is(code, 2)
   t.regex(text, /^(server|ensemble): the command ended: no jar/)
 })
+
+for (const [id, rule] of [
+  ['not-empty-unchecked', 'TREE-51'],
+  ['pzxid-kept-on-delete', 'TREE-20'],
+] as const)
+  test.serial(`${id} has several symptoms, and is one problem`, async (t) => {
+    const server = await mutatedServer(
+      t,
+      mutants.find((each) => each.id === id)!,
+    )
+    const only = rule === 'TREE-20' ? 'pending writes see each other' : rule
+    const { text } = await runConform('--launch', server, '--only', only, '--json')
+    const { causes, problems } = JSON.parse(text) as Record<'causes' | 'problems', { rule: string }[]>
+    t.true(causes.length > 1, text)
+    t.deepEqual(
+      problems.map((each) => each.rule),
+      [rule],
+    )
+  })

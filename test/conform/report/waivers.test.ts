@@ -125,9 +125,9 @@ test('a green report fits on a screen, and --details shows what is waived', (t) 
   t.is(code, 0)
   t.regex(
     text,
-    /^\d+ failures waived \(--details shows them\): .*\n\d+ waivers are not needed.*\n(not tested.*\n){2}it: .*\n$/,
+    /^conformant with deviations: .*\n\n\d+ failures waived \(--details shows them\): .*\n\d+ waivers are not needed.*\n(not tested.*\n){2}it: .*\n$/,
   )
-  t.regex(report(results, [...args, '--details']).text, /^WAIVED .*\n[^]*> a request/)
+  t.regex(report(results, [...args, '--details']).text, /\nWAIVED .*\n[^]*> a request/)
 })
 
 test('the report names the rules and features that no played case has tested', (t) => {

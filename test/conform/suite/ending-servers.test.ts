@@ -3,6 +3,7 @@ import anyTest from 'ava'
 import { parseCases } from '../../../src/conform/suite/case-file.js'
 import { readCases } from '../../../src/conform/suite/io/read-cases.js'
 import { runSuite } from '../../../src/conform/suite/run-suite.js'
+import type { Outage } from '../../../src/conform/suite/target/outages.js'
 import { Interrupted } from '../../../src/conform/suite/visit-target.js'
 import { connectClient } from '../../../src/client/io/client-socket.js'
 import { startFaultyServer } from '../../support/faulty-server.js'
@@ -39,6 +40,20 @@ test('only one case fails if the server can be restarted', async (t) => {
   )
   t.is(results[1]!.deviation!.why, 'the server went down during this case')
   t.is(results[1]!.deviation!.cause, 'the server went down at setData')
+})
+
+test('a restart that fails no case is recorded with the running cases', async (t) => {
+  let times = 0
+  const server = await startFaultyServer({ endsAt: (op, record) => isDeadly(op, record) && ++times === 1 })
+  t.teardown(() => server.stop())
+  const outages: Outage[] = []
+  const options = { control: server, patience: 2000, onOutage: (each: Outage) => outages.push(each) }
+  const { results } = await runSuite({ host: '127.0.0.1', port: server.port }, cases, options)
+  t.true(results.every(({ outcome }) => outcome === 'kept'))
+  t.deepEqual(
+    outages.map((each) => [each.text, each.cases.includes(cases[1]!)]),
+    [['went down', true]],
+  )
 })
 
 test('a server that stays down is reported with the running cases', async (t) => {

@@ -8,12 +8,12 @@ import { inGate } from '../../support/skips.js'
 // Suites and servers share one event loop, so concurrent tests would use up each other's short timeouts.
 const test = anyTest.serial
 
-/** The exit code, the report and its headline without the address, for a server with these faults. */
+/** The exit code, the report and its headline without the verdict, for a server with these faults. */
 async function judged(t: ExecutionContext, faults: Faults, ...flags: string[]) {
   const server = await startFaultyServer(faults)
   t.teardown(() => server.stop())
   const { code, text } = await runConform(String(server.port), ...flags)
-  return { code, text, first: text.split('\n')[0]!.replace(/^127[^ ]* /, '') }
+  return { code, text, first: text.split('\n')[0]!.replace(/^not conformant: /, '') }
 }
 
 /** The operation in the names of the rules TREE-30 to TREE-39, and so on. */

@@ -12,6 +12,7 @@ import {
   type Request,
 } from '../../../../spec/vocabulary/index.js'
 import type { ProxiedMessage } from '../../../compare/traffic/proxied-message.js'
+import { groupBy } from '../../suite/group-by.js'
 import { type Answer, type Call, isUnsupported, type RequestCall, type Told } from '../calls.js'
 import { canServe, keyOf, outcomeOf, requestFor } from './call-meaning.js'
 import type { Change } from './changes.js'
@@ -210,19 +211,6 @@ function fits(
   if (!canServe(request, needed)) return false
   if (!('watch' in needed && 'watch' in request) || needed.watch === request.watch) return true
   return needed.watch && (watchedSince.get(needed.path) ?? Infinity) < at
-}
-
-export function groupBy<T>(
-  items: readonly T[],
-  keyOfItem: (item: T) => string,
-): ReadonlyMap<string, readonly T[]> {
-  const groups = new Map<string, T[]>()
-  for (const item of items) {
-    const key = keyOfItem(item)
-    if (groups.has(key)) groups.get(key)!.push(item)
-    else groups.set(key, [item])
-  }
-  return groups
 }
 
 /** Whether the server's answer shows that the session which was asked for has ended (CLIENT-15, CLIENT-16). */

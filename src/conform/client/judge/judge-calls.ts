@@ -2,11 +2,12 @@
 import { ErrorCode, type Request } from '../../../../spec/vocabulary/index.js'
 import { formatRequest } from '../../../compare/traces/format-request.js'
 import type { Deviation } from '../../suite/judge/deviation.js'
+import { groupBy } from '../../suite/group-by.js'
 import { type Answer, errorOf } from '../calls.js'
 import { clipped } from '../transcript.js'
 import { isForCall, isWrite, keyOf, outcomeOf } from './call-meaning.js'
 import { type Check, finding } from './finding.js'
-import { endsSession, type Exchange, groupBy, type History, isWelcomed, type Performed } from './history.js'
+import { endsSession, type Exchange, type History, isWelcomed, type Performed } from './history.js'
 import { differingKeys, masked } from '../../suite/judge/failure-code.js'
 
 /** Each write on the wire is that of one call. */

@@ -2,10 +2,11 @@
 import { toApplication } from '../../../../spec/client/chroot-model.js'
 import { reaching } from '../../../../spec/watcher/watch-life-machine.js'
 import type { Deviation } from '../../suite/judge/deviation.js'
+import { groupBy } from '../../suite/group-by.js'
 import { clipped } from '../transcript.js'
 import { eventFor } from './changes.js'
 import { finding } from './finding.js'
-import { type Exchange, groupBy, type History } from './history.js'
+import { type Exchange, type History } from './history.js'
 import { type Event, isOneTime, type Watch, Watches } from './watches.js'
 import { masked } from '../../suite/judge/failure-code.js'
 

@@ -1,59 +1,140 @@
-/** The report as one HTML file: deviations with their transcripts, state diagrams of the violated rules, all cases. */
-import { duration } from '../../../base/text/format-numbers.js'
+/** The report as one HTML file: the verdict and the problems that count. All else is folded. */
+import { duration, numbered } from '../../../base/text/format-numbers.js'
 import { rules } from '../../../base/io/read-rules.js'
-import { type Cause, causesOf } from '../causes.js'
+import { cutTo } from '../../../base/text/wrap-lines.js'
+import type { Cause } from '../causes.js'
+import { groupBy } from '../group-by.js'
+import { picturesOfRules, type RulePicture } from '../io/rule-pictures.js'
 import { levelOf } from '../judge/clauses.js'
 import type { Result } from '../result.js'
-import { waiverOf } from '../verdict.js'
+import { failsRun, suggestWaiver } from '../verdict.js'
 import { escapeMarkup as text } from './escape-markup.js'
-import { headlineOf, otherChanges, type Report } from './report.js'
+import {
+  countFailures,
+  countOutages,
+  formatOutage,
+  formatReason,
+  shortenSubject,
+  standingNames,
+} from './phrases.js'
+import { findProblems, type Problem, type Standing, suitesOf } from './problems.js'
+import { exitCodeOf, otherChanges, type Report } from './report.js'
 import { formatVariant } from './variant-summary.js'
-import { picturesOfRules, type RulePicture } from '../io/rule-pictures.js'
 
 const style = `
-:root{color-scheme:light dark;--line:#8886;--bad:#b3261e;--good:#1a7f37;--soft:#8882}
-@media(prefers-color-scheme:dark){:root{--bad:#ff8a80;--good:#7ee2a0}}
-body{font:16px/1.5 system-ui,sans-serif;max-width:64rem;margin:2rem auto;padding:0 1rem}
-h1{font-size:1.5rem}h2{font-size:1.2rem;margin-top:2.5rem}h3{font-size:1rem;margin:0}
-.bad{color:var(--bad)}.good{color:var(--good)}
-article{border:1px solid var(--line);border-radius:8px;padding:1rem;margin:1rem 0}
-pre{background:var(--soft);padding:.75rem;border-radius:6px;overflow-x:auto;font-size:.85rem}
-dl{display:grid;grid-template-columns:max-content 1fr;gap:.25rem 1rem;margin:0}dt{font-weight:600}dd{margin:0;overflow-wrap:anywhere;white-space:pre-line}
+:root{color-scheme:light dark;--line:#8886;--bad:#b3261e;--good:#1a7f37;--warn:#8a5a00;--soft:#8882}
+@media(prefers-color-scheme:dark){:root{--bad:#ff8a80;--good:#7ee2a0;--warn:#f0c060}}
+body{font:16px/1.5 system-ui,sans-serif;max-width:64rem;margin:2rem auto;padding:0 1rem;overflow-wrap:anywhere}
+h1{font-size:1.75rem;margin-bottom:0}h2{font-size:1.2rem;margin-top:2.5rem}h3{font-size:1.05rem;margin:0}
+p{margin:.5rem 0}a{color:inherit}.bad{color:var(--bad)}.good{color:var(--good)}.warn{color:var(--warn)}
+article{border:1px solid var(--line);border-radius:8px;padding:1rem;margin:1rem 0}article.failing{border-left:4px solid var(--bad)}
+.suite{background:var(--soft);border-radius:1rem;padding:.1rem .6rem;font-size:.85rem;white-space:nowrap}
+details{margin:.4rem 0}details details{margin-left:1rem}summary{cursor:pointer}
+pre{background:var(--soft);padding:.75rem;border-radius:6px;white-space:pre-wrap;font-size:.85rem}
+dl{display:grid;grid-template-columns:max-content 1fr;gap:.25rem 1rem;margin:.75rem 0}dt{font-weight:600}dd{margin:0;white-space:pre-line}
 figure{margin:1rem 0;overflow-x:auto}figure img{background:#fff;border-radius:6px}
-td,th{text-align:left;padding:.15rem .75rem .15rem 0;vertical-align:top}
+td{padding:.15rem .75rem .15rem 0;vertical-align:top}td:first-child{white-space:nowrap}
 `.trim()
 
+/** A longer transcript is folded, except for its end. */
+const maxOpenLines = 10
+/** Generated cases come in thousands. */
+const maxListed = 150
+const maxTitleLength = 140
+
 export function htmlReport(report: Report): string {
-  const { results, verdict, subject, seconds, variant } = report
-  const of = (outcome: Result['outcome']) => results.filter((result) => result.outcome === outcome)
-  const broken = of('broken')
-  const pictures = picturesOfRules(new Set(broken.map(({ deviation }) => deviation!.rule)))
-  const where = text(variant ? `${subject} (variant ${variant.id})` : subject)
-  const causes = causesOf(results, report.waivers)
-  const headline = headlineOf(report, causes)
+  const { results, waivers, verdict, subject, variant } = report
+  const problems = findProblems(results, waivers)
+  const of = (standing: Standing) => problems.filter((each) => each.standing === standing)
+  const folded = (standing: Standing, title: string) =>
+    fold(
+      `${title}: ${numbered(of(standing).length, 'problem')}`,
+      of(standing).map((each) => formatCard(each)),
+    )
+  const pictures = picturesOfRules(new Set(results.flatMap(({ deviation }) => deviation?.rule ?? [])))
+  const name = shortenSubject(subject) + (variant ? ` (variant ${variant.id})` : '')
   return [
     '<!doctype html>',
     `<html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width">`,
-    `<title>${where}: ${verdict}</title><style>${style}</style></head><body><main>`,
-    `<h1>${where} is <span class="${verdict === 'conformant' ? 'good' : 'bad'}">${verdict}</span></h1>`,
-    `<p>${of('kept').length} cases passed, ${broken.length} failed, ${of('skipped').length} skipped, in ${duration(seconds)}.</p>`,
-    ...formatVariant(variant).map((line) => `<p>${text(line)}</p>`),
-    ...(headline === undefined ? [] : [`<p class="bad">${text(headline)}</p>`]),
-    ...[...otherChanges(results)].map(
-      ([change, own]) =>
-        `<p class="bad">${text(`${change} (${own.map((each) => each.case.name).join('; ')})`)}</p>`,
-    ),
+    `<title>${text(name)}: ${verdict}</title><style>${style}</style></head><body><main>`,
+    ...formatHeader(report, name, problems),
+    ...of('failing').map((each, at) => formatCard(each, `problem-${at + 1}`)),
+    ...[...otherChanges(results)].map(([change, own]) => formatChange(change, own)),
+    '<h2>Details</h2>',
+    ...folded('tolerated', 'Deviations from a SHOULD'),
+    ...folded('known', 'Known from the baseline'),
+    ...folded('waived', 'Waived'),
     ...notTestedOf(report),
-    ...(broken.length > 0 ? ['<h2>Deviations</h2>'] : []),
-    ...causes.flatMap((cause) => causeOf(cause, report)),
-    ...(pictures.length > 0 ? ['<h2>State diagrams of the violated rules</h2>'] : []),
-    ...pictures.map(pictureOf),
-    '<h2>All cases</h2>',
-    ...casesOf(results),
+    ...fold('State diagrams of the violated rules', pictures.map(pictureOf)),
+    ...fold('All cases', formatCases(report, problems)),
+    ...fold('Command', shortenSubject(subject) === subject ? [] : [`<pre>${text(subject)}</pre>`]),
     '</main></body></html>',
     '',
   ].join('\n')
 }
+
+function formatHeader(report: Report, name: string, problems: readonly Problem[]): readonly string[] {
+  const { results, verdict, seconds, variant, isPartial, absent, outages = [] } = report
+  const failing = problems.filter(({ standing }) => standing === 'failing')
+  const found = numbered(
+    failing.length + otherChanges(results).size,
+    absent === undefined ? 'problem' : 'new problem',
+  )
+  const headings = [
+    `<h1 class="good">Passed: ${verdict}</h1>`,
+    `<h1 class="bad">Failed: ${verdict}, ${found}</h1>`,
+    '<h1 class="warn">No verdict: incomplete</h1>',
+  ] as const
+  const count = (outcome: Result['outcome']) => results.filter((each) => each.outcome === outcome).length
+  const counts = [
+    `${numbered(count('kept'), 'case')} passed`,
+    ...countFailures(problems),
+    `${count('skipped')} skipped`,
+  ]
+  const notes = [
+    ...(isPartial === true ? ['The run ended early.'] : []),
+    ...(verdict === 'incomplete' ? [formatReason(report, problems) ?? []].flat() : []),
+    ...formatVariant(variant),
+  ]
+  const links = failing.map(
+    ({ main }, at) => `<li><a href="#problem-${at + 1}">${text(formatTitle(main))}</a></li>`,
+  )
+  return [
+    headings[exitCodeOf(report)],
+    `<p><code>${text(name)}</code> ${formatSuites(results)}</p>`,
+    `<p>${counts.join(', ')}, in ${duration(seconds)}.</p>`,
+    ...notes.map((line) => `<p>${text(line)}</p>`),
+    ...(links.length > 1 ? [`<ol>${links.join('')}</ol>`] : []),
+    ...fold(countOutages(outages), formatList(outages.map(formatOutage)), 'warn'),
+  ]
+}
+
+/** Nothing without content. @param summary plain text @param content markup */
+const fold = (summary: string, content: readonly string[], color?: 'warn'): readonly string[] =>
+  content.length === 0
+    ? []
+    : [
+        `<details><summary${color ? ` class="${color}"` : ''}>${text(summary)}</summary>`,
+        ...content,
+        '</details>',
+      ]
+
+function formatList(lines: readonly string[]): readonly string[] {
+  const more = lines.length > maxListed ? [`and ${lines.length - maxListed} more (--json has all)`] : []
+  const items = [...lines.slice(0, maxListed), ...more].map((line) => `<li>${text(line)}</li>`)
+  return items.length === 0 ? [] : [`<ul>${items.join('')}</ul>`]
+}
+
+const formatSuites = (results: readonly Result[]): string =>
+  suitesOf(results)
+    .map((suite) => `<span class="suite">${suite}</span>`)
+    .join(' ')
+
+const formatName = ({ suite, case: { name } }: Result): string => (suite ? `${name} (${suite})` : name)
+
+/** A finding without a text of its own, such as a packet, means little without its case. */
+const formatTitle = ({ rule, text: found, example }: Cause): string =>
+  cutTo(example.deviation!.cause === undefined ? example.case.name : `${rule}: ${found}`, maxTitleLength)
 
 function notTestedOf({ notTested }: Report): string[] {
   if (notTested === undefined) return []
@@ -62,36 +143,54 @@ function notTestedOf({ notTested }: Report): string[] {
   return [`<details><summary>Not tested: ${ids.length} of ${of} rules</summary>${lists}</details>`]
 }
 
-/** One case in full, the others folded. */
-function causeOf({ text: says, rule, example, results }: Cause, report: Report): string[] {
-  const others = results.filter((each) => each !== example)
-  if (others.length === 0) return [deviationOf(example, report)]
+function formatCard({ standing, main, related, results, cost }: Problem, id?: string): string {
   return [
-    `<h3>${text(`${rule}: ${says}`)}: ${results.length} cases</h3>`,
-    deviationOf(example, report),
-    `<details><summary>${others.length} more</summary>`,
-    ...others.map((each) => deviationOf(each, report)),
-    '</details>',
-  ]
+    `<article class="${standing}"${id ? ` id="${id}"` : ''}><h3>${text(formatTitle(main))}</h3>`,
+    `<p>${formatSuites(results)} ${numbered(cost, 'case')} affected</p>`,
+    ...formatCause(main),
+    ...related.flatMap((each) =>
+      fold(`Related, ${numbered(each.cost, 'case')}: ${formatTitle(each)}`, formatCause(each)),
+    ),
+    '</article>',
+  ].join('\n')
 }
 
-function deviationOf(result: Result, { waivers }: Report): string {
-  const { case: of, deviation, transcript } = result
-  const { rule, why, allowed } = deviation!
-  const waived = waiverOf(result, waivers)
-  const rows: [string, string][] = [
-    ['Found', why],
-    ...(allowed.length > 0 ? [['Allowed', allowed.join('\n')] as [string, string]] : []),
-    [`${rule}, ${levelOf(result)}`, rules().get(rule)?.text ?? ''],
-    ...(of.source === undefined ? [] : [['Known', of.source] as [string, string]]),
-    ...(waived === undefined ? [] : [['Waived', waived] as [string, string]]),
-    ...(result.baseline === undefined ? [] : [['Before', result.baseline.text] as [string, string]]),
-  ]
+function formatChange(change: string, results: readonly Result[]): string {
+  const [first, ...others] = results
   return [
-    `<article><h3>${text(of.name)}</h3>`,
-    `<pre>${text(transcript.join('\n'))}</pre>`,
-    `<dl>${rows.map(([name, value]) => `<dt>${text(name)}</dt><dd>${text(value)}</dd>`).join('')}</dl></article>`,
+    `<article class="failing"><h3>${text(`${change} (${first!.case.name})`)}</h3>`,
+    `<p>${formatSuites(results)} ${numbered(results.length, 'case')} affected</p>`,
+    ...formatOthers(others),
+    '</article>',
   ].join('\n')
+}
+
+const formatOthers = (results: readonly Result[]): readonly string[] =>
+  fold(`Also in ${numbered(results.length, 'case')}`, formatList(results.map(formatName)))
+
+function formatCause({ example, results, waived, isExcused }: Cause): readonly string[] {
+  const { case: of, deviation, transcript, baseline } = example
+  const { rule, why, allowed } = deviation!
+  const waiver = isExcused ? undefined : suggestWaiver(example)
+  const rows = Object.entries({
+    Case: formatName(example),
+    Found: why,
+    Allowed: allowed.join('\n'),
+    [`${rule}, ${levelOf(example)}`]: rules().get(rule)?.text,
+    Known: of.source,
+    Waived: waived,
+    Before: baseline?.text,
+    'To waive': waiver && `${waiver}: REASON`,
+  }).flatMap(([name, value]) => (value ? [`<dt>${text(name)}</dt><dd>${text(value)}</dd>`] : []))
+  const block = (lines: readonly string[]) =>
+    lines.length === 0 ? [] : [`<pre>${text(lines.join('\n'))}</pre>`]
+  const earlier = transcript.slice(0, -maxOpenLines)
+  return [
+    `<dl>${rows.join('')}</dl>`,
+    ...fold(numbered(earlier.length, 'earlier line'), block(earlier)),
+    ...block(transcript.slice(-maxOpenLines)),
+    ...formatOthers(results.filter((each) => each !== example)),
+  ]
 }
 
 /** As an image, because the diagram's styles must not affect the page. */
@@ -101,15 +200,25 @@ function pictureOf({ name, rules: shown, svg }: RulePicture): string {
   return `<figure><img src="${source}" alt="${text(says)}"><figcaption>${text(says)}</figcaption></figure>`
 }
 
-function casesOf(results: readonly Result[]): string[] {
-  const signs = { kept: '<td class="good">passed', broken: '<td class="bad">failed', skipped: '<td>skipped' }
-  return [...new Set(results.map(({ case: { file } }) => file))].map((file) => {
-    const own = results.filter((result) => result.case.file === file)
-    const kept = own.filter(({ outcome }) => outcome === 'kept').length
-    const rows = own.map(
-      ({ outcome, why, case: { name } }) =>
-        `<tr>${signs[outcome]}</td><td>${text(name)}${why === undefined ? '' : ` (${text(why)})`}</td></tr>`,
-    )
-    return `<details><summary>${text(file)}: ${kept} of ${own.length} passed</summary><table>${rows.join('')}</table></details>`
+function formatCases({ results, waivers }: Report, problems: readonly Problem[]): readonly string[] {
+  const standings = new Map(
+    problems.flatMap(({ standing, results: own }) => own.map((each) => [each, standing])),
+  )
+  const formatRow = (result: Result): string => {
+    const { outcome, why, case: of } = result
+    const standing = standings.get(result)
+    const word = standing ? standingNames[standing] : outcome === 'kept' ? 'passed' : 'skipped'
+    const color = failsRun(result, waivers) ? ' class="bad"' : outcome === 'kept' ? ' class="good"' : ''
+    return `<tr><td${color}>${word}</td><td>${text(why === undefined ? of.name : `${of.name} (${why})`)}</td></tr>`
+  }
+  return [...groupBy(results, (each) => each.case.file)].flatMap(([file, own]) => {
+    const others = own.filter(({ outcome }) => outcome !== 'kept')
+    const listed = own.length > maxListed ? others.slice(0, maxListed) : own
+    return fold(`${file}: ${own.length - others.length} of ${own.length} passed`, [
+      `<table>${listed.map(formatRow).join('')}</table>`,
+      ...(listed === own
+        ? []
+        : [`<p>${own.length - listed.length} cases are not listed (--json has all).</p>`]),
+    ])
   })
 }

@@ -4,6 +4,7 @@ import { levelOf } from '../judge/clauses.js'
 import { choicesOf } from '../result.js'
 import { unmatchedWaivers, unusedWaivers, waiverOf } from '../verdict.js'
 import { failureOf } from './baseline.js'
+import { findProblems } from './problems.js'
 import type { Report } from './report.js'
 
 export function jsonReport({
@@ -16,8 +17,11 @@ export function jsonReport({
   seconds,
   isPartial,
   notTested,
+  outages = [],
 }: Report): string {
   const causes = causesOf(results, waivers)
+  const causeByResult = new Map(causes.flatMap((cause) => cause.results.map((each) => [each, cause])))
+  const ended = new Set(causes.flatMap((cause) => cause.unreached))
   const report = {
     verdict,
     variant,
@@ -25,6 +29,20 @@ export function jsonReport({
     target,
     behaviours,
     seconds: round(seconds),
+    problems: findProblems(results, waivers).map(({ standing, main, related, suites, results: own }) => ({
+      standing,
+      cause: main.text,
+      rule: main.rule,
+      suites,
+      cases: own.length,
+      related: related.map(({ text, rule }) => ({ cause: text, rule })),
+    })),
+    outages: outages.map(({ suite, text, isPermanent, cases }) => ({
+      suite,
+      why: `the server ${text}`,
+      isPermanent,
+      cases: cases.map(({ name }) => name),
+    })),
     causes: causes.map(({ text, rule, example, results: own, unreached, waived }) => ({
       cause: text,
       rule,
@@ -41,7 +59,6 @@ export function jsonReport({
     results: results.map((result) => {
       const { case: of, outcome, deviation, why, transcript, suite, baseline, choices = [] } = result
       const { name, rules, file, source } = of
-      const cause = causes.find((each) => each.results.includes(result))
       return {
         suite,
         name,
@@ -58,8 +75,8 @@ export function jsonReport({
           ? {}
           : {
               ...failureOf(result),
-              cause: cause?.text,
-              isReached: cause?.unreached.includes(result) === false,
+              cause: causeByResult.get(result)?.text,
+              isReached: !ended.has(result),
               level: levelOf(result),
               waived: waiverOf(result, waivers),
               transcript,

@@ -1,4 +1,4 @@
-/** The report for the terminal: each mistake once, with one case that shows it, then the counts. */
+/** The report for the terminal: the verdict, each problem with one case that shows it, then the counts. */
 import type { Look, Paint } from '../../../base/text/colors.js'
 import { duration, numbered } from '../../../base/text/format-numbers.js'
 import { cutTo } from '../../../base/text/wrap-lines.js'
@@ -8,21 +8,31 @@ import { levelOf } from '../judge/clauses.js'
 import { choicesOf, type Result } from '../result.js'
 import { isWorse, suggestWaiver, unmatchedWaivers, unusedWaivers } from '../verdict.js'
 import type { NotTested } from './not-tested.js'
-import { headlineOf, otherChanges, type Report } from './report.js'
+import { countOutages, formatOutage, formatReason, shortenSubject } from './phrases.js'
+import { findProblems, type Problem, suitesOf } from './problems.js'
+import { exitCodeOf, otherChanges, type Report } from './report.js'
 import { formatVariant } from './variant-summary.js'
 
 /** Lines of a rule's text. */
 const ruleLines = 6
 /** Names of cases that fail for the same reason, and of waivers that no case needs. */
 const namesShown = 3
+/** Generated programs have transcripts of thousands of lines. */
+const maxTranscriptLines = 80
+const maxRelated = 8
 
-/** @param showsExcused whether waived and known failures are shown in full, too */
-export function formatReport(report: Report, look: Look, showsExcused = false): string {
+/** @param showsDetails whether waived and known failures, related causes and long transcripts are shown in full */
+export function formatReport(report: Report, look: Look, showsDetails = false): string {
   const { paint } = look
-  const causes = causesOf(report.results, report.waivers)
-  const headline = headlineOf(report, causes)
-  const lines = headline === undefined ? [] : [paint.strong(headline), '']
-  for (const cause of causes) if (showsExcused || !cause.isExcused) lines.push(...linesOf(cause, paint), '')
+  const problems = findProblems(report.results, report.waivers)
+  const reason = formatReason(report, problems)
+  const lines = reason === undefined ? [] : [`${paintVerdict(report, paint)}: ${paint.strong(reason)}`, '']
+  const layout = { ...look, showsDetails, namesSuites: suitesOf(report.results).length > 1 }
+  for (const problem of problems) {
+    if (showsDetails || !problem.main.isExcused) lines.push(...formatProblem(problem, layout), '')
+    for (const main of showsDetails ? problem.related : [])
+      lines.push(...formatProblem({ ...problem, main, related: [] }, layout), '')
+  }
   for (const [text, results] of otherChanges(report.results))
     lines.push(`${paint.bad('WORSE')} ${paint.strong(text)}`, ...listed('in', results), '')
   return lines.map((line) => `${line}\n`).join('') + formatSummary(report, look)
@@ -30,12 +40,12 @@ export function formatReport(report: Report, look: Look, showsExcused = false): 
 
 /** The end of a report: what doesn't count, what wasn't tested, and the verdict. */
 export function formatSummary(report: Report, { paint, width }: Look): string {
-  const { results, verdict, waivers, subject, seconds, notTested, variant } = report
+  const { results, waivers, subject, seconds, notTested, variant } = report
   const causes = causesOf(results, waivers)
   const of = (outcome: Result['outcome']) => results.filter((result) => result.outcome === outcome)
   const unreached = new Set(causes.flatMap((cause) => cause.unreached))
   const skipped = of('skipped').filter((result) => !unreached.has(result))
-  const lines = [...excusedLines(causes, width), ...baselineLines(report)]
+  const lines = [...outageLines(report), ...excusedLines(causes, width), ...baselineLines(report)]
   for (const why of new Set(skipped.map((result) => result.why!)))
     lines.push(`${numbered(skipped.filter((result) => result.why === why).length, 'case')} skipped: ${why}`)
   for (const { rule, text } of choicesOf(results)) lines.push(`${paint.rule(rule)} leaves a choice: ${text}`)
@@ -55,12 +65,21 @@ export function formatSummary(report: Report, { paint, width }: Look): string {
     ...(unreached.size === 0 ? [] : [`${unreached.size} not reached`]),
     `${skipped.length} skipped`,
   ]
-  const isRed = verdict === 'not conformant' || verdict === 'worse than the baseline'
-  const dye = verdict === 'conformant' ? paint.good : isRed ? paint.bad : paint.old
   lines.push(
-    `${subject}: ${dye(verdict)}${variant ? ` (variant ${variant.id})` : ''}. ${counts.join(', ')}, ${duration(seconds)}`,
+    `${shortenSubject(subject)}: ${paintVerdict(report, paint)}${variant ? ` (variant ${variant.id})` : ''}. ${counts.join(', ')}, ${duration(seconds)}`,
   )
   return `${lines.join('\n')}\n`
+}
+
+const paintVerdict = (report: Report, { good, bad, old }: Paint): string =>
+  ([good, bad, old] as const)[exitCodeOf(report)](report.verdict)
+
+function outageLines({ outages = [] }: Report): readonly string[] {
+  if (outages.length === 0) return []
+  return [
+    `${countOutages(outages)}:`,
+    ...limited(outages.map(formatOutage), namesShown).map((line) => `  ${line}`),
+  ]
 }
 
 function excusedLines(causes: readonly Cause[], width: number): readonly string[] {
@@ -107,21 +126,31 @@ function notTestedLines({ of, rules, features }: NotTested, width: number): read
   ]
 }
 
-function linesOf(
-  { text, rule, example, results, unreached, waived, isExcused }: Cause,
-  paint: Paint,
-): readonly string[] {
+interface Layout extends Look {
+  readonly showsDetails: boolean
+  readonly namesSuites: boolean
+}
+
+function formatProblem({ standing, main, related, suites }: Problem, layout: Layout): readonly string[] {
+  const { paint, width, showsDetails, namesSuites } = layout
+  const { text, rule, example, results, unreached, waived, isExcused } = main
   const { name, file, source } = example.case
   const { why, allowed, line } = example.deviation!
   const label = !isExcused ? levelOf(example).toUpperCase() : waived === undefined ? 'KNOWN' : 'WAIVED'
   const waiver = isExcused ? undefined : suggestWaiver(example)
   const isOne = results.length === 1
-  const others = results.filter((each) => each !== example && !unreached.includes(each))
+  const ended = new Set(unreached)
+  const others = results.filter((each) => each.case.name !== name && !ended.has(each))
+  const omitted = showsDetails ? 0 : Math.max(0, example.transcript.length - maxTranscriptLines)
+  const symptoms = related.map((each) =>
+    cutTo(`${each.rule}, ${numbered(each.cost, 'case')}: ${each.text}`, width - 11),
+  )
   return [
-    `${paint.bad(label)} ${paint.strong(isOne ? name : `${rule}: ${text}`)}`,
+    `${(standing === 'failing' ? paint.bad : paint.old)(label)} ${paint.strong(isOne ? name : `${rule}: ${text}`)}`,
     ...(isOne ? [] : [`  ${results.length} cases, for example ${name}`]),
     `  ${paint.faint(`${file}${line === undefined ? '' : `:${line}`}`)}`,
-    ...example.transcript.map((each) => `    ${each}`),
+    ...(omitted === 0 ? [] : [`    … ${numbered(omitted, 'earlier line')} (--details shows them)`]),
+    ...example.transcript.slice(omitted).map((each) => `    ${each}`),
     `  found    ${why}`,
     ...(allowed.length > 0 ? [`  allowed  ${allowed.join('\n           ')}`] : []),
     `  rule     ${paint.rule(rule)}: ${shortened(rule)}`,
@@ -132,6 +161,8 @@ function linesOf(
     ...(waived === undefined ? [] : [`  waived   ${waived}`]),
     ...(example.baseline === undefined ? [] : [`  before   ${example.baseline.text}`]),
     ...(waiver === undefined ? [] : [`  to waive ${waiver}: REASON`]),
+    ...labelled('suites', namesSuites ? [suites.join(', ')] : []),
+    ...labelled('related', limited(symptoms, maxRelated)),
     ...listed('also in', others),
     ...listed('not reached', unreached),
   ]
@@ -144,11 +175,14 @@ function shortened(rule: string): string {
   return (lines.length <= ruleLines + 1 ? lines : [...lines.slice(0, ruleLines), rest]).join('\n')
 }
 
-function listed(title: string, results: readonly Result[]): readonly string[] {
-  if (results.length === 0) return []
-  const names = results.slice(0, namesShown).map((each) => each.case.name)
-  const more = results.length > namesShown ? [`and ${results.length - namesShown} more (--json has all)`] : []
-  const margin =
-    title.length > 8 ? [`  ${title}:`, ...[...names, ...more].map((each) => `           ${each}`)] : undefined
-  return margin ?? [`  ${title.padEnd(8)} ${[...names, ...more].join('\n           ')}`]
+const listed = (title: string, results: readonly Result[]): readonly string[] =>
+  labelled(title, limited([...new Set(results.map((each) => each.case.name))], namesShown))
+
+const limited = (lines: readonly string[], max: number): readonly string[] =>
+  lines.length <= max ? lines : [...lines.slice(0, max), `and ${lines.length - max} more (--json has all)`]
+
+function labelled(title: string, lines: readonly string[]): readonly string[] {
+  if (lines.length === 0) return []
+  if (title.length > 8) return [`  ${title}:`, ...lines.map((each) => `           ${each}`)]
+  return [`  ${title.padEnd(8)} ${lines.join('\n           ')}`]
 }

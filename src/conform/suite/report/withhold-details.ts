@@ -16,7 +16,13 @@ export function withholdDetails(report: Report): Report {
     // WIRE-44: the case has harmed this server, though it isn't marked.
     return result.deviation.rule === 'WIRE-44' ? withoutRequests(result) : result
   })
-  return { ...report, results }
+  const outages = report.outages?.map((outage) => ({
+    ...outage,
+    // The reason in parentheses may quote the server's output.
+    text: outage.text.replace(/ \(.*/s, ''),
+    cases: outage.cases.filter(({ destructive }) => destructive === undefined),
+  }))
+  return { ...report, results, outages }
 }
 
 function withoutRequests(result: Result): Result {

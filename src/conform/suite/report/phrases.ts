@@ -1,0 +1,54 @@
+/** The sentences that the terminal and the HTML page share. */
+import { numbered } from '../../../base/text/format-numbers.js'
+import { groupBy } from '../group-by.js'
+import type { Problem, Standing } from './problems.js'
+import { otherChanges, type Report, type SuiteOutage } from './report.js'
+
+/** The reason for the verdict; undefined if all cases that ran have passed. */
+export function formatReason({ results }: Report, problems: readonly Problem[]): string | undefined {
+  const [first, ...others] = problems.filter(({ main }) => !main.isExcused)
+  const [change] = otherChanges(results).keys()
+  if (change !== undefined && first?.standing !== 'failing') return change
+  if (first !== undefined) {
+    const rest = others.length === 0 ? '' : `, ${numbered(others.length, 'other problem')} below`
+    return `${first.main.text} (${first.main.rule}). ${first.cost} of ${numbered(results.length, 'case')} affected${rest}`
+  }
+  if (problems.length > 0) return `no new failures; ${countFailures(problems).join(', ')}`
+  if (results.some(({ outcome }) => outcome !== 'skipped')) return undefined
+  const [most] = [...groupBy(results, ({ why }) => why).values()].sort((a, b) => b.length - a.length)
+  return `no case was played${most ? `. ${most.length} of ${results.length}: ${most[0]!.why ?? ''}` : ''}`
+}
+
+export const standingNames: Readonly<Record<Standing, string>> = {
+  failing: 'failed',
+  tolerated: 'deviating from a SHOULD',
+  known: 'as in the baseline',
+  waived: 'waived',
+}
+
+/** The failed cases by standing: `2 failed`, `45 waived`. */
+export const countFailures = (problems: readonly Problem[]): readonly string[] =>
+  [...groupBy(problems, ({ standing }) => standing)].map(
+    ([standing, own]) => `${own.flatMap(({ results }) => results).length} ${standingNames[standing]}`,
+  )
+
+const maxSubjectLength = 80
+
+/** Reduces a long command to its program and its last argument that is no placeholder: `java … QuorumPeerMain`. */
+export function shortenSubject(subject: string): string {
+  if (subject.length <= maxSubjectLength) return subject
+  const words = subject.replaceAll(/["']/g, '').split(/\s+/)
+  const names = words.filter((word) => !/^(exec$|-|\w+=|$)|[{}<>]/.test(word))
+  if (names.length < 2) return subject
+  const [program, last] = [names[0]!, names.at(-1)!].map((word) => word.split('/').at(-1)!)
+  return `${program!} … ${last!.replace(/^(\w+\.)+(?=[A-Z])/, '')}`
+}
+
+export const countOutages = ({ length }: readonly SuiteOutage[]): string =>
+  length === 1 ? '1 unplanned restart or outage' : `${length} unplanned restarts or outages`
+
+export function formatOutage({ suite, text, cases: [first, ...others], isPermanent }: SuiteOutage): string {
+  const beside = others.length === 0 ? '' : ` and ${numbered(others.length, 'other case')}`
+  const during = first === undefined ? '' : ` during "${first.name}"${beside}`
+  return `${suite}: the server ${text}${during}; it ${isPermanent ? 'did not serve' : 'served'} again`
+}

@@ -1,0 +1,102 @@
+/** What a maintainer reads first: the verdict, one problem for each mistake, and the server's outages. */
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import test, { type ExecutionContext } from 'ava'
+import { judgeRun, type Run } from '../../../src/cli/conform/write-report.js'
+import { noPaint } from '../../../src/base/text/colors.js'
+import { findProblems } from '../../../src/conform/suite/report/problems.js'
+import { formatReport } from '../../../src/conform/suite/report/terminal-report.js'
+import type { Result } from '../../../src/conform/suite/result.js'
+import { temporaryFolder } from '../../support/folders.js'
+import { baseline, fails, passes, report, waive } from './runs.js'
+
+const failure = (rule: string, code: string, why = code) =>
+  fails(`${rule}: shows ${code}`, why, { code, cause: code })
+const rulesByProblem = (...results: Result[]) =>
+  findProblems(results, new Map()).map(({ main, related }) =>
+    [main, ...related].map(({ rule }) => rule).join(),
+  )
+
+const deletion = failure('TREE-49', 'wrong-error delete Ok BadVersion')
+const change = failure('TREE-58', 'wrong-error setData Ok BadVersion')
+const notEmpty = failure('TREE-51', 'wrong-error delete Ok NotEmpty')
+const java = `exec '/usr/bin/java' -cp '${'/lib/some.jar:'.repeat(9)}' org.apache.QuorumPeerMain {config}`
+
+function page(t: ExecutionContext, results: readonly Result[], args: string[] = [], more: Partial<Run> = {}) {
+  const file = join(temporaryFolder(t), 'report.html')
+  const { text } = report(results, [...args, '--html', file], more)
+  const html = readFileSync(file, 'utf8')
+  return { text, html, top: html.slice(0, html.indexOf('<h2>Details')) }
+}
+
+test('a missing error is one problem in all operations and in a multi, and another error is another', (t) => {
+  const multi = failure(
+    'TREE-81',
+    'wrong-field multi',
+    'results.0.err is nothing, not 0, results.1.err is 0, not -103',
+  )
+  t.deepEqual(rulesByProblem(multi, deletion, notEmpty, change), ['TREE-49,TREE-58,TREE-81', 'TREE-51'])
+})
+
+test('wrong fields of a Stat are separate problems, though they have one rule', (t) => {
+  const fields = ['pzxid', 'ctime'].map((field) => failure('TREE-20', `wrong-field stat ${field}`))
+  t.deepEqual(rulesByProblem(...fields), ['TREE-20', 'TREE-20'])
+})
+
+test('a wrong tree joins a mistake only if its case has used that rule', (t) => {
+  const tree = failure('SERVICE-22', 'znode-missing')
+  t.deepEqual(rulesByProblem({ ...tree, decided: ['TREE-49'] }, deletion), ['TREE-49,SERVICE-22'])
+  t.is(rulesByProblem(tree, deletion).length, 2)
+})
+
+test('a problem names its suites and its related symptoms', (t) => {
+  const results = [
+    { ...deletion, suite: 'server' },
+    { ...change, suite: 'ensemble' },
+  ] as const
+  const run = judgeRun({ subject: 'it', target: {}, results, waivers: new Map(), seconds: 1 })
+  const text = (details: boolean) => formatReport(run, { width: 100, paint: noPaint }, details)
+  t.regex(text(false), /^not conformant: .* \(TREE-49\)\. 2 of 2 cases affected\n/)
+  t.regex(text(false), /suites +server, ensemble\n +related +TREE-58, 1 case: /)
+  t.deepEqual(
+    [false, true].map((details) => text(details).match(/^MUST/gm)?.length),
+    [1, 2],
+  )
+  t.like(JSON.parse(report(results, ['--json']).text), {
+    problems: [{ standing: 'failing', rule: 'TREE-49', cases: 2, related: [{ rule: 'TREE-58' }] }],
+  })
+})
+
+test('a new failure leads the page with its suite, and does not join a known one', (t) => {
+  const { top, html } = page(t, [deletion, change], baseline(t, [deletion, passes(change.case.name)]))
+  t.regex(top, /<h1 class="bad">Failed: not conformant, 1 new problem</)
+  t.regex(top, /<h3>TREE-58.*\n<p><span class="suite">peer</)
+  t.notRegex(top, /TREE-49/)
+  t.regex(html, /<details><summary>Known from the baseline: 1 problem.*\n.*TREE-49/)
+})
+
+test('a run that passes with waivers is not red, and its command is no headline', (t) => {
+  const { text, top, html } = page(t, [deletion], waive(t, 'TREE-49: <b>ours</b>'), { subject: java })
+  t.regex(text, /^conformant with deviations: no new failures; 1 waived\n/)
+  t.regex(text, /\njava … QuorumPeerMain: conformant with deviations\. 0 cases passed, 1 failed, 0 skipped/)
+  t.regex(top, /<h1 class="good">Passed/)
+  t.notRegex(top, /some\.jar|failed/)
+  t.notRegex(html, /class="(bad|failing)"|<b>/)
+})
+
+test('a long transcript shows its end, and all with --details', (t) => {
+  const long = { ...deletion, transcript: Array.from({ length: 100 }, (_, at) => `line ${at}`) }
+  t.regex(report([long]).text, /20 earlier lines.*\n +line 20\n/)
+  t.regex(report([long], ['--details']).text, / line 0\n/)
+})
+
+test('every report lists an outage, but only the terminal names a destructive case', (t) => {
+  const cases = [{ ...deletion.case, name: 'harmful', destructive: '' }]
+  const more = {
+    outages: [{ suite: 'ensemble', code: 'down', text: 'went down', isPermanent: false, cases }],
+  } as const
+  const { text, top } = page(t, [passes('TREE-41: one')], [], more)
+  t.regex(text, /^1 unplanned restart or outage:\n +ensemble: the server went down during "harmful"/)
+  t.regex(top, /<li>ensemble: the server went down; it served again/)
+  t.regex(report([], ['--json'], more).text, /went down",\s+"isPermanent": false,\s+"cases": \[\]/)
+})
