@@ -33,6 +33,16 @@ async function startMutant(t: ExecutionContext, id: string) {
   return { port, run }
 }
 
+/** In one process races tend to end alike. This forces another outcome: the first requests of each step are served as they are listed. */
+function withHeadStart(of: Case, count: number): Case {
+  const steps = of.steps.flatMap((step) =>
+    [...step.commands.slice(0, count).map((each) => [each]), step.commands.slice(count)]
+      .filter((commands) => commands.length > 0)
+      .map((commands) => ({ ...step, commands })),
+  )
+  return of.isGenerated === true ? { ...of, steps } : of
+}
+
 const others = [
   'check-in-multi-passes',
   'version-check-off-by-one',
@@ -50,7 +60,11 @@ for (const [declare, id] of [
     t.is(report(first, [], inServer).code, 1)
     const args = baseline(t, first, inServer)
     for (let times = 0; times < 5; times++) {
-      const { code, text } = report(await run(races), args, inServer)
+      const { code, text } = report(
+        await run(races.map((each) => withHeadStart(each, 3 * times))),
+        args,
+        inServer,
+      )
       t.is(code, 0, text)
     }
   })
