@@ -85,7 +85,7 @@ test.serial('a failure belongs to the first request that deviates, whoever notic
 
 test.serial('random programs continue after a failure that the baseline knows', async (t) => {
   const { port, run } = await startMutant(t, 'sequence-nine-digits')
-  const parsed = conformArguments([`${port}`, '--only', 'TREE-42', '--patience', '60'])
+  const parsed = conformArguments([`${port}`, '--only', 'TREE-42'])
   const [, file] = baseline(t, await run(parsed.cases), inServer)
   const { results } = await playTarget(
     { ...parsed, random: { seed: 1, milliseconds: 3000 } },
