@@ -11,7 +11,6 @@ import { waiversOf } from '../../src/cli/conform/waivers-argument.js'
 import { allClientCases } from '../../src/conform/client/cases/index.js'
 import { allPeerCases } from '../../src/conform/peer/cases/index.js'
 import { shippedScenarios } from '../../src/cli/conform-peer/conform-real.js'
-import { readCases } from '../../src/conform/suite/io/read-cases.js'
 import { headingOf } from '../../src/conform/suite/played-cases.js'
 import { mayHarm, skipped } from '../../src/conform/suite/result.js'
 import { unusedWaivers } from '../../src/conform/suite/verdict.js'
@@ -23,7 +22,7 @@ import { temporaryFile } from '../support/folders.js'
 const unpack = (t: ExecutionContext, release: string, name: string): string =>
   temporaryFile(t, name, gunzipSync(readFileSync(`test/earlier/files/${release}/${name}.gz`)).toString())
 
-const cases = readCases()
+const { cases } = conformArguments(['2181'])
 const server = { suite: 'server' } as const
 
 for (const release of ['fecbd58d', '5ab5cf12']) {

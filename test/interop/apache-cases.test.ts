@@ -9,6 +9,7 @@ import { runSuite } from '../../src/conform/suite/run-suite.js'
 import { waiverOf } from '../../src/conform/suite/verdict.js'
 import { ensembleProvider } from '../../src/server/config/settings/server-settings.js'
 import { apacheRelease, isApacheInstalled, startApache } from './apache.js'
+import { sampleOf } from '../support/runs.js'
 import { skipMissing } from '../support/skips.js'
 
 if (!isApacheInstalled) {
@@ -40,7 +41,9 @@ if (!isApacheInstalled) {
       ...['--waive', file],
       ...configured,
     ])
-    const { results } = await runSuite(addresses, cases, { ...options, patience: 60_000 })
+    const written = cases.filter(({ combination }) => combination === undefined)
+    const chosen = [...written, ...sampleOf(cases.slice(written.length), 10)]
+    const { results } = await runSuite(addresses, chosen, { ...options, patience: 60_000 })
     for (const result of results) {
       const { case: one, outcome, deviation, why, transcript } = result
       const needsMore = one.destructive !== undefined || serverActionsOf(one).length > 0 || serversOf(one) > 1

@@ -3,7 +3,7 @@ import type { Invariant } from '../../notation/invariant.js'
 import type { LeaseWorld, Timing } from './lease-world.js'
 
 /** SESSION-57, in half ticks. */
-const maxExpiryDelay = 12
+export const maxExpiryDelay = 12
 
 export const leaseInvariants: readonly Invariant<[world: LeaseWorld, timing: Timing]>[] = [
   {

@@ -2,11 +2,11 @@
 import { connect } from 'node:net'
 
 /** The answer; empty if the server can't be reached. */
-export function ask(port: number, word: string, host = '127.0.0.1'): Promise<string> {
+export function ask(port: number, word: string, host = '127.0.0.1', timeout = 1000): Promise<string> {
   return new Promise((resolve) => {
     let answer = ''
     const socket = connect({ port, host }, () => socket.write(word))
-    socket.setTimeout(1000, () => socket.destroy())
+    socket.setTimeout(timeout, () => socket.destroy())
     socket.on('data', (bytes: Buffer) => (answer += bytes.toString()))
     socket.on('error', () => {})
     socket.on('close', () => resolve(answer))
@@ -20,8 +20,12 @@ export interface ServerStatus {
 }
 
 /** What `srvr` reports; undefined where the server does not answer. */
-export async function statusOf(port: number, host?: string): Promise<ServerStatus | undefined> {
-  const answer = await ask(port, 'srvr', host)
+export async function statusOf(
+  port: number,
+  host?: string,
+  timeout?: number,
+): Promise<ServerStatus | undefined> {
+  const answer = await ask(port, 'srvr', host, timeout)
   if (answer === '') return undefined
   const zxid = BigInt(/^Zxid: (0x[0-9a-f]+)$/m.exec(answer)?.[1] ?? 0)
   return { mode: /^Mode: (\w+)$/m.exec(answer)?.[1], zxid }

@@ -39,6 +39,17 @@ export class Random {
   pick<Item>(items: readonly Item[]): Item {
     return items[this.below(items.length)]!
   }
+
+  /** The items in a random order (Fisher and Yates). */
+  shuffled<Item>(items: readonly Item[]): Item[] {
+    const result = [...items]
+    for (let at = 1; at < result.length; at++) {
+      const other = this.below(at + 1)
+      result[at] = result[other]!
+      result[other] = items[at]!
+    }
+    return result
+  }
 }
 
 /** A hash of a number, without a visible relation to it. */

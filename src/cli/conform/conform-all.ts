@@ -10,15 +10,15 @@ import type { Baseline } from '../../conform/suite/report/baseline.js'
 import type { Behaviours } from '../../conform/suite/report/behaviours.js'
 import type { SuiteOutage } from '../../conform/suite/report/report.js'
 import type { Result, Suite } from '../../conform/suite/result.js'
-import type { SpareTarget } from '../../conform/suite/run-suite.js'
 import type { Outage } from '../../conform/suite/target/outages.js'
+import type { SpareTarget } from '../../conform/suite/target/target.js'
 import { Interrupted } from '../../conform/suite/visit-target.js'
 import { syntax as peer } from '../conform-peer/conform-peer-syntax.js'
 import { playUntilBroken, shippedScenarios } from '../conform-peer/conform-real.js'
 import { type Output, progress } from '../terminal/output.js'
 import { withProgressLines } from '../terminal/progress-lines.js'
 import { baselineOf } from './baseline-argument.js'
-import { type ConformArguments, selected } from './conform-arguments.js'
+import { combinationsFor, type ConformArguments, selected } from './conform-arguments.js'
 import { failurePrinter, playTarget, withLaunched } from './play-target.js'
 import { printReport } from './write-report.js'
 
@@ -100,7 +100,10 @@ function planSuites(parsed: ConformArguments, command: string, signal: AbortSign
     rules: [],
   }))
   const cases = readCases()
-  const chosen = new Set(selected([...cases, ...allPeerCases, ...scenarios], parsed.flags))
+  const [alone, inEnsemble] = [combinationsFor(parsed.flags, 1), combinationsFor(parsed.flags, ensembleSize)]
+  const chosen = new Set(
+    selected([...cases, ...alone, ...inEnsemble, ...allPeerCases, ...scenarios], parsed.flags),
+  )
   const isChosen = (each: Case | (typeof allPeerCases | typeof scenarios)[number]) => chosen.has(each)
   const stopIfAborted = (): void => {
     if (signal.aborted) throw new Interrupted('interrupted', [])
@@ -144,8 +147,8 @@ function planSuites(parsed: ConformArguments, command: string, signal: AbortSign
   const ofServer = cases.filter((each) => isChosen(each) && serversOf(each) === 1)
   const ofEnsemble = cases.filter((each) => isChosen(each) && !serverActionsOf(each).includes('pause'))
   const all: readonly Planned[] = [
-    onServers('server', 1, ofServer),
-    onServers('ensemble', ensembleSize, ofEnsemble),
+    onServers('server', 1, [...ofServer, ...alone.filter(isChosen)]),
+    onServers('ensemble', ensembleSize, [...ofEnsemble, ...inEnsemble.filter(isChosen)]),
     { suite: 'peer', size: peerCases.length, play: playPeer },
     { suite: 'real', size: scenarios.filter(isChosen).length, play: playReal },
   ]

@@ -2,7 +2,9 @@
 import { readFileSync } from 'node:fs'
 import { decodeText } from '../../base/text/decode-text.js'
 import { commandedTarget, namesServer } from '../../conform/io/commanded-target.js'
-import { nameIncludes } from '../../conform/suite/earlier-titles.js'
+import { passesConfig } from '../../conform/io/launched-target.js'
+import { pairCases, type TargetKind } from '../../conform/suite/combinations/combination-cases.js'
+import { nameIncludes, selectsCombinations } from '../../conform/suite/earlier-titles.js'
 import { usualPatience } from '../../conform/suite/ask-within.js'
 import { CaseFileError, parseProgram } from '../../conform/suite/case-file.js'
 import type { Case } from '../../conform/suite/case.js'
@@ -61,10 +63,10 @@ Exit code 0: conformant; 1: a MUST is violated, or a case is worse than in the b
       `the server's configuration, where the suite can't detect it: ${Object.keys(configuredKeys).join(', ')}`,
       readConfigured,
     ),
-    minutes: flag.whole('M', 'after the cases, run random programs of several clients for M minutes', {
+    minutes: flag.whole('M', 'after the cases, run random programs and further combinations for M minutes', {
       max: 9999,
     }),
-    seed: flag.whole('N', 'the seed of the random programs', { max: 1e9 }),
+    seed: flag.whole('N', 'the seed of --minutes', { max: 1e9 }),
     compare: flag.custom('HOST:PORT', 'print only the differences to this second server', readAddresses),
     patience: flag.whole('S', 'seconds to wait for a reply', { max: 9999, default: usualPatience / 1000 }),
     'at-once': flag.whole('N', 'concurrent cases, each with up to three connections', {
@@ -151,7 +153,7 @@ export function conformArguments(args: readonly string[]): ConformArguments {
     addresses,
     lines,
     servers: flags.servers,
-    cases: flags.all ? [] : chosenCases(flags),
+    cases: flags.all ? [] : chosenCases(flags, Math.max(addresses.length, flags.servers)),
     options: {
       without: flags.without ?? [],
       configured,
@@ -195,10 +197,22 @@ function readFeatures(given: string): readonly Feature[] {
 }
 
 /** The cases that `--case`, `--level`, `--only` and `--except` select. Throws `UsageError`. */
-function chosenCases(flags: Flags): readonly Case[] {
+function chosenCases(flags: Flags, servers: number): readonly Case[] {
   const { case: file, level } = flags
-  const all = file === undefined ? readCases() : ownCases(file)
+  const all = file === undefined ? [...readCases(), ...combinationsFor(flags, servers)] : ownCases(file)
   return selected(level === undefined ? all : all.filter(isCore), flags)
+}
+
+export const targetKind = ({ launch }: Flags, servers: number): TargetKind => ({
+  isEnsemble: servers > 1,
+  isConfigurable: launch !== undefined && passesConfig(launch),
+})
+
+/** They are generated only if the flags can select one. `--compare` has none, because their races differ from run to run. */
+export function combinationsFor(flags: Flags, servers: number): readonly Case[] {
+  const { only, level, compare } = flags
+  const isWanted = (level ?? compare) === undefined && (only === undefined || selectsCombinations(only))
+  return isWanted ? pairCases(targetKind(flags, servers)) : []
 }
 
 type Named = Pick<Case, 'name' | 'rules'>

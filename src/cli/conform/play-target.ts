@@ -8,14 +8,17 @@ import { levelOf } from '../../conform/suite/judge/clauses.js'
 import { runRandomPrograms } from '../../conform/suite/random-programs.js'
 import { type Behaviours, behavioursOf } from '../../conform/suite/report/behaviours.js'
 import type { Result } from '../../conform/suite/result.js'
-import { runSuite, type SpareTarget } from '../../conform/suite/run-suite.js'
+import { runSuite } from '../../conform/suite/run-suite.js'
+import type { SpareTarget } from '../../conform/suite/target/target.js'
+import { tripleRounds } from '../../conform/suite/combinations/combination-cases.js'
+import { runCombinations } from '../../conform/suite/combinations/run-combinations.js'
 import { connectWhenReady } from '../../conform/suite/suite-sessions.js'
 import type { Outage } from '../../conform/suite/target/outages.js'
 import { excuseOf, violatedRules, waiverOf } from '../../conform/suite/verdict.js'
 import { Interrupted, visitTarget } from '../../conform/suite/visit-target.js'
 import { type Output, progress } from '../terminal/output.js'
 import { withProgressLines } from '../terminal/progress-lines.js'
-import type { ConformArguments } from './conform-arguments.js'
+import { type ConformArguments, targetKind } from './conform-arguments.js'
 import { compared, type Run, type ReportFlags } from './write-report.js'
 
 /**
@@ -29,11 +32,16 @@ export async function withLaunched<T>(
   work: (launched: ConformArguments) => Promise<T>,
 ): Promise<T> {
   const target = await onOtherPorts(() => launchUntilServing(parsed, command, output))
+  const withObserver: SpareTarget = async (other) => {
+    const observed = await onOtherPorts(() => launchUntilServing(parsed, command, undefined, true))
+    await other(observed.addresses, observed).finally(() => observed.remove())
+  }
+  const canObserve = parsed.servers > 1 && target.configure !== undefined
   try {
     return await work({
       ...parsed,
       addresses: target.addresses,
-      options: { ...parsed.options, control: target },
+      options: { ...parsed.options, control: target, ...(canObserve && { withObserver }) },
     })
   } finally {
     await target.remove()
@@ -44,10 +52,13 @@ async function launchUntilServing(
   parsed: ConformArguments,
   command: string,
   output: Output | undefined,
+  hasObserver = false,
 ): Promise<LaunchedTarget> {
-  const target = await LaunchedTarget.launch(command, parsed.servers, parsed.lines).catch((error: Error) => {
-    throw new UnusableTarget(error.message)
-  })
+  const target = await LaunchedTarget.launch(command, parsed.servers, parsed.lines, hasObserver).catch(
+    (error: Error) => {
+      throw new UnusableTarget(error.message)
+    },
+  )
   const { addresses } = target
   const { patience = usualPatience, signal } = parsed.options
   try {
@@ -95,6 +106,8 @@ export async function playTarget(
   }
   const options = { ...parsed.options, onOutage }
   let known: Omit<Outcome, 'isPartial'> = { target: {}, behaviours: {}, outages, results: [] }
+  /** The results of `--minutes`. */
+  const further: Result[] = []
   try {
     const { target, faults, results } = await runSuite(addresses, cases, { ...options, ended }, spares)
     const { minSessionTimeout, maxSessionTimeout } = target.settings
@@ -109,13 +122,33 @@ export async function playTarget(
         waiverOf(result, waivers, violatedRules(result)) !== undefined
       )
     }
-    const programs = await visitTarget(addresses, options, (visit) =>
-      runRandomPrograms(visit, { ...random, destructive: options.destructive, isKnown, ended: programEnded }),
-    )
-    return { ...known, results: [...known.results, programs], isPartial: false }
+    const hasCombinations = cases.some(({ combination }) => combination !== undefined)
+    const milliseconds = random.milliseconds / (hasCombinations ? 2 : 1)
+    const programs = {
+      ...random,
+      milliseconds,
+      destructive: options.destructive,
+      isKnown,
+      ended: programEnded,
+    }
+    await visitTarget(addresses, options, async (visit) => {
+      further.push(await runRandomPrograms(visit, programs))
+      if (!hasCombinations) return
+      await runCombinations(visit, tripleRounds(targetKind(parsed.flags, addresses.length), random.seed), {
+        ...options,
+        atOnce: parsed.flags['at-once'],
+        milliseconds,
+        ended: (result) => {
+          if (options.signal?.aborted === true) return
+          further.push(result)
+          ended(result)
+        },
+      })
+    })
+    return { ...known, results: [...known.results, ...further], isPartial: false }
   } catch (error) {
     if (!(error instanceof Interrupted)) throw error
-    return { ...known, results: [...known.results, ...error.results], isPartial: true }
+    return { ...known, results: [...known.results, ...further, ...error.results], isPartial: true }
   }
 }
 

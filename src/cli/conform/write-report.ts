@@ -5,6 +5,7 @@ import { jsonReport } from '../../conform/suite/report/json-report.js'
 import { junitReport } from '../../conform/suite/report/junit-report.js'
 import { findNotTested } from '../../conform/suite/report/not-tested.js'
 import { exitCodeOf, type Report } from '../../conform/suite/report/report.js'
+import { countPairs } from '../../conform/suite/report/pair-coverage.js'
 import { tapReport } from '../../conform/suite/report/tap-report.js'
 import { formatReport } from '../../conform/suite/report/terminal-report.js'
 import { isUnexercised } from '../../conform/suite/report/variant-summary.js'
@@ -82,6 +83,7 @@ export function judgeRun(run: Run): Report {
     isPartial,
     outages: run.outages,
     notTested: findNotTested(cases),
+    pairs: countPairs(cases),
     ...(baseline === undefined ? {} : { absent: baseline.countAbsent(results) }),
   }
 }

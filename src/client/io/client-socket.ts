@@ -6,17 +6,32 @@ import { Client, type Hello } from '../recording-client.js'
 interface ConnectOptions extends Hello {
   readonly port: number
   readonly host?: string
+  /** Sends the requests of one iteration of the event loop together. */
+  readonly isBatching?: boolean
 }
 
 /** Connects without a handshake. Rejects when nobody listens. */
-export function openClient({ port, host = '127.0.0.1' }: ConnectOptions): Promise<Client> {
+export function openClient({
+  port,
+  host = '127.0.0.1',
+  isBatching = false,
+}: ConnectOptions): Promise<Client> {
   return new Promise((resolve, reject) => {
     const socket = createConnection({ port, host, noDelay: true, allowHalfOpen: false })
     let failure: Error | undefined
     const client = new Client({
-      send: (bytes) => void socket.write(bytes),
+      send: (bytes) => {
+        if (isBatching && socket.writableCorked === 0) {
+          socket.cork()
+          process.nextTick(() => socket.uncork())
+        }
+        socket.write(bytes)
+      },
       end: () => void socket.end(),
-      close: () => void socket.destroy(),
+      close: () => {
+        socket.uncork()
+        socket.destroy()
+      },
       pause: () => void socket.pause(),
       resume: () => void socket.resume(),
     })

@@ -224,7 +224,7 @@ function split(word: string, at: string): [string, string | undefined] {
 function parts(text: string, op: string): readonly string[] {
   return text
     .slice(text.indexOf(op) + op.length)
-    .split(';')
+    .split(/;(?!\w+:)/) // the other semicolons join the entries of an ACL
     .map((part) => part.trim())
     .filter((part) => part !== '')
 }

@@ -18,6 +18,9 @@ const usual = [
 
 const keyOf = (line: string): string => line.split('=')[0]!
 
+/** Whether a command passes the suite's zoo.cfg to the server. */
+export const passesConfig = (command: string): boolean => /\{config\}|zoo\.cfg/.test(command)
+
 /** Servers are numbered from 1. */
 export class LaunchedTarget {
   private readonly folder = new ScratchFolder('target')
@@ -38,14 +41,21 @@ export class LaunchedTarget {
 
   /**
    * @param command as `ServerProcess` takes it
+   * @param size the number of voters
    * @param configured further lines of zoo.cfg
    */
   static async launch(
     command: string,
     size = 1,
     configured: readonly string[] = [],
+    hasObserver = false,
   ): Promise<LaunchedTarget> {
-    const target = new LaunchedTarget(command, await freeMembers(size), configured)
+    const members = await freeMembers(size + Number(hasObserver))
+    const target = new LaunchedTarget(
+      command,
+      members.map((each) => ({ ...each, isObserver: each.sid > size })),
+      configured,
+    )
     try {
       await target.startAll()
       return target
@@ -58,6 +68,10 @@ export class LaunchedTarget {
   /** For clients. */
   get addresses(): readonly { readonly host: string; readonly port: number }[] {
     return this.members.map(({ client }) => ({ host: '127.0.0.1', port: client }))
+  }
+
+  get observer(): number | undefined {
+    return this.members.find(({ isObserver }) => isObserver === true)?.sid
   }
 
   outputOf = (server: number): string => this.servers[server - 1]!.output
@@ -78,7 +92,7 @@ export class LaunchedTarget {
 
   /** Undefined if the command doesn't pass zoo.cfg to the server. */
   get configure(): ((lines: readonly string[]) => void) | undefined {
-    if (!/\{config\}|zoo\.cfg/.test(this.command)) return undefined
+    if (!passesConfig(this.command)) return undefined
     return (lines) => {
       for (const { dataFolder } of this.servers) {
         const file = join(dataFolder, '..', 'zoo.cfg')
@@ -153,7 +167,13 @@ export class LaunchedTarget {
     const folder = join(this.folder.path, String(++this.runs))
     if (members.length > 1)
       return ensembleOptions(members, command, folder, [...settings, 'initLimit=10', 'syncLimit=5']).map(
-        (options, at) => new RetriedProcess({ ...options, variables }, portsOfMember(members[at]!)),
+        (options, at) => {
+          const own = [
+            ...options.settings,
+            ...(members[at]!.isObserver === true ? ['peerType=observer'] : []),
+          ]
+          return new RetriedProcess({ ...options, settings: own, variables }, portsOfMember(members[at]!))
+        },
       )
     settings.unshift('clientPortAddress=127.0.0.1')
     const clientPort = members[0]!.client

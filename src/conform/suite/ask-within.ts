@@ -60,7 +60,7 @@ export const failing = (op: string, error: string): NoAnswer =>
 
 /** The reply to a request. Throws {@link NoAnswer}. */
 export async function askWithin(client: Client, request: Request, patience: number): Promise<Reply> {
-  const before = client.heard('reply').length
+  const before = client.events.length
   const sent = performance.now()
   const answer = client.request(request).catch(() => undefined)
   const reply = await inTime(answer, patience, () => explainSilence(client, request, before, patience))
@@ -81,7 +81,7 @@ function validReply(reply: Reply, { op }: Request): Reply {
 
 /**
  * What happened to a request without a reply on an open connection.
- * @param before the number of replies before the request
+ * @param before the number of events before the request
  */
 export function explainSilence(
   client: Client,
@@ -89,7 +89,7 @@ export function explainSilence(
   before: number,
   patience: number,
 ): NoAnswer {
-  const replies = client.heard('reply').slice(before)
+  const replies = client.events.slice(before).filter((each) => each.type === 'reply')
   const stray = replies.find((each) => each.op === undefined)
   if (stray !== undefined) {
     const cause = 'replies have wrong xids'

@@ -89,6 +89,8 @@ export class CaseClient {
     const { client } = this
     const xid = fixedXids.get(request.op) ?? this.nextXid++
     this.requests.set(xid, request)
+    // A later ping could reset the connection, and so lose the reply.
+    this.isOver ||= request.op === 'closeSession'
     this.lastRequest = performance.now()
     if (request.op !== 'malformed')
       return { xid, request, reply: client.request(request, xid).catch(() => undefined) }
@@ -138,12 +140,17 @@ export class CaseClient {
   wasLate = false
   private isOver = false
 
+  /** For this long after a request, the client needs no ping. Hundreds of sessions may be waiting at the same time. */
+  private get idleTime(): number {
+    return Math.max(0, (this.client.response?.timeOut ?? 0) / 10 - minPingInterval)
+  }
+
   /** Sends a ping without waiting for the reply. */
   keepAlive(): void {
     if (this.isOver) return
     this.isOver = this.client.isClosed
     this.wasLate ||= this.silence > (this.client.response?.timeOut ?? Infinity) / 2
-    if (this.isOver) return
+    if (this.isOver || this.silence < this.idleTime) return
     this.lastRequest = performance.now()
     void this.probe(this.renewal)
   }
@@ -163,8 +170,9 @@ export class CaseClient {
     return performance.now() - Math.max(this.lastRequest, this.renewed)
   }
 
-  /** SESSION-70, SESSION-72: a restart or a new leader touches every session. */
+  /** SESSION-70, SESSION-72: a restart or a new leader touches every session, at some moment between `from` and now. */
   countAsActive(from: number): void {
+    this.renewed = performance.now()
     this.lastRequest = from
   }
 
@@ -174,7 +182,7 @@ export class CaseClient {
    */
   noteCrash(lost: number): void {
     // Its handshake has reached the leader.
-    this.lastRequest = Math.min(this.lastRequest, Math.max(lost, this.connectedAt))
+    this.lastRequest = Math.min(this.lastRequest, Math.max(lost - this.idleTime, this.connectedAt))
     this.renewed = performance.now()
   }
 
@@ -245,6 +253,9 @@ export class CaseClient {
     }
   }
 }
+
+/** How often {@link CaseClient.keepAlive} is called, in milliseconds. */
+export const minPingInterval = 300
 
 /** Xids of requests that only test whether the server answers. */
 const firstProbeXid = 0x7fff_0000

@@ -4,16 +4,20 @@ import { type ConnectRequest, type Request, type Zxid } from '../../../spec/voca
 import { passwordOf } from '../../../spec/session/password.js'
 import type { Client } from '../../client/recording-client.js'
 import type { ConnectTo } from './case.js'
-import { CaseClient, isProbeXid } from './case-client.js'
+import type { Role } from './target/target.js'
+import { CaseClient, isProbeXid, minPingInterval } from './case-client.js'
 import { type Deviation, DeviationError, deviationOf } from './judge/deviation.js'
 import type { SessionIds } from './judge/session-ids.js'
 import type { ParallelSpec } from './judge/parallel-spec.js'
+import { SkippedCase } from './played-cases.js'
 import { withLimit } from './with-limit.js'
 import { codeOf } from './judge/failure-code.js'
 
 export interface CaseClientsOptions {
   /** Connects to a server, by its number in the case, from 1. */
   readonly open: (server: number) => Promise<Client>
+  /** The number in the case of the server that has a role; undefined if none reports it. */
+  readonly serverWith: (role: Role) => Promise<number | undefined>
   /** The target has several servers, whether the case names them or not. */
   readonly isEnsemble: boolean
   /** Time limit for answers, in milliseconds. */
@@ -27,6 +31,7 @@ export interface CaseClientsOptions {
 export class CaseClients {
   /** One for each connection, in the order of their creation. */
   readonly all: CaseClient[] = []
+  private connections = 0
   /** Sessions by the client that created them. */
   private readonly sessions = new Map<string, { readonly id: bigint; readonly passwd: Uint8Array }>()
 
@@ -41,20 +46,32 @@ export class CaseClients {
   }
 
   async connect(to: ConnectTo): Promise<void> {
-    const tell = await this.connectOnTarget(to)
+    const server = to.role === undefined ? (to.server ?? 1) : await this.options.serverWith(to.role)
+    if (server === undefined) throw new SkippedCase(lacksRole(to.role!))
+    const tell = await this.connectOnTarget({ ...to, server })
     await tell()
+  }
+
+  async connectAll(all: readonly ConnectTo[]): Promise<void> {
+    for (let at = 0; at < all.length; at += maxHandshakes) {
+      const connecting = all.slice(at, at + maxHandshakes).map((each) => this.connect(each))
+      // After a failure, the case has to know all connections that it must close.
+      await Promise.allSettled(connecting)
+      await Promise.all(connecting)
+    }
   }
 
   /**
    * A session may be over though its client is to come back: since it lost its server, the others took longer to start, or to elect a leader,
    * than its timeout.
+   * @param isAbsent whether a client is not to come back
    */
-  get areLate(): boolean {
-    return this.all.some(({ isIgnored, isSilent, silence, client }) => {
+  areLate(isAbsent: (name: string) => boolean = () => false): boolean {
+    return this.all.some(({ name, isIgnored, isSilent, silence, client }) => {
       const { sessionId, response } = client
       const isLeft = isIgnored && !isSilent && this.spec.hasSession(sessionId)
-      const isLast = this.all.findLast((each) => each.client.sessionId === sessionId)?.client === client
-      return isLeft && isLast && silence >= response!.timeOut
+      if (!isLeft || silence < response!.timeOut || isAbsent(name)) return false
+      return this.all.findLast((each) => each.client.sessionId === sessionId)?.client === client
     })
   }
 
@@ -130,7 +147,7 @@ export class CaseClients {
   keepAliveDuring<T>(work: () => Promise<T>): Promise<T> {
     const pings = setInterval(() => {
       for (const each of this.all) if (!each.isSilent && !each.isIgnored) each.keepAlive()
-    }, 300)
+    }, minPingInterval)
     return work().finally(() => clearInterval(pings))
   }
 
@@ -153,6 +170,7 @@ export class CaseClients {
   /** SESSION-47: a server that knows less than the client turns it away until it knows as much. */
   private async openConnection(name: string, server: number, hello: ConnectRequest, mayKnow: boolean) {
     const { patience, isEnsemble, probe } = this.options
+    const id = ++this.connections
     const mayWait = isEnsemble && mayKnow
     const began = performance.now()
     for (;;) {
@@ -166,7 +184,7 @@ export class CaseClients {
           )
       })
       if (client !== undefined) {
-        const made = new CaseClient(this.all.length + 1, name, client, server, patience, probe)
+        const made = new CaseClient(id, name, client, server, patience, probe)
         const response = await made.greet(hello).catch((error: Error) => {
           client.destroy() // no other client has seen it yet
           throw error
@@ -180,6 +198,11 @@ export class CaseClients {
     }
   }
 }
+
+export const lacksRole = (role: Role): string => `no server answers srvr with "Mode: ${role}"`
+
+/** A listening socket may have a backlog of only 50. */
+const maxHandshakes = 20
 
 /** How long it is tried to get a session without a quorum, in milliseconds. */
 const noQuorumTime = 3000

@@ -13,6 +13,9 @@
  * - `since` and `seen` count from the last zxid that a client of the case has received: `since=-1` is before the last write.
  * - `a: connect server=2` connects to another server than the default, `server=1`; with `session=b`, that session moves there. The case is
  *   played once with each server of an ensemble as the first.
+ * - `a: connect server=leader`, `follower` or `observer` chooses the server by its answer to `srvr`. `leader: kill` stops the leader, and
+ *   `learners: kill` that follower and that observer.
+ * - A line with `{1..200}` is repeated with each of these numbers, without waiting. It connects, sends a request, or awaits an expiry.
  * - `server: kill|start|pause|resume` controls the first server, `server 2: kill` the second, `servers: kill` all. Such a case runs alone, on
  *   a target that the suite may stop. After a kill, every client reconnects with its session to a running server, and the case goes on when
  *   the running servers serve. Without a quorum, `a: connect` tries for 3 seconds and must not get a session.
@@ -32,7 +35,7 @@
  */
 import { CommandError, parseCommand, parseRequest } from '../../compare/scenario/scenario-command.js'
 import type { Case, CaseCommand, Step } from './case.js'
-import { serverActions } from './target/target.js'
+import { roles, serverActions } from './target/target.js'
 
 /** An unreadable file of cases, with the line and the reason. */
 export class CaseFileError extends Error {
@@ -91,11 +94,11 @@ export function parseCases(text: string, file: string, before?: string): readonl
       if (step === undefined || last?.type !== 'request')
         return fail('an indented line must follow a request')
       const text = line.trim()
-      const next = command(/^\w+:/.test(text) ? text : `${last.client}: ${text}`, fail)
-      if (next.type !== 'request') return fail('an indented line must be a request')
-      step.commands.push(next)
+      const next = commands(/^[\w{.}]+:/.test(text) ? text : `${last.client}: ${text}`, fail)
+      if (next[0]!.type !== 'request') return fail('an indented line must be a request')
+      step.commands.push(...next)
       step.text.push(`  ${text}`)
-    } else draft.steps.push({ commands: [command(line, fail)], text: [line], line: at + 1 })
+    } else draft.steps.push({ commands: commands(line, fail), text: [line], line: at + 1 })
   }
   return drafts.map((draft) => ({ ...draft, file }))
 }
@@ -126,6 +129,22 @@ function draftOf(line: string): Draft | undefined {
   return { name: `${ids}: ${says}`, rules, source: undefined, destructive: undefined, steps: [] }
 }
 
+const maxRepetitions = 10_000
+
+/** The commands of one line: one for each number of its range. */
+function commands(line: string, fail: (why: string) => never): CaseCommand[] {
+  const [range, last] = /\{1\.\.([1-9]\d*)\}/.exec(line) ?? []
+  if (range === undefined) return [command(line, fail)]
+  if (Number(last) > maxRepetitions)
+    return fail(`${range} is too long; expected ${maxRepetitions} numbers at most`)
+  const all = Array.from({ length: Number(last) }, (_, at) =>
+    command(line.replaceAll(range, String(at + 1)), fail),
+  )
+  return ['request', 'connect', 'expire'].includes(all[0]!.type)
+    ? all
+    : fail(`${range} can repeat only a request, connect or expire`)
+}
+
 function command(line: string, fail: (why: string) => never): CaseCommand {
   const [, silent, repeated] = /^expire (\w+)(:.+)?$/.exec(line) ?? []
   if (silent !== undefined) {
@@ -145,6 +164,9 @@ function command(line: string, fail: (why: string) => never): CaseCommand {
   const [, filling, container] = /^(\w+): refill (\/\S+)$/.exec(line) ?? []
   if (filling !== undefined && container !== undefined)
     return { type: 'refilling', client: filling, path: container }
+  const kill = { type: 'server', action: 'kill', server: undefined } as const
+  if (line === 'leader: kill') return { ...kill, roles: ['leader'] }
+  if (line === 'learners: kill') return { ...kill, roles: ['follower', 'observer'] }
   const [, which, action] = /^(server(?: [1-9])?|servers): (.*)$/.exec(line) ?? []
   if (action !== undefined) {
     const known = serverActions.find((each) => each === action)
@@ -154,12 +176,15 @@ function command(line: string, fail: (why: string) => never): CaseCommand {
     return { type: 'server', action: known, server }
   }
   const [, server] = /^\w+: connect .*\bserver=(\S+)/.exec(line) ?? []
-  if (server !== undefined && !/^[1-9]$/.test(server)) return fail(`server=${server}; expected 1 to 9`)
+  const role = roles.find((each) => each === server)
+  if (server !== undefined && role === undefined && !/^[1-9]$/.test(server))
+    return fail(`server=${server}; expected 1 to 9, ${roles.join(', ')}`)
   try {
     if (line.startsWith('keep '))
       return { type: 'keeping', requests: alternatives(line.slice('keep '.length)).map(parseRequest) }
     const read = parseCommand(line)
-    return read.type === 'connect' && server !== undefined ? { ...read, server: Number(server) } : read
+    if (read.type !== 'connect' || server === undefined) return read
+    return role === undefined ? { ...read, server: Number(server) } : { ...read, role }
   } catch (error) {
     if (error instanceof CommandError) return fail(error.message)
     throw error

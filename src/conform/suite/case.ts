@@ -2,8 +2,9 @@
 import type { Request } from '../../../spec/vocabulary/index.js'
 import type { Asked } from '../../../spec/service/service-events.js'
 import type { Command } from '../../compare/scenario/scenario-command.js'
-import type { ServerAction } from './target/target.js'
+import type { Role, ServerAction } from './target/target.js'
 import type { Exchange } from './bytes/exchange.js'
+import type { Combination } from './combinations/dimensions.js'
 import type { Crashes } from './crashes/crashes.js'
 import type { Files } from './storage/files.js'
 
@@ -36,10 +37,15 @@ export interface ToServer {
   readonly type: 'server'
   readonly action: ServerAction
   readonly server: number | undefined
+  /** Instead of the number: the servers that have these roles at that moment. */
+  readonly roles?: readonly Role[]
 }
 
-/** Connects to a server of an ensemble by its number in the case, from 1; without a number, to any. */
-export type ConnectTo = Extract<Command, { type: 'connect' }> & { readonly server?: number }
+/** Connects to a server of an ensemble by its number in the case, from 1, or by its role; without either, to any. */
+export type ConnectTo = Extract<Command, { type: 'connect' }> & {
+  readonly server?: number
+  readonly role?: Role
+}
 
 /** A step of a case, and its place in the file. */
 export interface Step {
@@ -69,12 +75,15 @@ export interface Case {
   readonly crashes?: Crashes
   /** Instead of steps: the server starts on these snapshots and logs. */
   readonly files?: () => Files
+  /** @internal The values that the steps were generated from. */
+  readonly combination?: Combination
 }
 
 /** How many servers of an ensemble a case is about; 1 for most. */
 export function serversOf({ steps, crashes }: Case): number {
   if (crashes?.leavesOne === true) return leastWithQuorum
   const commands = steps.flatMap((each) => each.commands)
+  if (commands.some((each) => 'role' in each || 'roles' in each)) return leastWithQuorum
   const named = commands.map((each) =>
     each.type === 'connect' || each.type === 'server' ? (each.server ?? 1) : 1,
   )
@@ -105,3 +114,10 @@ export const hasRace = ({ steps }: Case): boolean =>
     ({ commands }) =>
       new Set(commands.flatMap((each) => (each.type === 'request' ? each.client : []))).size > 1,
   )
+
+/** Some cases are only about frames, and leave no trace in the tree. */
+export function needsZnode({ exchange }: Case): boolean {
+  if (exchange === undefined) return true
+  const sentBelow = (root: string) => Buffer.concat(exchange(root).sent ?? [])
+  return !sentBelow('/a').equals(sentBelow('/b'))
+}

@@ -1,23 +1,25 @@
 /** Plays cases on a target, each below a znode of its own, and cleans up. */
 import type { Request } from '../../../spec/vocabulary/index.js'
 import { service } from '../../../spec/service/standard-service.js'
-import { requestNames } from '../../core/wire/index.js'
 import { Coverage } from '../../compare/traces/rule-coverage.js'
-import { askWithin, NoAnswer, usualPatience } from './ask-within.js'
+import { askWithin, usualPatience } from './ask-within.js'
 import { playBytes } from './bytes/play-exchange.js'
 import { CaseClients } from './case-clients.js'
-import { type Case, hasCommand, serverActionsOf, serversOf } from './case.js'
+import { type Case, needsZnode, serverActionsOf, serversOf } from './case.js'
 import { quotas, unplaced } from './case-paths.js'
 import { CrashPlay } from './crashes/play-crashes.js'
-import { unconfigured } from './target/configured.js'
+import { Barrier } from './combinations/barrier.js'
+import { causeSnapshots } from './storage/prepare-restart.js'
+import { findSkipReason } from './target/skip-reason.js'
 import { type Deviation, notReached } from './judge/deviation.js'
 import { featuresOf } from './target/features-of.js'
 import { type SuiteRoot } from './suite-root.js'
 import { UnusableTarget } from '../io/unusable-target.js'
-import { acceptsLongFrames } from './target/probe.js'
+import { acceptsLongFrames, hasLocalSessions } from './target/probe.js'
 import type { Outages } from './target/outages.js'
+import { cannotStart, causedOutage } from './outage-results.js'
 import { CasePlay, type Played, type PlayOptions } from './play-case.js'
-import { interrupted, mayHarm, type Result, skipped } from './result.js'
+import { interrupted, type Result, skipped } from './result.js'
 import { historyRoot } from './storage/history.js'
 import { reapsOften } from './judge/reaping.js'
 import { reaping } from './storage/settings.js'
@@ -45,13 +47,27 @@ interface SuiteParts {
 interface Done {
   readonly result: Result
   readonly isClean: boolean
+  /** The suite or the target was too slow for the failure to count. */
+  readonly isDoubtful?: boolean
 }
+
+/** One run of a case. */
+interface Round {
+  /** Which of the target's servers is the case's first, from 0. */
+  readonly first: number
+  readonly isLast: boolean
+  /** Set if the case shares its restarts. It is then repeated with its batch, and its znodes stay until the run ends. */
+  readonly batch?: Barrier
+}
+
+const maxBatchTries = 3
 
 export class CasesOnTarget {
   private readonly playing = new Set<CaseClients>()
   private isStopped = false
   /** Whether the servers obey the interval that the suite gives them; undefined until a case needs it. */
   private reapsOften: boolean | undefined
+  private hasLocalSessions: boolean | undefined
 
   constructor(
     private readonly target: Target,
@@ -70,28 +86,69 @@ export class CasesOnTarget {
         ? outages.runAlone(work, isFine, each)
         : outages.run(work, isFine, each))
       if (failure === undefined || value?.result.outcome === 'skipped') return value!.result
-      const elsewhere = isShared === true ? ', or during a case that ran at the same time' : ''
-      const op =
-        isShared === true || outages.lost !== undefined
-          ? undefined
-          : lastAsked(each, value?.result.transcript ?? [])
-      const at = op === undefined ? '' : ` at ${op}`
-      const found = {
-        code: `${failure.code} ${op ?? 'unknown'}`,
-        why: `the server ${failure.text} during this case${elsewhere}`,
-        cause: `the server ${failure.text.replace(/^[^,]*/, `$&${at}`)}`,
-      }
-      return broken(each, { rule: 'WIRE-44', ...found, allowed: ['the server keeps serving'] }, value?.result)
-    } catch (error) {
-      if (!(error instanceof NoAnswer || error instanceof UnusableTarget)) throw error
-      const rule = error instanceof NoAnswer ? error.rule : each.rules[0]!
-      return broken(each, {
-        rule,
-        code: `cannot-start ${codeOf(error)}`,
-        why: `the case can't start: ${error.message}`,
-        allowed: [],
+      return causedOutage(each, failure, value?.result, {
+        isShared: isShared === true,
+        isLost: outages.lost !== undefined,
       })
+    } catch (error) {
+      return cannotStart(each, error)
     }
+  }
+
+  /** Runs cases that stop and start the same servers, all at once, so that they share each restart. */
+  async playBatch(cases: readonly Case[], tries = maxBatchTries): Promise<readonly Result[]> {
+    const chosen = cases.filter((each) => this.whyNotPlayed(each) === undefined)
+    const others = cases
+      .filter((each) => !chosen.includes(each))
+      .map((each) => skipped(each, this.whyNotPlayed(each)!))
+    if (chosen.length === 0) return others
+    const isFine = (all: readonly Done[]) => all.every(({ result }) => result.outcome !== 'broken')
+    try {
+      const { value, failure } = await this.side.outages.runAlone(() => this.playTogether(chosen), isFine)
+      if (value === undefined) throw new UnusableTarget(`the server ${failure!.text}`)
+      const again = value.filter(({ isDoubtful }) => isDoubtful === true && tries > 1)
+      const settled = value.filter((each) => !again.includes(each)).map(({ result }) => result)
+      return [
+        ...others,
+        ...settled,
+        ...(await this.playBatch(
+          again.map(({ result }) => result.case),
+          tries - 1,
+        )),
+      ]
+    } catch (error) {
+      return [...others, ...chosen.map((each) => cannotStart(each, error))]
+    }
+  }
+
+  private async playTogether(cases: readonly Case[]): Promise<readonly Done[]> {
+    const why = await this.configureFor(cases[0]!)
+    if (why !== undefined) return cases.map((each) => ({ result: skipped(each, why), isClean: true }))
+    const batch = new Barrier(cases.length)
+    const all = await Promise.all(
+      cases.map((each) =>
+        this.playFrom(each, { first: 0, isLast: true, batch })
+          .catch((error: unknown) => ({ result: cannotStart(each, error), isClean: true }))
+          .finally(() => batch.leave()),
+      ),
+    )
+    // All cases may have ended between a kill and a start. If the servers don't start, a case has failed for that.
+    await succeeds(this.side.servers.restore())
+    return all
+  }
+
+  /** Restarts launched servers with the settings that a case needs. Returns why it must be skipped, if they don't obey. */
+  private async configureFor(each: Case): Promise<string | undefined> {
+    const { servers } = this.side
+    const { patience = usualPatience } = this.options
+    const lines = linesFor(each, this.options)
+    if (each.combination === undefined) await servers.runWith(lines)
+    else if (!(await servers.tryRunWith(lines))) return `the server does not start with ${lines.join(', ')}`
+    if (setsInterval(each, this.options) && !(await this.obeysInterval()))
+      return `the server ignores ${reaping[0]!} in zoo.cfg and in JAVA_TOOL_OPTIONS`
+    if (each.combination?.route.isLocal !== true) return undefined
+    this.hasLocalSessions ??= await hasLocalSessions(this.target.addresses, patience)
+    return this.hasLocalSessions ? undefined : 'the server ignores localSessionsEnabled in zoo.cfg'
   }
 
   /** A case is played with each server as its first, because a leader and its followers run different code. */
@@ -109,19 +166,16 @@ export class CasesOnTarget {
         ),
         isClean: true,
       }
-    await this.side.servers.runWith(linesFor(each, this.options))
-    if (setsInterval(each, this.options) && !(await this.obeysInterval()))
-      return {
-        result: skipped(each, `the server ignores ${reaping[0]!} in zoo.cfg and in JAVA_TOOL_OPTIONS`),
-        isClean: true,
-      }
+    const ignored = await this.configureFor(each)
+    if (ignored !== undefined) return { result: skipped(each, ignored), isClean: true }
     // Crashes stop each server in turn, and a case that names no second server stops all.
     const stopsAll = each.crashes !== undefined || (serversOf(each) === 1 && serverActionsOf(each).length > 0)
-    const rounds = stopsAll ? 1 : addresses.length
+    // A combination names its servers by their roles.
+    const rounds = stopsAll || each.combination !== undefined ? 1 : addresses.length
     let seconds = 0
     for (let first = 0; ; first++) {
       const isLast = first === rounds - 1
-      const { result, isClean } = await this.playFrom(each, first, isLast)
+      const { result, isClean } = await this.playFrom(each, { first, isLast })
       seconds += result.seconds
       if (isLast || !isClean || result.outcome !== 'kept') return { result: { ...result, seconds }, isClean }
     }
@@ -144,48 +198,18 @@ export class CasesOnTarget {
 
   /** Why a case can't be played; undefined when it can. */
   private whyNotPlayed(each: Case): string | undefined {
-    const { addresses, missing, faulty } = this.target
+    const { faulty } = this.target
     if (this.isStopped) return interrupted
     const { lost } = this.side.outages
     if (lost !== undefined) {
       const cause = `the server ${lost.text}`
       return notReached([...faulty.values()].find((each) => each.startsWith(cause)) ?? cause)
     }
-    const needed = [...featuresOf(each), ...(needsZnode(each) ? (['create'] as const) : [])]
-    const lacking = needed.filter((feature) => missing.has(feature))
-    const servers = serversOf(each)
-    if (lacking.length > 0) return `the server does not offer ${lacking.join(', ')}`
-    const [fault] = needed.flatMap((feature) => faulty.get(feature) ?? [])
-    if (fault !== undefined) return notReached(fault)
-    if (servers > addresses.length)
-      return `an ensemble of ${servers} servers is needed (name all servers, or use --launch with --servers ${servers})`
-    if (each.rules.includes('SESSION-72') && addresses.length > 4)
-      return 'two crashes have to force an election (use an ensemble of 3 servers)'
-    const lack = unconfigured(each, this.target.settings, configuredFor(each, this.options))
-    if (lack !== undefined) return lack
-    const { control, destructive = control?.renew !== undefined } = this.options
-    if (each.destructive !== undefined && !destructive) return mayHarm
-    const actions = serverActionsOf(each)
-    if (actions.length === 0) return undefined
-    if (control === undefined)
-      return 'the server has to be stopped (use --launch, or --exec-kill and --exec-start)'
-    const needsConfig =
-      (each.files ?? each.crashes?.settings) !== undefined || hasCommand(each, 'snapshotting', 'beginningLog')
-    if (needsConfig && control.configure === undefined)
-      return 'the suite has to configure the server (use --launch with {config})'
-    if (each.files !== undefined && (addresses.length > 1 || control.dataFolderOf === undefined))
-      return 'only a single server can be given files (use --launch without --servers)'
-    if (hasCommand(each, 'snapshotting', 'beginningLog') && control.dataFolderOf === undefined)
-      return "the suite has to see the server's files (use --launch with {config})"
-    if (!actions.includes('pause')) return undefined
-    if (addresses.length > 1) return 'only a single server can be paused'
-    return control.pause === undefined
-      ? 'the server has to be paused (use --exec-pause and --exec-resume)'
-      : undefined
+    return findSkipReason(each, this.target, this.options)
   }
 
-  /** @param first which of the target's servers is the case's first, from 0 */
-  private async playFrom(each: Case, first: number, isLast: boolean, tries = 5): Promise<Done> {
+  private async playFrom(each: Case, round: Round, tries = 5): Promise<Done> {
+    const { first, isLast, batch } = round
     const { target } = this
     const { suiteRoot, servers, probe, sessionIds } = this.side
     const { patience = usualPatience, coverage } = this.options
@@ -195,7 +219,11 @@ export class CasesOnTarget {
     const needsQuotas = featuresOf(each).has('quotas')
     // If a target sends too much detail, only the rule about that fails, and the suite ignores the detail elsewhere.
     const tellsUnreadable = target.settings.tellsUnreadable === true && !each.rules.includes('WATCHER-39')
-    const settings = { ...target.settings, tellsUnreadable }
+    const local = each.combination?.route.isLocal === true && {
+      localSessions: true,
+      localSessionsUpgrading: true,
+    }
+    const settings = { ...target.settings, tellsUnreadable, ...local }
     const { root, initial } = needsZnode(each)
       ? await suiteRoot.createCaseRoot({ ...target, settings }, needsQuotas)
       : suiteRoot.withoutZnode({ ...target, settings })
@@ -207,6 +235,16 @@ export class CasesOnTarget {
     const spec = new ParallelSpec(variant ?? service, { ...initial, isEnsemble }, steps)
     const options: PlayOptions = {
       open: (server) => openTo(addressOf(server)),
+      serverWith: async (role) => {
+        const found = await servers.findByRole(role)
+        return servers.all.find((server) => numberOf(server) === found)
+      },
+      share: (work) => batch?.share(work) ?? work(),
+      causeSnapshots: async () => {
+        await servers.areCommitting()
+        const { zxid } = await askWithin(servers.clientOn(1)!, probe, patience)
+        await causeSnapshots(options.folders(), zxid, options.catchUp)
+      },
       isEnsemble,
       servers: addresses.length,
       control: (action, which) => servers.apply(action, which?.map(numberOf) ?? servers.all),
@@ -228,17 +266,22 @@ export class CasesOnTarget {
     }
     const clients = new CaseClients(spec, options)
     this.playing.add(clients)
-    const played = await this.playScript(each, addressOf(1), clients, spec, options)
+    const played = await this.playScript(each, addressOf(1), clients, spec, options).finally(async () => {
+      await clients.end()
+      this.playing.delete(clients)
+    })
     const { deviation, isUnclear, isLate, transcript } = played
-    await clients.end()
-    this.playing.delete(clients)
     coverage?.add(steps)
     const paths: string[] = !needsZnode(each) ? [] : needsQuotas ? [root, quotas + root] : [root]
     if (each.files !== undefined) paths.push(historyRoot)
-    const { ended, isClean } = await this.cleanUp(each, paths, { isBroken: deviation !== undefined, isLast })
+    const { ended, isClean } =
+      batch === undefined
+        ? await this.cleanUp(each, paths, { isBroken: deviation !== undefined, isLast })
+        : { ended: undefined, isClean: true }
+    const isDoubtful = isUnclear === true || isLate === true
     // If the target no longer answers, a repetition would only lose the result.
-    if ((isUnclear === true || isLate === true) && isClean && tries > 1)
-      return this.playFrom(each, first, isLast, tries - 1)
+    if (isDoubtful && isClean && tries > 1 && batch === undefined)
+      return this.playFrom(each, round, tries - 1)
     const seconds = (performance.now() - began) / 1000
     const own = (text: string) => unplaced(text, root)
     const common = {
@@ -255,11 +298,11 @@ export class CasesOnTarget {
       return { result: { ...common, outcome: 'kept', countsZxids: spec.hasFailedWrite }, isClean }
     if (isLate === true) {
       const why = 'the server starts too slowly: sessions expire before their clients can return'
-      return { result: { ...common, outcome: 'skipped', why }, isClean }
+      return { result: { ...common, outcome: 'skipped', why }, isClean, isDoubtful }
     }
     const { code, why, allowed, ...rest } = found
     const shown = { ...rest, code: unplaced(code!, masked(root)), why: own(why), allowed: allowed.map(own) }
-    return { result: { ...common, outcome: 'broken', deviation: shown }, isClean }
+    return { result: { ...common, outcome: 'broken', deviation: shown }, isClean, isDoubtful }
   }
 
   private playScript(
@@ -321,30 +364,6 @@ export class CasesOnTarget {
       return { ended: { rule: each.rules[0]!, code, why, allowed: [], line: undefined }, isClean: true }
     }
   }
-}
-
-/** The operations that were running when a target ended, because each may be another cause. */
-function lastAsked({ exchange }: Case, transcript: readonly string[]): string | undefined {
-  const sent = exchange?.('').sent ?? []
-  const answered = new Set(transcript.flatMap((each) => (each.startsWith('< ') ? [each.slice(2, 10)] : [])))
-  const frame = sent.find((each) => !answered.has(each.toString('hex', 4, 8))) ?? sent.at(-1)
-  const type = frame !== undefined && frame.length >= 12 ? requestNames.get(frame.readInt32BE(8)) : undefined
-  const line = transcript.findLast((each) => each.startsWith('> '))
-  return exchange === undefined ? /^> +(?:\w+: )?(\w+)/.exec(line ?? '')?.[1] : type
-}
-
-/** @param played what is known of how far it came */
-function broken(each: Case, found: Omit<Deviation, 'line'>, played?: Result): Result {
-  const { transcript = [], decided = [], seconds = 0 } = played ?? {}
-  const deviation = { ...found, line: played?.deviation?.line }
-  return { case: each, outcome: 'broken', deviation, transcript, decided, seconds }
-}
-
-/** Some only speak of frames, and leave no trace in the tree. */
-function needsZnode({ exchange }: Case): boolean {
-  if (exchange === undefined) return true
-  const sentBelow = (root: string) => Buffer.concat(exchange(root).sent ?? [])
-  return !sentBelow('/a').equals(sentBelow('/b'))
 }
 
 /** Whether a case must run alone. */

@@ -1,9 +1,14 @@
 /** The titles that cases had in earlier releases. Waivers, baselines, `--only` and `--except` still accept them. */
 import { titleOf } from './result.js'
 
+const replacedByCombinations = [1, 3, 5, 7, 9, 11].map(
+  (nth) => `pending writes see each other, program ${nth}`,
+)
+
 /** By the current title. Each part of a case that was split has its title. */
 const earlierTitles = new Map(
   Object.entries({
+    'a combination': replacedByCombinations,
     "a missing time to live is reported before an earlier part's error, except in 3.8": [
       'an earlier part that fails is reported before a missing time to live',
     ],
@@ -61,6 +66,14 @@ export function titlesOf(name: string): readonly string[] {
 /** Whether a case's name contains a text, or did under an earlier title. */
 export function nameIncludes(name: string, text: string): boolean {
   const [title, ...earlier] = titlesOf(name)
+  if (title === 'a combination') return name.includes(text) || namesReplaced(text)
   const rules = name.slice(0, -title!.length)
   return name.includes(text) || earlier.some((each) => (rules + each).includes(text))
 }
+
+/** Their names have nearly every operation, so a text that was meant for a written case must not select them. */
+export const selectsCombinations = (text: string): boolean =>
+  /^combination|=/.test(text) || namesReplaced(text)
+
+const namesReplaced = (text: string): boolean =>
+  /program \d+$/.test(text) && replacedByCombinations.some((title) => title.endsWith(titleOf(text)))

@@ -5,21 +5,22 @@ import type { Asked } from '../../../spec/service/service-events.js'
 import { isWriteRequest } from '../../../spec/service/serve-requests.js'
 import { parentOf } from '../../../spec/tree/paths.js'
 import type { Command } from '../../compare/scenario/scenario-command.js'
-import { type Case, type CaseCommand, serversOf, type Step, type ToServer } from './case.js'
+import { type Case, type CaseCommand, type ConnectTo, serversOf, type Step, type ToServer } from './case.js'
 import type { CaseClient } from './case-client.js'
-import { type CaseClients, type CaseClientsOptions, newSession } from './case-clients.js'
-import { placed, placedRequest, unplaced } from './case-paths.js'
+import { type CaseClients, lacksRole, newSession } from './case-clients.js'
+import { placed, placedRequest } from './case-paths.js'
+import { absentee } from './combinations/program.js'
 import { DeviationError, type Deviation, withSymptoms } from './judge/deviation.js'
-import { earlyExpiry, expiryInPause, keptDeadline, lateExpiry } from './judge/ended-sessions.js'
+import { earlyExpiry, expiryInPause } from './judge/ended-sessions.js'
+import { awaitExpiry, type ExpiryOptions } from './judge/expiry.js'
 import { OutputComparison } from './judge/output-comparison.js'
-import { isOverdue } from './judge/overdue.js'
-import { type ReapingOptions, refill, untilReaped } from './judge/reaping.js'
+import { refill, untilReaped } from './judge/reaping.js'
 import type { ServerAction } from './target/target.js'
 import type { ParallelSpec } from './judge/parallel-spec.js'
 import { compareSubtrees, requireEqual, type Subtree } from './judge/read-subtree.js'
 import type { DataFolder } from '../io/data-folder.js'
 import { SkippedCase } from './played-cases.js'
-import { beginLogs, causeSnapshots } from './storage/prepare-restart.js'
+import { beginLogs } from './storage/prepare-restart.js'
 import { traceBack } from './judge/first-deviation.js'
 import { readSlowly } from './judge/slow-reader.js'
 import { raceSync } from './judge/sync-race.js'
@@ -36,7 +37,7 @@ export interface Played {
   readonly transcript: readonly string[]
 }
 
-export interface PlayOptions extends CaseClientsOptions, ReapingOptions {
+export interface PlayOptions extends ExpiryOptions {
   /** How many servers it has. */
   readonly servers: number
   /**
@@ -52,19 +53,18 @@ export interface PlayOptions extends CaseClientsOptions, ReapingOptions {
   readonly areServing: () => boolean
   /** Reads a znode and all below it through another connection, on the given server or on any. */
   readonly survey: (path: string, server?: number) => Promise<Subtree>
-  /** The znode below which the case has its paths. */
-  readonly root: string
-  /** Of the target, in milliseconds. */
-  readonly tickTime: number
+  /** Waits for the other cases of its batch, and does the work once for all. */
+  readonly share: <T>(work: () => Promise<T>) => Promise<T>
+  /** Waits until every server has a snapshot of all writes so far. */
+  readonly causeSnapshots: () => Promise<void>
 }
 
-/** How much later than the rules demand a session may expire on a busy machine, in milliseconds. */
-const expiryTolerance = 2000
 /** How long a server may take to close the connection of an overdue session, in milliseconds. */
 const expiryDelay = 300
 /** How late a server of an ensemble may have reported what it has heard of clients, on a busy machine. */
 const reportTolerance = 2000
 
+type Expire = Extract<CaseCommand, { type: 'expire' }>
 type Ask = Extract<Command, { type: 'request' }>
 
 export class CasePlay {
@@ -94,7 +94,7 @@ export class CasePlay {
     try {
       for (const step of this.of.steps) {
         line = step.line
-        this.isLate ||= this.clients.areLate
+        this.isLate ||= this.clients.areLate((name) => this.isAbsent(name))
         await this.take(step)
       }
       line = undefined
@@ -109,6 +109,10 @@ export class CasePlay {
       const deviation = withSymptoms(await this.explain(error), line)
       return { deviation, isUnclear, isLate: this.isLate, transcript: this.transcript }
     }
+  }
+
+  private isAbsent(client: string): boolean {
+    return this.of.combination !== undefined && client === absentee
   }
 
   /** Other deviations may follow from a session that expired although its client pings. */
@@ -137,14 +141,14 @@ export class CasePlay {
     const first = commands[0]!
     switch (first.type) {
       case 'connect':
-        if (this.options.areServing()) await this.clients.connect(first)
+        if (this.options.areServing()) await this.clients.connectAll(commands as readonly ConnectTo[])
         else await this.clients.connectWithoutQuorum(first)
         break
       case 'disconnect':
         await this.disconnect(this.clients.latest(first.client))
         break
       case 'expire':
-        await this.expire(first)
+        await this.expire(commands as readonly Expire[])
         break
       case 'reaping':
         await this.reap(placed(first.path, this.options.root))
@@ -153,7 +157,7 @@ export class CasePlay {
         await this.survey(placed(first.path, this.options.root))
         break
       case 'snapshotting':
-        await causeSnapshots(this.options.folders(), this.spec.zxid, this.options.catchUp)
+        await this.options.share(this.options.causeSnapshots)
         break
       case 'beginningLog':
         beginLogs(this.options.folders(), this.options.root, first.hasHeader)
@@ -189,12 +193,23 @@ export class CasePlay {
     if (this.isRunning) await this.comparison.compare(this.clients.all, this.isSpread)
   }
 
-  private async control({ action, server }: ToServer): Promise<void> {
-    const { areServing, tickTime } = this.options
-    const began = performance.now()
-    const wereServing = areServing()
-    // A case that names one server only is about the target, however many it has.
-    await this.options.control(action, this.isSpread && server !== undefined ? [server] : undefined)
+  /** Undefined for all. A case that names one server only is about the target, however many it has. */
+  private async findServers({ server, roles }: ToServer): Promise<readonly number[] | undefined> {
+    if (roles === undefined) return this.isSpread && server !== undefined ? [server] : undefined
+    const found = await Promise.all(roles.map(this.options.serverWith))
+    if (found[0] === undefined) throw new SkippedCase(lacksRole(roles[0]!))
+    return found.filter((each) => each !== undefined)
+  }
+
+  private async control(command: ToServer): Promise<void> {
+    const { action, server } = command
+    const { areServing, tickTime, share, control } = this.options
+    const { began, wereServing } = await share(async () => {
+      const servers = await this.findServers(command)
+      const before = { began: performance.now(), wereServing: areServing() }
+      await control(action, servers)
+      return before
+    })
     this.isRunning = action !== 'pause'
     if (action === 'kill') {
       this.clients.drop()
@@ -206,7 +221,7 @@ export class CasePlay {
     }
     if (this.isSpread && server !== undefined && !wereServing && areServing()) {
       // A leader that is slow to notice the loss of its quorum may have expired sessions until now.
-      this.isLate ||= this.clients.areLate
+      this.isLate ||= this.clients.areLate()
       this.beforeElection = [...this.clients.all]
     }
     if (action === 'start' && !wereServing) for (const each of this.clients.all) each.countAsActive(began)
@@ -237,37 +252,20 @@ export class CasePlay {
     this.spec.disconnect(from.id)
   }
 
-  /** SERVICE-56: the session of a silent client is over no sooner than its timeout, and not much later. */
-  private async expire({ client: name, asking }: Extract<CaseCommand, { type: 'expire' }>): Promise<void> {
-    const from = this.clients.latest(name)!
-    from.isSilent = true
-    const { sessionId, timeOut } = from.client.response!
-    const latest = timeOut + this.options.tickTime + expiryTolerance
-    const others = this.clients.all.filter(({ client }) => client.sessionId !== sessionId)
+  private async expire(commands: readonly Expire[]): Promise<void> {
+    const sessions = commands.map(({ client, asking }) => {
+      const from = this.clients.latest(client)!
+      const ephemeral = this.spec.ephemeralOf(from.client.sessionId)
+      return { from, ephemeral, asking, isFromEarlierLeader: this.beforeElection.includes(from) }
+    })
+    for (const { from } of sessions) from.isSilent = true
     this.spec.begin()
-    const ephemeral = this.spec.ephemeralOf(sessionId)
-    const isOver = async (): Promise<boolean> =>
-      ephemeral === undefined
-        ? from.leastSilence > latest
-        : (await this.options.statOf(ephemeral)) === undefined
-    while (!(await isOver())) {
-      if (await isOverdue(from.leastSilence - latest, isOver, this.options))
-        throw await lateExpiry(from, ephemeral && unplaced(ephemeral, this.options.root), this.options)
-      for (const other of others) await other.receiveAll()
-      if (asking !== undefined) void from.requestAside(asking)
-      await sleep(100)
-    }
-    if (from.silence < timeOut && this.beforeElection.includes(from)) throw keptDeadline(from)
-    if (from.silence < timeOut)
-      throw new DeviationError(
-        'SERVICE-56',
-        'expired-early',
-        `the session of ${name} expired ${Math.round(from.silence)} ms after its last request`,
-        [`${timeOut} ms or more`],
-        'sessions expire before their timeout',
-      )
+    for (const each of sessions) await awaitExpiry(each, this.options)
+    // The sessions end in an unknown order, and the parent's Stat shows only the last zxid.
+    const { from, ephemeral } = sessions.pop()!
+    for (const each of sessions) this.spec.expire(each.from.client.sessionId, undefined)
     const parent = ephemeral === undefined ? undefined : await this.options.statOf(parentOf(ephemeral)!)
-    this.spec.expire(sessionId, parent?.pzxid)
+    this.spec.expire(from.client.sessionId, parent?.pzxid)
   }
 
   /** SESSION-25: each request renews a session, without any ping. A ping at the end shows that the session is alive. */

@@ -47,6 +47,7 @@ export const mayHarm = 'the server may be harmed (use --destructive)'
 const generated = [
   [/^schedule \d+ of seed \d+/, 'a schedule'],
   [/^(a|[\d,]+) random programs? of seed \d+/, 'a random program'],
+  [/^combination \d+ /, 'a combination'],
 ] as const
 
 export const isGenerated = (name: string): boolean => generated.some(([pattern]) => pattern.test(name))

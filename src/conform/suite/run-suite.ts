@@ -2,11 +2,12 @@
 import { UnusableTarget } from '../io/unusable-target.js'
 import { CaseQueue } from './case-queue.js'
 import type { Case } from './case.js'
+import { runCombinations } from './combinations/run-combinations.js'
 import { interrupted, type Result, skipped } from './result.js'
 import { needsTargetAlone } from './cases-on-target.js'
 import { severalAtOnce } from './played-cases.js'
 import { linesFor } from './target/case-settings.js'
-import type { Address, ServerControl, Target } from './target/target.js'
+import type { Address, ServerControl, SpareTarget, Target } from './target/target.js'
 import type { VisitOptions } from './visit-options.js'
 import { Interrupted, type Visit, visitTarget } from './visit-target.js'
 
@@ -16,11 +17,6 @@ export interface SuiteOptions extends VisitOptions {
   /** Called after each case. */
   readonly ended?: (result: Result) => void
 }
-
-/** Starts another target like the one under test, and stops it after the work. */
-export type SpareTarget = (
-  work: (addresses: readonly Address[], control: ServerControl) => Promise<void>,
-) => Promise<void>
 
 /** Fewer cases don't pay for the start of a spare target. */
 const minCasesPerSpare = 3
@@ -45,7 +41,8 @@ export async function runSuite(
 ): Promise<SuiteRun> {
   const results: Result[] = []
   let known: readonly Result[] = []
-  const all = [...cases.entries()]
+  const all = [...cases.entries()].filter(([, each]) => each.combination === undefined)
+  const combinations = cases.filter((each) => each.combination !== undefined)
   const alone = all.filter(([, each]) => needsTargetAlone(each, options))
   const together = all.filter((each) => !alone.includes(each))
   const again: typeof all = []
@@ -55,12 +52,15 @@ export async function runSuite(
   const signal = AbortSignal.any([ending.signal, ...(options.signal === undefined ? [] : [options.signal])])
   let onSpares: readonly Promise<void>[] = []
 
+  const record = (at: number, result: Result): void => {
+    if (signal.aborted) return
+    results[at] = result
+    ended?.(result)
+  }
   const runOne = async ({ play }: Visit, entry: [number, Case], isAlone: boolean): Promise<void> => {
     const result = await play(entry[1], isAlone)
-    if (signal.aborted) return
-    if (result.countsZxids === true && !isAlone) return void again.push(entry)
-    results[entry[0]] = result
-    ended?.(result)
+    if (result.countsZxids === true && !isAlone) again.push(entry)
+    else record(entry[0], result)
   }
   const runQueued = async (visit: Visit, control: ServerControl | undefined): Promise<void> => {
     const take = () => queue.take(control?.linesInEffect)
@@ -84,6 +84,15 @@ export async function runSuite(
     await severalAtOnce(together, width, (entry) => runOne(visit, entry, width === 1))
     for (const entry of [...again, ...alone.slice(0, 1)]) await runOne(visit, entry, true)
     await runQueued(visit, options.control)
+    if (combinations.length === 0) return
+    const recordCase = (result: Result) => record(cases.indexOf(result.case), result)
+    await runCombinations(visit, [combinations], {
+      ...options,
+      cases: combinations,
+      atOnce,
+      signal,
+      ended: recordCase,
+    })
   }
 
   try {

@@ -5,7 +5,7 @@ import type { VariantSpec } from './judge/variant-spec.js'
 import type { Configured } from './target/configured.js'
 import type { Outage } from './target/outages.js'
 import type { Release } from './target/releases.js'
-import type { ServerControl, Feature } from './target/target.js'
+import type { ServerControl, Feature, SpareTarget } from './target/target.js'
 
 export interface VisitOptions {
   /** The cases to play, if they are known: only the operations that they need are tried before. */
@@ -26,6 +26,8 @@ export interface VisitOptions {
   readonly coverage?: Coverage
   /** Stops and starts the servers; without it, cases of crashes and pauses are skipped. */
   readonly control?: ServerControl
+  /** @internal Starts a like ensemble that also has an observer. */
+  readonly withObserver?: SpareTarget
   /** @internal Called when the target has stopped serving, after the attempt to restart it. */
   readonly onOutage?: (outage: Outage) => void
   /** @internal Computes the expected answers in place of the spec. */

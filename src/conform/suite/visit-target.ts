@@ -24,6 +24,8 @@ export interface Visit {
   readonly faults: readonly Result[]
   /** @param isAlone whether it waits for all other cases, and they for it */
   play(each: Case, isAlone?: boolean): Promise<Result>
+  /** Runs cases that share their restarts. The results are in any order. */
+  playBatch(cases: readonly Case[]): Promise<readonly Result[]>
 }
 
 /** Throws `UnusableTarget` if there is no server. */
@@ -129,6 +131,7 @@ class SuiteOnTarget {
         isNeeded(feature) || outages.lost !== undefined ? [fault] : [],
       ),
       play: (each, isAlone) => cases.play(each, isAlone),
+      playBatch: (batch) => cases.playBatch(batch),
     }
   }
 

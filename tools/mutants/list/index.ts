@@ -11,6 +11,7 @@ import { simulatedMutants } from './simulated.js'
 import { sessionMutants } from './session.js'
 import { quorumPortMutants } from './quorum-port.js'
 import { ownerMutants } from './owners.js'
+import { combinationMutants } from './combinations.js'
 import { outsideMutants } from './outside.js'
 import { flowMutants } from './flow.js'
 import { livenessMutants } from './liveness.js'
@@ -43,6 +44,7 @@ export const mutants: readonly Mutant[] = [
   ...quorumPortMutants,
   ...storageMutants,
   ...outsideMutants,
+  ...combinationMutants,
   ...electionMutants,
   ...zabMutants,
   ...lostOrderMutants,

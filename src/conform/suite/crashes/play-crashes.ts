@@ -153,7 +153,7 @@ export class CrashPlay {
     const lost = names.map((name) => this.clients.latest(name)!)
     this.clients.drop()
     for (const each of lost) each.isIgnored = true
-    this.isLate ||= this.clients.areLate
+    this.isLate ||= this.clients.areLate()
     const arrived = []
     // Earlier requests take effect before that, or never (SERVICE-55).
     for (const [at, client] of names.entries()) {

@@ -49,7 +49,14 @@ export function traceBack(
     noticed,
   ]
   const wrong = findWrongError(first)
-  if (wrong !== undefined && missesAcl(wrong, spec.served.slice(0, spec.served.indexOf(served))))
+  const earlier = spec.served.slice(0, spec.served.indexOf(served))
+  if (wrong !== undefined && missesClose(wrong, earlier))
+    return causedBy({
+      rule: 'SERVICE-22',
+      code: 'pending-close-ignored',
+      cause: 'a deletion counts the children that a pending closeSession deletes',
+    })
+  if (wrong !== undefined && missesAcl(wrong, earlier))
     return causedBy({
       rule: 'ACL-61',
       code: 'pending-acl-ignored',
@@ -126,6 +133,19 @@ function missesAcl({ request, found, due }: WrongError, earlier: readonly Served
       (output) => output.type === 'reply' && output.reply.err === ErrorCode.Ok,
     )
     return each.op === 'setACL' && each.path === path && isDone
+  })
+}
+
+/** SERVICE-22: a znode is wrongly not empty, and one of its children went with a session whose end may still have been pending. */
+function missesClose({ request, found }: WrongError, earlier: readonly Served[]): boolean {
+  if (request.op !== 'delete' || found !== ErrorCode.NotEmpty) return false
+  return earlier.some((served) => {
+    if (requestOf(served).op !== 'closeSession') return false
+    const { tree, connections } = served.before
+    const { session } = connections.get(served.connection)!
+    return [...tree].some(
+      ([path, node]) => node.ephemeralOwner === session && parentOf(path) === request.path,
+    )
   })
 }
 

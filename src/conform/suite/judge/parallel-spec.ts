@@ -12,6 +12,7 @@ import {
 } from '../../../../spec/vocabulary/index.js'
 import { permits } from '../../../../spec/acl/acl-model.js'
 import type { AbstractService } from '../../../../spec/service/abstract-service.js'
+import { isToBeGlobal } from '../../../../spec/service/local-sessions.js'
 import type { Asked, ConnectionId, ServiceEvent } from '../../../../spec/service/service-events.js'
 import type { Service, Session } from '../../../../spec/service/service-state.js'
 import { isWriteRequest } from '../../../../spec/service/serve-requests.js'
@@ -120,10 +121,15 @@ export class ParallelSpec {
       return this.refuseByClosing(connection, xid, reply !== undefined)
     this.step({ type: 'request', connection, xid, request, now: this.now() })
     const { zxid = 0n, err } = reply ?? {}
-    if (this.initial.isEnsemble === true && zxid > 0n && zxid < this.state.zxid && !isWriteRequest(request))
+    const { session } = this.state.connections.get(connection)!
+    if (isToBeGlobal(this.state, { session })) this.makeGlobal(session)
+    // SESSION-94
+    const isLocalEnd = request.op === 'closeSession' && this.state.sessions.get(session)?.isLocal === true
+    const isWrite = isWriteRequest(request) && !isLocalEnd
+    if (this.initial.isEnsemble === true && zxid > 0n && zxid < this.state.zxid && !isWrite)
       return this.serveLagging(connection, request, zxid)
-    this.hasFailedWrite ||= isWriteRequest(request) && reply !== undefined && hasFailed(reply)
-    if (zxid > 0n) this.adoptZxid(request, zxid, err)
+    this.hasFailedWrite ||= isWrite && reply !== undefined && hasFailed(reply)
+    if (zxid > 0n) this.adoptZxid(request, isWrite, zxid, err)
     this.step({ type: 'serve', connection, now: this.now() }, request.op === 'closeSession')
   }
 
@@ -208,8 +214,7 @@ export class ParallelSpec {
   }
 
   /** SERVICE-20, SERVICE-24, SERVICE-30: a reply contains the zxid of the last write; the reply to a write, its own. */
-  private adoptZxid(request: Asked, zxid: Zxid, err: number = ErrorCode.Ok): void {
-    const isWrite = isWriteRequest(request)
+  private adoptZxid(request: Asked, isWrite: boolean, zxid: Zxid, err: number = ErrorCode.Ok): void {
     const least = isWrite ? this.state.zxid + 1n : this.state.zxid
     if (zxid < least)
       throw new DeviationError(
@@ -222,6 +227,13 @@ export class ParallelSpec {
           : 'a read returns older data than an earlier reply',
       )
     this.state = { ...this.state, zxid: isWrite ? zxid - 1n : zxid }
+  }
+
+  /** SESSION-96: no client sees the zxid of this write. */
+  private makeGlobal(session: bigint): void {
+    const { zxid } = this.state
+    this.step({ type: 'makeGlobal', session, now: this.now() })
+    this.state = { ...this.state, zxid }
   }
 
   /** The target's own deletions are writes too. Only the parent's Stat shows their zxids (TREE-50). */

@@ -17,6 +17,7 @@ import {
   shortenSubject,
   standingNames,
 } from './phrases.js'
+import { formatShare } from './pair-coverage.js'
 import { findProblems, type Problem, type Standing, suitesOf } from './problems.js'
 import { exitCodeOf, otherChanges, type Report } from './report.js'
 import { formatVariant } from './variant-summary.js'
@@ -64,6 +65,9 @@ export function htmlReport(report: Report): string {
     ...folded('tolerated', 'Deviations from a SHOULD'),
     ...folded('known', 'Known from the baseline'),
     ...folded('waived', 'Waived'),
+    ...(report.pairs ?? []).flatMap((each) =>
+      fold(formatShare(each), [`<p>Not run: ${text(each.notRun.join(', ') || 'none')}</p>`]),
+    ),
     ...notTestedOf(report),
     ...fold('State diagrams of the violated rules', pictures.map(pictureOf)),
     ...fold('All cases', formatCases(report, problems)),

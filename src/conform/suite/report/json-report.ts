@@ -17,6 +17,7 @@ export function jsonReport({
   seconds,
   isPartial,
   notTested,
+  pairs,
   outages = [],
 }: Report): string {
   const causes = causesOf(results, waivers)
@@ -56,6 +57,7 @@ export function jsonReport({
     unmatchedWaivers: unmatchedWaivers(results, waivers),
     choices: choicesOf(results),
     notTested,
+    pairs,
     results: results.map((result) => {
       const { case: of, outcome, deviation, why, transcript, suite, baseline, choices = [] } = result
       const { name, rules, file, source } = of

@@ -5,6 +5,7 @@ import type { Outage } from '../target/outages.js'
 import { isWorse, type Verdict, type Waivers } from '../verdict.js'
 import type { BehavioursBySuite } from './behaviours.js'
 import type { NotTested } from './not-tested.js'
+import type { PairCoverage } from './pair-coverage.js'
 import type { VariantSummary } from './variant-summary.js'
 
 export interface Report {
@@ -24,6 +25,7 @@ export interface Report {
   /** The run was interrupted. */
   readonly isPartial?: boolean
   readonly notTested?: NotTested
+  readonly pairs?: readonly PairCoverage[]
   /** With a baseline: the number of its cases that this run lacks. */
   readonly absent?: number
   readonly outages?: readonly SuiteOutage[] | undefined

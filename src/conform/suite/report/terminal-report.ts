@@ -9,6 +9,7 @@ import { choicesOf, type Result } from '../result.js'
 import { isWorse, suggestWaiver, unmatchedWaivers, unusedWaivers } from '../verdict.js'
 import type { NotTested } from './not-tested.js'
 import { countOutages, formatOutage, formatReason, shortenSubject } from './phrases.js'
+import { formatShare } from './pair-coverage.js'
 import { findProblems, type Problem, suitesOf } from './problems.js'
 import { exitCodeOf, otherChanges, type Report } from './report.js'
 import { formatVariant } from './variant-summary.js'
@@ -57,6 +58,10 @@ export function formatSummary(report: Report, { paint, width }: Look): string {
   if (unmatched.length > namesShown)
     lines.push(`${unmatched.length} waivers name no case of this run (--json has them)`)
   else for (const key of unmatched) lines.push(`the waiver for ${key} names no case of this run`)
+  for (const each of report.pairs ?? []) {
+    const rest = each.notRun.length === 0 ? '' : `; not run (--json has all): ${each.notRun.join(', ')}`
+    lines.push(cutTo(formatShare(each) + rest, 2 * width))
+  }
   if (notTested !== undefined) lines.push(...notTestedLines(notTested, width))
   lines.push(...formatVariant(variant))
   const counts = [

@@ -1,4 +1,4 @@
-/** Lines of zoo.cfg with which a server does within a case what it otherwise does after hours. */
+/** Lines of zoo.cfg with which a server does within a case what it otherwise does after hours, or never. */
 
 /** A new log and a snapshot after at most ten transactions. Each log reserves 16 KB instead of 64 MB. */
 export const rolling: readonly string[] = ['snapCount=10', 'preAllocSize=16']
@@ -12,3 +12,9 @@ export const snapshotting: readonly string[] = ['snapCount=100', 'preAllocSize=1
 /** How often a server with {@link reaping} looks for containers and TTL nodes, in milliseconds (SERVICE-60). */
 export const reapingInterval = 200
 export const reaping: readonly string[] = [`znode.container.checkIntervalMs=${reapingInterval}`]
+
+export const localSessions = ['localSessionsEnabled=true', 'localSessionsUpgradingEnabled=true']
+
+/** BROADCAST-33: the committed log has all writes of a batch. */
+export const alwaysDiff = ['commitLogCount=50000']
+export const alwaysSnap = ['forceSnapshotSync=true']

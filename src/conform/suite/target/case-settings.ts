@@ -3,7 +3,14 @@
  * container to stay while they look at it.
  */
 import { type Case, hasCommand } from '../case.js'
-import { reaping, reapingInterval, snapshotting } from '../storage/settings.js'
+import {
+  alwaysDiff,
+  alwaysSnap,
+  localSessions,
+  reaping,
+  reapingInterval,
+  snapshotting,
+} from '../storage/settings.js'
 import type { VisitOptions } from '../visit-options.js'
 import { type Configured, needsReaping } from './configured.js'
 
@@ -15,6 +22,9 @@ export const setsInterval = (each: Case, { configured, control }: VisitOptions):
 export const linesFor = (each: Case, options: VisitOptions): readonly string[] => [
   ...(setsInterval(each, options) ? reaping : []),
   ...(hasCommand(each, 'snapshotting') ? snapshotting : []),
+  ...(each.combination?.route.isLocal === true ? localSessions : []),
+  ...(each.combination?.origin === 'DIFF' ? alwaysDiff : []),
+  ...(each.combination?.origin === 'SNAP' ? alwaysSnap : []),
 ]
 
 export const configuredFor = (each: Case, options: VisitOptions): Configured => ({

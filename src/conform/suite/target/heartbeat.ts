@@ -18,6 +18,8 @@ export function probeRequest(isOffered: (feature: Feature) => boolean): Request 
 }
 
 const second = 1000
+/** The suite's own clients get millions of replies in a long run, and need none of the old ones. */
+const maxEvents = 10_000
 
 export class Heartbeat {
   probe: Request = { op: 'ping' }
@@ -54,5 +56,6 @@ export class Heartbeat {
     await askWithin(client, this.probe, patience)
     this.answered.set(client, performance.now())
     this.hasAnswered = true
+    if (client.events.length > maxEvents && !client.isClosed) client.events.length = 0
   }
 }

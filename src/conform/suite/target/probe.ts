@@ -13,7 +13,8 @@ import { defaultMaxBuffer } from '../../../core/wire/index.js'
 import { hello, int } from '../bytes/by-hand.js'
 import type { Configured } from './configured.js'
 import { detectBehaviour, notifiesOfUnreadable, behaviourOf, refusesCheck } from './releases.js'
-import type { Address, Feature, Target } from './target.js'
+import { withLimit } from '../with-limit.js'
+import { type Address, type Feature, openTo, type Target } from './target.js'
 import type { Tried } from './try-operations.js'
 
 /** What is already known about a target. */
@@ -162,4 +163,20 @@ export async function acceptsLongFrames(address: Address, patience: number): Pro
   const then = [int(length), int(-2), int(11), Buffer.alloc(length - 8)]
   const { frames } = await exchange(address, [hello()], 2, { then, patience })
   return frames.length === 2
+}
+
+/** SESSION-92: tests whether a new session is local, which another server then refuses. */
+export async function hasLocalSessions([one, other]: readonly Address[], timeout: number): Promise<boolean> {
+  const client = await connect(one!, undefined, timeout)
+  const { sessionId, passwd } = client
+  const again = await openTo(other!).catch(() => undefined)
+  const response =
+    again &&
+    (await withLimit(
+      again.greet({ sessionId, passwd }).catch(() => undefined),
+      timeout,
+    ))
+  again?.destroy()
+  await disconnect(client)
+  return (response?.timeOut ?? 0) === 0
 }

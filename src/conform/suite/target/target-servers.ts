@@ -4,12 +4,14 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Client } from '../../../client/recording-client.js'
+import { statusOf } from '../../../base/io/four-letter-words.js'
 import { noAnswerOf } from '../ask-within.js'
 import { DeviationError } from '../judge/deviation.js'
 import type { SuiteRoot } from '../suite-root.js'
+import { localSessions } from '../storage/settings.js'
 import type { Commits } from './commits.js'
 import type { Heartbeat } from './heartbeat.js'
-import type { ServerAction, ServerControl, Address } from './target.js'
+import type { Role, ServerAction, ServerControl, Address } from './target.js'
 import type { SessionIds } from '../judge/session-ids.js'
 import { connect, disconnect, connectWhenReady, startLimit } from '../suite-sessions.js'
 import { succeeds } from '../with-limit.js'
@@ -55,6 +57,11 @@ export class TargetServers {
   private readonly down = new Set<number>()
   private readonly paused = new Set<number>()
   private readonly connections: Map<number, Client>
+  /** What each server has answered to `srvr` since the last crash or start. */
+  private modes: Promise<readonly (string | undefined)[]> | undefined
+  private reconfiguring: Promise<unknown> = Promise.resolve()
+  /** The lines of zoo.cfg with which the servers have failed to start. */
+  private readonly refused = new Set<string>()
 
   /** @param clients the suite's own, one for each server; from now on one for each that runs */
   constructor(
@@ -75,9 +82,21 @@ export class TargetServers {
     return this.addresses.map((_, at) => at + 1)
   }
 
-  /** More than half of them run: a quorum, whatever their configuration. */
+  /** More than half of the voters run: a quorum, whatever their configuration. */
   get areServing(): boolean {
-    return 2 * (this.addresses.length - this.down.size) > this.addresses.length
+    const voters = this.all.filter((each) => each !== this.control?.observer)
+    return 2 * voters.filter((each) => !this.down.has(each)).length > voters.length
+  }
+
+  /** The first server that reports the role. */
+  async findByRole(role: Role): Promise<number | undefined> {
+    const modes = await (this.modes ??= Promise.all(this.all.map((each) => this.askMode(each))))
+    return this.all[modes.indexOf(role)]
+  }
+
+  private async askMode(server: number): Promise<string | undefined> {
+    const { host, port } = this.addresses[server - 1]!
+    return this.down.has(server) ? undefined : (await statusOf(port, host, this.patience))?.mode
   }
 
   /** Whether a server that should run has exited, as far as that is known. */
@@ -109,7 +128,7 @@ export class TargetServers {
     // The remaining servers elect a leader, which may close every connection.
     if (action === 'kill') this.dropClients()
     if (changed !== this.down || !this.areServing) return
-    await this.connectAll().catch((error: Error) => {
+    await this.connectUnderLeader().catch((error: Error) => {
       if (error instanceof DeviationError) throw error
       const ended = concerned.find((server) => this.control!.hasEnded?.(server) === true)
       // A crash leaves such a file rarely, so this failure has a rule of its own, which a waiver can name.
@@ -204,6 +223,7 @@ export class TargetServers {
 
   /** The suite has a session again on a server that did not answer, if it serves again. */
   private async reconnect(server: number, says: Symptom): Promise<Failure> {
+    this.modes = undefined
     const isSilent = says !== 'down'
     this.connections.get(server)?.destroy()
     const join = async (limit?: number): Promise<void> => {
@@ -262,6 +282,19 @@ export class TargetServers {
     else if (lines.length > 0) this.configure(lines)
   }
 
+  /** As {@link runWith}, for concurrent cases. False if the servers don't start with these lines; they then run without. */
+  tryRunWith(lines: readonly string[]): Promise<boolean> {
+    const attempt = this.reconfiguring.then(async () => {
+      if (this.refused.has(lines.join())) return false
+      if (await succeeds(this.runWith(lines))) return true
+      await this.renew()
+      this.refused.add(lines.join())
+      return false
+    })
+    this.reconfiguring = succeeds(attempt)
+    return attempt
+  }
+
   /** All of them run, on no data. */
   async renew(start = () => this.control!.renew!()): Promise<void> {
     await start()
@@ -273,8 +306,18 @@ export class TargetServers {
     await this.suiteRoot.ensureRoot()
   }
 
+  /** SESSION-90: a server opens local sessions until it notices that its leader is gone. Only a write shows that it has one. */
+  private async connectUnderLeader(): Promise<void> {
+    await this.connectAll()
+    if (this.control?.linesInEffect?.includes(localSessions[0]!) !== true || (await this.areCommitting()))
+      return
+    this.dropClients()
+    await this.connectAll()
+  }
+
   /** Opens a session on each running server, which needs a quorum. */
   private async connectAll(): Promise<void> {
+    this.modes = undefined
     const missing = this.all.filter((each) => !this.down.has(each) && !this.connections.has(each))
     const opened = await Promise.all(missing.map(async (each) => [each, await this.sessionOn(each)] as const))
     for (const [server, client] of opened) this.connections.set(server, client)

@@ -65,7 +65,8 @@ export interface Target {
 }
 
 export function openTo({ host, port }: Address): Promise<Client> {
-  return openClient({ host, port })
+  // Pipelined requests that arrive together find the earlier ones still pending.
+  return openClient({ host, port, isBatching: true })
 }
 
 /** The address as on a command line. */
@@ -78,6 +79,8 @@ export function nameOf(addresses: readonly Address[]): string {
  * addresses.
  */
 export interface ServerControl {
+  /** The server that doesn't vote, if there is one. */
+  readonly observer?: number | undefined
   /** Ends a server as a crash would. */
   kill(server: number): Promise<void>
   /** Starts the server on its existing data, without waiting until it serves. Rejects if it can't be started. */
@@ -104,3 +107,11 @@ export interface ServerControl {
 export type ServerAction = 'kill' | 'start' | 'pause' | 'resume'
 
 export const serverActions: readonly ServerAction[] = ['kill', 'start', 'pause', 'resume']
+
+/** Starts another target like the one under test, and stops it after the work. */
+export type SpareTarget = (
+  work: (addresses: readonly Address[], control: ServerControl) => Promise<void>,
+) => Promise<void>
+
+export const roles = ['leader', 'follower', 'observer'] as const
+export type Role = (typeof roles)[number]

@@ -1,0 +1,95 @@
+/** The cases that cover all pairs, or triples, of the dimensions' values, as far as a target allows. */
+import { Random } from '../../../base/random/random.js'
+import { parseCases } from '../case-file.js'
+import type { Case, Step } from '../case.js'
+import { CoveringArray, type Row, type Space, unset } from './covering-array.js'
+import {
+  type Combination,
+  dimensionNames,
+  dimensions,
+  formatValue,
+  isCostly,
+  isPossible,
+  maskOf,
+  type Value,
+} from './dimensions.js'
+import { writeProgram } from './program.js'
+
+export interface TargetKind {
+  readonly isEnsemble: boolean
+  /** The suite starts the servers, and writes their zoo.cfg. */
+  readonly isConfigurable: boolean
+}
+
+/** Their seed is fixed, so that a baseline can compare them. */
+export const pairCases = (kind: TargetKind): readonly Case[] =>
+  Array.from(combine(kind, 2, 1), (each, at) => buildCase(String(at + 1).padStart(4, '0'), each))
+
+/** About as many as the pairs need, so that a round's restarts take no larger share of the time. */
+const roundSize = 1000
+
+/** There are tens of thousands, so each round is generated when it is needed. */
+export function* tripleRounds(kind: TargetKind, seed: number): Generator<readonly Case[]> {
+  let count = 0
+  const round: Case[] = []
+  for (const each of combine(kind, 3, seed)) {
+    round.push(buildCase(`${++count} of seed ${seed}`, each))
+    if (round.length === roundSize) yield round.splice(0)
+  }
+  yield round
+}
+
+function* combine(kind: TargetKind, strength: number, seed: number): Generator<Combination> {
+  const values = dimensionNames.map((name) =>
+    (dimensions[name] as readonly Value[]).filter((value) => isAvailable(kind, { [name]: value })),
+  )
+  const decode = (row: Row): Partial<Combination> => {
+    const found: Record<string, Value | undefined> = {}
+    for (const [at, name] of dimensionNames.entries())
+      found[name] = row[at] === unset ? undefined : values[at]![row[at]!]
+    return found
+  }
+  const costs = dimensionNames.map((name, at) => values[at]!.map((value) => isCostly({ [name]: value })))
+  const route = dimensionNames.indexOf('route')
+  const masks = values[route]!.map((each) => maskOf(each as Combination['route']) && route)
+  const space: Space = {
+    sizes: values.map(({ length }) => length),
+    isPossible: (row) => isPossible(decode(row)),
+    isCostly: (dimension, value) => costs[dimension]![value]!,
+    maskOf: (row) => (row[route] === unset ? undefined : masks[row[route]!]),
+  }
+  for (const row of new CoveringArray(space, strength, new Random(seed)).rows())
+    yield decode(row) as Combination
+}
+
+function isAvailable({ isEnsemble, isConfigurable }: TargetKind, value: Partial<Combination>): boolean {
+  const { route, origin = 'memory', number } = value
+  if (route !== undefined && (route.role !== undefined) !== isEnsemble) return false
+  if (!isEnsemble && !['memory', 'log', 'snapshot'].includes(origin)) return false
+  const needsLaunch =
+    origin !== 'memory' || number === 'many sessions' || route?.isLocal === true || route?.role === 'observer'
+  return isConfigurable || !needsLaunch
+}
+
+function buildCase(id: string, combination: Combination): Case {
+  const values = dimensionNames.map((name) => formatValue(name, combination[name]))
+  const file = 'src/conform/suite/combinations/program.ts'
+  let steps: readonly Step[] | undefined
+  return {
+    name: `combination ${id} (${values.filter((each) => !each.endsWith('=none')).join(', ')})`,
+    rules: ['SERVICE-22', 'TREE-81', 'TREE-41'],
+    source: undefined,
+    destructive: undefined,
+    file,
+    isGenerated: true,
+    combination,
+    // Selecting cases and counting pairs need no program.
+    get steps() {
+      return (steps ??= parseCases(
+        writeProgram(combination).join('\n'),
+        file,
+        '# SERVICE-22: a combination',
+      )[0]!.steps)
+    },
+  }
+}

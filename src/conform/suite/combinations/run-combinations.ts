@@ -1,0 +1,81 @@
+/** Runs combinations in groups that need the same configuration, and the same restart. */
+import { UnusableTarget } from '../../io/unusable-target.js'
+import type { Case } from '../case.js'
+import { severalAtOnce } from '../played-cases.js'
+import type { Result } from '../result.js'
+import type { VisitOptions } from '../visit-options.js'
+import { type Visit, visitTarget } from '../visit-target.js'
+import type { Combination } from './dimensions.js'
+
+interface Options extends VisitOptions {
+  /** The number of concurrent cases without a restart. */
+  readonly atOnce: number
+  readonly ended: (result: Result) => void
+  /** No case starts later than this after the first one. */
+  readonly milliseconds?: number
+}
+
+/** Three clients, and a further connection for a session that moves, and for one that has ended. */
+const connectionsPerCase = 5
+
+/** The first three need no settings, so each has to recover what the earlier ones have written. */
+const origins: readonly Combination['origin'][] = ['memory', 'log', 'new leader', 'snapshot', 'DIFF', 'SNAP']
+
+/** After a restart, all clients of a batch must return within one session timeout. */
+const maxBatchSize = 100
+
+/**
+ * Uses an ensemble with an observer if one can be started, and otherwise the visit's target.
+ * @param rounds each takes all its restarts before the next one begins
+ */
+export async function runCombinations(
+  visit: Visit,
+  rounds: Iterable<readonly Case[]>,
+  options: Options,
+): Promise<void> {
+  let hasBegun = false
+  const runAll = async (on: Visit): Promise<void> => {
+    hasBegun = true
+    let deadline: number | undefined
+    const isOver = () => options.signal?.aborted === true || performance.now() > deadline!
+    for (const cases of rounds) {
+      deadline ??= performance.now() + (options.milliseconds ?? Infinity)
+      await runRound(on, cases, options, isOver)
+      if (isOver()) return
+    }
+  }
+  await options
+    .withObserver?.((addresses, control) => visitTarget(addresses, { ...options, control }, runAll))
+    .catch((error: unknown) => {
+      if (hasBegun || !(error instanceof UnusableTarget)) throw error
+    })
+  if (!hasBegun) await runAll(visit)
+}
+
+async function runRound(
+  visit: Visit,
+  cases: readonly Case[],
+  options: Options,
+  isOver: () => boolean,
+): Promise<void> {
+  const atOnce = Math.max(
+    1,
+    Math.min(options.atOnce, Math.floor(visit.target.connections / connectionsPerCase)),
+  )
+  // Only a failure's transcript is ever shown, and a long run has thousands of others.
+  const report = (result: Result) =>
+    options.ended(result.outcome === 'kept' ? { ...result, transcript: [] } : result)
+  for (const isLocal of [false, true])
+    for (const origin of origins) {
+      const group = cases.filter(
+        ({ combination: of }) => of!.origin === origin && (of!.route.isLocal ?? false) === isLocal,
+      )
+      if (origin === 'memory')
+        await severalAtOnce(group, atOnce, async (each) => {
+          if (!isOver()) report(await visit.play(each))
+        })
+      else
+        for (let at = 0; at < group.length && !isOver(); at += maxBatchSize)
+          for (const result of await visit.playBatch(group.slice(at, at + maxBatchSize))) report(result)
+    }
+}

@@ -1,0 +1,60 @@
+/** SERVICE-56: waits for the end of silent sessions, which comes no sooner than their timeouts, and not much later. */
+import { setTimeout as sleep } from 'node:timers/promises'
+import type { Asked } from '../../../../spec/service/service-events.js'
+import { maxExpiryDelay } from '../../../../spec/session/lease/lease-invariants.js'
+import type { CaseClient } from '../case-client.js'
+import type { CaseClientsOptions } from '../case-clients.js'
+import { unplaced } from '../case-paths.js'
+import { DeviationError } from './deviation.js'
+import { keptDeadline, lateExpiry } from './ended-sessions.js'
+import { isOverdue, tolerance } from './overdue.js'
+import type { ReapingOptions } from './reaping.js'
+
+export interface ExpiryOptions extends CaseClientsOptions, ReapingOptions {
+  /** The znode below which the case has its paths. */
+  readonly root: string
+  /** Of the target, in milliseconds. */
+  readonly tickTime: number
+}
+
+interface SilentSession {
+  readonly from: CaseClient
+  /** One of its znodes, whose deletion shows its end. */
+  readonly ephemeral: string | undefined
+  /** A request that the client repeats, and that must not renew the session. */
+  readonly asking: Asked | undefined
+  /** The client lost its connection before the current leader was elected. */
+  readonly isFromEarlierLeader: boolean
+}
+
+/** How much later than the rules demand a session may expire on a busy machine, in milliseconds. */
+const expiryTolerance = 2000
+
+/** Throws {@link DeviationError} if the session ends too early or too late. */
+export async function awaitExpiry(
+  { from, ephemeral, asking, isFromEarlierLeader }: SilentSession,
+  options: ExpiryOptions,
+): Promise<void> {
+  const { timeOut } = from.client.response!
+  const { tickTime, isEnsemble, root } = options
+  const usual = timeOut + tickTime + expiryTolerance
+  // SESSION-57: an ensemble gets all the time that the model of its sessions allows.
+  const latest = isEnsemble ? Math.max(usual, timeOut + (maxExpiryDelay * tickTime) / 2 - tolerance) : usual
+  const isOver = async (): Promise<boolean> =>
+    ephemeral === undefined ? from.leastSilence > latest : (await options.statOf(ephemeral)) === undefined
+  while (!(await isOver())) {
+    if (await isOverdue(from.leastSilence - latest, isOver, options))
+      throw await lateExpiry(from, ephemeral && unplaced(ephemeral, root), options)
+    if (asking !== undefined) void from.requestAside(asking)
+    await sleep(100)
+  }
+  if (from.silence >= timeOut) return
+  if (isFromEarlierLeader) throw keptDeadline(from)
+  throw new DeviationError(
+    'SERVICE-56',
+    'expired-early',
+    `the session of ${from.name} expired ${Math.round(from.silence)} ms after its last request`,
+    [`${timeOut} ms or more`],
+    'sessions expire before their timeout',
+  )
+}

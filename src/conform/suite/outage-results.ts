@@ -1,0 +1,52 @@
+/** The results of cases whose target has stopped serving, before them or during them. */
+import { requestNames } from '../../core/wire/index.js'
+import { UnusableTarget } from '../io/unusable-target.js'
+import { NoAnswer } from './ask-within.js'
+import type { Case } from './case.js'
+import type { Deviation } from './judge/deviation.js'
+import { codeOf } from './judge/failure-code.js'
+import type { Result } from './result.js'
+import type { Failure } from './target/target-servers.js'
+
+/** WIRE-44. The operation is named only if the case has also caused the outage when it ran alone. */
+export function causedOutage(
+  each: Case,
+  failure: Failure,
+  played: Result | undefined,
+  { isShared, isLost }: { readonly isShared: boolean; readonly isLost: boolean },
+): Result {
+  const elsewhere = isShared ? ', or during a case that ran at the same time' : ''
+  const op = isShared || isLost ? undefined : lastAsked(each, played?.transcript ?? [])
+  const at = op === undefined ? '' : ` at ${op}`
+  const found = {
+    code: `${failure.code} ${op ?? 'unknown'}`,
+    why: `the server ${failure.text} during this case${elsewhere}`,
+    cause: `the server ${failure.text.replace(/^[^,]*/, `$&${at}`)}`,
+  }
+  return broken(each, { rule: 'WIRE-44', ...found, allowed: ['the server keeps serving'] }, played)
+}
+
+/** The operations that were running when a target ended, because each may be another cause. */
+function lastAsked({ exchange }: Case, transcript: readonly string[]): string | undefined {
+  const sent = exchange?.('').sent ?? []
+  const answered = new Set(transcript.flatMap((each) => (each.startsWith('< ') ? [each.slice(2, 10)] : [])))
+  const frame = sent.find((each) => !answered.has(each.toString('hex', 4, 8))) ?? sent.at(-1)
+  const type = frame !== undefined && frame.length >= 12 ? requestNames.get(frame.readInt32BE(8)) : undefined
+  const line = transcript.findLast((each) => each.startsWith('> '))
+  return exchange === undefined ? /^> +(?:\w+: )?(\w+)/.exec(line ?? '')?.[1] : type
+}
+
+/** The result of a case whose target didn't answer the suite's own requests. Other errors are thrown again. */
+export function cannotStart(each: Case, error: unknown): Result {
+  if (!(error instanceof NoAnswer || error instanceof UnusableTarget)) throw error
+  const rule = error instanceof NoAnswer ? error.rule : each.rules[0]!
+  const why = `the case can't start: ${error.message}`
+  return broken(each, { rule, code: `cannot-start ${codeOf(error)}`, why, allowed: [] })
+}
+
+/** @param played what is known of how far it came */
+function broken(each: Case, found: Omit<Deviation, 'line'>, played?: Result): Result {
+  const { transcript = [], decided = [], seconds = 0 } = played ?? {}
+  const deviation = { ...found, line: played?.deviation?.line }
+  return { case: each, outcome: 'broken', deviation, transcript, decided, seconds }
+}

@@ -1,0 +1,48 @@
+/** Counts the pairs of values that a run's combinations have covered, and names the others. */
+import { pairCases } from '../combinations/combination-cases.js'
+import { subsets } from '../combinations/covering-array.js'
+import { type Combination, dimensionNames, formatValue, maskOf } from '../combinations/dimensions.js'
+import type { Result } from '../result.js'
+
+export interface PairCoverage {
+  readonly suite: 'server' | 'ensemble'
+  /** The number of pairs that a launched target of this suite can have. */
+  readonly of: number
+  readonly ran: number
+  /** The values that no case had, and then the missing pairs of the other values. */
+  readonly notRun: readonly string[]
+}
+
+const dimensionPairs = subsets(dimensionNames, 2)
+const separator = ' × '
+
+export function pairsOf(combination: Combination): readonly string[] {
+  const mask = maskOf(combination.route)
+  return dimensionPairs
+    .filter((pair) => mask === undefined || pair.includes(mask))
+    .map((pair) => pair.map((name) => formatValue(name, combination[name])).join(separator))
+}
+
+/** One entry for each suite that has combinations among its results. */
+export function countPairs(results: readonly Result[]): readonly PairCoverage[] {
+  return (['server', 'ensemble'] as const).flatMap((suite) => {
+    const own = results.filter((each) => each.suite === suite && each.case.combination !== undefined)
+    if (own.length === 0) return []
+    const possible = pairCases({ isEnsemble: suite === 'ensemble', isConfigurable: true })
+    const all = new Set(possible.flatMap(({ combination }) => pairsOf(combination!)))
+    const ran = new Set(
+      own.flatMap((each) => (each.outcome === 'skipped' ? [] : pairsOf(each.case.combination!))),
+    )
+    const used = new Set([...ran].flatMap((pair) => pair.split(separator)))
+    const unusedIn = (pair: string) => pair.split(separator).filter((value) => !used.has(value))
+    const missing = [...all].filter((pair) => !ran.has(pair)).sort()
+    const notRun = [
+      ...new Set(missing.flatMap(unusedIn)),
+      ...missing.filter((pair) => unusedIn(pair).length === 0),
+    ]
+    return { suite, of: all.size, ran: all.size - missing.length, notRun }
+  })
+}
+
+export const formatShare = ({ suite, of, ran }: PairCoverage): string =>
+  `${suite}: ${ran} of ${of} pairs ran (${Math.floor((100 * ran) / of)} %)`

@@ -1,0 +1,49 @@
+/** Compares what a case needs with what a target offers. */
+import { type Case, hasCommand, needsZnode, serverActionsOf, serversOf } from '../case.js'
+import { notReached } from '../judge/deviation.js'
+import { mayHarm } from '../result.js'
+import type { VisitOptions } from '../visit-options.js'
+import { configuredFor } from './case-settings.js'
+import { unconfigured } from './configured.js'
+import { featuresOf } from './features-of.js'
+import type { Target } from './target.js'
+
+/** Undefined if the case can run. */
+export function findSkipReason(each: Case, target: Target, options: VisitOptions): string | undefined {
+  const { addresses, missing, faulty } = target
+  const needed = [...featuresOf(each), ...(needsZnode(each) ? (['create'] as const) : [])]
+  const lacking = needed.filter((feature) => missing.has(feature))
+  const servers = serversOf(each)
+  if (lacking.length > 0) return `the server does not offer ${lacking.join(', ')}`
+  const [fault] = needed.flatMap((feature) => faulty.get(feature) ?? [])
+  if (fault !== undefined) return notReached(fault)
+  if (servers > addresses.length)
+    return `an ensemble of ${servers} servers is needed (name all servers, or use --launch with --servers ${servers})`
+  if (each.rules.includes('SESSION-72') && addresses.length > 4)
+    return 'two crashes have to force an election (use an ensemble of 3 servers)'
+  const lack = unconfigured(each, target.settings, configuredFor(each, options))
+  if (lack !== undefined) return lack
+  const { control, destructive = control?.renew !== undefined } = options
+  if (each.destructive !== undefined && !destructive) return mayHarm
+  const actions = serverActionsOf(each)
+  const needsManyConnections =
+    each.combination !== undefined && (actions.length > 0 || each.combination.number === 'many sessions')
+  if (needsManyConnections && (target.connections < Infinity || options.configured?.maxClientCnxns))
+    return 'the server has to accept any number of connections (maxClientCnxns=0)'
+  if (actions.length === 0) return undefined
+  if (control === undefined)
+    return 'the server has to be stopped (use --launch, or --exec-kill and --exec-start)'
+  const needsConfig =
+    (each.files ?? each.crashes?.settings) !== undefined || hasCommand(each, 'snapshotting', 'beginningLog')
+  if (needsConfig && control.configure === undefined)
+    return 'the suite has to configure the server (use --launch with {config})'
+  if (each.files !== undefined && (addresses.length > 1 || control.dataFolderOf === undefined))
+    return 'only a single server can be given files (use --launch without --servers)'
+  if (hasCommand(each, 'snapshotting', 'beginningLog') && control.dataFolderOf === undefined)
+    return "the suite has to see the server's files (use --launch with {config})"
+  if (!actions.includes('pause')) return undefined
+  if (addresses.length > 1) return 'only a single server can be paused'
+  return control.pause === undefined
+    ? 'the server has to be paused (use --exec-pause and --exec-resume)'
+    : undefined
+}

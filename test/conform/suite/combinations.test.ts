@@ -1,0 +1,173 @@
+/** The generated combinations cover all pairs, and their programs do what their values say. */
+import test from 'ava'
+import { ErrorCode } from '../../../spec/vocabulary/index.js'
+import { Random } from '../../../src/base/random/random.js'
+import { conformArguments } from '../../../src/cli/conform/conform-arguments.js'
+import { parseProgram } from '../../../src/conform/suite/case-file.js'
+import { Barrier } from '../../../src/conform/suite/combinations/barrier.js'
+import { pairCases } from '../../../src/conform/suite/combinations/combination-cases.js'
+import { CoveringArray, type Row, subsets } from '../../../src/conform/suite/combinations/covering-array.js'
+import {
+  type Combination,
+  dimensionNames,
+  dimensions,
+  isCostly,
+  isPossible,
+  type Value,
+} from '../../../src/conform/suite/combinations/dimensions.js'
+import { pairsOf } from '../../../src/conform/suite/report/pair-coverage.js'
+import { skipped } from '../../../src/conform/suite/result.js'
+import { visitTarget } from '../../../src/conform/suite/visit-target.js'
+import { startServer } from '../../../src/server/io/embedded-server.js'
+import { sampleOf, seed } from '../../support/runs.js'
+import { passes, report } from '../report/runs.js'
+
+const running = pairCases({ isEnsemble: false, isConfigurable: false })
+
+for (const strength of [2, 3])
+  test(`a covering array of strength ${strength} has each tuple of any possible row, in fewer rows`, (t) => {
+    const sizes = [4, 3, 3, 2, 2]
+    // The first two constraints together exclude a pair that neither names.
+    const isPossible = ([a, b, c, d]: Row) =>
+      !(a === 0 && d === 0) && !(b === 0 && d === 1) && !(a === 1 && b === 1 && c === 1)
+    const maskOf = (row: Row) => (row[2] === 2 ? 2 : undefined)
+    const tuplesOf = (rows: readonly Row[]) =>
+      new Set(
+        rows
+          .flatMap((row) =>
+            subsets([...sizes.keys()], strength)
+              .filter((some) => maskOf(row) === undefined || some.includes(2))
+              .map((some) => some.map((at) => `${at}=${row[at]}`).join()),
+          )
+          .sort(),
+      )
+    const all = sizes
+      .reduce<Row[]>(
+        (rows, size) => rows.flatMap((row) => [...Array(size).keys()].map((each) => [...row, each])),
+        [[]],
+      )
+      .filter(isPossible)
+    const rows = [
+      ...new CoveringArray(
+        { sizes, isPossible, maskOf, isCostly: () => false },
+        strength,
+        new Random(seed),
+      ).rows(),
+    ]
+    t.deepEqual(tuplesOf(rows), tuplesOf(all))
+    t.true(rows.every(isPossible) && rows.length < 0.7 * all.length)
+  })
+
+test('the cases for launched targets have the pairs of any possible combination', (t) => {
+  const covered = [false, true].map(
+    (isEnsemble) =>
+      new Set(
+        pairCases({ isEnsemble, isConfigurable: true }).flatMap(({ combination }) => pairsOf(combination!)),
+      ),
+  )
+  const random = new Random(seed)
+  const drawn = Array.from(
+    { length: 20_000 },
+    () =>
+      Object.fromEntries(
+        dimensionNames.map((name) => [name, random.pick<Value>(dimensions[name])]),
+      ) as Combination,
+  ).filter(isPossible)
+  t.true(drawn.length > 100)
+  t.deepEqual(
+    drawn.flatMap((each) =>
+      pairsOf(each).filter((pair) => !covered[Number(each.route.role !== undefined)]!.has(pair)),
+    ),
+    [],
+  )
+})
+
+test.serial(
+  'SERVICE-22: a pending write succeeds, and the operation has the outcome that its combination names',
+  async (t) => {
+    t.timeout(300_000)
+    const server = await startServer({
+      config: { release: '3.9', extendedTypesEnabled: true, maxClientCnxns: 0 },
+    })
+    t.teardown(() => server.stop())
+    const certain = running.filter(
+      ({ combination: of }) => of!.operation.failsAt !== undefined && !isCostly(of!),
+    )
+    await visitTarget({ host: '127.0.0.1', port: server.port }, { patience: 60_000 }, async ({ play }) => {
+      for (const each of sampleOf(certain, 12)) {
+        const { failure, pending, pendingFrom, operation } = each.combination!
+        const { outcome, transcript } = await play(each)
+        const untilSurvey = transcript.slice(0, transcript.indexOf('> survey /'))
+        const replies = untilSurvey
+          .filter((line) => line.startsWith('< a: reply'))
+          .slice(0, operation.isWrite === true ? -1 : undefined)
+        const errorOf = (reply: string) =>
+          /"err":(-\d{3})/.exec(reply)?.[1] ?? /zxid \w+, (\w+)/.exec(reply)![1]!
+        const name = failure === 'none' ? 'Ok' : failure === 'a later part' ? 'NoNode' : failure
+        const message = [each.name, ...untilSurvey].join('\n')
+        t.is(outcome, 'kept', message)
+        t.true([name, String(ErrorCode[name])].includes(errorOf(replies.at(-1)!)), message)
+        if (pendingFrom === 'the pipeline')
+          t.is(errorOf(replies.at(-1 - pending.requests.length)!), 'Ok', message)
+      }
+    })
+  },
+)
+
+test('the report gives the share of the pairs that ran, and names the values and pairs that did not', (t) => {
+  const lost = running.find(({ name }) => name.includes('operation=sync, pending=delete,'))!
+  const results = running.map((each) =>
+    each.name.includes('operation=sync, pending=delete,')
+      ? skipped(each, 'a reason')
+      : passes('', { case: each }),
+  )
+  t.regex(
+    report(results, [], { suite: 'server' }).text,
+    /^server: \d+ of \d+ pairs ran \(9\d %\); not run .*origin=log/m,
+  )
+  const [{ notRun }] = JSON.parse(report(results, ['--json'], { suite: 'server' }).text).pairs as [
+    { notRun: string[] },
+  ]
+  t.deepEqual(notRun.slice(0, 3).sort(), ['number=many sessions', 'origin=log', 'origin=snapshot'])
+  t.true(notRun.includes('operation=sync × pending=delete'))
+  t.true(notRun.slice(3).every((pair) => pairsOf(lost.combination!).includes(pair)))
+})
+
+test('only their own words select combinations, and so do the titles of the programs that they replace', (t) => {
+  const count = (...flags: string[]) =>
+    conformArguments(['2181', ...flags]).cases.filter(({ combination }) => combination).length
+  t.deepEqual(
+    [
+      count(),
+      count('--only', 'each other, program 3'),
+      count('--only', 'combination 0417'),
+      count('--only', 'delete'),
+      count('--except', 'combination'),
+    ],
+    [running.length, running.length, 1, 0, 0],
+  )
+})
+
+test('a range repeats its line within one step, up to a limit', (t) => {
+  const commandsOf = (text: string) => parseProgram(text, 'own.txt')[0]!.steps.map(({ commands }) => commands)
+  t.deepEqual(commandsOf('s{1..2}: create /n{1..2}'), commandsOf('s1: create /n1\n  s2: create /n2'))
+  t.throws(() => commandsOf('a: create /n{1..99999}'), { message: /^own.txt:1: .* 10000 numbers at most/ })
+  t.throws(() => commandsOf('wait {1..2}'), { message: /can repeat only/ })
+})
+
+test('a barrier does shared work once, when the last party has arrived or left', async (t) => {
+  const barrier = new Barrier(3)
+  let count = 0
+  const meet = () => Promise.all([1, 2].map(() => barrier.share(async () => ++count)))
+  const first = meet()
+  await new Promise(setImmediate)
+  t.is(count, 0)
+  barrier.leave()
+  t.deepEqual(
+    [await first, await meet()],
+    [
+      [1, 1],
+      [2, 2],
+    ],
+  )
+})
