@@ -17,9 +17,11 @@ async function askSlowly(port: number, word: string, pause: number): Promise<Buf
 }
 
 test('WIRE-17: wchp and wchc of 12 MB arrive completely, also for slow readers', async (t) => {
-  const server = await start(temporaryFolder(t), { fourLetterWords: ['*'] })
+  // The client doesn't ping, and its watches would end with its session.
+  const timeOut = 600_000
+  const server = await start(temporaryFolder(t), { fourLetterWords: ['*'], maxSessionTimeout: timeOut })
   t.teardown(() => server.kill())
-  const client = await connectClient({ port: server.port })
+  const client = await connectClient({ port: server.port, timeOut })
   const count = 24
   const length = 500_000
   for (let i = 0; i < count; i++) {
