@@ -1,7 +1,7 @@
 /** Starts a server or an ensemble, and plays cases and random programs on it. */
 import { LaunchedTarget } from '../../conform/io/launched-target.js'
 import { onOtherPorts } from '../../conform/io/retried-process.js'
-import { UnusableTarget } from '../../conform/io/unusable-target.js'
+import { ExitedAtStart, UnusableTarget } from '../../conform/io/unusable-target.js'
 import { usualPatience } from '../../conform/suite/ask-within.js'
 import { symptomOf } from '../../conform/suite/causes.js'
 import { levelOf } from '../../conform/suite/judge/clauses.js'
@@ -56,7 +56,7 @@ async function launchUntilServing(
 ): Promise<LaunchedTarget> {
   const target = await LaunchedTarget.launch(command, parsed.servers, parsed.lines, hasObserver).catch(
     (error: Error) => {
-      throw new UnusableTarget(error.message)
+      throw new ExitedAtStart(error.message)
     },
   )
   const { addresses } = target
@@ -70,7 +70,8 @@ async function launchUntilServing(
       const client = await met.catch((error: Error) => {
         target.demandPorts()
         const why = hasEnded() ? 'the command ended' : `${error.message}\nIt printed`
-        throw new UnusableTarget(`${why}: ${target.outputOf(at + 1) || 'nothing'}`)
+        const message = `${why}: ${target.outputOf(at + 1) || 'nothing'}`
+        throw hasEnded() ? new ExitedAtStart(message) : new UnusableTarget(message)
       })
       await client.close()
     }

@@ -143,7 +143,7 @@ export class CasesOnTarget {
     const { patience = usualPatience } = this.options
     const lines = linesFor(each, this.options)
     if (each.combination === undefined) await servers.runWith(lines)
-    else if (!(await servers.tryRunWith(lines))) return `the server does not start with ${lines.join(', ')}`
+    else if (!(await servers.tryRunWith(lines))) return `the server exits with ${lines.join(', ')}`
     if (setsInterval(each, this.options) && !(await this.obeysInterval()))
       return `the server ignores ${reaping[0]!} in zoo.cfg and in JAVA_TOOL_OPTIONS`
     if (each.combination?.route.isLocal !== true) return undefined

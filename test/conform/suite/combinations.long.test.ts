@@ -11,7 +11,7 @@ import type { Result } from '../../../src/conform/suite/result.js'
 import { combinationMutants } from '../../../tools/mutants/list/combinations.js'
 import { cliPath } from '../../support/cli.js'
 import { sampleOf } from '../../support/runs.js'
-import { rotate } from '../../support/skips.js'
+import { atNight, rotate } from '../../support/skips.js'
 import { mutatedServer } from '../mutated-server.js'
 
 const serve = execCommand(process.execPath, cliPath, 'serve', '{config}')
@@ -92,6 +92,18 @@ test.serial(
     )
   },
 )
+
+atNight(test.serial)('an observer that runs without serving fails its combinations', async (t) => {
+  t.timeout(600_000)
+  const hanging = `grep -q peerType=observer {config} && exec sleep 600; ${serve}`
+  const results = await run(hanging, 3, (all) =>
+    ['follower', 'observer'].map((route) => having(all, `number=one, route=${route}, origin=memory`)[0]!),
+  )
+  t.deepEqual(
+    results.map(({ outcome }) => outcome),
+    ['kept', 'broken'],
+  )
+})
 
 test.serial('--minutes continues with random programs, and then with triples', async (t) => {
   t.timeout(600_000)

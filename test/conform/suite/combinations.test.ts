@@ -20,7 +20,7 @@ import { skipped } from '../../../src/conform/suite/result.js'
 import { visitTarget } from '../../../src/conform/suite/visit-target.js'
 import { startServer } from '../../../src/server/io/embedded-server.js'
 import { sampleOf, seed } from '../../support/runs.js'
-import { passes, report } from '../report/runs.js'
+import { baseline, passes, report } from '../report/runs.js'
 
 const running = pairCases({ isEnsemble: false, isConfigurable: false })
 
@@ -131,6 +131,15 @@ test('the report gives the share of the pairs that ran, and names the values and
   t.deepEqual(notRun.slice(0, 3).sort(), ['number=many sessions', 'origin=log', 'origin=snapshot'])
   t.true(notRun.includes('operation=sync × pending=delete'))
   t.true(notRun.slice(3).every((pair) => pairsOf(lost.combination!).includes(pair)))
+})
+
+test('a skipped combination is worse than a baseline only if it ran there', (t) => {
+  const server = { suite: 'server' } as const
+  const flags = baseline(t, [passes('', { case: running[0]! })], server)
+  const codes = running
+    .slice(0, 2)
+    .map((each) => report([passes('TREE-49: other'), skipped(each, 'a reason')], flags, server).code)
+  t.deepEqual(codes, [1, 0])
 })
 
 test('only their own words select combinations, and so do the titles of the programs that they replace', (t) => {

@@ -1,6 +1,7 @@
 /** Runs combinations in groups that need the same configuration, and the same restart. */
-import { UnusableTarget } from '../../io/unusable-target.js'
+import { ExitedAtStart, UnusableTarget } from '../../io/unusable-target.js'
 import type { Case } from '../case.js'
+import { cannotStart } from '../outage-results.js'
 import { severalAtOnce } from '../played-cases.js'
 import type { Result } from '../result.js'
 import type { VisitOptions } from '../visit-options.js'
@@ -25,7 +26,8 @@ const origins: readonly Combination['origin'][] = ['memory', 'log', 'new leader'
 const maxBatchSize = 100
 
 /**
- * Uses an ensemble with an observer if one can be started, and otherwise the visit's target.
+ * Uses an ensemble with an observer if one can be started, and otherwise the visit's target. A server may refuse observers by exiting. If it
+ * keeps running without serving, the observer's cases fail.
  * @param rounds each takes all its restarts before the next one begins
  */
 export async function runCombinations(
@@ -34,13 +36,22 @@ export async function runCombinations(
   options: Options,
 ): Promise<void> {
   let hasBegun = false
+  let observerFailure: UnusableTarget | undefined
+  const isLost = ({ combination }: Case) =>
+    observerFailure !== undefined && combination!.route.role === 'observer'
   const runAll = async (on: Visit): Promise<void> => {
     hasBegun = true
     let deadline: number | undefined
     const isOver = () => options.signal?.aborted === true || performance.now() > deadline!
     for (const cases of rounds) {
       deadline ??= performance.now() + (options.milliseconds ?? Infinity)
-      await runRound(on, cases, options, isOver)
+      for (const each of cases.filter(isLost)) options.ended(cannotStart(each, observerFailure))
+      await runRound(
+        on,
+        cases.filter((each) => !isLost(each)),
+        options,
+        isOver,
+      )
       if (isOver()) return
     }
   }
@@ -48,6 +59,7 @@ export async function runCombinations(
     .withObserver?.((addresses, control) => visitTarget(addresses, { ...options, control }, runAll))
     .catch((error: unknown) => {
       if (hasBegun || !(error instanceof UnusableTarget)) throw error
+      if (!(error instanceof ExitedAtStart)) observerFailure = error
     })
   if (!hasBegun) await runAll(visit)
 }

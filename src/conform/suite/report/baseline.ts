@@ -127,7 +127,9 @@ function compareOutcomes(result: Result, earlier: readonly EarlierResult[]): Com
       played.some(
         (each) => each.isFirstFormat === true && (each.suite !== 'client' || each.outcome === 'broken'),
       )
-    const isLost = wasAlwaysPlayed && !isBySuite && why !== interrupted && !isGenerated(of.name)
+    // A combination's name says all that it does. Other generated cases differ from run to run.
+    const isSameCase = of.combination === undefined ? !isGenerated(of.name) : played[0]?.name === of.name
+    const isLost = wasAlwaysPlayed && !isBySuite && why !== interrupted && isSameCase
     return isLost ? worse(`played in the baseline, and skipped now: ${why!}`) : undefined
   }
   if (played.length === 0) return { standing: 'new', text: 'the baseline has not played this case' }

@@ -5,6 +5,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Client } from '../../../client/recording-client.js'
 import { statusOf } from '../../../base/io/four-letter-words.js'
+import { UnusableTarget } from '../../io/unusable-target.js'
 import { noAnswerOf } from '../ask-within.js'
 import { DeviationError } from '../judge/deviation.js'
 import type { SuiteRoot } from '../suite-root.js'
@@ -60,8 +61,8 @@ export class TargetServers {
   /** What each server has answered to `srvr` since the last crash or start. */
   private modes: Promise<readonly (string | undefined)[]> | undefined
   private reconfiguring: Promise<unknown> = Promise.resolve()
-  /** The lines of zoo.cfg with which the servers have failed to start. */
-  private readonly refused = new Set<string>()
+  /** Why the servers have not served with some lines of zoo.cfg. */
+  private readonly failedStarts = new Map<string, 'exited' | Error>()
 
   /** @param clients the suite's own, one for each server; from now on one for each that runs */
   constructor(
@@ -282,14 +283,18 @@ export class TargetServers {
     else if (lines.length > 0) this.configure(lines)
   }
 
-  /** As {@link runWith}, for concurrent cases. False if the servers don't start with these lines; they then run without. */
+  /** As {@link runWith}, for concurrent cases. False if a server exits with these lines, which is how it may refuse them. */
   tryRunWith(lines: readonly string[]): Promise<boolean> {
     const attempt = this.reconfiguring.then(async () => {
-      if (this.refused.has(lines.join())) return false
-      if (await succeeds(this.runWith(lines))) return true
-      await this.renew()
-      this.refused.add(lines.join())
-      return false
+      const key = lines.join()
+      if (!this.failedStarts.has(key))
+        await this.runWith(lines).catch(async (error: Error) => {
+          this.failedStarts.set(key, this.hasOneExited ? 'exited' : error)
+          await this.renew()
+        })
+      const failure = this.failedStarts.get(key)
+      if (failure instanceof Error) throw new UnusableTarget(`with ${lines.join(', ')}: ${failure.message}`)
+      return failure === undefined
     })
     this.reconfiguring = succeeds(attempt)
     return attempt
