@@ -130,8 +130,15 @@ export class SuiteRoot {
   /** A znode's Stat, read through the suite's own connection; undefined if it doesn't exist. */
   async statOf(path: string): Promise<Stat | undefined> {
     if (!this.offers('exists')) return undefined
-    const { result } = await this.ask({ op: 'exists', path, watch: false })
-    return result?.op === 'exists' ? result.stat : undefined
+    const read = async () => {
+      const { result } = await this.ask({ op: 'exists', path, watch: false })
+      return result?.op === 'exists' ? result.stat : undefined
+    }
+    const stat = await read()
+    if (stat !== undefined || this.clients.length === 1) return stat
+    // A lagging server lacks a new znode, which must not count as deleted.
+    await this.ask({ op: 'sync', path })
+    return read()
   }
 
   /** A znode and all below it. */
