@@ -1,5 +1,5 @@
 /**
- * The conformance suite as a library: what `zoospec conform` does, for an implementer's own tests.
+ * The conformance suite as a library: the cases of `zoospec conform` without its combinations, for an implementer's own tests.
  * @module
  */
 import type { Case } from './case.js'
