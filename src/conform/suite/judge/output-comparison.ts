@@ -90,6 +90,9 @@ export class OutputComparison {
     this.write(from, output)
     const head = expected.first(from.id)
     if (head?.output.type === 'closed' && isRefusalBehindClosing(output)) return
+    // SESSION-62: later writes may fire its watches until the connection is closed.
+    const isClosing = head?.output.type === 'closed' && head.rules.includes('SERVICE-57')
+    if (isClosing && output.type === 'notification' && isAfterClose(from, output.notification.zxid)) return
     const wrong = head && times.learn(head.output, output)
     if (wrong !== undefined)
       throw new DeviationError('SERVICE-22', 'wrong-times', wrong.why, [], 'the times in a Stat are wrong')
@@ -100,6 +103,10 @@ export class OutputComparison {
 /** SESSION-63: requests after a closeSession may be refused before the connection ends. */
 const isRefusalBehindClosing = (output: ServiceOutput): boolean =>
   output.type === 'reply' && output.reply.err === ErrorCode.SessionExpired
+
+/** WATCHER-92: a notification of 3.8 has no zxid. */
+const isAfterClose = ({ client }: CaseClient, zxid: bigint): boolean =>
+  zxid === -1n || client.heard('reply').some(({ op, reply }) => op === 'closeSession' && reply.zxid < zxid)
 
 function mayOvertake(output: ServiceOutput): boolean {
   if (output.type !== 'reply') return false
