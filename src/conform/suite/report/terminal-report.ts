@@ -47,6 +47,10 @@ export function formatSummary(report: Report, { paint, width }: Look): string {
   const unreached = new Set(causes.flatMap((cause) => cause.unreached))
   const skipped = of('skipped').filter((result) => !unreached.has(result))
   const lines = [...outageLines(report), ...excusedLines(causes, width), ...baselineLines(report)]
+  for (const each of report.pairs ?? []) {
+    const rest = each.notRun.length === 0 ? '' : `; not run (--json has all): ${each.notRun.join(', ')}`
+    lines.push(cutTo(formatShare(each) + rest, 2 * width))
+  }
   for (const why of new Set(skipped.map((result) => result.why!)))
     lines.push(`${numbered(skipped.filter((result) => result.why === why).length, 'case')} skipped: ${why}`)
   for (const { rule, text } of choicesOf(results)) lines.push(`${paint.rule(rule)} leaves a choice: ${text}`)
@@ -58,14 +62,11 @@ export function formatSummary(report: Report, { paint, width }: Look): string {
   if (unmatched.length > namesShown)
     lines.push(`${unmatched.length} waivers name no case of this run (--json has them)`)
   else for (const key of unmatched) lines.push(`the waiver for ${key} names no case of this run`)
-  for (const each of report.pairs ?? []) {
-    const rest = each.notRun.length === 0 ? '' : `; not run (--json has all): ${each.notRun.join(', ')}`
-    lines.push(cutTo(formatShare(each) + rest, 2 * width))
-  }
   if (notTested !== undefined) lines.push(...notTestedLines(notTested, width))
   lines.push(...formatVariant(variant))
   const counts = [
-    `${numbered(of('kept').length, 'case')} passed`,
+    // Programs read these numbers, so they have no separator of thousands.
+    `${numbered(of('kept').length, 'case').replaceAll(',', '')} passed`,
     `${of('broken').filter((result) => !unreached.has(result)).length} failed`,
     ...(unreached.size === 0 ? [] : [`${unreached.size} not reached`]),
     `${skipped.length} skipped`,
