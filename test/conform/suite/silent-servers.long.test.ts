@@ -46,7 +46,9 @@ for (const [declare, [what, [faults, cause]]] of rotate(test.serial, Object.entr
     const server = await startFaultyServer(faults)
     t.teardown(() => server.stop())
     const began = performance.now()
-    const { code, text } = await runConform(String(server.port))
+    // This server can run all combinations without a multi, which take minutes on any server.
+    const flags = faults.alter === mistakes.endlessMulti ? ['--except', 'combination'] : []
+    const { code, text } = await runConform(String(server.port), ...flags)
     t.is(code, 1)
     t.regex(text.split('\n')[0]!, cause)
     t.true(performance.now() - began < 120_000) // half of that, unless other tests run at the same time
