@@ -69,6 +69,7 @@ export function session(
   const coverage = new Coverage()
   const machine = coveredMachine(sessionMachine, variant, coverage)
   const isChanged = variant?.machines[sessionMachine.id] !== undefined
+  const lifted = survivalRules.filter((rule) => variant?.replaces?.includes(rule))
   const all = Array.from({ length: sessions }, (_, at) => at)
   const none = all.map(() => null)
 
@@ -160,7 +161,10 @@ export function session(
       if (taken === null && ignored(state, action) === null) throw new Error(`no rule allows: ${text()}`)
       const before = machineState(state, at)
       const differences = isChanged ? sessionDifferences(before, eventOf(action, now), taken, text) : []
-      return judged(state, action, taken ?? before, taken?.transition.actions ?? [], differences)
+      const rules =
+        lifted.length === 0 ? [] : (stepBySpec(before, eventOf(action, now))?.transition.rules ?? [])
+      const mayEnd = action.kind === 'close' || rules.some((rule) => lifted.includes(rule))
+      return judged(state, action, taken ?? before, taken?.transition.actions ?? [], differences, mayEnd)
     },
     invariants: statements.map(brokenOf),
     mayEnd: ({ machines, broken }) =>
@@ -197,6 +201,9 @@ export function session(
 /** What clients and the network do, whether a machine takes it or not. */
 const outside: readonly SessionAction['kind'][] = ['renew', 'touch', 'disconnect', 'close']
 
+/** They say that a session outlives a wrong password, and its connection. A variant that replaces one may end the session there. */
+const survivalRules = ['SESSION-41', 'SESSION-46']
+
 const timeOuts = [settings.minSessionTimeout, settings.maxSessionTimeout]
 
 /** Longer than any change waits. */
@@ -214,6 +221,7 @@ function judged(
   reached: PureState<SessionContext>,
   actions: readonly string[],
   differences: readonly Broken[],
+  mayEnd = false,
 ): SessionState {
   const after = stateAfter(state, action, reached, actions)
   const known = state.machines[action.session] ?? null
@@ -222,8 +230,8 @@ function judged(
   const text = () => formatAction(action)
   const broken = [...differences, ...violationsOf(sessionInvariants, text, ...seen)]
   if (known === null) return { ...after, broken }
-  // SESSION-83: only its client may end a session before the timeout.
-  const cause = action.kind === 'close' ? 'other' : 'expiry'
+  // SESSION-83: any other step has to wait for the timeout.
+  const cause = mayEnd ? 'other' : 'expiry'
   // SESSION-72: a new leader doesn't know that its predecessor had decided an end.
   const isEndLost = action.kind === 'new leader' && isOver(known)
   if (!isEndLost)

@@ -186,12 +186,14 @@ test('SESSION-33: a session ends only if an action has ordered it', async (t) =>
   t.is(await judge('session', { machines, replaces: ['SESSION-60', 'SESSION-33'] }), 'SESSION-31')
 })
 
-test('SESSION-83: no event but CLOSE may end a session early', async (t) => {
+test('SESSION-83: only CLOSE may end a session early, or an event whose rule of survival is replaced', async (t) => {
   const machines = sessionWith('attached', {
     DISCONNECT: { target: 'closing', actions: ['detach', 'orderCloseSession'] },
   })
-  t.is(await judge('session', { machines, replaces: ['SESSION-46'] }), 'SESSION-83')
-  t.is(await judge('session', { machines, replaces: ['SESSION-46', 'SESSION-83'] }), 'holds')
+  t.is(await judge('session', { machines, replaces: ['SESSION-41'] }), 'SESSION-83')
+  t.is(await judge('session', { machines, replaces: ['SESSION-46'] }), 'holds')
+  const onTouch = sessionWith('attached', { TOUCH: { target: 'closing', actions: ['orderCloseSession'] } })
+  t.is(await judge('session', { machines: onTouch, replaces: ['SESSION-25', 'SESSION-46'] }), 'SESSION-83')
 })
 
 test('the effects of a session are checked within a replaced rule', async (t) => {

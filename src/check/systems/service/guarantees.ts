@@ -55,7 +55,9 @@ const stepGuarantees: readonly Invariant<Taken>[] = [
       if (event.type !== 'request' || event.request.op === 'auth' || event.request.op === 'sasl') return null
       const id = after.connections.get(event.connection)?.session
       const session = id === undefined ? undefined : after.sessions.get(id)
-      return session === undefined || session.heard >= event.now ? null : `session ${id} was not heard`
+      // SESSION-32: nothing touches a session whose end is decided.
+      if (session === undefined || session.givenUp) return null
+      return session.heard >= event.now ? null : `session ${id} was not heard`
     },
   },
   {

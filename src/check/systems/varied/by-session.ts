@@ -92,8 +92,14 @@ const renewing =
   (bySpec: typeof sessions.renewSession, rule: string) =>
   (service: Service, event: On<'connect'>, using: Using): Service => {
     const session = namedSession(service, event)
-    if (session === undefined) return bySpec(service, event, using.submodels)
-    return send(begin(service, event, rule), session, renewal(session, event), using, { handshake: event })
+    if (session !== undefined)
+      return send(begin(service, event, rule), session, renewal(session, event), using, { handshake: event })
+    const after = bySpec(service, event, using.submodels)
+    // SESSION-44: the service's own refusal has closed the session's connection too.
+    const { sessionId } = event.request
+    const connection = globalSession(service, sessionId)?.connection ?? null
+    if (connection === null) return after
+    return send(after, { ...after.sessions.get(sessionId)!, connection }, { type: 'DISCONNECT' }, using)
   }
 
 /** Sends DISCONNECT after an action that has ended a session's connection. */
