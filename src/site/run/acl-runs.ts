@@ -9,7 +9,7 @@ import {
   permissionMachine,
 } from '../../../spec/acl/permission-machine.js'
 import { type Acl, type Id, Perms } from '../../../spec/vocabulary/index.js'
-import { type Offer, type Runnable, type RunState, situation } from './runnable.js'
+import { goal, type Offer, type Runnable, type RunState, situation } from './runnable.js'
 
 const utf8 = (text: string) => new TextEncoder().encode(text)
 const user = (login: string): Id => ({ scheme: 'digest', id: digestOf(utf8(login)) })
@@ -80,6 +80,19 @@ export const permissionRun: Runnable<readonly Acl[]> = {
   machines: [permissionMachine],
   subsystem: 'acl',
   hint: 'Send setData as Bob, and follow its way to NoAuth. Then try another request, or another situation.',
+  goals: [
+    goal('Be permitted by an entry', { guard: 'someEntryPermits' }),
+    goal('Get NoAuth', { target: 'NoAuth' }),
+    { ...goal('Pass as the super user', { guard: 'clientIsSuper' }), situation: 'super' },
+  ],
+  choices: [
+    'getData /app/config',
+    'setData /app/config',
+    'create /app/new',
+    'delete /app/config',
+    'getACL /app/config',
+    'setACL /app/config',
+  ],
   situations: clientsOf(permissionMachine),
   conditions: {
     ...checks,
@@ -126,6 +139,8 @@ export const identitiesRun: Runnable = {
   machines: [identitiesMachine],
   subsystem: 'acl',
   hint: 'Authenticate with a wrong password. Is that an error?',
+  goals: [],
+  choices: [],
   situations: {
     usual: situation('A new connection', identitiesMachine, { identities: [address], settings }, null),
   },
@@ -157,6 +172,8 @@ export const aclRun: Runnable<readonly Acl[]> = {
   machines: [aclMachine],
   subsystem: 'acl',
   hint: 'Each question is decided in one step. Go back to ask the next one.',
+  goals: [],
+  choices: [],
   situations: clientsOf(aclMachine),
   conditions: {
     ...checks,

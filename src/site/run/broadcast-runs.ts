@@ -6,10 +6,11 @@ import { leaderMachine } from '../../../spec/broadcast/leader-machine.js'
 import { learnerHandlerMachine } from '../../../spec/broadcast/learner-handler-machine.js'
 import { counterOf, epochOf, type Zxid } from '../../../spec/broadcast/zxid.js'
 import { type Arriving, broadcastSituations, type Queues, withoutEffects } from './broadcast-situations.js'
-import { type Offer, type Runnable, type RunState, situation, withOtherEvents } from './runnable.js'
+import { goal, type Offer, type Runnable, type RunState, situation, withOtherEvents } from './runnable.js'
 
 /** The indexes of the machines. A server's id is one more. */
 const [leader, follower] = [0, 1]
+const roles = ['leader', 'follower']
 const otherThan = (at: number): number => 1 - at
 
 const formatZxid = (zxid: Zxid): string => `(${epochOf(zxid)},\u00a0${counterOf(zxid)})`
@@ -35,16 +36,38 @@ function arrivalAt(to: number, { snapshots, world }: RunState<Queues>): readonly
       event: { ...packet, from: otherThan(to) + 1 },
       text: `it receives ${formatPacket(packet)}`,
       world: world.with(to, rest),
+      choice: `${roles[to]}: it receives a packet`,
       isPacket: true,
       obstacle: isEarly && 'The follower alone is no quorum. Let the leader write to its own disk first.',
     },
   ]
 }
 
+const hasEnded = ({ snapshots }: RunState): boolean => snapshots.some(({ status }) => status === 'done')
+
 export const pairRun: Runnable<Queues> = {
   machines: [leaderMachine, followerMachine],
   subsystem: 'broadcast',
   hint: 'Follow the thick arrows down to a committed write. The third server is silent, so these two are the quorum. A zxid is (epoch, counter).',
+  goals: [
+    { ...goal('Commit a write', { source: 'broadcast', event: 'COMMIT' }), isOutOfReach: hasEnded },
+    {
+      ...goal('Catch up a follower', { event: 'UPTODATE', target: 'broadcast' }),
+      situation: 'diff',
+      isOutOfReach: (state) => hasEnded(state) || state.snapshots[follower]!.matches('broadcast'),
+    },
+  ],
+  choices: [
+    'leader: a client writes',
+    'leader: it writes to its disk',
+    'follower: it receives a packet',
+    'follower: it writes to its disk',
+    'leader: it receives a packet',
+    'leader: it begins the next phase',
+    'follower: it connects',
+    'follower: the connection breaks',
+    'leader: it hears from no quorum',
+  ],
   situations: broadcastSituations,
   conditions: {
     isQuorumAlone: 'the leader is the only voter',
@@ -73,27 +96,33 @@ export const pairRun: Runnable<Queues> = {
   },
   offers(state) {
     const { ensemble } = state.snapshots[leader]!.context as LeaderContext
-    const both = (type: string) => [leader, follower].map((to) => ({ to, event: { type } }))
+    const both = (type: string, choice: string) =>
+      roles.map((role, to) => ({ to, event: { type }, choice: `${role}: ${choice}` }))
     // No machine reads a write's content.
     const request = 0
     return [
-      { event: { type: 'LEAD' } },
-      { to: follower, event: { type: 'FOLLOW' } },
-      { event: { type: 'SYNCHRONIZED', to: 2, fuzzy: [] } },
-      ...both('WRITE'),
-      ...both('LOG'),
+      { event: { type: 'LEAD' }, choice: 'leader: it begins the next phase' },
+      { to: follower, event: { type: 'FOLLOW' }, choice: 'follower: it connects' },
+      { event: { type: 'SYNCHRONIZED', to: 2, fuzzy: [] }, choice: 'leader: it begins the next phase' },
+      ...both('WRITE', 'it writes to its disk'),
+      ...both('LOG', 'it writes to its disk'),
       ...arrivalAt(leader, state),
       ...arrivalAt(follower, state),
       { to: follower, event: { type: 'CLIENT', request } },
-      { event: { type: 'CLIENT', request }, text: 'one of its own clients writes' },
+      { event: { type: 'CLIENT', request }, text: 'a client writes', choice: 'leader: a client writes' },
       {
         event: { type: 'RECONFIG', request, members: { participants: [1], observers: [2, 3] } },
         text: 'a reconfig makes the others observers',
         obstacle: ensemble.observers.length > 0 && 'The follower is an observer already.',
       },
-      { to: follower, event: { type: 'CLOSED', from: 1 }, world: [[{ type: 'CLOSED' }], []] },
-      ...both('GIVE_UP'),
-      ...both('DISK_ERROR'),
+      {
+        to: follower,
+        event: { type: 'CLOSED', from: 1 },
+        choice: 'follower: the connection breaks',
+        world: [[{ type: 'CLOSED' }], []],
+      },
+      ...both('GIVE_UP', 'it hears from no quorum'),
+      ...both('DISK_ERROR', 'its disk fails'),
     ]
   },
   route: ({ snapshots, world }) => ({
@@ -123,6 +152,8 @@ export const learnerHandlerRun: Runnable = {
   machines: [learnerHandlerMachine],
   subsystem: 'broadcast',
   hint: 'Take one follower from its first packet until it serves clients.',
+  goals: [],
+  choices: [],
   situations: { usual: situation('A follower has connected', learnerHandlerMachine, undefined, null) },
   conditions: {},
   offers: () => withOtherEvents(learnerHandlerMachine, []),

@@ -81,8 +81,8 @@ const laterLeader = store(1, diskWith(2, 2))
 const alone = { participants: [1], observers: [2] }
 
 export const broadcastSituations = {
-  diff: meeting('The follower lacks a write (DIFF)', leader, store(2, diskWith(1))),
   serving: serving('Both serve, and are ready for a write'),
+  diff: meeting('The follower lacks a write (DIFF)', leader, store(2, diskWith(1))),
   equal: meeting('Both have the same writes', leader, store(2, diskWith(2))),
   trunc: meeting('The follower has a write too many (TRUNC)', laterLeader, store(2, diskWith(3))),
   snap: meeting('The follower is empty (SNAP)', leader, store(2, emptyDisk)),

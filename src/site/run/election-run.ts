@@ -8,7 +8,7 @@ import type {
 } from '../../../spec/election/election-types.js'
 import { nobody, serverOf } from '../../../spec/election/vote.js'
 import { majority } from '../../../spec/quorum/quorum.js'
-import { type Offer, type Runnable, situation, withOtherEvents } from './runnable.js'
+import { goal, type Offer, type Runnable, situation, withOtherEvents } from './runnable.js'
 
 const ensemble = { quorums: [majority([1, 2, 3])], observers: [4] }
 const lastZxids = [5, 3, 8, 5]
@@ -21,6 +21,19 @@ export const electionRun: Runnable = {
   machines: [electionMachine],
   subsystem: 'election',
   hint: 'Start the server, and send it the votes of the others. Two equal votes of three are a quorum.',
+  goals: [
+    goal('Become the leader', { target: 'leading' }),
+    goal('Follow a better server', { target: 'following' }),
+    goal('Join a running leader', { guard: 'isDecidedInRound' }),
+  ],
+  choices: [
+    'it starts',
+    'server 2 votes for server 1',
+    'server 3 votes for itself',
+    'no better vote has come',
+    'server 3 says that it leads',
+    'it crashes',
+  ],
   situations: {
     voter: situation('Server 1, one of three voters', electionMachine, serverOf(1, ensemble), null),
     observer: situation('Server 4, an observer', electionMachine, serverOf(4, ensemble), null),
@@ -56,6 +69,7 @@ export const electionRun: Runnable = {
         round: round + ahead,
       },
       text: `server ${from} ${text}`,
+      choice: `server ${from} ${text.split(', with')[0]}`,
       obstacle: round + ahead < 1 && 'There has been no earlier round.',
     })
     const obstacle = snapshot!.matches('stopped') && 'The server is not running.'
@@ -74,7 +88,8 @@ export const electionRun: Runnable = {
           ...hears(4, 'looking', 3, 'is an observer, and votes for server 3'),
           obstacle: !server.isVoter && 'There is no other observer.',
         },
-        { event: { type: 'NAMED', leader: 3 }, obstacle },
+        { event: { type: 'NAMED', leader: 3 }, obstacle, isDetour: true },
+        { event: { type: 'START', history: historyOf(server.sid) }, text: 'it starts' },
         { event: { type: 'CRASH' }, obstacle },
       ],
       { history: historyOf(server.sid) },

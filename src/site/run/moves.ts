@@ -6,24 +6,11 @@ import {
   type AnyTransitionDefinition,
   createActor,
 } from 'xstate'
-import { allTransitions, chartOf, type ChartTransition } from '../../diagram/chart.js'
+import { allTransitions, chartOf } from '../../diagram/chart.js'
 import { stateId, transitionId } from '../../diagram/poster/poster-marks.js'
-import type { Offer, Runnable, RunState, Situation } from './runnable.js'
+import type { Arrow, Move, Runnable, RunState, Situation } from './runnable.js'
 
-/** A transition, with its mark on the poster. */
-export interface Arrow extends ChartTransition {
-  readonly id: string
-}
-
-export interface Move {
-  /** Its name in an address: `RENEW-2`. */
-  readonly name: string
-  readonly text: string
-  readonly offer: Offer
-  /** Those of the event, then those that follow at once. */
-  readonly taken: readonly Arrow[]
-  readonly after: RunState
-}
+export type { Arrow, Move } from './runnable.js'
 
 const knownArrows = new Map<AnyStateMachine, readonly Arrow[]>()
 

@@ -1,5 +1,6 @@
 /** What a poster needs to run, besides its machine: situations to start in, events with values, and words. */
 import { type AnyEventObject, type AnyMachineSnapshot, type AnyStateMachine, initialTransition } from 'xstate'
+import type { ChartTransition } from '../../diagram/chart.js'
 
 /** The state of each machine, and of the world around them: a clock, or packets under way. */
 export interface RunState<World = unknown> {
@@ -19,6 +20,10 @@ export interface Offer<World = unknown, Event = AnyEventObject> {
   readonly event: Event
   /** By default the phrase of its transition. An event without any words is not offered. */
   readonly text?: string
+  /** The main choice that it belongs to; by default its text. */
+  readonly choice?: string
+  /** The labels of the arrows that follow its own don't suggest it, so a click on those doesn't offer it. */
+  readonly isDetour?: boolean
   /** The index of the machine that gets it; by default the first. */
   readonly to?: number
   /** The world afterwards, if it changes. */
@@ -31,6 +36,30 @@ export interface Offer<World = unknown, Event = AnyEventObject> {
   readonly isPacket?: boolean
 }
 
+/** A transition, with its mark on the poster. */
+export interface Arrow extends ChartTransition {
+  readonly id: string
+}
+
+export interface Move {
+  /** Its name in an address: `RENEW-2`. */
+  readonly name: string
+  readonly text: string
+  readonly offer: Offer
+  /** Those of the event, then those that follow at once. */
+  readonly taken: readonly Arrow[]
+  readonly after: RunState
+}
+
+export interface Goal {
+  readonly text: string
+  /** A situation from which it can be reached; by default the first. */
+  readonly situation?: string
+  isReachedBy(move: Move): boolean
+  /** Spares the search the states from which no path leads to the goal. */
+  isOutOfReach?(state: RunState): boolean
+}
+
 export interface Runnable<World = unknown> {
   readonly machines: readonly AnyStateMachine[]
   /** The page of its rules. */
@@ -39,6 +68,9 @@ export interface Runnable<World = unknown> {
   readonly hint: string
   /** By their names in addresses. The first is the default. */
   readonly situations: Readonly<Record<string, Situation<World>>>
+  readonly goals: readonly Goal[]
+  /** The main choices: the normal path first, then the failures that matter. Each takes the first possible one of its offers. */
+  readonly choices: readonly string[]
   /** For each guard, a statement that is true when the guard holds. */
   readonly conditions: Readonly<Record<string, string>>
   /** Addresses number the offers of each event, so add new ones last. */
@@ -64,6 +96,18 @@ export const situation = <World>(
 ): Situation<World> => ({
   text,
   start: () => ({ snapshots: [firstSnapshot(machine, input)], world }),
+})
+
+/** The goal of taking a transition with these properties. */
+export const goal = (
+  text: string,
+  wanted: Partial<Pick<Arrow, 'source' | 'target' | 'event' | 'guard'>>,
+): Goal => ({
+  text,
+  isReachedBy: ({ taken }) =>
+    taken.some((arrow) =>
+      Object.entries(wanted).every(([key, value]) => arrow[key as keyof Arrow] === value),
+    ),
 })
 
 /** Some offers, and one for each other event of the machine. @param fields the values of those other events */

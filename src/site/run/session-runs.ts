@@ -9,7 +9,7 @@ import {
   sessionMachine,
 } from '../../../spec/session/session-machine.js'
 import { defaultBounds } from '../../../spec/session/timeouts.js'
-import { type Runnable, situation, withOtherEvents } from './runnable.js'
+import { goal, type Runnable, situation, withOtherEvents } from './runnable.js'
 
 const settings = { tickTime: 2000, ...defaultBounds(2000) }
 const seconds = (milliseconds: number): string => `${milliseconds / 1000} s`
@@ -24,6 +24,20 @@ export const sessionRun: Runnable<number> = {
   machines: [sessionMachine],
   subsystem: 'session',
   hint: 'Create the session, break its connection, and let it expire. Then try to reconnect.',
+  goals: [
+    goal('Survive a broken connection', { source: 'detached', target: 'attached' }),
+    goal('Let the session expire', { event: 'CHECK_EXPIRY' }),
+    goal('Close the session', { target: 'ended' }),
+  ],
+  choices: [
+    'createSession is committed',
+    'the client sends a request or a ping',
+    'the client closes the session',
+    'closeSession is committed',
+    'the connection breaks',
+    'the client reconnects',
+    'the timeout passes in silence',
+  ],
   situations: { usual: asking(10_000), short: asking(1000), long: asking(60_000) },
   conditions: {
     hasConnection: 'the client’s connection is still open',
@@ -37,6 +51,7 @@ export const sessionRun: Runnable<number> = {
     const offers = withOtherEvents<number, SessionEvents>(
       sessionMachine,
       [
+        { event: { type: 'CREATED' }, text: 'createSession is committed' },
         { event: { type: 'TOUCH', now }, text: 'the client sends a request or a ping', obstacle },
         {
           event: { type: 'DISCONNECT' },
@@ -47,12 +62,13 @@ export const sessionRun: Runnable<number> = {
         },
         {
           event: { ...renew, passwd: passwordOf(id) },
-          text: 'the client reconnects with its id and password',
+          text: 'the client reconnects',
         },
         { event: { ...renew, passwd: new Uint8Array(16) }, text: 'a client connects with a wrong password' },
         {
           event: { type: 'CHECK_EXPIRY', now: expiresAt },
           text: `${seconds(expiresAt - now)} pass in silence: the session expires`,
+          choice: 'the timeout passes in silence',
           world: expiresAt,
         },
       ],
@@ -84,6 +100,8 @@ export const keeperStateRun: Runnable = {
   machines: [keeperStateMachine],
   subsystem: 'session',
   hint: 'Connect, and lose the connection. When does the client learn that its session has expired?',
+  goals: [],
+  choices: [],
   situations: { usual: situation('A new client', keeperStateMachine, undefined, null) },
   conditions: { isOnlyForReads: 'the server has no quorum' },
   offers: () =>
@@ -97,6 +115,8 @@ export const localSessionRun: Runnable = {
   machines: [localSessionMachine],
   subsystem: 'session',
   hint: 'Create an ephemeral znode, in each of the two situations.',
+  goals: [],
+  choices: [],
   situations: {
     upgrading: situation('Upgrading is enabled', localSessionMachine, { mayBecomeGlobal: true }, null),
     fixed: situation('Upgrading is disabled', localSessionMachine, { mayBecomeGlobal: false }, null),

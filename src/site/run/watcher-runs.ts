@@ -9,7 +9,7 @@ import {
 } from '../../../spec/watcher/watch-life-machine.js'
 import { watcherMachine } from '../../../spec/watcher/watcher-machine.js'
 import { watchesMachine } from '../../../spec/watcher/watches-machine.js'
-import { type Offer, type Runnable, situation, withOtherEvents } from './runnable.js'
+import { goal, type Offer, type Runnable, situation, withOtherEvents } from './runnable.js'
 
 /** The client has seen the zxid 1. */
 const relativeZxid = 1n
@@ -94,6 +94,15 @@ export const watchLifeRun: Runnable<boolean> = {
   machines: [watchLifeMachine],
   subsystem: 'watcher',
   hint: 'Set a watch, and fire it. Then go back and lose it: break the connection, and let the session expire.',
+  goals: [goal('Fire a watch', { target: 'usedUp' }), goal('Lose a watch', { target: 'lost' })],
+  choices: [
+    'getData /app with a watch',
+    'setData /app',
+    'delete /app',
+    'the connection breaks',
+    'the client reconnects; meanwhile nothing has changed',
+    'the session has expired',
+  ],
   situations: { usual: situation('A client without watches', watchLifeMachine, undefined, true) },
   conditions: {
     ...modeConditions,
@@ -162,6 +171,8 @@ const tablesRun = (machine: AnyStateMachine): Runnable => ({
   machines: [machine],
   subsystem: 'watcher',
   hint: 'Call addWatch and then getData, and change the data. Which watch is left?',
+  goals: [],
+  choices: [],
   situations: { usual: situation('A connection without watches', machine, undefined, null) },
   conditions: {
     ...modeConditions,

@@ -1,0 +1,45 @@
+/** The moves of a running poster as the reader chooses them: by a button, or by a click on an arrow. */
+import { titleOf } from './describe-step.js'
+import type { Move } from './moves.js'
+import type { Runnable } from './runnable.js'
+
+/** A button that keeps its place in every state. */
+export interface Choice {
+  readonly key: string
+  readonly text: string
+  /** Absent while it is not possible. */
+  readonly move: Move | undefined
+}
+
+export interface Choices {
+  readonly main: readonly Choice[]
+  /** The other possible moves. */
+  readonly others: readonly Move[]
+}
+
+export interface Click {
+  readonly moves: readonly Move[]
+  /** The only move, if the arrow's label names its event. Otherwise the reader has to see and choose the event. */
+  readonly direct: Move | undefined
+}
+
+export function choicesAmong(runnable: Runnable, moves: readonly Move[]): Choices {
+  const main = runnable.choices.map((key) => {
+    const move = moves.find(({ offer, text }) => (offer.choice ?? text) === key)
+    return { key, text: move === undefined ? key : titleOf(runnable, move), move }
+  })
+  return { main, others: moves.filter((each) => !main.some(({ move }) => move === each)) }
+}
+
+/** The arrows that offer a move. */
+export const arrowsOffering = ({ offer, taken }: Move): Move['taken'] =>
+  offer.isDetour === true ? taken.slice(0, 1) : taken
+
+/** @param ids the transitions of a phrase or an arrow */
+export function clickOn(possible: readonly Move[], ids: readonly string[]): Click {
+  const moves = possible.filter((move) => arrowsOffering(move).some(({ id }) => ids.includes(id)))
+  const isDirect =
+    moves.length === 1 &&
+    moves[0]!.taken.some(({ id, event }) => ids.includes(id) && event === moves[0]!.offer.event.type)
+  return { moves, direct: isDirect ? moves[0] : undefined }
+}
