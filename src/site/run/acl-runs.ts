@@ -45,9 +45,9 @@ export const formatAcl = (acl: readonly Acl[]): string =>
     )
     .join('; ') || 'no entries'
 
-const whoAsks = ({ snapshots: [snapshot] }: RunState) => ({
-  'The client is': (snapshot!.context as AclContext).identities.map(formatId).join(', '),
-})
+const identitiesIn = ({ snapshots: [snapshot] }: RunState) => (snapshot!.context as AclContext).identities
+
+const whoAsks = (state: RunState) => ({ 'The client is': identitiesIn(state).map(formatId).join(', ') })
 
 /** The world is the znode's ACL. */
 function clientsOf(machine: AnyStateMachine) {
@@ -110,6 +110,8 @@ export const permissionRun: Runnable<readonly Acl[]> = {
       event: { type: 'REQUEST', op, znode, parent } satisfies PermissionEvent,
       text: `${op} /app/${op === 'create' ? 'new' : 'config'}`,
     })),
+  // In a row of checks, the last one decides.
+  explain: ({ taken }) => ({ rule: taken.at(-1)!.rules[0] }),
   variables(state) {
     const { perms } = state.snapshots[0]!.context as PermissionContext
     return {
@@ -122,25 +124,35 @@ export const permissionRun: Runnable<readonly Acl[]> = {
 }
 
 const proofs = [
-  ['digest', 'alice:secret', 'auth as alice, with her password'],
-  ['digest', 'alice:wrong', 'auth as alice, with a wrong password'],
-  ['digest', 'super:secret', 'auth as super, with the configured password'],
-  ['ip', '', 'auth with the scheme ip'],
-  ['x509', '', 'auth with the scheme x509'],
-  ['ensemble', 'east', 'auth with the name of this ensemble'],
-  ['ensemble', 'west', 'auth with the name of another ensemble'],
-  ['magic', '', 'auth with an unknown scheme'],
+  ['digest', 'alice:secret', 'auth as alice, with her password', 'ACL-30'],
+  ['digest', 'alice:wrong', 'auth as alice, with a wrong password', 'ACL-30'],
+  ['digest', 'super:secret', 'auth as super, with the configured password', 'ACL-31'],
+  ['ip', '', 'auth with the scheme ip', 'ACL-32'],
+  ['x509', '', 'auth with the scheme x509', 'TLS-33'],
+  ['ensemble', 'east', 'auth with the name of this ensemble', 'ACL-34'],
+  ['ensemble', 'west', 'auth with the name of another ensemble', 'ACL-35'],
+  ['magic', '', 'auth with an unknown scheme', 'ACL-33'],
 ] as const
 
 const proving = <Type extends string>(type: Type) =>
-  proofs.map(([scheme, auth, text]) => ({ event: { type, scheme, auth: utf8(auth) }, text }))
+  proofs.map(([scheme, auth, text, rule]) => ({ event: { type, scheme, auth: utf8(auth) }, text, rule }))
 
 export const identitiesRun: Runnable = {
   machines: [identitiesMachine],
   subsystem: 'acl',
   hint: 'Authenticate with a wrong password. Is that an error?',
-  goals: [],
-  choices: [],
+  goals: [
+    goal('Prove a user', { target: 'proved' }),
+    goal('Become the super user', { target: 'superUser' }),
+    goal('Get AuthFailed', { target: 'AuthFailed' }),
+  ],
+  choices: [
+    'auth as alice, with her password',
+    'SASL proves bob',
+    'auth as super, with the configured password',
+    'auth as alice, with a wrong password',
+    'auth with an unknown scheme',
+  ],
   situations: {
     usual: situation('A new connection', identitiesMachine, { identities: [address], settings }, null),
   },
@@ -153,9 +165,21 @@ export const identitiesRun: Runnable = {
   },
   offers: (): readonly Offer<null, IdentitiesEvent>[] => [
     ...proving('AUTH'),
-    { event: { type: 'PROVED', identities: [{ scheme: 'sasl', id: 'bob' }] }, text: 'SASL proves bob' },
-    { event: { type: 'PROVED', identities: [superUser] }, text: 'SASL proves a super user' },
+    {
+      event: { type: 'PROVED', identities: [{ scheme: 'sasl', id: 'bob' }] },
+      text: 'SASL proves bob',
+      rule: 'AUTHENTICATION-23',
+    },
+    {
+      event: { type: 'PROVED', identities: [{ scheme: 'sasl', id: 'admin' }, superUser] },
+      text: 'SASL proves admin, a super user',
+      rule: 'AUTHENTICATION-23',
+    },
   ],
+  explain: ({ taken: [arrow], before, after }) =>
+    arrow!.actions.includes('add') && identitiesIn(after).length === identitiesIn(before).length
+      ? { outcome: 'It succeeds, and adds no identity.' }
+      : {},
   variables: whoAsks,
 }
 
@@ -172,8 +196,19 @@ export const aclRun: Runnable<readonly Acl[]> = {
   machines: [aclMachine],
   subsystem: 'acl',
   hint: 'Each question is decided in one step. Go back to ask the next one.',
-  goals: [],
-  choices: [],
+  goals: [
+    goal('Be permitted', { target: 'permitted' }),
+    goal('Get NoAuth', { event: 'JUDGE', target: 'refused' }),
+    goal('Get InvalidACL', { target: 'invalid' }),
+  ],
+  choices: [
+    'a request needs READ',
+    'a request needs WRITE',
+    'auth as alice, with her password',
+    'a new ACL for world:anyone',
+    'auth with an unknown scheme',
+    'a new ACL without entries',
+  ],
   situations: clientsOf(aclMachine),
   conditions: {
     ...checks,
@@ -198,6 +233,7 @@ export const aclRun: Runnable<readonly Acl[]> = {
     ...givenIds.map((id) => ({
       event: { type: 'GIVE', acl: [{ perms: Perms.ALL, id }] } as const,
       text: `a new ACL for ${formatId(id)}`,
+      rule: { world: 'ACL-41', auth: 'ACL-44' }[id.scheme],
     })),
   ],
   variables: (state) => ({ ...whoAsks(state), 'The znode’s ACL': formatAcl(state.world) }),

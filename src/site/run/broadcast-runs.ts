@@ -3,33 +3,26 @@ import type { Effects, Store, Txn } from '../../../spec/broadcast/broadcast-type
 import { followerMachine } from '../../../spec/broadcast/follower-machine.js'
 import type { LeaderContext } from '../../../spec/broadcast/leader-context.js'
 import { leaderMachine } from '../../../spec/broadcast/leader-machine.js'
-import { learnerHandlerMachine } from '../../../spec/broadcast/learner-handler-machine.js'
-import { counterOf, epochOf, type Zxid } from '../../../spec/broadcast/zxid.js'
+import {
+  type LearnerHandlerEvent,
+  learnerHandlerMachine,
+} from '../../../spec/broadcast/learner-handler-machine.js'
+import { formatZxid } from '../../../spec/broadcast/zxid.js'
 import { type Arriving, broadcastSituations, type Queues, withoutEffects } from './broadcast-situations.js'
-import { goal, type Offer, type Runnable, type RunState, situation, withOtherEvents } from './runnable.js'
+import { explainBroadcast, formatPacket } from './explain-broadcast.js'
+import { goal, type Offer, type Runnable, type RunState, situation } from './runnable.js'
 
 /** The indexes of the machines. A server's id is one more. */
 const [leader, follower] = [0, 1]
 const roles = ['leader', 'follower']
 const otherThan = (at: number): number => 1 - at
 
-const formatZxid = (zxid: Zxid): string => `(${epochOf(zxid)},\u00a0${counterOf(zxid)})`
 const formatTxns = (txns: readonly Txn[]): string =>
   txns.map(({ zxid }) => formatZxid(zxid)).join(' ') || 'nothing'
 
-function formatPacket(packet: Arriving): string {
-  if (packet.type === 'CLOSED') return 'the end of the connection'
-  if ('epoch' in packet) return `${packet.type} epoch ${packet.epoch}`
-  if ('txn' in packet) return `${packet.type} ${formatZxid(packet.txn.zxid)}`
-  return 'zxid' in packet ? `${packet.type} ${formatZxid(packet.zxid)}` : packet.type
-}
-
-function arrivalAt(to: number, { snapshots, world }: RunState<Queues>): readonly Offer<Queues>[] {
+function arrivalAt(to: number, { world }: RunState<Queues>): readonly Offer<Queues>[] {
   const [packet, ...rest] = world[to]!
   if (packet === undefined) return []
-  // The poster's phrase for an ACK is true only of the one that completes the quorum.
-  const isEarly =
-    packet.type === 'ACK' && (snapshots[to]!.context as Store).toLog.some(({ zxid }) => zxid === packet.zxid)
   return [
     {
       to,
@@ -38,7 +31,6 @@ function arrivalAt(to: number, { snapshots, world }: RunState<Queues>): readonly
       world: world.with(to, rest),
       choice: `${roles[to]}: it receives a packet`,
       isPacket: true,
-      obstacle: isEarly && 'The follower alone is no quorum. Let the leader write to its own disk first.',
     },
   ]
 }
@@ -48,13 +40,24 @@ const hasEnded = ({ snapshots }: RunState): boolean => snapshots.some(({ status 
 export const pairRun: Runnable<Queues> = {
   machines: [leaderMachine, followerMachine],
   subsystem: 'broadcast',
-  hint: 'Follow the thick arrows down to a committed write. The third server is silent, so these two are the quorum. A zxid is (epoch, counter).',
+  hint: 'The third server is silent, so these two are the quorum. The zxid 0x200000001 is write 1 of epoch 2.',
   goals: [
-    { ...goal('Commit a write', { source: 'broadcast', event: 'COMMIT' }), isOutOfReach: hasEnded },
+    {
+      ...goal('Commit a write on both servers', { source: 'broadcast', event: 'COMMIT' }),
+      isOutOfReach: hasEnded,
+    },
     {
       ...goal('Catch up a follower', { event: 'UPTODATE', target: 'broadcast' }),
       situation: 'diff',
       isOutOfReach: (state) => hasEnded(state) || state.snapshots[follower]!.matches('broadcast'),
+    },
+    {
+      text: 'Lose the leader before a commit',
+      isOutOfReach: ({ snapshots }) => snapshots[leader]!.status === 'done',
+      isReachedBy: ({ offer: { to = leader }, before, after }) =>
+        to === leader &&
+        after.snapshots[leader]!.status === 'done' &&
+        (before.snapshots[leader]!.context as LeaderContext).outstanding.length > 0,
     },
   ],
   choices: [
@@ -63,7 +66,7 @@ export const pairRun: Runnable<Queues> = {
     'follower: it receives a packet',
     'follower: it writes to its disk',
     'leader: it receives a packet',
-    'leader: it begins the next phase',
+    'leader: it starts, or sends missing writes',
     'follower: it connects',
     'follower: the connection breaks',
     'leader: it hears from no quorum',
@@ -101,9 +104,18 @@ export const pairRun: Runnable<Queues> = {
     // No machine reads a write's content.
     const request = 0
     return [
-      { event: { type: 'LEAD' }, choice: 'leader: it begins the next phase' },
-      { to: follower, event: { type: 'FOLLOW' }, choice: 'follower: it connects' },
-      { event: { type: 'SYNCHRONIZED', to: 2, fuzzy: [] }, choice: 'leader: it begins the next phase' },
+      { event: { type: 'LEAD' }, choice: 'leader: it starts, or sends missing writes' },
+      {
+        to: follower,
+        event: { type: 'FOLLOW' },
+        choice: 'follower: it connects',
+        obstacle: hasEnded(state) && 'The leader has left its role.',
+      },
+      {
+        event: { type: 'SYNCHRONIZED', to: 2, fuzzy: [] },
+        text: 'it sends what the follower lacks',
+        choice: 'leader: it starts, or sends missing writes',
+      },
       ...both('WRITE', 'it writes to its disk'),
       ...both('LOG', 'it writes to its disk'),
       ...arrivalAt(leader, state),
@@ -121,10 +133,16 @@ export const pairRun: Runnable<Queues> = {
         choice: 'follower: the connection breaks',
         world: [[{ type: 'CLOSED' }], []],
       },
-      ...both('GIVE_UP', 'it hears from no quorum'),
+      {
+        event: { type: 'GIVE_UP' },
+        choice: 'leader: it hears from no quorum',
+        obstacle: ensemble.participants.length === 1 && 'The leader is a quorum alone.',
+      },
+      { to: follower, event: { type: 'GIVE_UP' } },
       ...both('DISK_ERROR', 'its disk fails'),
     ]
   },
+  explain: explainBroadcast,
   route: ({ snapshots, world }) => ({
     snapshots: snapshots.map(withoutEffects),
     world: world.map((queue, at): readonly Arriving[] => {
@@ -148,13 +166,25 @@ export const pairRun: Runnable<Queues> = {
   },
 }
 
+const handlerChoices: Readonly<Record<LearnerHandlerEvent['type'], string>> = {
+  OFFER: 'there is a new epoch',
+  SYNCHRONIZE: 'a quorum has accepted',
+  SENT: 'all that it lacks is sent',
+  ACKED: 'it acknowledges',
+  UPTODATE: 'a quorum has acknowledged',
+  WAIT: 'it accepts early',
+}
+
 export const learnerHandlerRun: Runnable = {
   machines: [learnerHandlerMachine],
   subsystem: 'broadcast',
   hint: 'Take one follower from its first packet until it serves clients.',
-  goals: [],
-  choices: [],
+  goals: [
+    goal('Let the follower serve', { target: 'uptodate' }),
+    goal('Wait for a quorum', { target: 'waiting' }),
+  ],
+  choices: Object.values(handlerChoices),
   situations: { usual: situation('A follower has connected', learnerHandlerMachine, undefined, null) },
   conditions: {},
-  offers: () => withOtherEvents(learnerHandlerMachine, []),
+  offers: () => Object.entries(handlerChoices).map(([type, choice]) => ({ event: { type }, choice })),
 }

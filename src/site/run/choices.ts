@@ -32,14 +32,15 @@ export function choicesAmong(runnable: Runnable, moves: readonly Move[]): Choice
 }
 
 /** The arrows that offer a move. */
-export const arrowsOffering = ({ offer, taken }: Move): Move['taken'] =>
-  offer.isDetour === true ? taken.slice(0, 1) : taken
+export function arrowsOffering({ offer, taken, outcome }: Move): Move['taken'] {
+  if (outcome !== undefined) return []
+  return offer.isDetour === true ? taken.slice(0, 1) : taken
+}
 
 /** @param ids the transitions of a phrase or an arrow */
 export function clickOn(possible: readonly Move[], ids: readonly string[]): Click {
   const moves = possible.filter((move) => arrowsOffering(move).some(({ id }) => ids.includes(id)))
   const isDirect =
-    moves.length === 1 &&
-    moves[0]!.taken.some(({ id, event }) => ids.includes(id) && event === moves[0]!.offer.event.type)
+    moves.length === 1 && moves[0]!.taken.some(({ id, event }) => ids.includes(id) && event !== 'at once')
   return { moves, direct: isDirect ? moves[0] : undefined }
 }

@@ -12,20 +12,19 @@ export const titleOf = ({ machines }: Runnable, { text, offer }: Move): string =
   machines.length > 1 ? `${machines[offer.to ?? 0]!.id}: ${text}` : text
 
 export function describeStep(runnable: Runnable, move: Move): StepDescription {
-  const { text, offer, taken } = move
+  const { text, offer, taken, rule, outcome, notes = [] } = move
   const machine = runnable.machines[offer.to ?? 0]!
   const phrases = taken.flatMap(({ description = text, source }) => {
-    if (text.startsWith(description)) return []
+    if ([text, ...notes].some((said) => ` ${said} `.includes(` ${description} `))) return []
+    if ([`${text}; `, `${text}: `].some((start) => description.startsWith(start)))
+      return description.slice(text.length + 2)
     // A phrase such as “no” needs the question of its state.
     const question = source === '' ? '' : machine.getStateNodeById(`#${machine.id}.${source}`).description
     return question?.endsWith('?') === true ? `${question} ${description}` : description
   })
-  const effects = taken.flatMap(({ actions }) =>
-    actions.flatMap((action) => runnable.effect?.(action, offer.event) ?? []),
-  )
   return {
     title: titleOf(runnable, move),
-    lines: [...new Set([...phrases, ...effects])],
-    rules: offer.worldRule === undefined ? taken[0]!.rules : [offer.worldRule],
+    lines: [...new Set([...(outcome === undefined ? phrases : [outcome]), ...notes])],
+    rules: [rule ?? taken[0]?.rules[0] ?? offer.worldRule!],
   }
 }

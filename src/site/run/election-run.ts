@@ -1,4 +1,5 @@
 /** Values and words for the election's poster. The reader plays the other servers: 2 has older data than 1, and 3 has newer. */
+import { formatZxid, makeZxid } from '../../../spec/broadcast/zxid.js'
 import { electionMachine } from '../../../spec/election/election-machine.js'
 import type {
   ElectionContext,
@@ -8,35 +9,123 @@ import type {
 } from '../../../spec/election/election-types.js'
 import { nobody, serverOf } from '../../../spec/election/vote.js'
 import { majority } from '../../../spec/quorum/quorum.js'
-import { goal, type Offer, type Runnable, situation, withOtherEvents } from './runnable.js'
+import { goal, type Offer, type Runnable, type RunState, situation } from './runnable.js'
 
 const ensemble = { quorums: [majority([1, 2, 3])], observers: [4] }
-const lastZxids = [5, 3, 8, 5]
+const lastZxids = [5, 3, 8, 5].map((counter) => makeZxid(1, counter))
 const historyOf = (sid: number) => ({ zxid: lastZxids[sid - 1]!, peerEpoch: 1 })
 
 const formatVote = (vote: Vote | null): string =>
   vote === null || vote.leader === nobody ? 'nobody' : `server ${vote.leader}`
 
-export const electionRun: Runnable = {
+/** How far a server has come. Within a round its vote only gets better, and then it settles (ELECTION-80). */
+interface Progress {
+  readonly round: number
+  readonly stage: number
+}
+const stages = { ownVote: 0, betterVote: 1, observerVote: 2, settled: 3, handedOver: 4 }
+
+/** The progress that the other servers have reported, by their sids. */
+type Peers = Readonly<Record<number, Progress>>
+type ElectionOffer = Offer<Peers, ElectionEvent>
+
+function notifications({ snapshots: [snapshot], world }: RunState<Peers>): readonly ElectionOffer[] {
+  const { server, round: ownRound } = snapshot!.context as ElectionContext
+  const hears = (
+    from: number,
+    state: ServerState,
+    leader: number,
+    text: string,
+    ahead = 0,
+  ): ElectionOffer => {
+    const last = world[from] ?? { round: 1, stage: stages.ownVote }
+    const round = ahead < 0 ? ownRound + ahead : Math.max(ownRound, last.round) + ahead
+    const adopted = leader === 4 ? stages.observerVote : stages.betterVote
+    const stage = state !== 'looking' ? stages.settled : leader === from ? stages.ownVote : adopted
+    const vote = { leader, ...historyOf(leader) }
+    const obstacles = [
+      round < 1 && 'There has been no earlier round.',
+      (round < last.round || (leader === 1 && round > ownRound)) &&
+        `Server ${from} is in round ${last.round} already.`,
+      round === last.round &&
+        stage < last.stage &&
+        `Server ${from} doesn’t go back to an earlier vote within a round.`,
+      !server.isVoter && from === server.sid && 'There is no other observer.',
+      !server.isVoter &&
+        stage === adopted &&
+        'A looking voter doesn’t tell an observer which vote it has adopted.',
+    ]
+    const choice = `server ${from} ${text}`
+    return {
+      event: { type: 'NOTIFICATION', from, state, vote, round },
+      text: state === 'looking' ? `${choice} (zxid ${formatZxid(vote.zxid)})` : choice,
+      choice,
+      world: { ...world, [from]: { round, stage } },
+      obstacle: obstacles.find((each) => each !== false) ?? false,
+    }
+  }
+  return [
+    hears(2, 'looking', 2, 'votes for itself'),
+    hears(2, 'looking', 1, 'votes for server 1'),
+    hears(3, 'looking', 3, 'votes for itself'),
+    hears(2, 'looking', 2, 'votes for itself, in a later round', 1),
+    hears(2, 'looking', 2, 'votes for itself, in an earlier round', -1),
+    hears(3, 'leading', 3, 'says that it leads'),
+    hears(2, 'following', 3, 'says that it follows server 3'),
+    hears(2, 'looking', 4, 'is misconfigured, and votes for observer 4'),
+    hears(4, 'looking', 3, 'is an observer, and votes for server 3'),
+  ]
+}
+
+function handover({ snapshots: [snapshot], world }: RunState<Peers>): ElectionOffer {
+  const { round, vote } = snapshot!.context as ElectionContext
+  const leader = vote?.leader === 3 ? 2 : 3
+  const progress = (sid: number) => ({
+    round: Math.max(round, world[sid]?.round ?? 1),
+    stage: stages.handedOver,
+  })
+  return {
+    event: { type: 'NAMED', leader },
+    text: `a reconfig hands the lead to server ${leader}`,
+    world: { ...world, 2: progress(2), 3: progress(3) },
+    obstacle:
+      (snapshot!.matches('stopped') || snapshot!.matches('looking')) &&
+      'The server has no leader that could name a successor.',
+    isDetour: true,
+  }
+}
+
+const isObserver = ({ snapshots: [snapshot] }: RunState): boolean =>
+  !(snapshot!.context as ElectionContext).server.isVoter
+
+export const electionRun: Runnable<Peers> = {
   machines: [electionMachine],
   subsystem: 'election',
   hint: 'Start the server, and send it the votes of the others. Two equal votes of three are a quorum.',
   goals: [
-    goal('Become the leader', { target: 'leading' }),
-    goal('Follow a better server', { target: 'following' }),
-    goal('Join a running leader', { guard: 'isDecidedInRound' }),
+    { ...goal('Become the leader', { target: 'leading' }), isOutOfReach: isObserver },
+    {
+      text: 'Follow a better server',
+      isOutOfReach: isObserver,
+      isReachedBy: ({ offer, after }) =>
+        offer.event.type === 'SETTLE' && after.snapshots[0]!.matches('following'),
+    },
+    goal('Join a running leader', { event: 'NOTIFICATION', target: 'looking.decided' }),
   ],
   choices: [
     'it starts',
     'server 2 votes for server 1',
     'server 3 votes for itself',
     'no better vote has come',
+    'server 2 votes for itself',
     'server 3 says that it leads',
+    'server 2 says that it follows server 3',
+    'the leader or its quorum is lost',
     'it crashes',
   ],
   situations: {
-    voter: situation('Server 1, one of three voters', electionMachine, serverOf(1, ensemble), null),
-    observer: situation('Server 4, an observer', electionMachine, serverOf(4, ensemble), null),
+    voter: situation('Server 1, one of three voters', electionMachine, serverOf(1, ensemble), {}),
+    observer: situation('Server 4, an observer', electionMachine, serverOf(4, ensemble), {}),
   },
   conditions: {
     isFromLooking: 'a looking server has a vote that is no better than this one',
@@ -52,53 +141,28 @@ export const electionRun: Runnable = {
     isMyself: 'its vote is for itself',
     isVoter: 'this server is a voter',
   },
-  offers({ snapshots: [snapshot] }) {
-    const { server, round } = snapshot!.context as ElectionContext
-    const hears = (
-      from: number,
-      state: ServerState,
-      leader: number,
-      text: string,
-      ahead = 0,
-    ): Offer<null, ElectionEvent> => ({
-      event: {
-        type: 'NOTIFICATION',
-        from,
-        state,
-        vote: { leader, ...historyOf(leader) },
-        round: round + ahead,
+  offers(state): readonly ElectionOffer[] {
+    const snapshot = state.snapshots[0]!
+    const history = historyOf((snapshot.context as ElectionContext).server.sid)
+    return [
+      { event: { type: 'START', history }, text: 'it starts' },
+      { event: { type: 'SETTLE' }, text: 'no better vote has come' },
+      { event: { type: 'RESEND' } },
+      ...notifications(state),
+      { event: { type: 'LOOK', history }, text: 'the leader or its quorum is lost' },
+      {
+        event: { type: 'CRASH' },
+        text: 'it crashes',
+        obstacle: snapshot.matches('stopped') && 'The server is not running.',
       },
-      text: `server ${from} ${text}`,
-      choice: `server ${from} ${text.split(', with')[0]}`,
-      obstacle: round + ahead < 1 && 'There has been no earlier round.',
-    })
-    const obstacle = snapshot!.matches('stopped') && 'The server is not running.'
-    return withOtherEvents<null, ElectionEvent>(
-      electionMachine,
-      [
-        hears(2, 'looking', 2, `votes for itself, with zxid ${historyOf(2).zxid}`),
-        hears(2, 'looking', 1, `votes for server 1, with zxid ${historyOf(1).zxid}`),
-        hears(3, 'looking', 3, `votes for itself, with zxid ${historyOf(3).zxid}`),
-        hears(2, 'looking', 2, 'votes for itself, in a later round', 1),
-        hears(2, 'looking', 2, 'votes for itself, in an earlier round', -1),
-        hears(3, 'leading', 3, 'says that it leads'),
-        hears(2, 'following', 3, 'says that it follows server 3'),
-        hears(2, 'looking', 4, 'votes for server 4, which is no voter'),
-        {
-          ...hears(4, 'looking', 3, 'is an observer, and votes for server 3'),
-          obstacle: !server.isVoter && 'There is no other observer.',
-        },
-        { event: { type: 'NAMED', leader: 3 }, obstacle, isDetour: true },
-        { event: { type: 'START', history: historyOf(server.sid) }, text: 'it starts' },
-        { event: { type: 'CRASH' }, obstacle },
-      ],
-      { history: historyOf(server.sid) },
-    )
+      handover(state),
+    ]
   },
+  explain: ({ taken }) => ({ rule: taken.find(({ guard }) => guard === 'hasQuorum')?.rules[0] }),
   variables({ snapshots: [snapshot] }) {
     const { server, round, vote, received } = snapshot!.context as ElectionContext
     return {
-      'Its last zxid': String(historyOf(server.sid).zxid),
+      'Its last zxid': formatZxid(historyOf(server.sid).zxid),
       Round: round === 0 ? 'none yet' : String(round),
       'It votes for': formatVote(vote),
       'Other votes':

@@ -1,10 +1,11 @@
 /** Why an arrow of a running poster can't be taken now. */
 import { inWords } from '../../diagram/poster/phrases.js'
 import { isWithin } from '../../diagram/view.js'
+import { arrowsOffering } from './choices.js'
 import { type Arrow, arrowsIn, type Move } from './moves.js'
 import type { Offer, Runnable, RunState } from './runnable.js'
 
-/** @param ids the transitions of one phrase, of which no move takes any */
+/** @param ids the transitions of one phrase, of which none offers a move */
 export function explainDimmed(
   runnable: Runnable,
   state: RunState,
@@ -15,7 +16,13 @@ export function explainDimmed(
   const snapshot = state.snapshots[at]!
   if (snapshot.status !== 'active') return 'This machine has reached its end. Use Back or Reset.'
   const arrows = arrowsIn(runnable.machines[at]!).filter(({ id }) => ids.includes(id))
-  const taken = moves.filter(({ offer: { to = 0 } }) => to === at).flatMap((move) => move.taken)
+  const unlike = moves.find(
+    (move) => move.outcome !== undefined && move.taken.some(({ id }) => ids.includes(id)),
+  )
+  if (unlike !== undefined) return `The step “${unlike.text}” has another result now. ${unlike.outcome}`
+  const taken = moves
+    .filter(({ offer: { to = 0 } }) => to === at)
+    .flatMap((move) => (move.outcome === undefined ? arrowsOffering(move) : move.taken))
   // Moves pass through states in which the machine never rests.
   const near = arrows.filter(
     ({ source }) => source === '' || snapshot.matches(source) || taken.some((each) => each.source === source),
@@ -38,6 +45,9 @@ export function explainDimmed(
     if (own.length === 0 && rivals.length === 0) return []
     if (rivals.length === 0 && own.every(({ obstacle }) => typeof obstacle === 'string'))
       return [String(own[0]!.obstacle)]
+    const fitting = own.filter((offer) => passes(arrow, { ...offer, obstacle: false }))
+    if (fitting.length > 0 && fitting.every(({ obstacle }) => typeof obstacle === 'string'))
+      return [String(fitting[0]!.obstacle)]
     const inner = rivals.find(
       ({ source }) => source !== arrow.source && own.some((offer) => passes(arrow, offer)),
     )

@@ -8,7 +8,7 @@ import {
 } from 'xstate'
 import { allTransitions, chartOf } from '../../diagram/chart.js'
 import { stateId, transitionId } from '../../diagram/poster/poster-marks.js'
-import type { Arrow, Move, Runnable, RunState, Situation } from './runnable.js'
+import type { Arrow, Move, Offer, Runnable, RunState, Situation } from './runnable.js'
 
 export type { Arrow, Move } from './runnable.js'
 
@@ -34,19 +34,44 @@ export const activeStates = ({ snapshots }: RunState): readonly string[] =>
 export function movesFrom(runnable: Runnable, state: RunState): readonly Move[] {
   const { machines } = runnable
   const counts = new Map<string, number>()
-  return runnable.offers(state).flatMap((offer): Move[] => {
-    const { event, to = 0, world = state.world } = offer
+  return runnable.offers(state).flatMap((offer) => {
+    const { event, to = 0 } = offer
     const kind = machines.length > 1 ? `${machines[to]!.id}-${event.type}` : event.type
     const count = (counts.get(kind) ?? 0) + 1
     counts.set(kind, count)
-    if (typeof offer.obstacle === 'string') return []
-    const { snapshot, taken } = send(machines[to]!, state.snapshots[to]!, event)
-    const text = offer.text ?? taken[0]?.description
-    if (text === undefined || (taken.length === 0 && offer.worldRule === undefined)) return []
-    const after = { snapshots: state.snapshots.with(to, snapshot), world }
-    const name = count === 1 ? kind : `${kind}-${count}`
-    return [{ name, text, offer, taken, after: runnable.route?.(after) ?? after }]
+    return tryOffer(runnable, state, offer, count === 1 ? kind : `${kind}-${count}`) ?? []
   })
+}
+
+function tryOffer(runnable: Runnable, before: RunState, offer: Offer, name: string): Move | undefined {
+  const { earlier, event, to = 0, world = before.world, rule, outcome } = offer
+  if (typeof offer.obstacle === 'string') return undefined
+  let snapshot = before.snapshots[to]!
+  if (snapshot.status !== 'active') return undefined
+  const taken: Arrow[] = []
+  const notes = [...(offer.notes ?? [])]
+  for (const each of earlier === undefined ? [event] : [earlier, event]) {
+    const sent = send(runnable.machines[to]!, snapshot, each)
+    const actions = sent.taken.flatMap((arrow) => arrow.actions)
+    snapshot = sent.snapshot
+    taken.push(...sent.taken)
+    notes.push(...actions.flatMap((action) => runnable.effect?.(action, each) ?? []))
+  }
+  const text = offer.text ?? taken[0]?.description
+  if (text === undefined || (taken.length === 0 && offer.worldRule === undefined)) return undefined
+  const moved = { snapshots: before.snapshots.with(to, snapshot), world }
+  const move = {
+    name,
+    text,
+    offer,
+    taken,
+    before,
+    after: runnable.route?.(moved) ?? moved,
+    rule,
+    outcome,
+    notes,
+  }
+  return { ...move, ...runnable.explain?.(move) }
 }
 
 export function startIn(runnable: Runnable, situation: Situation): RunState {
@@ -57,8 +82,7 @@ export function startIn(runnable: Runnable, situation: Situation): RunState {
 
 function send(machine: AnyStateMachine, snapshot: AnyMachineSnapshot, event: AnyEventObject) {
   const taken: Arrow[] = []
-  if (snapshot.status !== 'active' || machine.getTransitionData(snapshot, event).length === 0)
-    return { snapshot, taken }
+  if (machine.getTransitionData(snapshot, event).length === 0) return { snapshot, taken }
   const actor = createActor(machine, {
     snapshot,
     inspect(seen) {

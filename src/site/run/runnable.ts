@@ -15,9 +15,21 @@ export interface Situation<World = unknown> {
   isReady?(state: RunState<World>): boolean
 }
 
+/** One arrow serves many values, so its phrase and its rules don't say everything about a step. */
+export interface Explanation {
+  /** The rule that decides; by default the first one of the event's arrow. */
+  readonly rule?: string | undefined
+  /** Replaces the arrow's phrase, which is false of this step. A click on the arrow doesn't offer the step then. */
+  readonly outcome?: string | undefined
+  /** Sentences about its effects. */
+  readonly notes?: readonly string[]
+}
+
 /** An event that the reader may send. The machine decides whether it is accepted. */
-export interface Offer<World = unknown, Event = AnyEventObject> {
+export interface Offer<World = unknown, Event = AnyEventObject> extends Explanation {
   readonly event: Event
+  /** Another event of the same step, which the machine gets first. */
+  readonly earlier?: Event
   /** By default the phrase of its transition. An event without any words is not offered. */
   readonly text?: string
   /** The main choice that it belongs to; by default its text. */
@@ -30,7 +42,7 @@ export interface Offer<World = unknown, Event = AnyEventObject> {
   readonly world?: World
   /** A sentence with the reason why it can't happen now. */
   readonly obstacle?: string | false
-  /** It changes only the world, by this rule. */
+  /** It is possible without a transition too, by this rule. */
   readonly worldRule?: string
   /** It is the first of the machine's packets. */
   readonly isPacket?: boolean
@@ -41,21 +53,22 @@ export interface Arrow extends ChartTransition {
   readonly id: string
 }
 
-export interface Move {
+export interface Move<World = unknown> extends Explanation {
   /** Its name in an address: `RENEW-2`. */
   readonly name: string
   readonly text: string
-  readonly offer: Offer
+  readonly offer: Offer<World>
   /** Those of the event, then those that follow at once. */
   readonly taken: readonly Arrow[]
-  readonly after: RunState
+  readonly before: RunState<World>
+  readonly after: RunState<World>
 }
 
-export interface Goal {
+export interface Goal<World = unknown> {
   readonly text: string
   /** A situation from which it can be reached; by default the first. */
   readonly situation?: string
-  isReachedBy(move: Move): boolean
+  isReachedBy(move: Move<World>): boolean
   /** Spares the search the states from which no path leads to the goal. */
   isOutOfReach?(state: RunState): boolean
 }
@@ -68,7 +81,7 @@ export interface Runnable<World = unknown> {
   readonly hint: string
   /** By their names in addresses. The first is the default. */
   readonly situations: Readonly<Record<string, Situation<World>>>
-  readonly goals: readonly Goal[]
+  readonly goals: readonly Goal<World>[]
   /** The main choices: the normal path first, then the failures that matter. Each takes the first possible one of its offers. */
   readonly choices: readonly string[]
   /** For each guard, a statement that is true when the guard holds. */
@@ -78,6 +91,8 @@ export interface Runnable<World = unknown> {
   variables?(state: RunState<World>): Readonly<Record<string, string>>
   /** A sentence about an action, if the client notices it. */
   effect?(action: string, event: AnyEventObject): string | undefined
+  /** The part of a move's explanation that depends on its result. */
+  explain?(move: Move<World>): Explanation
   /** Moves what the machines have sent into the world. */
   route?(state: RunState<World>): RunState<World>
   /** The packets on their way to each machine, oldest first. */
@@ -109,15 +124,3 @@ export const goal = (
       Object.entries(wanted).every(([key, value]) => arrow[key as keyof Arrow] === value),
     ),
 })
-
-/** Some offers, and one for each other event of the machine. @param fields the values of those other events */
-export function withOtherEvents<World, Event extends AnyEventObject>(
-  machine: AnyStateMachine,
-  offers: readonly Offer<World, Event>[],
-  fields: object = {},
-): readonly Offer<World>[] {
-  const others = (machine.events as string[]).filter(
-    (type) => !offers.some(({ event }) => event.type === type),
-  )
-  return [...others.map((type) => ({ event: { ...fields, type } })), ...offers]
-}

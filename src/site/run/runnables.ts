@@ -4,7 +4,8 @@ import { learnerHandlerRun, pairRun } from './broadcast-runs.js'
 import { electionRun } from './election-run.js'
 import type { Runnable } from './runnable.js'
 import { keeperStateRun, localSessionRun, sessionRun } from './session-runs.js'
-import { watcherRun, watchesRun, watchLifeRun } from './watcher-runs.js'
+import { watchLifeRun } from './watch-life-run.js'
+import { watcherRun, watchesRun } from './watch-tables-runs.js'
 
 export const runnables: ReadonlyMap<string, Runnable> = new Map<string, Runnable>([
   ['election', electionRun],

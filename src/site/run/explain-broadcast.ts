@@ -1,0 +1,57 @@
+/** What a step of leader or follower has sent and committed, and the rule that decided it. */
+import type { Store } from '../../../spec/broadcast/broadcast-types.js'
+import { formatZxid } from '../../../spec/broadcast/zxid.js'
+import type { Arriving, Queues } from './broadcast-situations.js'
+import type { Explanation, Move, RunState } from './runnable.js'
+
+export function formatPacket(packet: Arriving): string {
+  if (packet.type === 'CLOSED') return 'the end of the connection'
+  if ('epoch' in packet) return `${packet.type} epoch ${packet.epoch}`
+  if ('txn' in packet) return `${packet.type} ${formatZxid(packet.txn.zxid)}`
+  return 'zxid' in packet ? `${packet.type} ${formatZxid(packet.zxid)}` : packet.type
+}
+
+export function explainBroadcast(move: Move<Queues>): Explanation {
+  const {
+    offer: { to = 0 },
+    before,
+    after,
+  } = move
+  const sent = after.world[1 - to]!.slice(before.world[1 - to]!.length).filter(
+    ({ type }) => type !== 'CLOSED',
+  )
+  const applied = storeOf(after, to).database.txns.slice(storeOf(before, to).database.txns.length)
+  const zxids = applied.map(({ zxid }) => formatZxid(zxid)).join(', ')
+  const hasLeft = after.snapshots[to]!.status === 'done'
+  const commits = to === 0 && applied.length > 0 && !hasLeft
+  const notes = [
+    commits && `It commits ${zxids}.`,
+    to === 0 && move.offer.event.type === 'LOG' && !commits && 'No quorum has it yet.',
+    hasLeft && applied.length > 0 && 'It applies its whole log, committed or not, and serves no clients.',
+    sent.length > 0 && `It sends ${sent.map(formatPacket).join(', ')}.`,
+  ].filter((note) => note !== false)
+  if (commits) return { notes, rule: 'BROADCAST-54' }
+  if (move.taken[0]!.guard === 'isOutstandingAck')
+    return { notes, outcome: 'The follower alone is no quorum, so the write is not committed yet.' }
+  return { notes, rule: to === 0 ? leaderRule(move, sent) : followerRule(move) }
+}
+
+const storeOf = ({ snapshots }: RunState, at: number) => snapshots[at]!.context as Store
+
+function leaderRule({ taken: [arrow], before }: Move, [first]: readonly Arriving[]): string | undefined {
+  if (arrow!.guard === 'makesQuorumWithItself') return 'BROADCAST-39'
+  if (first?.type === 'DIFF')
+    return first.zxid === storeOf(before, 1).database.lastProcessed ? 'BROADCAST-31' : 'BROADCAST-33'
+  // In no situation do the two logs branch, for which BROADCAST-33 has its own TRUNC and SNAP.
+  if (first?.type === 'TRUNC') return 'BROADCAST-32'
+  return first?.type === 'SNAP' ? 'BROADCAST-34' : undefined
+}
+
+function followerRule({ taken: [arrow], before }: Move): string | undefined {
+  const { event, rules } = arrow!
+  const { sid, ensemble } = storeOf(before, 1)
+  if (event === 'CLOSED' || event === 'GIVE_UP') return 'BROADCAST-60'
+  if (event === 'LOG' && ensemble.observers.includes(sid)) return 'BROADCAST-56'
+  // The reconfigs of these runs change the follower's role, and never its leader.
+  return rules.find((rule) => rule === 'RECONFIGURATION-33')
+}

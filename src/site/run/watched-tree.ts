@@ -1,0 +1,61 @@
+/** The tree around the posters of watches: `/app`, which is the watched path, and at most one child. */
+import { AddWatchMode } from '../../../spec/vocabulary/index.js'
+import { eventName, type notifications } from '../../../spec/watcher/watch-events.js'
+import type { Runnable } from './runnable.js'
+
+export interface WatchedTree {
+  readonly exists: boolean
+  readonly hasChild: boolean
+  /** Whether the last ACL of `/app` grants READ. The child's always does. */
+  readonly isReadable: boolean
+}
+
+export const newApp: WatchedTree = { exists: true, hasChild: false, isReadable: true }
+
+export const formatTree = ({ exists, hasChild, isReadable }: WatchedTree): string =>
+  exists ? `exists${hasChild ? ', with a child' : ''}${isReadable ? '' : ', without READ'}` : 'is missing'
+
+export const needsApp = ({ exists }: WatchedTree): string | false => !exists && '/app is missing.'
+
+/** The writes of another client. One that the tree would refuse has an obstacle. */
+export function writesOn(tree: WatchedTree) {
+  const write = (
+    text: string,
+    worldRule: string,
+    obstacle: string | false,
+    changed?: Partial<WatchedTree>,
+  ) => ({ text, worldRule, obstacle, world: { ...tree, ...changed } })
+  const needsChild = !tree.hasChild && '/app has no child.'
+  const needsEmptyApp = tree.hasChild ? '/app has a child. Delete that first.' : needsApp(tree)
+  const choice = 'create or delete /app'
+  return {
+    create: { ...write('create /app', 'WATCHER-30', tree.exists && '/app exists already.', newApp), choice },
+    setData: write('setData /app', 'WATCHER-31', needsApp(tree)),
+    delete: { ...write('delete /app', 'WATCHER-32', needsEmptyApp, { exists: false }), choice },
+    createChild: write('create /app/child', 'WATCHER-33', needsEmptyApp, { hasChild: true }),
+    setChildData: write('setData /app/child', 'WATCHER-34', needsChild),
+    deleteChild: write('delete /app/child', 'WATCHER-33', needsChild, { hasChild: false }),
+  }
+}
+
+/** The client has seen the first write, and not the second. */
+export const relativeZxid = 1n
+export const unchanged = { mzxid: 1n, pzxid: 1n }
+export const withNewData = { mzxid: 2n, pzxid: 1n }
+export const withNewChild = { mzxid: 1n, pzxid: 2n }
+
+export const addWatches = [
+  { event: { type: 'ADD_WATCH', mode: AddWatchMode.persistent }, text: 'addWatch /app' },
+  { event: { type: 'ADD_WATCH', mode: AddWatchMode.persistentRecursive }, text: 'addWatch /app, recursive' },
+] as const
+
+export const modeConditions = { isPersistent: 'the mode is persistent', isRecursive: 'the mode is recursive' }
+
+export const describeNotification: NonNullable<Runnable['effect']> = (action, { change, at }) => {
+  if (!action.startsWith('tell')) return undefined
+  const name =
+    action === 'tellChange'
+      ? `Node${String(change).replace(/^./, (first) => first.toUpperCase())}`
+      : eventName(action as keyof typeof notifications)
+  return `The client gets ${name} for ${at === 'below' ? '/app/child' : '/app'}.`
+}

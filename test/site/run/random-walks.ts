@@ -1,0 +1,37 @@
+/** Random walks of a running poster, from each of its situations. */
+import fc from 'fast-check'
+import { type Move, movesFrom } from '../../../src/site/run/moves.js'
+import { beginRun, type Run, stateAfter, writeRun } from '../../../src/site/run/run-address.js'
+import { runnables } from '../../../src/site/run/runnables.js'
+import { runs } from '../../support/runs.js'
+
+const isLast = ({ after }: Move): boolean => after.snapshots.some(({ status }) => status === 'done')
+
+/** @param observe makes a walk's observer, which throws at a wrong move */
+export function checkWalks(
+  poster: string,
+  observe: (run: Run) => (move: Move) => void,
+  { walks = 200, maxLength = 12 } = {},
+): void {
+  const runnable = runnables.get(poster)!
+  const starts = Object.keys(runnable.situations).map((situation) => beginRun(poster, situation))
+  const picks = fc.array(fc.nat(9999), { minLength: 1, maxLength, size: 'max' })
+  const walk = (start: number, picked: readonly number[]) => {
+    const path: Move[] = []
+    const run = { ...starts[start]!, path }
+    const check = observe(run)
+    for (const [at, pick] of picked.entries()) {
+      const all = movesFrom(runnable, stateAfter(run))
+      // Most walks would end after a few steps otherwise.
+      const moves = at >= picked.length - 2 || all.every(isLast) ? all : all.filter((move) => !isLast(move))
+      if (moves.length === 0) return
+      path.push(moves[pick % moves.length]!)
+      try {
+        check(path.at(-1)!)
+      } catch (cause) {
+        throw new Error(`${writeRun(run)}: ${String(cause)}`, { cause })
+      }
+    }
+  }
+  fc.assert(fc.property(fc.nat(starts.length - 1), picks, walk), { numRuns: runs(walks), unbiased: true })
+}
