@@ -36,6 +36,8 @@ async function expectToWait(
     stage.deviates(rule, `answers-without ${type}`, `the client is answered without the leader's ${type}`, [
       'it waits for the leader',
     ])
+  // A learner may ask again for its own reasons, such as before the first write of a renewed session.
+  learner.unanswered.delete(type)
   learner.send(ofLeader)
   if (!(await holdsWithin(() => isAnswered, stage.patience)))
     stage.deviates(rule, 'client-unanswered', 'the client is not answered, though the leader has answered', [
