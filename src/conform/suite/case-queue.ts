@@ -1,5 +1,5 @@
 /** The cases that need a target alone, in an order that saves restarts: each change of zoo.cfg takes one. Several targets may share it. */
-import { groupBy } from './group-by.js'
+import { groupBy } from '../../base/collections/group-by.js'
 
 export class CaseQueue<T> {
   /** By configuration. The one that a target has changed to most recently comes last. */

@@ -1,5 +1,5 @@
 /** Groups failed cases by cause, because one mistake can fail hundreds. */
-import { groupBy } from './group-by.js'
+import { groupBy } from '../../base/collections/group-by.js'
 import { levelOf } from './judge/clauses.js'
 import { type Deviation, notReached } from './judge/deviation.js'
 import { outlineOf } from './report/way-of-failing.js'

@@ -12,7 +12,7 @@ import {
   type Request,
 } from '../../../../spec/vocabulary/index.js'
 import type { ProxiedMessage } from '../../../compare/traffic/proxied-message.js'
-import { groupBy } from '../../suite/group-by.js'
+import { groupBy } from '../../../base/collections/group-by.js'
 import { type Answer, type Call, isUnsupported, type RequestCall, type Told } from '../calls.js'
 import { canServe, keyOf, outcomeOf, requestFor } from './call-meaning.js'
 import type { Change } from './changes.js'

@@ -2,7 +2,7 @@
 import { ErrorCode, type Request } from '../../../../spec/vocabulary/index.js'
 import { formatRequest } from '../../../compare/traces/format-request.js'
 import type { Deviation } from '../../suite/judge/deviation.js'
-import { groupBy } from '../../suite/group-by.js'
+import { groupBy } from '../../../base/collections/group-by.js'
 import { type Answer, errorOf } from '../calls.js'
 import { clipped } from '../transcript.js'
 import { isForCall, isWrite, keyOf, outcomeOf } from './call-meaning.js'

@@ -2,7 +2,7 @@
 import { toApplication } from '../../../../spec/client/chroot-model.js'
 import { reaching } from '../../../../spec/watcher/watch-life-machine.js'
 import type { Deviation } from '../../suite/judge/deviation.js'
-import { groupBy } from '../../suite/group-by.js'
+import { groupBy } from '../../../base/collections/group-by.js'
 import { clipped } from '../transcript.js'
 import { eventFor } from './changes.js'
 import { finding } from './finding.js'

@@ -2,7 +2,7 @@
 import { toServer } from '../../../../spec/client/chroot-model.js'
 import { ErrorCode, type Request } from '../../../../spec/vocabulary/index.js'
 import { reaching, type WatchKind } from '../../../../spec/watcher/watch-life-machine.js'
-import { groupBy } from '../../suite/group-by.js'
+import { groupBy } from '../../../base/collections/group-by.js'
 import { isForCall } from './call-meaning.js'
 import { type Change, type ChangeKind, reportedBy } from './changes.js'
 import { type Conversation, endsSession, type History, isWelcomed, type Replied } from './history.js'

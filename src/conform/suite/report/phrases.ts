@@ -1,6 +1,6 @@
 /** The sentences that the terminal and the HTML page share. */
 import { numbered } from '../../../base/text/format-numbers.js'
-import { groupBy } from '../group-by.js'
+import { groupBy } from '../../../base/collections/group-by.js'
 import type { Problem, Standing } from './problems.js'
 import { otherChanges, type Report, type SuiteOutage } from './report.js'
 

@@ -1,5 +1,5 @@
 /** The data of a report, whatever its format. */
-import { groupBy } from '../group-by.js'
+import { groupBy } from '../../../base/collections/group-by.js'
 import type { Result, Suite } from '../result.js'
 import type { Outage } from '../target/outages.js'
 import { isWorse, type Verdict, type Waivers } from '../verdict.js'
