@@ -280,7 +280,7 @@ export class CasesOnTarget {
         : { ended: undefined, isClean: true }
     const isDoubtful = isUnclear === true || isLate === true
     // If the target no longer answers, a repetition would only lose the result.
-    if (isDoubtful && isClean && tries > 1 && batch === undefined)
+    if (isDoubtful && isClean && tries > 1 && batch === undefined && !this.isStopped)
       return this.playFrom(each, round, tries - 1)
     const seconds = (performance.now() - began) / 1000
     const own = (text: string) => unplaced(text, root)

@@ -4,7 +4,7 @@ import { noAnswerOf, usualPatience } from './ask-within.js'
 import type { Case } from './case.js'
 import { CasesOnTarget } from './cases-on-target.js'
 import { Commits } from './target/commits.js'
-import { featuresOf } from './target/features-of.js'
+import { findNeededFeatures } from './target/features-of.js'
 import { SuiteRoot } from './suite-root.js'
 import { Heartbeat, probeRequest } from './target/heartbeat.js'
 import { countAcceptedConnections, availableConnections, probe } from './target/probe.js'
@@ -81,6 +81,9 @@ class SuiteOnTarget {
   async prepare(): Promise<Visit> {
     const { addresses, clients, patience, brief, heartbeat, options } = this
     const address = addresses[0]!
+    const { without = [], cases: chosen } = options
+    // Reading all programs takes seconds. A session that was opened before could expire.
+    const needed = chosen && (await this.unlessStopped(findNeededFeatures(chosen)))
     for (const each of addresses) clients.push(await this.unlessStopped(connect(each, 40_000, patience)))
     const root = `/zoospec-${BigInt.asUintN(64, clients[0]!.sessionId).toString(36)}`
     const sessionIds = new SessionIds()
@@ -101,14 +104,12 @@ class SuiteOnTarget {
     this.outages = outages
     const creation = await this.unlessStopped(suiteRoot.ensureRoot().then(() => undefined, noAnswerOf))
     if (creation !== undefined) suiteRoot.offers = (feature) => feature !== 'create'
-    const { without = [], cases: chosen } = options
     const wanted = Math.min(mostConnections, 4 * (chosen?.length ?? Infinity))
     const most = options.configured?.maxClientCnxns
     const connections =
       most === undefined
         ? await this.unlessStopped(countAcceptedConnections(address, wanted, brief, sessionIds))
         : availableConnections(most)
-    const needed = chosen && new Set(chosen.flatMap((each) => [...featuresOf(each)]))
     const trial = { address, patience: brief, root, creation, without, needed }
     const tried = await this.unlessStopped(tryOperations(outages, trial))
     const offers = (feature: Feature) => !tried.missing.has(feature) && !tried.faults.has(feature)

@@ -1,4 +1,6 @@
 /** The generated combinations cover all pairs, and their programs do what their values say. */
+import { once } from 'node:events'
+import { type AddressInfo, createServer } from 'node:net'
 import test from 'ava'
 import { ErrorCode } from '../../../spec/vocabulary/index.js'
 import { Random } from '../../../src/base/random/random.js'
@@ -180,4 +182,25 @@ test('a barrier does shared work once, when the last party has arrived or left',
       [2, 2],
     ],
   )
+})
+
+test('the suite reads its programs before it connects, and does not block the pings of other runs', async (t) => {
+  const events: string[] = []
+  const cases = running.slice(0, 2).map((each) => ({
+    ...each,
+    get steps() {
+      events.push('read')
+      setImmediate(() => events.push('other work'))
+      return each.steps
+    },
+  }))
+  const server = createServer((socket) => socket.destroy()).listen(0, '127.0.0.1')
+  t.teardown(() => server.close())
+  await once(server, 'listening')
+  const { port } = server.address() as AddressInfo
+  await t.throwsAsync(
+    visitTarget({ host: '127.0.0.1', port }, { cases }, async () => {}),
+    { message: /creates no session/ },
+  )
+  t.deepEqual(events, ['read', 'other work', 'read', 'other work'])
 })

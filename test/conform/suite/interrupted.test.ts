@@ -11,7 +11,7 @@ import { runConform } from './run-conform.js'
 import { onPosix } from '../../support/skips.js'
 
 onPosix(test)('the suite cleans up after Ctrl-C, and the next run after a killed one', async (t) => {
-  const server = await startServer({ config: { maxClientCnxns: 0, tickTime: 100 } })
+  const server = await startServer({ config: { maxClientCnxns: 0, tickTime: 100, maxSessionTimeout: 5000 } })
   const client = await connectClient({ port: server.port })
   const alive = setInterval(() => void client.ping(), 300)
   t.teardown(async () => {
@@ -36,7 +36,7 @@ onPosix(test)('the suite cleans up after Ctrl-C, and the next run after a killed
   await end('SIGKILL')
   const [left] = await own()
   t.truthy(left)
-  // Its session has to be over: two seconds at most here.
+  // Its session has to be over: five seconds at most here.
   const running = { op: 'exists', path: `/${left}/running`, watch: false } as const
   while ((await client.request(running)).err === 0) await sleep(100)
   t.is((await runConform(`${server.port}`, '--only', 'TREE-49')).code, 0)

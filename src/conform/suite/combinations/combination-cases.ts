@@ -2,6 +2,7 @@
 import { Random } from '../../../base/random/random.js'
 import { parseCases } from '../case-file.js'
 import type { Case, Step } from '../case.js'
+import { interleaved } from '../interleaved.js'
 import { CoveringArray, type Row, type Space, unset } from './covering-array.js'
 import {
   type Combination,
@@ -29,10 +30,10 @@ export const pairCases = (kind: TargetKind): readonly Case[] =>
 const roundSize = 1000
 
 /** There are tens of thousands, so each round is generated when it is needed. */
-export function* tripleRounds(kind: TargetKind, seed: number): Generator<readonly Case[]> {
+export async function* tripleRounds(kind: TargetKind, seed: number): AsyncGenerator<readonly Case[]> {
   let count = 0
   const round: Case[] = []
-  for (const each of combine(kind, 3, seed)) {
+  for await (const each of interleaved(combine(kind, 3, seed))) {
     round.push(buildCase(`${++count} of seed ${seed}`, each))
     if (round.length === roundSize) yield round.splice(0)
   }

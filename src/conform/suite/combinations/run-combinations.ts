@@ -32,7 +32,7 @@ const maxBatchSize = 100
  */
 export async function runCombinations(
   visit: Visit,
-  rounds: Iterable<readonly Case[]>,
+  rounds: Iterable<readonly Case[]> | AsyncIterable<readonly Case[]>,
   options: Options,
 ): Promise<void> {
   let hasBegun = false
@@ -43,7 +43,7 @@ export async function runCombinations(
     hasBegun = true
     let deadline: number | undefined
     const isOver = () => options.signal?.aborted === true || performance.now() > deadline!
-    for (const cases of rounds) {
+    for await (const cases of rounds) {
       deadline ??= performance.now() + (options.milliseconds ?? Infinity)
       for (const each of cases.filter(isLost)) options.ended(cannotStart(each, observerFailure))
       await runRound(

@@ -4,6 +4,7 @@ import type { Asked } from '../../../../spec/service/service-events.js'
 import type { Exchange } from '../bytes/exchange.js'
 import type { Case, CaseCommand } from '../case.js'
 import { quotas } from '../case-paths.js'
+import { interleaved } from '../interleaved.js'
 import { parseRequest } from '../../../compare/scenario/scenario-command.js'
 import { type Feature, features } from './target.js'
 
@@ -20,6 +21,12 @@ const featuresOfFiles: readonly Feature[] = [
   ...(['create2', 'containers', 'ephemerals', 'delete', 'setData', 'setACL', 'acls', 'multi'] as const),
   ...(['closeSession', 'getData', 'getChildren', 'getACL'] as const),
 ]
+
+export async function findNeededFeatures(cases: readonly Case[]): Promise<ReadonlySet<Feature>> {
+  const needed = new Set<Feature>()
+  for await (const each of interleaved(cases)) for (const feature of featuresOf(each)) needed.add(feature)
+  return needed
+}
 
 export function featuresOf({ steps, exchange, crashes, files }: Case): ReadonlySet<Feature> {
   if (exchange !== undefined) return new Set(featuresOfBytes(exchange('')))
