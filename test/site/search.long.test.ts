@@ -47,6 +47,34 @@ test('30 queries of newcomers each find their page first', (t) => {
   t.deepEqual(Object.fromEntries(found), firstPages)
 })
 
+const termsByPlace = {
+  'concepts.html#glossary.fencing-token': ['fencing token'],
+  'concepts.html#glossary.transaction-log': ['write-ahead log', 'WAL', 'log compaction'],
+  'concepts.html#sessions': ['GC pause', 'failure detector', 'clock skew'],
+  'concepts.html#versions-optimistic-locking': ['compare and swap', 'ACID'],
+  'concepts.html#what-isnt-guaranteed-stale-reads-and-sync': ['read your writes', 'eventual consistency'],
+  'concepts.html#leader-followers-and-observers': ['CAP theorem', 'high availability', 'read replica'],
+  'how-servers-agree.html': ['consensus', 'state machine replication'],
+  'how-servers-agree.html#a-write-gets-no-answer': ['exactly once'],
+  'why-writes-are-safe.html': ['Byzantine'],
+  'using-the-client.html#retrying': ['exponential backoff'],
+  'running.html#limits': ['backpressure', 'rate limiting'],
+  'running.html#upgrading': ['rolling upgrade'],
+  'running.html#is-it-alive-is-it-ready': ['health check'],
+  'security.html#tls-for-clients': ['mTLS'],
+  'backup.html': ['disaster recovery'],
+}
+
+test('terms of distributed systems find their explanation among the first three hits', (t) => {
+  for (const [place, terms] of Object.entries(termsByPlace))
+    for (const typed of terms) {
+      const places = find(typed)
+        .slice(0, 3)
+        .map(({ row }) => row.to)
+      t.true(places.includes(place), `${typed}: ${places.join(', ')}`)
+    }
+})
+
 test('words of code, tables and posters are found at their places', (t) => {
   t.is(first('getShortestPaths'), 'importing.html#machines')
   t.is(first('-101'), 'wire.html#errors.-101')
