@@ -18,10 +18,14 @@ export interface NewRequest<Args extends object = object> {
   readonly samples: readonly Args[]
   /** A read with `path` and `watch: true` sets the same watch as this operation. */
   readonly watchesLike?: 'exists' | 'getData' | 'getChildren'
-  /** Without it, the variant's machine `service` must serve the request. */
+  /**
+   * Computes the reply and the new tree, without changing its arguments. Without it, the variant's machine `service` must
+   * serve the request.
+   */
   evaluate?(tree: Tree, request: Args, context: RequestContext): NewEvaluation
 }
 
+/** The client, time and settings of a new request, with functions that evaluate the spec's requests. */
 export interface RequestContext {
   readonly by: Requester
   readonly at: At
@@ -52,7 +56,7 @@ export interface Samples {
   readonly requests?: readonly Request[]
 }
 
-/** Returns the request. The compiler infers the arguments of `evaluate` from the samples. */
+/** Defines a request for {@link Variant.requests}. The compiler infers the arguments of `evaluate` from the samples. */
 export const newRequest = <Args extends object>(request: NewRequest<Args>): NewRequest<Args> => request
 
 /** Each sample as a request. The spec passes new requests on unread, so they travel under its type. */

@@ -8,7 +8,12 @@ import { named } from '../notation/named.js'
 import { bring, provide } from './provide.js'
 import { chain, type Change } from './variant.js'
 
-/** Replaces the order of votes. It may break ties in any way, but a later history must win (ELECTION-89). */
+/**
+ * Returns a change of the machine `election` that replaces the order of votes. The order may break ties in any way, but a
+ * later history must win (ELECTION-89).
+ * @throws VariantError when the change is applied to another machine
+ * @throws TypeError when votes are compared, if `order` doesn't return a number
+ */
 export function orderVotes(order: VoteOrder): Change {
   const { when, does } = named<ElectionContext, ElectionEvent, [VoteOrder]>(numeric(order))
   const isGreater = (_: unknown, votes: readonly [Vote, Vote]): boolean => order(...votes) > 0

@@ -22,16 +22,19 @@ import type { Acl, Id } from '../vocabulary/index.js'
 import type { Watches } from '../watcher/watcher-model.js'
 import type { WireInvariant } from '../wire/wire-invariants.js'
 
+/** The state that invariants of the model `ensemble` read. */
 export interface EnsembleState {
   readonly locals: readonly Server[]
   readonly world: World
 }
 
+/** The state that invariants of the model `answers` read. */
 export interface AnswersState {
   readonly locals: readonly AnsweringServer[]
   readonly world: AnswersWorld
 }
 
+/** The state that invariants of the model `election` read. */
 export interface ElectionState {
   readonly servers: readonly Voter[]
   readonly locals: readonly ElectionLocal[]

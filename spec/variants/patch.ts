@@ -12,9 +12,23 @@ const stateKeys = 'initial context states on after always entry exit type descri
 const transitionKeys = 'target guard actions reenter description meta'.split(' ')
 
 /**
- * Changes existing parts of a definition. With a machine's type, `patch<typeof followerMachine>({ … })`, the compiler
- * checks names, and whether an action can handle its event. Names added by `bring` come second: `patch<typeof
- * followerMachine, 'ackBatch'>`.
+ * Returns a change that edits existing states and transitions. `null` removes a part.
+ *
+ * With a machine's type, `patch<typeof followerMachine>({ … })`, the compiler checks names, and whether an action can handle
+ * its event. Names added by {@link bring} come second: `patch<typeof followerMachine, 'ackBatch'>`.
+ * @throws VariantError when the change is applied, if a state, transition, key, guard or action doesn't exist
+ * @throws Error when the change is applied, if a target doesn't exist, or an event has several transitions and no key such
+ * as `'#1'` selects one
+ * @example
+ * ```js
+ * import { sessionMachine } from 'zoospec/spec/session/session-machine'
+ * import { patch } from 'zoospec/variant'
+ *
+ * const DISCONNECT = { target: 'closing', actions: ['detach', 'orderCloseSession'] }
+ * const endWithConnection = patch({ states: { attached: { on: { DISCONNECT } } } })
+ * const { attached } = endWithConnection(sessionMachine).states
+ * console.log(attached.on.DISCONNECT[0].target[0].key) // closing
+ * ```
  */
 export function patch<Machine extends AnyStateMachine = never, Brought extends string = never>(
   change: [Machine] extends [never] ? StatePatch : MachinePatch<Machine, Brought>,
@@ -26,8 +40,21 @@ export function patch<Machine extends AnyStateMachine = never, Brought extends s
 }
 
 /**
- * Adds new parts to a definition. Types are checked as in `patch`. New packets come third: `add<typeof leaderMachine,
- * 'addAcks', 'ACKS'>`.
+ * Returns a change that adds states and transitions.
+ *
+ * Types are checked as in {@link patch}. New packets come third: `add<typeof leaderMachine, 'addAcks', 'ACKS'>`.
+ * @throws VariantError when the change is applied, if a key, guard or action doesn't exist
+ * @throws Error when the change is applied, if a target doesn't exist, or the state has the transition or key already
+ * @example
+ * ```js
+ * import { sessionMachine } from 'zoospec/spec/session/session-machine'
+ * import { add } from 'zoospec/variant'
+ *
+ * const CLOSE = { target: 'closing', actions: 'orderCloseSession' }
+ * const closeEarly = add({ states: { opening: { on: { CLOSE } } } })
+ * const { opening } = closeEarly(sessionMachine).states
+ * console.log(opening.ownEvents.includes('CLOSE')) // true
+ * ```
  */
 export function add<
   Machine extends AnyStateMachine = never,

@@ -29,7 +29,20 @@ export interface Overrides<Machine extends AnyStateMachine> {
   readonly actions?: InPlacesOf<NonNullable<Given<Machine>['actions']>>
 }
 
-/** Replaces guards and actions. `provide<typeof sessionMachine>({ guards: { … } })` checks names and types. */
+/**
+ * Returns a change that replaces guards and actions by name. `provide<typeof sessionMachine>({ guards: { … } })` checks
+ * names and types. {@link defineVariant} shows how to check the change.
+ * @throws VariantError when the change is applied, if the machine has no such guard or action
+ * @example
+ * ```js
+ * import { sessionMachine } from 'zoospec/spec/session/session-machine'
+ * import { provide } from 'zoospec/variant'
+ *
+ * const neverExpire = provide({ guards: { isOverdue: () => false } })
+ * const { guards } = neverExpire(sessionMachine).implementations
+ * console.log(guards.isOverdue()) // false
+ * ```
+ */
 export function provide<Machine extends AnyStateMachine = AnyStateMachine>(
   overrides: Overrides<Machine>,
 ): Change {
@@ -51,7 +64,23 @@ function refuseOtherKinds({ id, implementations }: AnyStateMachine, given: objec
   if (wrong !== undefined) throw new VariantError(id, 'kind of function', wrong, '', ['guards', 'actions'])
 }
 
-/** Adds guards and actions under new names, for `patch` and `add`. */
+/**
+ * Returns a change that adds guards and actions under new names, for {@link patch} and {@link add}.
+ * @throws Error when the change is applied, if a name is taken
+ * @throws VariantError when the change is applied, if `guards` or `actions` is misspelled
+ * @example
+ * ```js
+ * import { sessionMachine } from 'zoospec/spec/session/session-machine'
+ * import { bring, chain, patch } from 'zoospec/variant'
+ *
+ * const gracePeriod = chain(
+ *   bring({ guards: { isLate: ({ context, event }) => event.now > context.expiresAt + 1000 } }),
+ *   patch({ states: { detached: { on: { CHECK_EXPIRY: { guard: 'isLate' } } } } }),
+ * )
+ * const { detached } = gracePeriod(sessionMachine).states
+ * console.log(detached.on.CHECK_EXPIRY[0].guard) // isLate
+ * ```
+ */
 export function bring<Machine extends AnyStateMachine = AnyStateMachine>(
   brought: Readonly<Partial<Record<'guards' | 'actions', Readonly<Record<string, unknown>>>>>,
 ): (machine: Machine) => Machine {

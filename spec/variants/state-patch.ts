@@ -6,7 +6,11 @@ import type { Asks } from '../recipes/request.js'
 /** A guard or an action, by name or with parameters. */
 export type Named<Name extends string = string> =
   | Name
-  | { readonly type: Name; readonly params?: Readonly<Record<string, unknown>> | ((args: never) => unknown) }
+  | {
+      readonly type: Name
+      /** The parameters, or a function that computes them from the context and the event. */
+      readonly params?: Readonly<Record<string, unknown>> | ((args: never) => unknown)
+    }
 
 /** A transition as a definition has it. */
 export interface NewTransition<Guard extends string = string, Action extends string = string> {

@@ -11,6 +11,7 @@ export interface Operation {
   readonly [field: string]: unknown
 }
 
+/** The step that a {@link StepInvariant} reads: the states before and after it, and its messages. */
 export interface Step<State> {
   readonly before: State
   /** The request that is served. Absent in other steps, such as an expiry. */

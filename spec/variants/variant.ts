@@ -84,7 +84,26 @@ export interface VariantDefinition extends Omit<Variant, 'bounds' | 'machines'> 
   readonly machines: { readonly [Id in (typeof machineIds)[number]]?: Change }
 }
 
-/** Returns the variant. Its type marks wrong fields. */
+/**
+ * Defines a change of the protocol, for a module to export as `variant`. It throws nothing: the compiler checks the fields,
+ * and `zoospec check` checks them again when it loads the module.
+ * @example
+ * ```js
+ * import { defineVariant, provide } from 'zoospec/variant'
+ *
+ * export const variant = defineVariant({
+ *   id: 'early-expiry',
+ *   title: 'a session can expire before its timeout',
+ *   forbidden: [],
+ *   bounds: { model: 'session' },
+ *   machines: { session: provide({ guards: { isOverdue: () => true } }) },
+ * })
+ * ```
+ * ```console
+ * $ npx zoospec check --variant early-expiry.mjs
+ * violated after step 3: SESSION-83 no session is given up before its timeout has passed
+ * ```
+ */
 export function defineVariant({ ...variant }: VariantDefinition): Variant {
   return variant
 }
@@ -105,12 +124,15 @@ export class VariantError extends Error {
   }
 }
 
-/** Applies several changes in order. */
+/** Combines several changes into one, which applies them in order. {@link bring} has an example. */
 export function chain(...changes: readonly Change[]): Change {
   return (machine) => changes.reduce((made, change) => change(made), machine)
 }
 
-/** A machine with the changes of a variant, if it has any. */
+/**
+ * Applies a variant's change to a machine. Returns the same machine if the variant doesn't change it.
+ * @throws Error of the change: see {@link provide}, {@link bring}, {@link patch} and {@link add}
+ */
 export function varied<Machine extends AnyStateMachine>(
   machine: Machine,
   variant: Variant | undefined,

@@ -9,11 +9,13 @@ export type { Acl, ErrorName, Stat } from '../../spec/vocabulary/index.js'
 /** Text is stored as UTF-8. */
 export type Data = string | Uint8Array
 
+/** The options that every call takes. */
 export interface Call {
   /** Ends the call early. A request that was sent may take effect all the same. */
   readonly signal?: AbortSignal | undefined
 }
 
+/** The options of {@link Client.retry}. */
 export interface RetryOptions extends Call {
   /** Whether the call can take effect twice without harm. Then it is repeated, too, if nobody can tell whether it took effect. */
   readonly idempotent?: boolean
@@ -42,6 +44,7 @@ export interface ConnectOptions extends Call {
  */
 export type ClientState = 'connecting' | 'connected' | 'readOnly' | 'closed'
 
+/** A client's session, with signals for its end. */
 export interface Session {
   readonly id: SessionId
   readonly password: Uint8Array
@@ -66,6 +69,7 @@ export interface Lease {
   readonly isValid: boolean
 }
 
+/** A znode's data and metadata. */
 export interface Znode {
   readonly data: Buffer
   readonly stat: Stat
@@ -77,16 +81,19 @@ export interface AccessList {
   readonly stat: Stat
 }
 
+/** The options of a conditional write. */
 export interface VersionedCall extends Call {
   /** The version that the znode must have, `stat.version`, or its list, `stat.aversion`; any by default. */
   readonly version?: number
 }
 
+/** The options of {@link Client.delete}. */
 export interface Deletion extends VersionedCall {
   /** Deletes everything below the znode, too. */
   readonly recursive?: boolean
 }
 
+/** The options of {@link Client.create}. */
 export interface Creation extends Call {
   /** The znode ends with the session. */
   readonly ephemeral?: boolean
@@ -102,6 +109,7 @@ export interface Creation extends Call {
   readonly parents?: boolean
 }
 
+/** The result of {@link Client.create}. */
 export interface Created {
   readonly path: string
   readonly stat: Stat

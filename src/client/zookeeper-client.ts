@@ -67,6 +67,7 @@ export class ZooKeeperClient implements RecipeClient {
     this.loops = new ChangeLoops(shared, chroot, this)
   }
 
+  /** The state of the connection. */
   get state(): ClientState {
     return stateOf(this.shared)
   }
@@ -77,6 +78,7 @@ export class ZooKeeperClient implements RecipeClient {
     return isConnected || isReadOnly ? undefined : problem
   }
 
+  /** The current session. After it expires, the client opens a new one. */
   get session(): Session {
     const { session: own, lease, outage } = this.shared.connection
     const { signal } = this.shared.ending
@@ -88,6 +90,7 @@ export class ZooKeeperClient implements RecipeClient {
     return Object.defineProperties(session, { password: hidden, lease: hidden, gone, toJSON })
   }
 
+  /** Returns the state and the session for `JSON.stringify`, without the session's password. */
   toJSON(): object {
     return { state: this.state, session: this.session }
   }
@@ -97,18 +100,34 @@ export class ZooKeeperClient implements RecipeClient {
     return `Client { state: '${this.state}', session: 0x${this.session.id.toString(16)} }`
   }
 
-  /** The state now, then each newer one. Ends when the client is closed. */
+  /** Yields the current state, then the newest one after each change. The loop ends when the client is closed. */
   states(call: Call = {}): AsyncGenerator<ClientState, void> {
     return this.loops.states(call)
   }
 
-  /** A client of the same session whose paths are below a znode. */
+  /**
+   * Returns a client of the same session whose paths are relative to a znode: a chroot.
+   * @throws BadArguments if the path is invalid
+   * @example
+   * ```js
+   * await client.create('/app')
+   * await client.at('/app').create('/jobs')
+   * console.log((await client.getChildren('/app')).children) // [ 'jobs' ]
+   * ```
+   */
   at(path: string): this {
     const Same = this.constructor as new (shared: Shared, chroot: string) => this
     return new Same(this.shared, absolute(path, this.chroot, 'at').replace(/^\/$/, ''))
   }
 
-  /** The znode's metadata; null if there is no such znode. */
+  /**
+   * Reads a znode's metadata. Resolves to null if the znode doesn't exist.
+   * @throws NoAuth without `READ` on the znode, on servers that check it: Apache's since 3.8.4 and 3.9.2
+   * @example
+   * ```js
+   * console.log(await client.exists('/missing')) // null
+   * ```
+   */
   async exists(path: string, call: Call = {}): Promise<Stat | null> {
     checkOptions('exists', path, call, callOptions)
     const request = { op: 'exists', path: this.absolute(path, 'exists'), watch: false } as const
@@ -116,6 +135,17 @@ export class ZooKeeperClient implements RecipeClient {
     return this.traced('exists', path, () => orNull(read()))
   }
 
+  /**
+   * Reads a znode's data and metadata. The result can lack another client's recent write: see {@link Client.sync}.
+   * @throws NoNode if the znode doesn't exist
+   * @throws NoAuth without `READ` on the znode
+   * @example
+   * ```js
+   * await client.create('/color', 'blue')
+   * const { data, stat } = await client.getData('/color')
+   * console.log(data.toString(), stat.version) // blue 0
+   * ```
+   */
   async getData(path: string, call: Call = {}): Promise<Znode> {
     checkOptions('getData', path, call, callOptions)
     const request = { op: 'getData', path: this.absolute(path, 'getData'), watch: false } as const
@@ -123,7 +153,17 @@ export class ZooKeeperClient implements RecipeClient {
     return { data: Buffer.isBuffer(data) ? data : Buffer.from(data ?? []), stat }
   }
 
-  /** The names of the children, sorted. */
+  /**
+   * Lists the names of a znode's children, sorted.
+   * @throws NoNode if the znode doesn't exist
+   * @throws NoAuth without `READ` on the znode
+   * @example
+   * ```js
+   * await client.create('/workers/a', '', { parents: true })
+   * const { children } = await client.getChildren('/workers')
+   * console.log(children) // [ 'a' ]
+   * ```
+   */
   async getChildren(
     path: string,
     call: Call = {},
@@ -134,6 +174,27 @@ export class ZooKeeperClient implements RecipeClient {
     return { children: children.toSorted(), stat }
   }
 
+  /**
+   * Creates a znode, by default a persistent one that everyone may change. Resolves to its metadata and its path, which
+   * includes the number of a sequential znode.
+   * @throws NodeExists if the znode exists already
+   * @throws NoNode if the parent doesn't exist, and `parents` isn't set
+   * @throws NoAuth without `CREATE` on the parent
+   * @throws NoChildrenForEphemerals if the parent is ephemeral
+   * @throws InvalidACL if the server rejects `acl`, such as an empty one
+   * @throws BadArguments if options conflict, such as `ephemeral` and `ttl`
+   * @throws Unimplemented for a `ttl`, unless the server has `extendedTypesEnabled`
+   * @throws QuotaExceeded if the server enforces quotas, and the znode would exceed a hard limit
+   * @throws TooManyEphemerals if the paths of the session's ephemeral znodes would exceed `maxBuffer` together
+   * @throws ConnectionLoss if the reply is lost. The znode may have been created: see {@link Client.retry}
+   * @example
+   * ```js
+   * await client.create('/workers')
+   * const options = { ephemeral: true, sequential: true }
+   * const { path } = await client.create('/workers/w-', 'idle', options)
+   * console.log(path) // /workers/w-0000000000
+   * ```
+   */
   async create(path: string, data: Data = '', options: Creation = {}): Promise<Created> {
     const request = creationOf(path, data, options, this.chroot)
     const create = (): Promise<Result> => this.send('create', path, request, options)
@@ -143,6 +204,24 @@ export class ZooKeeperClient implements RecipeClient {
     return { path: this.relative(result.path), stat: result.stat }
   }
 
+  /**
+   * Replaces a znode's data, and resolves to its new metadata. With `version`, it is a compare-and-set.
+   * @throws NoNode if the znode doesn't exist
+   * @throws NoAuth without `WRITE` on the znode
+   * @throws BadVersion if `version` isn't the znode's version
+   * @throws QuotaExceeded if the server enforces quotas, and the data would exceed a hard limit
+   * @throws ConnectionLoss if the reply is lost. The data may have been replaced: see {@link Client.retry}
+   * @example
+   * ```js
+   * const { version } = (await client.create('/color', 'blue')).stat
+   * await client.setData('/color', 'green', { version })
+   * try {
+   *   await client.setData('/color', 'red', { version })
+   * } catch (error) {
+   *   console.log(error.code) // BadVersion
+   * }
+   * ```
+   */
   async setData(path: string, data: Data, options: VersionedCall = {}): Promise<Stat> {
     checkOptions('setData', path, options, versionedOptions)
     const { version = -1, signal } = options
@@ -151,6 +230,23 @@ export class ZooKeeperClient implements RecipeClient {
     return (await this.ask('setData', path, request, { signal })).stat
   }
 
+  /**
+   * Deletes a znode. With `recursive`, it deletes the descendants too, in separate requests, so a failure can leave some of
+   * them.
+   * @throws NoNode if the znode doesn't exist
+   * @throws NoAuth without `DELETE` on the parent. `recursive` also needs `READ` and `DELETE` on each znode that has children
+   * @throws BadVersion if `version` isn't the znode's version
+   * @throws NotEmpty if the znode has children, and `recursive` isn't set
+   * @throws BadArguments for `version` together with `recursive`, and for the server's own znodes, such as `/zookeeper`
+   * @throws ConnectionLoss if the reply is lost. The znode may have been deleted. A recursive deletion retries instead
+   * @example
+   * ```js
+   * await client.create('/app/jobs/1', '', { parents: true })
+   * await client.delete('/app/jobs/1')
+   * await client.delete('/app', { recursive: true })
+   * console.log(await client.exists('/app')) // null
+   * ```
+   */
   async delete(path: string, options: Deletion = {}): Promise<void> {
     checkOptions('delete', path, options, deletionOptions)
     const { version, recursive = false, signal } = options
@@ -167,7 +263,11 @@ export class ZooKeeperClient implements RecipeClient {
     await this.traced('delete', path, () => deleteTree(this.asking('delete', { signal }), own, path))
   }
 
-  /** Who may do what with the znode. Clients without the permission `ADMIN` see `x` in place of a password's hash. */
+  /**
+   * Reads a znode's access control list. Clients without the permission `ADMIN` see `x` in place of a password's hash.
+   * @throws NoNode if the znode doesn't exist
+   * @throws NoAuth with neither `READ` nor `ADMIN` on the znode
+   */
   async getACL(path: string, call: Call = {}): Promise<AccessList> {
     checkOptions('getACL', path, call, callOptions)
     const request = { op: 'getACL', path: this.absolute(path, 'getACL') } as const
@@ -175,7 +275,27 @@ export class ZooKeeperClient implements RecipeClient {
     return { acl, stat }
   }
 
-  /** Replaces the znode's list; those of its children stay. `version` is that of the list: `stat.aversion`. */
+  /**
+   * Replaces a znode's access control list. Its children keep theirs.
+   * @throws InvalidACL if the server rejects the list, such as an empty one
+   * @throws NoNode if the znode doesn't exist
+   * @throws NoAuth without `ADMIN` on the znode
+   * @throws BadVersion if `version` isn't the list's version, `stat.aversion`
+   * @throws ConnectionLoss if the reply is lost. The list may have been replaced
+   * @example
+   * ```js
+   * import { Perms } from 'zoospec/client'
+   *
+   * await client.create('/plan', 'final')
+   * const anyone = { scheme: 'world', id: 'anyone' }
+   * await client.setACL('/plan', [{ perms: Perms.READ, id: anyone }])
+   * try {
+   *   await client.setData('/plan', 'draft')
+   * } catch (error) {
+   *   console.log(error.code) // NoAuth
+   * }
+   * ```
+   */
   async setACL(path: string, acl: readonly Acl[], options: VersionedCall = {}): Promise<Stat> {
     checkOptions('setACL', path, options, versionedOptions)
     const { version = -1, signal } = options
@@ -184,13 +304,30 @@ export class ZooKeeperClient implements RecipeClient {
     return (await this.ask('setACL', path, request, { signal })).stat
   }
 
-  /** CLIENT-36: the next read shows every earlier write, even if its answer was lost. */
+  /**
+   * Waits until the client's server has caught up with its leader. The next read then shows earlier writes, even those whose
+   * replies were lost (CLIENT-36). It asks no quorum, so a partitioned leader can still return stale data.
+   */
   async sync(path = '/', call: Call = {}): Promise<void> {
     checkOptions('sync', path, call, callOptions)
     await this.ask('sync', path, { op: 'sync', path: this.absolute(path, 'sync') }, call)
   }
 
-  /** Makes all changes together, or none. Rejects with the error of the part that failed. */
+  /**
+   * Applies several operations as one transaction: all take effect, or none. Resolves to one result for each operation.
+   * @throws ZooKeeperError with the `code` and `path` of the first operation that fails: see {@link Client.create},
+   * {@link Client.setData} and {@link Client.delete}. A `check` fails with `NoNode`, `NoAuth` or `BadVersion`
+   * @throws ConnectionLoss if the reply is lost. The transaction may have taken effect: see {@link Client.retry}
+   * @example
+   * ```js
+   * await client.create('/todo', 'job 1')
+   * const [done] = await client.multi([
+   *   { create: '/done', data: 'job 1' },
+   *   { delete: '/todo', version: 0 },
+   * ])
+   * console.log(done.path) // /done
+   * ```
+   */
   async multi<const Operations extends readonly Operation[]>(
     operations: Operations,
     call: Call = {},
@@ -211,8 +348,16 @@ export class ZooKeeperClient implements RecipeClient {
   }
 
   /**
-   * Repeats a call that has failed because of the connection, if it had no effect. Pass on the options that it gets:
-   * `client.retry((options) => client.create('/a', '', options), { signal })`.
+   * Repeats a call that fails because of the connection or a busy server, with exponential backoff. Unless `idempotent` is
+   * set, it repeats a write only if that certainly had no effect.
+   * @param call makes one write, and passes on the options that it gets
+   * @throws ConnectionLoss if a write may have taken effect, and `idempotent` isn't set
+   * @throws ZooKeeperError of the call, if it isn't transient, such as `NodeExists`
+   * @example
+   * ```js
+   * const { path } = await client.retry((options) => client.create('/order', 'tea', options))
+   * console.log(path) // /order
+   * ```
    */
   async retry<Outcome>(
     call: (options: Call) => Promise<Outcome>,
@@ -244,17 +389,45 @@ export class ZooKeeperClient implements RecipeClient {
     return this.loops.onDeleted(path, action)
   }
 
-  /** The znode now, null if there is none, then its newest value after each change. Ends when the client is closed. */
+  /**
+   * Yields a znode, then its newest value after each change, or null while it doesn't exist. It can skip values in between.
+   * The loop survives lost connections and sessions, and ends when the client is closed.
+   * @throws NoAuth from the loop, without `READ` on the znode
+   * @example
+   * ```js
+   * await client.create('/color', 'blue')
+   * for await (const znode of client.watchData('/color')) {
+   *   if (znode === null) break
+   *   console.log(znode.data.toString()) // blue
+   *   await client.delete('/color')
+   * }
+   * ```
+   */
   watchData(path: string, call = noOptions): AsyncGenerator<Znode | null, void> {
     return this.loops.data(path, call)
   }
 
-  /** The children now, null if there is no such znode, then the newest ones after each change. */
+  /**
+   * Like {@link Client.watchData}, but yields the sorted names of the znode's children.
+   * @throws NoAuth from the loop, without `READ` on the znode
+   * @example
+   * ```js
+   * await client.create('/workers/a', '', { parents: true })
+   * for await (const names of client.watchChildren('/workers')) {
+   *   console.log(names) // [ 'a' ]
+   *   break
+   * }
+   * ```
+   */
   watchChildren(path: string, call = noOptions): AsyncGenerator<readonly string[] | null, void> {
     return this.loops.children(path, call)
   }
 
-  /** Every change of a znode, or of all below it too. */
+  /**
+   * Yields an event for each change of a znode, and with `recursive` of its descendants. The watch starts with the loop. After
+   * a lost connection, or more than 1,000 unread events, it yields `{ type: 'missed' }`: read the znodes again.
+   * @throws BadArguments from the loop, if the path or an option is invalid
+   */
   watch(
     path: string,
     options: Call & { readonly recursive?: boolean } = {},
@@ -262,12 +435,16 @@ export class ZooKeeperClient implements RecipeClient {
     return this.loops.events(path, options)
   }
 
-  /** Ends the session: its ephemeral znodes are deleted. Does nothing after the first call. */
+  /**
+   * Ends the session, which deletes its ephemeral znodes. Without a connection, the session ends by its timeout instead. Does
+   * nothing after the first call.
+   */
   async close(): Promise<void> {
     this.shared.connection.close()
     await this.shared.holding(this.shared.closed)
   }
 
+  /** Closes the client at the end of a block with `await using`. */
   [Symbol.asyncDispose](): Promise<void> {
     return this.close()
   }

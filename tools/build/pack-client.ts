@@ -67,7 +67,7 @@ async function fill(folder: string): Promise<void> {
     logLevel: 'warning',
   })
   await build({ ...commonJs, entryPoints: [`${entry}.js`], outfile: join(folder, 'index.cjs') })
-  const types = withoutRules(typesInOne(`${entry}.d.ts`))
+  const types = withoutRules(typesInOne(`${entry}.d.ts`)).replaceAll('zoospec/client', 'zoospec-client')
   for (const name of ['index.d.ts', 'index.d.cts']) writeFileSync(join(folder, name), types)
   copyFileSync(join(root, 'LICENSE'), join(folder, 'LICENSE'))
   copyFileSync(join(source, 'CHANGELOG.md'), join(folder, 'CHANGELOG.md'))

@@ -6,7 +6,7 @@ import { sourceFolder } from '../checkout.js'
 /** Their ids, which are the names of their files. */
 export function knownBugs(): readonly string[] {
   return readdirSync(sourceFolder)
-    .filter((file) => readFileSync(join(sourceFolder, file), 'utf8').includes('export const variant ='))
+    .filter((file) => readFileSync(join(sourceFolder, file), 'utf8').includes('\nexport const variant ='))
     .map((file) => basename(file, '.ts'))
     .sort()
 }

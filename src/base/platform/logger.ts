@@ -3,6 +3,7 @@
 /** A structured line: its fields, then one sentence. */
 export type Log = (fields: Readonly<Record<string, unknown>>, message: string) => void
 
+/** A structured logger, such as pino's. */
 export interface Logger {
   debug: Log
   info: Log

@@ -54,13 +54,40 @@ export interface Invariant<Subject> {
   broken(subject: Subject): string | null
 }
 
-/** A system to explore. */
+/**
+ * A system for the model checker: states, actions and invariants. A module exports it as `model`.
+ * @example
+ * ```js
+ * export const model = {
+ *   name: 'seats',
+ *   processes: [],
+ *   initial: () => [{ free: 3 }],
+ *   actions: ({ free }) => (free > 0 ? [1, 2] : []),
+ *   next: ({ free }, booked) => ({ free: free - booked }),
+ *   mayEnd: ({ free }) => free <= 0,
+ *   invariants: [
+ *     {
+ *       rule: 'SEATS-1',
+ *       name: 'no seat is sold twice',
+ *       broken: ({ free }) => (free < 0 ? `${-free} too many` : null),
+ *     },
+ *   ],
+ *   tell: (before, booked) => ({ text: `books ${booked}`, rules: [] }),
+ *   show: ({ free }) => ({ free: String(free) }),
+ * }
+ * ```
+ * ```console
+ * $ npx zoospec check --model seats.mjs
+ * violated after step 2: SEATS-1 no seat is sold twice
+ * ```
+ */
 export interface Model<State, Action> {
   readonly name: string
   /** Names of the processes, for diagrams. Empty if there are none. */
   readonly processes: readonly string[]
   /** Counts the transitions of the model's machines. */
   readonly coverage?: Coverage
+  /** The states in which the system can start. */
   initial(): readonly State[]
   /** The actions that a state allows, in a fixed order. */
   actions(state: State): readonly Action[]
@@ -75,6 +102,7 @@ export interface Model<State, Action> {
   mayEnd?(state: State): boolean
   /** A state that must stay reachable from every state, by steps that are not faults. */
   readonly goal?: Goal<State, Action>
+  /** Describes a step, for counterexamples and traces. */
   tell(before: State, action: Action, after: State): Told
   /**
    * A state for the reader: an entry for each variable or process, with a text, a list, or named fields. Differences
@@ -125,6 +153,7 @@ export type Excuse = 'over' | 'last try'
 export interface Goal<State, Action> {
   readonly rule: string
   readonly name: string
+  /** Whether the goal is reached in a state. */
   holds(state: State): boolean
   /** Why the bounds may prevent the goal; null if they don't. */
   excuse?(state: State): Excuse | null
@@ -141,7 +170,8 @@ export interface Goal<State, Action> {
 
 // Comparisons of a machine with the spec's plain model or machine. A variant that fails one differs from the spec, and breaks no rule by that.
 
-/** Their names begin with it, also in saved counterexamples. */
+/** The prefix of invariants that compare a machine with the spec, also in saved counterexamples. */
 export const comparing = 'machine and model '
 
+/** Whether an invariant compares a machine with the spec, instead of checking a rule. */
 export const isComparison = ({ name }: { readonly name: string }): boolean => name.startsWith(comparing)

@@ -18,6 +18,7 @@ export interface SaslKerberos {
   readonly serverPrincipal: string
 }
 
+/** The credentials for SASL: a password, or a Kerberos ticket. */
 export type SaslOptions = SaslPassword | SaslKerberos
 
 /**

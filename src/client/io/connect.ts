@@ -1,5 +1,7 @@
 /**
  * A ZooKeeper client: `import { connect } from 'zoospec/client'`.
+ *
+ * {@link connect} returns a {@link Client}, which has all operations and recipes. They fail with a {@link ZooKeeperError}.
  * @module
  */
 import type { ConnectionOptions } from 'node:tls'
@@ -26,6 +28,7 @@ export { Perms } from '../../../spec/vocabulary/records.js'
 export type { Client, LockCall } from '../recipes/client.js'
 export type { Contender } from '../recipes/read-contenders.js'
 
+/** The options of {@link connect}. */
 export interface ConnectOptions extends OptionsOfAnyHost {
   /** Options of Node's `tls.connect`, such as `ca`, `cert` and `key`; no TLS by default. */
   readonly tls?: ConnectionOptions
@@ -34,8 +37,22 @@ export interface ConnectOptions extends OptionsOfAnyHost {
 }
 
 /**
- * Connects to one of several servers: `a:2181,b:2181/chroot`. Resolves when the session is open, and tries until the signal aborts.
- * @throws TypeError if the servers or an option can't be read
+ * Opens a session on one of the servers. It retries until a server answers or the signal aborts.
+ * @param servers addresses, and an optional chroot: `a:2181,b:2181/app`
+ * @throws TypeError if the connection string or an option is invalid
+ * @throws AuthFailed if the server rejects `auth` or `sasl`
+ * @throws NoNode if the chroot doesn't exist
+ * @throws NoAuth if the client has credentials or a chroot, and {@link Client.exists} is refused for its root
+ * @throws SessionExpired if the `session` to continue has ended, or has another password
+ * @throws SaslError if `sasl` needs Kerberos, which isn't installed
+ * @example
+ * ```js
+ * import { connect } from 'zoospec/client'
+ *
+ * const client = await connect('127.0.0.1:2181', { signal: AbortSignal.timeout(60_000) })
+ * console.log(client.state) // connected
+ * await client.close()
+ * ```
  */
 export async function connect(servers: string, options: ConnectOptions = {}): Promise<Client> {
   const { addresses, chroot } = readServers(servers)

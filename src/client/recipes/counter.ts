@@ -9,6 +9,7 @@ import { type MarkedWrites, numberBytes } from './marked-writes.js'
 import type { Marks } from './marks.js'
 import type { RecipeClient } from './recipe-client.js'
 
+/** The options of {@link Counter.set}. */
 export interface SettingCall extends LockedCall {
   /** The number that the counter must have. */
   readonly expected?: bigint | number | undefined
@@ -18,6 +19,7 @@ export interface SettingCall extends LockedCall {
 const expected = { text: 'a number', is: () => true }
 const settingOptions = { expected, ...lockedOptions }
 
+/** A signed 64-bit number that clients change atomically. {@link Client.counter} returns one, and has an example. */
 export class Counter {
   constructor(
     private readonly client: RecipeClient,
@@ -25,13 +27,23 @@ export class Counter {
     private readonly marks: Marks,
   ) {}
 
-  /** The number; 0 if nobody has added anything. */
+  /**
+   * Reads the number, which is 0 before the first write.
+   * @throws BadArguments if the znode's data isn't 8 bytes long
+   * @throws NoAuth without `READ` on the znode
+   */
   async get(call: Call = {}): Promise<bigint> {
     checkOptions('counter', this.path, call, callOptions)
     return (await this.read(call))?.value ?? 0n
   }
 
-  /** Adds to the number, once, and resolves to its new value. If it rejects, `effect` says whether the addition may have counted. */
+  /**
+   * Adds to the number exactly once, and resolves to its new value.
+   * @throws BadArguments if `by` is no integer, the sum doesn't fit into 64 bits, or the znode is no counter
+   * @throws NoNode if `lock` is lost
+   * @throws NoAuth if the client may not read or write the znode, or create children in it
+   * @throws ConnectionLoss if both the reply and the session are lost. The addition may have counted
+   */
   async add(by: bigint | number = 1n, call: LockedCall = {}): Promise<bigint> {
     checkOptions('counter', this.path, call, lockedOptions)
     const addend = this.whole(by, 'adds')
@@ -39,8 +51,8 @@ export class Counter {
   }
 
   /**
-   * Sets the number, once. Resolves to false if it isn't `expected`; without `expected`, always to true. If it rejects, `effect` says whether the
-   * number may have been set.
+   * Sets the number. With `expected`, it is a compare-and-set, which resolves to false if the counter has another value.
+   * @throws ZooKeeperError as {@link Counter.add} does
    */
   async set(value: bigint | number, call: SettingCall = {}): Promise<boolean> {
     checkOptions('counter', this.path, call, settingOptions)

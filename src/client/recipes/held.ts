@@ -6,6 +6,10 @@ import { ZooKeeperError } from '../zookeeper-error.js'
 import type { RecipeClient } from './recipe-client.js'
 import { untilGone } from './until-gone.js'
 
+/**
+ * A resource that the client holds until it is released or the session ends: a lock, a lease, an item or a place in a
+ * barrier.
+ */
 export class Held {
   /** @hidden */
   protected readonly session: Session
@@ -53,14 +57,18 @@ export class Held {
     return (this.either ??= AbortSignal.any([this.lease.signal, this.releasing.signal]))
   }
 
-  /** Asks the clock (CLIENT-23): right even when the process has just been paused, and the signal has yet to abort. */
+  /** Whether the client still holds it. It reads the clock (CLIENT-23), so it is right after a pause, before the signal aborts. */
   get isHeld(): boolean {
     return !this.releasing.signal.aborted && this.lease.isValid
   }
 
-  /** Resolves when another client can have it, at the latest when its session is gone. Does nothing after the first call. */
+  /**
+   * Releases the resource. Resolves when another client can have it, at the latest when its session is gone. Does nothing after
+   * the first call.
+   * @throws NoAuth without `DELETE` on the recipe's folder
+   */
   release(): Promise<void>
-  /** The signal ends the wait, and the release runs on. */
+  /** Releases the resource. The signal ends only the wait, not the release. */
   release(call?: Call): Promise<void>
   async release(argument?: unknown): Promise<void> {
     const call = endingCall('release', undefined, argument)
@@ -71,11 +79,12 @@ export class Held {
     await untilGone(removal, this.session, call)
   }
 
-  /** For logs and messages. */
+  /** Returns `isHeld` for `JSON.stringify`. */
   toJSON(): object {
     return { isHeld: this.isHeld }
   }
 
+  /** Releases the resource at the end of a block with `await using`. */
   [Symbol.asyncDispose](): Promise<void> {
     return this.release()
   }

@@ -21,7 +21,7 @@ export class Lock extends Held {
   constructor(
     private readonly client: RecipeClient,
     private readonly znode: string,
-    /** LOCK-20: greater than that of each earlier holder. */
+    /** The fencing token: greater than that of each earlier holder (LOCK-20). */
     readonly token: bigint,
     remove: () => Promise<void>,
     hold?: Hold,
@@ -40,8 +40,11 @@ export class Lock extends Held {
   }
 
   /**
-   * LOCK-23: like the client's `multi`, but once, even if its answer is lost, and without effect if the lock is lost. It then rejects with
-   * NoNode.
+   * Like {@link Client.multi}, but takes effect only while the lock is held, and once even if its reply is lost (LOCK-23).
+   * @throws NoNode if the lock is lost
+   * @throws ConnectionLoss with the effect `unknown` if both the reply and the session are lost, or `done` if only the results
+   * are lost
+   * @throws ZooKeeperError of the first operation that fails
    */
   async multi<const Operations extends readonly Operation[]>(
     operations: Operations,
@@ -92,6 +95,7 @@ export class Lock extends Held {
     }
   }
 
+  /** Returns `isHeld` and the token for `JSON.stringify`. */
   override toJSON(): object {
     return { ...super.toJSON(), token: String(this.token) }
   }
@@ -106,6 +110,7 @@ interface LockContender {
   newId(): string
 }
 
+/** The options of a write that a lock can fence. */
 export interface LockedCall extends Call {
   /** What the call depends on: `lock` or `lead`. Once it is lost, the call changes nothing, and rejects with NoNode. */
   readonly lock?: Lock | undefined

@@ -32,7 +32,10 @@ export class Member {
     this.session = client.session
   }
 
-  /** Resolves when the client is listed, in whatever session. */
+  /**
+   * Registers the member, and resolves when it is listed. {@link Client.join} calls it for you.
+   * @throws NoAuth if the client may not create the member's znode
+   */
   enter(call: Call = {}): Promise<void> {
     return (this.entered = this.list(call))
   }
@@ -71,7 +74,10 @@ export class Member {
     if (!this.leaving.signal.aborted) this.enter().catch(() => {})
   }
 
-  /** MEMBERSHIP-14: changes the data, in later sessions too. Resolves when others can see it. */
+  /**
+   * Changes the member's data, in later sessions too (MEMBERSHIP-14). Resolves when other clients can see it.
+   * @throws BadArguments if the member has left, or another session owns its znode
+   */
   async setData(data: Data, call: Call = {}): Promise<void> {
     const { client, path, leaving } = this
     checkOptions('setData', path, call, callOptions)
@@ -115,11 +121,12 @@ export class Member {
   }
 
   /**
-   * MEMBERSHIP-20: resolves when the client is no longer listed, at the latest when its session is gone. Does nothing after the first
-   * call.
+   * Leaves the group (MEMBERSHIP-20). Resolves when the client is no longer listed, at the latest when its session is gone.
+   * Does nothing after the first call.
+   * @throws NoAuth without `DELETE` on the group's folder
    */
   leave(): Promise<void>
-  /** The signal ends the wait, and the member leaves all the same. */
+  /** Leaves the group. The signal ends only the wait, not the removal. */
   leave(call?: Call): Promise<void>
   async leave(argument?: unknown): Promise<void> {
     const call = endingCall('leave', this.path, argument)
@@ -130,6 +137,7 @@ export class Member {
     await untilGone(this.remove(this.session), this.session, call)
   }
 
+  /** Leaves the group at the end of a block with `await using`. */
   [Symbol.asyncDispose](): Promise<void> {
     return this.leave()
   }

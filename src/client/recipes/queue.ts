@@ -29,7 +29,12 @@ export class Item extends Held {
     )
   }
 
-  /** QUEUE-22: removes the item from the queue. Rejects if the session has ended, or somebody has deleted the claim: then another client handles it, too. */
+  /**
+   * Removes the item from the queue (QUEUE-22). If it rejects, another client may handle the item too.
+   * @throws SessionExpired if the session or its lease has ended, or the item was released
+   * @throws NoNode if somebody has deleted the client's claim
+   * @throws NoAuth without `DELETE` on the queue's folder
+   */
   async finish(call: Call = {}): Promise<void> {
     checkOptions('finish', this.paths.item, call, callOptions)
     try {
@@ -70,6 +75,7 @@ export class Item extends Held {
   }
 }
 
+/** A work queue with at-least-once delivery. {@link Client.queue} returns one, and has an example. */
 export class Queue {
   constructor(
     private readonly client: RecipeClient,
@@ -77,13 +83,22 @@ export class Queue {
     private readonly shared: SharedFolders,
   ) {}
 
-  /** QUEUE-11: puts an item in, once. If it rejects, `effect` says whether the item may be there. */
+  /**
+   * Appends an item exactly once (QUEUE-11).
+   * @throws NoNode if `lock` is lost
+   * @throws NoAuth if the client may not create znodes in the folder
+   * @throws BadArguments if the folder has used up its sequence numbers
+   * @throws ConnectionLoss if both the reply and the session are lost. The item may be in the queue
+   */
   async put(data: Data, call: LockedCall = {}): Promise<void> {
     checkOptions('put', this.folder, call, lockedOptions)
     return this.shared.marks.of(this.folder).add('item-', data, call)
   }
 
-  /** Waits for an item that nobody handles, the oldest first. */
+  /**
+   * Waits for an unclaimed item, the oldest first, and claims it. The item stays in the queue until {@link Item.finish}.
+   * @throws NoAuth if the client may not read the folder, or create znodes there
+   */
   async take(call: Call = {}): Promise<Item> {
     checkOptions('take', this.folder, call, waitOptions)
     const { signal } = call

@@ -21,18 +21,27 @@ export interface MarkedCall extends Call {
   readonly [isMarked]?: true
 }
 
+/** The part of {@link Client} that recipes use. */
 export interface RecipeClient {
   /** The znode below which all paths are; empty for the root. */
   readonly chroot: string
   readonly state: ClientState
   readonly session: Session
+  /** Reads a znode's metadata, as {@link Client.exists} does. */
   exists(path: string, call?: Call): Promise<Stat | null>
+  /** Lists a znode's children, as {@link Client.getChildren} does. */
   getChildren(path: string, call?: Call): Promise<{ readonly children: readonly string[] }>
+  /** Reads a znode, as {@link Client.getData} does. */
   getData(path: string, call?: Call): Promise<Znode>
+  /** Creates a znode, as {@link Client.create} does. */
   create(path: string, data?: Data, options?: Creation): Promise<Created>
+  /** Replaces a znode's data, as {@link Client.setData} does. */
   setData(path: string, data: Data, options?: VersionedCall): Promise<Stat>
+  /** Waits for the server to catch up, as {@link Client.sync} does. */
   sync(path: string, call?: Call): Promise<void>
+  /** Deletes a znode, as {@link Client.delete} does. */
   delete(path: string, options?: VersionedCall): Promise<void>
+  /** Applies a transaction, as {@link Client.multi} does. */
   multi(operations: readonly Operation[], call?: Call): Promise<readonly (CreatedTogether | Stat | null)[]>
   /** CLIENT-39: whether it is certain that a write which failed with its connection had no effect, and never will. */
   hadNoEffect(error: unknown, call?: Call): Promise<boolean>
@@ -40,6 +49,8 @@ export interface RecipeClient {
   onDeleted?(path: string, action: () => void): () => void
   /** @hidden CLIENT-51: waits for a lease that a quorum renews. Without one, a holder relies on the session's lease. */
   holdLease?(signal: AbortSignal): Promise<Hold | undefined>
+  /** Watches a znode's children, as {@link Client.watchChildren} does. */
   watchChildren(path: string, call?: Call): AsyncGenerator<readonly string[] | null, void>
+  /** Watches a znode, as {@link Client.watchData} does. */
   watchData(path: string, call?: Call): AsyncGenerator<Znode | null, void>
 }

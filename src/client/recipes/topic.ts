@@ -23,6 +23,7 @@ const eventsIn = (children: readonly string[]): readonly string[] => children.fi
 const isSeenAt = (place: string, event: string): boolean =>
   !place.endsWith(start) && bySequence(event, place) <= 0
 
+/** A stream of events that every subscriber receives. {@link Client.topic} returns one, and has an example. */
 export class Topic {
   constructor(
     private readonly client: RecipeClient,
@@ -31,7 +32,10 @@ export class Topic {
     private readonly marks: Marks,
   ) {}
 
-  /** Publishes an event, once. If it rejects, `effect` says whether readers may see it. */
+  /**
+   * Publishes an event exactly once.
+   * @throws ZooKeeperError as {@link Queue.put} does
+   */
   async publish(data: Data, call: LockedCall = {}): Promise<void> {
     checkOptions('publish', this.folder, call, lockedOptions)
     const writes = this.marks.of(this.folder)
@@ -41,8 +45,9 @@ export class Topic {
   }
 
   /**
-   * Resolves to a loop that yields each event that is published from now on. It yields null when the session has ended, since it may have missed
-   * some, and ends with the client.
+   * Resolves to a loop that yields each event that is published from now on. It yields null when the session has ended, since
+   * it may have missed some, and ends with the client.
+   * @throws NoAuth if the client may not read the folder, or create znodes there
    */
   async subscribe(call: Call = {}): Promise<AsyncGenerator<Buffer | null, void>> {
     checkOptions('subscribe', this.folder, call, waitOptions)
@@ -59,7 +64,11 @@ export class Topic {
     return events
   }
 
-  /** TOPIC-11: deletes the events that every reader has seen. Publishing does it now and then. */
+  /**
+   * Deletes the events that every subscriber has seen (TOPIC-11). {@link Topic.publish} calls it periodically.
+   * @throws NoNode if the topic's folder doesn't exist
+   * @throws NoAuth if the client may not read the folder, or delete znodes there
+   */
   async clean(call: Call = {}): Promise<void> {
     const { client, folder } = this
     for (;;) {

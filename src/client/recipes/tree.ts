@@ -20,6 +20,7 @@ interface Loop {
   readonly latest: Latest
 }
 
+/** A cache of the znodes at and below a path. {@link Client.tree} returns one, and has an example. */
 export class Tree {
   private readonly znodes = new Map<string, Znode>()
   private readonly names = new Map<string, Set<string>>()
@@ -42,7 +43,10 @@ export class Tree {
     private readonly depth = Infinity,
   ) {}
 
-  /** Resolves when all znodes have been read. */
+  /**
+   * Starts the watch, and resolves when all znodes have been read. {@link Client.tree} calls it for you.
+   * @throws NoAuth without `READ` on the znode at the path
+   */
   async open({ signal }: Call): Promise<this> {
     const { client, path, shared } = this
     const listen: Listener = (event) => {
@@ -89,7 +93,11 @@ export class Tree {
     return [...(this.names.get(path) ?? [])].sort()
   }
 
-  /** All znodes now, then those that have changed: by path, null if one is gone. A slow loop only sees the newest of each. */
+  /**
+   * Yields all znodes by path, then the changed ones, with null for a deleted znode. A slow loop sees only the newest value of
+   * each.
+   * @throws NoAuth from the loop, if the cache can no longer read its root
+   */
   async *changes(call: Call = {}): AsyncGenerator<ReadonlyMap<string, Znode | null>, void> {
     checkOptions('changes', this.path, call, callOptions)
     const { signal } = call
@@ -121,6 +129,7 @@ export class Tree {
     this.end()
   }
 
+  /** Closes the cache at the end of a block with `using`. */
   [Symbol.dispose](): void {
     this.close()
   }

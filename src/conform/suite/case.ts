@@ -56,6 +56,7 @@ export interface Step {
   readonly line: number
 }
 
+/** A conformance test: the clients' commands, and the rules that they test. */
 export interface Case {
   /** Unlike that of any other: `TREE-34: a delete of another version is refused`. */
   readonly name: string

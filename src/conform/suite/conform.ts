@@ -21,6 +21,7 @@ export { readCases } from './io/read-cases.js'
 export { UnusableTarget } from '../io/unusable-target.js'
 export { Interrupted } from './visit-target.js'
 
+/** The options of {@link conform}. */
 export interface ConformOptions extends SuiteOptions {
   /** All of `readCases()` by default. */
   readonly cases?: readonly Case[]
@@ -28,6 +29,7 @@ export interface ConformOptions extends SuiteOptions {
   readonly waivers?: Waivers
 }
 
+/** The result of {@link conform}: each case's result, and the verdict. */
 export interface Conformance extends SuiteRun {
   readonly verdict: Verdict
 }
@@ -36,7 +38,20 @@ export interface Conformance extends SuiteRun {
 export type Where = Partial<Address> & Pick<Address, 'port'>
 
 /**
- * Tests a server, or an ensemble given as a list, against the spec. Rejects with {@link UnusableTarget} if there is no ZooKeeper server.
+ * Tests a server, or an ensemble given as a list, against the spec. A broken rule shows in the verdict, and is not thrown.
+ * @throws UnusableTarget if no ZooKeeper server answers, or the suite can't create its own znode
+ * @throws Interrupted if the signal aborts. The error has the results so far
+ * @example
+ * ```js
+ * import { conform, readCases } from 'zoospec/conform'
+ * import { startServer } from 'zoospec/server'
+ *
+ * const server = await startServer()
+ * const cases = readCases().filter(({ name }) => name.includes('created twice'))
+ * const { verdict } = await conform({ port: server.port }, { cases })
+ * console.log(verdict) // conformant
+ * await server.stop()
+ * ```
  */
 export async function conform(
   target: Where | readonly Where[],

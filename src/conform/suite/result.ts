@@ -2,6 +2,7 @@
 import type { Case } from './case.js'
 import type { Deviation } from './judge/deviation.js'
 
+/** The outcome of one case. */
 export interface Result {
   readonly case: Case
   readonly outcome: 'kept' | 'broken' | 'skipped'

@@ -11,6 +11,7 @@ import type { Address, ServerControl, SpareTarget, Target } from './target/targe
 import type { VisitOptions } from './visit-options.js'
 import { Interrupted, type Visit, visitTarget } from './visit-target.js'
 
+/** The options of a run of the suite. */
 export interface SuiteOptions extends VisitOptions {
   /** Number of cases at the same time. Each has up to three connections, and servers allow 60 from one address. */
   readonly atOnce?: number

@@ -44,15 +44,47 @@ export interface EmbeddedServer {
   stop(): Promise<void>
   /** Stops the server as a crash would. {@link EmbeddedServer.start} continues with the same port and data. */
   kill(): Promise<void>
-  /** Starts it again after {@link EmbeddedServer.kill}, on the same port and data. Rejects while it runs, or once it was stopped. */
+  /**
+   * Restarts the server after {@link EmbeddedServer.kill}, on the same port and data.
+   * @throws Error if the server is running or was stopped, or another process has taken its port
+   * @throws StorageError if the data can't be read, or the folder is in use
+   * @example
+   * ```js
+   * import { connect } from 'zoospec/client'
+   * import { startServer } from 'zoospec/server'
+   *
+   * const server = await startServer()
+   * const client = await connect(server.address)
+   * await client.create('/color', 'blue')
+   * await server.kill()
+   * await server.start()
+   * console.log((await client.getData('/color')).data.toString()) // blue
+   * await client.close()
+   * await server.stop()
+   * ```
+   */
   start(): Promise<void>
+  /** Stops the server at the end of a block with `await using`. */
   [Symbol.asyncDispose](): Promise<void>
 }
 
 /**
- * Starts a server.
- * @throws ConfigError when a key or a value of `config` is wrong
- * @throws StorageError when the data can't be read or the folder is in use
+ * Starts a standalone server in this process, by default on a free port with a temporary folder. Resolves when clients can
+ * connect.
+ * @throws ConfigError if a key or a value of `config` is invalid
+ * @throws StorageError if the data can't be read, or the folder is in use
+ * @throws Error with the code `EADDRINUSE` if the port is taken
+ * @example
+ * ```js
+ * import { connect } from 'zoospec/client'
+ * import { startServer } from 'zoospec/server'
+ *
+ * const server = await startServer({ config: { extendedTypesEnabled: true } })
+ * const client = await connect(server.address)
+ * console.log((await client.getChildren('/')).children) // [ 'zookeeper' ]
+ * await client.close()
+ * await server.stop()
+ * ```
  */
 export async function startServer(options: EmbeddedServerOptions = {}): Promise<EmbeddedServer> {
   const config = { ...defaultConfig(), tickTime: 500, fourLetterWords: ['*'] }

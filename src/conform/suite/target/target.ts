@@ -4,6 +4,7 @@ import type { Client } from '../../../client/recording-client.js'
 import { openClient } from '../../../client/io/client-socket.js'
 import type { DataFolder } from '../../io/data-folder.js'
 
+/** The host and client port of a server. */
 export interface Address {
   readonly host: string
   readonly port: number
@@ -44,8 +45,10 @@ export const features = {
   quotas: '',
 } as const
 
+/** An optional feature of a server. The suite skips cases that need a missing one. */
 export type Feature = keyof typeof features
 
+/** What the suite has found out about the server under test. */
 export interface Target {
   /** The address; for an ensemble, that of its first server. */
   readonly address: Address
@@ -87,6 +90,7 @@ export interface ServerControl {
   start(server: number): Promise<void>
   /** Pauses the whole server until `resume`. Absent if that is not possible. */
   readonly pause?: (server: number) => Promise<void>
+  /** Continues a paused server. */
   readonly resume?: (server: number) => Promise<void>
   /** Whether the server has ended unexpectedly, as far as that is known. */
   readonly hasEnded?: (server: number) => boolean
@@ -104,6 +108,7 @@ export interface ServerControl {
   readonly outputOf?: (server: number) => string
 }
 
+/** An action on a server's process, which needs a {@link ServerControl}. */
 export type ServerAction = 'kill' | 'start' | 'pause' | 'resume'
 
 export const serverActions: readonly ServerAction[] = ['kill', 'start', 'pause', 'resume']
