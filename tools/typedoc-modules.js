@@ -37,10 +37,6 @@ export function load(application) {
     const target = project.children.map((module) => module.getChildByName(path)).find(Boolean)
     return target && { target }
   })
-  // A module's name is one word, and wider than a phone.
-  application.renderer.hooks.on('head.end', () =>
-    JSX.createElement('style', null, '.col-content { overflow-wrap: anywhere }'),
-  )
   application.renderer.hooks.on('sidebar.begin', ({ relativeURL }) =>
     JSX.createElement('a', { href: relativeURL('../index.html') }, 'The rules, and the explorer'),
   )

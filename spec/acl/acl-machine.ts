@@ -47,6 +47,7 @@ const provesDigest = when<'PROVE'>(
     scheme === 'digest' && auth !== null && userSchemesOf(settings).includes(scheme),
 )
 
+/** The machine's guards, by name. */
 export const guards = {
   aclIsSkipped: when<'JUDGE'>(({ settings }) => settings.skipAcl === true),
   listIsEmpty: when<'JUDGE'>((_, { acl }) => acl.length === 0),

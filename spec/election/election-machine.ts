@@ -16,6 +16,7 @@ export function beforeStart(server: Server): ElectionContext {
   return { server, ...nothingKnown, outbox: [] }
 }
 
+/** The machine's types, guards and actions: the result of xstate's `setup`. */
 export const electionSetup = setup({
   types: { context: {} as ElectionContext, events: {} as ElectionEvent, input: {} as Server },
   guards: {

@@ -96,7 +96,9 @@ export interface VariantDefinition extends Omit<Variant, 'bounds' | 'machines'> 
  *   title: 'a session can expire before its timeout',
  *   forbidden: [],
  *   bounds: { model: 'session' },
- *   machines: { session: provide({ guards: { isOverdue: () => true } }) },
+ *   machines: {
+ *     session: provide({ guards: { isOverdue: () => true } }),
+ *   },
  * })
  * ```
  * ```console

@@ -49,7 +49,7 @@ const removes = <Guard extends keyof typeof guards>(guard: Guard, type: string) 
     meta: { rule: 'WATCHER-51' },
   }) as const
 
-/** WATCHER-10 */
+/** The definition of the states of each watch table (WATCHER-10). */
 export const watchTables = {
   data: {
     description: 'the znode and its data',

@@ -81,7 +81,8 @@ function ruleSection(id: string, html: string, { belowRule, linkOfPath }: Render
   return `<section class="rule" id="${id}"><a class="id" href="#${id}">${id}</a>\n${linked}</section>\n`
 }
 
-const linkIds = (html: string, { linkOf }: Rendering): string =>
+/** Links each rule id in the text of some HTML. */
+export const linkIds = (html: string, { linkOf }: Pick<Rendering, 'linkOf'>): string =>
   replaceInText(html, /\b[A-Z]+-\d+\b/g, (id) => {
     const to = linkOf(id)
     return to === undefined ? id : `<a class="id" href="${to}">${id}</a>`

@@ -1,6 +1,6 @@
-/** The API's pages build without a warning: every link has a target, and each module is documented under its import name. */
-// runner: computes
-import { readdirSync, readFileSync } from 'node:fs'
+/** The API's pages build without a warning: every link has a target, public functions have comments, and each module is documented under its import name. */
+// runner: computes, needs site
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'
 import { Application, LogLevel, ReflectionKind, TSConfigReader, TypeDocReader, Logger } from 'typedoc'
@@ -62,7 +62,25 @@ test('npm run site: each module gets a summary and pages, without a warning', as
   const written = new Set(pages)
   const dead = pages
     .filter((page) => page.endsWith('.html'))
-    .flatMap((page) => Array.from(read(page).matchAll(/ href="([^"#:]+)["#]/g), ([, to]) => join(page, '..', to!)))
-    .filter((target) => !target.startsWith('..') && !written.has(target))
-  t.deepEqual(dead, [])
+    .flatMap((page) => Array.from(read(page).matchAll(/ (?:href|src)="([^"#:]+)["#]/g), ([, to]) => join(page, '..', to!)))
+    .filter((target) => !written.has(target))
+    .filter((target) => !target.startsWith('..') || !existsSync(join(checkout, 'dist/site/api', target)))
+  t.deepEqual([...new Set(dead)], [])
+
+  const client = read('interfaces/zoospec_client.Client.html')
+  t.regex(client, /<li><a [^>]*>ZooKeeperError<\/a> <code>NodeExists<\/code> if/)
+  t.true(client.includes('href="../../client.html#CLIENT-36"'))
+  t.false(read('functions/zoospec_variant.defineVariant.html').includes('__namedParameters'))
+  for (const { file, machine } of machines.filter(({ layer }) => layer === 'spec')) {
+    const prefix = `zoospec_${file.replaceAll('/', '_').replace(/ts$/, '')}`
+    const own = pages.filter((page) => page.includes(prefix)).map(read)
+    const page = own.find((html) => html.includes('<img src="../../docs/diagrams/')) ?? ''
+    const names = [...Object.keys(machine.states), ...machine.events.filter((name) => /^\w+$/.test(name))]
+    t.deepEqual(names.filter((name) => !page.includes(`<td><code>${name}</code>`)), [], file)
+    t.false(own.some((html) => html.includes('MetaObject')), `${file} shows an inferred type`)
+  }
+
+  delete project.getChildByName(['zoospec/client', 'Client'])!.comment
+  application.validate(project)
+  t.regex(logger.said.join(), /^zoospec\/client\.Client .* does not have any documentation/)
 })
