@@ -79,28 +79,28 @@ export const permissionMachine = setup({
             target: 'onTheParent',
             actions: 'needCreateOnParent',
             description: 'create needs CREATE',
-            meta: { rule, way: 'normal' },
+            meta: { rule, way: 'normal', brief: 'create: CREATE' },
           },
           {
             guard: 'isDelete',
             target: 'onTheParent',
             actions: 'needDeleteOnParent',
             description: 'delete needs DELETE',
-            meta: { rule, way: 'normal' },
+            meta: { rule, way: 'normal', brief: 'delete: DELETE' },
           },
           {
             guard: 'isSetData',
             target: 'onTheZnode',
             actions: 'needWrite',
             description: 'setData needs WRITE',
-            meta: { rule, way: 'normal' },
+            meta: { rule, way: 'normal', brief: 'setData: WRITE' },
           },
           {
             guard: 'isRead',
             target: 'onTheZnode',
             actions: 'needRead',
             description: 'getData, getChildren, getAllChildrenNumber and check need READ',
-            meta: { rule, way: 'normal' },
+            meta: { rule, way: 'normal', brief: 'getData: READ' },
           },
           {
             guard: 'isExists',
@@ -121,7 +121,7 @@ export const permissionMachine = setup({
             target: 'onTheZnode',
             actions: 'needAdmin',
             description: 'setACL needs ADMIN',
-            meta: { rule, way: 'normal' },
+            meta: { rule, way: 'normal', brief: 'setACL: ADMIN' },
           },
           {
             guard: 'needsNone',
@@ -137,7 +137,7 @@ export const permissionMachine = setup({
       always: {
         target: 'firstCheck',
         description: "with the parent's ACL",
-        meta: { rule: 'ACL-10', way: 'normal' },
+        meta: { rule: 'ACL-10', way: 'normal', brief: 'its ACL' },
       },
     },
     onTheZnode: {
@@ -145,7 +145,7 @@ export const permissionMachine = setup({
       always: {
         target: 'firstCheck',
         description: "with the znode's ACL",
-        meta: { rule: 'ACL-10', way: 'normal' },
+        meta: { rule: 'ACL-10', way: 'normal', brief: 'its ACL' },
       },
     },
     firstCheck: {
@@ -155,7 +155,7 @@ export const permissionMachine = setup({
           guard: 'aclIsSkipped',
           target: 'permitted',
           description: 'no: the server has skipACL',
-          meta: { rule: 'ACL-20' },
+          meta: { rule: 'ACL-20', brief: 'yes' },
         },
         {
           guard: 'listIsEmpty',
@@ -173,9 +173,9 @@ export const permissionMachine = setup({
           guard: 'clientIsSuper',
           target: 'permitted',
           description: 'yes: super may do everything',
-          meta: { rule: 'ACL-22' },
+          meta: { rule: 'ACL-22', brief: 'yes' },
         },
-        { target: 'thirdCheck', description: 'no', meta: { rule: 'ACL-22', way: 'normal' } },
+        { target: 'thirdCheck', description: 'no', meta: { rule: 'ACL-22', way: 'normal', brief: 'no' } },
       ],
     },
     thirdCheck: {
@@ -186,9 +186,13 @@ export const permissionMachine = setup({
           guard: 'someEntryPermits',
           target: 'permitted',
           description: 'yes: one entry is enough',
-          meta: { rule: ['ACL-23', 'ACL-24'], way: 'normal' },
+          meta: { rule: ['ACL-23', 'ACL-24'], way: 'normal', brief: 'yes' },
         },
-        { target: 'NoAuth', description: 'no entry grants it', meta: { rule: 'ACL-23', way: 'error' } },
+        {
+          target: 'NoAuth',
+          description: 'no entry grants it',
+          meta: { rule: 'ACL-23', way: 'error', brief: 'no' },
+        },
       ],
     },
     permitted: {

@@ -141,3 +141,23 @@ export const passings: Readonly<Record<string, Passing | null>> = {
   ...withBroadcast,
   ...withElection,
 }
+
+type PassingName = keyof (typeof withClients &
+  typeof withinService &
+  typeof withBroadcast &
+  typeof withElection)
+
+/** The labels of the overview: the course of a write, and the election before it. */
+export const briefs: Readonly<Record<string, string>> = {
+  request: '1. request',
+  CLIENT: '2. write',
+  packets: '3. replicate',
+  WRITTEN: '4. apply',
+  fire: '5. change',
+  notification: 'event',
+  reply: '6. reply',
+  evaluate: 'read',
+  JUDGE: 'permitted?',
+  ELECTED: 'leader',
+  notifications: 'votes',
+} satisfies Partial<Record<PassingName, string>>

@@ -35,7 +35,12 @@ const proposing = [
   {
     actions: 'propose',
     description: 'the write gets the next zxid: (epoch, counter + 1)',
-    meta: { rule: 'BROADCAST-51', way: 'normal', carries: "the client's write" },
+    meta: {
+      rule: 'BROADCAST-51',
+      way: 'normal',
+      carries: "the client's write",
+      brief: '2. assign the next zxid',
+    },
   },
 ] as const
 
@@ -166,7 +171,12 @@ export const leaderMachine = setup({
                 target: '#leader.synchronization',
                 actions: ['acceptLearner', 'synchronizeWaiting'],
                 description: 'a quorum has accepted the epoch',
-                meta: { rule: 'BROADCAST-28', way: 'normal', carries: 'promised; and its last zxid' },
+                meta: {
+                  rule: 'BROADCAST-28',
+                  way: 'normal',
+                  carries: 'promised; and its last zxid',
+                  brief: 'a quorum accepts',
+                },
               },
               { guard: 'isOffered', actions: 'acceptLearner', meta: { rule: 'BROADCAST-28' } },
             ],
@@ -189,7 +199,7 @@ export const leaderMachine = setup({
                 target: '#leader.broadcast',
                 actions: ['writeCurrentEpoch', 'establish', 'sendUptodate'],
                 description: 'a quorum has all earlier writes already',
-                meta: { rule: 'BROADCAST-30, BROADCAST-39', durable: true },
+                meta: { rule: 'BROADCAST-30, BROADCAST-39', durable: true, brief: 'a quorum has caught up' },
               },
               {
                 target: 'awaitingNewLeaderAcks',
@@ -209,7 +219,12 @@ export const leaderMachine = setup({
                 target: '#leader.broadcast',
                 actions: ['addSynced', 'establish', 'sendUptodate'],
                 description: 'a quorum has all earlier writes on disk',
-                meta: { rule: 'BROADCAST-39', way: 'normal', carries: 'everything is on disk' },
+                meta: {
+                  rule: 'BROADCAST-39',
+                  way: 'normal',
+                  carries: 'everything is on disk',
+                  brief: 'a quorum has caught up',
+                },
               },
               { guard: 'isNewLeaderAck', actions: 'addSynced', meta: { rule: 'BROADCAST-38' } },
             ],
@@ -234,7 +249,12 @@ export const leaderMachine = setup({
           guard: 'hasToLog',
           actions: ['logOldest', 'ackOwn', 'commitAcked'],
           description: 'the write is on its own disk, which counts too',
-          meta: { rule: 'BROADCAST-53, BROADCAST-54', durable: true, way: 'normal' },
+          meta: {
+            rule: 'BROADCAST-53, BROADCAST-54',
+            durable: true,
+            way: 'normal',
+            brief: '3. log it to disk',
+          },
         },
         ACK: [
           {
@@ -247,7 +267,12 @@ export const leaderMachine = setup({
             guard: 'isOutstandingAck',
             actions: ['addAck', 'commitAcked'],
             description: 'a quorum has it on disk: it is committed, in zxid order',
-            meta: { rule: 'BROADCAST-54', way: 'normal', carries: 'this zxid is on my disk' },
+            meta: {
+              rule: 'BROADCAST-54',
+              way: 'normal',
+              carries: 'this zxid is on my disk',
+              brief: '6. a quorum has it: commit',
+            },
           },
           { guard: 'isCommittedAck', meta: { rule: 'BROADCAST-57' } },
         ],
@@ -274,7 +299,7 @@ export const leaderMachine = setup({
       target: '.left',
       actions: ['closeLearners', 'flushLog', 'catchUpWithLog'],
       description: "it doesn't hear from a quorum in time",
-      meta: { rule: 'BROADCAST-62', way: 'error' },
+      meta: { rule: 'BROADCAST-62', way: 'error', brief: 'the quorum is lost' },
     },
   },
 })

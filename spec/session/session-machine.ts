@@ -81,7 +81,7 @@ const whileOpen = (expiry: string) =>
       target: 'closing',
       actions: 'orderCloseSession',
       description: expiry,
-      meta: { rule: 'SESSION-31', way: 'error' },
+      meta: { rule: 'SESSION-31', way: 'error', brief: 'the timeout expires' },
     },
     LEARNER_SILENT: { meta: { rule: 'SESSION-55' } },
   }) as const
@@ -134,7 +134,7 @@ export const sessionMachine = setup({
             target: 'attached',
             actions: 'welcome',
             description: 'createSession is committed; the client gets id, password and timeout',
-            meta: { rule: 'SESSION-17', way: 'normal' },
+            meta: { rule: 'SESSION-17', way: 'normal', brief: 'createSession commits' },
           },
           {
             target: 'detached',
@@ -152,7 +152,7 @@ export const sessionMachine = setup({
           target: 'detached',
           actions: 'detach',
           description: 'the connection breaks',
-          meta: { rule: 'SESSION-46' },
+          meta: { rule: 'SESSION-46', brief: 'the connection breaks' },
         },
         RENEW: [
           {
@@ -175,7 +175,7 @@ export const sessionMachine = setup({
           target: 'closing',
           actions: 'orderCloseSession',
           description: 'the client closes the session',
-          meta: { rule: 'SESSION-60', way: 'normal' },
+          meta: { rule: 'SESSION-60', way: 'normal', brief: 'the client closes it' },
         },
         NEW_LEADER: {
           target: 'detached',
@@ -194,7 +194,7 @@ export const sessionMachine = setup({
             target: 'attached',
             actions: ['takeOver', 'welcome'],
             description: 'the client reconnects in time, to any up-to-date server, with id and password',
-            meta: { rule: 'SESSION-43' },
+            meta: { rule: 'SESSION-43', brief: 'it reconnects in time' },
           },
           { actions: 'refuse', meta: { rule: 'SESSION-41' } },
         ],
@@ -224,7 +224,7 @@ export const sessionMachine = setup({
           target: 'ended',
           actions: ['deleteEphemerals', 'closeConnection', 'detach'],
           description: 'closeSession is committed',
-          meta: { rule: 'SESSION-33', way: 'normal' },
+          meta: { rule: 'SESSION-33', way: 'normal', brief: 'closeSession commits' },
         },
         NEW_LEADER: {
           target: 'detached',

@@ -13,7 +13,7 @@ import { unexpected } from './usage.js'
 export const syntax = defineSyntax({
   usage: 'diagrams --out DIR [--format FORMAT] [--only NAME]',
   about:
-    'Draws every state machine of spec and implementation: states, and transitions with event, guard, actions and rules. With svg, it also writes the posters in plain words.',
+    'Draws every state machine of spec and implementation: states, and transitions with event, guard, actions and rules. With svg, it also writes the posters and overviews in plain words.',
   flags: {
     out: flag.required(
       flag.outputFolder('folder for the files; created if it is missing'),

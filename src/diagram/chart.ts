@@ -37,6 +37,8 @@ export interface ChartTransition {
   readonly rules: readonly string[]
   /** Its phrase on a poster. */
   readonly description?: string | undefined
+  /** Its label on an overview, which shows only the transitions that have one. */
+  readonly brief?: string | undefined
   readonly way?: Way | undefined
   /** What its event carries, if that is a packet on a poster. */
   readonly carries?: string | undefined
@@ -88,6 +90,7 @@ function transitionsOf(node: AnyStateNode): ChartTransition[] {
       actions: transition.actions.map((action) => actionName(action, rulesOf(transition.meta))),
       rules: rulesOf(transition.meta),
       description: transition.description,
+      brief: (transition.meta as Pick<ChartTransition, 'brief'> | undefined)?.brief,
       way: (transition.meta as Pick<ChartTransition, 'way'> | undefined)?.way,
       carries: (transition.meta as Pick<ChartTransition, 'carries'> | undefined)?.carries,
     })),

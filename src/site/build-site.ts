@@ -1,4 +1,5 @@
 /** Builds the site's pages from the repository's files. A pure function: files in, files out. */
+import { overviewFile } from '../diagram/overview/overviews.js'
 import { escape } from '../diagram/svg.js'
 import type { SpecIndex, IndexedRule, Place, PlaceKind } from '../base/rules/spec-index.js'
 import {
@@ -6,9 +7,9 @@ import {
   machineFiles,
   postersOf,
   savableDrawing,
-  serverPoster,
   specMachinesOf,
   titleOf,
+  withOverviews,
 } from './drawn-machines.js'
 import { chapters } from './film/chapters/index.js'
 import { homePage } from './home-page.js'
@@ -39,7 +40,7 @@ export function buildSite(sources: SiteSources, index: SpecIndex): ReadonlyMap<s
   const site = new Map<string, string>()
   for (const page of sitePages) site.set(page.name, specPage(page, sources, index, links))
   const { address } = sources
-  const poster = figure(serverPoster, sources, links)
+  const poster = figure(overviewFile('composition'), sources, links)
   site.set('index.html', pageFrame(homePage(index, abstracts(sources), drawnIn(sources), poster), address))
   site.set('api/index.html', withoutApi)
   for (const [name, text] of machineFiles()) site.set(name, text)
@@ -62,7 +63,8 @@ export function buildSite(sources: SiteSources, index: SpecIndex): ReadonlyMap<s
       ),
     )
   site.set('search.json', JSON.stringify(searchRows(site)))
-  for (const name of drawnIn(sources)) links.files.add(`docs/diagrams/poster-${name}.svg`)
+  for (const name of sources.diagrams)
+    if (/^(poster|overview)-/.test(name)) links.files.add(`docs/diagrams/${name}`)
   for (const path of sources.scenarios) site.set(`opened/${path.replace(/^.*\//, '')}`, sources.read(path))
   for (const [name, text] of openedScenarios(index, sources)) site.set(name, text)
   const named = index.rules.flatMap(({ places }) =>
@@ -114,14 +116,17 @@ function specPage(page: SitePage, sources: SiteSources, index: SpecIndex, links:
       if (/\.(png|gif)$/.test(address)) return `<img src="${address}" alt="${escape(text)}">`
       const file = siteLink(address, source, links)?.replace('source.html#', '')
       if (file === undefined) throw new Error(`${source}: there is no picture ${address}`)
-      return savableDrawing(sources.read(file), file, text)
+      return savableDrawing(sources.read, file, text)
     },
   }
   const markdown = sources.read(source)
   const scenarios = subsystem === undefined ? '' : scenarioSection(subsystem, index, sources)
   // A picture right after the first paragraph opens the page, and the posters then stay where the text has them.
   const hasOwnPicture = /^!\[.*\/pictures\//.test(markdown.split('\n\n')[2] ?? '')
-  const posters = subsystem === undefined || hasOwnPicture ? [] : postersOf(subsystem, sources.diagrams)
+  const posters =
+    subsystem === undefined || hasOwnPicture
+      ? []
+      : withOverviews(postersOf(subsystem, sources.diagrams), sources.diagrams)
   const aside = subsystem === undefined ? undefined : machineFigures(subsystem, sources, links)
   // The posters follow the first paragraph, so the text doesn't repeat them.
   const text = markdown.replaceAll(/^!\[.*\]\(.*\/(.*)\)$/gm, (picture, file: string) =>
@@ -176,7 +181,7 @@ const abstracts = ({ read }: SiteSources): ReadonlyMap<string, string> =>
 function figure(file: string, { read }: SiteSources, links: SiteLinks, title?: string): string {
   const path = `docs/diagrams/${file}`
   links.files.add(path)
-  return savableDrawing(read(path), path, title ?? titleOf(read(path)))
+  return savableDrawing(read, path, title ?? titleOf(read(path)))
 }
 
 /** The drawings with all transitions of a subsystem's machines; undefined if it has no machine. */

@@ -3,6 +3,7 @@ import { chartOf } from '../diagram/chart.js'
 import { jsonOf } from '../diagram/json.js'
 import { machines, type RegisteredMachine } from '../diagram/machines.js'
 import { mermaidOf } from '../diagram/mermaid.js'
+import { overviewFile } from '../diagram/overview/overviews.js'
 import { posterFileOf, posters } from '../diagram/poster/posters.js'
 import { diagramName } from '../diagram/draw.js'
 import { escape } from '../diagram/svg.js'
@@ -28,6 +29,13 @@ export function postersOf(subsystem: string, names: readonly string[]): readonly
   const ids = [...own, ...(borrowed[subsystem] ?? [])].toSorted((a, b) => order.indexOf(a) - order.indexOf(b))
   return [...new Set(ids.flatMap((id) => posterFileOf(id) ?? []))].filter((name) => names.includes(name))
 }
+
+/** The name of a poster, from its file or its overview's; empty for other files. */
+const posterName = (file: string): string => /^(?:poster|overview)-(.*)\.svg$/.exec(file)?.[1] ?? ''
+
+/** The files of some posters, each after its overview if that is among the names in `docs/diagrams`. */
+export const withOverviews = (files: readonly string[], names: readonly string[]): readonly string[] =>
+  files.flatMap((file) => [overviewFile(posterName(file)), file]).filter((file) => names.includes(file))
 
 /** A machine's drawings among the names in `docs/diagrams`: the whole machine first, then its parts. A new machine has none until `npm run diagrams`, which builds the site first. */
 export function drawingsOf(registered: RegisteredMachine, names: readonly string[]): readonly string[] {
@@ -56,7 +64,7 @@ export const machineFiles = (): readonly (readonly [address: string, text: strin
  * A drawing with its name, and links that save it. The poster or drawing of a machine also offers that machine's other formats.
  * @param path the drawing's path in the checkout, and its address on the site
  */
-export function savableDrawing(svg: string, path: string, name: string): string {
+export function savableDrawing(read: (path: string) => string, path: string, name: string): string {
   const file = path.replace(/^.*\//, '')
   const shown = machines.filter(
     (each) =>
@@ -70,9 +78,16 @@ export function savableDrawing(svg: string, path: string, name: string): string 
     const address = `machines/${diagramName(each)}`
     return [link(`${address}.mmd`, `Mermaid${which}`), link(`${address}.json`, `JSON${which}`)]
   })
-  const poster = /^poster-(.*)\.svg$/.exec(file)?.[1] ?? ''
+  const poster = posterName(file)
   const run = runnables.has(poster)
     ? `<a class="run-link" href="run.html#poster=${poster}" aria-label="${escape(`Run: ${name}`)}">Run</a> `
     : ''
-  return drawnInText(svg, path, name, [link(path, 'SVG'), ...formats].join(' '), run)
+  const narrow = file === overviewFile(poster) ? [path.replace(file, overviewFile(poster, 'narrow'))] : []
+  return drawnInText(
+    [path, ...narrow].map((each) => read(each)),
+    path,
+    name,
+    [link(path, 'SVG'), ...formats].join(' '),
+    run,
+  )
 }

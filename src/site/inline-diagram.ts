@@ -25,11 +25,20 @@ export function inlineDiagram(svg: string, name: string): string {
 
 /**
  * A drawing within the text: its name above, and a frame in which it is moved where it is too wide.
+ * @param shapes its SVG; of several, the style sheet shows the one that suits the screen
  * @param links HTML that follows the name
  * @param button HTML that comes first
  */
-export function drawnInText(svg: string, file: string, name: string, links: string, button = ''): string {
+export function drawnInText(
+  shapes: readonly string[],
+  file: string,
+  name: string,
+  links: string,
+  button = '',
+): string {
   const anchor = `drawing-${file.replaceAll(/^.*\/|\.svg$/g, '')}`
-  const inner = inlineDiagram(svg, file.replaceAll(/\W/g, '-'))
+  const inner = shapes
+    .map((svg, at) => inlineDiagram(svg, file.replaceAll(/\W/g, '-') + (at === 0 ? '' : `-${at}`)))
+    .join('')
   return `<span class="drawn" id="${anchor}"><span class="about">${button}<span class="name">${escape(name)}</span> <span class="save">Save as ${links}</span></span><span class="frame-of-drawing" tabindex="0">${inner}</span></span>`
 }

@@ -13,7 +13,7 @@ const open = (page: Page, name: string) =>
 /** Runs in the page: the smallest rendered text of any drawing, the drawings that are cut, and the page's overflow. */
 const measure = `(() => {
   for (const fold of document.querySelectorAll('main > details')) fold.open = true
-  const legible = innerWidth > 560 ? 'svg.diagram' : 'svg.diagram:not(:has(.poster))'
+  const legible = innerWidth > 560 ? 'svg.diagram:not(:has(.is-narrow))' : 'svg.diagram:not(:has(.poster)), svg:has(.is-narrow)'
   const sizes = [...document.querySelectorAll(legible)].flatMap((svg) => {
     const scale = svg.getBoundingClientRect().width / svg.viewBox.baseVal.width
     return [...svg.querySelectorAll('text, tspan')].map((text) => parseFloat(getComputedStyle(text).fontSize) * scale)
@@ -53,17 +53,37 @@ test('a screen shows all of a drawing with text of 11 pixels or more, and a phon
     }
     if (mainSubsystems.includes(name))
       t.is(
-        await page.locator('.opening svg').count(),
-        postersOf(name, readdirSync('docs/diagrams')).length,
+        await page.locator('.opening svg:visible').count(),
+        postersOf(name, readdirSync('docs/diagrams')).length + 1,
         name,
       )
+  }
+})
+
+/** Runs in the page: the texts of overviews that overlap another text, or the edge of a box or of the drawing. */
+const collisions = `[...document.querySelectorAll('svg:has(.overview)')].flatMap((svg) => {
+  const meet = (a, b) => a.left < b.right - 2 && b.left < a.right - 2 && a.top < b.bottom - 3 && b.top < a.bottom - 3
+  const within = (a, b) => a.left >= b.left && a.right <= b.right && a.top >= b.top && a.bottom <= b.bottom
+  const parts = [svg, ...svg.querySelectorAll('text, .state, .any')]
+  return [...svg.querySelectorAll('text')].filter((text) => parts.some((other) => {
+    const [a, b] = [text, other].map((each) => each.getBoundingClientRect())
+    return other !== text && meet(a, b) && (other.matches('text') || !within(a, b))
+  })).map((text) => text.textContent)
+})`
+
+test('no text of an overview collides with another, or with an edge', async (t, { page, go }) => {
+  await go('diagrams.html')
+  for (const width of [1280, 390]) {
+    await page.setViewportSize({ width, height: 850 })
+    t.is(await page.locator('.overview:visible').count(), mainSubsystems.length + 1)
+    t.deepEqual(await page.evaluate(collisions), [], `at ${width}`)
   }
 })
 
 test('on a phone, a touch enlarges a poster', async (t, { page, go }) => {
   await page.setViewportSize({ width: 390, height: 850 })
   await go('session.html')
-  await page.locator('.opening svg').first().click()
+  await page.locator('#drawing-poster-session svg').click()
   t.true((await drawing(page).boundingBox())!.width > 600)
 })
 

@@ -6,6 +6,7 @@ import {
   postersOf,
   serverPoster,
   titleOf,
+  withOverviews,
 } from '../../src/site/drawn-machines.js'
 import { sitePages } from '../../src/site/site-pages.js'
 
@@ -36,7 +37,8 @@ export function diagramsPage(page: string, drawings: Drawings): string {
   const above = mainSubsystems.flatMap((name) => postersOf(name, drawings.names))
   const remaining = { ...drawings, names: drawings.names.filter((name) => !above.includes(name)) }
   const paragraphsOf = (name: string): readonly string[] => {
-    if (name === 'composition') return [poster(serverPoster, drawings)]
+    if (name === 'composition')
+      return withOverviews([serverPoster], drawings.names).map((file) => poster(file, drawings))
     if (name === 'links') return [others.map(movedLink).join(',\n')]
     if (name !== 'others') return subsystemParagraphs(name, drawings)
     return others.flatMap((each) => [
@@ -66,7 +68,9 @@ function subsystemParagraphs(subsystem: string, drawings: Drawings): readonly st
   const groups = own
     .filter((each) => each.layer === 'spec' || specOf(each) === undefined)
     .map((first) => [first, ...own.filter((each) => each.layer === 'src' && specOf(each) === first)])
-  const posters = postersOf(subsystem, drawings.names).map((name) => poster(name, drawings))
+  const posters = withOverviews(postersOf(subsystem, drawings.names), drawings.names).map((name) =>
+    poster(name, drawings),
+  )
   return [
     ...(posters.length === 0 ? [] : [posters.join('\n')]),
     ...groups.flatMap((group) => foldedMachines(group, drawings, posters.length === 0)),

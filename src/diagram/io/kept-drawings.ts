@@ -63,7 +63,7 @@ let posterCode: string | undefined
 const digestOf = ({ machine }: RegisteredMachine): string => digest(chartOf(machine))
 
 const posterDigest = ({ charts }: PosterSource): string =>
-  digest([(posterCode ??= readDrawingCode('poster')), charts])
+  digest([(posterCode ??= readDrawingCode('poster') + readDrawingCode('overview')), charts])
 
 function digest(input: unknown): string {
   drawingCode ??= readDrawingCode('.')

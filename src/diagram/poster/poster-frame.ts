@@ -47,20 +47,35 @@ interface PosterContent {
   readonly height: number
   /** SVG elements. */
   readonly parts: readonly string[]
-  /** More of the legend: SVG elements for the row below it. */
-  readonly style?: string
 }
 
 const top = 40
 const bottom = 44
 
 /** The SVG document, with a heading above the content and the legend below. */
-export function posterSvg({ title, colour, width, height, parts, style = '' }: PosterContent): string {
+export function posterSvg({ title, colour, width, height, parts }: PosterContent): string {
   const [wide, high] = [Math.ceil(Math.max(width, 620)), Math.ceil(height + top + bottom)]
+  return posterDocument({
+    title,
+    colour,
+    width: wide,
+    height: high,
+    parts: [
+      `<text class="heading" x="12" y="27">${escape(title)}</text>`,
+      `<g transform="translate(${num((wide - width) / 2)} ${top})">`,
+      ...parts,
+      '</g>',
+      legend(colour, high - 18),
+    ],
+  })
+}
+
+/** The SVG document with only the content. @param style more rules for its style sheet */
+export function posterDocument({ title, colour, width, height, parts }: PosterContent, style = ''): string {
   const head = (name: string, size: number) =>
     `<marker id="head-${name}" viewBox="0 0 8 8" refX="6.5" refY="4" markerWidth="${size}" markerHeight="${size}" markerUnits="userSpaceOnUse" orient="auto"><path class="head-${name}" d="M0 .4 8 4 0 7.6z"/></marker>`
   return [
-    `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${wide} ${high}" width="${wide}" height="${high}" role="img">`,
+    `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${width} ${height}" width="${width}" height="${height}" role="img">`,
     `<title>${escape(title)}</title>`,
     `<style>${stylesheet}${style === '' ? '' : `\n${style}`}</style>`,
     `<defs>${Object.keys(colours)
@@ -69,11 +84,7 @@ export function posterSvg({ title, colour, width, height, parts, style = '' }: P
       .map((name) => head(name, 12))
       .join('')}${head('other', 10)}${head('errors', 10)}</defs>`,
     `<g class="poster ${colour}">`,
-    `<text class="heading" x="12" y="27">${escape(title)}</text>`,
-    `<g transform="translate(${num((wide - width) / 2)} ${top})">`,
     ...parts,
-    '</g>',
-    legend(colour, high - 18),
     '</g>',
     '</svg>\n',
   ].join('\n')

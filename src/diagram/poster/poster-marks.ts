@@ -12,9 +12,9 @@ export const transitionId = (
   { source, event, turn = 1 }: Pick<ChartTransition, 'source' | 'event' | 'turn'>,
 ): string => `${stateId(machine, source)}/${event === '' || event === 'at once' ? 'always' : event}/${turn}`
 
-/** The attribute of a state's box, with a space before it. */
-export const stateMark = (machine: string, path: string): string =>
-  ` data-state="${escape(stateId(machine, path))}"`
+/** The attribute of the box of some states, with a space before it. */
+export const stateMark = (machine: string, ...paths: readonly string[]): string =>
+  ` data-state="${escape(paths.map((path) => stateId(machine, path)).join())}"`
 
 /** A group around the text that stands for some transitions. */
 export const markPhrase = (machine: string, transitions: readonly ChartTransition[], text: string): string =>

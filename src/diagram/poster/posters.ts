@@ -1,7 +1,9 @@
-/** All posters, by name. */
-import { parts, passings } from '../../../spec/answers/composition.js'
+/** All posters and overviews, by name. */
+import { briefs, parts, passings } from '../../../spec/answers/composition.js'
 import { type Chart, chartOf, type ChartState, type ChartTransition } from '../chart.js'
 import { machines } from '../machines.js'
+import { overviewSvg } from '../overview/overview-svg.js'
+import { overviewFile, overviews } from '../overview/overviews.js'
 import { broadcastPair } from './broadcast-rows.js'
 import { machinePoster, type PosterStyle } from './machine-poster.js'
 import { pairPoster } from './pair-poster.js'
@@ -17,6 +19,7 @@ function stateOf(path: string, description: string): ChartState {
         target,
         event,
         description,
+        brief: briefs[event],
         way,
         rules: [rule],
         guard: undefined,
@@ -113,7 +116,20 @@ export const posterSources = (): readonly PosterSource[] => [
     charts: [chartCalled(id)],
     draw: () => drawPoster(id),
   })),
+  ...overviewSources(),
 ]
+
+const overviewSources = (): readonly PosterSource[] =>
+  [...overviews].flatMap(([name, layout]) => {
+    const charts = Object.keys(layout.lanes).map((id) =>
+      id === 'composition' ? compositionChart() : chartCalled(id),
+    )
+    return (['wide', 'narrow'] as const).map((shape) => ({
+      name: overviewFile(name, shape),
+      charts,
+      draw: () => overviewSvg(charts, layout, shape),
+    }))
+  })
 
 /** All posters as SVG files. */
 export async function drawPosters(): Promise<readonly PosterFile[]> {
