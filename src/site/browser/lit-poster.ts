@@ -1,18 +1,19 @@
-/** Loads a poster into a page, and lights up its states and phrases by their marks. */
+/** Loads a drawing of `docs/diagrams` into a page, and lights up its states and phrases by their marks. */
 import type { RefObject } from 'preact'
 import { useLayoutEffect, useState } from 'preact/hooks'
+import { isWithin } from '../../diagram/view.js'
 import { inlineDiagram } from '../inline-diagram.js'
 
 let copies = 0
 
 /** Puts a poster into an element. @returns null until it is there */
-export function usePoster(holder: RefObject<HTMLElement | null>, name: string): SVGSVGElement | null {
+export function usePoster(holder: RefObject<HTMLElement | null>, file: string): SVGSVGElement | null {
   const [poster, setPoster] = useState<SVGSVGElement | null>(null)
   useLayoutEffect(() => {
     const element = holder.current!
     const stop = new AbortController()
     const load = async () => {
-      const response = await fetch(`docs/diagrams/poster-${name}.svg`, { signal: stop.signal })
+      const response = await fetch(`docs/diagrams/${file}`, { signal: stop.signal })
       if (!response.ok) throw new Error(`status ${response.status}`)
       element.innerHTML = inlineDiagram(await response.text(), `lit-${++copies}`)
       setPoster(element.querySelector('svg'))
@@ -21,7 +22,7 @@ export function usePoster(holder: RefObject<HTMLElement | null>, name: string): 
       if (!stop.signal.aborted) element.textContent = `The poster can’t be loaded: ${message}`
     })
     return () => stop.abort()
-  }, [name])
+  }, [file])
   return poster
 }
 
@@ -34,7 +35,9 @@ export const transitionsAt = (phrase: SVGGElement): readonly string[] => phrase.
 /** Lights each active state, or the innermost drawn state around it, and the transitions of the last step. */
 export function lightUp(poster: SVGSVGElement, active: readonly string[], taken: readonly string[]): void {
   const boxes = [...poster.querySelectorAll<SVGElement>('[data-state]')]
-  const lit = active.map((id) => boxes.findLast(({ dataset }) => `${id}.`.startsWith(`${dataset['state']}.`)))
+  const lit = active.map((id) =>
+    boxes.findLast(({ dataset }) => dataset['state']!.split(',').some((outer) => isWithin(id, outer))),
+  )
   for (const box of boxes) box.classList.toggle('is-current', lit.includes(box))
   for (const phrase of phrasesIn(poster))
     phrase.classList.toggle(

@@ -69,7 +69,7 @@ export function MachinePoster({
   taken = [],
 }: Running & { readonly taken?: readonly string[] }) {
   const holder = useRef<HTMLDivElement>(null)
-  const poster = usePoster(holder, posterOf(machine))
+  const poster = usePoster(holder, `poster-${posterOf(machine)}.svg`)
   useLayoutEffect(() => {
     if (poster !== null)
       lightUp(

@@ -1,28 +1,39 @@
 /** A poster whose phrases are buttons. A note at a phrase offers its values, or says why it is dimmed. */
 import { useLayoutEffect, useRef, useState } from 'preact/hooks'
+import { isWithin } from '../../../diagram/view.js'
+import { clickOn } from '../../run/choices.js'
 import type { Move } from '../../run/moves.js'
 import { lightUp, phrasesIn, transitionsAt, usePoster } from '../lit-poster.js'
 
+/** The whole drawing, the frame's width as far as the text stays legible, or a width in pixels. */
+export type Zoom = 'fit' | 'legible' | number
+
 interface PosterProps {
-  readonly name: string
+  readonly file: string
+  readonly zoom: Zoom
   readonly active: readonly string[]
+  /** The states that were active before the last move. */
+  readonly before: readonly string[]
   readonly last: Move | undefined
   readonly moves: readonly Move[]
   take(move: Move): void
   explain(ids: readonly string[]): string
 }
 
-export function ClickablePoster({ name, active, last, moves, take, explain }: PosterProps) {
+export function ClickablePoster({ file, zoom, active, before, last, moves, take, explain }: PosterProps) {
   const frame = useRef<HTMLDivElement>(null)
   const holder = useRef<HTMLDivElement>(null)
   const note = useRef<HTMLDivElement>(null)
-  const poster = usePoster(holder, name)
-  /** The phrases that the note is about: one, or all of an arrow. */
+  const poster = usePoster(holder, file)
+  /** What the note is about: a packet, a phrase, or all phrases of an arrow. */
   const [noted, setNoted] = useState<readonly SVGGElement[]>([])
-  const movesAt = (phrases: readonly SVGGElement[]) => {
-    const ids = phrases.flatMap(transitionsAt)
-    return moves.filter(({ taken }) => taken.some(({ id }) => ids.includes(id)))
-  }
+  const clickAt = (phrases: readonly SVGGElement[]) =>
+    clickOn(moves, phrases.filter((each) => appliesIn(active, each)).flatMap(marksAt))
+  const movesAt = (phrases: readonly SVGGElement[]) => clickAt(phrases).moves
+  const explainAt = (phrases: readonly SVGGElement[]) =>
+    appliesIn(active, phrases[0]!)
+      ? explain(phrases.flatMap(marksAt))
+      : 'This step begins in a state that is not active.'
   const choices = movesAt(noted)
 
   useLayoutEffect(() => {
@@ -35,16 +46,18 @@ export function ClickablePoster({ name, active, last, moves, take, explain }: Po
     for (const phrase of phrasesIn(poster)) {
       const isDimmed = movesAt([phrase]).length === 0
       phrase.setAttribute('aria-disabled', String(isDimmed))
-      phrase.setAttribute('aria-description', isDimmed ? explain(transitionsAt(phrase)) : '')
+      phrase.setAttribute('aria-description', isDimmed ? explainAt([phrase]) : '')
+      if (!appliesIn(before, phrase)) phrase.classList.remove('is-taken')
     }
-    for (const packet of poster.querySelectorAll('[data-arrives]'))
-      packet.classList.toggle('is-due', movesAt(receiversOf(packet)).length > 0)
+    for (const packet of poster.querySelectorAll<SVGGElement>('[data-arrives]'))
+      packet.classList.toggle('is-due', movesAt([packet]).length > 0)
+    if (zoom === 'fit') return
     const lit = poster.querySelectorAll('.is-current')
     const isStaying = last?.taken.every(({ target }) => target === undefined) === true
     const hasRegions = last !== undefined && lit.length > last.after.snapshots.length
     const phrase = isStaying || hasRegions ? poster.querySelector('.is-taken') : null
     reveal(frame.current!, phrase ?? lit[last?.offer.to ?? 0]!)
-  }, [poster, moves])
+  }, [poster, moves, zoom])
   useLayoutEffect(() => {
     if (note.current === null) return
     placeNote(note.current, noted[0]!, frame.current!)
@@ -53,9 +66,9 @@ export function ClickablePoster({ name, active, last, moves, take, explain }: Po
 
   const press = (event: Event) => {
     const phrases = phrasesUnder(event)
-    const possible = movesAt(phrases)
-    if (possible.length === 1) take(possible[0]!)
-    else setNoted(phrases)
+    const { direct } = clickAt(phrases)
+    if (direct === undefined) setNoted(phrases)
+    else take(direct)
   }
   const point = (event: Event) => {
     const phrases = phrasesUnder(event)
@@ -69,6 +82,8 @@ export function ClickablePoster({ name, active, last, moves, take, explain }: Po
     <div class="running" ref={frame} onKeyDown={({ key }) => key === 'Escape' && close()}>
       <div
         ref={holder}
+        class={typeof zoom === 'number' ? 'is-zoomed' : `is-${zoom}`}
+        style={{ width: typeof zoom === 'number' ? `${zoom}px` : '' }}
         onClick={press}
         onMouseMove={point}
         onMouseLeave={point}
@@ -81,7 +96,7 @@ export function ClickablePoster({ name, active, last, moves, take, explain }: Po
       />
       {noted.length > 0 && (
         <div class="run-note" ref={note}>
-          {choices.length === 0 ? explain(noted.flatMap(transitionsAt)) : 'Choose one:'}
+          {choices.length === 0 ? explainAt(noted) : 'This happens when:'}
           {choices.map((move) => (
             <button
               onClick={() => {
@@ -101,15 +116,18 @@ export function ClickablePoster({ name, active, last, moves, take, explain }: Po
 function phrasesUnder({ target }: Event): readonly SVGGElement[] {
   const part = (target as Element).closest<SVGGElement>('[data-takes], [data-rules], [data-arrives]')
   if (part === null) return []
-  if (part.matches('[data-arrives]')) return receiversOf(part)
-  return part.matches('[data-takes]') ? [part] : phrasesIn(part)
+  return part.matches('[data-rules]') ? phrasesIn(part) : [part]
 }
 
-/** The phrases of the steps with which a drawn packet arrives. */
-const receiversOf = (packet: Element): readonly SVGGElement[] =>
-  phrasesIn(packet.closest('svg')!).filter((each) =>
-    transitionsAt(each).some((id) => packet.getAttribute('data-arrives')!.split(',').includes(id)),
-  )
+/** The transitions of a phrase, or those with which a drawn packet arrives. */
+const marksAt = (part: SVGGElement): readonly string[] =>
+  part.dataset['arrives']?.split(',') ?? transitionsAt(part)
+
+/** An overview draws an outer state's transition from single substates. */
+function appliesIn(states: readonly string[], phrase: Element): boolean {
+  const from = phrase.closest<SVGElement>('[data-from]')?.dataset['from']
+  return from === undefined || states.some((id) => isWithin(id, from))
+}
 
 function makeButtons(poster: SVGSVGElement): void {
   poster.setAttribute('role', 'group')

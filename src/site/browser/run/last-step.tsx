@@ -1,37 +1,18 @@
 /** The last step of a run: its phrases, what the client notices, and the text of its rules. */
 import { useLayoutEffect, useState } from 'preact/hooks'
+import { describeStep } from '../../run/describe-step.js'
 import type { Move } from '../../run/moves.js'
 import type { Runnable } from '../../run/runnable.js'
 import { pageOfRule, RuleLinks } from '../explorer/rule-links.js'
 
-export function LastStep({
-  runnable,
-  move: { text, offer, taken, after },
-}: {
-  runnable: Runnable
-  move: Move
-}) {
-  const machine = runnable.machines[offer.to ?? 0]!
-  const phrases = taken.flatMap(({ description = text, source }) => {
-    if (text.startsWith(description)) return []
-    // A phrase such as “no” needs the question of its state.
-    const question = source === '' ? '' : machine.getStateNodeById(`#${machine.id}.${source}`).description
-    return question?.endsWith('?') === true ? `${question} ${description}` : description
-  })
-  const effects = taken.flatMap(({ actions }) =>
-    actions.flatMap((action) => runnable.effect?.(action, offer.event) ?? []),
-  )
-  // In a row of checks that ends the machine, the last one decides.
-  const deciding = taken.at(after.snapshots[offer.to ?? 0]!.status === 'done' ? -1 : 0)
-  const rules = offer.worldRule === undefined ? deciding!.rules : [offer.worldRule]
+export function LastStep({ runnable, move }: { runnable: Runnable; move: Move }) {
+  const { title, lines, rules } = describeStep(runnable, move)
   return (
     <>
-      <p>
-        <b>{runnable.machines.length > 1 ? `${machine.id}: ${text}` : text}</b>
+      <p class="effect">
+        <b>{title}</b>
+        {lines.map((line) => ` → ${line}`)}
       </p>
-      {[...new Set([...phrases, ...effects])].map((line) => (
-        <p>→ {line}</p>
-      ))}
       {rules.map((rule) => (
         <RuleText key={rule} id={rule} />
       ))}

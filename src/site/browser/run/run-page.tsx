@@ -1,27 +1,25 @@
-/** A running poster, with its variables, its last step and its next ones. The address keeps the path. */
-import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
+/** A running diagram, with its goals, its last step, its next ones and its variables. */
+import { useMemo } from 'preact/hooks'
 import { broadcastPair } from '../../../diagram/poster/broadcast-rows.js'
 import { inWords } from '../../../diagram/poster/phrases.js'
-import { explainDimmed } from '../../run/explain-dimmed.js'
+import { hasReached } from '../../run/goals.js'
 import { activeStates, type Move, movesFrom } from '../../run/moves.js'
-import { beginRun, readRun, type Run, stateAfter, writeRun } from '../../run/run-address.js'
+import { beginRun, type Run, stateAfter } from '../../run/run-address.js'
 import type { Runnable, RunState } from '../../run/runnable.js'
 import { runnables } from '../../run/runnables.js'
 import { Changing } from '../explorer/state-view.js'
-import { ClickablePoster } from './clickable-poster.js'
 import { LastStep } from './last-step.js'
+import { NextSteps } from './next-steps.js'
+import { RunStage } from './run-stage.js'
+import { type RunControls, useRun } from './use-run.js'
 
 export function RunPage() {
-  const [run, setRun] = useState(() => readRun(location.hash))
-  useLayoutEffect(() => addEventListener('hashchange', () => setRun(readRun(location.hash))), [])
-  // The page has its own Back, so the browser's returns to the page that the reader came from.
-  const show = (next: Run) => {
-    history.replaceState(null, '', writeRun(next))
-    setRun(next)
-  }
+  const controls = useRun()
+  const { run, show } = controls
   const { poster, situation, start, path, remark } = run
   const runnable = runnables.get(poster)!
   const state = stateAfter(run)
+  const before = path.at(-1)?.before ?? start
   const moves = useMemo(() => movesFrom(runnable, state), [state])
   const walk = (next: readonly Move[]) => show({ poster, situation, start, path: next })
   const take = (move: Move) => walk([...path, move])
@@ -40,18 +38,20 @@ export function RunPage() {
       )}
       <div class="run">
         <div class="run-stage">
-          {runnable.packets && <Packets queues={runnable.packets(state)} moves={moves} take={take} />}
-          <ClickablePoster
-            key={poster}
-            name={poster}
-            active={activeStates(state)}
-            last={last}
-            moves={moves}
-            take={take}
-            explain={(ids) => explainDimmed(runnable, state, moves, ids)}
-          />
+          <RunStage key={poster} run={run} before={before} moves={moves} take={take} />
+          <div class="last-step" aria-live="polite" tabIndex={0}>
+            {last === undefined ? (
+              <p>
+                <b>Choose a step, or click a phrase in a blue frame.</b> The yellow state is active.{' '}
+                {runnable.hint}
+              </p>
+            ) : (
+              <LastStep runnable={runnable} move={last} />
+            )}
+          </div>
         </div>
         <section class="run-panel" aria-label="The run">
+          <Goals {...controls} />
           <div class="tools">
             <h2>{last === undefined ? 'At the start' : `Step ${path.length}`}</h2>
             <span class="moves">
@@ -63,23 +63,38 @@ export function RunPage() {
               </button>
             </span>
           </div>
-          <div class="last-step" aria-live="polite">
-            {last === undefined ? (
-              <p>
-                <b>Click a phrase in a blue frame.</b> The yellow state is active. {runnable.hint}
-              </p>
-            ) : (
-              <LastStep runnable={runnable} move={last} />
-            )}
-          </div>
-          <Variables runnable={runnable} state={state} before={path.at(-2)?.after ?? start} />
           <NextSteps runnable={runnable} moves={moves} take={take} />
-          {last !== undefined && <p>The underlined phrase was the last step. Try this: {runnable.hint}</p>}
+          <Variables runnable={runnable} state={state} before={before} />
         </section>
       </div>
     </>
   )
 }
+
+const Goals = ({ run, playing, show, play }: RunControls) => (
+  <div class="goals">
+    <h2>Goals</h2>
+    <ul>
+      {runnables.get(run.poster)!.goals.map((goal) => {
+        const verb = goal === playing ? 'Stop' : 'Play'
+        const isReached = hasReached(run, goal)
+        return (
+          <li key={goal.text} class={isReached ? 'is-reached' : ''}>
+            <button
+              aria-label={`${verb}: ${goal.text}`}
+              onClick={() => (goal === playing ? show(run) : play(goal))}
+            >
+              {verb}
+            </button>
+            <span role="status">
+              {goal.text} <b>{isReached && '✓ reached'}</b>
+            </span>
+          </li>
+        )
+      })}
+    </ul>
+  </div>
+)
 
 function RunForm({ run, show }: { run: Run; show: (run: Run) => void }) {
   const situations = Object.entries(runnables.get(run.poster)!.situations)
@@ -142,50 +157,3 @@ function Variables({ runnable, state, before }: { runnable: Runnable; state: Run
     </div>
   )
 }
-
-interface MovesProps {
-  readonly moves: readonly Move[]
-  take(move: Move): void
-}
-
-/** All moves, also those without an arrow on the poster. */
-function NextSteps({ runnable: { machines }, moves, take }: MovesProps & { runnable: Runnable }) {
-  const list = useRef<HTMLDivElement>(null)
-  const choose = (move: Move) => {
-    // The button may disappear, so Tab continues from the list.
-    list.current!.focus({ preventScroll: true })
-    take(move)
-  }
-  return (
-    <div class="next-steps" ref={list} tabIndex={-1}>
-      <h2>Possible steps</h2>
-      {moves.length === 0 && <p>This is the end. Use Back or Reset to try another way.</p>}
-      {moves.map((move) => (
-        <button key={move.name} onClick={() => choose(move)}>
-          {machines.length > 1 && <b>{machines[move.offer.to ?? 0]!.id}: </b>}
-          {move.text}
-        </button>
-      ))}
-    </div>
-  )
-}
-
-/** The connection between leader and follower. A click delivers the oldest packet of a direction. */
-const Packets = ({ queues, moves, take }: MovesProps & { queues: readonly (readonly string[])[] }) => (
-  <div class="packets">
-    {queues.map((queue, to) => {
-      const move = moves.find(({ offer }) => offer.isPacket === true && offer.to === to)
-      return (
-        <div>
-          <b>{to === 0 ? 'Leader ←' : '→ Follower'}</b>
-          {queue.length === 0 && 'no packet'}
-          {queue.map((text, at) => (
-            <button disabled={at > 0 || move === undefined} onClick={() => take(move!)}>
-              {text}
-            </button>
-          ))}
-        </div>
-      )
-    })}
-  </div>
-)

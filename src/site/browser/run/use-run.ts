@@ -1,0 +1,53 @@
+/** The page's run. The address keeps its path, and Play extends it step by step. */
+import { useLayoutEffect, useState } from 'preact/hooks'
+import { planGoal } from '../../run/goals.js'
+import type { Move } from '../../run/moves.js'
+import { readRun, type Run, writeRun } from '../../run/run-address.js'
+import type { Goal } from '../../run/runnable.js'
+
+export interface RunControls {
+  readonly run: Run
+  readonly playing: Goal | undefined
+  /** Also stops Play. */
+  show(run: Run): void
+  play(goal: Goal): void
+}
+
+interface Shown {
+  readonly run: Run
+  /** The remaining moves of Play. */
+  readonly plan?: { readonly goal: Goal; readonly moves: readonly Move[] }
+}
+
+/** The time to read a step, in milliseconds. */
+const stepTime = 1400
+
+export function useRun(): RunControls {
+  const [{ run, plan }, setShown] = useState<Shown>(() => ({ run: readRun(location.hash) }))
+  useLayoutEffect(() => addEventListener('hashchange', () => setShown({ run: readRun(location.hash) })), [])
+  // The page has its own Back, so the browser's returns to the page that the reader came from.
+  const update = (next: Shown) => {
+    history.replaceState(null, '', writeRun(next.run))
+    setShown(next)
+  }
+  const advance = ({ poster, situation, start, path }: Run, goal: Goal, [move, ...moves]: readonly Move[]) =>
+    update({
+      run: { poster, situation, start, path: [...path, move!] },
+      ...(moves.length > 0 && { plan: { goal, moves } }),
+    })
+  useLayoutEffect(() => {
+    const timer = plan && setTimeout(() => advance(run, plan.goal, plan.moves), stepTime)
+    return () => clearTimeout(timer)
+  }, [plan])
+  return {
+    run,
+    playing: plan?.goal,
+    show: (next) => update({ run: next }),
+    play(goal) {
+      const { from, moves } = planGoal(run, goal)
+      // The reader sees a new start before its first step.
+      if (from === run) advance(run, goal, moves)
+      else update({ run: from, plan: { goal, moves } })
+    },
+  }
+}
