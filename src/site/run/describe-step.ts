@@ -14,7 +14,9 @@ export const titleOf = ({ machines }: Runnable, { text, offer }: Move): string =
 export function describeStep(runnable: Runnable, move: Move): StepDescription {
   const { text, offer, taken, rule, outcome, notes = [] } = move
   const machine = runnable.machines[offer.to ?? 0]!
-  const phrases = taken.flatMap(({ description = text, source }) => {
+  // Of a row of checks, only the last one decides.
+  const told = taken.filter(({ event }, at) => event !== 'at once' || at === taken.length - 1)
+  const phrases = told.flatMap(({ description = text, source }) => {
     if ([text, ...notes].some((said) => ` ${said} `.includes(` ${description} `))) return []
     if ([`${text}; `, `${text}: `].some((start) => description.startsWith(start)))
       return description.slice(text.length + 2)

@@ -121,7 +121,6 @@ export const electionRun: Runnable<Peers> = {
     'server 3 says that it leads',
     'server 2 says that it follows server 3',
     'the leader or its quorum is lost',
-    'it crashes',
   ],
   situations: {
     voter: situation('Server 1, one of three voters', electionMachine, serverOf(1, ensemble), {}),

@@ -40,7 +40,7 @@ test('Play continues a run, unless the goal is behind it or out of its reach', (
   t.deepEqual(plan('session&start=short&path=CREATED', 0), ['short', 1, 2])
   t.deepEqual(plan('session&start=short&path=CREATED.DISCONNECT.RENEW', 0), ['short', 0, 3])
   t.deepEqual(plan('session&start=short&path=CREATED.CLOSE', 0), ['short', 0, 3])
-  t.deepEqual(plan('leader-and-follower', 0), ['serving', 0, 6])
+  t.deepEqual(plan('leader-and-follower', 0), ['serving', 0, 7])
   t.deepEqual(plan('leader-and-follower', 1), ['diff', 0, 17])
 })
 
