@@ -19,7 +19,16 @@ import { plainText, type Rendering, renderMarkdown } from './render-markdown.js'
 import { openedScenarios, scenarioSection, scenarioLinks } from './scenario-links.js'
 import { searchRows } from './search/search-rows.js'
 import { isPicture, siteLink, type SiteLinks, sourceLink } from './site-links.js'
-import { forwardedGuides, movedPages, programPages, type SitePage, sitePages } from './site-pages.js'
+import {
+  explorerTabs,
+  forwardedGuides,
+  movedPages,
+  programLinks,
+  programPages,
+  type SitePage,
+  sitePages,
+  tabAddress,
+} from './site-pages.js'
 
 /** The checkout's files. */
 interface SiteSources {
@@ -58,7 +67,13 @@ export function buildSite(sources: SiteSources, index: SpecIndex): ReadonlyMap<s
     site.set(
       `${name}.html`,
       pageFrame(
-        { title, name: `${name}.html`, about, main: programMain(sources), scripts: [`${name}.js`] },
+        {
+          title,
+          name: `${name}.html`,
+          about,
+          main: (name === 'explorer' ? tabs : '') + programMain(sources),
+          scripts: [`${name}.js`],
+        },
         address,
       ),
     )
@@ -82,11 +97,15 @@ export function buildSite(sources: SiteSources, index: SpecIndex): ReadonlyMap<s
     site.set(`${guide.from}.html`, forwardingPage(`${guide.to}.html`, guide))
     site.set(`source/docs/${guide.from}.md.txt`, sources.read(`docs/${guide.to}.md`))
   }
+  for (const { name } of explorerTabs) site.set(`${name}.html`, forwardingPage(tabAddress(name), {}))
   return site
 }
 
 /** `npm run site` replaces this page, and `zoospec explore` in a checkout serves typedoc's instead. */
 const withoutApi = forwardingPage('../importing.html', { section: 'The API’s pages' })
+
+const tabs = `<nav class="explorer-tabs" aria-label="Explorer"><a href="explorer.html">Any model</a>
+${explorerTabs.map(({ name, title }) => `<a href="${tabAddress(name)}">${title}</a>`).join('\n')}</nav>\n`
 
 const sourceMain = '<h1 id="file">Source</h1>\n<div id="source" aria-live="polite"></div>\n'
 
@@ -155,7 +174,7 @@ function firstSentences(markdown: string): string {
 /** Interactive pages and the chapters of the film, by their titles. */
 const played = new Map([
   ...chapters.map(({ id, title }): [string, string] => [title, `index.html#chapter=${id}`]),
-  ...programPages.map(({ name, title }): [string, string] => [title, `${name}.html`]),
+  ...programLinks.map(({ address, title }): [string, string] => [title, address]),
 ])
 
 /** `Catching up, scene 4` opens the chapter at that scene. */

@@ -65,7 +65,7 @@ ${aside === undefined ? '' : `<aside id="machines" aria-label="State machines" t
 }
 
 /**
- * The page at a guide's earlier address. It forwards the reader with the anchor, also that of a table's row (`heading.row`).
+ * The page at an earlier address. It forwards the reader with the anchor, also that of a table's row (`heading.row`).
  * Without JavaScript it forwards to the guide's beginning.
  */
 export function forwardingPage(

@@ -15,14 +15,19 @@ const parts: Readonly<Record<string, readonly Group[]>> = {
   Learn: [
     {
       title: 'Start here',
-      pages: ['concepts', 'index', 'diagrams', 'run', 'how-servers-agree'],
+      pages: ['concepts', 'index', 'diagrams', 'run', 'explorer', 'how-servers-agree'],
       isAlwaysOpen: true,
     },
     {
       title: 'Go deeper',
-      pages: ['why-writes-are-safe', 'if-you-know-raft', 'if-you-run-zookeeper', 'more-diagrams'],
+      pages: [
+        'why-writes-are-safe',
+        'if-you-know-raft',
+        'if-you-run-zookeeper',
+        'more-diagrams',
+        'exploring',
+      ],
     },
-    { title: 'Try it', pages: ['lose-a-write', 'play-election', 'explorer', 'play-trace', 'exploring'] },
     {
       title: 'Bugs and findings',
       pages: ['lost-writes', 'known-bugs', 'findings', 'client-libraries', 'tla'],

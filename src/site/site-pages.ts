@@ -196,23 +196,36 @@ export const programPages: readonly ProgramPage[] = [
     about: 'Click through a state machine: expire a session, lose a watch, or be refused by an ACL.',
   },
   {
-    name: 'lose-a-write',
-    title: 'Can you lose a write?',
-    about: 'Switch on an old bug, and the model checker finds the shortest way to lose data.',
+    name: 'explorer',
+    title: 'Explore',
+    about: 'All values of an ensemble, all allowed steps, and the model checker.',
   },
+]
+
+/** The explorer's other tabs. `NAME.html` forwards to each. */
+export const explorerTabs: readonly ProgramPage[] = [
   {
     name: 'play-election',
     title: 'Play an election',
     about: 'Give each server its data, and see which one wins.',
   },
   {
-    name: 'explorer',
-    title: 'Explore',
-    about: 'All values of an ensemble, all allowed steps, and the model checker.',
+    name: 'lose-a-write',
+    title: 'Can you lose a write?',
+    about: 'Switch on an old bug, and the model checker finds the shortest way to lose data.',
   },
   {
     name: 'play-trace',
     title: 'Play a trace',
     about: 'A server’s recorded events, checked against the rules.',
   },
+]
+
+/** Each tab keeps its own state behind the `#`. */
+export const tabAddress = (name: string): string => `explorer.html?tab=${name}`
+
+/** The interactive pages and tabs, for links and for the search. */
+export const programLinks = [
+  ...programPages.map((page) => ({ ...page, address: `${page.name}.html` })),
+  ...explorerTabs.map((tab) => ({ ...tab, address: tabAddress(tab.name) })),
 ]

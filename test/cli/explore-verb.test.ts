@@ -97,6 +97,11 @@ test('an address that somebody sends opens the same path here, with the variant 
   t.regex(await textAt(url, 'modules/own.js'), /throwing-variant/)
 })
 
+test('an address that somebody sends keeps the explorer’s tab', async (t) => {
+  const url = await explored(t, 'http://127.0.0.1:7/explorer.html?tab=play-election#zxids=7.8')
+  t.is(url.search + url.hash, '?tab=play-election#zxids=7.8')
+})
+
 test('it ends with Ctrl-C, and that is no failure', async (t) => {
   const end = new AbortController()
   t.is(await exploreUntil(['--no-open'], end.signal, () => end.abort()), 0)

@@ -34,6 +34,19 @@ readerTest(
   },
 )
 
+readerTest(
+  'a counterexample’s diagram is on the first screen, with its lit state',
+  async (t, { go, page }) => {
+    await page.setViewportSize({ width: 1280, height: 720 })
+    for (const at of [0, 999]) {
+      await go(`explorer.html#file=zookeeper-4643.txt&at=${at}`)
+      const lit = (await page.locator('.is-current').boundingBox())!
+      const frame = (await page.locator('.lit > div').boundingBox())!
+      t.true(lit.y >= frame.y && lit.y + lit.height <= Math.min(720, frame.y + frame.height), `step ${at}`)
+    }
+  },
+)
+
 readerTest('the page checks a variant, and shows what it finds', async (t, { go, page, complaints }) => {
   await go('explorer.html#variant=zookeeper-4685')
   await page.getByRole('button', { name: 'Check every state' }).click()
@@ -159,7 +172,7 @@ readerTest('a path that is saved is a scenario', async (t, { go, page }) => {
 readerTest(
   'the worked examples of the election end as the rules say',
   async (t, { go, page, complaints }) => {
-    await go('play-election.html')
+    await go('explorer.html?tab=play-election')
     await page.getByRole('button', { name: 'Two of three' }).click()
     await page.getByRole('button', { name: 'To the end' }).click()
     t.is(await leaderOn(page), '2 leading (2, 0)')
@@ -176,7 +189,7 @@ readerTest(
 )
 
 readerTest('zxids are given as ZooKeeper writes them, and votes name them so', async (t, { go, page }) => {
-  await go('play-election.html')
+  await go('explorer.html?tab=play-election')
   const has = async (server: number, zxid: string) => {
     const field = page.getByLabel(`zxid of server ${server}`)
     await field.fill(zxid)
@@ -200,7 +213,7 @@ readerTest('zxids are given as ZooKeeper writes them, and votes name them so', a
 })
 
 readerTest('a shared election opens at its end, and continues from any step', async (t, { go, page }) => {
-  await go('play-election.html#zxids=9.0x200000008%3A3.0&path=0.2.2.3.0.0')
+  await go('explorer.html?tab=play-election#zxids=9.0x200000008%3A3.0&path=0.2.2.3.0.0')
   t.is(await leaderOn(page), '2 leading (2, 0x200000008, epoch 3)')
   await page.getByRole('button', { name: '← Back' }).click()
   const table = (await page.locator('.candidates').boundingBox())!
@@ -214,7 +227,7 @@ readerTest('a shared election opens at its end, and continues from any step', as
 readerTest(
   'a trace shows its sessions, and the event that breaks a rule',
   async (t, { go, page, complaints }) => {
-    await go('play-trace.html')
+    await go('explorer.html?tab=play-trace')
     await page.getByRole('link', { name: 'an example' }).click()
     await page.locator('.violation').waitFor()
     t.regex(await page.locator('.violation').innerText(), /breaks TREE-59/)

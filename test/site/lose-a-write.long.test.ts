@@ -7,7 +7,7 @@ const search = { name: 'Search for a way' }
 
 readerTest('without a bug no write is lost, and with each bug the shortest way plays', async (t, reader) => {
   const { go, page, complaints, barriers } = reader
-  await go('lose-a-write.html')
+  await go('explorer.html?tab=lose-a-write')
   await page.getByRole('button', search).click()
   await page.locator('.verdict.holds').waitFor()
   t.regex(await page.locator('.verdict').innerText(), /^No\. These are all [\d,]{6,} situations/)
@@ -26,6 +26,6 @@ readerTest('without a bug no write is lost, and with each bug the shortest way p
 })
 
 readerTest('the address has the bug', async (t, { go, page }) => {
-  await go('lose-a-write.html#variant=zookeeper-4785')
+  await go('explorer.html?tab=lose-a-write#variant=zookeeper-4785')
   t.true(await page.getByRole('radio', { name: 'Still too early' }).isChecked())
 })

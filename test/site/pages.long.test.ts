@@ -6,7 +6,7 @@ import test from 'ava'
 import type { SpecIndex } from '../../src/base/rules/spec-index.js'
 import { chapters } from '../../src/site/film/chapters/index.js'
 import { runnables } from '../../src/site/run/runnables.js'
-import { programPages, sitePages } from '../../src/site/site-pages.js'
+import { explorerTabs, programPages, sitePages, tabAddress } from '../../src/site/site-pages.js'
 
 const site = 'dist/site/'
 const pages = new Map(
@@ -131,6 +131,7 @@ test('the earlier addresses of guides forward to the current ones, with their an
 })
 
 function isThere(target: string, anchor: string | undefined): boolean {
+  if (explorerTabs.some(({ name }) => tabAddress(name) === target)) return true
   if (anchor === undefined) return existsSync(site + target)
   if (target === 'source.html' && anchor !== 'main')
     return existsSync(`${site}source/${anchor.replace(/:\d+$/, '')}.txt`)

@@ -1,12 +1,15 @@
 /** The site as somebody reads it: every page opens, rules are found, and what belongs to them is shown beside them. */
 import { readdirSync } from 'node:fs'
-import { forwardedGuides, sitePages } from '../../src/site/site-pages.js'
+import { explorerTabs, forwardedGuides, sitePages, tabAddress } from '../../src/site/site-pages.js'
 import { readerTests } from './reader.js'
 import { sampleOf } from '../support/runs.js'
 
 const readerTest = readerTests()
 const forwarding = new Set(forwardedGuides.map(({ from }) => `${from}.html`))
-const pages = readdirSync('dist/site').filter((name) => name.endsWith('.html') && !forwarding.has(name))
+const tabs = new Map(explorerTabs.map(({ name }) => [`${name}.html`, tabAddress(name)]))
+const pages = readdirSync('dist/site')
+  .filter((name) => name.endsWith('.html') && !forwarding.has(name))
+  .map((name) => tabs.get(name) ?? name)
 
 readerTest('every page opens without an error, and fits a screen and a phone', async (t, reader) => {
   const { go, complaints, page } = reader
@@ -34,6 +37,16 @@ readerTest('the earlier address of a merged guide opens its section', async (t, 
   t.is(await page.locator(':target').innerText(), 'SASL between servers')
 })
 
+readerTest('the earlier address of an explorer’s tab opens it, with its state', async (t, { go, page }) => {
+  await go('concepts.html')
+  for (const { name, title } of explorerTabs) {
+    await page.goto(new URL(`${name}.html#zxids=7.8`, page.url()).href, { waitUntil: 'commit' })
+    await page.waitForURL(({ href }) => href.endsWith(`/${tabAddress(name)}#zxids=7.8`))
+    t.is(await page.locator('h1').innerText(), title)
+    t.is(await page.locator('.explorer-tabs [aria-current]').innerText(), title)
+  }
+})
+
 const cut = (selector: string): string =>
   `[...document.querySelectorAll("${selector}")].filter((each) => each.scrollWidth > each.clientWidth).length`
 const pixelsTooWide = 'document.documentElement.scrollWidth - document.documentElement.clientWidth'
@@ -47,8 +60,8 @@ readerTest(
         'index.html',
         'session.html',
         'explorer.html',
-        'play-election.html',
-        'play-trace.html',
+        'explorer.html?tab=play-election',
+        'explorer.html?tab=play-trace',
       ]) {
         await go(name)
         t.deepEqual(await barriers(), [], `${name}, ${colorScheme}`)

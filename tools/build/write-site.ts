@@ -48,11 +48,8 @@ for (const picture of ['docs/watch.gif', 'docs/preview.png', 'src/site/browser/i
 const entries = [
   'pages.ts',
   'watch/watch.tsx',
-  'explorer/explorer.tsx',
+  'explorer/explorer.ts',
   'run/run.tsx',
-  'election/play-election.tsx',
-  'lose-write/lose-a-write.tsx',
-  'trace/play-trace.tsx',
   'explorer/check-worker.ts',
   'xstate.ts',
   'site.css',

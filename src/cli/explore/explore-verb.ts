@@ -159,8 +159,8 @@ export function openedNamed(given: string): OpenedPage {
 }
 
 /** All of a path stands behind the `#`, so it can be walked here too. A variant is looked for where the command was typed. */
-function openedAddress({ pathname, hash }: URL): OpenedPage {
-  const page = basename(pathname) + hash
+function openedAddress({ pathname, search, hash }: URL): OpenedPage {
+  const page = basename(pathname) + search + hash
   const variant = new URLSearchParams(hash.slice(1)).get('variant')
   return variant !== null && isModelFile(variant) && existsSync(variant) ? { page, variant } : { page }
 }

@@ -1,6 +1,6 @@
 /** Cuts the rendered pages into the places that the search finds, so it has every word that a reader sees. */
 import { chapters } from '../film/chapters/index.js'
-import { programPages, type SitePage, sitePages } from '../site-pages.js'
+import { programLinks, type SitePage, sitePages } from '../site-pages.js'
 
 export interface SearchRow {
   /** A `page` is the text before the first section, a `term` a row of the glossary, a `name` an error or an operation. */
@@ -20,10 +20,10 @@ export function searchRows(site: ReadonlyMap<string, string>): readonly SearchRo
   return [
     ...[...sitePages, home].flatMap((page) => pageRows(page, site.get(page.name)!, drawn)),
     ...filmRows(),
-    ...programPages.map(({ name, title, about }): SearchRow => ({
+    ...programLinks.map(({ address, title, about }): SearchRow => ({
       kind: 'section',
       group: 'guides',
-      to: `${name}.html`,
+      to: address,
       name: title,
       about: 'Try it',
       text: about,

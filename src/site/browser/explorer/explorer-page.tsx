@@ -115,6 +115,13 @@ export function ExplorerPage({ first }: { first: Shown }) {
           </button>
         }
       >
+        {violations.map(({ rule, name, found }) => (
+          <div class="violation" role="alert" key={`${rule} ${name}`}>
+            <b>Broken:</b> {name} <RuleLinks rules={[rule]} />
+            <p>{found}</p>
+          </div>
+        ))}
+        {picture === null && <MachineView walked={walked} at={at} />}
         <InvariantList model={model} violations={violations} />
         {setup.variant !== null && (
           <label>
@@ -143,7 +150,7 @@ export function ExplorerPage({ first }: { first: Shown }) {
           />
         )}
       </PathPanes>
-      <MachineView walked={walked} at={at} />
+      {picture !== null && <MachineView walked={walked} at={at} />}
     </>
   )
 }
@@ -210,24 +217,16 @@ function InvariantList({ model, violations }: { model: AnyModel; violations: rea
   const isBroken = (rule: string, name: string) =>
     violations.some((each) => each.rule === rule && each.name === name)
   return (
-    <>
-      {violations.map(({ rule, name, found }) => (
-        <div class="violation" role="alert" key={`${rule} ${name}`}>
-          <b>Broken:</b> {name} <RuleLinks rules={[rule]} />
-          <p>{found}</p>
-        </div>
-      ))}
-      <details class="invariants">
-        <summary>{`${named.length - violations.length} of ${named.length} invariants hold`}</summary>
-        <ul>
-          {named.map(({ rule, name }) => (
-            <li class={isBroken(rule, name) ? 'broken' : 'holds'} key={`${rule} ${name}`}>
-              <RuleLinks rules={[rule]} /> {name}
-            </li>
-          ))}
-        </ul>
-      </details>
-    </>
+    <details class="invariants">
+      <summary>{`${named.length - violations.length} of ${named.length} invariants hold`}</summary>
+      <ul>
+        {named.map(({ rule, name }) => (
+          <li class={isBroken(rule, name) ? 'broken' : 'holds'} key={`${rule} ${name}`}>
+            <RuleLinks rules={[rule]} /> {name}
+          </li>
+        ))}
+      </ul>
+    </details>
   )
 }
 

@@ -35,11 +35,6 @@ export function MachineView({ walked, at }: { walked: Walked; at: number }) {
           </select>
         </label>
       )}
-      {at > 0 && (
-        <p>
-          Step {at}: {walked.phrases[at - 1]}
-        </p>
-      )}
       <MachinePoster {...shown} taken={shown === actor ? taken : []} />
     </section>
   )
@@ -62,6 +57,17 @@ function machinesAt(walked: Walked, at: number) {
   return { running, actor, taken: moved.length > 1 ? [] : taken.flatMap(({ id }) => id ?? []) }
 }
 
+/** Scrolls only the frame: the page stays where it is. */
+function centerLit(frame: HTMLElement): void {
+  const inner = frame.querySelector('.is-current')?.getBoundingClientRect()
+  if (inner === undefined) return
+  const outer = frame.getBoundingClientRect()
+  frame.scrollBy(
+    inner.left - outer.left - (outer.width - inner.width) / 2,
+    inner.top - outer.top - (outer.height - inner.height) / 2,
+  )
+}
+
 export function MachinePoster({
   name,
   machine,
@@ -71,13 +77,14 @@ export function MachinePoster({
   const holder = useRef<HTMLDivElement>(null)
   const poster = usePoster(holder, `poster-${posterOf(machine)}.svg`)
   useLayoutEffect(() => {
-    if (poster !== null)
-      lightUp(
-        poster,
-        states.map((path) => stateId(machine, path)),
-        taken,
-      )
-  })
+    if (poster === null) return
+    lightUp(
+      poster,
+      states.map((path) => stateId(machine, path)),
+      taken,
+    )
+    centerLit(holder.current!)
+  }, [poster, machine, states.join(), taken.join()])
   return (
     <figure class="lit">
       <figcaption>
@@ -90,7 +97,7 @@ export function MachinePoster({
           Larger
         </button>
       </figcaption>
-      <div ref={holder} />
+      <div ref={holder} tabIndex={0} role="group" aria-label={`Poster of ${name}`} />
     </figure>
   )
 }

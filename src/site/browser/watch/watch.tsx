@@ -56,7 +56,7 @@ function Watch({ first }: { readonly first: Watched }) {
             <a
               href={
                 scenarioSource(source.file) ??
-                `${pageOf(source.file)}.html#file=${encodeURIComponent(source.file)}`
+                `${pageOf(source.file)}#file=${encodeURIComponent(source.file)}`
               }
             >
               {source.file}: every value, step by step
@@ -84,7 +84,8 @@ function Watch({ first }: { readonly first: Watched }) {
 }
 
 /** The page that shows all values of a file. */
-const pageOf = (file: string): string => (/\.(ndjson|jsonl|trace)$/.test(file) ? 'play-trace' : 'explorer')
+const pageOf = (file: string): string =>
+  /\.(ndjson|jsonl|trace)$/.test(file) ? 'explorer.html?tab=play-trace' : 'explorer.html'
 
 const box = document.querySelector<HTMLElement>('#watch')!
 const first = await readWatched(location.hash).catch((error: Error) => {

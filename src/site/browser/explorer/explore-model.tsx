@@ -1,4 +1,4 @@
-/** The explorer's page: opens what its address names. */
+/** The explorer's first tab: opens what its address names. */
 import { render } from 'preact'
 import { readAddress } from './address.js'
 import { ExplorerPage, type Shown, shownAt, shownOf } from './explorer-page.js'

@@ -1,0 +1,15 @@
+/** Starts the explorer with the tab that its address names. Only that tab's code is loaded. */
+const tabs = new Map<string, () => Promise<unknown>>([
+  ['', () => import('./explore-model.js')],
+  ['play-election', () => import('../election/play-election.js')],
+  ['lose-a-write', () => import('../lose-write/lose-a-write.js')],
+  ['play-trace', () => import('../trace/play-trace.js')],
+])
+
+const tabIn = ({ search }: { readonly search: string }): string =>
+  new URLSearchParams(search).get('tab') ?? ''
+
+const shown = tabs.has(tabIn(location)) ? tabIn(location) : ''
+for (const link of document.querySelectorAll<HTMLAnchorElement>('.explorer-tabs a'))
+  if (tabIn(link) === shown) link.setAttribute('aria-current', 'page')
+void tabs.get(shown)!()
