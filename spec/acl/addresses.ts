@@ -41,7 +41,7 @@ function bitsOfIpv6(text: string): string | undefined {
 }
 
 /** Leading zeros and a sign change nothing (ACL-43). */
-const isNumber = (text: string, most: number): boolean =>
-  /^[+-]?\d+$/.test(text) && Number(text) >= 0 && Number(text) <= most
+const isNumber = (text: string, max: number): boolean =>
+  /^[+-]?\d+$/.test(text) && Number(text) >= 0 && Number(text) <= max
 
 const binary = (value: number, digits: number): string => Math.abs(value).toString(2).padStart(digits, '0')

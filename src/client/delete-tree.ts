@@ -7,7 +7,7 @@ import { wasNeverSent } from './session/lost-writes.js'
 import { orNull } from './result-of.js'
 import { hasCode, ZooKeeperError } from './zookeeper-error.js'
 
-const mostRequests = 100
+const maxRequests = 100
 
 interface Doomed {
   readonly path: string
@@ -41,7 +41,7 @@ export async function deleteTree(ask: Ask, path: string, asked: string): Promise
   // The last ones are the first: so there are only the lists of a few folders at a time.
   const left = [root]
   try {
-    await forEachOf(left, mostRequests, async (znode) => {
+    await forEachOf(left, maxRequests, async (znode) => {
       if (await remove(znode)) {
         const { parent } = znode
         if (parent !== undefined && --parent.children === 0) left.push(parent)
@@ -71,12 +71,12 @@ async function childrenOf(ask: Ask, path: string): Promise<readonly string[]> {
 }
 
 /** Runs a task for each item of a stack, several at a time; tasks may push further items. After an error, it begins no other task. */
-function forEachOf<Item>(items: Item[], most: number, task: (item: Item) => Promise<void>): Promise<void> {
+function forEachOf<Item>(items: Item[], max: number, task: (item: Item) => Promise<void>): Promise<void> {
   return new Promise((resolve, reject) => {
     let running = 0
     let failure: { readonly error: unknown } | undefined
     const proceed = (): void => {
-      while (failure === undefined && running < most && items.length > 0) {
+      while (failure === undefined && running < max && items.length > 0) {
         running++
         task(items.pop()!).then(ended, failed)
       }

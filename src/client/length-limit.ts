@@ -11,10 +11,10 @@ const hashBytes = 29
 
 /** Every server takes requests of this length. */
 const alwaysTaken = 1024
-const mostLosses = 3
+const maxLosses = 3
 /** Milliseconds after which one more attempt is made: the network may have been the cause, or the servers have a new limit. */
 const suspicionLasts = 10_000
-const mostWatchBytes = 128 * 1024
+const maxWatchBytes = 128 * 1024
 
 export class LengthLimit {
   /** How many bytes of paths one request may have that sets watches again. */
@@ -28,13 +28,13 @@ export class LengthLimit {
   constructor({ identities, maxBuffer }: Pick<SessionOptions, 'identities' | 'maxBuffer'>) {
     this.names = bytesOfNames(identities)
     this.longest = maxBuffer
-    this.watchBytes = Math.min(mostWatchBytes, maxBuffer / 2)
+    this.watchBytes = Math.min(maxWatchBytes, maxBuffer / 2)
   }
 
   /** The server or the network has ended a connection. @param length of the longest request without an answer */
   lost(length: number, now: number): void {
     if (length <= alwaysTaken) return
-    this.losses = [...this.losses, length].sort((a, b) => a - b).slice(0, mostLosses)
+    this.losses = [...this.losses, length].sort((a, b) => a - b).slice(0, maxLosses)
     this.lostAt = now
   }
 
@@ -52,8 +52,8 @@ export class LengthLimit {
     const { longest } = this
     if (length > longest)
       return `it has ${length} bytes, and servers take ${longest} (jute.maxbuffer, here maxBuffer)`
-    if (length >= (this.losses[mostLosses - 1] ?? Infinity) && now < this.lostAt + suspicionLasts)
-      return `it has ${length} bytes, and ${mostLosses} connections have ended at requests that were no longer. The servers' jute.maxbuffer is probably lower: send less or raise it, and pass it to connect as maxBuffer`
+    if (length >= (this.losses[maxLosses - 1] ?? Infinity) && now < this.lostAt + suspicionLasts)
+      return `it has ${length} bytes, and ${maxLosses} connections have ended at requests that were no longer. The servers' jute.maxbuffer is probably lower: send less or raise it, and pass it to connect as maxBuffer`
     const stored = length + bytesAdded(request, this.names)
     if (stored > 2 * longest)
       return `servers store the client's names in each list of permissions, ${stored} bytes together, and the limit is ${2 * longest} (twice jute.maxbuffer, here maxBuffer): divide it`

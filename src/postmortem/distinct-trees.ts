@@ -24,7 +24,7 @@ export interface TreeSummary {
   readonly lastWrite: number | null
 }
 
-const mostPaths = 6
+const maxPaths = 6
 
 export const folderName = (kind: string, names: readonly string[]): string =>
   `${kind}-${names.join('-').replace(/[^\w-]/g, '_')}`
@@ -54,6 +54,6 @@ function summarize(tree: DataTree) {
     lastWrite = Math.max(lastWrite, mtime)
     if (path.length > 1 && path.lastIndexOf('/') === 0) paths.push(path)
   }
-  const upper = { paths: paths.sort().slice(0, mostPaths), morePaths: Math.max(0, paths.length - mostPaths) }
+  const upper = { paths: paths.sort().slice(0, maxPaths), morePaths: Math.max(0, paths.length - maxPaths) }
   return { ...upper, zxid: tree.lastProcessedZxid, znodes: tree.size, lastWrite: lastWrite || null }
 }

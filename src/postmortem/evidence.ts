@@ -56,7 +56,7 @@ function settleHistory(servers: readonly Scanned[], apart: Set<string>, reading:
   let best = attempt(history, history.head)
   // A copy of a running server can have a snapshot that is later than all logs.
   const logged = best.plan.runs.reduce(
-    (most, { last }) => (last <= history.head ? later(most, history.upTo(last)) : most),
+    (max, { last }) => (last <= history.head ? later(max, history.upTo(last)) : max),
     0n,
   )
   if (best.comparison.uncompared.length > 0 && logged > 0n && logged < history.head) {

@@ -143,7 +143,7 @@ function before(
   const snapshot = snapshotFiles.findLast(({ zxid }) => zxid < first)?.zxid
   // Before the oldest snapshot, a purge may have removed one that came by SNAP in place of transactions.
   if (at === -1 || snapshot === undefined || runs[at]!.isAfterDamage) return undefined
-  const logged = runs.slice(0, at).reduce((most, { last }) => (last < first ? later(most, last) : most), -1n)
+  const logged = runs.slice(0, at).reduce((max, { last }) => (last < first ? later(max, last) : max), -1n)
   if (logged >= snapshot) return { zxid: logged, kind: 'log' }
   return epochOf(snapshot) < epochOf(first) ? { zxid: snapshot, kind: 'snapshot' } : undefined
 }

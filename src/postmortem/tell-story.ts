@@ -14,7 +14,7 @@ import type { Step, StoryLine, ZnodeStory } from './report.js'
 import { inOrder } from './server-names.js'
 import { type Change, partsOf, storiesOf } from './znode-stories.js'
 
-const mostChanges = 10_000
+const maxChanges = 10_000
 
 export function tellStory(path: string, evidence: Evidence): ZnodeStory {
   const { servers, history, repetitions, conflict, asked, reading } = evidence
@@ -25,7 +25,7 @@ export function tellStory(path: string, evidence: Evidence): ZnodeStory {
   const holders = new Map<string, { change: Change; names: string[] }>()
   let omitted = 0
   for (const own of histories) {
-    const story = storiesOf([path], own, { most: mostChanges, wanted: new Set() }, reading).get(path)!
+    const story = storiesOf([path], own, { max: maxChanges, wanted: new Set() }, reading).get(path)!
     omitted = Math.max(omitted, story.omitted)
     for (const change of story.changes) {
       const key = Object.values(change).join()

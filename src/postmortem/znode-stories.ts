@@ -28,7 +28,7 @@ export interface Story {
 export function storiesOf(
   paths: Iterable<string>,
   runs: readonly Run[],
-  { most, wanted }: { readonly most: number; readonly wanted: ReadonlySet<Zxid> },
+  { max, wanted }: { readonly max: number; readonly wanted: ReadonlySet<Zxid> },
   reading: Reading,
 ): ReadonlyMap<string, Story> {
   const stories = new Map([...paths].map((path): [string, Story] => [path, { changes: [], omitted: 0 }]))
@@ -41,7 +41,7 @@ export function storiesOf(
     story.changes.push({ ...about, zxid: header.zxid, time: header.time, session: header.clientId })
     if (about.isEphemeral === true) owners.set(path, header.clientId)
     if (about.op === 'delete') owners.delete(path)
-    if (story.changes.length > 2 * most) shorten(story, most, wanted)
+    if (story.changes.length > 2 * max) shorten(story, max, wanted)
   }
   for (const piece of merged(runs).flatMap((range) => piecesOf(range, runs)))
     for (const transaction of transactionsOf(piece, reading)) {
@@ -61,12 +61,12 @@ export function storiesOf(
           by: header.cxid === 0 ? 'session expired' : 'session closed',
         })
     }
-  for (const story of stories.values()) shorten(story, most, wanted)
+  for (const story of stories.values()) shorten(story, max, wanted)
   return stories
 }
 
-function shorten(story: Story, most: number, wanted: ReadonlySet<Zxid>): void {
-  const old = story.changes.splice(0, Math.max(0, story.changes.length - most))
+function shorten(story: Story, max: number, wanted: ReadonlySet<Zxid>): void {
+  const old = story.changes.splice(0, Math.max(0, story.changes.length - max))
   const kept = old.filter(({ zxid }) => wanted.has(zxid))
   story.changes.unshift(...kept)
   story.omitted += old.length - kept.length

@@ -185,11 +185,11 @@ export class ServerCore {
   reap(time = this.context.now()): void {
     this.context.beginInput()
     if (!this.parts.replication.leads) return
-    const most = Math.ceil(
+    const max = Math.ceil(
       (this.parts.config.containerMaxPerMinute * this.parts.config.containerCheckIntervalMs) / 60_000,
     )
     const { tree, preparer } = this.parts.state
-    for (const path of this.parts.state.reapable(time, most)) {
+    for (const path of this.parts.state.reapable(time, max)) {
       // A proposed write can replace the znode, or restart its time to live. The next check judges the result.
       const expected = preparer.outstanding.expected(path)
       if (expected !== undefined && expected.mzxid !== tree.get(path)?.mzxid) continue

@@ -105,8 +105,8 @@ export class Database {
   }
 
   /** Containers that are empty and TTL nodes whose time is up. */
-  reapable(now: number, most?: number): readonly string[] {
-    return reapable(this.tree, now, this.parts.reaping, most)
+  reapable(now: number, max?: number): readonly string[] {
+    return reapable(this.tree, now, this.parts.reaping, max)
   }
 
   private plainRead(request: ReadRequest, by: Asker): Outcome {

@@ -23,10 +23,10 @@ export const minExtraSize = 1024
 export const reservedFiles = (max: number): number => Math.min(64, Math.ceil(max / 4))
 
 /** Long answers to four-letter words that are sent at a time, and as many to admin commands. Each holds a list of keys. */
-export const mostListings = 4
+export const maxListings = 4
 
 /** HTTP requests of one connection that wait for their answers. */
-export const mostPipelined = 32
+export const maxPipelined = 32
 
 /** The lines that wait for the reader of the server's log. */
 export interface LogLimits {
@@ -171,7 +171,7 @@ export function deriveLimits(
     notifications: replies + 16 * unit,
     output: 2 * replies,
     lastOutput: 2 * replies,
-    listings: mostListings,
+    listings: maxListings,
 
     proposals,
     passingProposals: Math.ceil(proposals / 8),

@@ -7,7 +7,7 @@ export const kindOf = (message: string): string =>
   message.replace(/"(\\.|[^"\\])*"|\b[\da-f]*\d[\da-f]*\b/g, '…')
 
 /** Kinds that are told apart in a period. Further ones count as one, because clients can influence them. */
-const mostKinds = 100
+const maxKinds = 100
 
 /**
  * Passes the first few lines of a kind in each period, and reports how many it has dropped, so that a misbehaving client
@@ -18,16 +18,16 @@ export class RepeatLimit {
 
   constructor(
     private readonly log: Log,
-    private readonly most = 5,
+    private readonly max = 5,
     private readonly period = 10_000,
   ) {}
 
   /** Logs a line unless its kind has had its share. `now` in milliseconds. */
   write(given: string, now: number, fields: Readonly<Record<string, unknown>>, message: string): void {
-    const kind = this.kinds.has(given) || this.kinds.size < mostKinds ? given : 'others'
+    const kind = this.kinds.has(given) || this.kinds.size < maxKinds ? given : 'others'
     let state = this.kinds.get(kind)
     if (state === undefined) this.kinds.set(kind, (state = { since: now, count: 0 }))
-    if (++state.count <= this.most) this.log(fields, message)
+    if (++state.count <= this.max) this.log(fields, message)
   }
 
   /** Ends periods that are over. Called on ticks. */
@@ -35,10 +35,10 @@ export class RepeatLimit {
     for (const [kind, { since, count }] of this.kinds) {
       if (now - since < this.period) continue
       this.kinds.delete(kind)
-      if (count > this.most)
+      if (count > this.max)
         this.log(
-          { kind, heldBack: count - this.most },
-          `${count - this.most} more of these in ${this.period / 1000} s`,
+          { kind, heldBack: count - this.max },
+          `${count - this.max} more of these in ${this.period / 1000} s`,
         )
     }
   }

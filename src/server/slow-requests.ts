@@ -16,39 +16,39 @@ export interface SlowRequest {
 }
 
 /** The slowest of several, slowest first: one for each operation and path, so that a single stall doesn't fill the list. */
-export function slowestOf(requests: readonly SlowRequest[], most: number): SlowRequest[] {
+export function slowestOf(requests: readonly SlowRequest[], max: number): SlowRequest[] {
   const kinds = new Map<string, SlowRequest>()
   for (const request of requests.toSorted((a, b) => b.ms - a.ms)) {
     const kind = `${request.type} ${request.path}`
     if (!kinds.has(kind)) kinds.set(kind, request)
-    if (kinds.size === most) break
+    if (kinds.size === max) break
   }
   return [...kinds.values()]
 }
 
-const most = 10
+const maxKept = 10
 
 export class SlowRequests {
   private kept: SlowRequest[] = []
-  private least = 1
+  private min = 1
 
   /** Whether a request belongs to the slowest. Nearly every request under load is asked about, so this makes no object. */
   wants(ms: number, type: number, path: string | null): boolean {
-    if (ms < this.least) return false
+    if (ms < this.min) return false
     for (const kept of this.kept) if (kept.ms >= ms && kept.type === type && kept.path === path) return false
     return true
   }
 
   add(request: SlowRequest): void {
-    this.kept = slowestOf([...this.kept, request], most)
-    if (this.kept.length === most) this.least = this.kept.at(-1)!.ms + 1
+    this.kept = slowestOf([...this.kept, request], maxKept)
+    if (this.kept.length === maxKept) this.min = this.kept.at(-1)!.ms + 1
   }
 
   /** Returns the slowest since the last call. */
   collect(): readonly SlowRequest[] {
     const { kept } = this
     this.kept = []
-    this.least = 1
+    this.min = 1
     return kept
   }
 }

@@ -3,21 +3,21 @@
 /** Minimum, mean and maximum of the added values. */
 export class Latency {
   /** -1: nothing was added. Small integers all, which V8 keeps in the object itself. */
-  private least = -1
+  private minimum = -1
   private greatest = 0
   sum = 0
   count = 0
 
   add(value: number): void {
     const whole = value | 0
-    if (whole < this.least || this.least < 0) this.least = whole
+    if (whole < this.minimum || this.minimum < 0) this.minimum = whole
     if (whole > this.greatest) this.greatest = whole
     this.sum += whole
     this.count++
   }
 
   get min(): number {
-    return this.count === 0 ? 0 : this.least
+    return this.count === 0 ? 0 : this.minimum
   }
 
   get max(): number {
@@ -29,7 +29,7 @@ export class Latency {
   }
 
   reset(): void {
-    this.least = -1
+    this.minimum = -1
     this.greatest = 0
     this.sum = 0
     this.count = 0

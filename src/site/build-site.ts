@@ -228,7 +228,7 @@ const referenceLegend = `<details class="key"><summary>How to read the drawings<
 </dl></details>`
 
 /** Pages with fewer sections need no table of contents. */
-const least = 4
+const minSections = 4
 
 /**
  * The table of contents of a long page.
@@ -236,7 +236,7 @@ const least = 4
  */
 function tableOfContents(html: string, hasMachines: boolean): string {
   const sections = [...html.matchAll(/<h2 id="([^"]*)">(.*?)<\/h2>/g)]
-  if (sections.length < least && !hasMachines) return ''
+  if (sections.length < minSections && !hasMachines) return ''
   const items = sections.map(
     ([, id, name = '']) => `<li><a href="#${id}">${name.replaceAll(/<\/?a\b[^>]*>/g, '')}</a></li>`,
   )

@@ -60,10 +60,10 @@ test.serial('a loop that waits takes about a kilobyte', async (t) => {
 })
 
 test('VALUE-13: thousands of loops read again after a reconnection, not all at once', async (t) => {
-  const outstanding = { now: 0, most: 0 }
+  const outstanding = { now: 0, max: 0 }
   let mzxid = 1n
   const { loops, watched } = world(async () => {
-    outstanding.most = Math.max(outstanding.most, ++outstanding.now)
+    outstanding.max = Math.max(outstanding.max, ++outstanding.now)
     await turn()
     outstanding.now--
     return { data: Buffer.alloc(0), stat: { czxid: 1n, mzxid } as Znode['stat'] }
@@ -74,7 +74,7 @@ test('VALUE-13: thousands of loops read again after a reconnection, not all at o
   const next = all.map((values) => values.next())
   watched.missed()
   t.is((await Promise.all(next)).filter(({ done }) => done === false).length, 5000)
-  t.is(outstanding.most, 200)
+  t.is(outstanding.max, 200)
 })
 
 test('VALUE-12: changes that arrive together are read once, and an old value is not shown again', async (t) => {

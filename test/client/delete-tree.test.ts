@@ -70,13 +70,13 @@ test('delete removes what others create meanwhile, and survives lost connections
 /** A folder whose znodes are counted. */
 class FakeFolder {
   running = 0
-  most = 0
+  max = 0
   children = new Set<string>()
   created = 1n
   deletions = 0
 
   readonly ask = async (request: Request): Promise<Result> => {
-    this.most = Math.max(this.most, ++this.running)
+    this.max = Math.max(this.max, ++this.running)
     await Promise.resolve()
     this.running--
     const { path } = request as { readonly path: string }
@@ -101,6 +101,6 @@ test('delete sends few requests at a time, and spares a new znode after a lost a
   await deleteTree(folder.ask, '/a', '/a')
   t.is(folder.children.size, 0)
   t.is(folder.deletions, 20_000)
-  t.is(folder.most, 100)
+  t.is(folder.max, 100)
   t.is(folder.created, 2n)
 })

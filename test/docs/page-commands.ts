@@ -5,7 +5,7 @@ import { join, resolve } from 'node:path'
 import type { ExecutionContext } from 'ava'
 import { temporaryFolder } from '../support/folders.js'
 
-export function checkPageCommands(t: ExecutionContext, page: string, least: number): void {
+export function checkPageCommands(t: ExecutionContext, page: string, min: number): void {
   t.timeout(600_000)
   const text = readFileSync(page, 'utf8')
   const folder = temporaryFolder(t)
@@ -13,7 +13,7 @@ export function checkPageCommands(t: ExecutionContext, page: string, least: numb
   for (const [, file = '', content = ''] of text.matchAll(/^```\w+ file=(\S+)\n([^]*?)^```$/gm))
     writeFileSync(join(folder, file), content)
   const sessions = [...text.matchAll(/^```console\n\$ npx zoospec (.*)\n([^]*?)^```$/gm)]
-  t.true(sessions.length >= least)
+  t.true(sessions.length >= min)
   for (const [, command = '', shown = ''] of sessions) {
     const args = [resolve('dist/src/cli/main.js'), ...command.split(' ')]
     const { stdout, stderr } = spawnSync(process.execPath, args, { cwd: folder, encoding: 'utf8' })

@@ -92,10 +92,10 @@ function hasRun(t: ExecutionContext, heading: string, { ran }: RequestPath): voi
   for (const { file, name } of rowsOf(heading)) t.true(ran.get(file)?.includes(name), `${file}: ${name} did not run`)
 }
 
-function isShort(t: ExecutionContext, { ran, calls }: RequestPath, most: number): void {
+function isShort(t: ExecutionContext, { ran, calls }: RequestPath, max: number): void {
   const { size } = new Set(calls.flat())
   t.log(`a create passes ${size} files; with their helpers, functions of ${ran.size} files run`)
-  t.true(size <= most, 'the path has become longer')
+  t.true(size <= max, 'the path has become longer')
 }
 
 /** Files that a call path comes back to. */

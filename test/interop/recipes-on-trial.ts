@@ -80,8 +80,8 @@ async function judgeWrites(client: Client, log: string, facts: readonly Fact[]):
   ]
 }
 
-/** @returns a complaint if more processes than `most` relied on it at the same time */
-function judgeHolders(facts: readonly Fact[], most: number): readonly string[] {
+/** @returns a complaint if more processes than `max` relied on it at the same time */
+function judgeHolders(facts: readonly Fact[], max: number): readonly string[] {
   const changes = facts.flatMap((fact) =>
     fact.type === 'held'
       ? ([
@@ -94,7 +94,7 @@ function judgeHolders(facts: readonly Fact[], most: number): readonly string[] {
   // Who comes at the moment in which another goes does not meet him.
   for (const [at, change] of changes.toSorted(([a, one], [b, other]) => Number(a - b) || one - other)) {
     count += change
-    if (count > most) return [`${count} held it at ${at}, and ${most} may`]
+    if (count > max) return [`${count} held it at ${at}, and ${max} may`]
   }
   return []
 }
@@ -271,10 +271,8 @@ export const trials: Readonly<Record<string, Trial>> = {
     async judge(client, facts) {
       const value = Number(await client.counter('/count').get())
       const sure = facts.filter((fact) => fact.type === 'added' && fact.isSure).length
-      const most = facts.filter(({ type }) => type === 'added').length
-      return value >= sure && value <= most
-        ? []
-        : [`the counter is ${value}, and should be ${sure} to ${most}`]
+      const max = facts.filter(({ type }) => type === 'added').length
+      return value >= sure && value <= max ? [] : [`the counter is ${value}, and should be ${sure} to ${max}`]
     },
   },
 }

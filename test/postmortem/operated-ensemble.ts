@@ -242,8 +242,8 @@ export class OperatedEnsemble {
   }
 
   /** Lets some milliseconds pass, or fewer if something has happened by then. */
-  async wait(most: number, isOver = () => false): Promise<void> {
-    await this.queue.runUntil(this.queue.now + most, isOver)
+  async wait(max: number, isOver = () => false): Promise<void> {
+    await this.queue.runUntil(this.queue.now + max, isOver)
   }
 
   startClients(): void {
@@ -257,7 +257,7 @@ export class OperatedEnsemble {
 
   private async keepWriting(name: string): Promise<void> {
     const { queue, random } = this
-    const pause = (most: number) => new Promise<void>((done) => queue.after(random.below(most), done))
+    const pause = (max: number) => new Promise<void>((done) => queue.after(random.below(max), done))
     const machine = {
       network: this.network.of(name),
       queue,

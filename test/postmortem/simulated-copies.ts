@@ -32,8 +32,8 @@ export async function* copiesOf(
   const ensemble: SimulatedEnsemble = new SimulatedEnsemble(schedule, { logger: loggerOf })
   const { queue } = ensemble
   const random = new Random(schedule.seed, 99)
-  const pauseUpTo = (most: number) => ensemble.runUntil(queue.now + random.below(most))
-  const copyAll = async (pause: (most: number) => Promise<void>): Promise<ServerFiles[]> => {
+  const pauseUpTo = (max: number) => ensemble.runUntil(queue.now + random.below(max))
+  const copyAll = async (pause: (max: number) => Promise<void>): Promise<ServerFiles[]> => {
     const files: ServerFiles[] = []
     for (const member of ensemble.members) {
       const disk = await copyOf(member, () => pause(20), random)

@@ -167,15 +167,15 @@ for (const [speed, clients, bytes] of [
   test(`WIRE-92: ${speed} uploads that exceed the memory together all complete`, (t) => {
     const bench = benchWith({ clients })
     const send = upload(bench, numbers(clients))
-    let mostPaused = 0
+    let maxPaused = 0
     bench.pass(30_000, () => {
       for (let round = speed === 'fast' ? 10 : 1; round > 0; round--) {
         send(bytes)
-        mostPaused = Math.max(mostPaused, bench.paused.size)
+        maxPaused = Math.max(maxPaused, bench.paused.size)
         bench.durable()
       }
     })
-    t.true(mostPaused > 0)
+    t.true(maxPaused > 0)
     t.deepEqual(bench.warnings, [])
     t.deepEqual(
       numbers(clients).flatMap((id) => bench.errors(id)),

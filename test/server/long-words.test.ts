@@ -3,7 +3,7 @@ import { connect } from 'node:net'
 import { text } from 'node:stream/consumers'
 import test from 'ava'
 import { pieceLength } from '../../src/base/collections/lazily.js'
-import { mostListings } from '../../src/server/limits.js'
+import { maxListings } from '../../src/server/limits.js'
 import { Bench } from '../support/bench.js'
 import { serveFor } from '../support/server.js'
 
@@ -15,7 +15,7 @@ test('WIRE-84: a long answer waits for its reader, and stalled readers give way 
   const bench = new Bench({ fourLetterWords: ['*'], tickTime: 2000 })
   const paths = longPaths(3)
   bench.core.context.parts.inspection.watchesByPath = () => paths.map((path) => [path, []])
-  const last = mostListings + 1
+  const last = maxListings + 1
   for (let id = 1; id <= last; id++) {
     bench.stalled.add(id)
     bench.core.connectionOpened(id, '127.0.0.1', id)

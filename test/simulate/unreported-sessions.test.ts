@@ -46,10 +46,10 @@ test('SESSION-83, SERVICE-56: activity that a lost learner had not reported exte
   const silences: number[] = []
   for (let pings = 1; pings <= 13; pings++) silences.push(await silence(pings))
   t.is(ensemble.violation, undefined)
-  const [least, most] = [Math.min(...silences), Math.max(...silences)]
-  t.log(`ended ${least} to ${most} ms after the last ping, with a timeout of ${timeOut}`)
-  t.true(least < timeOut && least > timeOut - tickTime / 2 - 25, `${least}`)
-  t.true(most <= timeOut + tickTime + 25, `${most}`)
+  const [min, max] = [Math.min(...silences), Math.max(...silences)]
+  t.log(`ended ${min} to ${max} ms after the last ping, with a timeout of ${timeOut}`)
+  t.true(min < timeOut && min > timeOut - tickTime / 2 - 25, `${min}`)
+  t.true(max <= timeOut + tickTime + 25, `${max}`)
 })
 
 function clientOf({ network }: SimulatedEnsemble, host: string): Promise<Client> {

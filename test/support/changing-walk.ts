@@ -7,7 +7,7 @@ import { ChangingMembers, line } from './changing-members.js'
 import { reconfigOf } from './reconfig-requests.js'
 import { create } from './requests.js'
 
-const most = 6
+const max = 6
 
 interface Walked {
   readonly members: ChangingMembers
@@ -98,7 +98,7 @@ export async function walk(seed: number, steps: number, { logger, made }: Watchi
 
   function join(): void {
     const sid = members.members.size + 1
-    if (sid <= most) members.start([sid], members.listWith(newest(), sid))
+    if (sid <= max) members.start([sid], members.listWith(newest(), sid))
   }
 
   const kinds: Readonly<Record<string, () => void>> = {
@@ -108,7 +108,7 @@ export async function walk(seed: number, steps: number, { logger, made }: Watchi
     crash: () => {
       if (up().length > 2) members.crash(Number(pick(up()).sid), pick(['kill', 'ordered'] as const))
     },
-    cut: () => members.network.cut(`server${1 + random.below(most)}`, `server${1 + random.below(most)}`),
+    cut: () => members.network.cut(`server${1 + random.below(max)}`, `server${1 + random.below(max)}`),
     heal: () => members.network.healAll(),
   }
   const often = [

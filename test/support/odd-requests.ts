@@ -91,8 +91,8 @@ export class OddRequests {
     if (type === OpCode.delete || type === OpCode.check) return [type, [this.path(), this.version()]]
     if (type === OpCode.setData) return [type, [this.path(), this.pick(data), this.version()]]
     // Until it is applied, Apache treats a container as its flags say.
-    const most = type === OpCode.createContainer && odd === oddFlags ? 1 : 5
-    const flags = int(this.random.below(4) === 0 ? this.pick(odd) : this.random.below(most))
+    const max = type === OpCode.createContainer && odd === oddFlags ? 1 : 5
+    const flags = int(this.random.below(4) === 0 ? this.pick(odd) : this.random.below(max))
     return [type, [this.path(), this.pick(data), this.acl(), flags]]
   }
 

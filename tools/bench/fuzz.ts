@@ -148,8 +148,8 @@ function read(
 
 /** Sends the bytes as a stream of frames in pieces: complete frames come out, or the stream is rejected. */
 function stream(bytes: Buffer, random: Random, fail: Fail): void {
-  const most = 200
-  const splitter = new FrameSplitter(most)
+  const max = 200
+  const splitter = new FrameSplitter(max)
   try {
     for (let at = 0; at < bytes.length;) {
       const size = 1 + random.below(40)
@@ -158,7 +158,7 @@ function stream(bytes: Buffer, random: Random, fail: Fail): void {
       splitter.push(chunk)
       while (splitter.next()) {
         const { bytes: memory, start, end } = splitter
-        if (start < 4 || end < start || end > memory.length || end - start > most)
+        if (start < 4 || end < start || end > memory.length || end - start > max)
           throw fail(`a frame from ${start} to ${end} of ${memory.length} bytes`)
       }
       if (splitter.buffered > bytes.length) throw fail(`kept ${splitter.buffered} bytes`)

@@ -1,17 +1,17 @@
 /** Latencies counted by the microsecond: exact percentiles without storing every sample. */
 
 /** The largest latency in microseconds; longer ones count as this. */
-const most = 4_000_000
+const maxLatency = 4_000_000
 
 /** Counts latencies. */
 export class Histogram {
-  readonly counts = new Uint32Array(most + 1)
+  readonly counts = new Uint32Array(maxLatency + 1)
   total = 0
 
   /** @param ms a latency in milliseconds */
   add(ms: number): void {
     const us = (ms * 1000) | 0
-    const place = us < 0 ? 0 : us > most ? most : us
+    const place = us < 0 ? 0 : us > maxLatency ? maxLatency : us
     this.counts[place] = (this.counts[place] as number) + 1
     this.total++
   }
@@ -19,7 +19,7 @@ export class Histogram {
   /** The counts that aren't 0, to be sent: `[microseconds, count, ...]`. */
   sparse(): number[] {
     const pairs: number[] = []
-    for (let us = 0; us <= most; us++) {
+    for (let us = 0; us <= maxLatency; us++) {
       const count = this.counts[us] as number
       if (count > 0) pairs.push(us, count)
     }
@@ -41,11 +41,11 @@ export class Histogram {
     if (this.total === 0) return Number.NaN
     const rank = Math.max(1, Math.ceil(this.total * share))
     let seen = 0
-    for (let us = 0; us <= most; us++) {
+    for (let us = 0; us <= maxLatency; us++) {
       seen += this.counts[us] as number
       if (seen >= rank) return us / 1000
     }
-    return most / 1000
+    return maxLatency / 1000
   }
 }
 

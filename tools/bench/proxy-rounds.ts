@@ -54,12 +54,12 @@ export async function benchProxy(plan: BenchOptions): Promise<string> {
   }
   const of = (name: string, figure: 'p50' | 'throughput') => all.get(name)![figure]
   const [direct, through] = [of('alone directly', 'p50'), of('alone through the proxy', 'p50')]
-  const [most, passed] = [of('busy directly', 'throughput'), of('busy through the proxy', 'throughput')]
+  const [max, passed] = [of('busy directly', 'throughput'), of('busy through the proxy', 'throughput')]
   const verdict = (isMet: boolean) => (isMet ? 'met' : 'MISSED')
   return [
     `in front of ${server.name}, medians of ${plan.rounds} rounds`,
     `one request at a time: ${direct.toFixed(3)} ms directly, ${through.toFixed(3)} ms through the proxy; it adds ${(through - direct).toFixed(3)} ms (under ${targets.added} ms: ${verdict(through - direct < targets.added)})`,
-    `16 connections, 32 outstanding: ${perSecond(most)} directly, ${perSecond(passed)} through the proxy (${perSecond(targets.throughput)}: ${verdict(passed >= targets.throughput)})`,
+    `16 connections, 32 outstanding: ${perSecond(max)} directly, ${perSecond(passed)} through the proxy (${perSecond(targets.throughput)}: ${verdict(passed >= targets.throughput)})`,
     ...[...all].map(([title, summary]) => `  ${title}: ${formatSummary(summary)}`),
     '',
   ].join('\n')

@@ -178,10 +178,10 @@ async function startups(plan: BenchOptions, results: Results, folder: string): P
 }
 
 /** A start that lost the data would be fast, so the data is checked. */
-export async function expectNodes(port: number, least: number): Promise<void> {
+export async function expectNodes(port: number, min: number): Promise<void> {
   const client = await connectClient({ port })
   const { result } = await client.request({ op: 'getAllChildrenNumber', path: root })
   await client.close()
   const found = result?.op === 'getAllChildrenNumber' ? result.totalNumber : 0
-  if (found < least) throw new Error(`a server started with ${found} of ${least} znodes`)
+  if (found < min) throw new Error(`a server started with ${found} of ${min} znodes`)
 }

@@ -34,10 +34,10 @@ for (const system of systems) {
     const request = { model, bounds }
     return (await engine.runCheck(request, options, () => {}, AbortSignal.timeout(longest))).distinct
   }
-  const least = (states[model] = await statesOf(usual))
+  const min = (states[model] = await statesOf(usual))
   const factors: Record<string, number> = (growth[model] = {})
   for (const { raised, bounds } of boundsAbove(usual, system)) {
-    factors[raised] = Number(((await statesOf(bounds as typeof usual)) / least).toPrecision(2))
+    factors[raised] = Number(((await statesOf(bounds as typeof usual)) / min).toPrecision(2))
     process.stdout.write(`${model} ${raised}: ${factors[raised]}\n`)
   }
 }

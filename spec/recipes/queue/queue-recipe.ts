@@ -35,11 +35,11 @@ export const queueRecipe: Recipe<QueueContext> = {
         const there = znodesIn(world).filter(({ path }) => isItem(path)).length
         const put = sum(clients.map(({ context }) => context.put))
         const finished = sum(clients.map(({ context }) => context.finished))
-        const { PUT: mostPut = 0, FINISH: mostFinished = 0 } = called
-        if (there + mostFinished < put)
-          return `${put} were put in, ${mostFinished} finished, and ${there} are there`
-        if (there + finished > mostPut)
-          return `${mostPut} were put in, ${finished} finished, and ${there} are there`
+        const { PUT: maxPut = 0, FINISH: maxFinished = 0 } = called
+        if (there + maxFinished < put)
+          return `${put} were put in, ${maxFinished} finished, and ${there} are there`
+        if (there + finished > maxPut)
+          return `${maxPut} were put in, ${finished} finished, and ${there} are there`
         return null
       },
     },

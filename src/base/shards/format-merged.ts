@@ -5,7 +5,7 @@ import { formatShard } from './shard.js'
 import type { Merged } from './merge-parts.js'
 
 /** More names than this are counted only. */
-const mostNames = 20
+const maxNames = 20
 
 export function formatMerged(merged: Merged, { paint }: Look): string {
   const { verdict, parts, missing, unfinished, findings, ran, pieces, reached, unreached, seconds } = merged
@@ -34,8 +34,8 @@ const sentences: Readonly<Record<Merged['verdict'], string>> = {
 }
 
 function partsOf(numbers: readonly number[]): string {
-  const shown = numbers.slice(0, mostNames).join(', ')
-  const more = numbers.length > mostNames ? ` and ${numbers.length - mostNames} more` : ''
+  const shown = numbers.slice(0, maxNames).join(', ')
+  const more = numbers.length > maxNames ? ` and ${numbers.length - maxNames} more` : ''
   return `${numbers.length === 1 ? 'part' : 'parts'} ${shown}${more}`
 }
 
@@ -43,8 +43,8 @@ function coverageOf(reached: readonly string[], unreached: readonly string[] | u
   if (unreached === undefined)
     return reached.length === 0 ? '' : `covered: ${amount(reached.length)} different steps`
   const all = reached.length + unreached.length
-  const shown = unreached.slice(0, mostNames).map((name) => `\n  ${name}`)
-  const more = unreached.length > mostNames ? `\n  and ${unreached.length - mostNames} more` : ''
+  const shown = unreached.slice(0, maxNames).map((name) => `\n  ${name}`)
+  const more = unreached.length > maxNames ? `\n  and ${unreached.length - maxNames} more` : ''
   const never = unreached.length === 0 ? '' : `; never:${shown.join('')}${more}`
   return `covered: ${reached.length} of ${all} transitions${never}`
 }

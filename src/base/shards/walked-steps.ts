@@ -9,9 +9,9 @@ export interface WalkedStep {
 export type WalkedSteps = Readonly<Record<string, WalkedStep>>
 
 /** A step that was taken more often than this needs no way. */
-export const mostRare = 3
+export const maxRare = 3
 /** Ways that are kept. */
-const mostWays = 300
+const maxWays = 300
 
 /** Adds up what several threads, parts or runs took. The order doesn't matter. */
 export function addWalked(all: readonly WalkedSteps[]): WalkedSteps {
@@ -19,11 +19,11 @@ export function addWalked(all: readonly WalkedSteps[]): WalkedSteps {
   for (const [name, step] of all.flatMap((each) => Object.entries(each))) {
     const taken = step.taken + (sums.get(name)?.taken ?? 0)
     const way = shorterWay(sums.get(name)?.way, step.way)
-    sums.set(name, taken > mostRare || way === undefined ? { taken } : { taken, way })
+    sums.set(name, taken > maxRare || way === undefined ? { taken } : { taken, way })
   }
   const named = [...sums].sort(([a], [b]) => (a < b ? -1 : 1))
   const rarest = named.filter(([, { way }]) => way !== undefined).sort(([, a], [, b]) => a.taken - b.taken)
-  const kept = new Set(rarest.slice(0, mostWays).map(([name]) => name))
+  const kept = new Set(rarest.slice(0, maxWays).map(([name]) => name))
   return Object.fromEntries(
     named.map(([name, step]) => [name, kept.has(name) ? step : { taken: step.taken }]),
   )

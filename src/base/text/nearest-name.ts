@@ -6,14 +6,14 @@ export function nearest(word: string, candidates: readonly string[]): string | u
 }
 
 /** The candidate with the fewest typing mistakes, if they are at most this many. Ignores case. */
-export function closest(word: string, candidates: readonly string[], most: number): string | undefined {
+export function closest(word: string, candidates: readonly string[], max: number): string | undefined {
   let best: string | undefined
-  let least = most + 1
+  let min = max + 1
   for (const candidate of candidates) {
-    if (Math.abs(candidate.length - word.length) >= least) continue
+    if (Math.abs(candidate.length - word.length) >= min) continue
     const distance = slips(word.toLowerCase(), candidate.toLowerCase())
-    if (distance < least) {
-      least = distance
+    if (distance < min) {
+      min = distance
       best = candidate
     }
   }

@@ -46,7 +46,7 @@ export interface Trail {
 
 const firstRoom = 100_000
 /** The most places of the own table. Greater numbers are states of other processes. */
-const mostPlaces = 2 ** 30
+const maxPlaces = 2 ** 30
 
 export class ClusterPart implements Elsewhere {
   readonly explorer: Explorer
@@ -54,7 +54,7 @@ export class ClusterPart implements Elsewhere {
   /** Parents in other tables: the halves of the fingerprint, and the depth. */
   readonly parents = new IntLog()
   readonly elsewhere = new StatesElsewhere()
-  readonly first = mostPlaces
+  readonly first = maxPlaces
   private readonly shared: SharedCounters = makeSharedCounters(1)
   private readonly outboxes: readonly Outbox[]
   private readonly unpackers: readonly BatchUnpacker[]
@@ -187,7 +187,7 @@ export class ClusterPart implements Elsewhere {
 
   private grow(): boolean {
     const { capacity, bytesGrown } = this.visited
-    if (capacity === mostPlaces || !this.options.mayTake(bytesGrown * 1.2)) return false
+    if (capacity === maxPlaces || !this.options.mayTake(bytesGrown * 1.2)) return false
     const { visited, moved } = this.visited.grow()
     this.visited = visited
     this.explorer.regrow(visited, moved)

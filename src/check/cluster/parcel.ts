@@ -10,7 +10,7 @@ export interface Parcel extends StateBatch {
 export const labelWidth = 5
 
 /** States in a parcel: enough that a message costs little, and few enough that others needn't wait for it. */
-const mostStates = 4096
+const maxStates = 4096
 
 /** The process that owns the states of a region, from 0. */
 export const ownerOf = (region: number, of: number): number =>
@@ -19,17 +19,17 @@ export const ownerOf = (region: number, of: number): number =>
 /** Collects the states for one process. */
 export class Outbox {
   private readonly rows: Int32Array
-  private readonly labels = new Int32Array(mostStates * labelWidth)
+  private readonly labels = new Int32Array(maxStates * labelWidth)
   private readonly packer: BatchPacker
   private count = 0
 
   constructor(private readonly space: Space) {
-    this.rows = new Int32Array(mostStates * space.slots)
+    this.rows = new Int32Array(maxStates * space.slots)
     this.packer = new BatchPacker(space)
   }
 
   get isFull(): boolean {
-    return this.count === mostStates
+    return this.count === maxStates
   }
 
   /** Adds `next` of the space. */

@@ -23,7 +23,7 @@ interface TakenStep<Machine extends AnyStateMachine> {
 }
 
 /** Earlier steps that are kept, to be repeated later. */
-const mostKept = 499
+const maxKept = 499
 /** The first steps are repeated more often: a model may cache their outcomes, and not take them again. */
 const timesFor = (steps: number): number => (steps <= 1000 ? 10 : 1)
 
@@ -46,7 +46,7 @@ export class PureSteps<Machine extends AnyStateMachine> {
     // State that functions hide may show only after other steps.
     for (let left = kept.length === 0 ? 0 : times; left > 0; left--)
       this.repeat(kept[this.repeated++ % kept.length]!)
-    kept[kept.length < mostKept ? kept.length : this.steps % mostKept] = step
+    kept[kept.length < maxKept ? kept.length : this.steps % maxKept] = step
     return transitions
   }
 

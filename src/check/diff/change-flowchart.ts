@@ -7,7 +7,7 @@ import { changedStates, markTransitions } from './changed-parts.js'
 import type { MachineDiff } from './compare-machines.js'
 
 /** The most changed transitions, and the most arrows to neighbours, that are drawn for a machine. */
-const most = { changed: 8, neighbours: 4 }
+const maxDrawn = { changed: 8, neighbours: 4 }
 
 const signs = { same: '', added: '+ ', removed: '− ', changed: '~ ' }
 
@@ -28,7 +28,7 @@ export function changeFlowchart(machines: readonly MachineDiff[]): string | null
 function machineLines(machine: MachineDiff, prefix: string): string[] {
   const all = markTransitions(machine)
   const changed = all.filter(({ kind }) => kind !== 'same')
-  const drawn = changed.slice(0, most.changed)
+  const drawn = changed.slice(0, maxDrawn.changed)
   const states = changedStates(machine)
   const touched = new Set([...states.keys(), ...drawn.map(({ transition }) => transition.source)])
   const ids = new Map<string, string>()
@@ -57,7 +57,7 @@ function machineLines(machine: MachineDiff, prefix: string): string[] {
     const named = transition.guard === undefined ? event : `${event} […]`
     neighbours.set(key, { source, target, events: [...(neighbours.get(key)?.events ?? []), named] })
   }
-  const arrows = [...neighbours.values()].slice(0, most.neighbours).map(({ source, target, events }) => {
+  const arrows = [...neighbours.values()].slice(0, maxDrawn.neighbours).map(({ source, target, events }) => {
     const label = events.length === 1 ? events[0]! : `${events.length} transitions`
     return `${idOf(source)} -->|${quoted(label)}| ${idOf(target)}`
   })

@@ -2,8 +2,8 @@
 import type { PoolWorker } from './worker.js'
 
 /** Less than this many states more than the mean are not worth the trip, nor is less than this part of the mean. */
-const leastSurplus = 500
-const leastPart = 0.02
+const minSurplus = 500
+const minPart = 0.02
 
 /** States that change their worker. */
 interface Transfer {
@@ -31,7 +31,7 @@ export async function balanceWorkers(
 export function transfersOf(sizes: readonly number[]): Transfer[] {
   const mean = sizes.reduce((sum, size) => sum + size, 0) / sizes.length
   const surplus = sizes.map((size) => Math.round(size - mean))
-  const worth = Math.max(leastSurplus, mean * leastPart)
+  const worth = Math.max(minSurplus, mean * minPart)
   if (Math.max(...surplus) < worth) return []
   const found: Transfer[] = []
   for (;;) {

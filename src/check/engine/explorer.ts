@@ -39,7 +39,7 @@ export interface Report {
 /** States expanded between two looks at the flags and the clock. */
 const slice = 128
 /** States that it takes to spare some for another thread. */
-const leastToShare = 1000
+const minToShare = 1000
 
 /** Thrown out of a model's function when the table can take no more. */
 const tableIsFull = new Error('the table is full')
@@ -178,7 +178,7 @@ export class Explorer {
     if (distinct >= this.options.maxStates) return 'limit'
     if (distinct >= this.visited.room) return 'full'
     if (this.thread.heapIsFull()) return 'heap'
-    if (this.shared.hungry[0] !== 0 && this.waiting.length >= leastToShare) return 'surplus'
+    if (this.shared.hungry[0] !== 0 && this.waiting.length >= minToShare) return 'surplus'
     return this.thread.now() > deadline ? 'paused' : null
   }
 

@@ -37,12 +37,12 @@ export async function unreachableStates(
   if (first === -1) return null
   if (!withStandstill) return { first, standstill: -1 }
   await Promise.all(workers.map((worker) => worker.reach(marks, 'standstill')))
-  return { first, standstill: leastDeep(visited, (place) => marks[place] === atStandstill) }
+  return { first, standstill: findShallowest(visited, (place) => marks[place] === atStandstill) }
 }
 
 /** The shallowest state that is not marked; of several, always the same. */
 function shallowest(visited: Visited, hopeful: Uint8Array): number {
-  return leastDeep(visited, (place) => {
+  return findShallowest(visited, (place) => {
     if (hopeful[place] === onItsWay) return false
     const parent = visited.parent(place)
     // With a hopeless parent, it isn't among the shallowest.
@@ -50,7 +50,7 @@ function shallowest(visited: Visited, hopeful: Uint8Array): number {
   })
 }
 
-function leastDeep(visited: Visited, isMeant: (place: number) => boolean): number {
+function findShallowest(visited: Visited, isMeant: (place: number) => boolean): number {
   let [best, bestDepth] = [-1, Infinity]
   for (let place = 0; place < visited.capacity; place++) {
     if (!visited.taken(place) || !isMeant(place)) continue

@@ -110,13 +110,13 @@ export class GuidedWalker {
   /** Counts the components of the new state. @returns how often its rarest one was seen before */
   private countComponents({ counts }: Group): number {
     const { next } = this.space
-    let least = Infinity
+    let min = Infinity
     for (let slot = 0; slot < next.length; slot++) {
       const seen = counts[slot]!.get(next[slot]!) + 1
       counts[slot]!.set(next[slot]!, seen)
-      least = Math.min(least, seen)
+      min = Math.min(min, seen)
     }
-    return least
+    return min
   }
 
   private newGroup(steps: number): Group {

@@ -9,7 +9,7 @@ interface Loop {
 }
 
 /** States that are looked at before a loop counts as too far away to be shown. */
-const most = 3000
+const maxStates = 3000
 
 interface Reached {
   readonly state: unknown
@@ -31,7 +31,7 @@ export function loopFrom(model: AnyModel, start: unknown): Loop | null {
       else if (known !== from && isAncestor(known, from))
         return { into: actionsTo(known, null), around: [...actionsTo(from, known), action] }
     }
-    if (seen.size > most) return null
+    if (seen.size > maxStates) return null
   }
   return null
 }

@@ -61,7 +61,7 @@ function firstOf(space: Space): Int32Array {
   return row!
 }
 
-const mostTries = 50
+const maxTries = 50
 
 interface Found {
   readonly row: Int32Array
@@ -76,11 +76,11 @@ function matchStep(space: Space, row: Int32Array, state: Fingerprint, narrow: nu
       found = { row: space.next.slice(), code: space.code() }
   }
   // Once is enough, but for a variant whose guard rolls dice: that is what is being reported then.
-  for (let tries = 0; found === null && tries < mostTries; tries++) {
+  for (let tries = 0; found === null && tries < maxTries; tries++) {
     try {
       space.expand(onSuccessor)
     } catch (error) {
-      if (found === null && tries === mostTries - 1) throw error
+      if (found === null && tries === maxTries - 1) throw error
     }
   }
   return found

@@ -5,7 +5,7 @@
 import type { Random } from '../../base/random/random.js'
 import {
   addWalked,
-  mostRare,
+  maxRare,
   shorterWay,
   type WalkedStep,
   type WalkedSteps,
@@ -15,7 +15,7 @@ import { formatTransition } from '../coverage/format-transition.js'
 import type { Space } from '../model/space.js'
 
 /** A walk leaves a way up to so many steps before its end. */
-const mostEarlier = 10
+const maxEarlier = 10
 
 /** The kinds of faults so far, with what is known of each step after them, by its number. */
 interface Company {
@@ -54,7 +54,7 @@ export class RareSteps {
     this.way = []
     if (this.ways.length === 0 || random.below(4) === 0) return
     const way = this.ways[random.below(this.ways.length)]!
-    this.way = way.slice(0, Math.max(0, way.length - random.below(mostEarlier)))
+    this.way = way.slice(0, Math.max(0, way.length - random.below(maxEarlier)))
   }
 
   /** The place of the step that the walk repeats; undefined if it is free. */
@@ -82,7 +82,7 @@ export class RareSteps {
     this.places.push(this.chosenPlace)
     for (const number of this.chosen) {
       const walked = (this.company.walked[number] ??= { taken: 0 })
-      if (++walked.taken <= mostRare) walked.way = shorterWay(walked.way, this.places.join(' '))!
+      if (++walked.taken <= maxRare) walked.way = shorterWay(walked.way, this.places.join(' '))!
     }
     const { faults } = this.company
     if (this.chosenFault !== undefined && !faults.includes(this.chosenFault))

@@ -11,15 +11,15 @@ export function besideSpec(on: Engine): Engine {
     ...on,
     async runCheck(request, options, onProgress, signal) {
       // A run stops at the first violation, so it is repeated to find those of the variant behind the spec's.
-      for (let most = options.maxViolations; ;) {
-        const result = await on.runCheck(request, { ...options, maxViolations: most }, onProgress, signal)
+      for (let max = options.maxViolations; ;) {
+        const result = await on.runCheck(request, { ...options, maxViolations: max }, onProgress, signal)
         if (request.variant === undefined || result.violations.length === 0) return result
         const inSpec = await violationsOfSpec(on, result.violations)
         if (inSpec.length === 0) return result
-        const isOver = result.exhausted || signal.aborted || result.violations.length < most
+        const isOver = result.exhausted || signal.aborted || result.violations.length < max
         const next = options.maxViolations + inSpec.length
-        if (isOver || next === most) return withoutThose(result, inSpec)
-        most = next
+        if (isOver || next === max) return withoutThose(result, inSpec)
+        max = next
       }
     },
     async *walkEach(requests, options) {

@@ -8,7 +8,7 @@ import { defaultsOf } from '../model/model-options.js'
 import { spaceOrFailedStart } from '../systems/failed-start.js'
 
 /** The state limit for one set of bounds. */
-const most = 300_000
+const defaultMaxStates = 300_000
 
 /** The depth limit, far beyond that of the spec: a mutant may send messages without end. */
 const deepest = 150
@@ -57,7 +57,7 @@ function triesOf(id: string, changed: readonly string[]): readonly Try[] {
       system.name === far?.system ? [{ system, bounds: far.bounds, maxStates: Infinity }] : [],
     ),
     ...showing.flatMap((system) =>
-      (usualBounds[system.name] ?? [{}]).map((bounds) => ({ system, bounds, maxStates: most })),
+      (usualBounds[system.name] ?? [{}]).map((bounds) => ({ system, bounds, maxStates: defaultMaxStates })),
     ),
   ]
 }

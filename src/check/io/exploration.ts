@@ -46,7 +46,7 @@ export class Exploration {
   private coveredBefore: Covered = { transitions: [] }
   private readonly rate = rateMeter()
   /** The most memory that the process used. */
-  private mostMemory = 0
+  private maxMemory = 0
 
   constructor(
     private readonly space: Space,
@@ -301,7 +301,7 @@ export class Exploration {
   }
 
   private lookAtMemory(): void {
-    this.mostMemory = Math.max(this.mostMemory, memoryTaken())
+    this.maxMemory = Math.max(this.maxMemory, memoryTaken())
   }
 
   private result(violations: readonly Counterexample[], covered: Covered): CheckResult {
@@ -319,7 +319,7 @@ export class Exploration {
       stopped: this.stopped,
       reductions: this.space.reductions,
       collision: collisionProbability(distinct, generated, 2 * this.settings.fingerprintBits),
-      memoryBytes: this.mostMemory,
+      memoryBytes: this.maxMemory,
       levels: this.levels,
       violations,
       covered,

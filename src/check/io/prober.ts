@@ -30,11 +30,11 @@ export const oneThread = { workers: 1, seed: 1, walk: false, resume: false, maxV
 /** Enough walks to see whether a variant differs. */
 export const firstWalks = 100
 /** The most distinct states of one probe. Symmetry compares 24 renamings of each state of four servers. */
-const mostStates = ({ servers }: Bounds): number => (Number(servers) > 3 ? 40_000 : 100_000)
+const maxStates = ({ servers }: Bounds): number => (Number(servers) > 3 ? 40_000 : 100_000)
 /** Fewer flags are not worth a much longer run than this. */
 const quickStates = 25_000
 /** With more servers, symmetry makes each state too slow for a probe. */
-export const mostServers = 4
+export const maxServers = 4
 
 export function probeOf(bounds: Bounds, result: CheckResult): Probe {
   const { distinct, exhausted, covered, violations, inSpec } = result
@@ -55,7 +55,7 @@ export class Prober {
   /** Explores the states of some bounds, up to the limit. */
   async explore(bounds: Bounds, { stop = this.signal, states = Infinity } = {}): Promise<Probe> {
     const signal = AbortSignal.any([this.signal, stop])
-    const options = { ...oneThread, states: Math.min(states, mostStates(bounds), this.budget.states) }
+    const options = { ...oneThread, states: Math.min(states, maxStates(bounds), this.budget.states) }
     const run = (at: Bounds) => this.on.runCheck({ ...this.request, bounds: at }, options, () => {}, signal)
     // A variant may tell servers apart only in larger ensembles. Symmetry fails or is refused there, and the variant isn't to blame.
     const plain = this.withoutReductions(bounds)
@@ -107,13 +107,13 @@ export class Prober {
     const isError = ({ broken }: Probe) => broken?.violation.kind === 'error'
     const shows = (probe: Probe) => probe.broken !== null && isError(probe) === isError(found)
     const byStates = async (probe: Probe) => {
-      if (probe.walks === 0 || Number(probe.bounds['servers'] ?? 0) > mostServers) return probe
+      if (probe.walks === 0 || Number(probe.bounds['servers'] ?? 0) > maxServers) return probe
       const explored = await this.explore(await this.boundsOfPath(probe), { states: quickStates })
       return shows(explored) ? explored : probe
     }
     const start = await byStates(found)
-    const least = await this.withOwnBounds(start, shows)
-    return least === start ? least : byStates(least)
+    const smallest = await this.withOwnBounds(start, shows)
+    return smallest === start ? smallest : byStates(smallest)
   }
 
   /** A difference from the spec with as many of the variant's own bounds as possible. */
@@ -133,14 +133,14 @@ export class Prober {
       const walk = await this.on.replayable({ ...this.request, bounds: this.withoutReductions(lower) })
       return replay(broken, walk, false).violation?.rule === broken.violation.rule
     }
-    let least = bounds
+    let smallest = bounds
     for (const [name, own] of Object.entries(this.request.bounds).filter(([name]) => name !== 'servers'))
-      for (const value of valuesBefore(own, least[name]!)) {
-        if (!(await fits({ ...least, [name]: value }))) continue
-        least = { ...least, [name]: value }
+      for (const value of valuesBefore(own, smallest[name]!)) {
+        if (!(await fits({ ...smallest, [name]: value }))) continue
+        smallest = { ...smallest, [name]: value }
         break
       }
-    return least
+    return smallest
   }
 
   /** Moves the bounds as near to the variant's own as the same kind of probe still shows it. Lowering comes first: it makes the rest cheap. */
@@ -155,14 +155,14 @@ export class Prober {
       [Object.fromEntries(below.filter(([name]) => name !== 'servers'))],
       [Object.fromEntries(below.filter(([name]) => name === 'servers'))],
     ]
-    let least = found
+    let smallest = found
     for (const changes of moves) {
       const candidates = changes
-        .map((change) => ({ ...least.bounds, ...change }))
-        .filter((bounds) => flagsBeyond(bounds, least.bounds) !== '' && !isIncluded(bounds, own))
-      least = (await this.firstThat(shows, candidates, found)) ?? least
+        .map((change) => ({ ...smallest.bounds, ...change }))
+        .filter((bounds) => flagsBeyond(bounds, smallest.bounds) !== '' && !isIncluded(bounds, own))
+      smallest = (await this.firstThat(shows, candidates, found)) ?? smallest
     }
-    return least
+    return smallest
   }
 
   private async firstThat(

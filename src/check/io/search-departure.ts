@@ -23,7 +23,7 @@ export interface DepartureSearch {
 }
 
 /** Unless the search is thorough, it adds only seconds to a check of any size. */
-const mostStates = 150_000
+const maxStates = 150_000
 
 const refined = (request: ModelRequest): ModelRequest => ({ ...request, model: refinementName })
 
@@ -35,7 +35,7 @@ export async function searchDeparture(
 ): Promise<WithinProof> {
   const { isThorough, hasCorners, options, signal } = search
   const own = refined(request)
-  const limits = isThorough ? { ...options, maxViolations: 1 } : { ...oneThread, states: mostStates }
+  const limits = isThorough ? { ...options, maxViolations: 1 } : { ...oneThread, states: maxStates }
   const result = await on.runCheck(own, limits, (progress) => search.onProgress(progress), signal)
   if (result.violations[0] !== undefined) return departed(result.violations[0], '')
   const states = formatStates(result.distinct, result.exhausted)
@@ -77,8 +77,8 @@ async function byWalks(
   const found = probes.find(({ broken }) => broken !== null)
   if (found === undefined)
     return `in ${amount(probes.reduce((sum, { walks }) => sum + walks, 0))} random walks in ${probes.length} corners; --proof explores more`
-  const least = await prober.fewestFlags(found)
-  return departed(least.broken!, ` with ${prober.flagsFor(least)}`)
+  const smallest = await prober.fewestFlags(found)
+  return departed(smallest.broken!, ` with ${prober.flagsFor(smallest)}`)
 }
 
 /** The model also stops at a packet without a rule, and at a function that fails. */

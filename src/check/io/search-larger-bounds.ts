@@ -30,7 +30,7 @@ export function searchAbove(
 }
 
 /** Fewer states than this are not worth a start, unless the budget is small. */
-const leastStates = 5000
+const minStates = 5000
 
 /** Explores the next bounds of a search, one after the other. */
 export async function* exploreLargerBounds(
@@ -46,12 +46,12 @@ export async function* exploreLargerBounds(
   const ends = seconds === Infinity ? signal : AbortSignal.any([signal, AbortSignal.timeout(1000 * seconds)])
   for (let left = states; !ends.aborted;) {
     // Half of what is left: the first bounds matter most, and the others still get a share.
-    const most = Math.ceil(left / 2)
+    const max = Math.ceil(left / 2)
     const larger =
-      most < Math.min(leastStates, states / 8) ? null : search.next((until - performance.now()) / 1000)
+      max < Math.min(minStates, states / 8) ? null : search.next((until - performance.now()) / 1000)
     if (larger === null) return
     const above = { ...request, bounds: larger.bounds }
-    const result = await on.runCheck(above, { ...options, states: most }, onProgress, ends)
+    const result = await on.runCheck(above, { ...options, states: max }, onProgress, ends)
     yield { request: above, result }
     left -= result.distinct
   }

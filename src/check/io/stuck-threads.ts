@@ -11,7 +11,7 @@ import { confirmed } from '../replay/confirmed.js'
 import { latest } from '../../core/machine/compile-pure.js'
 
 /** A process with a smaller share of a processor was kept waiting, by a busy machine or a pause. */
-const leastShare = 0.1
+const minShare = 0.1
 /** After so many time limits without progress that is no excuse: a function can block, too. */
 const longestWait = 16
 
@@ -81,7 +81,7 @@ function neverReturning(
     const [usage, began] = [process.cpuUsage(), performance.now()]
     if (endsWithin(milliseconds, ask)) return null
     const { user, system } = process.cpuUsage(usage)
-    const hasRun = (user + system) / 1000 > leastShare * (performance.now() - began)
+    const hasRun = (user + system) / 1000 > minShare * (performance.now() - began)
     return hasRun || mayBlock ? latest.calls - before + invariants : null
   })
   if (calls[1] === null || calls[0] !== calls[1]) return null

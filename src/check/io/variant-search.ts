@@ -24,7 +24,7 @@ import { type Bounds, boundsAbove, flagsBeyond, keyOfBounds } from '../larger-bo
 import type { Ahead, Difference, ExploredCorner } from '../larger-bounds/reached-bounds.js'
 import { budgetFor, type SearchBudget } from '../larger-bounds/search-budget.js'
 import type { Engine } from './engine.js'
-import { firstWalks, mostServers, oneThread, type Probe, probeOf, Prober } from './prober.js'
+import { firstWalks, maxServers, oneThread, type Probe, probeOf, Prober } from './prober.js'
 import { type CompleteRun, exploreLargerBounds, searchAbove } from './search-larger-bounds.js'
 import { usualDepth } from './walk-space.js'
 
@@ -132,7 +132,7 @@ export class VariantSearch {
     const found = probes.find(isBroken)
     if (found)
       this.options.onProbe?.(`${found.broken!.violation.rule} is violated; looking for smaller bounds`)
-    const least = found && (await prober.fewestFlags(found))
+    const smallest = found && (await prober.fewestFlags(found))
     const searched = probes.filter(
       (each) => each.walks === 0 && !this.isCorner(each.bounds) && !isBroken(each),
     )
@@ -146,12 +146,16 @@ export class VariantSearch {
       begun: searched.flatMap(({ bounds, complete }) => (complete ? [] : [bounds])),
       corners: this.rankCorners().flatMap(({ bounds }) => summarize(bounds, this.probesAt(bounds))),
       ...(this.budget.states === Infinity ? {} : { overBudget: this.findOverBudget() }),
-      broken: least?.broken ?? null,
-      ...(least === undefined ? {} : { repeat: prober.flagsFor(least) }),
+      broken: smallest?.broken ?? null,
+      ...(smallest === undefined ? {} : { repeat: prober.flagsFor(smallest) }),
     }
     if (this.run.result.verdict !== 'not exercised' || this.options.isBrief) return { ahead }
-    if (least?.broken)
-      return { ahead, exercise: { bounds: least.bounds, breaks: least.broken.violation.rule }, tried: [] }
+    if (smallest?.broken)
+      return {
+        ahead,
+        exercise: { bounds: smallest.bounds, breaks: smallest.broken.violation.rule },
+        tried: [],
+      }
     const differing = probes.filter(({ covered }) => covered.exercised && isExercised(covered))
     const nearest = differing.find(({ bounds }) => !this.isCorner(bounds)) ?? differing[0]
     if (this.budget.walkSteps === 0)
@@ -200,7 +204,7 @@ export class VariantSearch {
     const isOpen = this.hasUnexercisedPart()
     // A leader of many learners has so many states that a guided walk never gets far.
     const guided = unfinished.filter(
-      (bounds) => serversIn(bounds) <= mostServers && (isOpen || this.isCorner(bounds)),
+      (bounds) => serversIn(bounds) <= maxServers && (isOpen || this.isCorner(bounds)),
     )
     const stepsAt = (bounds: Bounds) =>
       serversIn(bounds) === 2 && this.isCorner(bounds) ? guidedSteps.twoServers : guidedSteps.wide

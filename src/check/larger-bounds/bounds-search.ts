@@ -18,7 +18,7 @@ export interface Estimated extends RaisedBounds {
 }
 
 /** The least rate assumed: short runs are slow because of their start. */
-const leastRate = 30_000
+const defaultMinRate = 30_000
 /** Each step of `service` runs the whole service, and compares its trees. */
 const minRateOfService = 1000
 
@@ -43,7 +43,7 @@ export class BoundsSearch {
    * in turn: none twice before all others once. A bound that added no states is not raised again.
    */
   next(secondsLeft = Infinity): Estimated | null {
-    const [least] = this.explored
+    const [min] = this.explored
       .flatMap((from) =>
         boundsAbove(from.bounds, this.model)
           .filter(({ bounds }) => !this.given.has(keyOfBounds(bounds)))
@@ -57,9 +57,9 @@ export class BoundsSearch {
           this.raises(a.bounds) - this.raises(b.bounds) ||
           a.seconds - b.seconds,
       )
-    if (least === undefined) return null
-    this.given.add(keyOfBounds(least.bounds))
-    return least
+    if (min === undefined) return null
+    this.given.add(keyOfBounds(min.bounds))
+    return min
   }
 
   /** The place in the ranking; those without one come last. */
@@ -87,7 +87,7 @@ export class BoundsSearch {
 
   private estimate(from: Explored, larger: RaisedBounds): Estimated {
     const states = from.states * (this.growthSeen(larger.raised) ?? growthOf(this.model.name, larger.raised))
-    const minRate = this.model.name === 'service' ? minRateOfService : leastRate
+    const minRate = this.model.name === 'service' ? minRateOfService : defaultMinRate
     return { ...larger, states, seconds: states / Math.max(minRate, from.states / from.seconds) }
   }
 

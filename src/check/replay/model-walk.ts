@@ -136,14 +136,14 @@ export class ModelWalk<State = unknown, Action = unknown> {
     return { kind: 'goal', rule: goal.rule, name: goal.name, found }
   }
 
-  /** The fewest actions that lead to a violation of a rule; null if the first `most` states have none. */
-  wayToViolation(rule: string, most: number): readonly Action[] | null {
+  /** The fewest actions that lead to a violation of a rule; null if the first `max` states have none. */
+  wayToViolation(rule: string, max: number): readonly Action[] | null {
     const { model, at } = this
     const invariants = model.invariants.filter((each) => each.rule === rule)
     const ways = new Map([[canonical(at), { state: at, actions: [] as readonly Action[] }]])
     for (const { state, actions } of ways.values()) {
       if (invariants.some(({ broken }) => broken(state) !== null)) return actions
-      if (ways.size > most) continue
+      if (ways.size > max) continue
       for (const action of model.actions(state)) {
         const after = model.next(state, action)
         const key = canonical(after)
@@ -154,10 +154,10 @@ export class ModelWalk<State = unknown, Action = unknown> {
   }
 
   /**
-   * Searches a path to the goal without faults. @returns the number of reachable states if there is none. @param most
+   * Searches a path to the goal without faults. @returns the number of reachable states if there is none. @param max
    * states searched
    */
-  wayToGoal(most: number): 'found' | 'given up' | number {
+  wayToGoal(max: number): 'found' | 'given up' | number {
     const { model, at: from } = this
     const { goal } = model
     if (goal === undefined) return 'found'
@@ -169,7 +169,7 @@ export class ModelWalk<State = unknown, Action = unknown> {
     const queue = [from]
     for (let state = queue.shift(); state !== undefined; state = queue.shift()) {
       if (holds(state) || (mayEndOver && goal.excuse?.(state) === 'over')) return 'found'
-      if (seen.size > most) return 'given up'
+      if (seen.size > max) return 'given up'
       for (const action of model.actions(state)) {
         if (goal.isFault(action, state)) continue
         const after = model.next(state, action)

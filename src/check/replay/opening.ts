@@ -4,7 +4,7 @@ import type { Opening, Counterexample } from '../model/counterexample.js'
 import type { AnyModel } from '../model/space.js'
 
 /** Fewer steps than this are shown one by one. */
-const least = 3
+const minSteps = 3
 
 /**
  * The opening of a path; null if there is none, or if the path ends within it. @param until a step, from 1, that is not
@@ -20,7 +20,7 @@ export function openingOf(
   if (vocabulary?.cameTo === undefined) return null
   const story = actions.findIndex((action) => vocabulary.stages[vocabulary.nameOf(action)] !== 'opening')
   const steps = Math.min(story, until - 1)
-  if (steps < least) return null
+  if (steps < minSteps) return null
   const after = actions.slice(0, steps).reduce((state, action) => model.next(state, action), first)
   return {
     steps,

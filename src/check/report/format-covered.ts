@@ -4,7 +4,7 @@ import { formatTransition } from '../coverage/format-transition.js'
 import { amount } from '../../base/text/format-numbers.js'
 
 /** The most transitions that are named. */
-const most = 5
+const maxNamed = 5
 
 /** Undefined if the model has no machines. */
 export function formatCovered({ transitions, exercised }: Covered): readonly string[] | undefined {
@@ -14,10 +14,10 @@ export function formatCovered({ transitions, exercised }: Covered): readonly str
   const never = transitions.filter(({ taken }) => taken === 0)
   const all = `${transitions.length - never.length} of ${transitions.length} transitions taken`
   if (never.length === 0) return [all]
-  const more = never.length > most ? [`and ${never.length - most} more (--json lists all)`] : []
+  const more = never.length > maxNamed ? [`and ${never.length - maxNamed} more (--json lists all)`] : []
   return [
     `${all}; never taken:`,
-    ...never.slice(0, most).map((each) => `  ${formatTransition(each)}`),
+    ...never.slice(0, maxNamed).map((each) => `  ${formatTransition(each)}`),
     ...more,
   ]
 }

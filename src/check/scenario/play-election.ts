@@ -62,7 +62,7 @@ export const runElectionScenario = (scenario: Scenario): readonly (readonly stri
   playElection(scenario).blocks.map(({ lines }) => lines)
 
 /** More deliveries than in any scenario: beyond it, servers answer each other endlessly (ELECTION-63). */
-const most = 1000
+const maxDeliveries = 1000
 
 class Run {
   private voters: readonly Sid[] = []
@@ -191,7 +191,7 @@ class Run {
     const isOpen = (link: Link) =>
       this.waiting(link) > 0 && this.locals[this.processOf(link.to)]!.value !== 'stopped'
     for (let open = links.filter(isOpen); open.length > 0; open = links.filter(isOpen)) {
-      if (lines.length > most) throw new ElectionCommandError('notifications go round for ever')
+      if (lines.length > maxDeliveries) throw new ElectionCommandError('notifications go round for ever')
       lines.push(...open.flatMap((link) => (isOpen(link) ? this.deliver(link) : [])))
     }
     return lines

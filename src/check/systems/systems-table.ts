@@ -102,7 +102,7 @@ const brings: Partial<Record<keyof typeof about, readonly string[]>> = {
 const ofChangingMembers = ['RECONFIG', 'COMMITANDACTIVATE', 'INFORMANDACTIVATE']
 
 /** With more servers, symmetry has so many renamings that a step takes minutes. */
-const mostServers = 7
+const maxServers = 7
 
 /** The options of bounds, from their defaults. */
 function boundsFrom(defaults: EnsembleBounds): BoundOptions {
@@ -113,7 +113,7 @@ function boundsFrom(defaults: EnsembleBounds): BoundOptions {
         default: value,
         about: about[name as keyof typeof about],
         ...(atLeastOne.includes(name) ? { min: 1 } : {}),
-        ...(name === 'servers' || name === 'observers' ? { max: mostServers } : {}),
+        ...(name === 'servers' || name === 'observers' ? { max: maxServers } : {}),
         ...(name === 'symmetry' ? { reduces: true } : {}),
         ...(faults.includes(name) ? { fault: true } : {}),
         ...(name in brings ? { brings: brings[name as keyof typeof about] } : {}),
@@ -230,8 +230,8 @@ const composedSystem: System = {
 }
 
 const electionBounds = {
-  servers: { default: 3, min: 1, max: mostServers, about: about.servers },
-  observers: { default: 0, max: mostServers, about: about.observers },
+  servers: { default: 3, min: 1, max: maxServers, about: about.servers },
+  observers: { default: 0, max: maxServers, about: about.observers },
   rounds: { default: 1, min: 1, about: about.rounds },
   crashes: { default: 0, about: about.crashes, fault: true, brings: ['CRASH', 'START'] },
   lapses: {

@@ -133,8 +133,8 @@ export function watcher(
     actions(state) {
       const { watches, broken } = state
       if (broken.length > 0) return []
-      const most = Math.max(size.watches, countOf(watches))
-      const isWithin = (action: WatcherAction): boolean => countOf(outcomeOf(state, action).watches) <= most
+      const max = Math.max(size.watches, countOf(watches))
+      const isWithin = (action: WatcherAction): boolean => countOf(outcomeOf(state, action).watches) <= max
       const back = watches.flatMap((own, connection) =>
         isAway(own) ? [{ kind: 'back' as const, connection }] : [],
       )

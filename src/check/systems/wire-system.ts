@@ -109,7 +109,7 @@ export function wire(
   bounds: Partial<BoundValues<typeof wireBounds>> = {},
   variant?: Variant,
 ): Model<WireState, WireEvents> {
-  const { outstanding: most } = withDefaults(wireBounds, bounds)
+  const { outstanding: max } = withDefaults(wireBounds, bounds)
   const coverage = new Coverage()
   const machine = coveredMachine(wireMachine, variant, coverage)
   const spec = specBeside(wireMachine, variant)
@@ -132,7 +132,7 @@ export function wire(
       if (state.broken.length > 0) return []
       const can = (event: WireEvents) => machine.can(state.value, contextOf(state), event)
       // The bound comes first: a variant that answers otherwise only beyond it is not exercised.
-      const within = events.filter(({ type }) => type !== 'REQUEST' || state.outstanding < most)
+      const within = events.filter(({ type }) => type !== 'REQUEST' || state.outstanding < max)
       const taken = within.filter(can)
       // A state that takes nothing is a deadlock.
       if (taken.length === 0 && !events.some(can)) return []

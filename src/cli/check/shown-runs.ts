@@ -80,7 +80,7 @@ interface SavedViolations {
 }
 
 /** More lifelines than this are illegible. */
-const mostLifelines = 9
+const maxLifelines = 9
 
 /** Replays and saves counterexamples, before anything is printed, since the terminal may be gone. */
 async function saveViolations(
@@ -125,7 +125,7 @@ function printViolations(
 function write(counterexample: Counterexample, output: Output): void {
   output.write(`${formatCounterexample(counterexample, output.look)}\n`)
   const { processes } = counterexample
-  if (processes.length === 0 || processes.length > mostLifelines) return
+  if (processes.length === 0 || processes.length > maxLifelines) return
   output.write(`${formatSequence(sequenceOf(counterexample), output.look)}\n`)
 }
 

@@ -10,12 +10,12 @@ import { requireShell, UsageError, unexpected } from '../usage.js'
 import { LocalEnsemble, type MemberMode } from './local-ensemble.js'
 
 const defaultServers = 3
-const mostServers = 9
+const maxServers = 9
 
 export const syntax = defineSyntax({
   usage:
     'ensemble [N] [--client-port N] [--admin-port N] [--data-dir D] [--tick-time MS] [--kill-leader-every TIME]',
-  about: `Runs N servers (default ${defaultServers}, at most ${mostServers}) as processes on the loopback address until SIGTERM or SIGINT, and reports the leader.`,
+  about: `Runs N servers (default ${defaultServers}, at most ${maxServers}) as processes on the loopback address until SIGTERM or SIGINT, and reports the leader.`,
   positional: { max: 1 },
   flags: {
     'client-port': flag.text(
@@ -47,7 +47,7 @@ type Flags = Values<typeof syntax.flags>
 
 export async function main(args: readonly string[], output: Output = terminal()): Promise<number> {
   const { positional, flags } = parseArguments(syntax, args)
-  const size = flag.readWhole(positional[0] ?? String(defaultServers), 'N', { max: mostServers })
+  const size = flag.readWhole(positional[0] ?? String(defaultServers), 'N', { max: maxServers })
   requireShell('zoospec ensemble')
   const { clientPort, adminPort } = await firstPorts(flags, size)
   const { 'tick-time': tickTime, 'kill-leader-every': killEvery, 'data-dir': given } = flags

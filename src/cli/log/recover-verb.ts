@@ -23,7 +23,7 @@ Exit codes: 0: nothing was omitted; 1: parts were omitted; 2: a file can't be re
 })
 
 /** Transactions in a row that may be replaced: more are not a damaged record, but another log. */
-const mostReplaced = 100_000n
+const maxReplaced = 100_000n
 
 export async function main(args: readonly string[], output = standardOutput()): Promise<number> {
   const { positional, flags } = parseArguments(syntax, args)
@@ -88,7 +88,7 @@ class RecoveredLog {
 
   private missingBefore(zxid: Zxid): Zxid[] {
     const last = this.last?.header.zxid
-    if (last === undefined || epochOf(zxid) !== epochOf(last) || zxid - last > mostReplaced) return []
+    if (last === undefined || epochOf(zxid) !== epochOf(last) || zxid - last > maxReplaced) return []
     return Array.from({ length: Math.max(0, Number(zxid - last) - 1) }, (_, at) => last + BigInt(at) + 1n)
   }
 

@@ -56,11 +56,11 @@ const answers = (report: Report, showing: Showing) => ({
 
 function some<Item>(
   items: readonly Item[],
-  most: number,
+  max: number,
   { isWhole }: Showing,
   linesOf: (item: Item) => readonly string[],
 ): string[] {
-  const shown = isWhole ? items : items.slice(0, most)
+  const shown = isWhole ? items : items.slice(0, max)
   const left = items.length - shown.length
   return [...shown.flatMap(linesOf), ...(left > 0 ? [`and ${amount(left)} more (--all)`] : [])]
 }

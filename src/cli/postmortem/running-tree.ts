@@ -16,7 +16,7 @@ export interface Address extends AddressArgument {
 /** Milliseconds for each answer. */
 const patience = 10_000
 /** Children above which a znode is not listed: that would keep its server busy. */
-const mostChildren = 20_000
+const maxChildren = 20_000
 
 export class RunningTree {
   private constructor(
@@ -49,7 +49,7 @@ export class RunningTree {
   async read(path: string): Promise<{ readonly stat: Seen; readonly children?: readonly string[] }> {
     const stat = await this.stat(path)
     if (stat === 'missing' || (stat !== 'hidden' && stat.numChildren === 0)) return { stat, children: [] }
-    if (stat === 'hidden' || stat.numChildren > mostChildren) return { stat }
+    if (stat === 'hidden' || stat.numChildren > maxChildren) return { stat }
     const { err, result } = await this.ask({ op: 'getChildren', path, watch: false })
     if (result?.op === 'getChildren') return { stat, children: result.children }
     return err === ErrorCode.NoNode ? { stat, children: [] } : { stat }

@@ -9,7 +9,7 @@ import type { LivenessResult } from '../../simulate/liveness/liveness.js'
 import type { Output } from '../terminal/output.js'
 
 /** The limit of runs for shrinking. */
-const mostShrinking = 200
+const maxShrinking = 200
 
 /** A run in one line, for people or as JSON. */
 export function reportRun(
@@ -62,7 +62,7 @@ function describeProof({ steps, epochs, truncations, snapshots, departure, exclu
 }
 
 export const shortened = (schedule: Schedule, result: RunResult, output: Output) =>
-  shrink(schedule, result, mostShrinking, (runs, faults) => {
+  shrink(schedule, result, maxShrinking, (runs, faults) => {
     if (process.stderr.isTTY) output.aside.write(`\rshortening: run ${runs}, ${faults} faults `)
   })
 

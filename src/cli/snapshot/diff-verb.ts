@@ -43,8 +43,8 @@ export async function main(args: readonly string[], output = standardOutput()): 
   const [a, b, below] = positional
   // With a depth alone, any difference counts.
   const hasThreshold = flags.bytes !== undefined || flags.znodes !== undefined
-  const least = hasThreshold ? Infinity : 1
-  const { bytes = least, znodes = least, depth } = flags
+  const min = hasThreshold ? Infinity : 1
+  const { bytes = min, znodes = min, depth } = flags
   const [before, after] = [snapshotsAt(a).at(-1)!, snapshotsAt(b).at(-1)!]
   const comparison = { before, after, top: pathOf(below), output, isJson: flags.json }
   const isBySubtree = hasThreshold || flags.given.has('depth')
@@ -111,8 +111,8 @@ function reasons(before: ZnodeMark, now: ZnodeMark): string[] {
 async function compareSubtrees(
   { before, after, top, output, isJson }: Comparison,
   depth: number,
-  leastBytes: number,
-  leastZnodes: number,
+  minBytes: number,
+  minZnodes: number,
 ): Promise<number> {
   const sizesOf = async (file: string) => {
     const sizes = new SubtreeSizes(top, depth)
@@ -127,7 +127,7 @@ async function compareSubtrees(
   for (const path of new Set([...earlier.keys(), ...later.keys()])) {
     const [was, is] = [earlier.get(path) ?? none, later.get(path) ?? none]
     const [bytes, znodes] = [is.bytes - was.bytes, is.znodes - was.znodes]
-    if (Math.abs(bytes) < leastBytes && Math.abs(znodes) < leastZnodes) continue
+    if (Math.abs(bytes) < minBytes && Math.abs(znodes) < minZnodes) continue
     count++
     const name = shownPath(path)
     const change = `${signed(bytes)} bytes (${amount(is.bytes)})  ${signed(znodes)} znodes (${amount(is.znodes)})`

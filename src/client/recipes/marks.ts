@@ -3,7 +3,7 @@ import { MarkedWrites } from './marked-writes.js'
 import type { RecipeClient } from './recipe-client.js'
 
 /** A client that writes to more folders deletes its oldest marks: all of them end in one transaction (CLIENT-38). */
-const mostMarks = 1000
+const maxMarks = 1000
 
 export class Marks {
   private readonly byFolder = new Map<string, MarkedWrites>()
@@ -25,7 +25,7 @@ export class Marks {
 
   private dropOldest(newest: MarkedWrites): void {
     for (const [folder, writes] of this.byFolder) {
-      if (this.byFolder.size <= mostMarks) return
+      if (this.byFolder.size <= maxMarks) return
       if (writes.isBusy || writes === newest) continue
       this.byFolder.delete(folder)
       void writes.drop()

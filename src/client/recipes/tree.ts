@@ -12,7 +12,7 @@ import { childOf } from './contenders.js'
 import type { RecipeClient } from './recipe-client.js'
 
 /** How many znodes are read at the same time. */
-const mostReads = 200
+const maxReads = 200
 
 /** A loop over changes, and the paths that it has yet to show. */
 interface Loop {
@@ -158,7 +158,7 @@ export class Tree {
 
   /** What changes while it is being read is read again afterwards. */
   private readMore(): void {
-    while (this.reading.size < mostReads) {
+    while (this.reading.size < maxReads) {
       const { value: path, done } = this.next.next()
       if (done) {
         this.next = this.stale.values()

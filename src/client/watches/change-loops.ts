@@ -105,7 +105,7 @@ export class ChangeLoops implements LoopHost {
 type WatchOptions = Call & { readonly recursive?: boolean }
 
 /** The newest events that a slow loop is given; of more it is told that it has missed some. */
-const mostEvents = 1000
+const maxEvents = 1000
 
 const eventNames: ReadonlyMap<number, EventTypeName> = new Map(
   Object.entries(EventType).map(([name, type]) => [type, name as EventTypeName]),
@@ -151,7 +151,7 @@ class EventLoop extends WatchLoop<WatchEvent> {
 
   private add(event: Heard): void {
     const type = event === null ? undefined : eventNames.get(event.type)
-    if (type === undefined || this.events?.length === mostEvents) this.events = [{ type: 'missed' }]
+    if (type === undefined || this.events?.length === maxEvents) this.events = [{ type: 'missed' }]
     else (this.events ??= []).push({ type, path: relative(event!.path, this.client.chroot) })
   }
 }

@@ -156,7 +156,7 @@ function* ancestorsOf(path: string): Generator<string> {
 }
 
 /** More don't make it faster. */
-const most = 200
+const maxConcurrentReads = 200
 
 export interface Waiting {
   /** Its turn has come. @returns whether it still wants it */
@@ -165,7 +165,7 @@ export interface Waiting {
 
 /** Lets few loops read at a time, since each takes some kB meanwhile: all of them read after a reconnection. */
 class Turns {
-  private free = most
+  private free = maxConcurrentReads
   private readonly waiting = new Fifo<Waiting>()
 
   /** @returns whether it is its turn now; otherwise `begin` is called later */

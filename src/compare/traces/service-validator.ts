@@ -274,7 +274,7 @@ export class ServiceValidator {
   private allowTooLong(connection: Connection): void {
     const [first, ...later] = connection.waiting
     const { request } = first!
-    if (request.op === 'malformed' || !mayBeTooLong(request, connection.identities, leastTransactionLimit))
+    if (request.op === 'malformed' || !mayBeTooLong(request, connection.identities, minTransactionLimit))
       return
     const refused = { ...connection, waiting: [{ ...first!, request: refusedWrite }, ...later] }
     this.replay.state = {
@@ -302,7 +302,7 @@ export class ServiceValidator {
 }
 
 /** A trace doesn't name `jute.maxbuffer`. With any value of it, the server accepts transactions of so many bytes. */
-const leastTransactionLimit = 1 << 20
+const minTransactionLimit = 1 << 20
 
 const noGrant = { sessionId: 0n, passwd: new Uint8Array() }
 

@@ -32,7 +32,7 @@ export async function playClientCase(each: ClientCase, options: ClientStageOptio
     // A server that waits for its disk is as silent as a process that doesn't run.
     const played = await playOnce(each, stage).finally(() => {
       stall = stage.allConnections.reduce(
-        (most, { longestDelay }) => Math.max(most, longestDelay),
+        (max, { longestDelay }) => Math.max(max, longestDelay),
         stopMeasuring(),
       )
     })

@@ -85,7 +85,7 @@ export class RetriedProcess extends ServerProcess {
   }
 }
 
-const mostAttempts = 3
+const maxAttempts = 3
 
 /** Repeats work that takes new ports each time, if one of them is busy: for a server, or for the suite's own listeners. */
 export async function onOtherPorts<T>(work: () => Promise<T>): Promise<T> {
@@ -94,6 +94,6 @@ export async function onOtherPorts<T>(work: () => Promise<T>): Promise<T> {
       return await work()
     } catch (error) {
       const isBusy = error instanceof BusyPort || (error instanceof Error && busyMessage.test(error.message))
-      if (!isBusy || times === mostAttempts) throw error
+      if (!isBusy || times === maxAttempts) throw error
     }
 }

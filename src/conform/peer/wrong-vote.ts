@@ -6,7 +6,7 @@ import { describeVote } from './transcript.js'
 
 const fields = ['state', 'leader', 'peerEpoch', 'zxid', 'round'] as const
 
-const least = -(2n ** 63n)
+const minLong = -(2n ** 63n)
 
 const shown = (value: string | bigint): string => (typeof value === 'string' ? value : formatHex(value))
 
@@ -36,7 +36,7 @@ export function checkFirstVote(sid: number, found: Vote, isObserver = false): vo
   const wanted = { state: 'LOOKING', leader: BigInt(sid), zxid: 0n, peerEpoch: 0n, round: 1n } as const
   if (!isObserver) return checkVote('ELECTION-73', 'the first vote of a new server', found, wanted)
   // This mistake concerns observers only, so the other cases are played.
-  const nobody = { ...wanted, leader: least, zxid: least, peerEpoch: least }
+  const nobody = { ...wanted, leader: minLong, zxid: minLong, peerEpoch: minLong }
   const wrong = differences(found, nobody)
   if (wrong !== '')
     throw new DeviationError('ELECTION-21', voteCode(found, nobody), `in its first vote, ${wrong}`, [

@@ -87,7 +87,7 @@ export class Elections {
       ]),
     )
     const rounds = told.flatMap((each) => (typeof each === 'object' && each !== null ? [each.round] : []))
-    const round = rounds.reduce((most, each) => (each > most ? each : most), 0n)
+    const round = rounds.reduce((max, each) => (each > max ? each : max), 0n)
     for (const name of names) {
       this.rounds.set(name, round)
       for (const other of this.others(name)) election.drop(name, other)

@@ -58,8 +58,8 @@ export class HeldPackets {
     let [names, since] = [this.waiting(from, to), begun]
     while (!isWanted(names)) {
       const now = performance.now()
-      const [most, still] = isLost ? [divergedPatience, divergedPatience] : [patience, quiet]
-      if (now - begun > most || (names.length > 0 && now - since > still)) {
+      const [max, still] = isLost ? [divergedPatience, divergedPatience] : [patience, quiet]
+      if (now - begun > max || (names.length > 0 && now - since > still)) {
         this.misses++
         return names
       }

@@ -65,7 +65,7 @@ function describe({ type, epoch, zxid }: PacketFields, writes: readonly Write[])
   if (zxid === undefined) return words.join(' ')
   const before = writes.filter((write) => write.zxid <= zxid)
   const last = before.reduce<Write | undefined>(
-    (most, write) => (most === undefined || write.zxid > most.zxid ? write : most),
+    (max, write) => (max === undefined || write.zxid > max.zxid ? write : max),
     undefined,
   )
   // The acknowledgement of an epoch is not that of a write before it.

@@ -166,7 +166,7 @@ export class CaseClient {
   }
 
   /** The shortest time for which the session has had no request, in milliseconds. */
-  get leastSilence(): number {
+  get minSilence(): number {
     return performance.now() - Math.max(this.lastRequest, this.renewed)
   }
 

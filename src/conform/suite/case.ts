@@ -82,19 +82,19 @@ export interface Case {
 
 /** How many servers of an ensemble a case is about; 1 for most. */
 export function serversOf({ steps, crashes }: Case): number {
-  if (crashes?.leavesOne === true) return leastWithQuorum
+  if (crashes?.leavesOne === true) return minWithQuorum
   const commands = steps.flatMap((each) => each.commands)
-  if (commands.some((each) => 'role' in each || 'roles' in each)) return leastWithQuorum
+  if (commands.some((each) => 'role' in each || 'roles' in each)) return minWithQuorum
   const named = commands.map((each) =>
     each.type === 'connect' || each.type === 'server' ? (each.server ?? 1) : 1,
   )
   const servers = Math.max(1, ...named)
   const stopsOne = commands.some((each) => each.type === 'server' && each.server !== undefined)
-  return servers > 1 && stopsOne ? Math.max(servers, leastWithQuorum) : servers
+  return servers > 1 && stopsOne ? Math.max(servers, minWithQuorum) : servers
 }
 
 /** An ensemble of fewer servers has no quorum when one is down. */
-const leastWithQuorum = 3
+const minWithQuorum = 3
 
 /** How the case stops and starts servers; most cases don't. */
 export function serverActionsOf(each: Case): readonly ServerAction[] {

@@ -104,12 +104,12 @@ class SuiteOnTarget {
     this.outages = outages
     const creation = await this.unlessStopped(suiteRoot.ensureRoot().then(() => undefined, noAnswerOf))
     if (creation !== undefined) suiteRoot.offers = (feature) => feature !== 'create'
-    const wanted = Math.min(mostConnections, 4 * (chosen?.length ?? Infinity))
-    const most = options.configured?.maxClientCnxns
+    const wanted = Math.min(maxConnections, 4 * (chosen?.length ?? Infinity))
+    const max = options.configured?.maxClientCnxns
     const connections =
-      most === undefined
+      max === undefined
         ? await this.unlessStopped(countAcceptedConnections(address, wanted, brief, sessionIds))
-        : availableConnections(most)
+        : availableConnections(max)
     const trial = { address, patience: brief, root, creation, without, needed }
     const tried = await this.unlessStopped(tryOperations(outages, trial))
     const offers = (feature: Feature) => !tried.missing.has(feature) && !tried.faults.has(feature)
@@ -159,7 +159,7 @@ class SuiteOnTarget {
 }
 
 /** Needed by more than 12 cases at the same time, as {@link CasesOnTarget} plays them. */
-const mostConnections = 48
+const maxConnections = 48
 
 /** Time limit for one of many concurrent requests, in milliseconds. */
 const leastPatience = 3000

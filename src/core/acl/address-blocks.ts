@@ -68,7 +68,7 @@ function parseIpv6(text: string): Address | undefined {
 }
 
 /** ACL-43: a number as Java reads it, with any leading zeros, and a sign. */
-function numberIn(text: string, most: number): number | undefined {
+function numberIn(text: string, max: number): number | undefined {
   const value = /^[+-]?\d+$/.test(text) ? Number(text) : -1
-  return value >= 0 && value <= most ? value : undefined
+  return value >= 0 && value <= max ? value : undefined
 }

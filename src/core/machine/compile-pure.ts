@@ -79,7 +79,7 @@ interface Leaf {
 export const latest = { machine: '', value: '', event: '', name: '', calls: 0 }
 
 /** How many `always` transitions may follow one event: more are a circle. */
-const mostAlways = 100
+const maxAlways = 100
 
 function noActor(): never {
   throw new CompileError('self, system and spawn are not supported; assign messages to the context')
@@ -159,7 +159,7 @@ export function compilePure<Machine extends AnyStateMachine>(
       for (let turns = 0; ; turns++) {
         const row = enabled(leafAt(value).always, after, event)
         if (row === undefined) break
-        if (turns === mostAlways) throw new CompileError(`${machine.id}: \`always\` goes round at ${value}`)
+        if (turns === maxAlways) throw new CompileError(`${machine.id}: \`always\` goes round at ${value}`)
         after = assigned(row.run, after, event, callsPlain)
         value = row.to
         if (row.stays) break
@@ -175,7 +175,7 @@ export function compilePure<Machine extends AnyStateMachine>(
       for (let turns = 0, last = row; last.eventType !== '' || !last.stays; turns++) {
         const next = enabled(leafAt(transition.to).always, after, event)
         if (next === undefined) break
-        if (turns === mostAlways)
+        if (turns === maxAlways)
           throw new CompileError(`${machine.id}: \`always\` goes round at ${next.from}`)
         watch(next.definition)
         after = assigned(next.run, after, event, callsPlain)

@@ -10,10 +10,10 @@ export interface ReapOptions {
 }
 
 /** The first paths that are due: containers emptied, TTL nodes without children whose time is up. */
-export function reapable(tree: DataTree, now: number, options: ReapOptions, most = Infinity): string[] {
-  const containers = tree.findPaths('containers', (node) => isUnused(node, now, options), most)
+export function reapable(tree: DataTree, now: number, options: ReapOptions, max = Infinity): string[] {
+  const containers = tree.findPaths('containers', (node) => isUnused(node, now, options), max)
   return containers.concat(
-    tree.findPaths('ttlNodes', (node) => isExpired(node, now), most - containers.length),
+    tree.findPaths('ttlNodes', (node) => isExpired(node, now), max - containers.length),
   )
 }
 

@@ -133,10 +133,10 @@ export class ZnodeTable {
   }
 
   /** The first containers or TTL nodes that pass a test. */
-  findPaths(kind: 'containers' | 'ttlNodes', isWanted: (node: Znode) => boolean, most = Infinity): string[] {
+  findPaths(kind: 'containers' | 'ttlNodes', isWanted: (node: Znode) => boolean, max = Infinity): string[] {
     const paths: string[] = []
     for (const id of this.kinds[kind]) {
-      if (paths.length >= most) break
+      if (paths.length >= max) break
       const node = this.nodes.at(id)
       if (isWanted(node)) paths.push(node.path)
     }

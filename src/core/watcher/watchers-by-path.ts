@@ -129,18 +129,18 @@ export class WatchTable {
   }
 
   /** The paths with the most watchers, without those of children, and how many each has. */
-  mostWatched(most: number): readonly (readonly [string, number])[] {
+  maxWatched(max: number): readonly (readonly [string, number])[] {
     let found: [string, number][] = []
-    let least = 0
-    const isWanted = (count: number): boolean => count > least
+    let min = 0
+    const isWanted = (count: number): boolean => count > min
     watchersByPath(this.ofData).eachCount((path, count) => {
       if (!isWanted(count)) return
       found.push([path, count])
-      if (found.length < 2 * most) return
-      found = found.sort((a, b) => b[1] - a[1]).slice(0, most)
-      least = found.at(-1)![1]
+      if (found.length < 2 * max) return
+      found = found.sort((a, b) => b[1] - a[1]).slice(0, max)
+      min = found.at(-1)![1]
     }, isWanted)
-    return found.sort((a, b) => b[1] - a[1]).slice(0, most)
+    return found.sort((a, b) => b[1] - a[1]).slice(0, max)
   }
 
   /** The paths that each connection watches, without those of children. */

@@ -8,7 +8,7 @@ const proxyHeader = 0x0d0a0d0a
 /** Servers of an ensemble begin with one of these numbers on each other's election ports. */
 const electionVersions: readonly bigint[] = [-65536n, -65535n]
 /** Characters of the client's text that a message quotes. */
-const mostQuoted = 16
+const maxQuoted = 16
 
 /** TLS-12: whether a TLS connection begins. */
 export const isTls = (head: Buffer): boolean => head[0] === tlsHandshake
@@ -19,7 +19,7 @@ export const isTls = (head: Buffer): boolean => head[0] === tlsHandshake
  */
 export function foreignProtocol(head: Buffer): string | undefined {
   if (isTls(head)) return 'it speaks TLS'
-  const start = head.toString('latin1', 0, mostQuoted)
+  const start = head.toString('latin1', 0, maxQuoted)
   if (http.test(start)) return 'it speaks HTTP'
   if (start.startsWith('SSH-')) return 'it speaks SSH'
   if (/^\*\d/.test(start)) return 'it speaks the protocol of Redis'
@@ -32,14 +32,14 @@ export function foreignProtocol(head: Buffer): string | undefined {
 }
 
 /**
- * Why the first bytes on a port for plain text can't be a client's: no greeting is longer than `most` bytes.
+ * Why the first bytes on a port for plain text can't be a client's: no greeting is longer than `max` bytes.
  * @param head at least 4 bytes, which are no four-letter word
  */
-export function detectNonClient(head: Buffer, most: number): string | undefined {
+export function detectNonClient(head: Buffer, max: number): string | undefined {
   const length = head.readInt32BE(0)
-  if (length >= 0 && length <= most) return undefined
+  if (length >= 0 && length <= max) return undefined
   if (isTls(head)) return 'it speaks TLS, and this port takes plain text'
-  const found = foreignProtocol(head) ?? `it begins with the bytes ${head.toString('hex', 0, mostQuoted)}`
+  const found = foreignProtocol(head) ?? `it begins with the bytes ${head.toString('hex', 0, maxQuoted)}`
   return `${found}, and this port takes ZooKeeper's client protocol`
 }
 
@@ -50,7 +50,7 @@ export function detectNonClient(head: Buffer, most: number): string | undefined 
 export function detectNonServer(head: Buffer, starts: readonly number[]): string | undefined {
   if (isGreeting(head)) return 'it is a client of ZooKeeper, and this port takes other servers'
   if (starts.includes(head[0]!)) return undefined
-  const found = foreignProtocol(head) ?? `it begins with the bytes ${head.toString('hex', 0, mostQuoted)}`
+  const found = foreignProtocol(head) ?? `it begins with the bytes ${head.toString('hex', 0, maxQuoted)}`
   return `${found}, and this port takes other servers`
 }
 

@@ -158,14 +158,14 @@ export class JuteReader {
   }
 
   /**
-   * A vector; null for a count of -1, and empty for other negative ones. `least` is the minimal size of an element, so
+   * A vector; null for a count of -1, and empty for other negative ones. `min` is the minimal size of an element, so
    * that an impossible count is rejected before any allocation.
    */
-  vector<T>(least: number, element: (reader: JuteReader) => T): T[] | null {
+  vector<T>(min: number, element: (reader: JuteReader) => T): T[] | null {
     const count = this.int()
     if (count === -1) return null
-    const most = Math.floor((this.end - this.at) / least)
-    if (count > most) throw this.error(`the count of a vector, at most ${most}`, String(count), this.at - 4)
+    const max = Math.floor((this.end - this.at) / min)
+    if (count > max) throw this.error(`the count of a vector, at most ${max}`, String(count), this.at - 4)
     const elements: T[] = []
     for (let i = 0; i < count; i++) elements.push(element(this))
     return elements

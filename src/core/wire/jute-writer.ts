@@ -67,14 +67,14 @@ export class JuteWriter {
       return
     }
     // At most three bytes a UTF-16 unit.
-    const most = value.length * 3
-    const at = this.reserve(4 + most)
+    const max = value.length * 3
+    const at = this.reserve(4 + max)
     if (value.length <= shortString && this.ascii(value, at + 4)) {
       this.words.setInt32(at, value.length)
       this.position = at + 4 + value.length
       return
     }
-    const written = this.bytes.write(value, at + 4, most, 'utf8')
+    const written = this.bytes.write(value, at + 4, max, 'utf8')
     if (written !== value.length && !value.isWellFormed()) {
       this.position = at
       this.string(value.replace(loneSurrogate, '?'))

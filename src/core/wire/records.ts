@@ -65,16 +65,16 @@ export function writeId(writer: JuteWriter, id: Id): void {
 }
 
 /** The fewest bytes of an ACL: its permissions and two empty strings. */
-export const leastAcl = 12
+export const minAcl = 12
 
 /** Reads a vector of ACLs; null when its length is -1. The open one, by far the most usual, is one and the same object. */
 export function readAcls(reader: JuteReader): readonly Acl[] | null {
-  return reader.skip(openBytes) ? openAcl : reader.vector(leastAcl, readAcl)
+  return reader.skip(openBytes) ? openAcl : reader.vector(minAcl, readAcl)
 }
 
 /** Reads the vector of ACLs of a request. */
 export function readAskedAcls(reader: JuteReader): readonly AskedAcl[] | null {
-  return reader.skip(openBytes) ? openAcl : reader.vector(leastAcl, readAskedAcl)
+  return reader.skip(openBytes) ? openAcl : reader.vector(minAcl, readAskedAcl)
 }
 
 /** Writes a vector of ACLs. */

@@ -30,9 +30,9 @@ class MarkingReader extends JuteReader {
   override buffer = (): Buffer | null => this.mark(() => super.buffer())
 
   /** As far as it can be read, with {@link unread} in it. */
-  override vector<T>(least: number, element: (reader: JuteReader) => T): T[] | null {
+  override vector<T>(min: number, element: (reader: JuteReader) => T): T[] | null {
     let found: T[] | null = unread
-    this.mark(() => (found = super.vector(least, element)))
+    this.mark(() => (found = super.vector(min, element)))
     return this.isLost && pathIn(found) === undefined ? unread : found
   }
 

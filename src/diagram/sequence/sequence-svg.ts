@@ -172,10 +172,10 @@ function placeLabels(
 function placeOf({ lifelines, messages }: Sequence, rows: readonly Row[], lastLines: number): Place {
   const widest = Math.max(60, ...lifelines.map((name) => textWidth({ text: name, style: 'title' }) + 34))
   const longest = Math.max(0, ...messages.map(({ text }) => textWidth({ text, style: 'action' })))
-  const most = Math.max(90, 520 / Math.max(1, lifelines.length))
+  const max = Math.max(90, 520 / Math.max(1, lifelines.length))
   const count = Math.max(1, lifelines.length)
   // The longest label must fit into the chart, though not necessarily between two lifelines.
-  const gap = Math.max(widest, Math.min(Math.max(longest + 30, 100), most), (longest + 90) / count)
+  const gap = Math.max(widest, Math.min(Math.max(longest + 30, 100), max), (longest + 90) / count)
   const x = lifelines.map((_, at) => margin + numbers + gap * (at + 0.5))
   const wordsX = margin + numbers + gap * lifelines.length + 10
   const y = [headerHeight + 4]

@@ -21,10 +21,7 @@ export function piecesOf(range: Range, runs: readonly Run[]): Piece[] {
     const from = next
     const run = near.find((each) => contains(each, from))
     if (run === undefined) {
-      next = near.reduce(
-        (least, { first }) => (first > from ? earlier(least, first) : least),
-        range.last + 1n,
-      )
+      next = near.reduce((min, { first }) => (first > from ? earlier(min, first) : min), range.last + 1n)
       continue
     }
     pieces.push({ run, first: from, last: earlier(run.last, range.last) })

@@ -25,7 +25,7 @@ export function explainDifferences(known: readonly Finding[], evidence: Evidence
   const { differing, servers, reading, compared } = evidence
   const znodes = [...differing.values()].flatMap((states) => [...states.values()])
   const wanted = new Set(znodes.flatMap((znode) => (znode ? [znode.czxid, znode.mzxid] : [])))
-  const stories = storiesOf(differing.keys(), servers.flatMap(allRuns), { most: 20, wanted }, reading)
+  const stories = storiesOf(differing.keys(), servers.flatMap(allRuns), { max: 20, wanted }, reading)
   const explained = [...stories].map(([path, { changes }]) => explain(path, changes, known, evidence))
   explained.sort((a, b) => byZxid(a.since ?? 0n, b.since ?? 0n))
   const isReplayed = ({ server, first }: Hole) =>

@@ -21,7 +21,7 @@ export type AskMembers = (
   members: readonly (readonly [bigint, { readonly host: string; readonly port: number }])[],
 ) => Promise<ReadonlyMap<bigint, Reported>>
 
-const mostRows = 10
+const maxRows = 10
 /** WIRE-84: the page shows only the beginning of a longer path. */
 const longestPath = 1000
 
@@ -55,7 +55,7 @@ export async function collectOverview(
     })),
     clients: core === undefined ? [] : busiest(core),
     watched:
-      core?.state.watches.mostWatched(mostRows).map(([path, count]) => [shorten(path), count] as const) ?? [],
+      core?.state.watches.maxWatched(maxRows).map(([path, count]) => [shorten(path), count] as const) ?? [],
     commandUrl: config.adminCommandUrl,
   }
 }
@@ -78,7 +78,7 @@ function busiest({ connections }: ServerCore): readonly ClientRow[] {
   return [...connections.values()]
     .filter(({ sessionId }) => sessionId !== 0n)
     .sort((a, b) => b.stats.received - a.stats.received)
-    .slice(0, mostRows)
+    .slice(0, maxRows)
     .map(({ peer, sessionId, stats }) => ({
       client: peer,
       session: formatHex(sessionId),
@@ -103,7 +103,7 @@ async function serversOf(
   for (const { sid, isFollower, isServing, logged } of member.learners)
     if (isServing && !known.has(sid))
       known.set(sid, { mode: isFollower ? 'follower' : 'observer', zxid: logged })
-  const newest = [...known.values()].reduce((most, { zxid }) => (zxid > most ? zxid : most), 0n)
+  const newest = [...known.values()].reduce((max, { zxid }) => (zxid > max ? zxid : max), 0n)
   return [...member.members].map(([sid, line]) => {
     const { mode: reported, zxid = 0n } = known.get(sid) ?? {}
     const isSelf = sid === member.sid

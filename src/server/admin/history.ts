@@ -7,7 +7,7 @@ import type { Sample } from './overview.js'
 const longest = 300
 /** How long a slow request is kept, in milliseconds. */
 const slowFor = 3_600_000
-const mostSlow = 10
+const maxSlow = 10
 
 interface Counters {
   readonly core: ServerCore
@@ -26,7 +26,7 @@ export class History {
     const before = this.last
     const last = (this.last = core && countersOf(core))
     const collected = core?.context.slow.collect() ?? []
-    this.slow = slowestOf([...this.slow.filter(({ at }) => now - at < slowFor), ...collected], mostSlow)
+    this.slow = slowestOf([...this.slow.filter(({ at }) => now - at < slowFor), ...collected], maxSlow)
     const maxLatency = collected[0]?.ms ?? 0
     // Counters restart with each role, and when they are reset.
     const isSame = last !== undefined && before?.core === last.core && before.requests <= last.requests

@@ -89,9 +89,9 @@ export class LeaderLink {
 
   /** BROADCAST-59: reports active sessions, in as many PINGs as they need. The last one is never full. */
   report(touched: readonly TouchedSession[]): void {
-    const most = this.parts.limits.sessionsPerPing
-    for (let at = 0; at <= touched.length; at += most)
-      this.link?.send(learnerPacket({ type: 'PING', touched: touched.slice(at, at + most) }))
+    const max = this.parts.limits.sessionsPerPing
+    for (let at = 0; at <= touched.length; at += max)
+      this.link?.send(learnerPacket({ type: 'PING', touched: touched.slice(at, at + max) }))
   }
 
   /** Whether packets wait here, or bytes have arrived since the last call. Otherwise no PING is stuck behind them. */

@@ -10,7 +10,7 @@ import { leaderPacket } from '../../core/wire/peer/leader-message-bytes.js'
 import { detectNonServer } from '../../core/wire/foreign-protocol.js'
 import { readLearnerMessage } from '../../core/wire/peer/learner-message-bytes.js'
 import type { LeaderMessage, LearnerMessage } from '../../core/wire/peer/quorum-message.js'
-import { leastIdentity, QuorumPacketStream } from '../../core/wire/peer/quorum-packet.js'
+import { minIdentity, QuorumPacketStream } from '../../core/wire/peer/quorum-packet.js'
 import type { AckSample } from '../metrics/ack-sample.js'
 import { LearnerTraffic } from './learner-view.js'
 import type { RoleParts } from './role.js'
@@ -117,7 +117,7 @@ export class LearnerLinks {
     const accepted: LearnerLink = {
       link,
       // Apache's learners forward any number of identities, so only their bytes are limited.
-      stream: new QuorumPacketStream(limits.packet, Math.floor(limits.packet / leastIdentity)),
+      stream: new QuorumPacketStream(limits.packet, Math.floor(limits.packet / minIdentity)),
       traffic: new LearnerTraffic(link, clock.now()),
       sid: -1n,
       slicer: new TimeSlicer(clock, limits.timeSliceMs, () => this.takePackets(id, accepted)),

@@ -13,7 +13,7 @@ const text = new TextEncoder()
 /** ENSEMBLE-63: milliseconds for which clients wait for the next leader. */
 const patience = 1000
 /** Bytes that a waiting client may send: its handshake, and a few requests. */
-const mostBytes = 4096
+const maxBytes = 4096
 
 /** A connection without an answer yet. */
 interface WaitingClient {
@@ -72,7 +72,7 @@ export class NotServing implements Inbound {
     if (client.bytes.length < 4) return
     const word = wordOf(client.bytes.readInt32BE(0))
     if (word === undefined) {
-      if (this.now >= this.patientUntil || client.bytes.length > mostBytes) this.turnAway(client)
+      if (this.now >= this.patientUntil || client.bytes.length > maxBytes) this.turnAway(client)
       return
     }
     this.waiting.delete(id)

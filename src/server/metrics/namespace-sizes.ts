@@ -3,7 +3,7 @@ import type { Keyed } from './metric-group.js'
 import type { Summary } from './summary.js'
 
 /** Namespaces with a figure of their own; all further ones share one. */
-const most = 100
+const maxNamespaces = 100
 /** WIRE-84: so do longer names, since each line of a figure repeats its name. */
 const longestName = 255
 const others = '/'
@@ -35,6 +35,6 @@ export class NamespaceSizes {
     if (name.length > longestName) return others
     if (this.sizes.has(name)) return name
     // A slice would keep its whole path alive, so the name is copied.
-    return this.sizes.size < most ? name.split('').join('') : others
+    return this.sizes.size < maxNamespaces ? name.split('').join('') : others
   }
 }

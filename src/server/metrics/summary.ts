@@ -9,7 +9,7 @@ export class Summary {
   private repeated = 0
   private settledCount = 0
   private settledSum = 0
-  private least = longest
+  private minimum = longest
   private greatest = 0
   private buckets = new Histogram()
 
@@ -33,7 +33,7 @@ export class Summary {
 
   get min(): number {
     this.settle()
-    return this.settledCount === 0 ? 0 : this.least
+    return this.settledCount === 0 ? 0 : this.minimum
   }
 
   get max(): number {
@@ -60,7 +60,7 @@ export class Summary {
     this.repeated = 0
     this.settledCount = 0
     this.settledSum = 0
-    this.least = longest
+    this.minimum = longest
     this.greatest = 0
     this.buckets = new Histogram()
   }
@@ -69,7 +69,7 @@ export class Summary {
     const { last, repeated } = this
     if (repeated === 0) return
     const whole = last < longest ? last | 0 : longest
-    if (whole < this.least) this.least = whole
+    if (whole < this.minimum) this.minimum = whole
     if (whole > this.greatest) this.greatest = whole
     this.settledCount += repeated
     this.settledSum += last * repeated

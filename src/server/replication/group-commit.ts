@@ -11,13 +11,13 @@ import type { Batching } from './proposal-window.js'
 /** Milliseconds below which a sync is too short to wait for anything. */
 const fastSyncMs = 0.4
 /** Batching needs this share of prompt writes. */
-const leastPromptShare = 0.75
+const minPromptShare = 0.75
 /** The weight of one write in that share. */
 const smoothing = 1 / 128
 /** The time of longer requests is spent on their bytes, which a shared sync doesn't save. */
 const longestRequest = 16 << 10
 /** In syncs: the credit at first, its maximum, the most that one stall costs, and the pause once the credit is used up. */
-const credit = { first: 4, most: 16, stall: 2, pause: 128 }
+const credit = { first: 4, max: 16, stall: 2, pause: 128 }
 /** Node has no shorter timer. A group that is complete doesn't wait for it. */
 const timerMs = 1
 
@@ -62,7 +62,7 @@ export class GroupCommit implements Batching {
 
   /** Whether writes are proposed in groups, one group at a time. A lone client has nobody to wait for. */
   get isActive(): boolean {
-    return this.promptShare >= leastPromptShare && this.writers.size + this.expected.size > 1
+    return this.promptShare >= minPromptShare && this.writers.size + this.expected.size > 1
   }
 
   /** A group waits for the previous group's commit, and then for its clients. A timer limits the wait for clients. */
@@ -105,7 +105,7 @@ export class GroupCommit implements Batching {
     const now = this.clock.elapsed()
     const syncs = this.releasedAt === undefined ? 2 : (now - this.releasedAt) / this.sync.ms
     this.releasedAt = now
-    this.saved = Math.min(this.saved + Math.max(2 - syncs, -credit.stall), credit.most)
+    this.saved = Math.min(this.saved + Math.max(2 - syncs, -credit.stall), credit.max)
     if (this.saved >= 0) return
     this.pausedUntil = now + credit.pause * this.sync.ms
     this.promptShare = 0
@@ -121,7 +121,7 @@ export class GroupCommit implements Batching {
     const now = this.clock.elapsed()
     if (!writer.isWaiting || !this.isBoundByDisk(now - writer.since)) return
     // Before batching begins, groups are half as large. And writes at even intervals can't all fall into half a sync.
-    const syncs = this.promptShare >= leastPromptShare ? 1 : 0.5
+    const syncs = this.promptShare >= minPromptShare ? 1 : 0.5
     this.deadlines.set(sessionId, now + syncs * this.sync.ms)
     if (writer.isPrompt) this.expected.add(sessionId)
   }

@@ -153,8 +153,8 @@ export class LeaderReplication extends OrderingReplication implements Replicatio
     const { sessionId, op: type, identities } = message
     const limit = this.pacing?.limits.learnerBacklog ?? Infinity
     // A session with nothing in the pile is refused later than those that have made it.
-    const most = this.window.holds(sessionId) ? limit : limit * 1.25
-    if (type !== OpCode.closeSession && this.window.forwarded.of(from) > most)
+    const max = this.window.holds(sessionId) ? limit : limit * 1.25
+    if (type !== OpCode.closeSession && this.window.forwarded.of(from) > max)
       return this.refuse(from, sessionId, message.cxid, limit)
     const by = this.proposer.admit({ sessionId, type, identities }, from)
     const take = () => this.order(elsewhere, (zxid) => this.proposer.write(forwardedWrite(message), by, zxid))

@@ -124,11 +124,11 @@ export class Notifications {
 
   /** WIRE-84: in a full queue, a change pushes out as much of earlier transactions as it adds. */
   private postpone(change: Change): void {
-    const most = Math.max(this.bytes, this.context.parts.limits.changes)
+    const max = Math.max(this.bytes, this.context.parts.limits.changes)
     const { zxid } = change.encoded.notification
     this.changes.push(change)
     this.bytes += change.bytes
-    while (this.bytes > most && this.changes.peek()!.encoded.notification.zxid !== zxid) this.notifyNext()
+    while (this.bytes > max && this.changes.peek()!.encoded.notification.zxid !== zxid) this.notifyNext()
   }
 
   private notifyNext(): void {

@@ -45,7 +45,7 @@ export function applyFault(ensemble: SimulatedEnsemble, fault: Fault): void {
     case 'reset':
       return network.reset(ensemble.host(fault.a), ensemble.host(fault.b), 'any')
     case 'slowNetwork':
-      network.latency = { least: 1, most: fault.most }
+      network.latency = { min: 1, max: fault.most }
       return later(() => (network.latency = usualLatency))
     case 'reconfigure':
       return ensemble.administrator?.reconfigure(fault)

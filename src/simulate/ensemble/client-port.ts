@@ -23,14 +23,14 @@ export class ClientPort implements Listener {
   ) {}
 
   /** The memory that unsent writes keep alive beyond twice their size, on the connection with the most. Its oldest write doesn't count. */
-  get mostWasted(): number {
-    let most = 0
+  get maxWasted(): number {
+    let max = 0
     for (const writes of this.kept.values())
-      most = Math.max(
-        most,
+      max = Math.max(
+        max,
         writes.reduce((sum, each, at) => sum + (at === 0 ? 0 : each.buffer.byteLength - 2 * each.length), 0),
       )
-    return most
+    return max
   }
 
   async listen(inbound: Inbound, port: number): Promise<number> {

@@ -249,9 +249,9 @@ export class End implements Link {
     }
     const { network } = this.connection
     const rate = network.rate(this.host, other.host)
-    const most = Math.min(network.readSize(this.host, other.host), Math.ceil(rate / chunksPerSecond))
-    const whole = this.takeBytes(most)
-    const readable = Math.min(most, whole.length)
+    const max = Math.min(network.readSize(this.host, other.host), Math.ceil(rate / chunksPerSecond))
+    const whole = this.takeBytes(max)
+    const readable = Math.min(max, whole.length)
     const length = isOverdue ? readable : network.pieceOf(readable)
     if (length < whole.length) this.queue.unshift(whole.subarray(length))
     this.release(length)
@@ -267,10 +267,10 @@ export class End implements Link {
   }
 
   /** Removes queued bytes: at least so many, or all up to the connection's end. */
-  private takeBytes(least: number): Buffer {
+  private takeBytes(min: number): Buffer {
     let [count, length] = [0, 0]
     for (const item of this.queue) {
-      if (item === 'end' || length >= least) break
+      if (item === 'end' || length >= min) break
       count++
       length += item.length
     }

@@ -92,7 +92,7 @@ const kinds: readonly Kind[] = [
 const overloadKinds: readonly Kind[] = [
   lasting('rudeClients', 16, ({ random, sid }) => {
     const kind = random.pick(rudeKinds)
-    return { kind, count: 1 + random.below(rudeLoads[kind].most), sid }
+    return { kind, count: 1 + random.below(rudeLoads[kind].max), sid }
   }),
   lasting('slowDisk', 2, ({ random, sid }) => ({ sid, factor: 2 + random.below(slowestDisk - 1) })),
   lasting('slowLearner', 1, server),
@@ -137,9 +137,9 @@ const loadKinds: readonly Kind[] = [
   }),
   once('rudeClients', 2, ({ random, sid }) => {
     const kind = random.pick(rudeKinds)
-    const { most, reads, stallsInFrame }: RudeLoad = rudeLoads[kind]
+    const { max, reads, stallsInFrame }: RudeLoad = rudeLoads[kind]
     const stalls = reads === 'never' || stallsInFrame === true
-    return { kind, count: 1 + random.below(most), sid, for: stalls ? 20_000 : 2000 }
+    return { kind, count: 1 + random.below(max), sid, for: stalls ? 20_000 : 2000 }
   }),
   lasting('restartXids', 1, () => ({})),
 ]

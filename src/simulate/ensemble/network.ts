@@ -16,11 +16,11 @@ import type { NameService } from './name-service.js'
 
 interface Latency {
   /** Milliseconds. */
-  readonly least: number
-  readonly most: number
+  readonly min: number
+  readonly max: number
 }
 
-export const usualLatency: Latency = { least: 0.1, most: 2 }
+export const usualLatency: Latency = { min: 0.1, max: 2 }
 
 interface Listening {
   readonly accept: (link: Link) => LinkListener
@@ -58,8 +58,8 @@ export class SimulatedNetwork implements Wires {
 
   /** Milliseconds until the next piece arrives. */
   delay(): number {
-    const { least, most } = this.latency
-    const usual = least + this.random.part() * (most - least)
+    const { min, max } = this.latency
+    const usual = min + this.random.part() * (max - min)
     // One in a hundred is late.
     return this.random.part() < 0.01 ? usual * 10 : usual
   }

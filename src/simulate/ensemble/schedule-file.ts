@@ -25,7 +25,7 @@ const overloadFields: Readonly<Record<OverloadFault['type'], Readonly<Record<str
 }
 
 /** The most rude clients of one fault. */
-const mostClients = 2000
+const maxClients = 2000
 
 /** The fields of each kind of fault: `sid` is a server's number, the others are ranges. */
 const fields: Readonly<Record<Fault['type'], Readonly<Record<string, Field>>>> = {
@@ -76,12 +76,10 @@ export function readSchedule(text: string): Schedule {
     throw new ScheduleError(`not JSON: ${(error as Error).message}`)
   }
   const given = record(value, 'the file')
-  const number = (key: string, least: number) => {
+  const number = (key: string, min: number) => {
     const found = given[key]
-    if (isWhole(found) && found >= least) return found
-    throw new ScheduleError(
-      `"${key}" is ${JSON.stringify(found)}; expected a whole number of ${least} or more`,
-    )
+    if (isWhole(found) && found >= min) return found
+    throw new ScheduleError(`"${key}" is ${JSON.stringify(found)}; expected a whole number of ${min} or more`)
   }
   const size = {
     seed: number('seed', 0),
@@ -190,7 +188,7 @@ function problemOf(field: Field, value: unknown, { servers, observers }: Omit<Sc
     case 'count':
       return isWhole(value) && value >= 1 ? undefined : 'a whole number of 1 or more'
     case 'clients':
-      return isWhole(value) && value >= 1 && value <= mostClients ? undefined : `1 to ${mostClients} clients`
+      return isWhole(value) && value >= 1 && value <= maxClients ? undefined : `1 to ${maxClients} clients`
     case 'place':
       return isWhole(value) && value >= 0 ? undefined : 'a whole number of 0 or more'
     case 'number':

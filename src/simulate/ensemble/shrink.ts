@@ -8,11 +8,11 @@ export interface Shrunk {
   readonly runs: number
 }
 
-/** @param most runs; `progress` is called after each */
+/** @param max runs; `progress` is called after each */
 export async function shrink(
   schedule: Schedule,
   result: RunResult,
-  most: number,
+  max: number,
   progress: (runs: number, faults: number) => void,
   run: (schedule: Schedule) => Promise<RunResult> = (tried) =>
     runSchedule(tried, { followsProof: result.proof !== undefined }),
@@ -21,7 +21,7 @@ export async function shrink(
   let best = { schedule, result }
   let runs = 0
   const isShorter = async (tried: Schedule): Promise<boolean> => {
-    if (runs === most) return false
+    if (runs === max) return false
     runs++
     const found = await run(tried)
     progress(runs, tried.faults.length)
@@ -37,7 +37,7 @@ export async function shrink(
     size >= 1;
     size = size === 1 ? 0 : Math.ceil(size / 2)
   )
-    for (let from = 0; from < best.schedule.faults.length && runs < most;) {
+    for (let from = 0; from < best.schedule.faults.length && runs < max;) {
       const faults = without(best.schedule.faults, from, size)
       if (!(await isShorter({ ...best.schedule, faults }))) from += size
     }

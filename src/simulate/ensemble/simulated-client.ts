@@ -15,7 +15,7 @@ import { type KeptSession, type Requests, Workload } from './workload.js'
 /** The longest pause between two requests, in milliseconds. */
 const longestPause = 400
 /** Requests that are under way at most. */
-const mostInFlight = 8
+const maxInFlight = 8
 /** Milliseconds until a connection without a session is given up. */
 const patience = 1000
 
@@ -119,7 +119,7 @@ export class SimulatedClient implements EnsembleClient {
   private askSome(connection: Client): void {
     const { random } = this.options
     const count = random.below(6) === 0 ? 2 + random.below(5) : 1
-    for (let asked = 0; asked < count && !this.isLeaving && this.inFlight.size < mostInFlight; asked++)
+    for (let asked = 0; asked < count && !this.isLeaving && this.inFlight.size < maxInFlight; asked++)
       this.ask(connection, this.workload.next())
   }
 
@@ -167,9 +167,9 @@ export class SimulatedClient implements EnsembleClient {
     queue.after(random.part() * 40, writeOn)
   }
 
-  private connectLater(most = this.patience / 4): void {
+  private connectLater(max = this.patience / 4): void {
     const { queue, random } = this.options
-    queue.after(random.part() * most, () => {
+    queue.after(random.part() * max, () => {
       if (!this.isOver) void this.connect()
     })
   }

@@ -23,7 +23,7 @@ export class MemoryJudge {
     const { limits } = this
     this.checkReplication(sid, server.heldBytes)
     if (server.core !== undefined) this.checkClients(sid, server.core)
-    atMost(sid, 'unused buffers of one socket', clientPort.mostWasted, limits.connectionInput)
+    atMost(sid, 'unused buffers of one socket', clientPort.maxWasted, limits.connectionInput)
   }
 
   private checkClients(sid: bigint, { connections, context, notifications, state }: ServerCore): void {

@@ -16,7 +16,7 @@ interface Draw {
 
 export interface RudeLoad {
   /** The most clients of one fault. */
-  readonly most: number
+  readonly max: number
   /** Its first requests, whose replies it reads at once. */
   setUp?(draw: Draw): readonly Request[]
   /** The requests that it sends together, whenever all earlier ones are answered. */
@@ -57,25 +57,25 @@ const readDocuments = (): Request[] => times(documents, (at) => get(document(at)
 const watchAll = (): Request[] => [{ op: 'addWatch', path: '/', mode: AddWatchMode.persistentRecursive }]
 
 export const rudeLoads = {
-  idle: { most: 30, round: () => [] },
-  oneWrite: { most: 3, setUp: createShort, round: () => [shortWrite] },
-  shortReads: { most: 3, setUp: createShort, round: () => times(150, () => get('/short')) },
-  shortWrites: { most: 3, setUp: createShort, round: () => times(40, () => shortWrite) },
+  idle: { max: 30, round: () => [] },
+  oneWrite: { max: 3, setUp: createShort, round: () => [shortWrite] },
+  shortReads: { max: 3, setUp: createShort, round: () => times(150, () => get('/short')) },
+  shortWrites: { max: 3, setUp: createShort, round: () => times(40, () => shortWrite) },
   longWrites: {
-    most: 20,
+    max: 20,
     round: (draw) => {
       const path = document(draw.random.below(documents))
       return [create(path, null), ...times(3, () => set(path, longData(draw)))]
     },
   },
   readsBehindWrite: {
-    most: 3,
+    max: 3,
     setUp: createDocuments,
     round: () => [shortWrite, ...readDocuments(), shortWrite],
   },
-  slowReader: { most: 2, setUp: createDocuments, round: readDocuments, reads: 'slowly' },
+  slowReader: { max: 2, setUp: createDocuments, round: readDocuments, reads: 'slowly' },
   stalledReader: {
-    most: 30,
+    max: 30,
     round: (draw) => {
       const path = document(draw.random.below(documents))
       return [create(path, null), set(path, longData(draw)), get(path), ...readDocuments()]
@@ -84,17 +84,17 @@ export const rudeLoads = {
     mayBeClosed: true,
   },
   multiRead: {
-    most: 2,
+    max: 2,
     setUp: (draw) => times(2, (at) => create(document(at), longData(draw))),
     round: ({ limits }) => [
       { op: 'multiRead', ops: times(Math.min(100, limits.frame / 30), (at) => get(document(at % 2))) },
     ],
   },
-  watcher: { most: 6, setUp: watchAll, round: () => [] },
-  stalledWatcher: { most: 30, setUp: watchAll, round: () => [], reads: 'never', mayBeClosed: true },
-  stalledSender: { most: 24, round: () => [], stallsInFrame: true, mayBeClosed: true },
+  watcher: { max: 6, setUp: watchAll, round: () => [] },
+  stalledWatcher: { max: 30, setUp: watchAll, round: () => [], reads: 'never', mayBeClosed: true },
+  stalledSender: { max: 24, round: () => [], stallsInFrame: true, mayBeClosed: true },
   ephemerals: {
-    most: 2,
+    max: 2,
     round: ({ limits, random }) => {
       const path = '/'.padEnd(limits.frame / 4, 'e')
       return [
@@ -104,13 +104,13 @@ export const rudeLoads = {
     },
   },
   identities: {
-    most: 2,
+    max: 2,
     setUp: ({ limits, random }) => times(random.part() * 2 * limits.identityCount, auth),
     round: () => times(5, () => shortWrite),
     mayBeClosed: true,
   },
   authAcls: {
-    most: 2,
+    max: 2,
     setUp: ({ limits }) => times(limits.identityCount - 1, auth),
     round: ({ limits, random }) => {
       const acl = [{ perms: 31, id: { scheme: 'auth', id: '' } }, ...openAcl]

@@ -193,11 +193,11 @@ export class RecipeClient implements EnsembleClient {
       clients,
       holds: (held) => void (this.held = [...this.held.filter(({ isHeld }) => isHeld), held]),
       sleep: (ms) => this.host.sleep(ms),
-      patience: (most, part = 1 / 4) => {
+      patience: (max, part = 1 / 4) => {
         const { signal } = this.stopping
         if (isLast || random.part() >= part) return isLast ? undefined : signal
         const ending = new AbortController()
-        this.host.later(random.part() * most, () => ending.abort(new PatienceEnded()))
+        this.host.later(random.part() * max, () => ending.abort(new PatienceEnded()))
         return AbortSignal.any([ending.signal, signal])
       },
     }

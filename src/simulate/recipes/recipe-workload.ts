@@ -24,7 +24,7 @@ export interface User {
   /** The number of all clients. */
   readonly clients: number
   /** A signal for a part of the uses, which aborts after some simulated milliseconds. There is none for the last use. */
-  patience(most: number, part?: number): AbortSignal | undefined
+  patience(max: number, part?: number): AbortSignal | undefined
   /** Registers a lock, a lease or an item, which must not count as held when the session ends (SESSION-85). */
   holds(held: Held): void
   /** Adds a line to the story of the run: `has the lock`. */

@@ -74,7 +74,7 @@ export class SteeredEnsemble {
         },
       },
     )
-    this.ensemble.network.latency = { least: 0.1, most: 0.2 }
+    this.ensemble.network.latency = { min: 0.1, max: 0.2 }
     // Everything else happens at once.
     for (const member of this.ensemble.members) member.diskFactor = 0
     this.disks = new DurableQuorum(() => [this.ensemble.members.slice(0, servers)])

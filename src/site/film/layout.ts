@@ -111,8 +111,8 @@ function inRow(count: number, { across: { from, to }, down }: Area): Placed {
 
 /** Spreads values over a range, so that the least and the greatest touch its ends. */
 function between({ from, to }: Range, all: readonly number[], one: number): number {
-  const [least, most] = [Math.min(...all), Math.max(...all)]
-  return most - least < 1e-9 ? (from + to) / 2 : from + ((one - least) / (most - least)) * (to - from)
+  const [min, max] = [Math.min(...all), Math.max(...all)]
+  return max - min < 1e-9 ? (from + to) / 2 : from + ((one - min) / (max - min)) * (to - from)
 }
 
 const mean = (values: readonly number[]): number =>
@@ -179,8 +179,8 @@ export function positionOf(flight: Flight, layout: Layout, time: number, blocked
   const [dx, dy] = [to.x - from.x, to.y - from.y]
   const length = Math.hypot(dx, dy) || 1
   const edge = Math.min(layout.radius / length, 0.3)
-  const most = blocked ? stopsAt : 1
-  const progress = edge + (1 - 2 * edge) * Math.max(0, Math.min(most, progressOf(flight, time)))
+  const max = blocked ? stopsAt : 1
+  const progress = edge + (1 - 2 * edge) * Math.max(0, Math.min(max, progressOf(flight, time)))
   const aside = 9
   return {
     x: from.x + dx * progress - (dy / length) * aside,

@@ -88,22 +88,22 @@ async function unexercised(request: ModelRequest): Promise<CompleteRun> {
 
 test.serial('where a change makes no difference, larger bounds are found at which it does', async (t) => {
   const wanted = [
-    { change: 'zxid-first', model: 'election', bounds: { servers: 2 }, least: { unequal: true } },
-    { change: 'observers-in-discovery', model: 'ensemble', bounds: { servers: 2 }, least: { observers: 1 } },
-    { change: 'claims-restored', model: 'restoration', bounds: { servers: 2 }, least: { servers: 3 } },
+    { change: 'zxid-first', model: 'election', bounds: { servers: 2 }, min: { unequal: true } },
+    { change: 'observers-in-discovery', model: 'ensemble', bounds: { servers: 2 }, min: { observers: 1 } },
+    { change: 'claims-restored', model: 'restoration', bounds: { servers: 2 }, min: { servers: 3 } },
   ]
-  for (const { least, ...tried } of wanted) {
+  for (const { min, ...tried } of wanted) {
     const request = requestOf(tried)
     const { exercise: found } = await searchBeyond(engine, await unexercised(request), {
       workers: 1,
       signal: never,
     })
     t.not(found, null)
-    t.true(isWithin(least, found!.bounds))
+    t.true(isWithin(min, found!.bounds))
     const raised = Object.entries(found!.bounds).filter(([name, value]) => value > request.bounds[name]!)
     t.deepEqual(
       raised.map(([name]) => name),
-      Object.keys(least),
+      Object.keys(min),
     )
   }
 })

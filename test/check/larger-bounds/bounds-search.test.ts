@@ -24,17 +24,17 @@ const model = {
     symmetry: { default: false, about: '', reduces: true },
   },
 } as const
-const least = { lamps: 1, pushes: 0, storm: false, symmetry: false }
+const min = { lamps: 1, pushes: 0, storm: false, symmetry: false }
 
 test('above some bounds are those with one of them raised by one; not a reduction, nor a value beyond the maximum', (t) => {
-  const above = (bounds: typeof least) =>
+  const above = (bounds: typeof min) =>
     boundsAbove(bounds, model).map((larger) => flagsBeyond(larger.bounds, bounds))
-  t.deepEqual(above(least), ['--lamps 2', '--pushes 1', '--storm'])
-  t.deepEqual(above({ ...least, lamps: 3, storm: true }), ['--pushes 1'])
+  t.deepEqual(above(min), ['--lamps 2', '--pushes 1', '--storm'])
+  t.deepEqual(above({ ...min, lamps: 3, storm: true }), ['--pushes 1'])
 })
 
 test('left out is what is 0 or off', (t) => {
-  t.deepEqual(leftOut(least, model), ['pushes', 'storm'])
+  t.deepEqual(leftOut(min, model), ['pushes', 'storm'])
 })
 
 test('no search turns on what the spec does not promise', (t) => {
@@ -47,21 +47,21 @@ test('no search turns on what the spec does not promise', (t) => {
 
 test('the next bounds are those with the least estimated time', (t) => {
   const search = new BoundsSearch(model)
-  search.reached({ bounds: least, states: 1000, seconds: 1 })
+  search.reached({ bounds: min, states: 1000, seconds: 1 })
   const lamps = search.next()!
-  t.deepEqual(lamps.bounds, { ...least, lamps: 2 })
+  t.deepEqual(lamps.bounds, { ...min, lamps: 2 })
   // A lamp more makes 50 times as many states: whatever else there is comes first.
   search.reached({ bounds: lamps.bounds, states: 50_000, seconds: 2 })
-  t.deepEqual(search.next()!.bounds, { ...least, pushes: 1 })
-  t.deepEqual(search.next()!.bounds, { ...least, storm: true })
+  t.deepEqual(search.next()!.bounds, { ...min, pushes: 1 })
+  t.deepEqual(search.next()!.bounds, { ...min, storm: true })
   const third = search.next()!
-  t.deepEqual(third.bounds, { ...least, lamps: 2, pushes: 1 })
+  t.deepEqual(third.bounds, { ...min, lamps: 2, pushes: 1 })
 })
 
 test('what was seen of a bound once is expected of it again', (t) => {
   const search = new BoundsSearch(model)
-  search.reached({ bounds: least, states: 1000, seconds: 1 })
-  search.reached({ bounds: { ...least, lamps: 2 }, states: 50_000, seconds: 2 })
+  search.reached({ bounds: min, states: 1000, seconds: 1 })
+  search.reached({ bounds: { ...min, lamps: 2 }, states: 50_000, seconds: 2 })
   const given = Array.from({ length: 12 }, () => search.next())
   const three = given.find((larger) => larger?.bounds['lamps'] === 3 && larger.bounds['pushes'] === 0)
   t.is(three?.states, 2_500_000)
@@ -69,7 +69,7 @@ test('what was seen of a bound once is expected of it again', (t) => {
 
 test('bounds are raised in turn: none twice before all were raised once, however cheap it is', (t) => {
   const search = new BoundsSearch(model)
-  search.reached({ bounds: least, states: 1000, seconds: 1 })
+  search.reached({ bounds: min, states: 1000, seconds: 1 })
   const raises: number[] = []
   for (let larger = search.next(); larger !== null && raises.length < 9; larger = search.next()) {
     const { lamps, pushes, storm } = larger.bounds
@@ -84,24 +84,24 @@ test('bounds are raised in turn: none twice before all were raised once, however
 
 test('what added no states is not raised again, and what would not end in time is not begun', (t) => {
   const search = new BoundsSearch(model)
-  search.reached({ bounds: least, states: 100_000, seconds: 1 })
-  search.reached({ bounds: { ...least, pushes: 1 }, states: 100_000, seconds: 1 })
-  search.reached({ bounds: { ...least, lamps: 2 }, states: 5_000_000, seconds: 50 })
-  t.deepEqual(search.next(11)!.bounds, { ...least, storm: true })
+  search.reached({ bounds: min, states: 100_000, seconds: 1 })
+  search.reached({ bounds: { ...min, pushes: 1 }, states: 100_000, seconds: 1 })
+  search.reached({ bounds: { ...min, lamps: 2 }, states: 5_000_000, seconds: 50 })
+  t.deepEqual(search.next(11)!.bounds, { ...min, storm: true })
   t.is(search.next(9), null)
 })
 
 test('the largest bounds are those that lie within no others', (t) => {
   const search = new BoundsSearch(model)
-  search.reached({ bounds: least, states: 10, seconds: 1 })
-  search.reached({ bounds: { ...least, lamps: 2 }, states: 20, seconds: 1 })
-  search.reached({ bounds: { ...least, lamps: 2, storm: true }, states: 30, seconds: 1 })
-  search.reached({ bounds: { ...least, lamps: 3 }, states: 40, seconds: 1 })
+  search.reached({ bounds: min, states: 10, seconds: 1 })
+  search.reached({ bounds: { ...min, lamps: 2 }, states: 20, seconds: 1 })
+  search.reached({ bounds: { ...min, lamps: 2, storm: true }, states: 30, seconds: 1 })
+  search.reached({ bounds: { ...min, lamps: 3 }, states: 40, seconds: 1 })
   t.deepEqual(
     search.largest().map(({ bounds }) => bounds),
     [
-      { ...least, lamps: 2, storm: true },
-      { ...least, lamps: 3 },
+      { ...min, lamps: 2, storm: true },
+      { ...min, lamps: 3 },
     ],
   )
 })

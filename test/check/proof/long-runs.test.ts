@@ -53,10 +53,10 @@ test('PROOF-64: a limit on leaders or epochs is noticed', (t) => {
     ),
     /fewer than two leaders/,
   )
-  for (const most of [2, 5])
+  for (const max of [2, 5])
     t.is(
-      limitOf('endDiscovery', not(atLeast(most, Epoch, started))),
-      `the example commits in only ${most} epochs, expected 6`,
+      limitOf('endDiscovery', not(atLeast(max, Epoch, started))),
+      `the example commits in only ${max} epochs, expected 6`,
     )
 })
 

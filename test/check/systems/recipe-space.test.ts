@@ -17,7 +17,7 @@ import { inGate, rotate } from '../../support/skips.js'
 
 const few = { clients: 2, lag: 1, calls: 1, ends: 1, losses: 1, abandoned: 0, symmetry: true }
 
-const most = 60
+const max = 60
 
 /** The first states as text, in the order in which they are found, and the steps between them by their places. */
 function firstStates(space: Space): {
@@ -34,7 +34,7 @@ function firstStates(space: Space): {
     steps.push(from < 0 ? `${to}` : `${from} ${canonical(space.action(space.code()))} ${space.fault} ${to}`)
   }
   space.initial(add(-1))
-  for (let at = 0; at < Math.min(rows.length, most); at++) {
+  for (let at = 0; at < Math.min(rows.length, max); at++) {
     space.load(rows[at]!, 0)
     space.expand(add(at))
   }

@@ -16,21 +16,21 @@ export interface Compared {
   readonly rule: string | null
 }
 
-/** @param most states after which the obvious explorer begins no further level; the checker goes as deep, and no deeper */
+/** @param max states after which the obvious explorer begins no further level; the checker goes as deep, and no deeper */
 export function compareExplorers(
   model: string,
   given: Bounds,
   variant?: Variant,
-  most = Infinity,
+  max = Infinity,
 ): Promise<Compared> {
   const bounds = boundsOf(model, given)
   const space = spaceOf(model, bounds, variant)
-  return compareSpace(space, simpleSystemOf(model, bounds, variant, space), most)
+  return compareSpace(space, simpleSystemOf(model, bounds, variant, space), max)
 }
 
 /** The same of a space and of a system that are to be one. */
-export async function compareSpace(space: Space, system: SimpleSystem, most = Infinity): Promise<Compared> {
-  const slow = explore(system, most)
+export async function compareSpace(space: Space, system: SimpleSystem, max = Infinity): Promise<Compared> {
+  const slow = explore(system, max)
   const depth = slow.levels.length - 1
   const result = await check(space, {
     request: { model: space.plain.name, bounds: {} },

@@ -50,8 +50,8 @@ export interface SimpleResult {
   readonly isWhole: boolean
 }
 
-/** @param most states after which no further level is begun */
-export function explore(system: SimpleSystem, most = Infinity): SimpleResult {
+/** @param max states after which no further level is begun */
+export function explore(system: SimpleSystem, max = Infinity): SimpleResult {
   const states = new Map<string, Seen>()
   const found: Found[] = []
   const add = (state: unknown, depth: number): string => {
@@ -79,7 +79,7 @@ export function explore(system: SimpleSystem, most = Infinity): SimpleResult {
   let level = [...states.values()]
   while (level.length > 0) {
     levels.push(level.length)
-    if (found.length > 0 || states.size > most) return { states, levels, found, isWhole: false }
+    if (found.length > 0 || states.size > max) return { states, levels, found, isWhole: false }
     const before = states.size
     for (const seen of level) {
       try {

@@ -135,15 +135,15 @@ test('the most watched paths are those with the most data watches, in descending
     fc.property(
       fc.array(fc.integer({ min: 1, max: 9 }), { maxLength: 30, size: 'max' }),
       fc.integer({ min: 1, max: 4 }),
-      (counts, most) => {
+      (counts, max) => {
         const watches = new WatchTable()
         counts.forEach((count, at) => {
           for (let each = 1; each <= count; each++) watches.add('data', `/${at}`, each)
         })
-        const found = watches.mostWatched(most)
+        const found = watches.maxWatched(max)
         t.deepEqual(
           found.map(([, count]) => count),
-          counts.toSorted((a, b) => b - a).slice(0, most),
+          counts.toSorted((a, b) => b - a).slice(0, max),
         )
         for (const [at, count] of found) t.is(count, counts[Number(at.slice(1))]!)
       },

@@ -92,14 +92,14 @@ const correct: readonly Command[] = [
   ['stop'],
 ]
 
-/** The kind of synchronization, and what the learner keeps, up to `most` of each. */
+/** The kind of synchronization, and what the learner keeps, up to `max` of each. */
 const keeping =
-  (most: number) =>
+  (max: number) =>
   ({ context: { syncMode, committed, toLog }, isReceiving, uncommitted }: LearnerModel): string =>
     [
       syncMode,
       isReceiving,
-      ...[committed, uncommitted.length, toLog.length].map((n) => Math.min(n, most)),
+      ...[committed, uncommitted.length, toLog.length].map((n) => Math.min(n, max)),
     ].join()
 
 /** Adds the new members that wait for their commit or for UPTODATE. */

@@ -22,7 +22,7 @@ import { shortestPaths } from './paths.js'
 import { sideBySide } from '../support/side-by-side.js'
 
 /** How many of the paths are driven; all of them with COMPARE_PATHS=1000. */
-const most = Number(process.env.COMPARE_PATHS ?? runs(200))
+const max = Number(process.env.COMPARE_PATHS ?? runs(200))
 
 const coverage = new Coverage()
 /** Scenarios that a standalone server can't play. */
@@ -32,8 +32,8 @@ test.serial(
   'SERVICE-22, SERVICE-51, SERVICE-57: the shortest paths through the machine, on server and spec',
   async (t) => {
     t.timeout(300_000)
-    const paths = shortestPaths(most)
-    t.true(paths.length >= Math.min(most, 500))
+    const paths = shortestPaths(max)
+    t.true(paths.length >= Math.min(max, 500))
     for (const blocks of paths) {
       const { difference } = await sideBySide(blocks, coverage)
       t.is(difference, undefined)

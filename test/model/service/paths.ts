@@ -95,7 +95,7 @@ function keyOf({ context: state }: ServiceSnapshot): string {
 }
 
 /** Blocks of commands, one list for each path; paths that are the beginning of another are left out. */
-export function shortestPaths(most: number): readonly (readonly (readonly string[])[])[] {
+export function shortestPaths(max: number): readonly (readonly (readonly string[])[])[] {
   const machine: ServiceMachine = service.machine
   const paths = getShortestPaths(machine, {
     events: events as never,
@@ -107,6 +107,6 @@ export function shortestPaths(most: number): readonly (readonly (readonly string
   )
   const texts = new Set(lists.map((list) => list.join('\n')))
   const whole = lists.filter((list) => ![...texts].some((text) => text.startsWith(`${list.join('\n')}\n`)))
-  const stride = Math.max(1, Math.floor(whole.length / most))
+  const stride = Math.max(1, Math.floor(whole.length / max))
   return sampleBy(seed, whole, stride).map((list) => list.map((command) => [command]))
 }

@@ -4,7 +4,7 @@ import test from 'ava'
 import { ChangingMembers } from '../../support/changing-members.js'
 
 /** After so many attempts the disk has room again, or the test would never end. */
-const most = 1000
+const max = 1000
 
 test('ENSEMBLE-24: a server that elects itself alone waits between its attempts to lead', async (t) => {
   const members = new ChangingMembers()
@@ -15,7 +15,7 @@ test('ENSEMBLE-24: a server that elects itself alone waits between its attempts 
   let isFull = true
   disk.fault = (operation, path) => {
     fault?.(operation, path)
-    if (!isFull || operation !== 'create' || !path.includes('acceptedEpoch') || ++attempts > most) return
+    if (!isFull || operation !== 'create' || !path.includes('acceptedEpoch') || ++attempts > max) return
     throw new Error('ENOSPC: no space left on device')
   }
   await members.pass(2000)

@@ -26,12 +26,12 @@ const flood = (client: Client, count = 150) =>
   )
 
 function checkBounds(t: ExecutionContext, ensemble: SmallEnsemble): void {
-  const { most } = ensemble
+  const { max } = ensemble
   t.deepEqual(ensemble.logged(losses), [])
-  t.true(most.unlogged! <= limits.unlogged + limits.proposals, `unlogged: ${most.unlogged}`)
-  t.true(most.backlog! <= limits.learnerBacklog, `backlog: ${most.backlog}`)
-  t.true(most.committedLog! <= limits.committedLog, `committed log: ${most.committedLog}`)
-  t.true(most.snapshotPiece! <= limits.snapshotPiece + limits.transaction, `piece: ${most.snapshotPiece}`)
+  t.true(max.unlogged! <= limits.unlogged + limits.proposals, `unlogged: ${max.unlogged}`)
+  t.true(max.backlog! <= limits.learnerBacklog, `backlog: ${max.backlog}`)
+  t.true(max.committedLog! <= limits.committedLog, `committed log: ${max.committedLog}`)
+  t.true(max.snapshotPiece! <= limits.snapshotPiece + limits.transaction, `piece: ${max.snapshotPiece}`)
 }
 
 for (const [role, sid] of Object.entries({ follower: 1, leader, observer: 4 }))
@@ -44,7 +44,7 @@ for (const [role, sid] of Object.entries({ follower: 1, leader, observer: 4 }))
     await ensemble.pass(300)
     t.deepEqual(await ensemble.finish(send(polite, [set(null), { op: 'sync', path: '/' }]), 100), [0])
     t.deepEqual(await ensemble.finish(flooded), [0])
-    t.true(ensemble.most.proposals! <= limits.proposals + limits.transaction)
+    t.true(ensemble.max.proposals! <= limits.proposals + limits.transaction)
     checkBounds(t, ensemble)
   })
 
@@ -71,9 +71,9 @@ test('BROADCAST-69, WIRE-85: a follower receives a snapshot during a flood, and 
   await ensemble.pass(5000, () => ensemble.logged(/follower 1 by SNAP/).length > 0)
   network.cut('server3', 'server1')
   const flooded = flood(client)
-  const most = queue.happened + 20_000
-  await ensemble.pass(2500, () => queue.happened > most)
-  t.true(queue.happened <= most)
+  const max = queue.happened + 20_000
+  await ensemble.pass(2500, () => queue.happened > max)
+  t.true(queue.happened <= max)
   t.is(server.serving, undefined)
   network.healAll()
   t.deepEqual(await ensemble.finish(flooded), [0])
@@ -89,7 +89,7 @@ test('BROADCAST-50: a leader bounds the requests of a learner with wider limits,
   const client = await ensemble.connect(2)
   t.deepEqual(await ensemble.finish(flood(client, 50)), [0])
   t.deepEqual(await ensemble.finish(flood(client, 200)), [0, ErrorCode.ThrottledOp])
-  t.true(ensemble.most.forwarded! <= limits.learnerBacklog + limits.packet)
+  t.true(ensemble.max.forwarded! <= limits.learnerBacklog + limits.packet)
   t.regex(ensemble.logged(/refused/)[0]!, /more than 262144 bytes of requests from server 2/)
   t.deepEqual(ensemble.logged(losses), [])
 })

@@ -39,7 +39,7 @@ for (const [role, sid] of Object.entries({ following: 1, observing: 4 })) {
     t.is(ensemble.counted(leader, 'dropped_learner_count'), 3)
     t.true(Math.abs(waited() - timeouts.learnerDelay) < tickTime, `${waited()}`)
     t.is(ensemble.logged(/writes have waited .* for a learner/).length, 1)
-    t.true(ensemble.most.backlog! <= limits.learnerBacklog + 2 * limits.proposals)
+    t.true(ensemble.max.backlog! <= limits.learnerBacklog + 2 * limits.proposals)
     await ensemble.pass(timeouts.probation)
     await round()
     t.is(ensemble.counted(leader, 'slow_learner_count'), 2)

@@ -8,7 +8,7 @@ import { oneAtATime } from '../../../src/server/io/admin/one-at-a-time.js'
 import { ask } from '../../support/admin.js'
 import { listenFor } from '../../support/sockets.js'
 import { waitFor } from '../../support/until.js'
-import { mostListings, mostPipelined } from '../../../src/server/limits.js'
+import { maxListings, maxPipelined } from '../../../src/server/limits.js'
 
 const request = 'GET / HTTP/1.1\r\nHost: localhost\r\n\r\n'
 const piece = 'x'.repeat(pieceLength)
@@ -31,13 +31,13 @@ test('WIRE-84: a pipelined request waits for the answer before it, and too many 
   )
   let arrived = 0
   server.on('request', () => arrived++)
-  const socket = sendWithoutReading(t, await listenFor(t, server), 1 + mostPipelined)
-  await waitFor(() => arrived === 1 + mostPipelined)
+  const socket = sendWithoutReading(t, await listenFor(t, server), 1 + maxPipelined)
+  await waitFor(() => arrived === 1 + maxPipelined)
   t.is(begun.length, 1)
   begun[0]!.end()
   await waitFor(() => begun.length === 2)
   socket.write(request)
-  await waitFor(() => arrived === 2 + mostPipelined)
+  await waitFor(() => arrived === 2 + maxPipelined)
   t.deepEqual(reasons, [])
   socket.resume().write(request.repeat(2))
   await waitFor(() => socket.destroyed)
@@ -47,7 +47,7 @@ test('WIRE-84: a pipelined request waits for the answer before it, and too many 
 test('WIRE-84: long answers are computed as they are read, and a stalled reader gives way to one that waits', async (t) => {
   const reasons: string[] = []
   // For a while, the clients read too little for a `drain`.
-  let slowReads = 20 * mostListings
+  let slowReads = 20 * maxListings
   const measure = () => ({ take: () => (slowReads-- > 0 ? 1 : 0) })
   const answers = new LongAnswers(
     { stallMs: 50, minReadRate: 1000, maxReadLagMs: 250 },
@@ -64,8 +64,8 @@ test('WIRE-84: long answers are computed as they are read, and a stalled reader 
     ({ url }, response) => void answers.send(response, url === '/' ? huge() : [piece, 'end']),
   )
   const port = await listenFor(t, server)
-  for (let at = 0; at < mostListings; at++) sendWithoutReading(t, port, 1)
-  await waitFor(() => begun === mostListings)
+  for (let at = 0; at < maxListings; at++) sendWithoutReading(t, port, 1)
+  await waitFor(() => begun === maxListings)
   t.deepEqual(reasons, [])
   t.true((await ask(port, '/polite')).text === `${piece}end`)
   t.regex(reasons[0]!, /has not read its answer for 50 ms/)

@@ -60,14 +60,14 @@ test('WIRE-84: a burst of audit records reaches a slow reader in order, and few 
     () => t.fail(),
     limits,
   )
-  let mostWaiting = 0
+  let maxWaiting = 0
   for (const [at, record] of records.entries()) {
     stream.writeRecord(record)
-    mostWaiting = Math.max(mostWaiting, (at + 1) * record.length - device.text.length)
+    maxWaiting = Math.max(maxWaiting, (at + 1) * record.length - device.text.length)
   }
   stream.end()
   t.true(device.text === records.join(''))
-  t.true(mostWaiting <= limits.records)
+  t.true(maxWaiting <= limits.records)
 })
 
 test('WIRE-84: a reader that stalls for good does not stop the server, and the loss is reported', (t) => {

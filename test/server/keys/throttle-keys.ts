@@ -99,11 +99,11 @@ export const throttleKeys: Effects = {
     t.deepEqual(sent().ended, [])
   },
   async largeRequestMaxBytes(t) {
-    for (const [most, isClosed] of [
+    for (const [max, isClosed] of [
       [900, true],
       [1100, false],
     ] as const) {
-      const bench = benchOf('largeRequestThreshold=500', `largeRequestMaxBytes=${most}`)
+      const bench = benchOf('largeRequestThreshold=500', `largeRequestMaxBytes=${max}`)
       bench.connect(1)
       bench.send(1, 1, create('/a', 0, openAcl, Buffer.alloc(950)))
       t.is(bench.ended.length === 1, isClosed)

@@ -13,7 +13,7 @@ import { keptCounterexamples } from '../../support/kept-counterexamples.js'
 import { rotate } from '../../support/skips.js'
 
 /** The least part of each scenario that servers take as it is: what its mistake brings about, they don't have. */
-const least = 0.75
+const min = 0.75
 
 const all = keptCounterexamples()
 /** The mistake that was made in the server: its own scenario has to notice it. */
@@ -43,6 +43,6 @@ for (const [declare, file] of files) {
     t.is(broken, null)
     t.log(`${matched} of ${steps.length} steps`)
     // A mistake is to be noticed by what it breaks.
-    if (made === undefined) t.true(matched >= least * steps.length, `${matched} of ${steps.length} steps`)
+    if (made === undefined) t.true(matched >= min * steps.length, `${matched} of ${steps.length} steps`)
   })
 }

@@ -73,16 +73,16 @@ interface Explored {
 }
 
 interface Options {
-  readonly most?: number
+  readonly max?: number
   readonly count?: Readonly<Record<string, (state: State) => boolean>>
   /** A rule: no other is looked at. */
   readonly only?: string
 }
 
-/** Explores. `count` names states to be counted, and `most` bounds their number. */
+/** Explores. `count` names states to be counted, and `max` bounds their number. */
 export function explore(
   network: BoundedElection,
-  { most = 1_000_000, count = {}, only }: Options = {},
+  { max = 1_000_000, count = {}, only }: Options = {},
 ): Explored {
   const moves = movesOf(network, remembered(network))
   const first = network.initial()
@@ -107,7 +107,7 @@ export function explore(
       let next = at.get(key)
       if (next === undefined) {
         next = states.length
-        if (next >= most) throw new Error(`more than ${most} states`)
+        if (next >= max) throw new Error(`more than ${max} states`)
         at.set(key, next)
         states.push(after)
         cause.push({ from: now, text })

@@ -74,9 +74,9 @@ test('QUORUM-30: between two configurations, a quorum of each', (t) => {
   t.false(isQuorumOfAll(both, [1, 2, 3]))
 })
 
-/** Every system of up to three groups over up to `most` voters, with weights 0 to 2. */
-function* systems(most: number): Generator<QuorumSystem> {
-  for (let n = 1; n <= most; n++) {
+/** Every system of up to three groups over up to `max` voters, with weights 0 to 2. */
+function* systems(max: number): Generator<QuorumSystem> {
+  for (let n = 1; n <= max; n++) {
     yield majority(Array.from({ length: n }, (_, at) => at + 1))
     for (let code = 0; code < 9 ** n; code++) {
       const groups: { sid: number; weight: number }[][] = [[], [], []]

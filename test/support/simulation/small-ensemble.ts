@@ -39,7 +39,7 @@ export class SmallEnsemble {
   private readonly random = new Random(1, 1)
   readonly network = new SimulatedNetwork(this.queue, this.random)
   readonly members: Record<number, Member> = {}
-  readonly most: Partial<Record<keyof HeldBytes, number>> = {}
+  readonly max: Partial<Record<keyof HeldBytes, number>> = {}
   private readonly log: string[] = []
 
   /** Starts servers 2 and 3, of which 3 leads, and then the others. */
@@ -109,7 +109,7 @@ export class SmallEnsemble {
     return this.queue.runUntil(this.queue.now + ms, () => {
       for (const { server } of Object.values(this.members))
         for (const [name, bytes] of Object.entries(server.heldBytes) as [keyof HeldBytes, number][])
-          this.most[name] = Math.max(this.most[name] ?? 0, bytes)
+          this.max[name] = Math.max(this.max[name] ?? 0, bytes)
       return isOver()
     })
   }

@@ -14,11 +14,11 @@ import { atNight, skip } from '../../support/skips.js'
 process.chdir(root)
 const page = readFileSync(table, 'utf8')
 /** The numbers of distinct states up to which a search takes seconds, and a minute. */
-const [quick, most] = [4_000, 60_000]
+const [quick, max] = [4_000, 60_000]
 
 for (const id of knownBugs()) {
   const recorded = recordedOf(page, id)
-  if (recorded === undefined || recorded.distinct > most) {
+  if (recorded === undefined || recorded.distinct > max) {
     skip(`${id}: the checker finds it`, 'runs only in npm run task bugs')
     continue
   }

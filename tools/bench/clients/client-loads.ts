@@ -50,7 +50,7 @@ export const clientLoads: readonly ClientLoad[] = [
 /** The parent of all znodes of a server, and the most of them that a load watches. */
 export const folder = '/clients'
 export const znodeAt = (index: number): string => `${folder}/${index}`
-export const mostZnodes = 100_000
+export const maxZnodes = 100_000
 /** The znode of requests. */
 export const target = `${folder}-data`
 export const lockFolder = `${folder}-lock`

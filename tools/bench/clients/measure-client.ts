@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url'
 import type { Client } from '../../../src/client/recording-client.js'
 import { connectClient } from '../../../src/client/io/client-socket.js'
 import { root } from '../../checkout.js'
-import { type ClientOrder, type ClientReport, folder, mostZnodes, target, znodeAt } from './client-loads.js'
+import { type ClientOrder, type ClientReport, folder, maxZnodes, target, znodeAt } from './client-loads.js'
 import { python } from '../../install/client-libraries.js'
 
 /** A client that takes longer has stopped, in milliseconds. */
@@ -14,7 +14,7 @@ const patience = 120_000
 const open = [{ perms: 31, id: { scheme: 'world', id: 'anyone' } }]
 
 /** Creates the znodes of all loads. */
-export async function prepare(port: number, znodes = mostZnodes): Promise<void> {
+export async function prepare(port: number, znodes = maxZnodes): Promise<void> {
   const client = await connectClient({ port })
   const create = (path: string) =>
     client.request({ op: 'create', path, data: Buffer.from('0'), acl: open, flags: 0 })

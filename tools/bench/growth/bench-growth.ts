@@ -10,7 +10,7 @@ export const sizes: readonly Size[] = [...requestSizes, ...stateSizes]
 
 /** A row is repeated until it has used so much processor time, so that it pays its share of garbage collections. */
 const enoughMs = 30
-const mostRounds = 6
+const maxRounds = 6
 /** A square shows in every attempt, and noise doesn't. */
 const attempts = 3
 
@@ -88,7 +88,7 @@ async function measureRow(server: MeasuredServer, { before, work, after }: Row, 
   }
   const first = await run(true)
   let [rounds, ms, pieceMs] = [0, 0, first.pieceMs]
-  for (; ms < enoughMs && rounds < mostRounds; rounds++) {
+  for (; ms < enoughMs && rounds < maxRounds; rounds++) {
     const cost = await run(false)
     ms += cost.ms
     pieceMs = Math.max(pieceMs, cost.pieceMs)

@@ -13,7 +13,7 @@ export interface Growth {
   readonly isMarked: boolean
 }
 
-const mostGrowth = 15
+const maxGrowth = 15
 const longPieceMs = 50
 /** So much garbage may or may not be collected when the memory is read. */
 const noiseBytes = 4 << 20
@@ -28,7 +28,7 @@ export function compareCosts(name: string, n: number, small: Cost, large: Cost):
     large,
     timeRatio,
     memoryRatio,
-    isMarked: Math.max(timeRatio, memoryRatio) > mostGrowth,
+    isMarked: Math.max(timeRatio, memoryRatio) > maxGrowth,
   }
 }
 
@@ -57,7 +57,7 @@ export function growthTable(lines: readonly Growth[]): string {
     '',
     "Times are processor time of the server's thread. The piece is the longest turn of its event loop at 10 N, in ms.",
     `MB is the growth of heap and buffers at 10 N. In the ratio, less than ${noiseBytes >> 20} MB counts as that much.`,
-    `Rows: ${lines.length}. Growing by more than ${mostGrowth}: ${marked}. With a piece above ${longPieceMs} ms: ${long}.`,
+    `Rows: ${lines.length}. Growing by more than ${maxGrowth}: ${marked}. With a piece above ${longPieceMs} ms: ${long}.`,
     '',
   ].join('\n')
 }

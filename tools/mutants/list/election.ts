@@ -104,7 +104,7 @@ export const electionMutants: readonly Mutant[] = [
   {
     id: 'configuration-longer-than-its-message',
     file: 'src/core/wire/peer/notification.ts',
-    find: 'if (length < 0 || length > most)',
+    find: 'if (length < 0 || length > max)',
     replace: 'if (length < 0)',
     rules: ['ELECTION-74'],
     tests,

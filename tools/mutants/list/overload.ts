@@ -100,7 +100,7 @@ const mistakes: readonly OverloadMutant[] = [
   {
     id: 'identities-exceed-packets',
     file: 'src/server/ensemble/learner-links.ts',
-    find: 'Math.floor(limits.packet / leastIdentity)',
+    find: 'Math.floor(limits.packet / minIdentity)',
     replace: 'limits.identityCount / 4',
     rules: ['WIRE-87'],
     schedule: schedule(seeds.usual, rude('identities', 2)),

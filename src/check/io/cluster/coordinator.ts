@@ -333,9 +333,7 @@ class RunProgress {
     if (this.parts.size === 0) return null
     const generated = this.sum((part) => part.generated)
     const distinct = this.sum((part) => part.distinct)
-    const [slowest] = [...this.parts].reduce((least, each) =>
-      each[1].waiting < least[1].waiting ? each : least,
-    )
+    const [slowest] = [...this.parts].reduce((min, each) => (each[1].waiting < min[1].waiting ? each : min))
     return {
       ...progressOf(levels, distinct),
       generated,

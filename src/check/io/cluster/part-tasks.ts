@@ -49,7 +49,7 @@ export interface Attempt {
 /** Milliseconds of work between two looks at the mailbox. */
 const turn = 25
 /** Ints in a message. */
-const mostInts = 1 << 16
+const maxInts = 1 << 16
 
 const nothingBefore = { seconds: 0, covered: { transitions: [] } }
 
@@ -251,5 +251,5 @@ function checkpointIn(folder: string, identity: Identity): Saved {
 /** Long arrays in several messages. */
 function* inPieces(all: Iterable<Ints>): Generator<Ints> {
   for (const [to, ints] of all)
-    for (let at = 0; at < ints.length; at += mostInts) yield [to, ints.subarray(at, at + mostInts)]
+    for (let at = 0; at < ints.length; at += maxInts) yield [to, ints.subarray(at, at + maxInts)]
 }

@@ -16,7 +16,7 @@ const streamOf = (receiver: Receiver): string => `zoospec:${receiver}`
 const nameOf = (receiver: Receiver): string => `part ${receiver === 'coordinator' ? 1 : receiver + 1}`
 
 /** Messages that may wait for one receiver before senders pause. */
-const mostWaiting = 500
+const maxWaiting = 500
 /** Sends between two looks at how many wait. */
 const lookEvery = 32
 /** Seconds after which Redis forgets messages that nobody reads. */
@@ -48,7 +48,7 @@ export async function redisMailboxes(url: string): Promise<Mailboxes> {
   writer.on('ready', lose)
 
   async function lookAt(to: Receiver): Promise<void> {
-    crowded.set(to, (await writer.xlen(streamOf(to))) > mostWaiting)
+    crowded.set(to, (await writer.xlen(streamOf(to))) > maxWaiting)
   }
 
   return {

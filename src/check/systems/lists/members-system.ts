@@ -26,7 +26,7 @@ export const membersBounds = {
 } satisfies BoundOptions
 
 /** Message by message, elections can fail and begin again for ever. Otherwise they have no limit. */
-const mostElections = 4
+const maxElections = 4
 
 type Cost = 'transactions' | 'crashes' | 'elections' | 'others'
 type Known = Budgeted<OperatedWorld, Cost>
@@ -51,7 +51,7 @@ export function members(
     // Who led first decides nothing.
     return { leader, locals, world: { ...all.world, ...world, established: [{ epoch: 1, leader: 0 }] } }
   })
-  const budget = { transactions: writes, crashes, elections: messages ? mostElections : 0, others: 0 }
+  const budget = { transactions: writes, crashes, elections: messages ? maxElections : 0, others: 0 }
   const bounded = withinBudget<Server, OperatedWorld, OwnView, Seen, OperatedStep, Cost>(
     network,
     budget,

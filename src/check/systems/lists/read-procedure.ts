@@ -175,7 +175,7 @@ class ProcedureReader {
 // Reads a list of servers in a procedure: voters, then perhaps observers, groups and weights, as `zoo.cfg` has them.
 
 /** More servers have too many states. */
-const mostServers = 7
+const maxServers = 7
 
 const listExample = '1 2 3 observers 4 groups 1:2 3 weights 3=2'
 
@@ -239,8 +239,8 @@ function readGroups(
 function readSids(words: readonly string[], wanted: () => never, refuse: Refuse): readonly Sid[] {
   if (words.length === 0 || !words.every((word) => /^\d+$/.test(word))) wanted()
   const sids = words.map(Number)
-  const odd = sids.find((sid) => sid < 1 || sid > mostServers)
-  if (odd !== undefined) refuse(`number your servers from 1 to ${mostServers}, found ${odd}`)
+  const odd = sids.find((sid) => sid < 1 || sid > maxServers)
+  if (odd !== undefined) refuse(`number your servers from 1 to ${maxServers}, found ${odd}`)
   const twice = sids.find((sid, at) => sids.indexOf(sid) !== at)
   if (twice !== undefined) refuse(`server ${twice} is named twice`)
   return sids.sort((a, b) => a - b)

@@ -19,7 +19,7 @@ type Service = Pick<RecipeState, 'znodes' | 'next'>
 type Recorded = Counts & Pick<RecipeState, 'broken'>
 
 /** The service's numbers fit into a set of bits up to this one. */
-const mostNumbers = 30
+const maxNumbers = 30
 /** Stands for a step that the bounds no longer allow. */
 export const refused = 2 ** 31 - 1
 /** The set of a value with a larger number. */
@@ -30,12 +30,12 @@ class Part<Value> extends Interner<Value> {
   private readonly sets = new Column()
   private readonly renamed = new PairTable()
 
-  /** The service's numbers in a value, a bit each; {@link tooMany} if one is larger than {@link mostNumbers}. */
+  /** The service's numbers in a value, a bit each; {@link tooMany} if one is larger than {@link maxNumbers}. */
   numbersIn(number: number): number {
     const known = this.sets.get(number)
     if (known !== -1) return known
     const all = numbersIn(this.value(number)).map(Number)
-    const set = all.some((each) => each > mostNumbers)
+    const set = all.some((each) => each > maxNumbers)
       ? tooMany
       : all.reduce((bits, each) => bits | (1 << (each - 1)), 0)
     this.sets.set(number, set)
@@ -54,7 +54,7 @@ class Part<Value> extends Interner<Value> {
 }
 
 const textsOf = (set: number): readonly string[] =>
-  Array.from({ length: mostNumbers }, (_, at) => at)
+  Array.from({ length: maxNumbers }, (_, at) => at)
     .filter((at) => (set & (1 << at)) !== 0)
     .map((at) => numberText(at + 1))
 

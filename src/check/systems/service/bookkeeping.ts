@@ -38,11 +38,11 @@ function checkStats({ before, after, changes, zxid }: Write): readonly Broken[] 
     const atLeast = (
       rule: Statement,
       field: 'version' | 'aversion' | 'cversion' | 'pzxid',
-      least: number | Zxid,
+      min: number | Zxid,
     ) => {
       const value = is[field]
-      if (value < least)
-        broken.push({ ...rule, found: `${path} has ${field} ${value}, expected at least ${least}` })
+      if (value < min)
+        broken.push({ ...rule, found: `${path} has ${field} ${value}, expected at least ${min}` })
     }
     atLeast(version, 'version', was.version + (has('dataChanged') ? 1 : 0))
     atLeast(aversion, 'aversion', was.aversion + (isSameValue(was.acl, is.acl) ? 0 : 1))

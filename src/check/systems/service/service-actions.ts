@@ -33,7 +33,7 @@ export type ServiceAction =
   | { readonly kind: 'reap'; readonly path: string }
 
 /** The most waiting requests of a connection. */
-const mostWaiting = 2
+const maxWaiting = 2
 
 /** The actions to try in a state. The spec decides which are allowed. */
 export function attempts(state: ServiceView): readonly ServiceAction[] {
@@ -48,7 +48,7 @@ export function attempts(state: ServiceView): readonly ServiceAction[] {
     actions.push({ kind: 'connect', client, as: 'renew' })
     if (open !== undefined) {
       actions.push({ kind: 'connect', client, as: 'wrong password' })
-      if (state.left > 0 && open.waiting.length < mostWaiting)
+      if (state.left > 0 && open.waiting.length < maxWaiting)
         clientRequests.forEach((_, letter) => actions.push({ kind: 'request', client, letter }))
     }
     connections.forEach(({ isOpen, waiting }, connection) => {

@@ -150,16 +150,16 @@ export class History {
   }
 
   /** The least and the greatest zxid that the client can have seen last, before a connection. */
-  seenBefore(conversation: Conversation): { readonly least: bigint; readonly most: bigint } {
-    let [least, most] = [0n, 0n]
+  seenBefore(conversation: Conversation): { readonly min: bigint; readonly max: bigint } {
+    let [min, max] = [0n, 0n]
     for (const { conversation: own, reply, xid } of this.exchanges) {
       if (reply === undefined || own.at >= conversation.at) continue
-      if (reply.zxid > most) most = reply.zxid
+      if (reply.zxid > max) max = reply.zxid
       // Libraries differ in whether they count pings, and the replies of a read-only server.
       const isCertain = reply.at <= own.readUntil && xid > 0 && own.response?.readOnly !== true
-      if (isCertain && reply.zxid > least) least = reply.zxid
+      if (isCertain && reply.zxid > min) min = reply.zxid
     }
-    return { least, most }
+    return { min, max }
   }
 
   private readFrames(): void {

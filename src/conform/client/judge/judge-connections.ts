@@ -103,13 +103,13 @@ export const judgeSessions: Check = (history) => {
         `${where} has the password ${hex(passwd)}`,
         `${hex(password)}, as in the welcome`,
       )
-    const { most } = history.seenBefore(conversation)
-    if (lastZxidSeen > most)
+    const { max } = history.seenBefore(conversation)
+    if (lastZxidSeen > max)
       return finding(
         'CLIENT-13',
         'last-zxid-ahead',
         `${where} has lastZxidSeen ${formatHex(lastZxidSeen)}, which no reply had`,
-        `${formatHex(most)} at most`,
+        `${formatHex(max)} at most`,
       )
     if (response === undefined) continue
     if (response.readOnly === true) readOnly.add(response.sessionId)
@@ -130,13 +130,13 @@ const hex = (bytes: Uint8Array): string => `0x${Buffer.from(bytes).toString('hex
 export const judgeLastZxid: Check = (history) => {
   for (const conversation of history.conversations) {
     const { handshake, connection } = conversation
-    const { least } = history.seenBefore(conversation)
-    if (handshake.lastZxidSeen < least)
+    const { min } = history.seenBefore(conversation)
+    if (handshake.lastZxidSeen < min)
       return finding(
         'CLIENT-13',
         'last-zxid-behind',
         `connection ${connection.number} has lastZxidSeen ${formatHex(handshake.lastZxidSeen)}`,
-        `${formatHex(least)}, which the application has seen`,
+        `${formatHex(min)}, which the application has seen`,
       )
   }
   return undefined

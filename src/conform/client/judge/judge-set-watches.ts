@@ -23,15 +23,15 @@ export const judgeSetWatches: Check = (history) => {
     for (const { request } of conversation.exchanges) {
       if (!('relativeZxid' in request)) continue
       const entries = entriesOf(request)
-      const { least, most } = history.seenBefore(conversation)
+      const { min, max } = history.seenBefore(conversation)
       const { relativeZxid } = request
       const isUsed = entries.some(([kind]) => kind === 'data' || kind === 'child')
-      if (isUsed && (relativeZxid < least || relativeZxid > most)) {
-        const effect = relativeZxid < least ? 'watches fire without a change' : 'changes are missed'
-        const seen = formatHex(relativeZxid < least ? least : most)
+      if (isUsed && (relativeZxid < min || relativeZxid > max)) {
+        const effect = relativeZxid < min ? 'watches fire without a change' : 'changes are missed'
+        const seen = formatHex(relativeZxid < min ? min : max)
         return finding(
           'WATCHER-60',
-          `relative-zxid-${relativeZxid < least ? 'behind' : 'ahead'}`,
+          `relative-zxid-${relativeZxid < min ? 'behind' : 'ahead'}`,
           `${where} has relativeZxid ${formatHex(relativeZxid)}, so ${effect}`,
           `${seen}, the last zxid that the client has seen`,
         )

@@ -92,9 +92,9 @@ export class ScheduleGenerator {
     const times = (name: string) => this.wrongPackets.get(name) ?? 0
     if (prefixes.size === 0) return undefined
     const fewest = Math.min(...[...prefixes.keys()].map(times))
-    const least = this.random.pick([...prefixes.keys()].filter((name) => times(name) === fewest))
-    this.wrongPackets.set(least, times(least) + 1)
-    return this.random.pick(prefixes.get(least)!)
+    const rarest = this.random.pick([...prefixes.keys()].filter((name) => times(name) === fewest))
+    this.wrongPackets.set(rarest, times(rarest) + 1)
+    return this.random.pick(prefixes.get(rarest)!)
   }
 
   /** All disks in random order, then again. */

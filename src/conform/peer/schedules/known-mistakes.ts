@@ -24,7 +24,7 @@ interface Exposure {
 const exposureKey = ({ id }: KnownMistake, by: Ending | 'step'): string => `${id} by ${by}`
 
 /** Number of schedules kept for each mistake. */
-const mostPaths = 20
+const maxPaths = 20
 
 export class KnownMistakes {
   private readonly shown = new Set<string>()
@@ -43,7 +43,7 @@ export class KnownMistakes {
         if (known.has(id)) continue
         known.add(id)
         const paths = this.near.get(id) ?? []
-        this.near.set(id, [...paths, schedule.upTo(choices)].slice(-mostPaths))
+        this.near.set(id, [...paths, schedule.upTo(choices)].slice(-maxPaths))
       }
     }
   }

@@ -92,7 +92,7 @@ const machinesOf = (variant: Variant): Machines => ({
 })
 
 /** More steps than any server takes without an event. */
-const mostSteps = 100
+const maxSteps = 100
 
 /** Undefined if the server ignores the event. */
 export function reactionOf(
@@ -105,7 +105,7 @@ export function reactionOf(
   const closes: number[] = []
   let now = server
   let next: Event | undefined = event
-  for (let count = 0; next !== undefined && count < mostSteps; count++) {
+  for (let count = 0; next !== undefined && count < maxSteps; count++) {
     const step = model.step(process, now, next)
     if (step === null) return count === 0 ? undefined : { server: now, sends, closes }
     now = step.local

@@ -14,7 +14,7 @@ import { masked } from '../judge/failure-code.js'
 /** The minimum number of writes that a client sends at once. It sends the next ones when half of these have replies. */
 const burst = 8
 /** How many it sends at most before a crash. */
-const mostWrites = 300
+const maxWrites = 300
 /** The pause between two bursts while a command kills a server, in milliseconds. */
 const burstPause = 10
 /**
@@ -56,7 +56,7 @@ export class Writers {
     }
     const writing = clients.map(async (from) => {
       const sent: Sent[] = []
-      while (!from.client.isClosed && !isDone && sent.length < mostWrites) {
+      while (!from.client.isClosed && !isDone && sent.length < maxWrites) {
         const next = this.send(from, isSteady ? 1 : burst)
         for (const { reply } of next) void reply.then(heard)
         sent.push(...next)
@@ -106,9 +106,9 @@ export class Writers {
     return late
   }
 
-  private send(from: CaseClient, least = burst): readonly Sent[] {
+  private send(from: CaseClient, min = burst): readonly Sent[] {
     const texts: string[] = []
-    while (texts.length < least) {
+    while (texts.length < min) {
       const nth = (this.counts.get(from.name) ?? 0) + 1
       this.counts.set(from.name, nth)
       texts.push(...this.crashes.writes(from.name, nth))

@@ -41,9 +41,9 @@ export async function awaitExpiry(
   // SESSION-57: an ensemble gets all the time that the model of its sessions allows.
   const latest = isEnsemble ? Math.max(usual, timeOut + (maxExpiryDelay * tickTime) / 2 - tolerance) : usual
   const isOver = async (): Promise<boolean> =>
-    ephemeral === undefined ? from.leastSilence > latest : (await options.statOf(ephemeral)) === undefined
+    ephemeral === undefined ? from.minSilence > latest : (await options.statOf(ephemeral)) === undefined
   while (!(await isOver())) {
-    if (await isOverdue(from.leastSilence - latest, isOver, options))
+    if (await isOverdue(from.minSilence - latest, isOver, options))
       throw await lateExpiry(from, ephemeral && unplaced(ephemeral, root), options)
     if (asking !== undefined) void from.requestAside(asking)
     await sleep(100)

@@ -215,13 +215,13 @@ export class ParallelSpec {
 
   /** SERVICE-20, SERVICE-24, SERVICE-30: a reply contains the zxid of the last write; the reply to a write, its own. */
   private adoptZxid(request: Asked, isWrite: boolean, zxid: Zxid, err: number = ErrorCode.Ok): void {
-    const least = isWrite ? this.state.zxid + 1n : this.state.zxid
-    if (zxid < least)
+    const min = isWrite ? this.state.zxid + 1n : this.state.zxid
+    if (zxid < min)
       throw new DeviationError(
         isWrite ? 'SERVICE-20' : 'SERVICE-24',
         isWrite ? `zxid-reused ${err === ErrorCode.Ok ? 'write' : 'error'}` : 'stale-read',
         `the reply to ${request.op} has zxid ${formatHex(zxid)}, after a reply with ${formatHex(this.state.zxid)}`,
-        [`a zxid of ${formatHex(least)} or more`],
+        [`a zxid of ${formatHex(min)} or more`],
         isWrite
           ? `a ${err === ErrorCode.Ok ? '' : 'failed '}write has no zxid of its own`
           : 'a read returns older data than an earlier reply',
@@ -253,13 +253,13 @@ export class ParallelSpec {
   private serveLagging(connection: ConnectionId, request: Asked, zxid: Zxid): void {
     const isSync = request.op === 'sync'
     const session = this.state.sessions.get(this.state.connections.get(connection)!.session)
-    const least = isSync ? this.answered : (session?.seen ?? 0n)
-    if (zxid < least)
+    const min = isSync ? this.answered : (session?.seen ?? 0n)
+    if (zxid < min)
       throw new DeviationError(
         isSync ? 'SERVICE-33' : 'SERVICE-24',
         `stale-zxid ${request.op}`,
-        `${request.op} returns zxid ${formatHex(zxid)}, but ${isSync ? 'an earlier write has' : 'its client has already seen'} ${formatHex(least)}`,
-        [`a zxid of ${formatHex(least)} or more`],
+        `${request.op} returns zxid ${formatHex(zxid)}, but ${isSync ? 'an earlier write has' : 'its client has already seen'} ${formatHex(min)}`,
+        [`a zxid of ${formatHex(min)} or more`],
       )
     const { tree } = this.state
     const newest = this.state.zxid

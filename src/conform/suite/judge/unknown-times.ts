@@ -31,7 +31,7 @@ export class UnknownTimes {
   private readonly known = new Map<number, number>()
   private readonly places = new Map<number, Period>()
   /** How far the server's clock may be ahead of ours, from all its times so far. */
-  private ahead = { least: -Infinity, most: Infinity }
+  private ahead = { min: -Infinity, max: Infinity }
 
   /**
    * @param isOneClock all writes have their times from one server
@@ -81,15 +81,15 @@ export class UnknownTimes {
   }
 
   private judge(actual: number, { from, to }: Period): WrongTime | undefined {
-    const least = actual - to
-    const most = actual - from
-    if (least > tolerance || most < -tolerance)
+    const min = actual - to
+    const max = actual - from
+    if (min > tolerance || max < -tolerance)
       return {
         code: 'far',
-        why: `is ${Math.round(Math.abs(least) / 1000)} s from the suite's clock; expected milliseconds since 1970, within ${tolerance / 60_000} minutes`,
+        why: `is ${Math.round(Math.abs(min) / 1000)} s from the suite's clock; expected milliseconds since 1970, within ${tolerance / 60_000} minutes`,
       }
-    this.ahead = { least: Math.max(this.ahead.least, least), most: Math.min(this.ahead.most, most) }
-    const leap = this.ahead.least - this.ahead.most
+    this.ahead = { min: Math.max(this.ahead.min, min), max: Math.min(this.ahead.max, max) }
+    const leap = this.ahead.min - this.ahead.max
     if (!this.isOneClock || leap <= drift) return undefined
     return {
       code: 'drifts',

@@ -15,8 +15,8 @@ export function formatReason({ results }: Report, problems: readonly Problem[]):
   }
   if (problems.length > 0) return `no new failures; ${countFailures(problems).join(', ')}`
   if (results.some(({ outcome }) => outcome !== 'skipped')) return undefined
-  const [most] = [...groupBy(results, ({ why }) => why).values()].sort((a, b) => b.length - a.length)
-  return `no case was played${most ? `. ${most.length} of ${results.length}: ${most[0]!.why ?? ''}` : ''}`
+  const [max] = [...groupBy(results, ({ why }) => why).values()].sort((a, b) => b.length - a.length)
+  return `no case was played${max ? `. ${max.length} of ${results.length}: ${max[0]!.why ?? ''}` : ''}`
 }
 
 export const standingNames: Readonly<Record<Standing, string>> = {

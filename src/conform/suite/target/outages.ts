@@ -73,7 +73,7 @@ export class Outages {
         if (failure === undefined) return valueOf(found)
         if ('value' in found) return { ...found, failure }
         // Work that could not even begin did not end the target; earlier work did, with a delay.
-        if (this.lost !== undefined || times === mostAttempts) return { failure }
+        if (this.lost !== undefined || times === maxAttempts) return { failure }
       }
     })
   }
@@ -105,7 +105,7 @@ export class Outages {
 }
 
 /** So often a piece of work is begun that finds the target gone. */
-const mostAttempts = 3
+const maxAttempts = 3
 
 type Attempt<T> = { readonly value: T } | { readonly error: Error }
 

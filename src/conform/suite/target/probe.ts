@@ -135,7 +135,7 @@ async function enforcesQuota(address: Address, path: string, patience: number): 
 // WIRE-18: measures how many connections a target accepts from this machine (`maxClientCnxns`).
 
 /** The limit if `maxClientCnxns` is known, without the suite's own connection. */
-export const availableConnections = (most: number): number => (most === 0 ? Infinity : Math.max(1, most - 1))
+export const availableConnections = (max: number): number => (max === 0 ? Infinity : Math.max(1, max - 1))
 
 /** Opens up to `wanted` connections and closes them. Returns how many the target accepted: at least 1, Infinity for all. */
 export async function countAcceptedConnections(

@@ -68,11 +68,11 @@ export function readNotification(bytes: Buffer): Notification {
 function readConfig(bytes: Buffer): string {
   if (bytes.length < configAt) throw tooShort(bytes, `at least ${configAt} bytes`)
   const length = bytes.readInt32BE(configLengthAt)
-  const most = bytes.length - configAt
-  if (length < 0 || length > most)
+  const max = bytes.length - configAt
+  if (length < 0 || length > max)
     throw new MarshallingError(
       configLengthAt,
-      `a length of the configuration from 0 to ${most}`,
+      `a length of the configuration from 0 to ${max}`,
       String(length),
     )
   return bytes.toString('utf8', configAt, configAt + length)

@@ -41,7 +41,7 @@ export interface QuorumPacket {
 }
 
 /** Bytes of the shortest identity: two lengths. */
-export const leastIdentity = 8
+export const minIdentity = 8
 /** Bytes of type, zxid and the data's length. */
 const headSize = 16
 
@@ -87,7 +87,7 @@ export class QuorumPacketStream {
   /** @param limit bytes that a packet's data may have, and bytes that its identities may have together */
   constructor(
     private readonly limit: number,
-    private readonly mostIdentities = 1024,
+    private readonly maxIdentities = 1024,
   ) {}
 
   /** Adds bytes, which the caller must not change afterwards. */
@@ -111,8 +111,8 @@ export class QuorumPacketStream {
     const end = headSize + Math.max(length, 0)
     if (size < end + 4) return this.wait(end + 4)
     const count = words.getInt32(at + end)
-    if (count > this.mostIdentities)
-      throw new MarshallingError(end, `at most ${this.mostIdentities} identities`, String(count))
+    if (count > this.maxIdentities)
+      throw new MarshallingError(end, `at most ${this.maxIdentities} identities`, String(count))
     const identitiesEnd = this.endOfIdentities(end + 4, count)
     if (size < identitiesEnd) return this.wait(identitiesEnd)
     const identities = count > 0 ? readIdentities(bytes, at + end + 4, count) : noIdentities
@@ -150,15 +150,11 @@ export class QuorumPacketStream {
     for (let left = 2 * count; left > 0; left--) {
       if (this.size < at + 4) return at + 4
       const length = this.words.getInt32(this.at + at)
-      const most = this.limit - (at + 4 - start)
+      const max = this.limit - (at + 4 - start)
       // An id may be null; a scheme may not.
-      const least = left % 2 === 0 ? 0 : -1
-      if (length < least || length > most)
-        throw new MarshallingError(
-          at,
-          `a string of ${least} to ${most} bytes in the identities`,
-          String(length),
-        )
+      const min = left % 2 === 0 ? 0 : -1
+      if (length < min || length > max)
+        throw new MarshallingError(at, `a string of ${min} to ${max} bytes in the identities`, String(length))
       at += 4 + Math.max(length, 0)
       if (this.size < at) return at
     }

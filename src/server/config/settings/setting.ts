@@ -115,9 +115,9 @@ function number(notation: Notation) {
     initial: NoInfer<T> | number,
     { min = 0, max = largest, ...description }: Description & { min?: number; max?: number },
   ) => {
-    const least = min === -(2 ** 31) ? '' : ` of at least ${min}`
+    const minimum = min === -(2 ** 31) ? '' : ` of at least ${min}`
     return parsed<T | number>(key, initial, {
-      expects: `a whole number${max === largest ? least : ` from ${min} to ${max}`}`,
+      expects: `a whole number${max === largest ? minimum : ` from ${min} to ${max}`}`,
       missedLimit: (value) => {
         const read = numberOf(value, notation)
         if (read === undefined || max !== largest) return undefined

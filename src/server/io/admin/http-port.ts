@@ -14,7 +14,7 @@ import { listen } from '../../../base/io/listening.js'
 
 /** Milliseconds in which a request's headers must arrive. */
 const headersTimeout = 10_000
-const mostConnections = 200
+const maxConnections = 200
 
 export interface HttpOptions {
   readonly port: number
@@ -58,7 +58,7 @@ export async function openHttpPort(options: HttpOptions, listener: RequestListen
     https !== undefined && http !== undefined
       ? createTcp((socket) => void sort(socket, https, http))
       : servers[0]!
-  port.maxConnections = mostConnections
+  port.maxConnections = maxConnections
   port.on('connection', (socket: Socket) => {
     sockets.add(socket)
     socket.on('error', () => {})

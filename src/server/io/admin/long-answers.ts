@@ -6,7 +6,7 @@ import type { ServerResponse } from 'node:http'
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { pieceLength } from '../../../base/collections/lazily.js'
 import { type OnExcess, peerOf } from './one-at-a-time.js'
-import { type Limits, mostListings } from '../../limits.js'
+import { type Limits, maxListings } from '../../limits.js'
 import type { SendQueues } from '../send-queues.js'
 
 export class LongAnswers {
@@ -48,7 +48,7 @@ export class LongAnswers {
         this.inProgress++
         resolve(true)
       }
-      if (this.inProgress < mostListings) return begin()
+      if (this.inProgress < maxListings) return begin()
       this.waiting.add(begin)
       response.once('close', () => {
         if (this.waiting.delete(begin)) resolve(false)
@@ -85,7 +85,7 @@ export class LongAnswers {
 
   private stalled(response: ServerResponse): void {
     if (this.waiting.size === 0) return
-    const limit = `only ${mostListings} long answers are sent at a time`
+    const limit = `only ${maxListings} long answers are sent at a time`
     this.onExcess(
       peerOf(response.req.socket),
       `it has not read its answer for ${this.limits.stallMs} ms, and ${limit}`,

@@ -6,7 +6,7 @@ import type { RequestListener } from 'node:http'
 import type { Socket } from 'node:net'
 import { setImmediate } from '../../../base/io/real-time.js'
 import { addressText } from '../../../base/platform/connect-first.js'
-import { mostPipelined } from '../../limits.js'
+import { maxPipelined } from '../../limits.js'
 
 /** Called before a connection is closed for exceeding a limit. */
 export type OnExcess = (peer: string, reason: string) => void
@@ -22,8 +22,8 @@ export function oneAtATime(listener: RequestListener, onExcess: OnExcess): Reque
     if (response.socket !== null) return listener(request, response)
     if (socket.destroyed) return
     const count = (waiting.get(socket) ?? 0) + 1
-    if (count > mostPipelined) {
-      onExcess(peerOf(socket), `more than ${mostPipelined} pipelined requests wait for their answers`)
+    if (count > maxPipelined) {
+      onExcess(peerOf(socket), `more than ${maxPipelined} pipelined requests wait for their answers`)
       return void socket.destroy()
     }
     waiting.set(socket, count)

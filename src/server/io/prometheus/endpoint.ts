@@ -16,7 +16,7 @@ import { elapsed } from '../../../base/io/real-time.js'
 const path = '/metrics'
 /** Milliseconds that a client may take for its request, or without reading. */
 const patience = 10_000
-const mostConnections = 100
+const maxConnections = 100
 
 interface MetricsEndpoint {
   readonly port: number
@@ -53,7 +53,7 @@ export async function openMetricsEndpoint(
   const make = (): HttpServer => {
     const server = createHttpServer({ requestTimeout: patience, headersTimeout: patience }, listener)
     server.setTimeout(patience)
-    server.maxConnections = mostConnections
+    server.maxConnections = maxConnections
     return server.on('connection', guardFiles('operators', closed))
   }
   try {

@@ -97,8 +97,8 @@ function authorityProblem(
   chain: readonly CertificateFields[],
 ): string | undefined {
   if (!mayIssue(fields)) return "is no authority's certificate"
-  const most = derValues(basicConstraints(fields)).at(1)?.content
-  if (most !== undefined && !(below <= Number(`0x${Buffer.from(most).toString('hex')}`)))
+  const max = derValues(basicConstraints(fields)).at(1)?.content
+  if (max !== undefined && !(below <= Number(`0x${Buffer.from(max).toString('hex')}`)))
     return 'allows fewer authorities below it'
   const names = fields.extensions.get(ids.nameConstraints)
   const isNamedSo = (each: CertificateFields, at: number): boolean =>
@@ -128,7 +128,7 @@ const firstBits = (value: Uint8Array): number => contentOf(value)[1] ?? 0
 
 const sameBytes = (one: Uint8Array, other: Uint8Array): boolean => Buffer.compare(one, other) === 0
 
-const [leastBits, leastCurve] = [1024, 224]
+const [minBits, minCurve] = [1024, 224]
 
 /**
  * Which keys are too weak for certificates: those that `jdk.tls.disabledAlgorithms` excludes.
@@ -140,8 +140,8 @@ function keyProblem({ asymmetricKeyType, asymmetricKeyDetails = {} }: KeyObject)
   // The names of curves contain their sizes, as prime192v1 does. All without a number are small.
   const isCurve = asymmetricKeyType === 'ec'
   const bits = isCurve ? Number(/\d{3}/.exec(namedCurve ?? '') ?? 0) : modulusLength
-  const least = isCurve ? leastCurve : leastBits
-  return bits !== undefined && bits < least
-    ? `has a key of only ${bits} bits; expected ${least} or more`
+  const min = isCurve ? minCurve : minBits
+  return bits !== undefined && bits < min
+    ? `has a key of only ${bits} bits; expected ${min} or more`
     : undefined
 }

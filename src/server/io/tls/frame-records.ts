@@ -5,7 +5,7 @@
 import type { Socket } from 'node:net'
 
 /** Of more frames all but the last share records, because each record costs a system call. The last one keeps the socket readable. */
-const mostAlone = 4
+const maxAlone = 4
 
 /** Makes each write a record. Node would join those that wait. */
 export function separateWrites(socket: Socket): void {
@@ -15,7 +15,7 @@ export function separateWrites(socket: Socket): void {
 /** @param bytes whole frames, or the answer to a four-letter word, whose letters would be a length beyond its end */
 export function writeFrames(socket: Socket, bytes: Uint8Array): void {
   const ends = endsOf(bytes)
-  const separate = ends.length > mostAlone ? ends.slice(-2) : ends
+  const separate = ends.length > maxAlone ? ends.slice(-2) : ends
   let start = 0
   for (const end of separate) {
     socket.write(bytes.subarray(start, end))

@@ -169,10 +169,10 @@ export class SnapshotIntake {
   }
 
   /** The end of a string or buffer; Infinity while its length is incomplete. */
-  private endOf(at: number, what: string, most: number): number {
+  private endOf(at: number, what: string, max: number): number {
     if (this.bytes.length < at + 4) return Infinity
     const length = this.bytes.readInt32BE(at)
-    this.checkLength(length, what, most, this.before + at)
+    this.checkLength(length, what, max, this.before + at)
     return at + 4 + Math.max(length, 0)
   }
 
@@ -194,20 +194,20 @@ export class SnapshotIntake {
     return count
   }
 
-  private *length(what: string, most: number): Generator<void, number> {
+  private *length(what: string, max: number): Generator<void, number> {
     const at = yield* this.take(4)
     const length = this.bytes.readInt32BE(at)
-    this.checkLength(length, what, most, this.offset - 4)
+    this.checkLength(length, what, max, this.offset - 4)
     return length
   }
 
-  private checkLength(length: number, what: string, most: number, at: number): void {
-    if (length < -1 || length > most)
-      throw this.error(`the length of ${what}, -1 to ${most}`, String(length), at)
+  private checkLength(length: number, what: string, max: number, at: number): void {
+    if (length < -1 || length > max)
+      throw this.error(`the length of ${what}, -1 to ${max}`, String(length), at)
   }
 
-  private *string(what: string, most: number): Generator<void, string> {
-    const length = Math.max(yield* this.length(what, most), 0)
+  private *string(what: string, max: number): Generator<void, string> {
+    const length = Math.max(yield* this.length(what, max), 0)
     const at = yield* this.take(length)
     return this.bytes.toString('utf8', at, at + length)
   }

@@ -1,7 +1,7 @@
 /** The table of servers: editable data, state, vote, and a button to start or crash each. */
 import { formatZxid } from '../../../../spec/election/format-election.js'
 import type { ShownState } from '../../../check/model/shown.js'
-import { type Candidate, most, readZxid, withEpoch, withZxid, zxidPattern } from './election-setup.js'
+import { type Candidate, limits, readZxid, withEpoch, withZxid, zxidPattern } from './election-setup.js'
 
 interface CandidatesProps {
   readonly candidates: readonly Candidate[]
@@ -48,7 +48,7 @@ export function CandidatesForm({ candidates, state, before, change, toggle }: Ca
                   <input
                     type="number"
                     min={0}
-                    max={most.epoch}
+                    max={limits.epoch}
                     aria-label={`epoch of server ${server + 1}`}
                     aria-describedby="about-candidates"
                     value={candidate.peerEpoch}

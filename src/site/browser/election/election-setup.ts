@@ -13,7 +13,7 @@ export interface Candidate {
   readonly peerEpoch: number
 }
 
-export const most = { servers: 7, epoch: 999_999 }
+export const limits = { servers: 7, epoch: 999_999 }
 
 export const having = (zxid: number): Candidate => ({ zxid, peerEpoch: epochOf(zxid) })
 
@@ -25,7 +25,7 @@ export function withZxid({ zxid: before, peerEpoch }: Candidate, zxid: number): 
 
 export const withEpoch = ({ zxid }: Candidate, epoch: number): Candidate => ({
   zxid,
-  peerEpoch: Math.max(epochOf(zxid), Math.min(Math.trunc(epoch) || 0, most.epoch)),
+  peerEpoch: Math.max(epochOf(zxid), Math.min(Math.trunc(epoch) || 0, limits.epoch)),
 })
 
 /** Only the user ends an election. */
@@ -52,7 +52,7 @@ export const writeCandidates = (candidates: readonly Candidate[]): string =>
 export const readCandidates = (text: string): readonly Candidate[] =>
   text
     .split('.')
-    .slice(0, most.servers)
+    .slice(0, limits.servers)
     .map((part) => {
       const [zxid = '', epoch] = part.split(':')
       const candidate = having(readZxid(zxid) ?? 0)

@@ -10,7 +10,7 @@ import {
   type Candidate,
   electionOf,
   having,
-  most,
+  limits,
   readCandidates,
   writeCandidates,
 } from './election-setup.js'
@@ -63,10 +63,10 @@ function ElectionPage({ first }: { first: Played }) {
           <input
             type="number"
             min={1}
-            max={most.servers}
+            max={limits.servers}
             value={candidates.length}
             onChange={({ currentTarget: { valueAsNumber: count } }) => {
-              if (count >= 1 && count <= most.servers)
+              if (count >= 1 && count <= limits.servers)
                 begin(Array.from({ length: count }, (_, server) => candidates[server] ?? having(0)))
             }}
           />

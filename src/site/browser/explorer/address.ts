@@ -54,5 +54,5 @@ export function readAddress(hash: string): Address {
   }
 }
 
-const within = (value: number, least: number, most: number, usual: number): number =>
-  Number.isInteger(value) && value >= least && value <= most ? value : usual
+const within = (value: number, min: number, max: number, usual: number): number =>
+  Number.isInteger(value) && value >= min && value <= max ? value : usual

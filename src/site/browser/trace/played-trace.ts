@@ -36,7 +36,7 @@ export interface PlayedTrace {
 }
 
 /** More events need too much memory for a page. */
-const most = 50_000
+const maxEvents = 50_000
 
 export function playTrace(text: string): PlayedTrace {
   const taken = new TakenRules()
@@ -46,8 +46,8 @@ export function playTrace(text: string): PlayedTrace {
   const latest = new Map<string, ClientsState>()
   try {
     for (const line of text.split('\n')) {
-      if (events.length === most)
-        return { events, rejection: undefined, unread: `only the first ${most} events are shown` }
+      if (events.length === maxEvents)
+        return { events, rejection: undefined, unread: `only the first ${maxEvents} events are shown` }
       const read = validator.read(line)
       if (read === null) continue
       const { event, rejection } = read

@@ -3,7 +3,7 @@ import { lostWrites } from '../../film/lost-writes.js'
 import type { LogEntry, Picture, ServerPicture } from '../../film/picture.js'
 
 /** The writes that fit. The newest are shown. */
-const most = 6
+const maxWrites = 6
 
 export function LogsTable({ picture: { servers, committed } }: { readonly picture: Picture }) {
   const lost = lostWrites({ servers, committed })
@@ -65,7 +65,7 @@ function columnsOf(servers: readonly ServerPicture[]): readonly LogEntry[] {
   const all = new Map(servers.flatMap(({ log }) => log.map((entry) => [entry.write, entry] as const)))
   return [...all.values()]
     .sort((a, b) => (a.epoch ?? 0) - (b.epoch ?? 0) || Number(a.write) - Number(b.write))
-    .slice(-most)
+    .slice(-maxWrites)
 }
 
 function Mark({ entry }: { readonly entry: LogEntry | undefined }) {

@@ -17,7 +17,7 @@ interface ServerProps {
 }
 
 /** The number of writes that fit below a server. The newest are shown. */
-const most = 6
+const maxWrites = 6
 
 export function ServerView({ server, at, radius, place, isActor, isSelected, select }: ServerProps) {
   const { name, role, log, epoch, promised = epoch, isServing, machine, patience } = server
@@ -30,7 +30,7 @@ export function ServerView({ server, at, radius, place, isActor, isSelected, sel
   ]
     .filter(Boolean)
     .join(' ')
-  const shown = log.slice(-most)
+  const shown = log.slice(-maxWrites)
   const block = Math.max(17, 7 * Math.max(0, ...shown.map(({ write }) => write.length)) + 6)
   return (
     <g class={classes} transform={`translate(${at.x} ${at.y})`}>

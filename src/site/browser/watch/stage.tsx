@@ -148,8 +148,8 @@ function MessageView({
   isSelected,
   select,
 }: MessageProps) {
-  const most = isNarrow ? longest.narrow : longest.wide
-  const label = whole.length > most ? `${whole.slice(0, most)}…` : whole
+  const max = isNarrow ? longest.narrow : longest.wide
+  const label = whole.length > max ? `${whole.slice(0, max)}…` : whole
   const width = widthOf(label)
   return (
     <g
@@ -195,8 +195,8 @@ function ClientView({ client, at, room, isSmall, isSelected, select }: ClientPro
   const width = isSmall ? Math.max(92, says.length * 6.6 + 28) : Math.min(room - 8, 230)
   const half = isSmall ? 11 : 22
   // What is cut off here is in the details.
-  const most = Math.floor((width - 28) / 6.6)
-  const shown = says.length > most ? `${says.slice(0, most)}…` : says
+  const max = Math.floor((width - 28) / 6.6)
+  const shown = says.length > max ? `${says.slice(0, max)}…` : says
   const watching = watches.length === 0 ? '' : ` · watches ${watches.join(' ')}`
   return (
     <g class={`client ${mood}${isSelected ? ' is-selected' : ''}`} transform={`translate(${at.x} ${at.y})`}>

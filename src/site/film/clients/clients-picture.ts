@@ -78,14 +78,14 @@ function drawClient(
 
 const text = new TextDecoder()
 /** The number of znodes that fit on the table. */
-const most = 6
+const maxZnodes = 6
 
 /** The first znodes that clients created. */
 export function treeOf(tree: Tree, clients: readonly Pick<Client, 'name' | 'session'>[]): readonly Znode[] {
   const shown = [...tree]
     .filter(([path]) => path !== '/' && !path.startsWith('/zookeeper'))
     .sort(([a], [b]) => (a < b ? -1 : 1))
-    .slice(0, most)
+    .slice(0, maxZnodes)
   const isOpen = shown.every(([, { acl }]) => formatAcl(acl) === 'anyone cdrwa')
   return shown.map(([path, { data, version, ephemeralOwner, acl }]) => ({
     ...(isOpen ? {} : { acl: formatAcl(acl) }),

@@ -11,7 +11,7 @@ const gap = 0.6
 const longest = 1.5
 const travel = 0.5
 /** The number of clients that fit. A new one replaces the one that was silent for longest. */
-const mostClients = 4
+const maxClients = 4
 
 /** An event, the rules that it followed, and the tree after it. */
 export interface RecordedEvent {
@@ -101,7 +101,7 @@ function placeOf(clients: Client[], connection: number, at: number): number {
     (first, { heard }, place) => (heard < clients[first]!.heard ? place : first),
     0,
   )
-  const place = known !== -1 ? known : clients.length < mostClients ? clients.length : oldest
+  const place = known !== -1 ? known : clients.length < maxClients ? clients.length : oldest
   if (known === -1)
     clients[place] = {
       connection,

@@ -8,7 +8,7 @@ import { RecordedFilm } from './recorded-film.js'
 /** Seconds between two moments. */
 const gap = 1.5
 /** The epochs that a film has: those around the first fault, or the last ones. */
-const mostEpochs = 6
+const maxEpochs = 6
 
 export const isPostmortem = (text: string): boolean => /^\s*\{\s*"format":\s*"zoospec-postmortem\//.test(text)
 
@@ -43,8 +43,8 @@ export function postmortemStory(text: string): Story {
   show('', null)
   const faulty = epochs.findIndex(({ moments }) => moments.some(({ kind }) => kind === 'fault'))
   for (const epoch of faulty === -1
-    ? epochs.slice(-mostEpochs)
-    : epochs.slice(Math.max(0, faulty - 2)).slice(0, mostEpochs)) {
+    ? epochs.slice(-maxEpochs)
+    : epochs.slice(Math.max(0, faulty - 2)).slice(0, maxEpochs)) {
     const led =
       epoch.leader === null ? 'No log of a server tells who led it.' : `Server ${epoch.leader} leads it.`
     scenes.push({

@@ -100,9 +100,9 @@ test('BROADCAST-91: data that are null or too short for their type are refused',
   ])
   for (const [message, bytes] of leaderBytes) {
     const whole = onlyPacket(bytes)
-    const least = needed.get(whole.type) ?? 0
-    if (least === 0) continue
-    const broken = [null, ...Array.from({ length: least }, (_, size) => whole.data!.subarray(0, size))]
+    const min = needed.get(whole.type) ?? 0
+    if (min === 0) continue
+    const broken = [null, ...Array.from({ length: min }, (_, size) => whole.data!.subarray(0, size))]
     for (const data of broken)
       t.throws(() => readLeaderMessage({ ...whole, data }), { instanceOf: MarshallingError }, message.type)
   }
@@ -115,9 +115,9 @@ test('BROADCAST-91: data that are null or too short for their type are refused',
   ])
   for (const [message, bytes] of learnerBytes) {
     const whole = onlyPacket(bytes)
-    const least = ofLearner.get(whole.type) ?? 0
-    if (least === 0) continue
-    const broken = [null, ...Array.from({ length: least }, (_, size) => whole.data!.subarray(0, size))]
+    const min = ofLearner.get(whole.type) ?? 0
+    if (min === 0) continue
+    const broken = [null, ...Array.from({ length: min }, (_, size) => whole.data!.subarray(0, size))]
     for (const data of broken)
       t.throws(() => readLearnerMessage({ ...whole, data }), { instanceOf: MarshallingError }, message.type)
   }
