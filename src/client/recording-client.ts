@@ -54,7 +54,7 @@ interface Pending {
 }
 
 /** Replies may be larger than requests: `jute.maxbuffer` does not bind the server. */
-const longestReply = 0x7fff_ffff
+const maxReplyLength = 0x7fff_ffff
 
 /** One connection's client. */
 export class Client {
@@ -67,7 +67,7 @@ export class Client {
   /** Called with each frame of the server, without its length, and with the event that it was read as. */
   onFrame: ((frame: Buffer, event: ClientEvent) => void) | undefined
   private readonly link: Link
-  private readonly splitter = new FrameSplitter(longestReply)
+  private readonly splitter = new FrameSplitter(maxReplyLength)
   private readonly reader = new JuteReader(Buffer.alloc(0))
   private readonly writer = new JuteWriter()
   private readonly pending: Pending[] = []

@@ -11,7 +11,7 @@ interface RetryHost {
   pause(longest: number): Promise<void>
 }
 
-const longestPause = 1000
+const maxPause = 1000
 
 /** The server has refused the request, and another server, or the same one later, may take it. */
 const passing: ReadonlySet<string> = new Set([
@@ -43,7 +43,7 @@ export async function retry<Result>(
         throw isUncertain ? afterUncertainty(error) : error
       isUncertain ||= !isHarmless
     }
-    await orAborted(host.pause(Math.min(longestPause, 50 * 2 ** attempt)), signal)
+    await orAborted(host.pause(Math.min(maxPause, 50 * 2 ** attempt)), signal)
   }
 }
 

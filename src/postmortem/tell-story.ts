@@ -91,7 +91,7 @@ function undoOf(path: string, deletion: Change, { servers, reading }: Evidence):
 }
 
 /** Milliseconds without a deletion after which the next one is no part of the same `deleteall`. */
-const longestPause = 60_000
+const maxPause = 60_000
 
 /** `deleteall` deletes a znode last. It began with the first of its session's deletions below that znode. */
 function beginningOf(deletion: Change, path: string, { runs }: Scanned, reading: Reading) {
@@ -100,7 +100,7 @@ function beginningOf(deletion: Change, path: string, { runs }: Scanned, reading:
     for (const piece of piecesOf({ first: range.first, last: earlier(range.last, deletion.zxid) }, runs))
       for (const { header, txn } of transactionsOf(piece, reading)) {
         if (header.clientId !== deletion.session) continue
-        if (series !== undefined && header.time - series.time > longestPause) series = undefined
+        if (series !== undefined && header.time - series.time > maxPause) series = undefined
         for (const part of partsOf(txn)) {
           if (!('path' in part) || part.op === 'check' || !`${part.path}/`.startsWith(`${path}/`)) continue
           if (part.op !== 'delete') series = undefined

@@ -108,7 +108,7 @@ export function assemble(
     access,
     preparer: new Preparer(tree, access, {
       enforceQuota: config.enforceQuota,
-      closeSessionBytes: config.closeSessionTxn ? longestRecord(config) - recordOverhead : -1,
+      closeSessionBytes: config.closeSessionTxn ? maxRecordLength(config) - recordOverhead : -1,
       transactionBytes,
     }),
     watches: new WatchTable(),
@@ -120,7 +120,7 @@ export function assemble(
 }
 
 /** The longest record that Apache reads from its log. */
-function longestRecord({ juteMaxBuffer }: ServerConfig): number {
+function maxRecordLength({ juteMaxBuffer }: ServerConfig): number {
   return juteMaxBuffer + Math.max(juteMaxBuffer, minExtraSize)
 }
 

@@ -46,7 +46,7 @@ export interface Limits {
   /** A client's frame. */
   readonly frame: number
   /** WIRE-15: a frame's length is an `int`. */
-  readonly longestReply: number
+  readonly maxReplyLength: number
   /** The identities of one connection, in number and in encoded bytes. A learner forwards them with each write. */
   readonly identityCount: number
   readonly identities: number
@@ -149,7 +149,7 @@ export function deriveLimits(
   const stallMs = Math.max(tickTime, 2000)
   return {
     frame,
-    longestReply: 2 ** 31 - 1,
+    maxReplyLength: 2 ** 31 - 1,
     identityCount: unit / 256,
     identities: unit / 2,
     transaction,

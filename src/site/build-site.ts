@@ -162,13 +162,16 @@ function specPage(page: SitePage, sources: SiteSources, index: SpecIndex, links:
 }
 
 /** Descriptions longer than this are cut by search engines. */
-const longest = 200
+const maxDescriptionLength = 200
 
 /** The beginning of a page's first paragraph, in whole sentences. */
 function firstSentences(markdown: string): string {
   const paragraph = markdown.split(/\n{2,}/).find((part) => /^[\p{L}`[*]/u.test(part)) ?? ''
   const [first = '', ...more] = plainText(paragraph).match(/.+?[.:?!](?=\s|$)|.+$/g) ?? []
-  return more.reduce((text, next) => (text.length + next.length > longest ? text : text + next), first)
+  return more.reduce(
+    (text, next) => (text.length + next.length > maxDescriptionLength ? text : text + next),
+    first,
+  )
 }
 
 /** Interactive pages and the chapters of the film, by their titles. */

@@ -38,7 +38,7 @@ const outages: Readonly<Record<string, (relay: Relay) => void>> = {
   'the network loses everything': (relay) => void (relay.isSilent = true),
 }
 /** Two thirds of a session's timeout, and a busy machine. */
-const longestEnd = 25_000
+const maxEnd = 25_000
 
 for (const [outage, begin] of Object.entries(outages)) {
   onPosix(test)(`the manual's program ends by SIGTERM while ${outage}`, async (t) => {
@@ -53,7 +53,7 @@ for (const [outage, begin] of Object.entries(outages)) {
     begin(relay)
     const from = Date.now()
     t.deepEqual(await program.end(), ['ended', 0])
-    t.true(Date.now() - from < longestEnd)
+    t.true(Date.now() - from < maxEnd)
   })
 
   onPosix(test)(`the processes of the example share the work, and end by SIGTERM while ${outage}`, async (t) => {
@@ -69,7 +69,7 @@ for (const [outage, begin] of Object.entries(outages)) {
     begin(relay)
     const from = Date.now()
     t.deepEqual(await Promise.all(processes.map((each) => each.end())), Array(2).fill(['ended', 0]))
-    t.true(Date.now() - from < longestEnd)
+    t.true(Date.now() - from < maxEnd)
     if (outage === 'ZooKeeper works') t.deepEqual((await client.getChildren('/mail/workers')).children, [])
   })
 }

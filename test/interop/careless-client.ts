@@ -30,7 +30,7 @@ const usual = ['ConnectionLoss', 'SessionExpired', 'NoNode', 'NodeExists', 'NotE
 /** How many uses a process makes at the same time. */
 const lines = 6
 /** The longest time after which a use is given up, and in which it must end then, in milliseconds. */
-const [patience, longestEnd] = [1500, 10_000]
+const [patience, maxEnd] = [1500, 10_000]
 
 class GivenUp extends Error {}
 
@@ -66,8 +66,8 @@ async function useCarelessly(servers: string, seed: number): Promise<void> {
     let late: NodeJS.Timeout | undefined
     giveUp.signal.addEventListener('abort', () => {
       late = setTimeout(
-        () => say({ type: 'failed', message: `${name} still waits ${longestEnd} ms after its signal` }),
-        longestEnd,
+        () => say({ type: 'failed', message: `${name} still waits ${maxEnd} ms after its signal` }),
+        maxEnd,
       ).unref()
     })
     try {
@@ -122,7 +122,7 @@ async function useCarelessly(servers: string, seed: number): Promise<void> {
   setTimeout(() => {
     console.error('kept alive by', process.getActiveResourcesInfo())
     process.exit(1)
-  }, longestEnd).unref()
+  }, maxEnd).unref()
 }
 
 if (process.send !== undefined && process.argv[3] !== undefined)

@@ -15,7 +15,7 @@ const script = fileURLToPath(new URL('./careless-client.js', import.meta.url))
 /** How many processes there are at a time. */
 const size = 3
 /** Milliseconds in which a process ends that is told to: those of a server that doesn't answer, on a busy machine. */
-const longestEnd = 25_000
+const maxEnd = 25_000
 /** Milliseconds in which everything works again, and what was given up has been removed. */
 const patience = 120_000
 /** How many more objects a process may have than at its first rest. Each of its thousands of uses makes dozens. */
@@ -131,7 +131,7 @@ export class CarelessProcesses {
       ending.map(async ({ name, child, reports }) => {
         while (reports.length === 0 && child.exitCode === null) await sleep(20)
         const from = Date.now()
-        const late = setTimeout(() => child.kill('SIGKILL'), longestEnd)
+        const late = setTimeout(() => child.kill('SIGKILL'), maxEnd)
         const ended = child.exitCode === null ? once(child, 'exit') : Promise.resolve([child.exitCode])
         child.kill('SIGTERM')
         const [code, signal] = (await ended) as [number | null, string | null]

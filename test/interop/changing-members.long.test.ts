@@ -142,8 +142,8 @@ async function judged(t: ExecutionContext, kinds: readonly Kind[], { from, run }
   t.teardown(() => writers.stop())
   await run(running)
   await writers.stop()
-  const { acknowledged, longestPause, lostSessions } = writers
-  t.log(`${acknowledged.length} writes, the longest pause ${Math.round(longestPause)} ms`)
+  const { acknowledged, maxPause, lostSessions } = writers
+  t.log(`${acknowledged.length} writes, the longest pause ${Math.round(maxPause)} ms`)
   t.deepEqual(await writers.judge(running.members.map((sid) => ensemble.clientPort(sid))), [])
   t.is(lostSessions, 0)
 }

@@ -17,7 +17,7 @@ const patience = 5000
 export class JudgedWriters {
   readonly acknowledged: Acknowledged[] = []
   /** The longest time without an answer to any client, in milliseconds. */
-  longestPause = 0
+  maxPause = 0
   /** Sessions that ended, though their clients reconnected in time. */
   lostSessions = 0
   private last = performance.now()
@@ -76,7 +76,7 @@ export class JudgedWriters {
         const answered = performance.now()
         if (err !== 0) throw new Error(`create gave ${err}`)
         this.acknowledged.push({ path, sent, answered })
-        this.longestPause = Math.max(this.longestPause, answered - this.last)
+        this.maxPause = Math.max(this.maxPause, answered - this.last)
         this.last = answered
         await sleep(30)
       } catch {

@@ -62,8 +62,8 @@ for (const [whose, kinds] of Object.entries(ensembles)) {
         await ensemble.kill(...leave)
       }
       await writers.stop()
-      const { acknowledged, longestPause } = writers
-      t.log(`${acknowledged.length} writes, the longest pause ${Math.round(longestPause)} ms`)
+      const { acknowledged, maxPause } = writers
+      t.log(`${acknowledged.length} writes, the longest pause ${Math.round(maxPause)} ms`)
       t.deepEqual(await writers.judge(voters.map((sid) => ensemble.clientPort(sid))), [])
     })
 }

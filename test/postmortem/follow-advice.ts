@@ -6,7 +6,7 @@ import type { Machine, OperatedEnsemble } from './operated-ensemble.js'
 import { shuffled } from './operator.js'
 
 /** Milliseconds after which an operator stops waiting for servers. */
-const longestWaitMs = 20_000
+const maxWaitMs = 20_000
 const servers = String.raw`servers? ((?:zk)?\d(?:(?:, | and )(?:zk)?\d)*)`
 
 export class Repairer {
@@ -106,7 +106,7 @@ export class Repairer {
       await ensemble.wait(100)
       const running = ensemble.machines.flatMap(({ process }) => process ?? [])
       if (2 * running.length > ensemble.machines.length)
-        await ensemble.wait(longestWaitMs, () => running.every(({ core }) => core !== undefined))
+        await ensemble.wait(maxWaitMs, () => running.every(({ core }) => core !== undefined))
     }
   }
 
@@ -119,12 +119,12 @@ export class Repairer {
 /** Waits until all serve. A server that has accepted the epoch of a failed leader needs one more election (BROADCAST-85). */
 async function settle(ensemble: OperatedEnsemble): Promise<void> {
   const isOver = () => ensemble.isServing || ensemble.machines.some(({ process }) => process === undefined)
-  await ensemble.wait(longestWaitMs, isOver)
+  await ensemble.wait(maxWaitMs, isOver)
   if (!isOver()) {
     const leader = ensemble.machines.find(({ process }) => process?.isLeader === true)
     leader?.stop()
     leader?.start()
-    await ensemble.wait(longestWaitMs, isOver)
+    await ensemble.wait(maxWaitMs, isOver)
   }
   await ensemble.wait(1000)
 }

@@ -22,7 +22,7 @@ class Rig {
   readonly random = new Random(seed)
   readonly latencies: number[] = []
   /** The longest time that a write has waited for its zxid. */
-  longestHold = 0
+  maxHold = 0
   held = 0
   private readonly syncTime = new SyncTime()
   private readonly clock = new MachineClock(this.queue, { rate: 1, ahead: 0, skipped: 0 })
@@ -51,7 +51,7 @@ class Rig {
     const { queue } = this
     const sent = queue.now
     const take = () => {
-      this.longestHold = Math.max(this.longestHold, queue.now - sent)
+      this.maxHold = Math.max(this.maxHold, queue.now - sent)
       if (queue.now > sent) this.held++
       this.uncommitted++
       this.unsynced.push(() => {
@@ -156,9 +156,9 @@ const neverHeld: Record<string, [World, Load]> = {
 
 for (const [name, [world, load]] of Object.entries(neverHeld))
   test(`group commit delays no write with ${name}`, async (t) => {
-    const { longestHold, latencies } = await run(world, load)
+    const { maxHold, latencies } = await run(world, load)
     t.true(latencies.length > 1000)
-    t.is(longestHold, 0)
+    t.is(maxHold, 0)
   })
 
 test('group commit keeps the p99 of writes at even intervals, whatever their rate', async (t) => {
@@ -173,9 +173,9 @@ test('a group waits one sync for a client that has left, to the next millisecond
   const leaving = waiting(8, (rig, client) =>
     rig.queue.now > 500 + 100 * client ? Infinity : within(0.2)(rig),
   )
-  const { longestHold, window } = await run({ syncMs: 2 }, leaving)
+  const { maxHold, window } = await run({ syncMs: 2 }, leaving)
   t.is(window.waiting, 0)
-  t.true(longestHold > 1.5 && longestHold <= 3 + 2, `${longestHold}`)
+  t.true(maxHold > 1.5 && maxHold <= 3 + 2, `${maxHold}`)
 })
 
 test('gathering pauses if the expected clients often stay away', async (t) => {

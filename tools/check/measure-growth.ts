@@ -17,7 +17,7 @@ const { values, positionals: only } = parseArgs({
   allowPositionals: true,
   options: { seconds: { type: 'string', default: '20' } },
 })
-const longest = Number(values.seconds) * 1000
+const timeLimit = Number(values.seconds) * 1000
 const options = { walk: false, seed: 1, workers: 1, resume: false, maxViolations: 1 }
 
 const states: Record<string, number> = {}
@@ -32,7 +32,7 @@ for (const system of systems) {
   const usual = defaultsOf(system)
   const statesOf = async (bounds: typeof usual): Promise<number> => {
     const request = { model, bounds }
-    return (await engine.runCheck(request, options, () => {}, AbortSignal.timeout(longest))).distinct
+    return (await engine.runCheck(request, options, () => {}, AbortSignal.timeout(timeLimit))).distinct
   }
   const min = (states[model] = await statesOf(usual))
   const factors: Record<string, number> = (growth[model] = {})

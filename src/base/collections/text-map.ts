@@ -3,7 +3,7 @@
  * compares such a key with all others of that length (WIRE-85). Here a long text is found piece by piece.
  */
 
-const longestHashed = 16_383
+const maxHashedLength = 16_383
 
 export class TextMap<Value> implements Iterable<[string, Value]> {
   private readonly map = new Map<Key, Value>()
@@ -115,7 +115,7 @@ class LongTexts {
 }
 
 const isLong = (text: string | number): text is string =>
-  typeof text === 'string' && text.length > longestHashed
+  typeof text === 'string' && text.length > maxHashedLength
 
 const textOf = (key: Key): string => (typeof key === 'object' ? key.text! : (key as string))
 
@@ -134,6 +134,6 @@ function listTexts(keys: IterableIterator<Key>, long: LongTexts | undefined): It
 
 function splitText(text: string): string[] {
   const pieces = []
-  for (let at = 0; at < text.length; at += longestHashed) pieces.push(text.slice(at, at + longestHashed))
+  for (let at = 0; at < text.length; at += maxHashedLength) pieces.push(text.slice(at, at + maxHashedLength))
   return pieces
 }

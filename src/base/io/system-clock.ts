@@ -3,7 +3,7 @@ import type { Cancel, Clock } from '../platform/clock.js'
 import * as real from './real-time.js'
 
 /** 20 days. A timer of Node's with a delay above 2^31 - 1, which is less than 25 days, would fire at once. */
-const longestDelay = 20 * 24 * 3_600_000
+const maxDelay = 20 * 24 * 3_600_000
 
 export class SystemClock implements Clock {
   private readonly origin = real.timeOfDay() - real.elapsed()
@@ -39,7 +39,7 @@ export class SystemClock implements Clock {
   }
 
   every(interval: number, action: () => void): Cancel {
-    if (interval <= longestDelay) {
+    if (interval <= maxDelay) {
       const timer = this.intervals.setInterval(action, interval)
       return () => this.intervals.clearInterval(timer)
     }
@@ -87,7 +87,7 @@ function everyLong({ setTimeout, clearTimeout }: real.Timers, interval: number, 
   let left = interval
   let timer: real.Timer
   const stretch = () => {
-    const delay = Math.min(left, longestDelay)
+    const delay = Math.min(left, maxDelay)
     left -= delay
     timer = setTimeout(() => {
       const isOver = left === 0

@@ -14,8 +14,8 @@ const defaultMaxStates = 300_000
 const deepest = 150
 
 /** Time limits for one set of bounds: the usual ones, and those of one mutant alone. */
-const longest = 120_000
-const longestAlone = 1_800_000
+const timeLimit = 120_000
+const maxAlone = 1_800_000
 
 /** Checks the spec with a mutant in place. `states` and `seconds` are those of all its checks. */
 export async function checkMutant(variant: Variant, signal: AbortSignal, id: string): Promise<MutantVerdict> {
@@ -26,10 +26,7 @@ export async function checkMutant(variant: Variant, signal: AbortSignal, id: str
     const all = { ...defaultsOf(system), ...bounds }
     const space = spaceOrFailedStart(system.name, () => system.make(all, variant))
     const request = { model: system.name, bounds: all }
-    const ends = AbortSignal.any([
-      signal,
-      AbortSignal.timeout(maxStates === Infinity ? longestAlone : longest),
-    ])
+    const ends = AbortSignal.any([signal, AbortSignal.timeout(maxStates === Infinity ? maxAlone : timeLimit)])
     const result = await check(space, { request, signal: ends, maxStates, maxDepth: deepest })
     states += result.distinct
     seconds += result.seconds

@@ -13,7 +13,7 @@ import { latest } from '../../core/machine/compile-pure.js'
 /** A process with a smaller share of a processor was kept waiting, by a busy machine or a pause. */
 const minShare = 0.1
 /** After so many time limits without progress that is no excuse: a function can block, too. */
-const longestWait = 16
+const maxWait = 16
 
 /**
  * Watches the threads of a run. @returns a function that stops watching
@@ -36,7 +36,7 @@ export function watchThreads(
         continue
       }
       if (now - thread.at < thread.wait) continue
-      const found = neverReturning(explored(), place, patience, thread.wait >= longestWait * patience)
+      const found = neverReturning(explored(), place, patience, thread.wait >= maxWait * patience)
       if (found !== null) return onStuck(found)
       // It was only slow.
       thread.wait *= 4

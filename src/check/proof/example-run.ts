@@ -6,7 +6,7 @@ import { canonical } from '../values/canonical.js'
 import { findWorld, listArguments, smallEnsembles } from './example-worlds.js'
 import { findLimit, runEpoch, runEpochs } from './long-runs.js'
 
-const [walks, longestWalk] = [20, 30]
+const [walks, maxWalkLength] = [20, 30]
 
 /** What the protocol can't do; undefined if it does all. */
 export function contradictionIn(protocol: Protocol): string | undefined {
@@ -27,7 +27,7 @@ export function contradictionIn(protocol: Protocol): string | undefined {
   )
   for (let walk = 0; walk < walks && untaken.size > 0; walk++) {
     let state = random.pick(states)
-    for (let length = 0; length < longestWalk; length++) {
+    for (let length = 0; length < maxWalkLength; length++) {
       const possible = Object.values(steps)
         .map((step) => ({ step, states: successors(step, universe, state) }))
         .filter(({ states }) => states.length > 0)

@@ -18,7 +18,7 @@ import {
 import * as real from '../../base/io/real-time.js'
 
 /** Milliseconds that a server has for the answer to `isro`. */
-const longestAnswer = 1000
+const maxAnswerLength = 1000
 
 const requests = tracingChannel<string, TracedCall>('zookeeper:request')
 
@@ -93,7 +93,7 @@ export class SocketHost implements Runtime {
     const turn = this.turn++
     let answer = ''
     const socket = this.socketTo(this.addresses[turn % this.addresses.length]!, () => socket.write('isro'))
-    socket.setTimeout(longestAnswer, () => socket.destroy())
+    socket.setTimeout(maxAnswerLength, () => socket.destroy())
     socket.on('data', (bytes) => (answer += bytes.toString('latin1')))
     socket.on('error', () => {}) // 'close' follows
     socket.on('close', () => {

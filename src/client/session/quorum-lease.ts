@@ -5,7 +5,7 @@ import type { Lease } from '../client-types.js'
 import { orAborted } from '../or-aborted.js'
 import { ZooKeeperError } from '../zookeeper-error.js'
 import type { Asked } from './request-queue.js'
-import { type LeaseClock, longestWait, SessionLease } from './session-lease.js'
+import { type LeaseClock, maxWait, SessionLease } from './session-lease.js'
 
 /** A lease that is renewed until each of its holders has released it. */
 export interface Hold {
@@ -132,7 +132,7 @@ export class QuorumLease {
     const wanted = this.waiters.size > 0 ? -Infinity : this.until - link.timeout / 3
     const wait = Math.max(wanted, this.canExtendAt(link), link.idleUntil) - this.clock.now()
     if (wait <= 0) this.renew(link)
-    else this.cancelTimer = this.clock.after(Math.min(Math.ceil(wait), longestWait), () => this.schedule())
+    else this.cancelTimer = this.clock.after(Math.min(Math.ceil(wait), maxWait), () => this.schedule())
   }
 
   private renew(link: Link): void {

@@ -43,7 +43,7 @@ const reads: ReadonlySet<Request['op']> = new Set([
   'checkWatches',
 ])
 
-const longestXid = 0x7fff_ffff
+const maxXid = 0x7fff_ffff
 
 const isRead = ({ request }: Asked): boolean => reads.has(request.op)
 
@@ -86,7 +86,7 @@ export class RequestQueue {
       if (!isDue(asked)) continue
       if (asked.isMarked && holdsMarked()) return true
       this.waiting.delete(asked)
-      this.xid = (this.xid % longestXid) + 1
+      this.xid = (this.xid % maxXid) + 1
       const written = write(this.xid, asked.request)
       if (typeof written === 'number')
         this.sent.push({ asked, xid: this.xid, sentAt: now, length: written, seen })

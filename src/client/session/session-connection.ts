@@ -21,17 +21,17 @@ import { type Asked, isForEveryServer, RequestQueue } from './request-queue.js'
 import { RequestWriter } from './request-writer.js'
 import { type LoginHost, saslXid, ServerLogin } from './server-login.js'
 import { SessionHandshake } from './session-handshake.js'
-import { longestWait, SessionLease, type LeaseClock } from './session-lease.js'
+import { maxWait, SessionLease, type LeaseClock } from './session-lease.js'
 import { WritableSearch } from './writable-search.js'
 
 const machine = compile(clientConnectionMachine)
 /** Errors that tell of the session's end. */
 const endings: ReadonlySet<number> = new Set([ErrorCode.SessionExpired, ErrorCode.UnknownSession])
 /** Replies may be longer than requests (WIRE-16). */
-const longestFrame = 0x7fff_ffff
+const maxFrameLength = 0x7fff_ffff
 /** It has about 40 bytes. Other protocols seem to announce a gigabyte. */
-const longestWelcome = 1024
-const longestPause = 1000
+const maxWelcome = 1024
+const maxPause = 1000
 
 /** SESSION-25: `auth` and SASL don't. The xid follows the frame's length. */
 function touchesSession(frame: Uint8Array): boolean {
@@ -50,7 +50,7 @@ export class SessionConnection implements SessionContext, LoginHost {
   private readonly writer: RequestWriter
   private readonly reader = new JuteReader(Buffer.alloc(0))
   private state = machine.initial
-  private splitter = new FrameSplitter(longestFrame)
+  private splitter = new FrameSplitter(maxFrameLength)
   private lastZxid = 0n
   private failures = 0
   private readonly handshake: SessionHandshake
@@ -187,7 +187,7 @@ export class SessionConnection implements SessionContext, LoginHost {
 
   greet(): void {
     this.search.stop()
-    this.splitter = new FrameSplitter(longestWelcome)
+    this.splitter = new FrameSplitter(maxWelcome)
     this.handshake.begin()
     this.login.forget()
     this.isOpen = true
@@ -275,7 +275,7 @@ export class SessionConnection implements SessionContext, LoginHost {
 
   /** CLIENT-12: after the first failure at once, then later and later. */
   scheduleAttempt(): void {
-    const longest = Math.min(longestPause, 50 * 2 ** this.failures++)
+    const longest = Math.min(maxPause, 50 * 2 ** this.failures++)
     this.timer.after(this.host.random() * longest, () => this.step({ type: 'ATTEMPT' }))
   }
 
@@ -336,7 +336,7 @@ export class SessionConnection implements SessionContext, LoginHost {
 
   private readWelcome(reader: JuteReader): void {
     const answer = this.handshake.read(reader)
-    this.splitter.max = longestFrame
+    this.splitter.max = maxFrameLength
     if (answer === 'useless') return this.giveUp()
     if (answer === 'granted') {
       this.step({ type: 'WELCOME' })
@@ -381,7 +381,7 @@ export class SessionConnection implements SessionContext, LoginHost {
       return isAgain ? this.giveUp() : this.timer.after(1, (late) => this.checkConnection(late, true))
     if (now >= this.traffic.pingAt(timeout)) this.ping()
     const next = this.login.isPending ? leaveAt : Math.min(this.traffic.pingAt(timeout), leaveAt)
-    this.timer.after(Math.min(next - now, longestWait), (late) => this.checkConnection(late))
+    this.timer.after(Math.min(next - now, maxWait), (late) => this.checkConnection(late))
   }
 
   /** CLIENT-22: a request that was sent then has been answered. After a gap another lease begins. */

@@ -10,7 +10,7 @@ export interface LeaseClock {
 }
 
 /** Timers stand still while the machine sleeps, so none is longer. */
-export const longestWait = 1000
+export const maxWait = 1000
 
 export class SessionLease implements Lease {
   private readonly ending = new AbortController()
@@ -43,7 +43,7 @@ export class SessionLease implements Lease {
   private watch(): void {
     this.cancelTimer()
     if (!this.isValid) return
-    const wait = Math.min(this.until - this.clock.now(), longestWait)
+    const wait = Math.min(this.until - this.clock.now(), maxWait)
     this.cancelTimer = this.clock.after(wait, () => this.watch())
   }
 }

@@ -7,7 +7,7 @@ export interface SearchHost {
   askWritable?(answered: (isWritable: boolean) => void): void
 }
 
-const [firstWait, longestWait] = [100, 60_000]
+const [firstWait, maxWait] = [100, 60_000]
 
 export class WritableSearch {
   private cancelTimer: Cancel = () => {}
@@ -33,7 +33,7 @@ export class WritableSearch {
       this.host.askWritable?.((isWritable) => {
         if (isWritable && this.isRunning) this.found()
       })
-      this.wait(Math.min(2 * ms, longestWait))
+      this.wait(Math.min(2 * ms, maxWait))
     })
   }
 }

@@ -11,12 +11,12 @@ const none: readonly string[] = []
 
 /**
  * @param relativeZxid the last one that the client has seen
- * @param longestList how many bytes of paths a frame may have
+ * @param maxListLength how many bytes of paths a frame may have
  */
 export function setWatches(
   { persistent, recursive }: WatchedLists,
   relativeZxid: bigint,
-  longestList: number,
+  maxListLength: number,
 ): readonly Request[] {
   const request = (
     persistentWatches: readonly string[],
@@ -31,18 +31,18 @@ export function setWatches(
     persistentRecursiveWatches,
   })
   return [
-    ...inPieces(persistent, longestList).map((paths) => request(paths, none)),
-    ...inPieces(recursive, longestList).map((paths) => request(none, paths)),
+    ...inPieces(persistent, maxListLength).map((paths) => request(paths, none)),
+    ...inPieces(recursive, maxListLength).map((paths) => request(none, paths)),
   ]
 }
 
 /** Lists that fit into a frame each; none for no paths. */
-function inPieces(paths: readonly string[], longestList: number): readonly (readonly string[])[] {
+function inPieces(paths: readonly string[], maxListLength: number): readonly (readonly string[])[] {
   const pieces: string[][] = []
-  let size = longestList
+  let size = maxListLength
   for (const path of paths) {
     const length = 4 + Buffer.byteLength(path)
-    if (size + length > longestList) {
+    if (size + length > maxListLength) {
       pieces.push([])
       size = 0
     }

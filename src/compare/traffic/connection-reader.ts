@@ -14,12 +14,15 @@ import {
 import type { ProxiedMessage, Side } from './proxied-message.js'
 
 /** Neither side is bound by the other's `jute.maxbuffer`. */
-const longest = 0x3fff_ffff
+const maxFrameLength = 0x3fff_ffff
 /** A length in ASCII letters would be a frame of a gigabyte and more. */
 const word = /^[a-z]{4}$/
 
 export class ConnectionReader {
-  private readonly splitters = { client: new FrameSplitter(longest), server: new FrameSplitter(longest) }
+  private readonly splitters = {
+    client: new FrameSplitter(maxFrameLength),
+    server: new FrameSplitter(maxFrameLength),
+  }
   private readonly reader = new JuteReader(Buffer.alloc(0))
   /** Requests without a reply, in order. */
   private readonly pending: { readonly xid: number; readonly op: Request['op'] | undefined }[] = []

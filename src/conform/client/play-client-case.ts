@@ -18,7 +18,7 @@ export interface Played {
 }
 
 /** Milliseconds. A client takes a suite that stalls for longer for a silent server. */
-const longestStall = 1000
+const maxStall = 1000
 /** After so long a client leaves the connection, which can look like the reaction that a case waits for. */
 const silence = (2 / 3) * sessionTimeout
 const tries = 3
@@ -31,15 +31,12 @@ export async function playClientCase(each: ClientCase, options: ClientStageOptio
     let stall = 0
     // A server that waits for its disk is as silent as a process that doesn't run.
     const played = await playOnce(each, stage).finally(() => {
-      stall = stage.allConnections.reduce(
-        (max, { longestDelay }) => Math.max(max, longestDelay),
-        stopMeasuring(),
-      )
+      stall = stage.allConnections.reduce((max, { maxDelay }) => Math.max(max, maxDelay), stopMeasuring())
     })
     const { result, judgement, strayLine } = played
     // What the judge finds doesn't depend on the time.
     if (result.outcome === 'broken' ? judgement === undefined : judgement?.findings.length) return played
-    if (stall < (result.outcome === 'kept' ? silence : longestStall)) return played
+    if (stall < (result.outcome === 'kept' ? silence : maxStall)) return played
     if (tried < tries) continue
     if (result.outcome !== 'broken') return played
     return {

@@ -1,11 +1,11 @@
 /** Keeps the transcript of a case readable: some lines have a megabyte, and some clients connect thousands of times. */
 
-const longestLine = 200
+const maxLineLength = 200
 /** Lines that are kept at the start and at the end. */
 const kept = 30
 
 export const clipped = (line: string): string =>
-  line.length > longestLine ? `${line.slice(0, longestLine)}…` : line
+  line.length > maxLineLength ? `${line.slice(0, maxLineLength)}…` : line
 
 export function shortened(lines: readonly string[]): readonly string[] {
   if (lines.length <= 2 * kept + 1) return lines

@@ -8,7 +8,7 @@ import { UnusableTarget } from './unusable-target.js'
 export class BusyPort extends UnusableTarget {}
 
 /** For how long a start is retried, in milliseconds. */
-const longestWait = 10_000
+const maxWait = 10_000
 const pause = 100
 /** The error in the words of C, Java, Go, Rust and Node. */
 const busyMessage = /address already in use|EADDRINUSE/i
@@ -33,7 +33,7 @@ export class RetriedProcess extends ServerProcess {
 
   override start(): void {
     if (this.run !== undefined) return
-    this.run = { until: performance.now() + longestWait }
+    this.run = { until: performance.now() + maxWait }
     this.hasMetBusyPort = false
     void this.startWhenFree()
   }

@@ -2,7 +2,7 @@
 import { DeviationError } from '../suite/judge/deviation.js'
 
 /** Milliseconds between the parts of a message. */
-const longestPause = 1000
+const maxPause = 1000
 const shownBytes = 32
 
 const ports = {
@@ -33,7 +33,7 @@ export class StallWatch {
     if (!isIncomplete) return
     // Sockets are read once more first: this process may have been too busy for them.
     const check = () => setImmediate(() => this.timer === timer && this.stalled())
-    const timer = setTimeout(check, longestPause).unref()
+    const timer = setTimeout(check, maxPause).unref()
     this.timer = timer
   }
 }

@@ -10,7 +10,7 @@ import type { LeaderMessage, LearnerMessage } from '../../core/wire/peer/quorum-
 import { JuteWriter, writeRequest } from '../../core/wire/index.js'
 import { DeviationError } from '../suite/judge/deviation.js'
 import { nameOfMessage } from '../../simulate/on-servers/spec-packets.js'
-import { longestData, PacketConnection } from './packet-connection.js'
+import { maxDataLength, PacketConnection } from './packet-connection.js'
 import { writesOf } from './transactions.js'
 
 /** Bytes before the record of a request: the frame's length, the xid and the operation. */
@@ -42,7 +42,7 @@ export class LeaderConnection extends PacketConnection<LeaderMessage, LearnerMes
   requestSession(): bigint {
     const sessionId = (BigInt(this.options.sid) << 56n) | BigInt(++this.requests)
     const body = Buffer.alloc(4)
-    body.writeInt32BE(longestSession)
+    body.writeInt32BE(maxSession)
     this.send({ type: 'REQUEST', sessionId, cxid: 0, op: OpCode.createSession, body, identities: [] })
     return sessionId
   }
@@ -109,7 +109,7 @@ export class LeaderConnection extends PacketConnection<LeaderMessage, LearnerMes
 
   protected handlesInternally(message: LeaderMessage): boolean {
     if (message.type === 'SNAP') {
-      this.snapshot = new SnapshotIntake(message.zxid, { extendedTypes: true }, longestData)
+      this.snapshot = new SnapshotIntake(message.zxid, { extendedTypes: true }, maxDataLength)
       this.isStreaming = true
     }
     if (message.type === 'UPTODATE') this.isAnswering = true
@@ -126,4 +126,4 @@ export class LeaderConnection extends PacketConnection<LeaderMessage, LearnerMes
 }
 
 /** The timeout of sessions that must not expire during a case, in milliseconds. */
-export const longestSession = 3_600_000
+export const maxSession = 3_600_000

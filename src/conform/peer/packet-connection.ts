@@ -9,7 +9,7 @@ import type { Transcript } from './transcript.js'
 import { holdsWithin, waitUntil } from '../suite/wait-until.js'
 
 /** Bytes that a packet may have. */
-export const longestData = 1 << 24
+export const maxDataLength = 1 << 24
 
 export interface ConnectionOptions {
   /** The member that the suite plays. */
@@ -38,7 +38,7 @@ export abstract class PacketConnection<Heard extends QuorumMessage, Said extends
   /** How many of {@link messages} the case has read. */
   private readCount = 0
   private readonly stall = new StallWatch(() => this.refuse(this.packets.takeRest()))
-  private readonly packets = new QuorumPacketStream(longestData)
+  private readonly packets = new QuorumPacketStream(maxDataLength)
 
   constructor(
     readonly link: Link,

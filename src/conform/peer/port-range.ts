@@ -7,7 +7,7 @@ import { waitUntil } from '../suite/wait-until.js'
 /** The largest ensembles of cases and schedules have five members. */
 export const portsPerCase = 5 * portsPerMember
 /** Milliseconds for which the killed server of the previous case may keep its ports: its shell can end before it. */
-const longestEnd = 5000
+const maxEnd = 5000
 
 export class PortRange {
   private readonly taken = new Set<number>()
@@ -35,7 +35,7 @@ export class PortRange {
   }
 
   private async reserve(count: number): Promise<readonly number[]> {
-    const found = await waitUntil(() => this.lowestFree(count), longestEnd, 50)
+    const found = await waitUntil(() => this.lowestFree(count), maxEnd, 50)
     if (found === undefined)
       throw new UnusableTarget(
         `a case needs ${count} ports, and fewer are free from ${this.first} to ${this.last}; choose other --ports`,

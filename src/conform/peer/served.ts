@@ -33,7 +33,7 @@ export async function expectServed(
 }
 
 /** Of a longer history, a report names only the first difference. */
-const longestList = 8
+const maxListLength = 8
 
 export async function expectVisible(
   stage: Stage,
@@ -43,7 +43,7 @@ export async function expectVisible(
   const wanted = history.map(({ header }) => nameOfWrite(header.zxid)).toSorted()
   const found = await visibleWrites(stage)
   if (found.join() === wanted.join()) return
-  if (wanted.length > longestList) {
+  if (wanted.length > maxListLength) {
     const missing = wanted.filter((name) => !found.includes(name))
     const surplus = found.filter((name) => !wanted.includes(name))
     const why = missing.length > 0 ? `clients don't see ${missing[0]!}` : `clients see ${surplus[0]!}`

@@ -20,7 +20,7 @@ import { SkippedCase } from '../suite/played-cases.js'
 import { UnusableTarget } from '../io/unusable-target.js'
 import { withLimit } from '../suite/with-limit.js'
 import type { PortRange } from './port-range.js'
-import { longestSession } from './leader-connection.js'
+import { maxSession } from './leader-connection.js'
 import { ScriptedMember } from './scripted-member.js'
 import type { Ports } from './scripted-voter.js'
 import { describeVote, Transcript } from './transcript.js'
@@ -70,7 +70,7 @@ function ticksOf(limit: Limit, { awaited = [] }: Setup, { tickTime, patience }: 
 }
 
 /** Time limit for a start, in milliseconds. */
-const longestStart = 30_000
+const maxStart = 30_000
 
 export class Stage {
   readonly transcript = new Transcript()
@@ -136,7 +136,7 @@ export class Stage {
           `tickTime=${tickTime}`,
           `initLimit=${ticksOf('initLimit', setup, options)}`,
           `syncLimit=${ticksOf('syncLimit', setup, options)}`,
-          `maxSessionTimeout=${longestSession}`,
+          `maxSessionTimeout=${maxSession}`,
           'admin.enableServer=false',
           ...addedSettings(setup),
           ...members.filter((each) => listed?.includes(each.sid) ?? true).map(memberLine),
@@ -178,7 +178,7 @@ export class Stage {
     this.mark()
     this.server.start()
     const votes = () => this.others.flatMap(({ voter }) => voter.newVotes)
-    await holdsWithin(() => votes().length > 0 || this.garbled !== undefined || !this.isRunning, longestStart)
+    await holdsWithin(() => votes().length > 0 || this.garbled !== undefined || !this.isRunning, maxStart)
     if (this.garbled !== undefined) throw this.garbled
     const [vote] = votes()
     if (vote !== undefined && this.isRunning) {
@@ -197,7 +197,7 @@ export class Stage {
     if (!this.isRunning && added.length > 0)
       throw new SkippedCase(`the server exits with ${added.join(', ')}`)
     const printed = this.server.output === '' ? 'it printed nothing' : `it printed:\n${this.server.output}`
-    const what = this.isRunning ? `sends no vote within ${longestStart / 1000} s` : 'exits'
+    const what = this.isRunning ? `sends no vote within ${maxStart / 1000} s` : 'exits'
     throw new UnusableTarget(`the server that the command starts ${what}; ${printed}`)
   }
 
@@ -262,7 +262,7 @@ export class Stage {
 
   /** A client with a session, as soon as the server serves; undefined if it doesn't within `within` ms. */
   client(within = this.patience): Promise<Client | undefined> {
-    return this.greeted({ timeOut: longestSession }, within)
+    return this.greeted({ timeOut: maxSession }, within)
   }
 
   /** A client of an earlier session, as soon as the server serves; undefined if it doesn't accept the client in time. */
@@ -283,7 +283,7 @@ export class Stage {
     await waitUntil(async () => {
       const client = await this.open()
       if (client === undefined) return undefined
-      void client.greet({ timeOut: longestSession }).catch(() => {})
+      void client.greet({ timeOut: maxSession }).catch(() => {})
       await holdsWithin(() => isHeard() || client.isClosed, this.patience)
       return isHeard() || !client.isClosed || undefined
     }, this.patience)

@@ -98,13 +98,13 @@ const any = new RegExp(
   [...patterns.map(([pattern]) => pattern), firstProposal].map(({ source }) => source).join('|'),
 )
 /** Longer lines are cut: they are users' data or stack traces. */
-const longest = 2000
+const maxLineLength = 2000
 /** Kafka's pattern puts the logger's name after the message. */
 const logger = / \(org\.apache\.[\w.$]+\)$/
 const exception = /^(?:\w+\.)+[\w$]*(?:Exception|Error)\b.{0,200}/
 
 export function readLine(log: ServerLog, whole: string): void {
-  const line = whole.slice(0, longest).trimEnd().replace(logger, '')
+  const line = whole.slice(0, maxLineLength).trimEnd().replace(logger, '')
   if (/ession/.test(line)) readAddress(log, line)
   log.sid ??= /(?:myid[=:]|My id = +|"sid":")(\d+)/.exec(line.includes('"learner"') ? '' : line)?.[1]
   const release = /Server environment:zookeeper\.version=(\d+\.\d+\.\d+)/.exec(line)?.[1]

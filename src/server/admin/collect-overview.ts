@@ -23,10 +23,10 @@ export type AskMembers = (
 
 const maxRows = 10
 /** WIRE-84: the page shows only the beginning of a longer path. */
-const longestPath = 1000
+const maxPathLength = 1000
 
 const shorten = (path: string): string =>
-  path.length > longestPath ? `${path.slice(0, longestPath)}…` : path
+  path.length > maxPathLength ? `${path.slice(0, maxPathLength)}…` : path
 
 /** @param since milliseconds since 1970 after which samples are wanted */
 export async function collectOverview(

@@ -4,7 +4,7 @@ import { type SlowRequest, slowestOf } from '../slow-requests.js'
 import type { Sample } from './overview.js'
 
 /** The number of seconds that are kept. */
-const longest = 300
+const maxSamples = 300
 /** How long a slow request is kept, in milliseconds. */
 const slowFor = 3_600_000
 const maxSlow = 10
@@ -35,7 +35,7 @@ export class History {
     const latency = isSame ? last.latency - before.latency : 0
     const meanLatency = answered > 0 ? latency / answered : 0
     this.samples.push({ at: now, requests, meanLatency, maxLatency })
-    if (this.samples.length > longest) this.samples = this.samples.slice(-longest)
+    if (this.samples.length > maxSamples) this.samples = this.samples.slice(-maxSamples)
   }
 
   since(time: number): readonly Sample[] {

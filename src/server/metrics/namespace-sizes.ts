@@ -5,7 +5,7 @@ import type { Summary } from './summary.js'
 /** Namespaces with a figure of their own; all further ones share one. */
 const maxNamespaces = 100
 /** WIRE-84: so do longer names, since each line of a figure repeats its name. */
-const longestName = 255
+const maxNameLength = 255
 const others = '/'
 const slash = 47
 
@@ -32,7 +32,7 @@ export class NamespaceSizes {
   }
 
   private chooseKey(name: string): string {
-    if (name.length > longestName) return others
+    if (name.length > maxNameLength) return others
     if (this.sizes.has(name)) return name
     // A slice would keep its whole path alive, so the name is copied.
     return this.sizes.size < maxNamespaces ? name.split('').join('') : others

@@ -1,7 +1,7 @@
 /** Many measured values in brief: how many, their sum, the extremes and quantiles. */
 import { Histogram } from './histogram.js'
 
-const longest = 2 ** 31 - 1
+const maxInt = 2 ** 31 - 1
 
 export class Summary {
   /** Neighbours are often equal, so they are only counted until another value comes, or a reader. */
@@ -9,7 +9,7 @@ export class Summary {
   private repeated = 0
   private settledCount = 0
   private settledSum = 0
-  private minimum = longest
+  private minimum = maxInt
   private greatest = 0
   private buckets = new Histogram()
 
@@ -60,7 +60,7 @@ export class Summary {
     this.repeated = 0
     this.settledCount = 0
     this.settledSum = 0
-    this.minimum = longest
+    this.minimum = maxInt
     this.greatest = 0
     this.buckets = new Histogram()
   }
@@ -68,7 +68,7 @@ export class Summary {
   private settle(): void {
     const { last, repeated } = this
     if (repeated === 0) return
-    const whole = last < longest ? last | 0 : longest
+    const whole = last < maxInt ? last | 0 : maxInt
     if (whole < this.minimum) this.minimum = whole
     if (whole > this.greatest) this.greatest = whole
     this.settledCount += repeated

@@ -15,7 +15,7 @@ const minPromptShare = 0.75
 /** The weight of one write in that share. */
 const smoothing = 1 / 128
 /** The time of longer requests is spent on their bytes, which a shared sync doesn't save. */
-const longestRequest = 16 << 10
+const maxRequestLength = 16 << 10
 /** In syncs: the credit at first, its maximum, the most that one stall costs, and the pause once the credit is used up. */
 const credit = { first: 4, max: 16, stall: 2, pause: 128 }
 /** Node has no shorter timer. A group that is complete doesn't wait for it. */
@@ -97,7 +97,7 @@ export class GroupCommit implements Batching {
     this.expected.delete(sessionId)
     const isPrompt = this.deadlines.delete(sessionId)
     if (isPrompt && now >= this.pausedUntil) this.promptShare += smoothing
-    this.writers.set(sessionId, { writes: 1, since: now, isWaiting: size <= longestRequest, isPrompt })
+    this.writers.set(sessionId, { writes: 1, since: now, isWaiting: size <= maxRequestLength, isPrompt })
   }
 
   /** A group is proposed. Without batching each client has a turn every two syncs, so slower groups are a loss. */

@@ -100,8 +100,8 @@ export class Replies {
     const before = out.length
     writeReply(out, reply, pending.type)
     const bytes = out.length - before
-    if (bytes > context.parts.limits.longestReply)
-      context.evict(connection, 'longestReply', `a reply of ${bytes} bytes fits no frame`)
+    if (bytes > context.parts.limits.maxReplyLength)
+      context.evict(connection, 'maxReplyLength', `a reply of ${bytes} bytes fits no frame`)
     context.trace?.reply(connection, reply)
     this.measure(pending, bytes)
     this.answered(connection, bytes, pending.type, pending.xid, reply.zxid, pending.arrived)

@@ -3,7 +3,7 @@ import { Random } from '../../base/random/random.js'
 import { observationTime, sparesQuorum } from '../liveness/phase.js'
 import { probeKinds, probeLoads } from '../liveness/probe-loads.js'
 import { rudeKinds, type RudeLoad, rudeLoads } from '../overload/rude-loads.js'
-import { drawLimits, longestPause, slowestDisk } from '../overload/small-limits.js'
+import { drawLimits, maxPause, slowestDisk } from '../overload/small-limits.js'
 import type { Fault, Schedule, Timed } from './fault.js'
 
 /** The parameters that all runs of a search share. */
@@ -97,7 +97,7 @@ const overloadKinds: readonly Kind[] = [
   lasting('slowDisk', 2, ({ random, sid }) => ({ sid, factor: 2 + random.below(slowestDisk - 1) })),
   lasting('slowLearner', 1, server),
   lasting('stopLearner', 1, server),
-  once('pauseLeader', 1, ({ random }) => ({ for: random.below(longestPause) })),
+  once('pauseLeader', 1, ({ random }) => ({ for: random.below(maxPause) })),
 ]
 const overloadStream = 6
 

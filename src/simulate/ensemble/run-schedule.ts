@@ -5,7 +5,7 @@ import { nodesOf } from '../../server/trace-start.js'
 import { tickTime } from '../liveness/bounds.js'
 import type { LivenessResult } from '../liveness/liveness.js'
 import { extendFaults } from '../liveness/phase.js'
-import { longestPause } from '../overload/small-limits.js'
+import { maxPause } from '../overload/small-limits.js'
 import { applyFault, healAll, healQuorum } from './apply-fault.js'
 import { copyFilesRegularly } from './copy-files.js'
 import type { Schedule } from './fault.js'
@@ -179,7 +179,7 @@ async function endOverload(ensemble: SimulatedEnsemble): Promise<void> {
   if (overload === undefined) return
   const begun = queue.now
   // A pause of the leader, or a slow sync, may have only just begun.
-  await ensemble.runUntil(begun + longestPause)
+  await ensemble.runUntil(begun + maxPause)
   while (!overload.isFinished && queue.now < begun + recoveryBound && !ensemble.violation)
     await ensemble.runUntil(queue.now + 1000)
   ensemble.judge(() => overload.checkEnd())

@@ -13,7 +13,7 @@ import type { Hello } from './judge/handshake.js'
 import { type KeptSession, type Requests, Workload } from './workload.js'
 
 /** The longest pause between two requests, in milliseconds. */
-const longestPause = 400
+const maxPause = 400
 /** Requests that are under way at most. */
 const maxInFlight = 8
 /** Milliseconds until a connection without a session is given up. */
@@ -98,7 +98,7 @@ export class SimulatedClient implements EnsembleClient {
   private work(): void {
     if (this.isOver) return
     const { queue, random, minPause = 0 } = this.options
-    queue.after(random.part() * Math.min(longestPause, this.patience / 4), () => this.work())
+    queue.after(random.part() * Math.min(maxPause, this.patience / 4), () => this.work())
     const { connection } = this
     if (connection === undefined || !this.isReady || queue.now < this.silentUntil) return
     this.endSilence()

@@ -149,7 +149,7 @@ export class SimulatedEnsemble {
     }
     this.order = new SpecOrder({
       settings: { ...this.settings, localSessions, localSessionsUpgrading: true },
-      longestTransaction: limits.transaction,
+      maxTransactionLength: limits.transaction,
       requestOf: (session, xid) => this.histories.get(session)?.requestOf(xid),
       served: (session, reply) => this.histories.get(session)?.served(reply),
       ordered: (session, ...write) => this.histories.get(session)?.ordered(...write),

@@ -16,7 +16,7 @@ import { endOfFaults } from '../liveness/phase.js'
 import { MemoryJudge } from './memory-judge.js'
 import { RudeClient } from './rude-client.js'
 import { type RudeKind, rudeLoads } from './rude-loads.js'
-import { longestPause, slowestDisk } from './small-limits.js'
+import { maxPause, slowestDisk } from './small-limits.js'
 
 /** Milliseconds until a rude client connects again. */
 const retry = 500
@@ -149,6 +149,6 @@ function hasTimedOut(server: EnsembleServer): boolean {
 
 function isMild(fault: Fault): boolean {
   if (fault.type === 'slowDisk') return fault.factor <= slowestDisk
-  if (fault.type === 'pauseLeader') return fault.for <= longestPause
+  if (fault.type === 'pauseLeader') return fault.for <= maxPause
   return ['rudeClients', 'slowLearner', 'stopLearner'].includes(fault.type)
 }

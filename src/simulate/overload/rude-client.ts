@@ -12,7 +12,7 @@ import type { RudeLoad } from './rude-loads.js'
 /** Milliseconds: its session's timeout, between its pings, and at most between its rounds. */
 const timeOut = 1500
 const pingInterval = 200
-const longestRest = 1000
+const maxRest = 1000
 /** Milliseconds in which a slow reader receives as much as the longest frame. */
 const slowFrame = 300
 
@@ -125,7 +125,7 @@ export class RudeClient implements LinkListener {
     const { queue, random } = this.options
     if (this.unanswered > 0) return
     if (this.isRetiring) return this.retire()
-    queue.after(random.part() * longestRest, () => {
+    queue.after(random.part() * maxRest, () => {
       if (client.isClosed || this.isLeaving) return
       this.isSetUp = true
       if (load.reads === 'never') client.stopReading()

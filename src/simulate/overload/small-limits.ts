@@ -6,7 +6,7 @@ const stream = 5
 
 /** The slowest disk and the longest pause that `syncLimit` covers: a factor, and milliseconds. */
 export const slowestDisk = 50
-export const longestPause = 4000
+export const maxPause = 4000
 
 export function drawLimits(seed: number): {
   readonly scale: Scale

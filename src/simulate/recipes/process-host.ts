@@ -14,7 +14,7 @@ interface ProcessHostOptions extends ClientMachine {
 }
 
 /** Milliseconds after which the system gives a connection up. The client does so earlier. */
-const longestAttempt = 60_000
+const maxAttempt = 60_000
 
 export class ProcessHost implements Runtime {
   connection!: SessionConnection
@@ -34,9 +34,7 @@ export class ProcessHost implements Runtime {
 
   open(): void {
     const number = ++this.connections
-    connectToAny(this.options, longestAttempt, (link) => this.use(link, number)).catch(() =>
-      this.lost(number),
-    )
+    connectToAny(this.options, maxAttempt, (link) => this.use(link, number)).catch(() => this.lost(number))
   }
 
   send(bytes: Uint8Array): void {

@@ -17,14 +17,14 @@ interface RecipeClientOptions extends EnsembleClientOptions {
 }
 
 /** The longest pause between two uses of a recipe, in milliseconds. */
-const longestPause = 1500
+const maxPause = 1500
 
 /** How long a process that is told to end waits for the work in hand, in milliseconds. */
-const longestFarewell = 3000
+const maxFarewell = 3000
 /** How long it may still be busy afterwards: with pauses of its own, and for the session's timeout with a server that doesn't answer. */
-const longestEnd = 8000
+const maxEnd = 8000
 /** Pauses between attempts are shorter, in milliseconds. */
-const longestPauseOfClient = 1000
+const maxPauseOfClient = 1000
 
 class PatienceEnded extends Error {}
 
@@ -114,10 +114,10 @@ export class RecipeClient implements EnsembleClient {
     this.host.goOn()
     this.stopping.abort(new PatienceEnded())
     let hasEnded = false
-    const closing = this.host.sleep(random.part() * longestFarewell).then(() => this.client?.close())
+    const closing = this.host.sleep(random.part() * maxFarewell).then(() => this.client?.close())
     void Promise.all([closing, this.running]).then(() => {
       hasEnded = true
-      queue.after(longestPauseOfClient, () =>
+      queue.after(maxPauseOfClient, () =>
         judge(() => {
           const [left] = this.host.left
           if (left !== undefined) throw new Violation('CLIENT-50', `${name} is closed, and leaves ${left}`)
@@ -125,7 +125,7 @@ export class RecipeClient implements EnsembleClient {
       )
     })
     const { timeout } = this.client?.session ?? { timeout: timeOut }
-    queue.after(longestFarewell + timeout + longestEnd, () =>
+    queue.after(maxFarewell + timeout + maxEnd, () =>
       judge(() => {
         if (!hasEnded) throw new Violation('CLIENT-65', `${name} was told to end, and still waits`)
       }),
@@ -164,7 +164,7 @@ export class RecipeClient implements EnsembleClient {
     const { random, tell } = this.options
     try {
       while (this.isBusy) {
-        await this.host.sleep(random.part() * longestPause)
+        await this.host.sleep(random.part() * maxPause)
         await recipe.use(this.user(client, false)).catch((error: unknown) => {
           if (!(error instanceof PatienceEnded)) throw error
           tell('has given up waiting')

@@ -6,7 +6,7 @@ import type { ElectionService } from '../../server/ensemble/ensemble-options.js'
 import type { ElectionInput, SentNotification } from '../../core/election/election-steps.js'
 
 /** Milliseconds: longer than any of an election's waits. */
-const longest = 120_000
+const maxWait = 120_000
 
 interface Member {
   readonly sid: number
@@ -67,7 +67,7 @@ export class MessageElections {
   waitOver(sid: number): void {
     const member = this.members.get(sid)
     if (member === undefined) return
-    member.time += longest
+    member.time += maxWait
     this.tell(member, { type: 'TICK' })
   }
 

@@ -12,7 +12,7 @@ import { buffer, int, long } from '../../interop/bytes.js'
 import { inGate } from '../../support/skips.js'
 
 const options = { extendedTypes: true }
-const longestData = 1 << 16
+const maxDataLength = 1 << 16
 const owner = 0x1_0000_0000_0007n
 const ofAlice: readonly Acl[] = [
   { perms: 31, id: { scheme: 'digest', id: 'alice:x' } },
@@ -43,7 +43,7 @@ function fullTree(): DataTree {
     data: Buffer.alloc(0),
     acl: ofAlice,
   })
-  apply({ op: 'create2', path: '/long', ephemeral: false, ...node, data: Buffer.alloc(longestData, 7) })
+  apply({ op: 'create2', path: '/long', ephemeral: false, ...node, data: Buffer.alloc(maxDataLength, 7) })
   apply({ op: 'create', path: '/a/e', ephemeral: true, ...node })
   apply({ op: 'createContainer', path: '/c', ...node, acl: readOnly })
   apply({ op: 'create', path: '/c/x', ephemeral: false, ...node, acl: ofAlice })
@@ -80,7 +80,7 @@ function contents(tree: DataTree): unknown {
 
 const streamOf = (tree: DataTree, open = sessions): Buffer =>
   Buffer.concat([...writeSnapshotStream(tree, open)])
-const intake = (): SnapshotIntake => new SnapshotIntake(lastZxid, options, longestData)
+const intake = (): SnapshotIntake => new SnapshotIntake(lastZxid, options, maxDataLength)
 
 /** Pushes bytes in pieces. @returns the bytes after the stream; undefined while it is incomplete */
 function pushAll(into: SnapshotIntake, bytes: Buffer, cuts: readonly number[]): Buffer | undefined {
@@ -222,7 +222,7 @@ const refused: readonly (readonly [string, Buffer, number, RegExp])[] = [
     /a path, -1 to 16777216, found 16777217/,
   ],
   ['a negative length', Buffer.concat([start, int(-2)]), 8, /a path, -1 to 16777216, found -2/],
-  ['data', Buffer.concat([start, buffer(''), int(longestData + 1)]), 12, /data, -1 to 65536, found 65537/],
+  ['data', Buffer.concat([start, buffer(''), int(maxDataLength + 1)]), 12, /data, -1 to 65536, found 65537/],
   ['no root', Buffer.concat([start, buffer('/')]), 8, /expected the root, found the end of the znodes/],
   ['a child first', Buffer.concat([start, buffer('/a')]), 8, /a path whose parent came before, found "\/a"/],
   [

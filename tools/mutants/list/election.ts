@@ -80,7 +80,7 @@ export const electionMutants: readonly Mutant[] = [
   {
     id: 'addresses-of-any-length',
     file: 'src/core/wire/peer/initial-message.ts',
-    find: 'if (length < 1 || length > longestAddresses)',
+    find: 'if (length < 1 || length > maxAddressesLength)',
     replace: 'if (length < 1)',
     rules: ['ELECTION-71'],
     tests,

@@ -55,7 +55,7 @@ interface Held {
   readonly letThrough: () => void
 }
 
-const longest = 0x3fff_ffff
+const maxFrameLength = 0x3fff_ffff
 
 export class ProxyConnection {
   private readonly waiting: Record<Side, Held[]> = { client: [], server: [] }
@@ -65,7 +65,7 @@ export class ProxyConnection {
   /** The requests without a reply, with the xids that their replies will have. */
   private readonly unanswered: { readonly xid: number; readonly frame: Seen }[] = []
   private owedSince: number | undefined
-  private longestPastDelay = 0
+  private maxPastDelay = 0
   private closer: 'the client' | 'the server' | undefined
   /** Whether the suite has ended it. */
   isCut = false
@@ -95,9 +95,9 @@ export class ProxyConnection {
   }
 
   /** The longest time in which the server owed an answer and sent nothing, in milliseconds. */
-  get longestDelay(): number {
+  get maxDelay(): number {
     const open = (this.endedAt ?? performance.now()) - (this.owedSince ?? Infinity)
-    return Math.max(this.longestPastDelay, open)
+    return Math.max(this.maxPastDelay, open)
   }
 
   /** Whether an answer waits. */
@@ -150,7 +150,7 @@ export class ProxyConnection {
 
   private carry(from: Side, to: Socket): void {
     const source = this.sockets[from]
-    const splitter = new FrameSplitter(longest)
+    const splitter = new FrameSplitter(maxFrameLength)
     let first = Buffer.alloc(0)
     source.on('data', (bytes: Buffer) => {
       if (from === 'client' && this.purpose === undefined) {
@@ -209,7 +209,7 @@ export class ProxyConnection {
     if (message.type === 'request' && !isLost)
       this.unanswered.push({ xid: request?.op === 'ping' ? Xid.ping : message.xid, frame })
     if (from === 'server') {
-      this.longestPastDelay = this.longestDelay
+      this.maxPastDelay = this.maxDelay
       this.owedSince = this.unanswered.length > 0 ? at : undefined
     } else if (!isLost) this.owedSince ??= at
     const remark = isReplaced ? ' (replaced)' : typeof fate === 'string' ? remarks[fate] : ''

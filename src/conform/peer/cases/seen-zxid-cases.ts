@@ -5,7 +5,7 @@ import { counterOf, formatHex, makeZxid } from '../../../core/tree/zxid.js'
 import type { Transaction } from '../../../core/tree/txn.js'
 import { dropLeader } from '../electing.js'
 import { connectLearners, electWithHistory, establishLeader } from '../leading.js'
-import { longestSession } from '../leader-connection.js'
+import { maxSession } from '../leader-connection.js'
 import { peerCases } from '../peer-case.js'
 import type { Stage } from '../stage.js'
 import { followLeader } from '../synchronizing.js'
@@ -19,14 +19,14 @@ const history: readonly Transaction[] = [
   {
     ...write(1, 1),
     header: { ...write(1, 1).header, clientId: sessionId, type: OpCode.createSession },
-    txn: { op: 'createSession', timeOut: longestSession },
+    txn: { op: 'createSession', timeOut: maxSession },
   },
   write(1, 2),
 ]
 
 /** The session's client connects, after it has seen a zxid. @returns the zxid of its first reply; undefined if it is refused */
 async function zxidFor(stage: Stage, lastZxidSeen: Zxid): Promise<Zxid | undefined> {
-  const hello = { sessionId, passwd: passwordOf(sessionId), timeOut: longestSession, lastZxidSeen }
+  const hello = { sessionId, passwd: passwordOf(sessionId), timeOut: maxSession, lastZxidSeen }
   const client = await stage.returningClient(hello)
   if (client === undefined) return undefined
   const { zxid } = await client.request({ op: 'exists', path: '/', watch: false })

@@ -33,7 +33,7 @@ export const superDigest = digestOf(Buffer.from(superUser))
 export const ensembleAuthName = 'zoospec'
 
 /** Longest interval at which cases can wait for a server to delete containers, in milliseconds. */
-const longestInterval = 1000
+const maxInterval = 1000
 
 /** The keys of zoo.cfg for these settings. */
 export const configuredKeys: Readonly<Record<string, keyof Configured>> = {
@@ -62,8 +62,8 @@ export function unconfigured(
     return `the scheme ensemble is needed (use --configured ensembleAuthName=${ensembleAuthName})`
   if (mentions(superUser) && settings.superDigest !== superDigest)
     return `a super user is needed (use --configured DigestAuthenticationProvider.superDigest=${superDigest})`
-  if (needsReaping(each) && (checkInterval === undefined || checkInterval > longestInterval))
-    return `the server has to reap every second (use --configured znode.container.checkIntervalMs=N, at most ${longestInterval})`
+  if (needsReaping(each) && (checkInterval === undefined || checkInterval > maxInterval))
+    return `the server has to reap every second (use --configured znode.container.checkIntervalMs=N, at most ${maxInterval})`
   return undefined
 }
 

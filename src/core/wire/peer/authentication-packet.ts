@@ -14,7 +14,7 @@ const magic = 0x5f243501_3501edccn
 const numbers: Readonly<Record<AuthenticationStatus, number>> = { 'in progress': 0, success: 1, error: -1 }
 const headBytes = 16
 /** Tickets of Kerberos can have tens of kilobytes. */
-const longestToken = 262_144
+const maxTokenLength = 262_144
 
 export function authenticationPacketBytes({ status, token }: AuthenticationPacket): Buffer {
   const head = Buffer.alloc(headBytes)
@@ -41,8 +41,8 @@ export function readAuthenticationPacket(
   const status = (Object.keys(numbers) as AuthenticationStatus[]).find((each) => numbers[each] === number)
   if (status === undefined) throw new MarshallingError(8, 'the status 0, 1 or -1', String(number))
   const size = bytes.readInt32BE(12)
-  if (size < -1 || size > longestToken)
-    throw new MarshallingError(12, `a token of up to ${longestToken} bytes, or -1`, String(size))
+  if (size < -1 || size > maxTokenLength)
+    throw new MarshallingError(12, `a token of up to ${maxTokenLength} bytes, or -1`, String(size))
   const length = headBytes + Math.max(0, size)
   if (bytes.length < length) return undefined
   const token = size < 0 ? null : bytes.subarray(headBytes, length)

@@ -4,7 +4,7 @@ import { MarshallingError } from '../jute-reader.js'
 import { type InitialMessage, readInitialMessage } from './initial-message.js'
 
 /** The longest message, in bytes. */
-export const longestMessage = 524_288
+export const maxMessageLength = 524_288
 
 /** The messages of the stream in order. */
 interface ElectionStreamListener {
@@ -15,7 +15,7 @@ interface ElectionStreamListener {
 
 /** Splits the bytes of a connection. */
 export class ElectionStream {
-  private readonly frames = new FrameSplitter(longestMessage)
+  private readonly frames = new FrameSplitter(maxMessageLength)
   private head: Buffer | undefined
 
   /** @param isAccepted whether the other server has opened the connection, and so sends an initial message */
@@ -33,7 +33,7 @@ export class ElectionStream {
     frames.push(rest)
     while (frames.next()) {
       if (frames.start === frames.end)
-        throw new MarshallingError(0, `a message of 1 to ${longestMessage} bytes`, '0')
+        throw new MarshallingError(0, `a message of 1 to ${maxMessageLength} bytes`, '0')
       this.listener.message(frames.bytes.subarray(frames.start, frames.end))
     }
   }

@@ -17,7 +17,7 @@ export interface InitialMessage {
 export const unnumberedObserver = 2n ** 63n - 1n
 
 /** The longest text of addresses, in bytes. */
-const longestAddresses = 2048
+const maxAddressesLength = 2048
 
 const oneAddress = -65536n
 const severalAddresses = -65535n
@@ -26,8 +26,8 @@ const headBytes = 20
 /** Encodes the message. Send it in one write: Apache closes a connection on which it arrives in pieces. */
 export function initialMessageBytes({ sid, addresses }: InitialMessage): Buffer {
   const text = Buffer.from(addresses.map(formatHostPort).join('|'))
-  if (text.length < 1 || text.length > longestAddresses)
-    throw new RangeError(`addresses of ${text.length} bytes: must be 1 to ${longestAddresses}`)
+  if (text.length < 1 || text.length > maxAddressesLength)
+    throw new RangeError(`addresses of ${text.length} bytes: must be 1 to ${maxAddressesLength}`)
   const head = Buffer.alloc(headBytes)
   head.writeBigInt64BE(addresses.length === 1 ? oneAddress : severalAddresses, 0)
   head.writeBigInt64BE(sid, 8)
@@ -51,8 +51,8 @@ export function readInitialMessage(bytes: Buffer): { message: InitialMessage; le
     )
   if (bytes.length < headBytes) return undefined
   const length = bytes.readInt32BE(16)
-  if (length < 1 || length > longestAddresses)
-    throw new MarshallingError(16, `a length of 1 to ${longestAddresses}`, String(length))
+  if (length < 1 || length > maxAddressesLength)
+    throw new MarshallingError(16, `a length of 1 to ${maxAddressesLength}`, String(length))
   const end = headBytes + length
   if (bytes.length < end) return undefined
   const texts = bytes.toString('utf8', headBytes, end).split('|')

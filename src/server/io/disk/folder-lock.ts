@@ -21,7 +21,7 @@ import type { Claim } from '../../storage/disk.js'
 
 const claimName = /^server-(\d+)-[0-9a-f]+\.lock$/
 /** The bytes of a folder's path that leave room for any claim's name. macOS allows 103 for a socket, and Node cuts off the rest. */
-const longestFolder = 70
+const maxFolderLength = 70
 const descriptors = '/proc/self/fd'
 
 export async function lockFolder(folder: string): Promise<Claim> {
@@ -51,7 +51,7 @@ export async function lockFolder(folder: string): Promise<Claim> {
 }
 
 const randomName = (): string => randomBytes(4).toString('hex')
-const isShort = (folder: string): boolean => Buffer.byteLength(folder) <= longestFolder
+const isShort = (folder: string): boolean => Buffer.byteLength(folder) <= maxFolderLength
 
 /** The prefix that makes a claim's name the address of its socket, until `close`. */
 function socketsIn(folder: string): { readonly prefix: string; close?(): void } {

@@ -16,7 +16,7 @@ interface Shown {
 }
 
 /** As many as Java reads: each costs a check of a signature, and a stranger chooses them. */
-const longestChain = 10
+const maxChainLength = 10
 
 export class Trust {
   constructor(
@@ -35,7 +35,7 @@ export class Trust {
   }
 
   private problemOf(shown: Shown): string | undefined {
-    const [own, ...rest] = shown.certificates.slice(0, longestChain)
+    const [own, ...rest] = shown.certificates.slice(0, maxChainLength)
     if (own === undefined) return 'there is none'
     // TLS-23
     if (this.anchors.some(({ raw }) => raw.equals(own.raw))) return this.revocations?.problemOfPinned(own)

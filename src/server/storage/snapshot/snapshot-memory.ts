@@ -4,7 +4,7 @@ import type { JuteWriter } from '../../../core/wire/index.js'
 
 export class SnapshotMemory {
   readonly trees = new Set<FrozenTree>()
-  longestPiece = 0
+  maxPieceLength = 0
 
   /** @param pieceSize bytes at which a piece ends. The default is for tools, which have no configuration */
   constructor(readonly pieceSize = 1 << 18) {}
@@ -18,7 +18,7 @@ export class SnapshotMemory {
   }
 
   takePiece(writer: JuteWriter): Buffer {
-    this.longestPiece = Math.max(this.longestPiece, writer.position)
+    this.maxPieceLength = Math.max(this.maxPieceLength, writer.position)
     return writer.take()
   }
 }

@@ -15,7 +15,7 @@ const signature = 'BenWasHere'
 const fieldsSize = 8 + storedStatSize
 const windowSize = 1 << 17
 /** The longest path, scheme or id, in bytes, that is waited for, unless data may be longer. */
-const longestString = 1 << 24
+const maxStringLength = 1 << 24
 
 /** Encodes the stream in pieces. The caller may do other work in between. */
 export function* writeSnapshotStream(
@@ -57,12 +57,12 @@ export class SnapshotIntake {
 
   /**
    * @param zxid that of SNAP, which the tree is as of
-   * @param longestData bytes that a znode may have
+   * @param maxDataLength bytes that a znode may have
    */
   constructor(
     private readonly zxid: Zxid,
     options: TreeOptions,
-    private readonly longestData: number,
+    private readonly maxDataLength: number,
     private readonly from: 'leader' | 'file' = 'leader',
     /** Instead of the tree, which stays empty then: for files that are only looked through. Data is valid during the call. */
     private readonly visit?: (path: string, node: StoredZnode) => void,
@@ -133,7 +133,7 @@ export class SnapshotIntake {
     for (let left = count; left > 0; left--) {
       keep(yield* this.take(4))
       for (let part = 0; part < 2; part++) {
-        const length = Math.max(yield* this.length('a scheme or an id', this.longestText), 0)
+        const length = Math.max(yield* this.length('a scheme or an id', this.maxTextLength), 0)
         list.int(length)
         keep(yield* this.take(length))
       }
@@ -148,7 +148,7 @@ export class SnapshotIntake {
     // Reports an invalid znode before all of it has arrived.
     for (;;) {
       const { at } = this
-      const pathEnd = this.endOf(at, 'a path', this.longestText)
+      const pathEnd = this.endOf(at, 'a path', this.maxTextLength)
       if (pathEnd > bytes.length) return false
       const path = bytes.toString('utf8', at + 4, pathEnd)
       if (path === '/') {
@@ -156,7 +156,7 @@ export class SnapshotIntake {
         return true
       }
       if (this.from === 'leader') this.checkPlace(path, this.offset)
-      const end = this.endOf(pathEnd, 'data', this.longestData) + fieldsSize
+      const end = this.endOf(pathEnd, 'data', this.maxDataLength) + fieldsSize
       if (end > bytes.length) return false
       const dataEnd = end - fieldsSize
       const data = words.getInt32(pathEnd) < 0 ? null : bytes.subarray(pathEnd + 4, dataEnd)
@@ -219,8 +219,8 @@ export class SnapshotIntake {
     return this.at - count
   }
 
-  private get longestText(): number {
-    return Math.max(longestString, this.longestData)
+  private get maxTextLength(): number {
+    return Math.max(maxStringLength, this.maxDataLength)
   }
 
   /** Bytes of the stream that were read. */

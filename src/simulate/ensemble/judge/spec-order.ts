@@ -55,7 +55,7 @@ type AuthRequest = Extract<Request, { readonly op: 'auth' }>
 interface SpecOrderOptions {
   readonly settings: Settings
   /** TREE-89: bytes of the longest transaction that servers must accept; any, by default. */
-  readonly longestTransaction?: number
+  readonly maxTransactionLength?: number
   /** The request of a session by its xid. */
   readonly requestOf: (session: SessionId, xid: number) => Request | undefined
   /** A write takes effect, or is rejected because of its session. */
@@ -243,7 +243,7 @@ export class SpecOrder {
   private isTooLong(txn: Txn, request: Request, connection: number): boolean {
     if (txn.op !== 'error' || txn.err !== ErrorCode.BadArguments) return false
     const { identities = [] } = this.state.connections.get(connection) ?? {}
-    return mayBeTooLong(request, identities, this.options.longestTransaction ?? Infinity)
+    return mayBeTooLong(request, identities, this.options.maxTransactionLength ?? Infinity)
   }
 
   /** Adds a session that has ended, for one write. */

@@ -166,7 +166,7 @@ function Rows({ head, children }: { head: readonly string[]; children: Component
   )
 }
 
-const longest = 300
+const maxSamples = 300
 
 interface Watched {
   readonly overview: Overview | null
@@ -206,5 +206,5 @@ async function ask(since: number): Promise<Overview | null> {
 
 function after(before: Watched, overview: Overview | null): Watched {
   if (overview === null) return { ...before, silentSince: before.silentSince ?? Date.now() }
-  return { overview, samples: [...before.samples, ...overview.samples].slice(-longest), silentSince: null }
+  return { overview, samples: [...before.samples, ...overview.samples].slice(-maxSamples), silentSince: null }
 }

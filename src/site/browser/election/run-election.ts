@@ -5,21 +5,21 @@ import { choose, type Walked } from '../explorer/walked-path.js'
 const ordinary = ['deliver', 'SETTLE', 'look']
 
 /** Far more than any election of few servers takes. */
-const longest = 2000
+const maxSteps = 2000
 
 export function runElection(walked: Walked): Walked {
   let path = untilQuiet(walked)
   // Some notifications may have been sent before others started, so ELECTION-35 repeats them. That may change nothing.
   for (;;) {
     const said = untilQuiet(resendAll(path))
-    if (shown(said) === shown(path) || said.steps.length > longest) return path
+    if (shown(said) === shown(path) || said.steps.length > maxSteps) return path
     path = said
   }
 }
 
 function untilQuiet(walked: Walked): Walked {
   let path = walked
-  while (path.steps.length <= longest) {
+  while (path.steps.length <= maxSteps) {
     const kinds = kindsAfter(path)
     const kind = ordinary.find((each) => kinds.includes(each))
     if (kind === undefined) return path

@@ -6,7 +6,7 @@ import { formatError, formatValue } from '../../../compare/traces/format-event.j
 import type { TraceEvent } from '../../../server/trace/trace-event.js'
 import type { ClientsState } from './played-trace.js'
 
-const longest = 240
+const maxLength = 240
 
 /** The subject of an event: `connection 3`, `election`. */
 export function whoOf({ subsystem, instance, input }: TraceEvent): string {
@@ -50,7 +50,7 @@ const tellers: Readonly<Record<string, (input: Fields) => string>> = {
 
 export function tellEvent({ input }: TraceEvent): string {
   const text = tellers[input.type]?.(input) ?? `${input.type}${tellFields(input)}`
-  return text.length > longest ? `${text.slice(0, longest)}…` : text
+  return text.length > maxLength ? `${text.slice(0, maxLength)}…` : text
 }
 
 /** Fields that the line has shown before. */

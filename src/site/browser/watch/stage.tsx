@@ -139,7 +139,7 @@ const widthOf = (label: string): number =>
   [...label].reduce((sum, letter) => sum + (/[A-Z]/.test(letter) ? 8.4 : 6.6), 14)
 
 /** A phone has no space for more. The details have the whole text. */
-const longest = { narrow: 22, wide: 60 }
+const maxLength = { narrow: 22, wide: 60 }
 
 /** A message in transit. `moving-messages.ts` sets its position for each screen refresh. */
 function MessageView({
@@ -148,7 +148,7 @@ function MessageView({
   isSelected,
   select,
 }: MessageProps) {
-  const max = isNarrow ? longest.narrow : longest.wide
+  const max = isNarrow ? maxLength.narrow : maxLength.wide
   const label = whole.length > max ? `${whole.slice(0, max)}…` : whole
   const width = widthOf(label)
   return (

@@ -8,7 +8,7 @@ import { treeOf } from '../clients/clients-picture.js'
 import type { ClientMood, Film, Flight, Frame } from '../picture.js'
 
 const gap = 0.6
-const longest = 1.5
+const maxPause = 1.5
 const travel = 0.5
 /** The number of clients that fit. A new one replaces the one that was silent for longest. */
 const maxClients = 4
@@ -72,7 +72,7 @@ export function filmOfClients(events: readonly RecordedEvent[]): Film {
   for (const { event, rules, tree } of events) {
     const { input, time } = event
     if (event.subsystem !== 'service' || typeof input['connection'] !== 'number') continue
-    const at = frames.at(-1)!.at + Math.max(gap, Math.min((time - last) / 1000, longest))
+    const at = frames.at(-1)!.at + Math.max(gap, Math.min((time - last) / 1000, maxPause))
     const place = placeOf(clients, input['connection'], at)
     const told = take(clients[place]!, event)
     if (told === null) continue

@@ -5,7 +5,7 @@ import type { Film, Flight, Frame, LogEntry, MessageKind, ServerPicture } from '
 /** Seconds between two steps; real ones are too quick to see. */
 const gap = 0.45
 /** The longest pause between two steps. */
-const longest = 1.5
+const maxPause = 1.5
 
 /** The writes of each server that a picture has. */
 const kept = 40
@@ -50,7 +50,7 @@ export function filmOfMembers(
   let last = turns[0]?.time ?? 0
   for (const event of turns) {
     const server = servers.get(Number(event.instance))!
-    const waited = Math.min((event.time - last) / 1000, longest)
+    const waited = Math.min((event.time - last) / 1000, maxPause)
     last = event.time
     const at = frames.at(-1)!.at + Math.max(gap, waited)
     take(server, event, writes)
@@ -217,7 +217,7 @@ class Flights {
       label: labelOf(fields, writes),
       kind: kindOf(fields),
       sentAt: at,
-      endsAt: at + longest,
+      endsAt: at + maxPause,
     })
   }
 

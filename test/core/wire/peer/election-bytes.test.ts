@@ -2,7 +2,7 @@
 import test from 'ava'
 import fc from 'fast-check'
 import { FrameError, MarshallingError } from '../../../../src/core/wire/index.js'
-import { ElectionStream, longestMessage } from '../../../../src/core/wire/peer/election-stream.js'
+import { ElectionStream, maxMessageLength } from '../../../../src/core/wire/peer/election-stream.js'
 import {
   type InitialMessage,
   initialMessageBytes,
@@ -191,7 +191,7 @@ test('ELECTION-72: messages arrive whole however the stream is split, with or wi
 
 test('ELECTION-72: another length than 1 to 524288 ends the stream', (t) => {
   t.throws(() => received(false, [int(0)]), { instanceOf: MarshallingError, message: /1 to 524288/ })
-  for (const length of [-1, longestMessage + 1])
+  for (const length of [-1, maxMessageLength + 1])
     t.throws(() => received(false, [int(length)]), { instanceOf: FrameError })
-  t.is(received(false, [frame(Buffer.alloc(longestMessage, 1))]).messages.length, 1)
+  t.is(received(false, [frame(Buffer.alloc(maxMessageLength, 1))]).messages.length, 1)
 })
