@@ -2,7 +2,7 @@
 import type { Zxid } from '../../spec/vocabulary/index.js'
 import type { Transaction } from '../core/tree/txn.js'
 import { counterOf, epochOf, formatHex } from '../core/tree/zxid.js'
-import { piecesOf, transactionsOf } from './files/read-transactions.js'
+import { segmentsOf, transactionsOf } from './files/read-transactions.js'
 import { allRuns, type Scanned } from './files/scan-server.js'
 import type { Reading } from './files/server-files.js'
 import { settingIn } from './members.js'
@@ -15,7 +15,7 @@ export const skew = 2000
 const usualSyncLimit = 10_000
 
 function* transactionsIn(range: Range, holders: readonly Scanned[], reading: Reading) {
-  for (const piece of piecesOf(range, holders.flatMap(allRuns))) yield* transactionsOf(piece, reading)
+  for (const segment of segmentsOf(range, holders.flatMap(allRuns))) yield* transactionsOf(segment, reading)
 }
 
 /**

@@ -4,7 +4,7 @@ import type { DataTree } from '../core/tree/data-tree.js'
 import { isDigested } from '../core/tree/digest/znode-digest.js'
 import { counterOf, epochOf } from '../core/tree/zxid.js'
 import { hasSkipped, lastChildChange, parentOf } from './behind.js'
-import { type Piece, piecesOf, whole } from './files/read-transactions.js'
+import { type Segment, segmentsOf, whole } from './files/read-transactions.js'
 import { snapshotsOf, visitSnapshot, writesIn } from './files/read-writes.js'
 import type { Run, Scanned } from './files/scan-server.js'
 import { endsWithin } from './log-traces.js'
@@ -50,8 +50,8 @@ export function findUnserved(tree: DataTree, servers: readonly Scanned[], plan: 
   }
   const missing = new Map(unservedOfSnapshot(tree, servers, plan))
   const earlierChildren = new Map<string, number>()
-  const pieces = committed.flatMap((range) => piecesOf(range, runs))
-  for (const { op, path, zxid, part, isEphemeral } of writesIn(pieces, reading)) {
+  const segments = committed.flatMap((range) => segmentsOf(range, runs))
+  for (const { op, path, zxid, part, isEphemeral } of writesIn(segments, reading)) {
     if (!isDigested(path) || zxid < (missing.get(path)?.zxid ?? 0n)) continue
     const node = tree.get(path)
     const hasChange =
@@ -123,12 +123,12 @@ export function findUnshown(
     server.unusedLogs?.some((folder) => file.startsWith(folder)),
   )
   const isConfirmed = unused.some((run) => endsWithin(run, runs))
-  const pieces = [
+  const segments = [
     ...unused.filter((run) => !isConfirmed || isUnknown(run)).map(whole),
     ...[...runsBeforeSnap(server).map(whole), ...droppedCommits(server)].filter(isUnknown),
   ].filter(({ last }) => !history.excludes(last))
   const lacking = new Map<string, Zxid>()
-  for (const { op, path, zxid, isEphemeral } of writesIn(pieces, reading)) {
+  for (const { op, path, zxid, isEphemeral } of writesIn(segments, reading)) {
     if (op === 'setACL' || isEphemeral === true || !isDigested(path)) continue
     const changed = op === 'setData' ? tree.get(path)?.mzxid : tree.get(path)?.czxid
     if (changed === zxid) lacking.clear()
@@ -136,7 +136,7 @@ export function findUnshown(
     else if ((changed ?? 0n) < zxid) lacking.set(path, lacking.get(path) ?? zxid)
   }
   const [[path, first = history.head + 1n] = []] = lacking
-  const last = pieces.findLast((piece) => piece.last >= first)?.last
+  const last = segments.findLast((segment) => segment.last >= first)?.last
   return last === undefined ? [] : [{ server, path, range: { first, last } }]
 }
 
@@ -152,7 +152,7 @@ function runsBeforeSnap({ runs, snapshotFiles }: Scanned): Run[] {
 }
 
 /** At a SNAP, zoospec's server drops its last epoch. What a snapshot of that epoch has was committed. */
-function droppedCommits({ dropped, droppedSnapshots }: Scanned): Piece[] {
+function droppedCommits({ dropped, droppedSnapshots }: Scanned): Segment[] {
   return dropped.flatMap((run) => {
     const snapshot = droppedSnapshots.findLast(({ zxid }) => contains(run, zxid))
     return snapshot === undefined ? [] : [{ run, first: run.first, last: snapshot.zxid }]

@@ -5,12 +5,12 @@
 import type { SessionId, Zxid } from '../../spec/vocabulary/index.js'
 import { inFolder } from '../server/storage/disk.js'
 import type { NamedFile } from '../server/storage/names.js'
-import { readSnapshot, snapshotPieces } from '../server/storage/snapshot/read-snapshot.js'
+import { readSnapshot, snapshotChunks } from '../server/storage/snapshot/read-snapshot.js'
 import { DataTree, type TreeOptions } from '../core/tree/data-tree.js'
 import { crc32Of } from '../core/tree/digest/crc32.js'
 import { digestVersion } from '../core/tree/digest/znode-digest.js'
 import { counterOf, epochOf, formatHex } from '../core/tree/zxid.js'
-import { type Piece, piecesOf, transactionsOf } from './files/read-transactions.js'
+import { type Segment, segmentsOf, transactionsOf } from './files/read-transactions.js'
 import { noteBadSnapshot, type Run, type Scanned } from './files/scan-server.js'
 import type { Reading } from './files/server-files.js'
 import type { History } from './history.js'
@@ -53,17 +53,17 @@ export function replay(server: Scanned, plan: ReplayPlan, alone = false): Replay
   const end = alone
     ? server.last
     : earlier(target, hasPassed(server, server.last, history) ? server.last : history.upTo(server.last))
-  if (isNewest) for (const piece of ownPieces(server, state.snapshot, end)) apply(state, piece, reading)
+  if (isNewest) for (const segment of ownSegments(server, state.snapshot, end)) apply(state, segment, reading)
   if (alone) return state
   const reached = history.upTo(state.tree.lastProcessedZxid)
   const missing = history.between(reached, target)
-  const pieces = missing?.flatMap((range) => piecesOf(range, runs))
-  if (missing === undefined || totalSize(pieces!) < totalSize(missing))
+  const segments = missing?.flatMap((range) => segmentsOf(range, runs))
+  if (missing === undefined || totalSize(segments!) < totalSize(missing))
     return {
       ...state,
       behind: `it ends at ${formatHex(reached)}, and no log has all transactions from there to ${formatHex(target)}`,
     }
-  for (const piece of pieces!) apply(state, piece, reading)
+  for (const segment of segments!) apply(state, segment, reading)
   return state
 }
 
@@ -73,7 +73,7 @@ function hasPassed(server: Scanned, zxid: Zxid, history: History): boolean {
 }
 
 /** From the first record after the snapshot on, Apache applies every record, also earlier ones that were logged again. */
-function ownPieces({ runs }: Scanned, snapshot: Zxid, end: Zxid): Piece[] {
+function ownSegments({ runs }: Scanned, snapshot: Zxid, end: Zxid): Segment[] {
   const start = runs.findIndex(({ last }) => last > snapshot)
   // No server reads on after damaged records.
   const damaged = runs.findIndex((run, at) => at >= start && run.isAfterDamage && run.first > snapshot + 1n)
@@ -86,10 +86,10 @@ function ownPieces({ runs }: Scanned, snapshot: Zxid, end: Zxid): Piece[] {
     .filter(({ first, last }) => first <= last)
 }
 
-function apply(state: Replayed, piece: Piece, reading: Reading): void {
+function apply(state: Replayed, segment: Segment, reading: Reading): void {
   const { tree, sessions } = state
   const digest = tree.digest!
-  for (const transaction of transactionsOf(piece, reading)) {
+  for (const transaction of transactionsOf(segment, reading)) {
     const { header, txn } = transaction
     tree.apply(transaction, ignore)
     if (txn.op === 'createSession') sessions.set(header.clientId, txn.timeOut)
@@ -150,14 +150,14 @@ function read(
   reading: Reading,
 ): Replayed | undefined {
   const path = inFolder(server.snapshots, name)
-  function* pieces(): Generator<Buffer> {
-    for (const piece of snapshotPieces(server.disk, path, reading.compression)) {
-      reading.progress(`server ${server.name}: ${name}`, piece.length)
-      yield piece
+  function* segments(): Generator<Buffer> {
+    for (const segment of snapshotChunks(server.disk, path, reading.compression)) {
+      reading.progress(`server ${server.name}: ${name}`, segment.length)
+      yield segment
     }
   }
   try {
-    const { tree, sessions, trailer } = readSnapshot(pieces(), options, zxid)
+    const { tree, sessions, trailer } = readSnapshot(segments(), options, zxid)
     const reaches = later(zxid, trailer.digest?.zxid ?? newestIn(tree))
     return { tree, sessions: new Map(sessions), snapshot: zxid, reaches, refuted: new Set() }
   } catch (error) {

@@ -5,7 +5,7 @@ import { shellWord } from '../base/text/shell-word.js'
 import { formatHex } from '../core/tree/zxid.js'
 import { groupsOf } from './compare-servers.js'
 import type { Evidence } from './evidence.js'
-import { piecesOf, transactionsOf } from './files/read-transactions.js'
+import { segmentsOf, transactionsOf } from './files/read-transactions.js'
 import { allRuns, type Scanned } from './files/scan-server.js'
 import type { Reading } from './files/server-files.js'
 import { sidesOf } from './log-traces.js'
@@ -97,8 +97,8 @@ const maxPause = 60_000
 function beginningOf(deletion: Change, path: string, { runs }: Scanned, reading: Reading) {
   let series: { first: Zxid; below: number; time: number } | undefined
   for (const range of merged(runs))
-    for (const piece of piecesOf({ first: range.first, last: earlier(range.last, deletion.zxid) }, runs))
-      for (const { header, txn } of transactionsOf(piece, reading)) {
+    for (const segment of segmentsOf({ first: range.first, last: earlier(range.last, deletion.zxid) }, runs))
+      for (const { header, txn } of transactionsOf(segment, reading)) {
         if (header.clientId !== deletion.session) continue
         if (series !== undefined && header.time - series.time > maxPause) series = undefined
         for (const part of partsOf(txn)) {

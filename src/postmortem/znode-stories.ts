@@ -1,7 +1,7 @@
 /** Finds the transactions that changed some znodes, in all logs. */
 import type { SessionId, Zxid } from '../../spec/vocabulary/index.js'
 import type { MultiTxnPart, Transaction, Txn } from '../core/tree/txn.js'
-import { piecesOf, transactionsOf } from './files/read-transactions.js'
+import { segmentsOf, transactionsOf } from './files/read-transactions.js'
 import type { Run } from './files/scan-server.js'
 import type { Reading } from './files/server-files.js'
 import { merged } from './ranges.js'
@@ -43,8 +43,8 @@ export function storiesOf(
     if (about.op === 'delete') owners.delete(path)
     if (story.changes.length > 2 * max) shorten(story, max, wanted)
   }
-  for (const piece of merged(runs).flatMap((range) => piecesOf(range, runs)))
-    for (const transaction of transactionsOf(piece, reading)) {
+  for (const segment of merged(runs).flatMap((range) => segmentsOf(range, runs)))
+    for (const transaction of transactionsOf(segment, reading)) {
       const { header, txn } = transaction
       if (txn.op !== 'closeSession') {
         for (const part of partsOf(txn)) {

@@ -66,7 +66,7 @@ export class DataDirectory {
     this.limits = deriveLimits(config, outside.scale)
     this.timeouts = deriveTimeouts(config)
     this.fsyncs = new FsyncWatch(this.timeouts.readiness, logger)
-    const memory = (this.snapshotMemory = new SnapshotMemory(this.limits.snapshotPiece))
+    const memory = (this.snapshotMemory = new SnapshotMemory(this.limits.snapshotChunk))
     this.place = { disk, clock, compression, method, withZxid, memory, folder: this.folders.snapshots }
     this.log = this.newLog()
   }

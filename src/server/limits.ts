@@ -108,9 +108,9 @@ export interface Limits {
   readonly learnerBacklog: number
   /** Committed transactions that stay in memory for learners. */
   readonly committedLog: number
-  /** A piece of a snapshot. */
-  readonly snapshotPiece: number
-  /** Unsent pieces at which a learner's snapshot pauses. */
+  /** A chunk of a snapshot. */
+  readonly snapshotChunk: number
+  /** Unsent chunks at which a learner's snapshot pauses. */
   readonly snapshotAhead: number
   /** Earlier versions of znodes that unfinished snapshots need. Further writes wait. */
   readonly oldVersions: number
@@ -180,7 +180,7 @@ export function deriveLimits(
     learnerLag: 2 * proposals,
     learnerBacklog: Math.max(64 * unit, 4 * (proposals + transaction)),
     committedLog: 16 * unit,
-    snapshotPiece: unit / 4,
+    snapshotChunk: unit / 4,
     snapshotAhead: unit,
     oldVersions: 4 * proposals,
 

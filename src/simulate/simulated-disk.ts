@@ -117,9 +117,9 @@ export class SimulatedDisk implements Disk {
     return {
       read(into, at, length, from) {
         const { bytes, size } = opened.content
-        const piece = bytes.subarray(from, Math.min(size, from + length))
-        into.set(piece, at)
-        return Math.max(0, piece.length)
+        const chunk = bytes.subarray(from, Math.min(size, from + length))
+        into.set(chunk, at)
+        return Math.max(0, chunk.length)
       },
       close() {},
     }

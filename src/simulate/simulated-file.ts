@@ -82,14 +82,14 @@ function inOrder(changes: readonly FileChange[], random: Pick<Random, 'part'>): 
 function scattered(changes: readonly FileChange[], random: Pick<Random, 'part'>): FileChange[] {
   return changes.flatMap((change): FileChange[] => {
     if (change.kind === 'size') return [change]
-    const pieces: FileChange[] = []
+    const chunks: FileChange[] = []
     for (let at = 0; at < change.bytes.length;) {
       const end = Math.min(change.bytes.length, at + sector - ((change.at + at) % sector))
       if (random.part() < 0.7)
-        pieces.push({ kind: 'write', at: change.at + at, bytes: change.bytes.subarray(at, end) })
+        chunks.push({ kind: 'write', at: change.at + at, bytes: change.bytes.subarray(at, end) })
       at = end
     }
-    return pieces
+    return chunks
   })
 }
 

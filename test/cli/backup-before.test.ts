@@ -44,7 +44,7 @@ function addSnapshot(version: string, name: string, transactions: readonly Trans
   for (const each of transactions) tree.apply(each, () => {})
   writeFileSync(
     join(version, name),
-    Buffer.concat(Array.from(writeSnapshot(tree, []), (piece) => Buffer.from(piece))),
+    Buffer.concat(Array.from(writeSnapshot(tree, []), (chunk) => Buffer.from(chunk))),
   )
 }
 

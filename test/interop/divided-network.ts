@@ -1,12 +1,12 @@
 /** A network between two groups of servers that can lose packets and can be cut. Within a group, servers are connected directly. */
 import type { Member } from '../../src/base/io/ensemble-processes.js'
-import { cutNotifications, cutPackets, type ElectionPiece } from '../../src/conform/io/peer-pieces.js'
+import { cutNotifications, cutPackets, type ElectionChunk } from '../../src/conform/io/peer-chunks.js'
 import { PeerProxies } from '../../src/conform/io/peer-proxies.js'
 import type { QuorumPacket } from '../../src/core/wire/peer/quorum-packet.js'
 
 export class DividedNetwork {
   private readonly quorum = new PeerProxies<QuorumPacket>({ cut: () => cutPackets(), patience: 3000 })
-  private readonly election: PeerProxies<ElectionPiece> = new PeerProxies<ElectionPiece>({
+  private readonly election: PeerProxies<ElectionChunk> = new PeerProxies<ElectionChunk>({
     cut: (from, to, isCaller) =>
       cutNotifications(isCaller ? { host: '127.0.0.1', port: this.election.portOf(to, from)! } : undefined),
     keepsNewest: true,

@@ -28,8 +28,8 @@ async function load(client: Client, isOver: () => boolean): Promise<void> {
   }
 }
 
-async function* bytesOf(...pieces: readonly Uint8Array[]): AsyncGenerator<Uint8Array> {
-  yield* pieces
+async function* bytesOf(...chunks: readonly Uint8Array[]): AsyncGenerator<Uint8Array> {
+  yield* chunks
 }
 
 test('SERVICE-72: a snapshot taken under load is the tree after one transaction', async (t) => {

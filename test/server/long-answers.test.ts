@@ -11,9 +11,9 @@ async function askSlowly(port: number, word: string, pause: number): Promise<Buf
   const socket = connect({ port, host: '127.0.0.1' })
   socket.write(word)
   await sleep(pause)
-  const pieces: Buffer[] = []
-  for await (const piece of socket) pieces.push(piece as Buffer)
-  return Buffer.concat(pieces)
+  const chunks: Buffer[] = []
+  for await (const chunk of socket) chunks.push(chunk as Buffer)
+  return Buffer.concat(chunks)
 }
 
 test('WIRE-17: wchp and wchc of 12 MB arrive completely, also for slow readers', async (t) => {

@@ -1,14 +1,14 @@
-/** Four-letter words whose answers take many pieces. */
+/** Four-letter words whose answers take many chunks. */
 import { connect } from 'node:net'
 import { text } from 'node:stream/consumers'
 import test from 'ava'
-import { pieceLength } from '../../src/base/collections/lazily.js'
+import { chunkLength } from '../../src/base/collections/lazily.js'
 import { maxListings } from '../../src/server/limits.js'
 import { Bench } from '../support/bench.js'
 import { serveFor } from '../support/server.js'
 
 const longPaths = (count: number) =>
-  Array.from({ length: count }, (_, at) => `/${at}`.padEnd(pieceLength, 'x'))
+  Array.from({ length: count }, (_, at) => `/${at}`.padEnd(chunkLength, 'x'))
 const listed = (paths: readonly string[]): string => `${paths.join('\n')}\n\n`
 
 test('WIRE-84: a long answer waits for its reader, and stalled readers give way to one that waits', (t) => {

@@ -21,9 +21,9 @@ function record(zxid: bigint): Buffer {
 function diskWith(files: Record<string, readonly Buffer[]>, isSynced = true): SimulatedDisk {
   const disk = new SimulatedDisk()
   disk.makeFolder(folder)
-  for (const [name, pieces] of Object.entries(files)) {
+  for (const [name, chunks] of Object.entries(files)) {
     const file = disk.create(`${folder}/${name}`)
-    for (const piece of pieces) file.append(piece)
+    for (const chunk of chunks) file.append(chunk)
     if (isSynced) disk.syncFile(`${folder}/${name}`)
   }
   disk.syncFolder(folder)

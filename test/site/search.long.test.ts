@@ -99,8 +99,8 @@ test('words that no page has find nothing', (t) => {
 
 test('an excerpt is the passage with the most terms', (t) => {
   const filler = 'and so on '.repeat(30)
-  const pieces = excerpt(`A read ${filler}reads are stale ${filler}`, ['stale', 'read'])
-  t.regex(pieces.join('|'), /^… [a-z ]+\|reads\| are \|stale\|[a-z ]+ …$/)
+  const chunks = excerpt(`A read ${filler}reads are stale ${filler}`, ['stale', 'read'])
+  t.regex(chunks.join('|'), /^… [a-z ]+\|reads\| are \|stale\|[a-z ]+ …$/)
 })
 
 test('an operation and a question find their rules', (t) => {

@@ -14,7 +14,7 @@ export const packet = (
   identities = nothing,
 ): Buffer => Buffer.concat([int(type), long(zxid), buffer(data), identities])
 
-/** All packets in some bytes, delivered in pieces. Remaining bytes are an error. */
+/** All packets in some bytes, delivered in chunks. Remaining bytes are an error. */
 export function packetsOf(bytes: Buffer, cuts: readonly number[] = []): QuorumPacket[] {
   const stream = new QuorumPacketStream(limit)
   const packets: QuorumPacket[] = []

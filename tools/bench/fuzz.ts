@@ -105,7 +105,7 @@ export function fuzz(seed: number, frames: number, progress?: (done: number) => 
   for (let index = 0; index < frames; index++) {
     if (progress !== undefined && index > 0 && index % 50_000 === 0) progress(index)
     const decoder = decoders[random.below(decoders.length)]!
-    // A record read as another operation's is a fine piece of noise.
+    // A record read as another operation's is a fine chunk of noise.
     const source = random.below(4) === 0 ? decoders[random.below(decoders.length)]! : decoder
     const bytes = mutate(source.seeds[random.below(source.seeds.length)]!, random)
     const fail = (what: string, cause?: unknown) =>
@@ -146,7 +146,7 @@ function read(
   }
 }
 
-/** Sends the bytes as a stream of frames in pieces: complete frames come out, or the stream is rejected. */
+/** Sends the bytes as a stream of frames in chunks: complete frames come out, or the stream is rejected. */
 function stream(bytes: Buffer, random: Random, fail: Fail): void {
   const max = 200
   const splitter = new FrameSplitter(max)
@@ -207,7 +207,7 @@ function change(bytes: Buffer<ArrayBuffer>, random: Random): Buffer<ArrayBuffer>
     // Inserted bytes.
     case 4:
       return Buffer.concat([bytes.subarray(0, at), noise(1 + random.below(6), random), bytes.subarray(at)])
-    // A piece twice.
+    // A chunk twice.
     default: {
       const end = Math.min(bytes.length, at + random.below(24))
       return Buffer.concat([bytes.subarray(0, end), bytes.subarray(at)])

@@ -75,7 +75,7 @@ function writeData(folder: string, znodes: number): number {
   }
   mkdirSync(folder)
   const file = join(folder, fileName('snapshot', tree.lastProcessedZxid))
-  for (const piece of writeSnapshot(tree, [])) appendFileSync(file, piece)
+  for (const chunk of writeSnapshot(tree, [])) appendFileSync(file, chunk)
   return statSync(file).size
 }
 

@@ -4,17 +4,17 @@ export function* mapLazily<From, To>(items: Iterable<From>, change: (item: From)
   for (const item of items) yield change(item)
 }
 
-/** Characters of a piece. Formatting them takes a few milliseconds. */
-export const pieceLength = 1 << 16
+/** Characters of a chunk. Formatting them takes a few milliseconds. */
+export const chunkLength = 1 << 16
 
-/** Joins short texts to pieces. Only the last piece is shorter than {@link pieceLength}. */
-export function* joinToPieces(texts: Iterable<string>): Generator<string> {
-  let piece = ''
+/** Joins short texts to chunks. Only the last chunk is shorter than {@link chunkLength}. */
+export function* joinToChunks(texts: Iterable<string>): Generator<string> {
+  let chunk = ''
   for (const text of texts) {
-    piece += text
-    if (piece.length < pieceLength) continue
-    yield piece
-    piece = ''
+    chunk += text
+    if (chunk.length < chunkLength) continue
+    yield chunk
+    chunk = ''
   }
-  if (piece !== '') yield piece
+  if (chunk !== '') yield chunk
 }

@@ -1,6 +1,6 @@
 /**
  * A map and a set for texts that clients choose. V8 hashes a string of more than 16,383 characters by its length alone, so a Map
- * compares such a key with all others of that length (WIRE-85). Here a long text is found piece by piece.
+ * compares such a key with all others of that length (WIRE-85). Here a long text is found chunk by chunk.
  */
 
 const maxHashedLength = 16_383
@@ -80,24 +80,24 @@ export class TextSet<Item extends string | number = string> implements Iterable<
 /** A short text is its own key. */
 type Key = string | number | LongTexts
 
-/** The long texts that begin with the same pieces. It is also the key of the text that ends here. */
+/** The long texts that begin with the same chunks. It is also the key of the text that ends here. */
 class LongTexts {
   text: string | undefined
   private readonly longer = new Map<string, LongTexts>()
 
   constructor(
     private readonly shorter?: LongTexts,
-    private readonly piece = '',
+    private readonly chunk = '',
   ) {}
 
   find(text: string): LongTexts | undefined {
-    return splitText(text).reduce<LongTexts | undefined>((found, piece) => found?.longer.get(piece), this)
+    return splitText(text).reduce<LongTexts | undefined>((found, chunk) => found?.longer.get(chunk), this)
   }
 
   add(text: string): LongTexts {
-    const key = splitText(text).reduce<LongTexts>((found, piece) => {
-      if (!found.longer.has(piece)) found.longer.set(piece, new LongTexts(found, piece))
-      return found.longer.get(piece)!
+    const key = splitText(text).reduce<LongTexts>((found, chunk) => {
+      if (!found.longer.has(chunk)) found.longer.set(chunk, new LongTexts(found, chunk))
+      return found.longer.get(chunk)!
     }, this)
     key.text ??= text
     return key
@@ -110,7 +110,7 @@ class LongTexts {
       at.shorter !== undefined && at.text === undefined && at.longer.size === 0;
       at = at.shorter
     )
-      at.shorter.longer.delete(at.piece)
+      at.shorter.longer.delete(at.chunk)
   }
 }
 
@@ -133,7 +133,7 @@ function listTexts(keys: IterableIterator<Key>, long: LongTexts | undefined): It
 }
 
 function splitText(text: string): string[] {
-  const pieces = []
-  for (let at = 0; at < text.length; at += maxHashedLength) pieces.push(text.slice(at, at + maxHashedLength))
-  return pieces
+  const chunks = []
+  for (let at = 0; at < text.length; at += maxHashedLength) chunks.push(text.slice(at, at + maxHashedLength))
+  return chunks
 }

@@ -20,7 +20,7 @@ export interface TableRow extends Placed {
 }
 
 interface SpecPage {
-  /** The page in pieces: the rules, and the text between them (with an undefined `id`). */
+  /** The page in chunks: the rules, and the text between them (with an undefined `id`). */
   readonly parts: readonly { readonly id?: string; readonly markdown: string }[]
   readonly rules: readonly RuleText[]
   readonly rows: readonly TableRow[]

@@ -8,7 +8,18 @@ import type { Merged } from './merge-parts.js'
 const maxNames = 20
 
 export function formatMerged(merged: Merged, { paint }: Look): string {
-  const { verdict, parts, missing, unfinished, findings, ran, pieces, reached, unreached, seconds } = merged
+  const {
+    verdict,
+    parts,
+    missing,
+    unfinished,
+    findings,
+    ran,
+    pieces: slices,
+    reached,
+    unreached,
+    seconds,
+  } = merged
   const reporting = parts - missing.length
   const lines = [
     ...findings.flatMap(({ text, again, parts }) => [
@@ -18,11 +29,11 @@ export function formatMerged(merged: Merged, { paint }: Look): string {
     ...(missing.length === 0 ? [] : [paint.bad(`without a report: ${partsOf(missing)}`)]),
     ...unfinished.map(({ state, ran, planned, part }) =>
       paint.bad(
-        `part ${formatShard(part)} ${state === 'begun' ? 'ended with an error or still runs' : 'was stopped'}: ${ran} of ${planned} ${pieces} ran`,
+        `part ${formatShard(part)} ${state === 'begun' ? 'ended with an error or still runs' : 'was stopped'}: ${ran} of ${planned} ${slices} ran`,
       ),
     ),
     coverageOf(reached, unreached),
-    `${sentences[verdict]}: ${amount(ran)} ${pieces} in ${reporting} of ${parts} parts, ${duration(seconds)} in all`,
+    `${sentences[verdict]}: ${amount(ran)} ${slices} in ${reporting} of ${parts} parts, ${duration(seconds)} in all`,
   ]
   return `${lines.filter((line) => line !== '').join('\n')}\n`
 }

@@ -39,7 +39,7 @@ export function differenceOf(reports: readonly PartReport[]): string | undefined
   return names.length < 2 ? undefined : names.slice(0, 2).join(', and ')
 }
 
-/** @param reports at least one, all of the same run. If a part was run again, the report with the most pieces counts */
+/** @param reports at least one, all of the same run. If a part was run again, the report with the most slices counts */
 export function mergeParts(reports: readonly PartReport[]): Merged {
   const parts = new Map<number, PartReport>()
   for (const report of reports) {
@@ -47,7 +47,7 @@ export function mergeParts(reports: readonly PartReport[]): Merged {
     if (other === undefined || isBetter(report, other)) parts.set(report.part.number, report)
   }
   const counted = [...parts.values()].sort((a, b) => a.part.number - b.part.number)
-  const { run, part, pieces } = counted[0]!
+  const { run, part, pieces: slices } = counted[0]!
   const missing = Array.from({ length: part.of }, (_, at) => at + 1).filter((number) => !parts.has(number))
   const unfinished = counted
     .filter(({ state }) => state !== 'done')
@@ -63,7 +63,7 @@ export function mergeParts(reports: readonly PartReport[]): Merged {
     parts: part.of,
     missing,
     unfinished,
-    pieces,
+    pieces: slices,
     ran: counted.reduce((sum, { ran }) => sum + ran, 0),
     findings,
     reached: [...reached].sort(),

@@ -22,7 +22,7 @@ export interface PartFinding {
 
 /** What a part knows of its work. */
 export interface PartResults {
-  /** Pieces of work that ran. */
+  /** Slices of work that ran. */
   readonly ran: number
   readonly findings: readonly PartFinding[]
   /** What was covered, each by a name that is the same in every part. */

@@ -6,12 +6,12 @@ export interface Shard {
   readonly of: number
 }
 
-/** Whether a part has a piece of work. @param piece the pieces' numbers from 0 */
-export const isOwn = ({ number, of }: Shard, piece: number): boolean => piece % of === number - 1
+/** Whether a part has a piece of work. @param slice the slices' numbers from 0 */
+export const isOwn = ({ number, of }: Shard, slice: number): boolean => slice % of === number - 1
 
-/** A part's pieces, in their order; all without a part. */
-export function ownOf<Piece>(shard: Shard | undefined, pieces: readonly Piece[]): readonly Piece[] {
-  return shard === undefined ? pieces : pieces.filter((_, at) => isOwn(shard, at))
+/** A part's slices, in their order; all without a part. */
+export function ownOf<Slice>(shard: Shard | undefined, slices: readonly Slice[]): readonly Slice[] {
+  return shard === undefined ? slices : slices.filter((_, at) => isOwn(shard, at))
 }
 
 export const formatShard = ({ number, of }: Shard): string => `${number}/${of}`

@@ -13,16 +13,16 @@ export function decodeText(bytes: Uint8Array, name = 'the text'): string {
   return plainLineEnds(decoded(bytes, name))
 }
 
-/** The same for a file that arrives in pieces and may be too long for one string. */
-export async function* decodePieces(
-  pieces: AsyncIterable<Uint8Array>,
+/** The same for a file that arrives in chunks and may be too long for one string. */
+export async function* decodeChunks(
+  chunks: AsyncIterable<Uint8Array>,
   name = 'the text',
 ): AsyncGenerator<string> {
   let decoder: InstanceType<typeof TextDecoder> | undefined
-  for await (const piece of pieces) {
-    decoder ??= new TextDecoder(markOf(piece) ?? 'utf-8')
-    if (decoder.encoding === 'utf-8') checkNoZeros(piece, name)
-    yield decoder.decode(piece, { stream: true })
+  for await (const chunk of chunks) {
+    decoder ??= new TextDecoder(markOf(chunk) ?? 'utf-8')
+    if (decoder.encoding === 'utf-8') checkNoZeros(chunk, name)
+    yield decoder.decode(chunk, { stream: true })
   }
   yield decoder?.decode() ?? ''
 }

@@ -264,9 +264,9 @@ export function restoredPart(space: Space, options: PartOptions, saved: Saved): 
   const { visited, found, edges, others, standing } = saved
   const part = new ClusterPart(space, options, visited)
   for (const batch of found) part.explorer.receive(new BatchUnpacker(space).unpack(batch), 'found')
-  for (const piece of edges) part.explorer.edges.append(piece)
-  for (const piece of others!.parents) part.parents.append(piece)
-  for (const piece of others!.states) part.elsewhere.restore(piece)
+  for (const chunk of edges) part.explorer.edges.append(chunk)
+  for (const chunk of others!.parents) part.parents.append(chunk)
+  for (const chunk of others!.states) part.elsewhere.restore(chunk)
   part.count(standing.generated, standing.distinct)
   return part
 }

@@ -78,7 +78,7 @@ export function manifestOf(
   { identity, standing, visited, waiting, found, edges, others }: Saved,
   generation: number,
 ): Manifest {
-  const lengths = (pieces: readonly Int32Array[]) => pieces.map(({ length }) => length)
+  const lengths = (chunks: readonly Int32Array[]) => chunks.map(({ length }) => length)
   return {
     format,
     generation,
@@ -132,7 +132,7 @@ export function requireSameRun(directory: string, found: Identity, expected: Ide
 export const changedFiles = (one: Digests, other: Digests): readonly string[] =>
   Object.keys({ ...one, ...other }).filter((path) => one[path] !== other[path])
 
-/** A batch's texts, a piece a kind: a line each, after the number of their kind. */
+/** A batch's texts, a chunk a kind: a line each, after the number of their kind. */
 export function batchLines({ texts }: StateBatch): readonly string[] {
   return texts.map((ofKind, kind) => ofKind.map((text) => `${kind} ${text}\n`).join(''))
 }

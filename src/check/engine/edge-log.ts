@@ -3,8 +3,8 @@
  * its successors, 4 bytes each.
  */
 
-const pieceBits = 16
-const wordsInPiece = 1 << pieceBits
+const chunkBits = 16
+const wordsInChunk = 1 << chunkBits
 /** Follows the place of a state in which the goal holds. */
 const goalMark = 0x7fffffff
 /** Follow the place of a state from which the goal need not be possible. */
@@ -33,9 +33,9 @@ export const atStandstill = 2
 
 const none = new Uint8Array(0)
 
-/** A list of edges, in pieces. A place that edges leave from is written as its complement, and so is below 0. */
+/** A list of edges, in chunks. A place that edges leave from is written as its complement, and so is below 0. */
 export class EdgeLog {
-  private pieces: Int32Array[] = []
+  private chunks: Int32Array[] = []
   private length = 0
   private from = -1
   /** All edges before it belong to marked states. */
@@ -68,8 +68,8 @@ export class EdgeLog {
 
   /** All that was logged, in order. */
   words(): Int32Array[] {
-    return this.pieces.map((piece, at) =>
-      piece.subarray(0, Math.min(wordsInPiece, this.length - at * wordsInPiece)),
+    return this.chunks.map((chunk, at) =>
+      chunk.subarray(0, Math.min(wordsInChunk, this.length - at * wordsInChunk)),
     )
   }
 
@@ -116,9 +116,9 @@ export class EdgeLog {
     let isLeft = false
     let mark = 0
     for (let at = this.length - 1; at >= this.settled; at--) {
-      const word = this.pieces[at >> pieceBits]![at & (wordsInPiece - 1)]!
+      const word = this.chunks[at >> chunkBits]![at & (wordsInChunk - 1)]!
       kept--
-      this.pieces[kept >> pieceBits]![kept & (wordsInPiece - 1)] = word
+      this.chunks[kept >> chunkBits]![kept & (wordsInChunk - 1)] = word
       if (word >= firstMark) mark = word
       else if (word >= 0) {
         isLeft = true
@@ -141,9 +141,9 @@ export class EdgeLog {
   }
 
   private push(word: number): void {
-    const at = this.length % wordsInPiece
-    if (at === 0) this.pieces.push(new Int32Array(wordsInPiece))
-    this.pieces[this.pieces.length - 1]![at] = word
+    const at = this.length % wordsInChunk
+    if (at === 0) this.chunks.push(new Int32Array(wordsInChunk))
+    this.chunks[this.chunks.length - 1]![at] = word
     this.length++
   }
 }

@@ -22,7 +22,7 @@ function dropSteps(trial: Trial, broken: BrokenPath): BrokenPath {
   let best = trial.run(broken.codes) ?? broken
   let size = Math.ceil(best.codes.length / 2)
   while (size >= 1) {
-    const shorter = dropPieces(trial, best, size)
+    const shorter = dropChunks(trial, best, size)
     if (shorter === best && size === 1) return best
     size = shorter === best ? Math.ceil(size / 2) : Math.min(size, Math.ceil(shorter.codes.length / 2))
     best = shorter
@@ -31,7 +31,7 @@ function dropSteps(trial: Trial, broken: BrokenPath): BrokenPath {
 }
 
 /** Tries to drop each group of this many steps, from the end. */
-function dropPieces(trial: Trial, broken: BrokenPath, size: number): BrokenPath {
+function dropChunks(trial: Trial, broken: BrokenPath, size: number): BrokenPath {
   let best = broken
   for (let from = best.codes.length - size; from > -size && !trial.tired(); from -= size) {
     const kept = best.codes.filter((_, at) => at < from || at >= from + size)

@@ -1,21 +1,21 @@
 /** A queue of states to expand: rows of ints, in chunks that are freed after use. */
 
-const rowsInPiece = 1024
+const rowsInChunk = 1024
 
 /** A queue of rows. New ones go to the end; they are read from the front, or taken away from the end. */
 export class StateQueue {
   length = 0
-  private pieces: Int32Array[] = []
+  private chunks: Int32Array[] = []
   private read = 0
 
   constructor(private readonly slots: number) {}
 
   push(row: Int32Array): void {
     const end = this.read + this.length
-    const piece = Math.floor(end / rowsInPiece)
-    if (piece === this.pieces.length) this.pieces.push(new Int32Array(rowsInPiece * this.slots))
-    const rows = this.pieces[piece]!
-    const offset = (end % rowsInPiece) * this.slots
+    const chunk = Math.floor(end / rowsInChunk)
+    if (chunk === this.chunks.length) this.chunks.push(new Int32Array(rowsInChunk * this.slots))
+    const rows = this.chunks[chunk]!
+    const offset = (end % rowsInChunk) * this.slots
     // For so few ints a loop is faster than `set`.
     for (let slot = 0; slot < this.slots; slot++) rows[offset + slot] = row[slot]!
     this.length++
@@ -23,12 +23,12 @@ export class StateQueue {
 
   /** Hands the first row to `use`, which may not keep it, and drops it. */
   shift(use: (rows: Int32Array, offset: number) => void): void {
-    const piece = this.pieces[0]!
-    use(piece, this.read * this.slots)
+    const chunk = this.chunks[0]!
+    use(chunk, this.read * this.slots)
     this.length--
-    if (++this.read < rowsInPiece) return
+    if (++this.read < rowsInChunk) return
     this.read = 0
-    this.pieces.shift()
+    this.chunks.shift()
   }
 
   /** Takes up to so many rows from the end, as one array. */
@@ -36,8 +36,8 @@ export class StateQueue {
     const taken = Math.min(count, this.length)
     const rows = this.copy(this.length - taken, taken)
     this.length -= taken
-    this.pieces.length = Math.ceil((this.read + this.length) / rowsInPiece)
-    if (this.length === 0) this.read = this.pieces.length = 0
+    this.chunks.length = Math.ceil((this.read + this.length) / rowsInChunk)
+    if (this.length === 0) this.read = this.chunks.length = 0
     return rows
   }
 
@@ -46,9 +46,9 @@ export class StateQueue {
     const rows = new Int32Array(count * this.slots)
     for (let row = 0; row < count; row++) {
       const at = this.read + from + row
-      const offset = (at % rowsInPiece) * this.slots
-      const piece = this.pieces[Math.floor(at / rowsInPiece)]!
-      rows.set(piece.subarray(offset, offset + this.slots), row * this.slots)
+      const offset = (at % rowsInChunk) * this.slots
+      const chunk = this.chunks[Math.floor(at / rowsInChunk)]!
+      rows.set(chunk.subarray(offset, offset + this.slots), row * this.slots)
     }
     return rows
   }

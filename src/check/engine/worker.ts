@@ -87,7 +87,7 @@ export class ExplorerWorker {
 
   /** Adds the edges of an earlier run. */
   takeEdges(words: readonly Int32Array[]): void {
-    for (const piece of words) this.explorer.edges.append(piece)
+    for (const chunk of words) this.explorer.edges.append(chunk)
   }
 
   /** Whether some state has served all requests. */

@@ -20,7 +20,7 @@ import {
 import type { StateBatch } from '../engine/state-batch.js'
 import { Visited } from '../engine/visited.js'
 
-const pieceBytes = 1 << 26
+const chunkBytes = 1 << 26
 
 /** Writes a checkpoint over the one before, whole or not at all. */
 export function writeCheckpoint(directory: string, saved: Saved): void {
@@ -52,7 +52,7 @@ export function readCheckpoint(directory: string, identity: Identity, shared: bo
   const file = (name: string) => join(directory, `${name}.${manifest.generation}`)
   const { tableBytes } = manifest
   const table = new Int32Array(shared ? new SharedArrayBuffer(tableBytes) : new ArrayBuffer(tableBytes))
-  const pieces = (name: string, lengths: readonly number[]) => {
+  const chunks = (name: string, lengths: readonly number[]) => {
     const read = lengths.map((length) => new Int32Array(length))
     readFile(file(name), read.map(bytesOf))
     return read
@@ -60,8 +60,8 @@ export function readCheckpoint(directory: string, identity: Identity, shared: bo
   readFile(file('table'), [bytesOf(table)])
   const { edgeWords, othersWords } = manifest
   const others = othersWords && {
-    parents: pieces('parents', othersWords.parents),
-    states: pieces('states', othersWords.states),
+    parents: chunks('parents', othersWords.parents),
+    states: chunks('states', othersWords.states),
   }
   const batches = (name: string, count: number) =>
     Array.from({ length: count }, (_, at) => readBatch(file(`${name}-${at}`)))
@@ -71,7 +71,7 @@ export function readCheckpoint(directory: string, identity: Identity, shared: bo
     visited: new Visited(table.buffer),
     waiting: batches('waiting', manifest.waiting),
     found: batches('found', manifest.found),
-    edges: pieces('edges', edgeWords),
+    edges: chunks('edges', edgeWords),
     ...(others === undefined ? {} : { others }),
   }
 }
@@ -110,11 +110,11 @@ function bytesOf(words: Int32Array): Uint8Array {
   return new Uint8Array(words.buffer, words.byteOffset, words.byteLength)
 }
 
-function writeFile(path: string, pieces: readonly Uint8Array[]): void {
+function writeFile(path: string, chunks: readonly Uint8Array[]): void {
   const file = fs.openSync(path, 'w')
   try {
-    for (const piece of pieces)
-      for (let at = 0; at < piece.byteLength;) at += fs.writeSync(file, piece.subarray(at, at + pieceBytes))
+    for (const chunk of chunks)
+      for (let at = 0; at < chunk.byteLength;) at += fs.writeSync(file, chunk.subarray(at, at + chunkBytes))
     fs.fsyncSync(file)
   } finally {
     fs.closeSync(file)
@@ -133,9 +133,9 @@ function readFile(path: string, into: readonly Uint8Array[]): void {
   if (size !== expected) throw new CheckpointError(`${path} is damaged: ${size} bytes; expected ${expected}`)
   const file = fs.openSync(path, 'r')
   try {
-    for (const piece of into)
-      for (let at = 0; at < piece.byteLength;)
-        at += fs.readSync(file, piece.subarray(at, at + pieceBytes), { position: null })
+    for (const chunk of into)
+      for (let at = 0; at < chunk.byteLength;)
+        at += fs.readSync(file, chunk.subarray(at, at + chunkBytes), { position: null })
   } finally {
     fs.closeSync(file)
   }

@@ -16,7 +16,7 @@ export interface Probe {
   /** Distinct states, or random walks; the other is 0. */
   readonly states: number
   readonly walks: number
-  /** Whether the walks are the pieces of a guided one. */
+  /** Whether the walks are the slices of a guided one. */
   readonly guided?: boolean
   /** Whether the budget has ended the walks early. */
   readonly isCut?: boolean

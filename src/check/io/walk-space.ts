@@ -36,7 +36,7 @@ interface WalkOptions {
   readonly maxSteps?: number
   /** Steps of a walk. */
   readonly depth: number
-  /** Whether the walks are the pieces of one guided walk. It takes one thread. */
+  /** Whether the walks are the slices of one guided walk. It takes one thread. */
   readonly guided?: boolean
   /** Threads (1). More than one need a `SpaceSource`. */
   readonly workers?: number

@@ -1,33 +1,33 @@
-/** An append-only list of records of three ints, in pieces: it never copies what it has. */
+/** An append-only list of records of three ints, in chunks: it never copies what it has. */
 
 const width = 3
-const pieceBits = 15
-const recordsInPiece = 1 << pieceBits
+const chunkBits = 15
+const recordsInChunk = 1 << chunkBits
 
 export class IntLog {
   length = 0
-  private pieces: Int32Array[] = []
+  private chunks: Int32Array[] = []
 
   /** Adds a record, and returns its number. */
   push(first: number, second: number, third: number): number {
     const { length } = this
-    if (length % recordsInPiece === 0) this.pieces.push(new Int32Array(recordsInPiece * width))
-    const piece = this.pieces[length >> pieceBits]!
-    const at = (length & (recordsInPiece - 1)) * width
-    piece[at] = first
-    piece[at + 1] = second
-    piece[at + 2] = third
+    if (length % recordsInChunk === 0) this.chunks.push(new Int32Array(recordsInChunk * width))
+    const chunk = this.chunks[length >> chunkBits]!
+    const at = (length & (recordsInChunk - 1)) * width
+    chunk[at] = first
+    chunk[at + 1] = second
+    chunk[at + 2] = third
     return this.length++
   }
 
   get(record: number, field: number): number {
-    return this.pieces[record >> pieceBits]![(record & (recordsInPiece - 1)) * width + field]!
+    return this.chunks[record >> chunkBits]![(record & (recordsInChunk - 1)) * width + field]!
   }
 
   /** All records, in order. */
   words(): Int32Array[] {
-    return this.pieces.map((piece, at) =>
-      piece.subarray(0, Math.min(recordsInPiece, this.length - at * recordsInPiece) * width),
+    return this.chunks.map((chunk, at) =>
+      chunk.subarray(0, Math.min(recordsInChunk, this.length - at * recordsInChunk) * width),
     )
   }
 

@@ -79,7 +79,7 @@ async function save(
     if (before === undefined) return backUpStopped(target.data, resolve(folder), isAll)
     const { tree, sessions } = buildTreeBefore(target.data, isAll, before)
     const earlier = join(folder, fileName('snapshot', tree.lastProcessedZxid))
-    for (const piece of writeSnapshot(tree, [...sessions])) appendFileSync(earlier, piece)
+    for (const chunk of writeSnapshot(tree, [...sessions])) appendFileSync(earlier, chunk)
     return earlier
   }
   const file = join(folder, 'snapshot')

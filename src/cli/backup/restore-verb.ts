@@ -53,7 +53,7 @@ export async function main(
   try {
     if (target.kind === 'stopped') {
       const options = { isNew: flags.new, zxid: flags.zxid }
-      const restored = await restoreStopped(target.data, piecesOf(file), options)
+      const restored = await restoreStopped(target.data, chunksOf(file), options)
       const zxid = formatHex(restored.zxid)
       output.write(`restored ${numbered(restored.znodes, 'znode')}; the server starts at zxid ${zxid}\n`)
       return 0
@@ -71,8 +71,8 @@ export async function main(
   }
 }
 
-/** Opens the file when its first piece is due: the folder may be refused before. */
-async function* piecesOf(file: string): AsyncGenerator<Uint8Array> {
+/** Opens the file when its first chunk is due: the folder may be refused before. */
+async function* chunksOf(file: string): AsyncGenerator<Uint8Array> {
   yield* createReadStream(file) as AsyncIterable<Uint8Array>
 }
 

@@ -5,7 +5,7 @@ import { InputError } from '../../check/model/input-error.js'
 import type { DataTree } from '../../core/tree/data-tree.js'
 import type { Transaction } from '../../core/tree/txn.js'
 import { counterOf, epochOf, formatHex } from '../../core/tree/zxid.js'
-import { piecesOf, transactionsOf } from '../../postmortem/files/read-transactions.js'
+import { segmentsOf, transactionsOf } from '../../postmortem/files/read-transactions.js'
 import { type Scanned, scanServer } from '../../postmortem/files/scan-server.js'
 import type { Reading } from '../../postmortem/files/server-files.js'
 import { History } from '../../postmortem/history.js'
@@ -73,8 +73,8 @@ export function buildTreeBefore(data: StoppedData, isAll: boolean, before: Befor
 
 function* transactionsFrom(first: Zxid, { runs }: Scanned): Generator<Transaction> {
   for (const range of merged(runs))
-    for (const piece of piecesOf({ first: later(range.first, first), last: range.last }, runs))
-      yield* transactionsOf(piece, reading)
+    for (const segment of segmentsOf({ first: later(range.first, first), last: range.last }, runs))
+      yield* transactionsOf(segment, reading)
 }
 
 /** The first transaction at a time or later; undefined if there is none, or if the logs may lack it. */

@@ -41,7 +41,7 @@ export async function checkPart(
 ): Promise<number> {
   const { shard, folder } = part
   const isWalk = flags.walk
-  const pieces = isWalk ? plans : ownOf(shard, plans.flatMap(piecesOf))
+  const slices = isWalk ? plans : ownOf(shard, plans.flatMap(slicesOf))
   const named = isWalk ? 'shares of random walks' : flags.variant !== undefined ? 'variants' : 'models'
   const files = Object.assign({}, ...plans.flatMap(({ requests }) => requests.map(digestsOf))) as Record<
     string,
@@ -50,7 +50,7 @@ export async function checkPart(
   const { seed, earlier } = plans[0]!.options
   if (flags.after !== undefined) Object.assign(files, digestOfFiles([flags.after]))
   const shared = sharedRun('check', flags.given, files, isWalk ? { seed: String(seed) } : {})
-  const record = new PartRecord(part, shared, pieces.length, named)
+  const record = new PartRecord(part, shared, slices.length, named)
   // One part hands the earlier counts on, so that they are added once.
   const walked = new Map(Object.entries((shard.number === 1 && earlier) || {}))
   const onWalked = (model: string, steps: WalkedSteps) =>
@@ -63,13 +63,13 @@ export async function checkPart(
     ...(isWalk ? { walked: Object.fromEntries(walked) } : {}),
   }))
   const codes: number[] = []
-  for (const [at, piece] of pieces.entries()) {
+  for (const [at, slice] of slices.entries()) {
     const out =
-      piece.out ?? join(folder, `part-${shard.number}`, ...(pieces.length > 1 ? [String(at + 1)] : []))
+      slice.out ?? join(folder, `part-${shard.number}`, ...(slices.length > 1 ? [String(at + 1)] : []))
     const { checked, code } = await run({
-      ...piece,
+      ...slice,
       out,
-      options: isWalk ? { ...piece.options, shard, onWalked } : piece.options,
+      options: isWalk ? { ...slice.options, shard, onWalked } : slice.options,
     })
     codes.push(code)
     for (const { transitions } of checked.map(({ result }) => result.covered))
@@ -78,7 +78,7 @@ export async function checkPart(
         if (transition.taken > 0) reached.add(formatTransition(transition))
       }
     const isWhole =
-      checked.length === piece.requests.length &&
+      checked.length === slice.requests.length &&
       checked.every(({ result }) => result.verdict !== 'unfinished')
     const findings = checked.flatMap((each) => findingsOf(each, folder))
     if (isWhole) record.ran(findings)
@@ -86,13 +86,13 @@ export async function checkPart(
   }
   const file = record.end()
   if (flags.json) return worstOf(codes)
-  const idle = pieces.length === 0 ? `: it has none of the ${plans.flatMap(piecesOf).length} ${named}` : ''
+  const idle = slices.length === 0 ? `: it has none of the ${plans.flatMap(slicesOf).length} ${named}` : ''
   output.write(`part ${formatShard(shard)}${idle}: wrote ${file}\n`)
   return worstOf(codes)
 }
 
-/** A variant is one piece, because one of its models may show what another doesn't. */
-function piecesOf(plan: CheckPlan): readonly CheckPlan[] {
+/** A variant is one slice, because one of its models may show what another doesn't. */
+function slicesOf(plan: CheckPlan): readonly CheckPlan[] {
   if (plan.variant !== undefined) return [plan]
   return plan.requests.map((request) => ({ ...plan, requests: [request] }))
 }

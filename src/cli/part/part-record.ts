@@ -37,7 +37,7 @@ export class PartRecord {
   private results: PartResults = { ran: 0, findings: [], reached: [] }
   private covered: () => Partial<Covered> = () => ({})
 
-  /** @param planned how many pieces of work the part has @param pieces what they are called */
+  /** @param planned how many slices of work the part has @param pieces what they are called */
   constructor(
     private readonly part: Part,
     private readonly run: SharedRun,
@@ -71,14 +71,14 @@ export class PartRecord {
   }
 
   private save(state: PartReport['state']): string {
-    const { part, run, planned, pieces, results } = this
+    const { part, run, planned, pieces: slices, results } = this
     const seconds = Math.round(performance.now() - this.began) / 1000
     const report: PartReport = {
       format: partFormat,
       run,
       part: part.shard,
       state,
-      pieces,
+      pieces: slices,
       planned,
       ...results,
       ...this.covered(),

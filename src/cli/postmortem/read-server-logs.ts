@@ -54,18 +54,18 @@ export async function withServerLogs(
 
 async function readInto(log: ServerLog, file: string, progress: Reading['progress']): Promise<void> {
   const stored = createReadStream(file, { highWaterMark: 1 << 20 })
-  const pieces: AsyncIterable<Buffer> = file.endsWith('.gz')
+  const chunks: AsyncIterable<Buffer> = file.endsWith('.gz')
     ? pipeline(stored, createGunzip(), () => {})
     : stored
   let decoder: InstanceType<typeof TextDecoder> | undefined
   let rest = ''
-  for await (const piece of pieces) {
+  for await (const chunk of chunks) {
     // A crash leaves zeros in logs, so they are not refused as other text files are.
-    decoder ??= new TextDecoder(piece[0] === 0xff ? 'utf-16le' : piece[0] === 0xfe ? 'utf-16be' : 'utf-8')
-    const lines = (rest + decoder.decode(piece, { stream: true })).split(/\r\n?|\n/)
+    decoder ??= new TextDecoder(chunk[0] === 0xff ? 'utf-16le' : chunk[0] === 0xfe ? 'utf-16be' : 'utf-8')
+    const lines = (rest + decoder.decode(chunk, { stream: true })).split(/\r\n?|\n/)
     rest = lines.pop()!.slice(0, 10_000)
     for (const line of lines) readLine(log, line)
-    progress(file, piece.length)
+    progress(file, chunk.length)
   }
   readLine(log, rest)
 }

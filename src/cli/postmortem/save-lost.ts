@@ -6,7 +6,7 @@ import { InputError } from '../../check/model/input-error.js'
 import type { StoredZnode } from '../../core/tree/znode.js'
 import { formatHex } from '../../core/tree/zxid.js'
 import { distinctTrees, folderName } from '../../postmortem/distinct-trees.js'
-import { type Piece, piecesOf, transactionsOf, whole } from '../../postmortem/files/read-transactions.js'
+import { type Segment, segmentsOf, transactionsOf, whole } from '../../postmortem/files/read-transactions.js'
 import { visitLostZnodes } from '../../postmortem/files/read-writes.js'
 import { allRuns, type Run, type Scanned } from '../../postmortem/files/scan-server.js'
 import { bestServer } from '../../postmortem/kept-tree.js'
@@ -66,7 +66,7 @@ function looseRuns(server: Scanned, { report: { sides }, compared, unshown }: Po
 
 /** The transactions of some servers since they parted from the others, and the tree of the first. */
 function* saveHistory(found: Postmortem, servers: readonly Scanned[], parted: bigint, folder: string) {
-  const since = (server: Scanned): Piece[] => {
+  const since = (server: Scanned): Segment[] => {
     // They may have parted before their first known conflict, and no tree shows a log without its snapshot.
     const unfounded = unfoundedRuns(server)
     const runs = server.runs.filter((run) => run.last >= parted && !unfounded.includes(run))
@@ -84,14 +84,14 @@ function* saveHistory(found: Postmortem, servers: readonly Scanned[], parted: bi
   }
 }
 
-function* saveTransactions({ reading }: Postmortem, pieces: readonly Piece[], folder: string) {
-  if (pieces.length === 0) return
+function* saveTransactions({ reading }: Postmortem, segments: readonly Segment[], folder: string) {
+  if (segments.length === 0) return
   mkdirSync(folder, { recursive: true })
   const file = join(folder, 'transactions.ndjson')
-  for (const piece of pieces)
-    for (const each of transactionsOf(piece, reading))
+  for (const segment of segments)
+    for (const each of transactionsOf(segment, reading))
       appendFileSync(file, `${transactionJson(each, base64)}\n`)
-  yield `${file}: ${numbered(totalSize(pieces), 'transaction')}`
+  yield `${file}: ${numbered(totalSize(segments), 'transaction')}`
 }
 
 function* saveMissing(found: Postmortem, folder: string): Generator<string> {
@@ -102,9 +102,9 @@ function* saveMissing(found: Postmortem, folder: string): Generator<string> {
   const after = first === undefined ? [] : found.history.knownBetween(first, found.target)
   const holes = irregular.filter(({ kind }) => kind === 'hole')
   const wanted = merged([...lost, ...open, ...missed, ...after, ...holes])
-  const pieces = wanted.flatMap((range) => piecesOf(range, found.servers.flatMap(allRuns)))
-  yield* saveTransactions(found, pieces, folder)
-  const gone = totalSize(wanted) - totalSize(pieces)
+  const segments = wanted.flatMap((range) => segmentsOf(range, found.servers.flatMap(allRuns)))
+  yield* saveTransactions(found, segments, folder)
+  const gone = totalSize(wanted) - totalSize(segments)
   if (gone > 0) yield `not saved, because no log has it any more: ${numbered(gone, 'transaction')}`
 }
 
@@ -141,6 +141,6 @@ function saveTree(found: Postmortem, server: Scanned, folder: string, isAlone = 
   const file = join(folder, fileName('snapshot', state.tree.lastProcessedZxid))
   mkdirSync(folder, { recursive: true })
   writeFileSync(file, '')
-  for (const piece of writeSnapshot(state.tree, [...state.sessions])) appendFileSync(file, piece)
+  for (const segment of writeSnapshot(state.tree, [...state.sessions])) appendFileSync(file, segment)
   return `${file}: a backup with the ${numbered(state.tree.size, 'znode')} of ${whose}`
 }

@@ -6,7 +6,7 @@ import { FileDisk } from '../../server/io/disk/file-disk.js'
 import { nodeCompression } from '../../server/io/disk/node-compression.js'
 import { reasonOf } from '../../server/storage/errors.js'
 import { zxidOf } from '../../server/storage/names.js'
-import { feed, filePieces } from '../../server/storage/snapshot/read-snapshot.js'
+import { feed, fileChunks } from '../../server/storage/snapshot/read-snapshot.js'
 import { uncompressedByContent } from '../../server/storage/snapshot/snapshot-compression.js'
 import type { SessionEntry, Trailer } from '../../server/storage/snapshot/snapshot-format.js'
 import { SnapshotIntake } from '../../server/storage/snapshot/snapshot-stream.js'
@@ -33,7 +33,7 @@ export function snapshotsAt(path: string): readonly string[] {
 }
 
 /**
- * Visits every znode of a snapshot, the root as `''`. @param pause called between two pieces of the file @throws
+ * Visits every znode of a snapshot, the root as `''`. @param pause called between two chunks of the file @throws
  * InputError for a damaged file, after its readable znodes
  */
 export async function scanSnapshot(
@@ -43,7 +43,7 @@ export async function scanSnapshot(
 ): Promise<ScannedSnapshot> {
   const intake = new SnapshotIntake(0n, { extendedTypes: false }, Infinity, 'file', visit)
   try {
-    const steps = feed(intake, uncompressedByContent(filePieces(disk, path), nodeCompression))
+    const steps = feed(intake, uncompressedByContent(fileChunks(disk, path), nodeCompression))
     let step = steps.next()
     for (; step.done !== true; step = steps.next()) await pause()
     const trailer = step.value

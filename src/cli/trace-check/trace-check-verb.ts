@@ -3,7 +3,7 @@ import { createReadStream } from 'node:fs'
 import { createInterface } from 'node:readline'
 import { Readable } from 'node:stream'
 import { service } from '../../../spec/service/standard-service.js'
-import { decodePieces } from '../../base/text/decode-text.js'
+import { decodeChunks } from '../../base/text/decode-text.js'
 import { traceCheckWith } from '../../compare/traces/check-trace.js'
 import * as flag from '../arguments/flag.js'
 import { requireFile } from '../arguments/input-file.js'
@@ -22,7 +22,7 @@ export async function main(args: readonly string[]): Promise<number> {
   const [file] = positional
   if (file !== '-') requireFile(file, 'a trace, as zoospec serve --trace FILE writes it')
   const bytes: AsyncIterable<Uint8Array> = file === '-' ? process.stdin : createReadStream(file)
-  const input = Readable.from(decodePieces(bytes, file))
+  const input = Readable.from(decodeChunks(bytes, file))
   const write = (text: string) => void process.stdout.write(text)
   const progress = (events: number) => {
     if (process.stderr.isTTY) process.stderr.write(`\r${events} events`)

@@ -31,23 +31,23 @@ export function setWatches(
     persistentRecursiveWatches,
   })
   return [
-    ...inPieces(persistent, maxListLength).map((paths) => request(paths, none)),
-    ...inPieces(recursive, maxListLength).map((paths) => request(none, paths)),
+    ...inBatches(persistent, maxListLength).map((paths) => request(paths, none)),
+    ...inBatches(recursive, maxListLength).map((paths) => request(none, paths)),
   ]
 }
 
 /** Lists that fit into a frame each; none for no paths. */
-function inPieces(paths: readonly string[], maxListLength: number): readonly (readonly string[])[] {
-  const pieces: string[][] = []
+function inBatches(paths: readonly string[], maxListLength: number): readonly (readonly string[])[] {
+  const batches: string[][] = []
   let size = maxListLength
   for (const path of paths) {
     const length = 4 + Buffer.byteLength(path)
     if (size + length > maxListLength) {
-      pieces.push([])
+      batches.push([])
       size = 0
     }
-    pieces.at(-1)!.push(path)
+    batches.at(-1)!.push(path)
     size += length
   }
-  return pieces
+  return batches
 }

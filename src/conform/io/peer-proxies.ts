@@ -1,7 +1,7 @@
 /** Proxies between each pair of servers, which can delay messages and the closing of connections. */
 import { type AddressInfo, createConnection, createServer, type Server, type Socket } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { Cut } from './peer-pieces.js'
+import type { Cut } from './peer-chunks.js'
 
 /** A message in transit, or null for the end of the connection. */
 type UnderWay<T> = T | null
@@ -221,7 +221,7 @@ export class PeerProxies<T> {
       if (isOver || target.destroyed) return
       const found = cut(Buffer.concat([rest, bytes]))
       rest = Buffer.from(found.rest)
-      for (const piece of found.pieces) way.put({ ...piece, flow }, this.options.keepsNewest ?? false)
+      for (const chunk of found.chunks) way.put({ ...chunk, flow }, this.options.keepsNewest ?? false)
       this.comes = undefined
       this.wake()
     })

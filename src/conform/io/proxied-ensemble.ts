@@ -4,7 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import type { QuorumPacket } from '../../core/wire/peer/quorum-packet.js'
 import { freeMembers, type Member, memberLine, portsOfMember } from '../../base/io/ensemble-processes.js'
 import { type ServerStatus, statusOf } from '../../base/io/four-letter-words.js'
-import { type Cut, cutNotifications, cutPackets, type ElectionPiece } from './peer-pieces.js'
+import { type Cut, cutNotifications, cutPackets, type ElectionChunk } from './peer-chunks.js'
 import { PeerProxies } from './peer-proxies.js'
 import { RetriedProcess } from './retried-process.js'
 
@@ -35,7 +35,7 @@ export class ProxiedEnsemble {
     cut: (from, to) => this.translating(from, to, cutPackets()),
     patience: 3000,
   })
-  readonly election: PeerProxies<ElectionPiece> = new PeerProxies<ElectionPiece>({
+  readonly election: PeerProxies<ElectionChunk> = new PeerProxies<ElectionChunk>({
     cut: (from, to, isCaller) =>
       this.translating(
         from,
@@ -115,8 +115,8 @@ export class ProxiedEnsemble {
         'latin1',
       )
     return (bytes) => {
-      const { pieces, rest } = cut(bytes)
-      return { pieces: pieces.map((piece) => ({ ...piece, bytes: translate(piece.bytes) })), rest }
+      const { chunks, rest } = cut(bytes)
+      return { chunks: chunks.map((chunk) => ({ ...chunk, bytes: translate(chunk.bytes) })), rest }
     }
   }
 

@@ -26,7 +26,7 @@ export class StallWatch {
 
   constructor(private readonly stalled: () => void) {}
 
-  /** Call it after each piece of the stream, and with `false` at its end. */
+  /** Call it after each chunk of the stream, and with `false` at its end. */
   update(isIncomplete: boolean): void {
     clearTimeout(this.timer)
     this.timer = undefined

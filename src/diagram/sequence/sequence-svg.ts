@@ -291,8 +291,8 @@ function stepMarks({ step, lines }: Row, { x, y, wordsX }: Place): string[] {
   return [
     `<text class="note" text-anchor="end" x="${margin + numbers - 10}" y="${num(top + 4)}">${step.label}</text>`,
     ...marks,
-    ...lines.map((pieces, at) =>
-      textAt(pieces, wordsX, top + 4 + at * lineHeight, at === 0 && step.kind === 'crash' ? 'badtext' : ''),
+    ...lines.map((chunks, at) =>
+      textAt(chunks, wordsX, top + 4 + at * lineHeight, at === 0 && step.kind === 'crash' ? 'badtext' : ''),
     ),
   ]
 }
@@ -301,8 +301,8 @@ function cross(x: number, y: number, size: number): string {
   return `<path class="cross" d="M${num(x - size)} ${num(y - size)}l${2 * size} ${2 * size}m0 ${-2 * size}l${-2 * size} ${2 * size}"/>`
 }
 
-function textAt(pieces: Line, x: number, y: number, also: string): string {
-  const [first, ...more] = pieces
+function textAt(chunks: Line, x: number, y: number, also: string): string {
+  const [first, ...more] = chunks
   const spans = more.map(({ text, style }) => `<tspan class="${style}" dx="8">${escape(text)}</tspan>`)
   return `<text class="${first?.style ?? 'action'}${also === '' ? '' : ` ${also}`}" x="${num(x)}" y="${num(y)}">${escape(first?.text ?? '')}${spans.join('')}</text>`
 }

@@ -7,16 +7,16 @@ import type { Run } from './scan-server.js'
 import type { Reading } from './server-files.js'
 
 /** A part of a run. */
-export interface Piece extends Range {
+export interface Segment extends Range {
   readonly run: Run
 }
 
-export const whole = (run: Run): Piece => ({ run, first: run.first, last: run.last })
+export const whole = (run: Run): Segment => ({ run, first: run.first, last: run.last })
 
-/** Pieces of runs that make up a range, as far as they have it. Earlier runs of the list are preferred. */
-export function piecesOf(range: Range, runs: readonly Run[]): Piece[] {
+/** Segments of runs that make up a range, as far as they have it. Earlier runs of the list are preferred. */
+export function segmentsOf(range: Range, runs: readonly Run[]): Segment[] {
   const near = runs.filter(({ first, last }) => first <= range.last && last >= range.first)
-  const pieces: Piece[] = []
+  const segments: Segment[] = []
   for (let next = range.first; next <= range.last;) {
     const from = next
     const run = near.find((each) => contains(each, from))
@@ -24,14 +24,17 @@ export function piecesOf(range: Range, runs: readonly Run[]): Piece[] {
       next = near.reduce((min, { first }) => (first > from ? earlier(min, first) : min), range.last + 1n)
       continue
     }
-    pieces.push({ run, first: from, last: earlier(run.last, range.last) })
+    segments.push({ run, first: from, last: earlier(run.last, range.last) })
     next = run.last + 1n
   }
-  return pieces
+  return segments
 }
 
 /** Records that are whole and still no transaction are left out, and noted as problems of their server. */
-export function* transactionsOf({ run, first, last }: Piece, { progress }: Reading): Generator<Transaction> {
+export function* transactionsOf(
+  { run, first, last }: Segment,
+  { progress }: Reading,
+): Generator<Transaction> {
   const log = new LogReader(run.server.disk, run.file)
   try {
     log.skipTo(run.at)
@@ -60,6 +63,6 @@ function skipRecord({ server, file }: Run, log: LogReader, zxid: Zxid): boolean 
 }
 
 export function transactionAt(zxid: Zxid, runs: readonly Run[], reading: Reading): Transaction | undefined {
-  const [piece] = piecesOf({ first: zxid, last: zxid }, runs)
-  return piece && [...transactionsOf(piece, reading)][0]
+  const [segment] = segmentsOf({ first: zxid, last: zxid }, runs)
+  return segment && [...transactionsOf(segment, reading)][0]
 }

@@ -4,11 +4,11 @@ import type { StoredZnode } from '../../core/tree/znode.js'
 import { epochOf } from '../../core/tree/zxid.js'
 import { inFolder } from '../../server/storage/disk.js'
 import type { NamedFile } from '../../server/storage/names.js'
-import { feed, snapshotPieces } from '../../server/storage/snapshot/read-snapshot.js'
+import { feed, snapshotChunks } from '../../server/storage/snapshot/read-snapshot.js'
 import { SnapshotIntake } from '../../server/storage/snapshot/snapshot-stream.js'
 import { byZxid, contains, type Range } from '../ranges.js'
 import { changeOf, partsOf } from '../znode-stories.js'
-import { type Piece, piecesOf, transactionsOf } from './read-transactions.js'
+import { type Segment, segmentsOf, transactionsOf } from './read-transactions.js'
 import { allRuns, noteBadSnapshot, type Scanned } from './scan-server.js'
 import type { Reading } from './server-files.js'
 
@@ -17,9 +17,9 @@ type Visitor = (path: string, node: StoredZnode, server: Scanned) => unknown
 /** The most znodes that are kept in one list. */
 export const maxZnodes = 10_000
 
-export function* writesIn(pieces: readonly Piece[], reading: Reading) {
-  for (const piece of pieces)
-    for (const { header, txn } of transactionsOf(piece, reading))
+export function* writesIn(segments: readonly Segment[], reading: Reading) {
+  for (const segment of segments)
+    for (const { header, txn } of transactionsOf(segment, reading))
       for (const part of partsOf(txn)) {
         const change = changeOf(part)
         if (change === undefined || !('path' in part)) continue
@@ -31,7 +31,7 @@ export function* writesIn(pieces: readonly Piece[], reading: Reading) {
 export function pathsChangedBy(range: Range, servers: readonly Scanned[], reading: Reading): string[] {
   const paths = new Set<string>()
   const add = (path: string) => paths.size < maxZnodes && paths.add(path)
-  for (const { path } of writesIn(piecesOf(range, servers.flatMap(allRuns)), reading)) if (!add(path)) break
+  for (const { path } of writesIn(segmentsOf(range, servers.flatMap(allRuns)), reading)) if (!add(path)) break
   visitLostZnodes(range, servers, reading, add)
   return [...paths]
 }
@@ -58,8 +58,8 @@ export function visitSnapshot(file: NamedFile & { server: Scanned }, reading: Re
   const visitor = (path: string, node: StoredZnode) => void visit(path || '/', node, server)
   const intake = new SnapshotIntake(zxid, { extendedTypes: true }, Infinity, 'file', visitor)
   try {
-    const pieces = snapshotPieces(server.disk, inFolder(server.snapshots, name), reading.compression)
-    const steps = feed(intake, pieces)
+    const segments = snapshotChunks(server.disk, inFolder(server.snapshots, name), reading.compression)
+    const steps = feed(intake, segments)
     while (steps.next().done !== true);
     return true
   } catch (error) {

@@ -21,7 +21,7 @@ export interface AdminResponse {
   readonly type: string
   readonly headers?: Readonly<Record<string, string>>
   /** Text, the path of a file, or text that is computed while it is sent. */
-  readonly body: string | { readonly file: string } | { readonly pieces: Iterable<string> }
+  readonly body: string | { readonly file: string } | { readonly chunks: Iterable<string> }
 }
 
 export const plainText = (status: number, body: string): AdminResponse => ({

@@ -1,5 +1,5 @@
 /** A command of the admin server, and the JSON around its result. */
-import { joinToPieces } from '../../base/collections/lazily.js'
+import { joinToChunks } from '../../base/collections/lazily.js'
 import type { Inspection } from '../four-letter/inspection.js'
 import type { Administered } from './administered.js'
 import type { AdminRequest, AdminResponse } from './admin-message.js'
@@ -56,9 +56,9 @@ export function result(
   }
 }
 
-/** WIRE-84: the command runs when the first piece is asked for, so a response that waits holds nothing. */
+/** WIRE-84: the command runs when the first chunk is asked for, so a response that waits holds nothing. */
 export function longResult(command: string, run: () => Fields): AdminResponse {
-  return { status: 200, type: 'application/json', body: { pieces: joinToPieces(formatResult(command, run)) } }
+  return { status: 200, type: 'application/json', body: { chunks: joinToChunks(formatResult(command, run)) } }
 }
 
 /** Apache names the command and the error last, unless the command itself sets the error. */

@@ -199,7 +199,7 @@ function setTraceMask(server: Inspection, _: unknown, parameters: ReadonlyMap<st
   return { tracemask: server.traceMask }
 }
 
-/** The values of a key are copied, because they may change between two pieces. */
+/** The values of a key are copied, because they may change between two chunks. */
 const byKey = (entries: Iterable<readonly [string | number | bigint, Iterable<Json>]>): Json => ({
   fields: mapLazily(entries, ([key, values]) => [String(key), [...values]] as const),
 })

@@ -140,7 +140,7 @@ export class EnsembleServer implements MemberContext {
       unlogged: log.unlogged,
       committedLog: this.data.committedLog.bytes,
       oldVersions: snapshots.reduce((sum, { oldVersions }) => sum + oldVersions, 0),
-      snapshotPiece: Math.max(...snapshots.map(({ maxPieceLength }) => maxPieceLength)),
+      snapshotChunk: Math.max(...snapshots.map(({ maxChunkLength }) => maxChunkLength)),
     }
   }
 

@@ -17,8 +17,8 @@ export interface HeldBytes extends RoleBytes {
   readonly committedLog: number
   /** Earlier versions of znodes that unfinished snapshots need. */
   readonly oldVersions: number
-  /** The longest piece of a snapshot so far. */
-  readonly snapshotPiece: number
+  /** The longest chunk of a snapshot so far. */
+  readonly snapshotChunk: number
 }
 
 export const withoutRole: RoleBytes = { proposals: 0, forwarded: 0, backlog: 0, unread: 0 }

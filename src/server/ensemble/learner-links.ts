@@ -124,7 +124,7 @@ export class LearnerLinks {
       brake: new RequestBrake(limits.forwardedAhead, () => this.host.forwardedBy(accepted.sid)),
       reports: undefined,
       lag: new LearnerLag(),
-      snapshot: new SnapshotMemory(limits.snapshotPiece),
+      snapshot: new SnapshotMemory(limits.snapshotChunk),
       isPaused: false,
       resumeSnapshot: undefined,
     }

@@ -1,7 +1,7 @@
 /** The four-letter words. The output has the fields and the format of Apache 3.8, for tools that parse it. */
 import type { Inspection } from './inspection.js'
 import type { ServerConfig } from '../config/config.js'
-import { joinToPieces } from '../../base/collections/lazily.js'
+import { joinToChunks } from '../../base/collections/lazily.js'
 import { describeServer, readOnlyMode } from './format-answer.js'
 import { listings } from './listings.js'
 
@@ -16,7 +16,7 @@ type AllowedWords = Pick<ServerConfig, 'fourLetterWords' | 'readOnlyMode'>
 const whole =
   (word: string): Answer =>
   (server) =>
-    [...answerInPieces(word, server)].join('')
+    [...answerInChunks(word, server)].join('')
 
 /** Every word except `stmk`, which has an argument. */
 export const words: Readonly<Record<string, Answer>> = {
@@ -68,9 +68,9 @@ export const words: Readonly<Record<string, Answer>> = {
   gtmk: (server) => String(server.traceMask),
 }
 
-/** WIRE-85: the answer to one of {@link words}. Other work may happen between two pieces. */
-export function answerInPieces(word: string, server: Inspection): Generator<string> {
-  return joinToPieces(listings[word]?.(server) ?? [words[word]!(server)])
+/** WIRE-85: the answer to one of {@link words}. Other work may happen between two chunks. */
+export function answerInChunks(word: string, server: Inspection): Generator<string> {
+  return joinToChunks(listings[word]?.(server) ?? [words[word]!(server)])
 }
 
 /** The end of `conf` at a member of an ensemble: Apache's text, without an end of line. */

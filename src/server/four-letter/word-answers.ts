@@ -2,10 +2,10 @@
  * WIRE-17, WIRE-84, WIRE-85: sends the answers to four-letter words. A long answer is computed
  * chunk by chunk, as its client reads. It holds a list of keys meanwhile, so only a few are in progress, and the others wait.
  */
-import { pieceLength } from '../../base/collections/lazily.js'
+import { chunkLength } from '../../base/collections/lazily.js'
 import type { Client } from '../pipeline/session-order.js'
 import type { ServerContext } from '../server-context.js'
-import { answerInPieces, isAllowed, notAllowed, setTraceMask, words } from './commands.js'
+import { answerInChunks, isAllowed, notAllowed, setTraceMask, words } from './commands.js'
 import { listings } from './listings.js'
 
 /** Apache sends a word's answer in chunks of so many characters, and counts each as a packet. */
@@ -43,7 +43,7 @@ export class WordAnswers {
       )
     }
     if (!(word in listings)) return void this.send(connection, words[word]!(inspection))
-    this.inProgress.set(connection, answerInPieces(word, inspection))
+    this.inProgress.set(connection, answerInChunks(word, inspection))
     this.sendChunk(connection)
   }
 
@@ -68,7 +68,7 @@ export class WordAnswers {
   private sendChunk(connection: Client): void {
     const chunk = this.inProgress.get(connection)!.next().value ?? ''
     connection.isBlocked = this.send(connection, chunk) === 'full'
-    if (chunk.length < pieceLength) this.forget(connection)
+    if (chunk.length < chunkLength) this.forget(connection)
   }
 
   /** WIRE-17: not a frame: the text as it is. */

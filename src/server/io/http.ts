@@ -25,6 +25,6 @@ export function sendRequest(request: ClientRequest, body?: Readable): Promise<In
 
 export async function readText(answer: IncomingMessage): Promise<string> {
   let text = ''
-  for await (const piece of answer) text += String(piece)
+  for await (const chunk of answer) text += String(chunk)
   return text
 }

@@ -22,9 +22,9 @@ export function leaveFiles(
   folder: string,
   { acceptedEpoch, currentEpoch, snapshot, log }: Left,
 ): void {
-  const write = (name: string, pieces: Iterable<Uint8Array>) => {
+  const write = (name: string, chunks: Iterable<Uint8Array>) => {
     const file = disk.create(inFolder(folder, name))
-    for (const piece of pieces) file.append(piece)
+    for (const chunk of chunks) file.append(chunk)
     file.close()
     disk.syncFile(inFolder(folder, name))
   }

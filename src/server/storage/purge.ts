@@ -7,7 +7,7 @@ import type { Compression } from '../../base/platform/compression.js'
 import { type Disk, inFolder } from './disk.js'
 import type { Folders } from './folders.js'
 import { lastDropped, logsAfter, sorted } from './names.js'
-import { Sealed, snapshotPieces } from './snapshot/read-snapshot.js'
+import { Sealed, snapshotChunks } from './snapshot/read-snapshot.js'
 import { isSnapshotHeader } from './snapshot/snapshot-format.js'
 
 interface PurgeOptions {
@@ -66,14 +66,14 @@ interface SnapshotCheck {
   readonly compression: Compression
 }
 
-/** Verifies a snapshot's checksum in pieces, without blocking the server. */
+/** Verifies a snapshot's checksum in chunks, without blocking the server. */
 export async function isReadableSnapshot(check: SnapshotCheck, path: string): Promise<boolean> {
   const { disk, clock, compression } = check
   const sealed = new Sealed()
   let isFirst = true
   try {
-    for (const piece of sealed.contentOf(snapshotPieces(disk, path, compression))) {
-      if (isFirst && !isSnapshotHeader(piece)) return false
+    for (const chunk of sealed.contentOf(snapshotChunks(disk, path, compression))) {
+      if (isFirst && !isSnapshotHeader(chunk)) return false
       isFirst = false
       await nextTurn(clock)
     }

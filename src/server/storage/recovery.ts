@@ -13,7 +13,7 @@ import { type Disk, inFolder } from './disk.js'
 import { reasonOf, StorageError } from './errors.js'
 import { checkFolders, type Folders } from './folders.js'
 import { type LogReader, readLog } from './log/log-reader.js'
-import { readSnapshot, snapshotPieces } from './snapshot/read-snapshot.js'
+import { readSnapshot, snapshotChunks } from './snapshot/read-snapshot.js'
 import { LogReplay } from './log/log-replay.js'
 import { logsAfter, type NamedFile, replacedFolder, sorted, unknownSnapshots } from './names.js'
 import { draftPrefix } from './snapshot/snapshot-file.js'
@@ -146,7 +146,7 @@ function loadSnapshot({ disk, compression, folders, tree: treeOptions, logger }:
   for (const { name, zxid } of snapshots) {
     const file = inFolder(folders.snapshots, name)
     try {
-      const { tree, sessions } = readSnapshot(snapshotPieces(disk, file, compression), treeOptions, zxid)
+      const { tree, sessions } = readSnapshot(snapshotChunks(disk, file, compression), treeOptions, zxid)
       logger.debug({ file, znodes: tree.size }, 'snapshot read')
       return { tree, sessions: new Map(sessions), zxid }
     } catch (error) {

@@ -17,10 +17,10 @@ export interface Wires {
   readSize(from: string, to: string): number
   /** The bytes per second of each connection; Infinity unless the link is thin. */
   rate(from: string, to: string): number
-  /** Milliseconds until the next piece arrives. */
+  /** Milliseconds until the next chunk arrives. */
   delay(): number
   /** How much of so many bytes arrives at once. */
-  pieceOf(length: number): number
+  chunkOf(length: number): number
   isCut(from: string, to: string): boolean
   isOff(host: string): boolean
   forget(connection: Connection): void
@@ -252,7 +252,7 @@ export class End implements Link {
     const max = Math.min(network.readSize(this.host, other.host), Math.ceil(rate / chunksPerSecond))
     const whole = this.takeBytes(max)
     const readable = Math.min(max, whole.length)
-    const length = isOverdue ? readable : network.pieceOf(readable)
+    const length = isOverdue ? readable : network.chunkOf(readable)
     if (length < whole.length) this.queue.unshift(whole.subarray(length))
     this.release(length)
     this.connection.activeAt = network.queue.now

@@ -1,5 +1,5 @@
 /**
- * The network between simulated machines. Bytes arrive in order, in pieces and late. A cut delays one direction until it heals,
+ * The network between simulated machines. Bytes arrive in order, in chunks and late. A cut delays one direction until it heals,
  * and a dead machine doesn't close its connections.
  */
 import type {
@@ -46,7 +46,7 @@ export class SimulatedNetwork implements Wires {
   dropped = 0
   /** The bytes that a program reads at once, from a client and from a server. Without them, it reads all that has arrived. */
   readSizes: { readonly client: number; readonly server: number } | undefined
-  /** Servers that get the packets of other servers in short pieces. */
+  /** Servers that get the packets of other servers in short chunks. */
   readonly slowHosts = new Set<string>()
   /** The end of each program's last pause. */
   readonly pausedUntil = new Map<string, number>()
@@ -56,7 +56,7 @@ export class SimulatedNetwork implements Wires {
     private readonly random: Random,
   ) {}
 
-  /** Milliseconds until the next piece arrives. */
+  /** Milliseconds until the next chunk arrives. */
   delay(): number {
     const { min, max } = this.latency
     const usual = min + this.random.part() * (max - min)
@@ -64,8 +64,8 @@ export class SimulatedNetwork implements Wires {
     return this.random.part() < 0.01 ? usual * 10 : usual
   }
 
-  /** The size of the next piece: bytes arrive in arbitrary pieces. */
-  pieceOf(length: number): number {
+  /** The size of the next chunk: bytes arrive in arbitrary chunks. */
+  chunkOf(length: number): number {
     return this.random.part() < 0.9 ? length : 1 + this.random.below(length)
   }
 

@@ -64,7 +64,7 @@ export class MemoryJudge {
     atMost(sid, 'unlogged records', held.unlogged, window + synchronization)
     atMost(sid, 'the committed log', held.committedLog, limits.committedLog + heaviest)
     atMost(sid, 'old versions of znodes', held.oldVersions, this.learners * (limits.oldVersions + window))
-    atMost(sid, "a snapshot's piece", held.snapshotPiece, limits.snapshotPiece + limits.transaction)
+    atMost(sid, "a snapshot's piece", held.snapshotChunk, limits.snapshotChunk + limits.transaction)
   }
 }
 

@@ -103,8 +103,8 @@ export class HeldPackets {
 /** One end of a connection. */
 class HeldLink implements Link {
   private readonly stream = new QuorumPacketStream(packetLimit)
-  /** Receives the pieces of a snapshot that is being sent. */
-  private snapshot: ((piece: Uint8Array) => void) | undefined
+  /** Receives the chunks of a snapshot that is being sent. */
+  private snapshot: ((chunk: Uint8Array) => void) | undefined
   private isClosed = false
 
   constructor(
@@ -137,7 +137,7 @@ class HeldLink implements Link {
     }
   }
 
-  /** Each is a whole packet, or a piece of a snapshot. */
+  /** Each is a whole packet, or a chunk of a snapshot. */
   send(bytes: Uint8Array): void {
     const copy = Buffer.from(bytes)
     if (this.snapshot !== undefined) {
@@ -148,14 +148,14 @@ class HeldLink implements Link {
     this.stream.push(Buffer.from(copy))
     const packet = this.stream.next()!
     const message = this.isLeader ? readLeaderMessage(packet) : readLearnerMessage(packet)
-    const pieces: Uint8Array[] = [copy]
+    const chunks: Uint8Array[] = [copy]
     let hasPassed = false
     const pass = () => {
       hasPassed = true
-      for (const piece of pieces) this.inner.send(piece)
+      for (const chunk of chunks) this.inner.send(chunk)
     }
     if (message.type === 'SNAP')
-      this.snapshot = (piece) => void (hasPassed ? this.inner.send(piece) : pieces.push(piece))
+      this.snapshot = (chunk) => void (hasPassed ? this.inner.send(chunk) : chunks.push(chunk))
     this.packets.put({ message, link: this, pass }, this.own, this.other)
   }
 

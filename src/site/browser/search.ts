@@ -64,7 +64,7 @@ function linkTo({ row: { to, name, about, text }, terms }: Hit): HTMLAnchorEleme
   const link = document.createElement('a')
   link.href = to
   link.setAttribute('role', 'option')
-  const passage = excerpt(text, terms).map((piece, at) => (at % 2 === 0 ? piece : element('mark', piece)))
+  const passage = excerpt(text, terms).map((chunk, at) => (at % 2 === 0 ? chunk : element('mark', chunk)))
   // A table's first cell can list dozens of keys.
   const title = name.replace(/^(.{90}\S*) .*/, '$1 …')
   link.append(element('b', title), ' ', element('small', about), element('div', ...passage))

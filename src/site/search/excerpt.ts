@@ -5,7 +5,7 @@ const excerptCharacters = 170
 /** The passage begins about this far before a match. */
 const leadingCharacters = 50
 
-/** The passage with the most different terms, in pieces. Those at odd positions are the matching words. */
+/** The passage with the most different terms, in chunks. Those at odd positions are the matching words. */
 export function excerpt(text: string, terms: readonly string[]): readonly string[] {
   const matches = [...text.matchAll(wordPattern)].filter(([word]) =>
     [word, ...innerWords(word)].some((each) => terms.includes(termOf(each))),
@@ -18,8 +18,8 @@ export function excerpt(text: string, terms: readonly string[]): readonly string
     .reduce((best, next) => (variety(next) > variety(best) ? next : best), 0)
   const end = `${text} `.indexOf(' ', Math.min(start + excerptCharacters, text.length))
   const cuts = [start, ...within(start).flatMap(({ index, 0: word }) => [index, index + word.length])]
-  const pieces = cuts.map((from, at) => text.slice(from, cuts[at + 1] ?? end))
-  if (start > 0) pieces[0] = `… ${pieces[0]!}`
-  if (end < text.length) pieces.push(`${pieces.pop()!} …`)
-  return pieces
+  const chunks = cuts.map((from, at) => text.slice(from, cuts[at + 1] ?? end))
+  if (start > 0) chunks[0] = `… ${chunks[0]!}`
+  if (end < text.length) chunks.push(`${chunks.pop()!} …`)
+  return chunks
 }

@@ -5,7 +5,7 @@ import test from 'ava'
 import fc from 'fast-check'
 import { TextMap, TextSet } from '../../../src/base/collections/text-map.js'
 
-/** They begin with each other, and end at and beside the borders of pieces. */
+/** They begin with each other, and end at and beside the borders of chunks. */
 const texts = [1, 16_383, 16_384, 32_766, 32_767].flatMap((length) =>
   ['a', 'b'].map((last) => last.padStart(length, 'a')),
 )

@@ -1,4 +1,4 @@
-/** Parts of a run: which pieces each has, and how its number is read. */
+/** Parts of a run: which slices each has, and how its number is read. */
 // runner: computes
 import test from 'ava'
 import fc from 'fast-check'
@@ -6,8 +6,8 @@ import { isOwn, ownOf, readShard } from '../../../src/base/shards/shard.js'
 
 test('every piece is in exactly one part', (t) => {
   fc.assert(
-    fc.property(fc.integer({ min: 1, max: 40 }), fc.nat(200), (of, pieces) => {
-      const all = Array.from({ length: pieces }, (_, at) => at)
+    fc.property(fc.integer({ min: 1, max: 40 }), fc.nat(200), (of, slices) => {
+      const all = Array.from({ length: slices }, (_, at) => at)
       const parts = Array.from({ length: of }, (_, at) => ownOf({ number: at + 1, of }, all))
       t.deepEqual(
         parts.flat().sort((a, b) => a - b),
@@ -17,7 +17,7 @@ test('every piece is in exactly one part', (t) => {
       t.true(Math.max(...sizes) - Math.min(...sizes) <= 1)
       t.true(
         all.every(
-          (piece) => parts[piece % of]!.includes(piece) && isOwn({ number: (piece % of) + 1, of }, piece),
+          (slice) => parts[slice % of]!.includes(slice) && isOwn({ number: (slice % of) + 1, of }, slice),
         ),
       )
     }),

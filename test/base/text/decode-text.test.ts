@@ -2,7 +2,7 @@
 // runner: computes
 import test from 'ava'
 import {
-  decodePieces,
+  decodeChunks,
   decodeText,
   EncodingError,
   decodeLeniently,
@@ -46,16 +46,16 @@ test('a file in pieces is the same text, wherever it is cut', async (t) => {
   const text = '{"path":"/däta"}\n'
   for (const bytes of [Buffer.from(text), Buffer.from(`\uFEFF${text}`), utf16(text), utf16(text, true)]) {
     for (const size of [3, 4, 1000]) {
-      async function* pieces() {
+      async function* chunks() {
         for (let at = 0; at < bytes.length; at += size) yield bytes.subarray(at, at + size)
       }
       const read: string[] = []
-      for await (const piece of decodePieces(pieces())) read.push(piece)
+      for await (const chunk of decodeChunks(chunks())) read.push(chunk)
       t.is(read.join(''), text)
     }
   }
   async function* zeros() {
     yield Buffer.alloc(4)
   }
-  await t.throwsAsync(decodePieces(zeros()).next(), { instanceOf: EncodingError })
+  await t.throwsAsync(decodeChunks(zeros()).next(), { instanceOf: EncodingError })
 })

@@ -6,7 +6,7 @@ import { nameOf } from '../../../src/compare/traces/format-event.js'
 import type { Call } from '../../../src/conform/client/calls.js'
 import { JuteReader, readResult } from '../../../src/core/wire/index.js'
 
-/** Replaces a piece of the client's source. */
+/** Replaces a chunk of the client's source. */
 export type Edit = readonly [right: string, wrong: string]
 
 export interface PageTold {
@@ -44,7 +44,7 @@ interface Page {
   readonly buffer: (value: string | null) => Buffer
 }
 
-/** Throws if the source lacks a piece: an edit that changes nothing would pass for a conformant client. */
+/** Throws if the source lacks a chunk: an edit that changes nothing would pass for a conformant client. */
 export function loadPageClient(edits: readonly Edit[] = []): Promise<Page> {
   let source = readFileSync(new URL('../../../../docs/examples/client.mjs', import.meta.url), 'utf8')
   for (const [right, wrong] of edits) {

@@ -2,7 +2,7 @@
 import { createConnection, createServer, type Socket } from 'node:net'
 import { once } from 'node:events'
 import test, { type ExecutionContext } from 'ava'
-import { cutNotifications, cutPackets } from '../../../src/conform/io/peer-pieces.js'
+import { cutNotifications, cutPackets } from '../../../src/conform/io/peer-chunks.js'
 import { PeerProxies } from '../../../src/conform/io/peer-proxies.js'
 import { initialMessageBytes, readInitialMessage } from '../../../src/core/wire/peer/initial-message.js'
 import { notificationBytes } from '../../../src/core/wire/peer/notification.js'
@@ -59,10 +59,10 @@ test('a held packet delays those behind it until it is delivered', async (t) => 
 test('a snapshot is one piece with its packet', (t) => {
   const snap = Buffer.concat([packetBytes(PacketType.SNAP, 5n), Buffer.from('its tree\0\0\0\nBenWasHere')])
   const cut = cutPackets()
-  t.deepEqual(cut(snap.subarray(0, -1)).pieces, [])
-  const { pieces, rest } = cut(Buffer.concat([snap, ack]))
+  t.deepEqual(cut(snap.subarray(0, -1)).chunks, [])
+  const { chunks, rest } = cut(Buffer.concat([snap, ack]))
   t.deepEqual(
-    pieces.map(({ what, bytes }) => [what.type, bytes.length]),
+    chunks.map(({ what, bytes }) => [what.type, bytes.length]),
     [
       [PacketType.SNAP, snap.length],
       [PacketType.ACK, ack.length],
@@ -108,11 +108,11 @@ test('on the election port a server is called back through its proxy', (t) => {
   length.writeInt32BE(told.length)
   const first = initialMessageBytes({ sid: 7n, addresses: [{ host: '10.0.0.1', port: 3888 }] })
   const cut = cutNotifications({ host: '127.0.0.1', port: 4000 })
-  const { pieces } = cut(Buffer.concat([first, length, told]))
-  t.is(pieces[0]!.what, 'hello')
-  t.deepEqual(readInitialMessage(pieces[0]!.bytes)?.message, {
+  const { chunks } = cut(Buffer.concat([first, length, told]))
+  t.is(chunks[0]!.what, 'hello')
+  t.deepEqual(readInitialMessage(chunks[0]!.bytes)?.message, {
     sid: 7n,
     addresses: [{ host: '127.0.0.1', port: 4000 }],
   })
-  t.like(pieces[1]!.what, { state: 'LOOKING', leader: 3n })
+  t.like(chunks[1]!.what, { state: 'LOOKING', leader: 3n })
 })

@@ -36,8 +36,8 @@ test('ACL-47: an x509 id is a distinguished name, as Apache reads it', (t) => {
 })
 
 test('ACL-47: the server decides about any text as the spec does, and quickly about a long one', (t) => {
-  const piece = fc.constantFrom(...'CN= =;,+"\\#ab10. '.split(''), 'CN=', 'O=x', ',', '1.2=', '\\,', '#0a')
-  const text = fc.array(piece, { maxLength: 12 }).map((pieces) => pieces.join(''))
+  const chunk = fc.constantFrom(...'CN= =;,+"\\#ab10. '.split(''), 'CN=', 'O=x', ',', '1.2=', '\\,', '#0a')
+  const text = fc.array(chunk, { maxLength: 12 }).map((chunks) => chunks.join(''))
   t.notThrows(() =>
     fc.assert(
       fc.property(text, (id) => isDistinguishedName(id) === isNameBySpec(id)),

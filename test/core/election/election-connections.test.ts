@@ -202,7 +202,7 @@ test('ELECTION-71, ELECTION-72, ELECTION-74: nonsense costs its own connection, 
       drained: () => {},
       ended: () => {},
     }))) as End
-    for (const piece of bytes) end.send(piece)
+    for (const chunk of bytes) end.send(chunk)
     await all.rest()
     return end.isOver
   }

@@ -129,11 +129,11 @@ export const askedAcl: fc.Arbitrary<readonly AskedAcl[]> = fc.array(
   { maxLength: 4 },
 )
 
-const textOf = (...pieces: string[]) =>
-  fc.array(fc.constantFrom(...pieces), { maxLength: 7 }).map((parts) => parts.join(''))
+const textOf = (...chunks: string[]) =>
+  fc.array(fc.constantFrom(...chunks), { maxLength: 7 }).map((parts) => parts.join(''))
 const number = fc.constantFrom('0', '1', '10', '127', '255', '256', '+1', '-0', '-1', '000000000001', '')
 
-/** Texts from the pieces of each scheme's syntax. */
+/** Texts from the chunks of each scheme's syntax. */
 export const oddId: fc.Arbitrary<Id> = fc.oneof(
   textOf('a', ':').map((id) => ({ scheme: 'digest', id })),
   textOf('a', 'bc', '/', '@').map((id) => ({ scheme: 'sasl', id })),

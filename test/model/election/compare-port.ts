@@ -100,7 +100,7 @@ class RealPort {
       case 'tick':
         return connections.tick((this.now += command.ms))
       case 'dial':
-        return network.dial().deliver(initialBytes(command.sid, command.ports), command.piece)
+        return network.dial().deliver(initialBytes(command.sid, command.ports), command.chunk)
       case 'stray':
         return network.dial().deliver(strayBytes[command.sends].bytes)
       case 'message':

@@ -17,8 +17,8 @@ export type PortCommand =
   | { readonly type: 'follow'; readonly peers: readonly (readonly [sid: number, port: number])[] }
   /** The server moves to another port. */
   | { readonly type: 'announce'; readonly port: number }
-  /** A server connects, and sends its initial message in pieces of a size. Without ports it is one from before 3.5. */
-  | { readonly type: 'dial'; readonly sid: number; readonly ports: readonly number[]; readonly piece: number }
+  /** A server connects, and sends its initial message in chunks of a size. Without ports it is one from before 3.5. */
+  | { readonly type: 'dial'; readonly sid: number; readonly ports: readonly number[]; readonly chunk: number }
   /** Somebody connects, and sends no valid initial message. */
   | { readonly type: 'stray'; readonly sends: keyof typeof strayBytes }
   /** A message arrives on the connection with a server. */
@@ -86,7 +86,7 @@ function blocksAbout(sid: number): fc.Arbitrary<readonly PortCommand[]> {
   const send = fc.nat(9).map((round): PortCommand => ({ type: 'send', to: called, round }))
   const dial = fc
     .tuple(fc.constantFrom([sid], [sid], [sid + 10], [sid, sid + 10], []), fc.constantFrom(1000, 9, 3))
-    .map(([ports, piece]): PortCommand => ({ type: 'dial', sid, ports, piece }))
+    .map(([ports, chunk]): PortCommand => ({ type: 'dial', sid, ports, chunk }))
   const message = keyOf(messages).map((form): PortCommand => ({ type: 'message', from: called, form }))
   const on = (type: 'hangUp' | 'clog' | 'unclog') => fc.constant<PortCommand>({ type, of: called })
   const plain = (type: 'hold' | 'release' | 'connectAll' | 'leave') => fc.constant<PortCommand>({ type })

@@ -35,10 +35,10 @@ class ScriptedLink implements Link {
     this.isOpen = false
   }
 
-  /** The other side sends bytes, in pieces of a size. */
-  deliver(bytes: Buffer, piece = bytes.length): void {
-    for (let at = 0; at < bytes.length && this.isOpen; at += piece)
-      this.listener.received(bytes.subarray(at, at + piece))
+  /** The other side sends bytes, in chunks of a size. */
+  deliver(bytes: Buffer, chunk = bytes.length): void {
+    for (let at = 0; at < bytes.length && this.isOpen; at += chunk)
+      this.listener.received(bytes.subarray(at, at + chunk))
   }
 }
 

@@ -27,7 +27,7 @@ class InstantNetwork extends SimulatedNetwork {
     return 0
   }
 
-  override pieceOf(length: number): number {
+  override chunkOf(length: number): number {
     return length
   }
 }

@@ -167,7 +167,7 @@ export class Lockstep {
     core.bytesReceived(id, Buffer.concat(unsent.splice(0)))
     core.flush()
     if (!core.isIdle) bench.durable()
-    for (const [to, pieces] of bench.sent) this.connections[to - 1]!.client.received(Buffer.concat(pieces))
+    for (const [to, chunks] of bench.sent) this.connections[to - 1]!.client.received(Buffer.concat(chunks))
     bench.sent.clear()
     for (const ended of bench.ended.splice(0)) {
       this.connections[ended - 1]!.client.ended()

@@ -76,7 +76,7 @@ const halveThenWrite: Block = path.chain((target) => {
 })
 
 /** WATCHER-40 to WATCHER-43: reads that wait behind writes, and notifications between the replies. */
-const inOnePiece: Block = fc
+const inOneChunk: Block = fc
   .tuple(
     client,
     path.chain((target) =>
@@ -108,7 +108,7 @@ export const programs: Block = fc
   .array(
     fc.oneof(
       { weight: 6, arbitrary: watchThenWrite },
-      { weight: 3, arbitrary: inOnePiece },
+      { weight: 3, arbitrary: inOneChunk },
       { weight: 2, arbitrary: missThenReturn },
       { weight: 2, arbitrary: halveThenWrite },
       { weight: 1, arbitrary: ownThenClose },

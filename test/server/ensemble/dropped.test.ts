@@ -10,7 +10,7 @@ import { outsideOf } from '../../../src/server/io/server.js'
 import { DiskMetrics } from '../../../src/server/metrics/disk-metrics.js'
 import { defaultConfig } from '../../../src/server/config/config.js'
 import { MemberData } from '../../../src/server/ensemble/member-data.js'
-import { readSnapshot, snapshotPieces } from '../../../src/server/storage/snapshot/read-snapshot.js'
+import { readSnapshot, snapshotChunks } from '../../../src/server/storage/snapshot/read-snapshot.js'
 import { writeSnapshotStream } from '../../../src/server/storage/snapshot/snapshot-stream.js'
 import { DataTree } from '../../../src/core/tree/data-tree.js'
 import type { Txn } from '../../../src/core/tree/txn.js'
@@ -72,8 +72,8 @@ test('BROADCAST-45: a leader that began with an empty disk replaces the data of 
   // The saved transactions open as a data directory.
   const names = readdirSync(kept)
   t.deepEqual(names.sort(), ['log.1', 'snapshot.0'])
-  const pieces = snapshotPieces(new FileDisk(), join(kept, 'snapshot.0'), nodeCompression)
-  t.notThrows(() => readSnapshot(pieces, { extendedTypes: false }, 0n))
+  const chunks = snapshotChunks(new FileDisk(), join(kept, 'snapshot.0'), nodeCompression)
+  t.notThrows(() => readSnapshot(chunks, { extendedTypes: false }, 0n))
 })
 
 test('BROADCAST-45: a leader that continued from the same data, and deleted some, is followed without a warning', async (t) => {

@@ -70,9 +70,9 @@ test('WIRE-17: without a leader, four-letter words are answered and handshakes c
   }
   const config = { ...defaultConfig(), fourLetterWords: ['ruok', 'isro', 'srvr'] }
   const notServing = new NotServing(listener, config, silent)
-  const say = (id: number, ...pieces: string[]) => {
+  const say = (id: number, ...chunks: string[]) => {
     notServing.connectionOpened(id, '127.0.0.1', 40000 + id)
-    for (const piece of pieces) notServing.bytesReceived(id, Buffer.from(piece))
+    for (const chunk of chunks) notServing.bytesReceived(id, Buffer.from(chunk))
   }
   say(1, 'ru', 'ok')
   say(2, 'srvr')

@@ -31,7 +31,7 @@ function checkBounds(t: ExecutionContext, ensemble: SmallEnsemble): void {
   t.true(max.unlogged! <= limits.unlogged + limits.proposals, `unlogged: ${max.unlogged}`)
   t.true(max.backlog! <= limits.learnerBacklog, `backlog: ${max.backlog}`)
   t.true(max.committedLog! <= limits.committedLog, `committed log: ${max.committedLog}`)
-  t.true(max.snapshotPiece! <= limits.snapshotPiece + limits.transaction, `piece: ${max.snapshotPiece}`)
+  t.true(max.snapshotChunk! <= limits.snapshotChunk + limits.transaction, `chunk: ${max.snapshotChunk}`)
 }
 
 for (const [role, sid] of Object.entries({ follower: 1, leader, observer: 4 }))

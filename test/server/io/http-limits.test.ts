@@ -2,7 +2,7 @@
 import { createServer, type ServerResponse } from 'node:http'
 import { connect, type Socket } from 'node:net'
 import test, { type ExecutionContext } from 'ava'
-import { pieceLength } from '../../../src/base/collections/lazily.js'
+import { chunkLength } from '../../../src/base/collections/lazily.js'
 import { LongAnswers } from '../../../src/server/io/admin/long-answers.js'
 import { oneAtATime } from '../../../src/server/io/admin/one-at-a-time.js'
 import { ask } from '../../support/admin.js'
@@ -11,7 +11,7 @@ import { waitFor } from '../../support/until.js'
 import { maxListings, maxPipelined } from '../../../src/server/limits.js'
 
 const request = 'GET / HTTP/1.1\r\nHost: localhost\r\n\r\n'
-const piece = 'x'.repeat(pieceLength)
+const chunk = 'x'.repeat(chunkLength)
 
 function sendWithoutReading(t: ExecutionContext, port: number, count: number): Socket {
   const socket = connect(port, '127.0.0.1').on('error', () => {})
@@ -57,17 +57,17 @@ test('WIRE-84: long answers are computed as they are read, and a stalled reader 
   let [begun, finished] = [0, 0]
   function* huge(): Generator<string> {
     begun++
-    for (let at = 0; at < 2000; at++) yield piece
+    for (let at = 0; at < 2000; at++) yield chunk
     finished++
   }
   const server = createServer(
-    ({ url }, response) => void answers.send(response, url === '/' ? huge() : [piece, 'end']),
+    ({ url }, response) => void answers.send(response, url === '/' ? huge() : [chunk, 'end']),
   )
   const port = await listenFor(t, server)
   for (let at = 0; at < maxListings; at++) sendWithoutReading(t, port, 1)
   await waitFor(() => begun === maxListings)
   t.deepEqual(reasons, [])
-  t.true((await ask(port, '/polite')).text === `${piece}end`)
+  t.true((await ask(port, '/polite')).text === `${chunk}end`)
   t.regex(reasons[0]!, /has not read its answer for 50 ms/)
   t.true(slowReads < 0)
   t.is(finished, 0)

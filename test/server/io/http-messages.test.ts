@@ -31,7 +31,7 @@ test('a command that takes long keeps its connection, and shows clients that pre
     let signs = 0
     const text = await new Promise((resolve, reject) => {
       const request = get({ port, host: '127.0.0.1', agent: false, headers }, (response) => {
-        response.toArray().then((pieces) => resolve(pieces.join('')), reject)
+        response.toArray().then((chunks) => resolve(chunks.join('')), reject)
       })
       request.on('information', () => signs++)
       request.on('error', reject)

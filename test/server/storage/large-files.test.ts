@@ -1,18 +1,18 @@
-/** Files of more than 2 GiB are read in pieces. */
+/** Files of more than 2 GiB are read in chunks. */
 import { closeSync, openSync, statSync, writeFileSync, writeSync } from 'node:fs'
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import test from 'ava'
 import { silent } from '../../../src/base/platform/logger.js'
 import { FileDisk } from '../../../src/server/io/disk/file-disk.js'
-import { gunzipPieces, nodeCompression } from '../../../src/server/io/disk/node-compression.js'
+import { gunzipChunks, nodeCompression } from '../../../src/server/io/disk/node-compression.js'
 import { outsideOf } from '../../../src/server/io/server.js'
 import { defaultConfig } from '../../../src/server/config/config.js'
 import { Server } from '../../../src/server/server.js'
 import { logHeaderSize } from '../../../src/server/storage/log/log-format.js'
 import { nextRecord } from '../../../src/server/storage/log/log-reader.js'
 import { purge } from '../../../src/server/storage/purge.js'
-import { snapshotPieces } from '../../../src/server/storage/snapshot/read-snapshot.js'
+import { snapshotChunks } from '../../../src/server/storage/snapshot/read-snapshot.js'
 import { create, filesOf, pathsOf, start } from '../../support/data-directory.js'
 import { temporaryFile, temporaryFolder } from '../../support/folders.js'
 import { logOf } from '../../support/log-files.js'
@@ -38,7 +38,7 @@ test('a record after 2 GiB is found, also across two windows', (t) => {
 })
 
 /** A disk that rejects reading large files as a whole. */
-class PiecesOnly extends FileDisk {
+class ChunksOnly extends FileDisk {
   override read(file: string): Buffer {
     if (statSync(file).size > 100) throw new Error(`${file} is read whole`)
     return super.read(file)
@@ -54,7 +54,7 @@ for (const snapshotCompression of ['checked', 'gz', 'snappy'] as const)
     await first.stop()
     const snapshots = filesOf('snapshot', dataDir)
     const config = { ...defaultConfig(), ...settings, dataDir, clientPort: 0 }
-    const outside = { ...outsideOf(config), disk: new PiecesOnly() }
+    const outside = { ...outsideOf(config), disk: new ChunksOnly() }
     const server = new Server(outside, { config, logger: silent })
     await server.start()
     t.is(pathsOf(server).length, 8)
@@ -70,14 +70,14 @@ test('gzip’s members are read however a file is cut into pieces', (t) => {
   const texts = ['one', 'two'.repeat(100_000), '', 'three']
   const file = Buffer.concat(texts.map((text) => gzipSync(text)))
   for (const size of [1, 7, 100, file.length - 1, file.length]) {
-    const pieces = Array.from({ length: Math.ceil(file.length / size) }, (_, i) =>
+    const chunks = Array.from({ length: Math.ceil(file.length / size) }, (_, i) =>
       file.subarray(i * size, (i + 1) * size),
     )
-    t.is(Buffer.concat([...gunzipPieces(pieces)]).toString(), texts.join(''), `${size} bytes each`)
+    t.is(Buffer.concat([...gunzipChunks(chunks)]).toString(), texts.join(''), `${size} bytes each`)
   }
-  const cut = Buffer.concat([...gunzipPieces([gzipSync('x'.repeat(1000)).subarray(0, 12)])])
+  const cut = Buffer.concat([...gunzipChunks([gzipSync('x'.repeat(1000)).subarray(0, 12)])])
   t.true(cut.length < 1000)
-  t.throws(() => [...gunzipPieces([Buffer.from('this is no gzip')])])
+  t.throws(() => [...gunzipChunks([Buffer.from('this is no gzip')])])
   const ends = temporaryFile(t, 'empty', '')
-  t.deepEqual([...snapshotPieces(new FileDisk(), ends, nodeCompression)], [])
+  t.deepEqual([...snapshotChunks(new FileDisk(), ends, nodeCompression)], [])
 })

@@ -69,13 +69,13 @@ test('a snapshot with unknown compression is reported in a warning', async (t) =
 
 test('a snappy stream restores its input, however it is split', (t) => {
   fc.assert(
-    fc.property(fc.array(fc.uint8Array({ maxLength: 70_000 }), { maxLength: 4 }), (pieces) => {
+    fc.property(fc.array(fc.uint8Array({ maxLength: 70_000 }), { maxLength: 4 }), (chunks) => {
       const stored = [
         snappyHeader,
-        ...pieces.map((piece) => snappyBlocks(Buffer.from(piece), nodeCompression)),
+        ...chunks.map((chunk) => snappyBlocks(Buffer.from(chunk), nodeCompression)),
       ]
       const read = [...readSnappyStream(stored, nodeCompression)]
-      t.true(Buffer.concat(read).equals(Buffer.concat(pieces)))
+      t.true(Buffer.concat(read).equals(Buffer.concat(chunks)))
     }),
     { numRuns: 30 },
   )

@@ -24,14 +24,14 @@ test('WIRE-84, SERVICE-72: a snapshot has short pieces, and keeps old versions o
   }
   const whole = Buffer.concat([...writeSnapshotStream(tree, sessions)])
   const memory = new SnapshotMemory(1000)
-  const [pieces, kept]: [Buffer[], number[]] = [[], []]
-  for (const piece of writeSnapshotStream(tree, sessions, memory)) {
-    for (const path of paths) apply(tree, { op: 'setData', path, data: null, version: pieces.length })
-    pieces.push(piece)
+  const [chunks, kept]: [Buffer[], number[]] = [[], []]
+  for (const chunk of writeSnapshotStream(tree, sessions, memory)) {
+    for (const path of paths) apply(tree, { op: 'setData', path, data: null, version: chunks.length })
+    chunks.push(chunk)
     kept.push(memory.oldVersions)
   }
-  t.true(Buffer.concat(pieces).equals(whole))
-  t.true(pieces.every(({ length }) => length < memory.pieceSize + data.length))
+  t.true(Buffer.concat(chunks).equals(whole))
+  t.true(chunks.every(({ length }) => length < memory.chunkSize + data.length))
   t.true(kept[0]! > paths.length * data.length)
   t.is(kept.at(-2), 0)
 })

@@ -82,7 +82,7 @@ const streamOf = (tree: DataTree, open = sessions): Buffer =>
   Buffer.concat([...writeSnapshotStream(tree, open)])
 const intake = (): SnapshotIntake => new SnapshotIntake(lastZxid, options, maxDataLength)
 
-/** Pushes bytes in pieces. @returns the bytes after the stream; undefined while it is incomplete */
+/** Pushes bytes in chunks. @returns the bytes after the stream; undefined while it is incomplete */
 function pushAll(into: SnapshotIntake, bytes: Buffer, cuts: readonly number[]): Buffer | undefined {
   const places = [0, ...cuts.map((cut) => cut % (bytes.length + 1)).sort((a, b) => a - b), bytes.length]
   for (const [at, place] of places.slice(1).entries()) {
@@ -256,11 +256,11 @@ const refused: readonly (readonly [string, Buffer, number, RegExp])[] = [
 ]
 for (const [what, bytes, offset, message] of refused)
   test(`BROADCAST-95: an invalid snapshot is rejected as soon as possible, and for good: ${what}`, (t) => {
-    for (const pieces of [[bytes], [...bytes].map((byte) => Buffer.from([byte]))]) {
+    for (const chunks of [[bytes], [...bytes].map((byte) => Buffer.from([byte]))]) {
       const into = intake()
-      for (const piece of pieces.slice(0, -1)) t.is(into.push(piece), undefined)
-      const push = (piece: Buffer) => () => into.push(piece)
-      const error = t.throws(push(pieces.at(-1)!), { instanceOf: MarshallingError, message })
+      for (const chunk of chunks.slice(0, -1)) t.is(into.push(chunk), undefined)
+      const push = (chunk: Buffer) => () => into.push(chunk)
+      const error = t.throws(push(chunks.at(-1)!), { instanceOf: MarshallingError, message })
       t.is(error?.offset, offset)
       t.throws(push(stream), { is: error })
     }

@@ -119,10 +119,10 @@ test('ACL-25: a snapshot has the ACLs of its beginning', (t) => {
   const tree = new DataTree()
   const node = { op: 'create', path: '/a', data: null, ephemeral: false, parentCVersion: -1 } as const
   apply(tree, 1n, { ...node, acl: readable })
-  const pieces = writeSnapshot(tree, [])
-  const written = [pieces.next().value as Buffer]
+  const chunks = writeSnapshot(tree, [])
+  const written = [chunks.next().value as Buffer]
   apply(tree, 2n, { op: 'setACL', path: '/a', acl: ofAnn, version: 1 })
-  written.push(...pieces)
+  written.push(...chunks)
   const { tree: read } = readSnapshot(written, { extendedTypes: false }, 1n)
   t.deepEqual(read.get('/a')?.acl, readable)
   apply(read, 2n, { op: 'setACL', path: '/a', acl: ofAnn, version: 1 })

@@ -68,7 +68,7 @@ const mistakes: readonly OverloadMutant[] = [
   {
     id: 'snapshot-pieces-counted-in-items',
     file: 'src/server/storage/snapshot/snapshot-format.ts',
-    find: 'writer.position >= memory.pieceSize',
+    find: 'writer.position >= memory.chunkSize',
     replace: 'false',
     rules: ['WIRE-84'],
     schedule: schedule(seeds.usual, rude('longWrites', 4)),

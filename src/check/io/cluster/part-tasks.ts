@@ -168,9 +168,9 @@ export class PartTasks {
     take: (ints: Int32Array, from: number) => void,
   ): Promise<void> {
     const { mail, run } = attempt
-    const pieces = inPieces(all)
+    const slices = inSlices(all)
     const sendNext = (): boolean => {
-      const { done, value } = pieces.next()
+      const { done, value } = slices.next()
       if (done) return false
       const [to, ints] = value
       mail.send(to, { kind: 'ints', run, step, part: this.options.number, ints })
@@ -249,7 +249,7 @@ function checkpointIn(folder: string, identity: Identity): Saved {
 }
 
 /** Long arrays in several messages. */
-function* inPieces(all: Iterable<Ints>): Generator<Ints> {
+function* inSlices(all: Iterable<Ints>): Generator<Ints> {
   for (const [to, ints] of all)
     for (let at = 0; at < ints.length; at += maxInts) yield [to, ints.subarray(at, at + maxInts)]
 }

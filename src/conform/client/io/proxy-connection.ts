@@ -119,7 +119,7 @@ export class ProxyConnection {
     if (frames.length > 0) this.send('server', Buffer.concat(frames.map(({ bytes }) => bytes)))
   }
 
-  /** Lets the answers pass that wait, in pieces: the length byte by byte, and the rest in about thirty. Later ones wait behind them. */
+  /** Lets the answers pass that wait, in chunks: the length byte by byte, and the rest in about thirty. Later ones wait behind them. */
   async drip(): Promise<void> {
     const { server: frames } = this.waiting
     for (let held = frames[0]; held !== undefined; held = frames[0]) {

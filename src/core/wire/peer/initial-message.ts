@@ -23,7 +23,7 @@ const oneAddress = -65536n
 const severalAddresses = -65535n
 const headBytes = 20
 
-/** Encodes the message. Send it in one write: Apache closes a connection on which it arrives in pieces. */
+/** Encodes the message. Send it in one write: Apache closes a connection on which it arrives in chunks. */
 export function initialMessageBytes({ sid, addresses }: InitialMessage): Buffer {
   const text = Buffer.from(addresses.map(formatHostPort).join('|'))
   if (text.length < 1 || text.length > maxAddressesLength)

@@ -241,7 +241,7 @@ class IncomingEnd extends Error {
   override readonly name = 'IncomingEnd'
 }
 
-/** The bytes of a connection during the authentication, read piece by piece. */
+/** The bytes of a connection during the authentication, read chunk by chunk. */
 class IncomingBytes {
   private bytes = Buffer.alloc(0)
   private end: IncomingEnd | undefined

@@ -55,7 +55,7 @@ async function respond(
   if (request.method === 'HEAD') response.end()
   else if (typeof body === 'string') response.end(body)
   else if ('file' in body) await pipeline(createReadStream(body.file), response)
-  else await longAnswers.send(response, body.pieces)
+  else await longAnswers.send(response, body.chunks)
   // The rest of a body that nobody wanted.
   request.resume()
 }

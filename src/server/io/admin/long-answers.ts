@@ -1,10 +1,10 @@
 /**
- * WIRE-84, WIRE-85: sends the answers that list connections, sessions or watches. A piece is formatted when the previous one has
+ * WIRE-84, WIRE-85: sends the answers that list connections, sessions or watches. A chunk is formatted when the previous one has
  * left. Each answer in progress holds a list of keys, so only a few are in progress, and the others wait.
  */
 import type { ServerResponse } from 'node:http'
 import { setImmediate as nextTurn } from 'node:timers/promises'
-import { pieceLength } from '../../../base/collections/lazily.js'
+import { chunkLength } from '../../../base/collections/lazily.js'
 import { type OnExcess, peerOf } from './one-at-a-time.js'
 import { type Limits, maxListings } from '../../limits.js'
 import type { SendQueues } from '../send-queues.js'
@@ -21,14 +21,14 @@ export class LongAnswers {
   ) {}
 
   /** Resolves when the response has ended or its client is gone. */
-  async send(response: ServerResponse, pieces: Iterable<string>): Promise<void> {
+  async send(response: ServerResponse, chunks: Iterable<string>): Promise<void> {
     if (response.destroyed || !(await this.enter(response))) return
     try {
       await nextTurn()
-      for (const piece of pieces) {
-        // An answer of one piece gets a Content-Length.
-        if (piece.length < pieceLength) return void response.end(piece)
-        await this.write(response, piece)
+      for (const chunk of chunks) {
+        // An answer of one chunk gets a Content-Length.
+        if (chunk.length < chunkLength) return void response.end(chunk)
+        await this.write(response, chunk)
         await nextTurn()
         if (response.destroyed) return
       }
@@ -56,8 +56,8 @@ export class LongAnswers {
     })
   }
 
-  private async write(response: ServerResponse, piece: string): Promise<void> {
-    if (response.destroyed || response.write(piece)) return
+  private async write(response: ServerResponse, chunk: string): Promise<void> {
+    if (response.destroyed || response.write(chunk)) return
     const timer = this.watch(response)
     await new Promise<void>((resolve) => {
       const end = (): void => {

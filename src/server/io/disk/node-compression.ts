@@ -15,7 +15,7 @@ function snappy(): Snappy {
 
 export const nodeCompression: Compression = {
   gzip: (bytes) => gzipSync(bytes),
-  gunzip: gunzipPieces,
+  gunzip: gunzipChunks,
   compressBlock: (bytes) => snappy().compressSync(Buffer.from(bytes)),
   crc32: (bytes, checksum) => crc32(bytes, checksum),
   uncompressBlock: (bytes) => Buffer.from(snappy().uncompressSync(Buffer.from(bytes))),
@@ -29,23 +29,23 @@ interface Engine {
 }
 
 /**
- * Decompresses gzip synchronously in pieces. Node only offers that for whole files, so this uses its internal step, as npm's
+ * Decompresses gzip synchronously in chunks. Node only offers that for whole files, so this uses its internal step, as npm's
  * archive reader does.
  */
-export function* gunzipPieces(pieces: Iterable<Buffer>): Generator<Buffer> {
+export function* gunzipChunks(chunks: Iterable<Buffer>): Generator<Buffer> {
   const engine = createGunzip({ chunkSize: 1 << 18 }) as unknown as Engine
   const handle = engine._handle
   if (engine._processChunk === undefined || handle === null) {
     // A Node without it: as large as a file may be.
-    yield gunzipSync(Buffer.concat(Array.from(pieces, (piece) => Buffer.from(piece))))
+    yield gunzipSync(Buffer.concat(Array.from(chunks, (chunk) => Buffer.from(chunk))))
     return
   }
   const { close } = handle
   handle.close = () => {}
   try {
-    for (const piece of pieces) {
+    for (const chunk of chunks) {
       // Its buffer is used again.
-      const bytes = Buffer.from(engine._processChunk(piece, constants.Z_SYNC_FLUSH))
+      const bytes = Buffer.from(engine._processChunk(chunk, constants.Z_SYNC_FLUSH))
       // Each run drops its handle, and leaves a listener.
       engine._handle = handle
       engine.removeAllListeners('error')

@@ -13,7 +13,7 @@ import { LogReader } from './log-reader.js'
 import { formatHex } from '../../../core/tree/zxid.js'
 import { droppedFolder, fileName, logsAfter, type NamedFile, sorted } from '../names.js'
 
-const pieceSize = 1 << 20
+const chunkSize = 1 << 20
 
 /** Transactions that were dropped, and where they are now. */
 interface Dropped {
@@ -40,7 +40,7 @@ export async function keepLater({ disk, clock, folders }: Place, zxid: Zxid): Pr
     try {
       file.append(logHeader())
       for (const { name, start, end } of found.places)
-        await copy(disk, clock, inFolder(folders.logs, name), start, end, (piece) => file.append(piece))
+        await copy(disk, clock, inFolder(folders.logs, name), start, end, (chunk) => file.append(chunk))
     } finally {
       file.close()
     }
@@ -63,7 +63,7 @@ export async function keepAll({ disk, clock, folders }: Place): Promise<Dropped 
       const end = found.places.find((place) => place.name === name)?.end ?? disk.size(path)
       const file = disk.create(inFolder(into, name))
       try {
-        await copy(disk, clock, path, 0, end, (piece) => file.append(piece))
+        await copy(disk, clock, path, 0, end, (chunk) => file.append(chunk))
       } finally {
         file.close()
       }
@@ -136,15 +136,15 @@ async function copy(
   path: string,
   start: number,
   end: number,
-  take: (piece: Buffer) => void,
+  take: (chunk: Buffer) => void,
 ): Promise<void> {
   const file = disk.open(path)
   try {
-    const piece = Buffer.allocUnsafeSlow(pieceSize)
+    const chunk = Buffer.allocUnsafeSlow(chunkSize)
     for (let at = start; at < end;) {
-      const got = file.read(piece, 0, Math.min(pieceSize, end - at), at)
+      const got = file.read(chunk, 0, Math.min(chunkSize, end - at), at)
       if (got === 0) return
-      take(piece.subarray(0, got))
+      take(chunk.subarray(0, got))
       at += got
       if (at < end) await nextTurn(clock)
     }

@@ -174,12 +174,12 @@ export function nextRecord(file: ReadFile, size: number, from: number): number |
 function isRecord(file: ReadFile, at: number, length: number, checksum: number): boolean {
   const mark = Buffer.alloc(1)
   if (file.read(mark, 0, 1, at + 12 + length) !== 1 || mark[0] !== endMark) return false
-  const piece = Buffer.allocUnsafeSlow(Math.min(length, searchWindow))
+  const chunk = Buffer.allocUnsafeSlow(Math.min(length, searchWindow))
   let sum = 1
   for (let done = 0; done < length;) {
-    const got = file.read(piece, 0, Math.min(piece.length, length - done), at + 12 + done)
+    const got = file.read(chunk, 0, Math.min(chunk.length, length - done), at + 12 + done)
     if (got === 0) return false
-    sum = adler32(piece, 0, got, sum)
+    sum = adler32(chunk, 0, got, sum)
     done += got
   }
   return sum === checksum

@@ -1,4 +1,4 @@
-/** Reads a snapshot's file in pieces, whatever its size and compression. */
+/** Reads a snapshot's file in chunks, whatever its size and compression. */
 import type { Zxid } from '../../../../spec/vocabulary/index.js'
 import type { Compression } from '../../../base/platform/compression.js'
 import type { DataTree, TreeOptions } from '../../../core/tree/data-tree.js'
@@ -19,22 +19,22 @@ import {
 import { SnapshotIntake } from './snapshot-stream.js'
 
 /** Bytes that are read at a time. */
-const pieceSize = 1 << 16
+const chunkSize = 1 << 16
 
-/** The uncompressed content of a snapshot file, each piece valid until the next one. */
-export function* snapshotPieces(disk: Disk, path: string, compression: Compression): Generator<Buffer> {
-  yield* uncompressed(path, filePieces(disk, path), compression)
+/** The uncompressed content of a snapshot file, each chunk valid until the next one. */
+export function* snapshotChunks(disk: Disk, path: string, compression: Compression): Generator<Buffer> {
+  yield* uncompressed(path, fileChunks(disk, path), compression)
 }
 
-/** A file in pieces, each valid until the next one. */
-export function* filePieces(disk: Disk, path: string): Generator<Buffer> {
+/** A file in chunks, each valid until the next one. */
+export function* fileChunks(disk: Disk, path: string): Generator<Buffer> {
   const file = disk.open(path)
   try {
-    const piece = Buffer.allocUnsafeSlow(pieceSize)
+    const chunk = Buffer.allocUnsafeSlow(chunkSize)
     for (let at = 0; ;) {
-      const got = file.read(piece, 0, pieceSize, at)
+      const got = file.read(chunk, 0, chunkSize, at)
       if (got === 0) return
-      yield piece.subarray(0, got)
+      yield chunk.subarray(0, got)
       at += got
     }
   } finally {
@@ -48,7 +48,7 @@ export class Sealed {
   private tail: Buffer = Buffer.alloc(0)
   private size = 0
 
-  /** To be called after the last piece. @throws Error if a checksum is wrong */
+  /** To be called after the last chunk. @throws Error if a checksum is wrong */
   check(): void {
     const found = sealOf(this.tail)
     if (found === undefined) throw new Error(`it ends at byte ${this.size}, before its last checksum`)
@@ -56,15 +56,15 @@ export class Sealed {
       throw new Error(`its checksum is ${found}, and should be ${this.checksum}`)
   }
 
-  /** The content without the seal, which is where the last piece ends. */
-  *contentOf(pieces: Iterable<Buffer>): Generator<Buffer> {
-    for (const piece of pieces) {
-      // The header must come whole, and a short piece may end within the seal.
-      const isJoined = Math.min(this.size, piece.length) < headerSize + sealSize
-      const bytes = isJoined ? Buffer.concat([this.tail, piece]) : piece
+  /** The content without the seal, which is where the last chunk ends. */
+  *contentOf(chunks: Iterable<Buffer>): Generator<Buffer> {
+    for (const chunk of chunks) {
+      // The header must come whole, and a short chunk may end within the seal.
+      const isJoined = Math.min(this.size, chunk.length) < headerSize + sealSize
+      const bytes = isJoined ? Buffer.concat([this.tail, chunk]) : chunk
       const end = Math.max(0, bytes.length - sealSize)
       const before = isJoined ? [] : [this.tail]
-      this.size += piece.length
+      this.size += chunk.length
       this.tail = Buffer.from(bytes.subarray(end))
       for (const part of [...before, bytes.subarray(0, end)]) {
         this.checksum = adler32(part, 0, part.length, this.checksum)
@@ -82,9 +82,9 @@ interface LoadedSnapshot {
 }
 
 /** Reads the tree and the sessions of a snapshot. @throws Error or MarshallingError if it is damaged */
-export function readSnapshot(pieces: Iterable<Buffer>, options: TreeOptions, zxid: Zxid): LoadedSnapshot {
+export function readSnapshot(chunks: Iterable<Buffer>, options: TreeOptions, zxid: Zxid): LoadedSnapshot {
   const intake = new SnapshotIntake(zxid, options, Infinity, 'file')
-  const steps = feed(intake, pieces)
+  const steps = feed(intake, chunks)
   let step = steps.next()
   while (step.done !== true) step = steps.next()
   const { tree, sessions } = intake
@@ -103,13 +103,13 @@ export function newestZxid(tree: DataTree, atLeast: Zxid): Zxid {
   return found
 }
 
-/** Feeds a file to an intake piece by piece; the caller may do other work in between. */
-export function* feed(intake: SnapshotIntake, pieces: Iterable<Buffer>): Generator<void, Trailer> {
+/** Feeds a file to an intake chunk by chunk; the caller may do other work in between. */
+export function* feed(intake: SnapshotIntake, chunks: Iterable<Buffer>): Generator<void, Trailer> {
   const sealed = new Sealed()
   let rest: Buffer | undefined
   let failure: unknown
   let hasBegun = false
-  for (const bytes of sealed.contentOf(pieces)) {
+  for (const bytes of sealed.contentOf(chunks)) {
     if (!hasBegun && !isSnapshotHeader(bytes)) throw new Error('it does not begin as a snapshot does')
     const content = hasBegun ? bytes : bytes.subarray(headerSize)
     hasBegun = true

@@ -3,7 +3,7 @@ import type { Zxid } from '../../../../spec/vocabulary/index.js'
 import { nextTurn } from '../../../base/platform/clock.js'
 import type { DataTree, TreeOptions } from '../../../core/tree/data-tree.js'
 import { inFolder } from '../disk.js'
-import { feed, filePieces, newestZxid } from './read-snapshot.js'
+import { feed, fileChunks, newestZxid } from './read-snapshot.js'
 import { uncompressedByContent } from './snapshot-compression.js'
 import { draftPrefix, type SnapshotPlace } from './snapshot-file.js'
 import { SnapshotIntake } from './snapshot-stream.js'
@@ -26,12 +26,12 @@ export async function receiveSnapshot(
   try {
     const file = disk.create(path)
     try {
-      for await (const piece of bytes) file.append(piece)
+      for await (const chunk of bytes) file.append(chunk)
     } finally {
       file.close()
     }
     const intake = new SnapshotIntake(0n, options, Infinity, 'file')
-    const steps = feed(intake, uncompressedByContent(filePieces(disk, path), compression))
+    const steps = feed(intake, uncompressedByContent(fileChunks(disk, path), compression))
     let step = steps.next()
     for (; step.done !== true; step = steps.next()) await nextTurn(clock)
     const { tree } = intake

@@ -15,16 +15,16 @@ function methodOf(name: string): CompressionMethod {
   return name.endsWith('.snappy') ? 'snappy' : 'checked'
 }
 
-/** Compresses a snapshot piece by piece. */
+/** Compresses a snapshot chunk by chunk. */
 export function* compressed(
-  pieces: Iterable<Buffer>,
+  chunks: Iterable<Buffer>,
   method: CompressionMethod,
   compression: Compression,
 ): Generator<Buffer> {
   if (method === 'snappy') yield snappyHeader
-  for (const piece of pieces) {
-    if (method === 'checked') yield piece
-    else yield method === 'gz' ? compression.gzip(piece) : snappyBlocks(piece, compression)
+  for (const chunk of chunks) {
+    if (method === 'checked') yield chunk
+    else yield method === 'gz' ? compression.gzip(chunk) : snappyBlocks(chunk, compression)
   }
 }
 
@@ -49,12 +49,12 @@ export function* uncompressedByContent(
   stored: Iterable<Buffer>,
   compression: Compression,
 ): Generator<Buffer> {
-  const pieces = stored[Symbol.iterator]()
-  const first = pieces.next()
+  const chunks = stored[Symbol.iterator]()
+  const first = chunks.next()
   if (first.done === true) return
   const all = function* () {
     yield first.value
-    yield* { [Symbol.iterator]: () => pieces }
+    yield* { [Symbol.iterator]: () => chunks }
   }
   yield* uncompressed(`snapshot${suffixOf(methodByContent(first.value))}`, all(), compression)
 }
@@ -84,15 +84,15 @@ export function snappyBlocks(bytes: Buffer, { compressBlock }: Compression): Buf
   return Buffer.concat(parts)
 }
 
-/** Decompresses a stream in pieces. Throws for an invalid or truncated one. */
+/** Decompresses a stream in chunks. Throws for an invalid or truncated one. */
 export function* readSnappyStream(
   stored: Iterable<Buffer>,
   { uncompressBlock }: Compression,
 ): Generator<Buffer> {
   let bytes: Buffer = Buffer.alloc(0)
   let hasBegun = false
-  for (const piece of stored) {
-    bytes = Buffer.concat([bytes, piece])
+  for (const chunk of stored) {
+    bytes = Buffer.concat([bytes, chunk])
     let at = 0
     if (!hasBegun) {
       if (bytes.length < snappyHeader.length) continue

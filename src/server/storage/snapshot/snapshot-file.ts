@@ -1,4 +1,4 @@
-/** Writes a snapshot in pieces while the server works, and renames it when it is complete. */
+/** Writes a snapshot in chunks while the server works, and renames it when it is complete. */
 import { type Clock, nextTurn } from '../../../base/platform/clock.js'
 import type { Compression } from '../../../base/platform/compression.js'
 import type { DataTree } from '../../../core/tree/data-tree.js'
@@ -39,8 +39,8 @@ export async function saveSnapshot(
   const file = disk.create(draft)
   let isWhole = false
   try {
-    for (const piece of compressed(writeSnapshot(tree, sessions, withZxid, memory), method, compression)) {
-      file.append(piece)
+    for (const chunk of compressed(writeSnapshot(tree, sessions, withZxid, memory), method, compression)) {
+      file.append(chunk)
       await nextTurn(clock)
       if (isCancelled()) return undefined
     }

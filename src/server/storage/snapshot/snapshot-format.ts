@@ -29,13 +29,13 @@ const unknownNumber = 1
 export const headerSize = 16
 /** Bytes of a checksum and the path that follows it. */
 export const sealSize = 13
-/** Znodes at which a piece ends, however short they are. */
+/** Znodes at which a chunk ends, however short they are. */
 const stride = 512
 
 /** A session as snapshots keep it: its id, and its timeout in milliseconds. */
 export type SessionEntry = readonly [SessionId, number]
 
-/** FILES-40, FILES-45: encodes a snapshot in pieces. The caller may do other work in between; the snapshot is as of the first piece. */
+/** FILES-40, FILES-45: encodes a snapshot in chunks. The caller may do other work in between; the snapshot is as of the first chunk. */
 export function* writeSnapshot(
   tree: DataTree,
   sessions: readonly SessionEntry[],
@@ -73,14 +73,14 @@ export function* writeSnapshot(
   yield seal()
 }
 
-/** FILES-42: encodes sessions, ACLs and znodes in pieces, after the writer's content. */
+/** FILES-42: encodes sessions, ACLs and znodes in chunks, after the writer's content. */
 export function* writeContent(
   writer: JuteWriter,
   tree: DataTree,
   sessions: readonly SessionEntry[],
   memory = new SnapshotMemory(),
 ): Generator<Buffer> {
-  const isFull = () => writer.position >= memory.pieceSize
+  const isFull = () => writer.position >= memory.chunkSize
   const frozen = tree.freeze()
   memory.trees.add(frozen)
   try {
@@ -88,27 +88,27 @@ export function* writeContent(
     for (const [id, timeOut] of sessions) {
       writer.long(id)
       writer.int(timeOut)
-      if (isFull()) yield memory.takePiece(writer)
+      if (isFull()) yield memory.takeChunk(writer)
     }
     // FILES-43: the unknown list has a number too: Apache can't load a snapshot where a number has none.
     const lists = [unknownAcl, ...frozen.aclLists]
     const numbers = new Map<readonly Acl[], number>()
     writer.int(lists.length)
     for (const acl of lists) {
-      if (isFull()) yield memory.takePiece(writer)
+      if (isFull()) yield memory.takeChunk(writer)
       const number = unknownNumber + numbers.size
       numbers.set(acl, number)
       writer.longFromNumber(number)
       writeAcls(writer, acl)
     }
-    yield memory.takePiece(writer)
+    yield memory.takeChunk(writer)
     let count = 0
     for (let node = frozen.next(); node !== undefined; node = frozen.next()) {
       writeNode(writer, node, node.acl === openAcl ? openNumber : (numbers.get(node.acl) ?? unknownNumber))
-      if (++count % stride === 0 || isFull()) yield memory.takePiece(writer)
+      if (++count % stride === 0 || isFull()) yield memory.takeChunk(writer)
     }
     writer.string('/')
-    yield memory.takePiece(writer)
+    yield memory.takeChunk(writer)
   } finally {
     memory.trees.delete(frozen)
     tree.release(frozen)

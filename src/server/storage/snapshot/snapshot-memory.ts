@@ -4,10 +4,10 @@ import type { JuteWriter } from '../../../core/wire/index.js'
 
 export class SnapshotMemory {
   readonly trees = new Set<FrozenTree>()
-  maxPieceLength = 0
+  maxChunkLength = 0
 
-  /** @param pieceSize bytes at which a piece ends. The default is for tools, which have no configuration */
-  constructor(readonly pieceSize = 1 << 18) {}
+  /** @param chunkSize bytes at which a chunk ends. The default is for tools, which have no configuration */
+  constructor(readonly chunkSize = 1 << 18) {}
 
   /** Bytes of the earlier versions of znodes that are still to be written. */
   get oldVersions(): number {
@@ -17,8 +17,8 @@ export class SnapshotMemory {
     return bytes
   }
 
-  takePiece(writer: JuteWriter): Buffer {
-    this.maxPieceLength = Math.max(this.maxPieceLength, writer.position)
+  takeChunk(writer: JuteWriter): Buffer {
+    this.maxChunkLength = Math.max(this.maxChunkLength, writer.position)
     return writer.take()
   }
 }

@@ -17,7 +17,7 @@ const windowSize = 1 << 17
 /** The longest path, scheme or id, in bytes, that is waited for, unless data may be longer. */
 const maxStringLength = 1 << 24
 
-/** Encodes the stream in pieces. The caller may do other work in between. */
+/** Encodes the stream in chunks. The caller may do other work in between. */
 export function* writeSnapshotStream(
   tree: DataTree,
   sessions: readonly SessionEntry[],
@@ -38,7 +38,7 @@ function ownCopy(data: Buffer): Buffer {
   return copy
 }
 
-/** Receives the stream in pieces. Its tree must not be used before it is complete. */
+/** Receives the stream in chunks. Its tree must not be used before it is complete. */
 export class SnapshotIntake {
   readonly tree: DataTree
   readonly sessions: SessionEntry[] = []

@@ -41,7 +41,7 @@ test('RESTORATION-41: members that have accepted different epochs are restored a
 })
 
 /** Opens the file only if it is read. */
-async function* piecesOf(file: string): AsyncGenerator<Uint8Array> {
+async function* chunksOf(file: string): AsyncGenerator<Uint8Array> {
   yield* createReadStream(file) as AsyncIterable<Uint8Array>
 }
 
@@ -51,10 +51,10 @@ test('a second restoration needs the dataLogDir: its logs would go on from the s
   const named = { dataDir, dataLogDir, logger: silent }
   const unnamed = { ...named, dataLogDir: null }
   const file = await backUpStopped(named, temporaryFolder(t))
-  await restoreStopped(unnamed, piecesOf(file))
+  await restoreStopped(unnamed, chunksOf(file))
   await fill(dataDir, [['later']], { dataLogDir })
-  await t.throwsAsync(restoreStopped(unnamed, piecesOf(file)), { message: /Name its dataLogDir/ })
-  await restoreStopped(named, piecesOf(file))
+  await t.throwsAsync(restoreStopped(unnamed, chunksOf(file)), { message: /Name its dataLogDir/ })
+  await restoreStopped(named, chunksOf(file))
   const server = await start(dataDir, { dataLogDir })
   t.deepEqual(pathsOf(server), ['/kept'])
   await server.stop()
@@ -65,7 +65,7 @@ test('a restoration refuses a dataDir and a dataLogDir that are swapped', async 
   await fill(dataDir, [['a']], { dataLogDir })
   const file = await backUpStopped({ dataDir, dataLogDir, logger: silent }, temporaryFolder(t))
   const swapped = { dataDir: dataLogDir, dataLogDir: dataDir, logger: silent }
-  await t.throwsAsync(restoreStopped(swapped, piecesOf(file)), { message: /Swap the two keys/ })
+  await t.throwsAsync(restoreStopped(swapped, chunksOf(file)), { message: /Swap the two keys/ })
 })
 
 test('a link to version-2 is no new dataDir', async (t) => {

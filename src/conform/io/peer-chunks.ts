@@ -8,26 +8,26 @@ import { type Notification, readNotification } from '../../core/wire/peer/notifi
 import { PacketType, type QuorumPacket, QuorumPacketStream } from '../../core/wire/peer/quorum-packet.js'
 
 /** A message and its bytes. */
-export interface Piece<T> {
+export interface Chunk<T> {
   readonly what: T
   readonly bytes: Buffer
 }
 
 /** The complete messages at the start of some bytes, and the rest. */
-export type Cut<T> = (bytes: Buffer) => { readonly pieces: readonly Piece<T>[]; readonly rest: Buffer }
+export type Cut<T> = (bytes: Buffer) => { readonly chunks: readonly Chunk<T>[]; readonly rest: Buffer }
 
 /** The first message of some bytes; undefined while it is incomplete. */
-type CutOne<T> = (bytes: Buffer) => Piece<T> | undefined
+type CutOne<T> = (bytes: Buffer) => Chunk<T> | undefined
 
 function cutAll<T>(cut: CutOne<T>): Cut<T> {
   return (bytes) => {
-    const pieces: Piece<T>[] = []
+    const chunks: Chunk<T>[] = []
     let rest = bytes
-    for (let piece = cut(rest); piece !== undefined; piece = cut(rest)) {
-      pieces.push(piece)
-      rest = rest.subarray(piece.bytes.length)
+    for (let chunk = cut(rest); chunk !== undefined; chunk = cut(rest)) {
+      chunks.push(chunk)
+      rest = rest.subarray(chunk.bytes.length)
     }
-    return { pieces, rest }
+    return { chunks, rest }
   }
 }
 
@@ -62,14 +62,14 @@ function packetLength(bytes: Buffer): number | undefined {
 }
 
 /** A notification, or the initial message of a connection. */
-export type ElectionPiece = Notification | 'hello'
+export type ElectionChunk = Notification | 'hello'
 
 /**
  * Notifications, each with its length before it.
  * @param address where the server that has opened the connection is to be called back; undefined for the other direction
  */
-export function cutNotifications(address: HostPort | undefined): Cut<ElectionPiece> {
-  const cut = cutAll<ElectionPiece>((bytes) => {
+export function cutNotifications(address: HostPort | undefined): Cut<ElectionChunk> {
+  const cut = cutAll<ElectionChunk>((bytes) => {
     if (bytes.length < 4) return undefined
     const end = 4 + bytes.readInt32BE(0)
     if (bytes.length < end) return undefined
@@ -80,10 +80,10 @@ export function cutNotifications(address: HostPort | undefined): Cut<ElectionPie
   return (bytes) => {
     if (!isFirst) return cut(bytes)
     const read = readInitialMessage(bytes)
-    if (read === undefined) return { pieces: [], rest: bytes }
+    if (read === undefined) return { chunks: [], rest: bytes }
     isFirst = false
     const first = initialMessageBytes({ sid: read.message.sid, addresses: [address] })
-    const { pieces, rest } = cut(bytes.subarray(read.length))
-    return { pieces: [{ what: 'hello', bytes: first }, ...pieces], rest }
+    const { chunks, rest } = cut(bytes.subarray(read.length))
+    return { chunks: [{ what: 'hello', bytes: first }, ...chunks], rest }
   }
 }
