@@ -77,17 +77,17 @@ export function wrapPhrases(
   paint: Paint,
 ): readonly string[] {
   const lines: string[] = []
-  let room = 0
+  let freeWidth = 0
   const put = (word: string, dye: ColoredWord[1]) => {
     const painted = dye === null ? word : paint[dye](word)
-    const isNext = lines.length > 0 && widthOf(word) < room
+    const isNext = lines.length > 0 && widthOf(word) < freeWidth
     if (isNext) lines[lines.length - 1] += ` ${painted}`
     else lines.push(painted)
-    room = (isNext ? room - 1 : width) - widthOf(word)
+    freeWidth = (isNext ? freeWidth - 1 : width) - widthOf(word)
   }
   for (const phrase of phrases) {
     const whole = phrase.reduce((sum, [word]) => sum + widthOf(word) + 1, -1)
-    if (whole >= room && whole <= width) room = 0
+    if (whole >= freeWidth && whole <= width) freeWidth = 0
     for (const [word, dye] of phrase)
       for (let rest = word; rest !== ''; rest = rest.slice(width)) put(rest.slice(0, width), dye)
   }

@@ -33,19 +33,19 @@ export const columnWidths = (rows: readonly (readonly string[])[]): number[] =>
 
 /** Wraps words into lines of at most this width; a longer word is cut. */
 export function wrapWords(text: string, width: number): string[] {
-  const room = Math.max(8, width)
+  const freeWidth = Math.max(8, width)
   const lines: string[] = []
   let line = ''
   for (const whole of text.split(/\s+/)) {
     let word = whole
-    if (line !== '' && widthOf(line) + 1 + widthOf(word) <= room) {
+    if (line !== '' && widthOf(line) + 1 + widthOf(word) <= freeWidth) {
       line += ` ${word}`
       continue
     }
     if (line !== '') lines.push(line)
-    while (widthOf(word) > room) {
-      lines.push(word.slice(0, room))
-      word = word.slice(room)
+    while (widthOf(word) > freeWidth) {
+      lines.push(word.slice(0, freeWidth))
+      word = word.slice(freeWidth)
     }
     line = word
   }

@@ -44,7 +44,7 @@ export interface Trail {
   readonly next: Fingerprint | null
 }
 
-const firstRoom = 100_000
+const initialCapacity = 100_000
 /** The most places of the own table. Greater numbers are states of other processes. */
 const maxPlaces = 2 ** 30
 
@@ -63,7 +63,7 @@ export class ClusterPart implements Elsewhere {
   constructor(
     readonly space: Space,
     readonly options: PartOptions,
-    visited = Visited.make(firstRoom, false),
+    visited = Visited.make(initialCapacity, false),
   ) {
     const { of, thread, maxViolations } = options
     this.visited = visited
@@ -143,7 +143,7 @@ export class ClusterPart implements Elsewhere {
     const rows = this.unpackers[from]!.unpack(batch)
     const { slots } = this.space
     const count = labels.length / labelWidth
-    while (this.distinct + count >= this.visited.room) if (!this.grow()) return false
+    while (this.distinct + count >= this.visited.freeCapacity) if (!this.grow()) return false
     for (let state = 0; state < count; state++) {
       const at = state * labelWidth
       const row = rows.subarray(state * slots, (state + 1) * slots)

@@ -30,7 +30,7 @@ export interface ExploreOptions {
   /** The directory of a checkpoint to continue from. */
   readonly resume?: string | undefined
   /** States that the table takes at first (1,000,000); it doubles by itself. */
-  readonly room?: number
+  readonly capacity?: number
   /** Milliseconds after which a function of the model is taken to be endless (5,000). */
   readonly patience?: number
   /** Bytes that the process may take; by default most of the machine's. */

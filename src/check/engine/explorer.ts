@@ -176,7 +176,7 @@ export class Explorer {
     if (this.shared.stop[0] !== 0) return 'stopped'
     const distinct = total(this.shared, 1)
     if (distinct >= this.options.maxStates) return 'limit'
-    if (distinct >= this.visited.room) return 'full'
+    if (distinct >= this.visited.freeCapacity) return 'full'
     if (this.thread.heapIsFull()) return 'heap'
     if (this.shared.hungry[0] !== 0 && this.waiting.length >= minToShare) return 'surplus'
     return this.thread.now() > deadline ? 'paused' : null

@@ -42,7 +42,7 @@ export class Visited {
   }
 
   /** How many states it takes before it must grow. */
-  get room(): number {
+  get freeCapacity(): number {
     return Math.floor(this.capacity * fullness)
   }
 

@@ -16,7 +16,7 @@ import { ExplorerWorker } from '../engine/worker.js'
 import { Visited } from '../engine/visited.js'
 
 /** The default size of the first table. */
-const firstRoom = 100_000
+const initialCapacity = 100_000
 
 /**
  * Checks invariants, deadlocks and the goal of a space, and returns shortest counterexamples. Exceptions of the model
@@ -35,7 +35,7 @@ export async function check(given: Space | SpaceSource, options: ExploreOptions)
   const identity = identityOf(space, settings, options.request, isKept)
   const isShared = source !== undefined
   const saved = options.resume === undefined ? null : readCheckpoint(options.resume, identity, isShared)
-  const visited = saved?.visited ?? Visited.make(options.room ?? firstRoom, isShared)
+  const visited = saved?.visited ?? Visited.make(options.capacity ?? initialCapacity, isShared)
   const thread = ({ buffer: table }: Visited, number: number) =>
     threadWorker({ source: source!, table, options: settings, shared, number })
   const first = isHere

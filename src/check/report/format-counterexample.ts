@@ -93,8 +93,8 @@ export function formatStep(
   const lines = words.map((line, at) => (at === 0 ? paint.faint(lead) : indent) + paint.strong(line))
   if (rules !== '') {
     const last = lines.length - 1
-    const room = width - widthOf(lines[last] ?? '') - rules.length
-    if (room >= 2) lines[last] += ' '.repeat(Math.min(2, room)) + paint.rule(rules)
+    const freeWidth = width - widthOf(lines[last] ?? '') - rules.length
+    if (freeWidth >= 2) lines[last] += ' '.repeat(Math.min(2, freeWidth)) + paint.rule(rules)
     else lines.push(...wrapWords(rules, width - indent.length).map((line) => indent + paint.rule(line)))
   }
   return [...lines, ...formatChanges(step.changes, step.messages, processes, { width, paint })]

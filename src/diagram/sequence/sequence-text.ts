@@ -28,7 +28,7 @@ export function formatSequence(sequence: Sequence, { width, paint }: Look): stri
   const gap = Math.max(8, Math.min(wanted, Math.floor((width - lead - minWords) / count)))
   const chart = lead + gap * count
   const beside = width - chart >= minWords
-  const room = beside ? width - chart : width - lead - 2
+  const freeWidth = beside ? width - chart : width - lead - 2
   const column = (lifeline: number) => lead + Math.floor(gap / 2) + gap * lifeline
   const downs = downTimes(sequence)
   const labelOf = (row: number): string => steps[row - 1]?.label ?? 'the start'
@@ -100,17 +100,19 @@ export function formatSequence(sequence: Sequence, { width, paint }: Look): stri
     const ends = messages.filter(({ ends }) => ends === step.number)
     for (const message of ends.filter(({ lost }) => !lost)) arrow(cells, message, 'taken', step.number)
     for (const at of step.at) cells[column(at)] = markOf(step)
-    put(cells, stepLines(step, room, { width, paint }), () => blank(step.number + 0.5))
+    put(cells, stepLines(step, freeWidth, { width, paint }), () => blank(step.number + 0.5))
     for (const message of ends.filter(({ lost }) => lost)) {
       const lost = blank(step.number + 0.5)
       arrow(lost, message, 'lost', step.number)
-      put(lost, wrapWords(`${message.text} is lost`, room).map(paint.bad), () => blank(step.number + 0.5))
+      put(lost, wrapWords(`${message.text} is lost`, freeWidth).map(paint.bad), () =>
+        blank(step.number + 0.5),
+      )
     }
   }
   for (const message of messages.filter(({ ends }) => ends === undefined)) {
     const cells = blank(steps.length + 0.5)
     arrow(cells, message, 'under way', steps.length)
-    const words = wrapWords(`${message.text} under way since ${labelOf(message.sent)}`, room)
+    const words = wrapWords(`${message.text} under way since ${labelOf(message.sent)}`, freeWidth)
     put(cells, words.map(paint.faint), () => blank(steps.length + 0.5))
   }
   if (sequence.violation === null) return `${rows.join('\n')}\n`
@@ -126,12 +128,12 @@ function markOf({ kind }: SequenceStep): Cell {
   return kind === 'crash' ? ['✗', 'bad'] : kind === 'restart' ? ['↻', 'strong'] : ['●', 'strong']
 }
 
-function stepLines({ text, rules, kind }: SequenceStep, room: number, { paint }: Look): string[] {
-  const words = wrapWords(text, room)
+function stepLines({ text, rules, kind }: SequenceStep, freeWidth: number, { paint }: Look): string[] {
+  const words = wrapWords(text, freeWidth)
   const lines = words.map(kind === 'crash' ? paint.bad : paint.strong)
   const ids = rules.join(' ')
   const last = lines.length - 1
-  if (ids !== '' && words[last]!.length + ids.length + 2 <= room) lines[last] += `  ${paint.rule(ids)}`
-  else if (ids !== '') lines.push(...wrapWords(ids, room).map(paint.rule))
+  if (ids !== '' && words[last]!.length + ids.length + 2 <= freeWidth) lines[last] += `  ${paint.rule(ids)}`
+  else if (ids !== '') lines.push(...wrapWords(ids, freeWidth).map(paint.rule))
   return lines
 }

@@ -107,7 +107,7 @@ export class ProposalWindow {
 
   /** Whether a client's write would be proposed at once. */
   get isOpen(): boolean {
-    return this.isEmpty && this.hasRoomFor('write') && !this.isBatching
+    return this.isEmpty && this.hasCapacityFor('write') && !this.isBatching
   }
 
   /** Whether an entry of a session waits. */
@@ -120,9 +120,9 @@ export class ProposalWindow {
     const { kind, sessionId, size } = entry
     if (kind === 'expire') return this.offerExpiry(entry)
     if (kind === 'write') this.batching?.arrived(sessionId, size)
-    const hasRoom = this.hasRoomFor(kind)
-    if (kind === 'write' && hasRoom && this.isBatching) this.enqueue(entry)
-    else if (this.isEmpty && hasRoom && (kind !== 'reap' || this.mayStep())) this.take(entry, 'regular')
+    const hasCapacity = this.hasCapacityFor(kind)
+    if (kind === 'write' && hasCapacity && this.isBatching) this.enqueue(entry)
+    else if (this.isEmpty && hasCapacity && (kind !== 'reap' || this.mayStep())) this.take(entry, 'regular')
     else if (this.mayPass(entry)) this.take(entry, 'passing')
     else this.enqueue(entry)
     if (kind === 'write') this.wake()
@@ -161,7 +161,7 @@ export class ProposalWindow {
 
   private offerExpiry(expiry: Entry): void {
     const ahead = this.queuedBySession.of(expiry.sessionId)
-    if (ahead === 0 && this.expiries.length === 0 && this.hasRoomFor('expire') && this.mayStep())
+    if (ahead === 0 && this.expiries.length === 0 && this.hasCapacityFor('expire') && this.mayStep())
       return this.take(expiry, this.laneOf('expire'))
     this.count(expiry, 1)
     if (ahead === 0) this.expiries.push(expiry)
@@ -188,21 +188,21 @@ export class ProposalWindow {
   }
 
   private canAdvance(): boolean {
-    if (this.expiries.length > 0) return this.hasRoomFor('expire')
-    if (this.queue.length === 0 || !this.hasRoomFor(this.queue.peek()!.kind)) return false
+    if (this.expiries.length > 0) return this.hasCapacityFor('expire')
+    if (this.queue.length === 0 || !this.hasCapacityFor(this.queue.peek()!.kind)) return false
     return this.batching?.holds(this.proposals.length, this.wake) !== true
   }
 
   /** Expiries use their own lane only while writes have to wait. */
   private laneOf(kind: Entry['kind']): Lane {
-    return kind === 'expire' && !this.hasRoomFor('write') ? 'expiry' : 'regular'
+    return kind === 'expire' && !this.hasCapacityFor('write') ? 'expiry' : 'regular'
   }
 
   private mayStep(): boolean {
     return this.slicer?.mayStep() ?? true
   }
 
-  private hasRoomFor(kind: Entry['kind']): boolean {
+  private hasCapacityFor(kind: Entry['kind']): boolean {
     const { pacing } = this
     if (pacing === undefined || kind === 'sync' || kind === 'end') return true
     if (kind === 'expire' && this.expiring < pacing.limits.passingProposals) return true

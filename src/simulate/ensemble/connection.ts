@@ -9,8 +9,8 @@ type Item = Buffer | 'end'
 export interface Wires {
   readonly queue: EventQueue
   /** Bytes that the systems at both ends hold for a program that does not read. */
-  readonly room: number
-  /** The bytes of a socket's send buffer. If set, it replaces `room`, and sockets report progress and close as on Linux. */
+  readonly capacity: number
+  /** The bytes of a socket's send buffer. If set, it replaces `capacity`, and sockets report progress and close as on Linux. */
   readonly socketBuffer: number | undefined
   readonly pausedUntil: ReadonlyMap<string, number>
   /** The most bytes that arrive at once. */
@@ -104,8 +104,8 @@ export class End implements Link {
   }
 
   get unsent(): number {
-    const { room, socketBuffer } = this.connection.network
-    return Math.max(0, this.queued - (socketBuffer === undefined ? room : this.buffered))
+    const { capacity, socketBuffer } = this.connection.network
+    return Math.max(0, this.queued - (socketBuffer === undefined ? capacity : this.buffered))
   }
 
   attach(listener: (link: Link) => LinkListener): void {

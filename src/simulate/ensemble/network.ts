@@ -69,7 +69,7 @@ export class SimulatedNetwork implements Wires {
     return this.random.part() < 0.9 ? length : 1 + this.random.below(length)
   }
 
-  get room(): number {
+  get capacity(): number {
     return this.readSizes?.client ?? 64 * 1024
   }
 

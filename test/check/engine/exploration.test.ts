@@ -112,7 +112,7 @@ inGate(test)('a signal ends a run, which sums up what it did', async (t) => {
 })
 
 test('a run for which the table cannot grow says so', async (t) => {
-  const result = await check(networkSpace(links(large)), { request, room: 10_000, memoryLimit: 1 })
+  const result = await check(networkSpace(links(large)), { request, capacity: 10_000, memoryLimit: 1 })
   t.is(result.verdict, 'unfinished')
   t.regex(result.stopped!, /^the memory is full: a larger table/)
   t.true(result.distinct >= 10_000)

@@ -61,7 +61,7 @@ test('a receiver that does not look at the bit takes a message twice', async (t)
 })
 
 inGate(test)('what was logged follows the table when it grows', async (t) => {
-  for (const options of [{ room: 10 }, { room: 10, workers: 2 }]) {
+  for (const options of [{ capacity: 10 }, { capacity: 10, workers: 2 }]) {
     const holds = await check(sourceOf({ system: 'commit', managers: 5 }), {
       request,
       ...options,

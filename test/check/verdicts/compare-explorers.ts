@@ -34,7 +34,7 @@ export async function compareSpace(space: Space, system: SimpleSystem, max = Inf
   const depth = slow.levels.length - 1
   const result = await check(space, {
     request: { model: space.plain.name, bounds: {} },
-    room: 1000,
+    capacity: 1000,
     ...(slow.isWhole ? {} : { maxDepth: depth }),
   })
   const differs = differenceOf(slow, result) ?? strangeState(space, slow, depth)

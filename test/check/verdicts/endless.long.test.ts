@@ -25,7 +25,7 @@ for (const [variant, names] of endless)
   test.serial(`${variant}: the run fails, and names it`, async (t) => {
     const file = fileURLToPath(new URL(`./endless/${variant}.js`, import.meta.url))
     const request = { model: 'ensemble', bounds, variant: file }
-    const { verdict, violations } = await check(sourceOf(request), { request, patience, room: 1000 })
+    const { verdict, violations } = await check(sourceOf(request), { request, patience, capacity: 1000 })
     t.is(verdict, 'failed')
     t.regex(violations[0]!.violation.found, names)
     t.true(violations[0]!.steps.length > 10, 'the way there')

@@ -85,15 +85,15 @@ test('WIRE-84: a reader that stalls for good does not stop the server, and the l
 test('a trace that can’t be written ends with a complete event, and the server continues', (t) => {
   const file = join(temporaryFolder(t), 'trace')
   const failures: string[] = []
-  let room = 100_000
+  let capacity = 100_000
   const trace = openTrace(
     file,
     's',
     (message) => void failures.push(message),
     (_, bytes) => {
-      if (room === 0) throw new Error('ENOSPC: no space left on device')
-      const count = Math.min(room, bytes.length)
-      room -= count
+      if (capacity === 0) throw new Error('ENOSPC: no space left on device')
+      const count = Math.min(capacity, bytes.length)
+      capacity -= count
       return count
     },
   )

@@ -136,8 +136,8 @@ export class LogReader {
     this.window.set(left)
     this.from += this.at
     this.at = 0
-    const room = this.window.length - left.length
-    const got = this.file.read(this.window, left.length, room, this.from + left.length)
+    const freeBytes = this.window.length - left.length
+    const got = this.file.read(this.window, left.length, freeBytes, this.from + left.length)
     this.bytes = this.window.subarray(0, left.length + got)
     return got > 0
   }

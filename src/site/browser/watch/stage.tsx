@@ -79,7 +79,7 @@ export function Stage({ frame, flights, layout, selected, links, select, act }: 
           client={client}
           at={clientAt(client, at)}
           isSmall={layout.isNarrow && picture.tree === undefined}
-          room={picture.tree === undefined ? clientWidth + 8 : width / picture.clients.length}
+          freeWidth={picture.tree === undefined ? clientWidth + 8 : width / picture.clients.length}
           isSelected={selected === `client ${at}`}
           select={() => select(`client ${at}`)}
         />
@@ -180,7 +180,7 @@ interface ClientProps {
   readonly client: ClientPicture
   readonly at: Point
   /** Pixels that it may be wide. */
-  readonly room: number
+  readonly freeWidth: number
   /** Only what it says. */
   readonly isSmall: boolean
   readonly isSelected: boolean
@@ -190,9 +190,9 @@ interface ClientProps {
 const marks = { idle: '', waiting: '…', done: '✓', failed: '✗' }
 
 /** A client: its last request or reply, its watches, and the remaining time of its session. */
-function ClientView({ client, at, room, isSmall, isSelected, select }: ClientProps) {
+function ClientView({ client, at, freeWidth, isSmall, isSelected, select }: ClientProps) {
   const { name, says, mood, watches, sessionLeft } = client
-  const width = isSmall ? Math.max(92, says.length * 6.6 + 28) : Math.min(room - 8, 230)
+  const width = isSmall ? Math.max(92, says.length * 6.6 + 28) : Math.min(freeWidth - 8, 230)
   const half = isSmall ? 11 : 22
   // What is cut off here is in the details.
   const max = Math.floor((width - 28) / 6.6)
