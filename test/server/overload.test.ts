@@ -1,4 +1,4 @@
-/** Rude clients of a core with small limits. The test controls disk, time, turns, and which clients read. */
+/** Abusive clients of a core with small limits. The test controls disk, time, turns, and which clients read. */
 // runner: computes
 import { isDeepStrictEqual } from 'node:util'
 import test from 'ava'

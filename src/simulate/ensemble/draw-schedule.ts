@@ -2,7 +2,7 @@
 import { Random } from '../../base/random/random.js'
 import { observationTime, sparesQuorum } from '../liveness/phase.js'
 import { probeKinds, probeLoads } from '../liveness/probe-loads.js'
-import { rudeKinds, type RudeLoad, rudeLoads } from '../overload/rude-loads.js'
+import { abusiveKinds, type AbusiveLoad, abusiveLoads } from '../overload/abusive-loads.js'
 import { drawLimits, maxPause, slowestDisk } from '../overload/small-limits.js'
 import type { Fault, Schedule, Timed } from './fault.js'
 
@@ -91,8 +91,8 @@ const kinds: readonly Kind[] = [
 /** None of these justifies an election, or the end of a live session. */
 const overloadKinds: readonly Kind[] = [
   lasting('rudeClients', 16, ({ random, sid }) => {
-    const kind = random.pick(rudeKinds)
-    return { kind, count: 1 + random.below(rudeLoads[kind].max), sid }
+    const kind = random.pick(abusiveKinds)
+    return { kind, count: 1 + random.below(abusiveLoads[kind].max), sid }
   }),
   lasting('slowDisk', 2, ({ random, sid }) => ({ sid, factor: 2 + random.below(slowestDisk - 1) })),
   lasting('slowLearner', 1, server),
@@ -136,8 +136,8 @@ const loadKinds: readonly Kind[] = [
     return { kind, count: 1 + random.below(probeLoads[kind].maxCount), sid, for: observationTime(size) }
   }),
   once('rudeClients', 2, ({ random, sid }) => {
-    const kind = random.pick(rudeKinds)
-    const { max, reads, stallsInFrame }: RudeLoad = rudeLoads[kind]
+    const kind = random.pick(abusiveKinds)
+    const { max, reads, stallsInFrame }: AbusiveLoad = abusiveLoads[kind]
     const stalls = reads === 'never' || stallsInFrame === true
     return { kind, count: 1 + random.below(max), sid, for: stalls ? 20_000 : 2000 }
   }),

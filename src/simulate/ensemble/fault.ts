@@ -1,6 +1,6 @@
 /** Faults and schedules as plain values. */
 import type { ProbeKind } from '../liveness/probe-loads.js'
-import type { RudeKind } from '../overload/rude-loads.js'
+import type { AbusiveKind } from '../overload/abusive-loads.js'
 
 /** Servers are named by their sid. All times are milliseconds. */
 export type Fault =
@@ -56,7 +56,7 @@ export type Fault =
 export type OverloadFault =
   | {
       readonly type: 'rudeClients'
-      readonly kind: RudeKind
+      readonly kind: AbusiveKind
       readonly count: number
       readonly sid: number
       readonly for: number

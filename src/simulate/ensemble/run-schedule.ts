@@ -173,7 +173,7 @@ function isAnyLeftOut({ members }: SimulatedEnsemble, leader: SimulatedMember): 
   return members.some((member) => isLeftOut(member, leader))
 }
 
-/** Waits until the rude clients have their last replies. */
+/** Waits until the abusive clients have their last replies. */
 async function endOverload(ensemble: SimulatedEnsemble): Promise<void> {
   const { overload, queue } = ensemble
   if (overload === undefined) return

@@ -1,7 +1,7 @@
 /** Reads and writes a schedule as JSON with one fault a line. */
 import { sparesQuorum } from '../liveness/phase.js'
 import { probeKinds } from '../liveness/probe-loads.js'
-import { rudeKinds } from '../overload/rude-loads.js'
+import { abusiveKinds } from '../overload/abusive-loads.js'
 import { workloads } from '../recipes/workloads.js'
 import {
   type Fault,
@@ -18,13 +18,13 @@ export class ScheduleError extends Error {
 }
 
 const overloadFields: Readonly<Record<OverloadFault['type'], Readonly<Record<string, Field>>>> = {
-  rudeClients: { kind: rudeKinds, count: 'clients', sid: 'sid', for: 'time' },
+  rudeClients: { kind: abusiveKinds, count: 'clients', sid: 'sid', for: 'time' },
   slowLearner: { sid: 'sid', for: 'time' },
   stopLearner: { sid: 'sid', for: 'time' },
   pauseLeader: { for: 'time' },
 }
 
-/** The most rude clients of one fault. */
+/** The most abusive clients of one fault. */
 const maxClients = 2000
 
 /** The fields of each kind of fault: `sid` is a server's number, the others are ranges. */

@@ -1,4 +1,4 @@
-/** Runs the rude clients of a simulation, and judges memory, sessions and roles at every step (WIRE-84, WIRE-86, WIRE-87). */
+/** Runs the abusive clients of a simulation, and judges memory, sessions and roles at every step (WIRE-84, WIRE-86, WIRE-87). */
 import type { SessionId } from '../../../spec/vocabulary/index.js'
 import { weigh } from '../../core/tree/txn-size.js'
 import type { Transaction } from '../../core/tree/txn.js'
@@ -14,11 +14,11 @@ import type { SimulatedNetwork } from '../ensemble/network.js'
 import type { SimulatedMember } from '../ensemble/simulated-member.js'
 import { endOfFaults } from '../liveness/phase.js'
 import { MemoryJudge } from './memory-judge.js'
-import { RudeClient } from './rude-client.js'
-import { type RudeKind, rudeLoads } from './rude-loads.js'
+import { AbusiveClient } from './abusive-client.js'
+import { type AbusiveKind, abusiveLoads } from './abusive-loads.js'
 import { maxPause, slowestDisk } from './small-limits.js'
 
-/** Milliseconds until a rude client connects again. */
+/** Milliseconds until an abusive client connects again. */
 const retry = 500
 
 export interface Ensemble {
@@ -30,9 +30,9 @@ export interface Ensemble {
   judge(work: () => void): void
 }
 
-/** A rude client's place. */
+/** An abusive client's place. */
 interface Connected {
-  readonly kind: RudeKind
+  readonly kind: AbusiveKind
   readonly member: SimulatedMember
   readonly server: EnsembleServer | undefined
 }
@@ -42,7 +42,7 @@ export class Overload {
   readonly isMild: boolean
   private hasShed = false
   private readonly memory: MemoryJudge
-  private readonly clients = new Map<RudeClient, Connected>()
+  private readonly clients = new Map<AbusiveClient, Connected>()
   private readonly serving = new WeakSet<EnsembleServer>()
 
   constructor(
@@ -59,8 +59,8 @@ export class Overload {
     return this.clients.size === 0
   }
 
-  /** Connects a rude client, and again with a new session whenever its connection ends. */
-  addClient(kind: RudeKind, member: SimulatedMember, until: number): void {
+  /** Connects an abusive client, and again with a new session whenever its connection ends. */
+  addClient(kind: AbusiveKind, member: SimulatedMember, until: number): void {
     const { ensemble, limits } = this
     const { queue, schedule } = ensemble
     const left = () => Math.min(until, endOfFaults(schedule)) - queue.now
@@ -69,7 +69,7 @@ export class Overload {
     const options = ensemble.newClientOptions()
     options.network
       .connect({ host: member.host, port: clientPort }, retry, (link) => {
-        const client = new RudeClient(link, rudeLoads[kind], limits, options, () => {
+        const client = new AbusiveClient(link, abusiveLoads[kind], limits, options, () => {
           ensemble.judge(() => this.checkClosed(client))
           this.clients.delete(client)
           again()
@@ -118,7 +118,7 @@ export class Overload {
       )
   }
 
-  private checkClosed(client: RudeClient): void {
+  private checkClosed(client: AbusiveClient): void {
     const place = this.clients.get(client)!
     if (client.sessionId !== 0n && !client.isOverdue && this.isProtected(client, place))
       throw new Violation(
@@ -137,7 +137,7 @@ export class Overload {
       isSlowed && members.some(({ server }) => server !== undefined && hasTimedOut(server)))
   }
 
-  private isProtected(client: RudeClient, { member, server }: Connected): boolean {
+  private isProtected(client: AbusiveClient, { member, server }: Connected): boolean {
     return this.isMild && member.server === server && !client.mayEnd && !this.isShedding
   }
 }

@@ -37,12 +37,12 @@ function checkBounds(t: ExecutionContext, ensemble: SmallEnsemble): void {
 for (const [role, sid] of Object.entries({ follower: 1, leader, observer: 4 }))
   test(`WIRE-84, BROADCAST-69: large writes wait for the slow disk of the ${role}, and short ones pass them`, async (t) => {
     const ensemble = await SmallEnsemble.start(1, 4)
-    const [rude, polite] = [await ensemble.connect(leader), await ensemble.connect(2)]
+    const [abusive, wellBehaved] = [await ensemble.connect(leader), await ensemble.connect(2)]
     // Writes wait for an observer only until its timeout, however much it reads.
     ensemble.members[sid]!.syncTime = role === 'observer' ? 150 : 600
-    const flooded = flood(rude)
+    const flooded = flood(abusive)
     await ensemble.pass(300)
-    t.deepEqual(await ensemble.finish(send(polite, [set(null), { op: 'sync', path: '/' }]), 100), [0])
+    t.deepEqual(await ensemble.finish(send(wellBehaved, [set(null), { op: 'sync', path: '/' }]), 100), [0])
     t.deepEqual(await ensemble.finish(flooded), [0])
     t.true(ensemble.max.proposals! <= limits.proposals + limits.transaction)
     checkBounds(t, ensemble)
@@ -167,9 +167,9 @@ test('SESSION-56: after its pause, a leader waits for the reports of its learner
 
 test('WIRE-86, BROADCAST-59: a follower that reads nothing while its disk stalls keeps its sessions and its leader', async (t) => {
   const ensemble = await SmallEnsemble.start(1)
-  const [rude, quiet] = [await ensemble.connect(leader), await ensemble.connect(1, 1000)]
+  const [abusive, quiet] = [await ensemble.connect(leader), await ensemble.connect(1, 1000)]
   ensemble.members[1]!.syncTime = 3000
-  const flooded = flood(rude)
+  const flooded = flood(abusive)
   await ensemble.pass(2500)
   ensemble.members[1]!.syncTime = 1
   t.deepEqual(await ensemble.finish(flooded), [0])

@@ -4,14 +4,14 @@ import { connect } from '../../../src/client/io/connect.js'
 import { startServer } from '../../../src/server/io/embedded-server.js'
 import { countLostWrites } from '../../../tools/bench/overload/inspect-server.js'
 import { hasHeld, overloadReport, type ServerOutcome } from '../../../tools/bench/overload/overload-report.js'
-import { politeFolder } from '../../../tools/bench/overload/polite-client.js'
-import { emptyTally, RudeConnection } from '../../../tools/bench/overload/rude-connection.js'
-import { create, largeData, paths, setData } from '../../../tools/bench/overload/rude-tree.js'
+import { wellBehavedFolder } from '../../../tools/bench/overload/well-behaved-client.js'
+import { emptyTally, AbusiveConnection } from '../../../tools/bench/overload/abusive-connection.js'
+import { create, largeData, paths, setData } from '../../../tools/bench/overload/abusive-tree.js'
 
 test('WIRE-87: a rude client tells replies, refusals and events apart', async (t) => {
   await using server = await startServer()
   const tally = emptyTally()
-  const connection = new RudeConnection(server.port, tally)
+  const connection = new AbusiveConnection(server.port, tally)
   await connection.greet(10_000)
   await connection.ask([
     create('/a'),
@@ -27,15 +27,23 @@ test('WIRE-87: a rude client tells replies, refusals and events apart', async (t
 test('WIRE-87: missing znodes and missing versions count as lost writes', async (t) => {
   await using server = await startServer()
   await using client = await connect(server.address)
-  for (const path of [politeFolder, `${politeFolder}/kept`, paths.smallWrites]) await client.create(path)
+  for (const path of [wellBehavedFolder, `${wellBehavedFolder}/kept`, paths.smallWrites])
+    await client.create(path)
   await client.setData(paths.smallWrites, 'kept')
   const tallies = { 'small writes': { ...emptyTally(), done: 3 } }
   t.is(await countLostWrites(server.port, ['kept', 'lost'], tallies, new AbortController().signal), 3)
 })
 
 test('WIRE-87: each verdict fails the run, also if a server gives no answer', (t) => {
-  const polite = { hasSession: true, writes: 1, failed: 0, longestMs: 1 }
-  const fine = { sid: 1, isAlive: true, peak: { resident: 1, data: 1 }, elections: 0, lostWrites: 0, polite }
+  const wellBehaved = { hasSession: true, writes: 1, failed: 0, longestMs: 1 }
+  const fine = {
+    sid: 1,
+    isAlive: true,
+    peak: { resident: 1, data: 1 },
+    elections: 0,
+    lostWrites: 0,
+    polite: wellBehaved,
+  }
   const outcomeWith = (change: Partial<ServerOutcome>) => ({
     seconds: 1,
     leader: 1,
@@ -50,7 +58,7 @@ test('WIRE-87: each verdict fails the run, also if a server gives no answer', (t
     { elections: null },
     { lostWrites: 1 },
     { lostWrites: null },
-    { polite: { ...polite, hasSession: false } },
+    { polite: { ...wellBehaved, hasSession: false } },
   ]) {
     t.false(hasHeld(outcomeWith(fault)))
     t.deepEqual([...overloadReport(outcomeWith(fault)).match(/MISSED.*/g)!], ['MISSED on server 2'])

@@ -1,4 +1,4 @@
-/** `npm run bench -- neighbours`: the latency of a quiet client beside each kind of rude client (WIRE-85). */
+/** `npm run bench -- neighbours`: the latency of a quiet client beside each kind of abusive client (WIRE-85). */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { ScratchFolder } from '../../../src/base/io/scratch-folder.js'
 import { connectClient } from '../../../src/client/io/client-socket.js'
@@ -9,9 +9,9 @@ import { figureRows, type Row } from '../report.js'
 import { type BenchOptions, prepare } from '../rounds.js'
 import { warmUpServer } from '../run-generators.js'
 import { measureWarm } from '../warm-rounds.js'
-import { rudeKinds } from './rude-clients.js'
-import { RudeProcess } from './rude-process.js'
-import { paths, plantTree } from './rude-tree.js'
+import { abusiveKinds } from './abusive-clients.js'
+import { AbusiveProcess } from './abusive-process.js'
+import { paths, plantTree } from './abusive-tree.js'
 
 /** Each load has to repeat within the few seconds of its measurement. */
 const size = 0.1
@@ -24,7 +24,7 @@ export async function benchNeighbours(
   plan: BenchOptions,
   isAsked: (name: string) => boolean,
 ): Promise<Row[]> {
-  const kinds = rudeKinds.map(({ name }) => name).filter(isAsked)
+  const kinds = abusiveKinds.map(({ name }) => name).filter(isAsked)
   const found = new Map<ContenderName, readonly Round[][]>()
   for (const name of plan.contenders) found.set(name, await measureContender(name, kinds, plan))
   return kinds.flatMap((kind, at) => {
@@ -62,8 +62,8 @@ async function measureBeside(
   // A new session is a write, so it also waits for the rest of the previous load.
   const quiet = await connectClient({ port, timeOut: 60_000 })
   const read = () => quiet.request({ op: 'getData', path: paths.small, watch: false })
-  const rude = new RudeProcess({ kinds: [kind], ports: [port], size, rests: false })
-  const countDone = async (): Promise<number> => (await rude.tallies())[kind]!.done
+  const abusive = new AbusiveProcess({ kinds: [kind], ports: [port], size, rests: false })
+  const countDone = async (): Promise<number> => (await abusive.tallies())[kind]!.done
   const measure = async (ms: number): Promise<Measured> => {
     const before = await countDone()
     const [began, readCpu] = [performance.now(), startCpuMeter(pids)]
@@ -77,7 +77,7 @@ async function measureBeside(
     await timeReads(read, plan.leadInMs)
     return (await measureWarm([{ title: `${name} beside ${kind}`, measure }], plan))[0]!
   } finally {
-    await rude.stop()
+    await abusive.stop()
     await quiet.close()
   }
 }

@@ -1,4 +1,4 @@
-/** `npm run bench -- overload`: three servers with limited memory take all rude clients at once (WIRE-84, WIRE-86, WIRE-87). */
+/** `npm run bench -- overload`: three servers with limited memory take all abusive clients at once (WIRE-84, WIRE-86, WIRE-87). */
 import { spawnSync } from 'node:child_process'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -9,10 +9,10 @@ import { EnsembleContender } from '../ensemble-contender.js'
 import type { BenchOptions } from '../rounds.js'
 import { countElections, countLostWrites, countWarnings, MemoryWatch } from './inspect-server.js'
 import type { OverloadOutcome } from './overload-report.js'
-import { PoliteClient } from './polite-client.js'
-import { rudeKinds } from './rude-clients.js'
-import { RudeProcess, type Tallies } from './rude-process.js'
-import { plantTree } from './rude-tree.js'
+import { WellBehavedClient } from './well-behaved-client.js'
+import { abusiveKinds } from './abusive-clients.js'
+import { AbusiveProcess, type Tallies } from './abusive-process.js'
+import { plantTree } from './abusive-tree.js'
 
 type Plan = Pick<BenchOptions, 'measureMs' | 'scale' | 'progress'>
 
@@ -35,10 +35,10 @@ export async function benchOverload(
   plan: Plan,
   isAsked: (name: string) => boolean,
 ): Promise<OverloadOutcome> {
-  const kinds = rudeKinds.map(({ name }) => name).filter(isAsked)
+  const kinds = abusiveKinds.map(({ name }) => name).filter(isAsked)
   if (kinds.length === 0)
     throw new RangeError(
-      `--only matches no rude client; expected a part of: ${rudeKinds.map(({ name }) => name).join('; ')}`,
+      `--only matches no rude client; expected a part of: ${abusiveKinds.map(({ name }) => name).join('; ')}`,
     )
   if (spawnSync('prlimit', ['--version']).status !== 0)
     throw new Error('overload needs Linux and its command prlimit (package util-linux)')
@@ -48,12 +48,12 @@ export async function benchOverload(
     command: (...words) =>
       `${execCommand('prlimit', `--data=${dataLimit}`, '--core=0', ...words)} >${logName} 2>&1`,
   })
-  const polite: PoliteClient[] = []
+  const wellBehaved: WellBehavedClient[] = []
   try {
     await plantTree(ensemble.portOf(await ensemble.leader()), plan.scale)
-    for (const port of ensemble.ports) polite.push(await PoliteClient.start(port))
+    for (const port of ensemble.ports) wellBehaved.push(await WellBehavedClient.start(port))
     const began = Date.now()
-    const outcome = await observe(ensemble, polite, kinds, plan)
+    const outcome = await observe(ensemble, wellBehaved, kinds, plan)
     return {
       ...outcome,
       warnings: await countWarnings(
@@ -62,7 +62,7 @@ export async function benchOverload(
       ),
     }
   } finally {
-    await Promise.all(polite.map((client) => client.close()))
+    await Promise.all(wellBehaved.map((client) => client.close()))
     await Promise.all(ensemble.sids.map((sid) => ensemble.endServer(sid, true)))
     folder.remove()
   }
@@ -70,7 +70,7 @@ export async function benchOverload(
 
 async function observe(
   ensemble: EnsembleContender,
-  polite: readonly PoliteClient[],
+  wellBehaved: readonly WellBehavedClient[],
   kinds: readonly string[],
   plan: Plan,
 ): Promise<Omit<OverloadOutcome, 'warnings'>> {
@@ -80,11 +80,11 @@ async function observe(
   const patienceFor = (at: number): AbortSignal =>
     memory[at]!.isAlive ? AbortSignal.timeout(patienceMs) : AbortSignal.abort()
   const before = await Promise.all(ports.map((port, at) => countElections(port, patienceFor(at))))
-  const rude = new RudeProcess({ kinds, ports, size: plan.scale, rests: true })
-  const load = await follow(rude, memory, polite, plan).finally(() => rude.stop())
+  const abusive = new AbusiveProcess({ kinds, ports, size: plan.scale, rests: true })
+  const load = await follow(abusive, memory, wellBehaved, plan).finally(() => abusive.stop())
   plan.progress('checking sessions, writes and elections')
-  const sessions = await Promise.all(polite.map((client, at) => client.finish(patienceFor(at))))
-  const names = polite.flatMap(({ acknowledged }) => acknowledged)
+  const sessions = await Promise.all(wellBehaved.map((client, at) => client.finish(patienceFor(at))))
+  const names = wellBehaved.flatMap(({ acknowledged }) => acknowledged)
   const servers = ports.map(async (port, at) => {
     const signal = patienceFor(at)
     const lostWrites = await countLostWrites(port, names, load.tallies, signal)
@@ -92,7 +92,7 @@ async function observe(
     const elections = after === null ? null : after - (before[at] ?? 0)
     memory[at]!.sample()
     const { isAlive, peak } = memory[at]!
-    const { acknowledged, failed, longestMs } = polite[at]!
+    const { acknowledged, failed, longestMs } = wellBehaved[at]!
     return {
       sid: sids[at]!,
       isAlive,
@@ -107,12 +107,12 @@ async function observe(
 
 /** Samples the memory and shows the progress while the load runs. */
 async function follow(
-  rude: RudeProcess,
+  abusive: AbusiveProcess,
   memory: readonly MemoryWatch[],
-  polite: readonly PoliteClient[],
+  wellBehaved: readonly WellBehavedClient[],
   { measureMs, progress }: Plan,
 ): Promise<{ readonly seconds: number; readonly tallies: Tallies }> {
-  await rude.tallies()
+  await abusive.tallies()
   const began = performance.now()
   const elapsed = (): number => performance.now() - began
   for (let shown = 0; elapsed() < measureMs && memory.every(({ isAlive }) => isAlive);) {
@@ -120,12 +120,12 @@ async function follow(
     for (const watch of memory) watch.sample()
     if (elapsed() - shown < progressEveryMs) continue
     shown = elapsed()
-    const done = Object.values(await rude.tallies()).reduce((sum, tally) => sum + tally.done, 0)
+    const done = Object.values(await abusive.tallies()).reduce((sum, tally) => sum + tally.done, 0)
     const peaks = memory.map(({ peak }) => bytes(peak.data)).join(', ')
-    const writes = polite.map(({ acknowledged }) => acknowledged.length).join(', ')
+    const writes = wellBehaved.map(({ acknowledged }) => acknowledged.length).join(', ')
     progress(
       `${duration(shown / 1000)} of ${duration(measureMs / 1000)}: peak data ${peaks}; ${amount(done)} rude requests done; polite writes ${writes}`,
     )
   }
-  return { seconds: elapsed() / 1000, tallies: await rude.tallies() }
+  return { seconds: elapsed() / 1000, tallies: await abusive.tallies() }
 }

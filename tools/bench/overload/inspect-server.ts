@@ -5,9 +5,9 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { ask } from '../../../src/base/io/four-letter-words.js'
 import { connect } from '../../../src/client/io/connect.js'
 import type { ServerOutcome } from './overload-report.js'
-import { politeFolder } from './polite-client.js'
-import { rudeKinds } from './rude-clients.js'
-import type { Tallies } from './rude-process.js'
+import { wellBehavedFolder } from './well-behaved-client.js'
+import { abusiveKinds } from './abusive-clients.js'
+import type { Tallies } from './abusive-process.js'
 
 /** Follows the memory of a process until it ends. */
 export class MemoryWatch {
@@ -38,7 +38,7 @@ export async function countElections(port: number, signal: AbortSignal): Promise
   return null
 }
 
-/** How many of the polite clients' znodes and of the floods' writes a server lacks; null if it doesn't answer in time. */
+/** How many of the well-behaved clients' znodes and of the floods' writes a server lacks; null if it doesn't answer in time. */
 export async function countLostWrites(
   port: number,
   names: readonly string[],
@@ -48,9 +48,9 @@ export async function countLostWrites(
   try {
     await using client = await connect(`127.0.0.1:${port}`, { sessionTimeout: 40_000, signal })
     await client.sync('/', { signal })
-    const found = new Set((await client.getChildren(politeFolder, { signal })).children)
+    const found = new Set((await client.getChildren(wellBehavedFolder, { signal })).children)
     let lost = names.filter((name) => !found.has(name)).length
-    for (const { name, sets } of rudeKinds) {
+    for (const { name, sets } of abusiveKinds) {
       if (sets === undefined) continue
       const version = (await client.exists(sets, { signal }))?.version ?? 0
       lost += Math.max(0, (tallies[name]?.done ?? 0) - version)

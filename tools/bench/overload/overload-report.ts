@@ -1,9 +1,9 @@
 /** The verdicts of an overload run, and its report. */
 import { amount, bytes, duration } from '../../../src/base/text/format-numbers.js'
 import { alignColumns } from '../../../src/base/text/wrap-lines.js'
-import type { Tallies } from './rude-process.js'
+import type { Tallies } from './abusive-process.js'
 
-/** What happened to one server and its polite client. A count is null if the server didn't answer at the end. */
+/** What happened to one server and its well-behaved client. A count is null if the server didn't answer at the end. */
 export interface ServerOutcome {
   readonly sid: number
   readonly isAlive: boolean
@@ -33,7 +33,7 @@ export interface OverloadOutcome {
 const verdicts: Readonly<Record<string, (server: ServerOutcome) => boolean>> = {
   'no process dies': ({ isAlive }) => isAlive,
   'no election happens': ({ elections }) => elections === 0,
-  'each polite client keeps its session': ({ polite }) => polite.hasSession,
+  'each polite client keeps its session': ({ polite: wellBehaved }) => wellBehaved.hasSession,
   'no acknowledged write is lost': ({ lostWrites }) => lostWrites === 0,
 }
 
@@ -54,13 +54,13 @@ export function overloadReport({ seconds, leader, servers, tallies, warnings }: 
         'failed',
         'longest',
       ],
-      servers.map(({ sid, peak, elections, lostWrites, polite }) => [
+      servers.map(({ sid, peak, elections, lostWrites, polite: wellBehaved }) => [
         sid === leader ? `${sid} (leader)` : String(sid),
         ...[peak.resident, peak.data].map(bytes),
-        ...[elections, lostWrites, polite.writes, polite.failed].map((count) =>
+        ...[elections, lostWrites, wellBehaved.writes, wellBehaved.failed].map((count) =>
           count === null ? 'unknown' : amount(count),
         ),
-        duration(polite.longestMs / 1000),
+        duration(wellBehaved.longestMs / 1000),
       ]),
     ),
     ...formatTable(

@@ -1,6 +1,6 @@
 /** Mistakes in the server's limits. Each has a short schedule in which the simulation finds it. */
 import type { Fault, Schedule } from '../../../src/simulate/ensemble/fault.js'
-import type { RudeKind } from '../../../src/simulate/overload/rude-loads.js'
+import type { AbusiveKind } from '../../../src/simulate/overload/abusive-loads.js'
 import type { Mutant } from '../mutant.js'
 
 export interface OverloadMutant extends Mutant {
@@ -12,7 +12,7 @@ const seeds = { shortFrames: 7, usual: 1, longFrames: 62 }
 const span = 8000
 const sids = [1, 2, 3]
 
-const rude = (kind: RudeKind, count = 1): Fault[] =>
+const abusive = (kind: AbusiveKind, count = 1): Fault[] =>
   sids.map((sid) => ({ type: 'rudeClients', kind, count, sid, for: span }))
 const slowDisks = sids.map((sid): Fault => ({ type: 'slowDisk', sid, factor: 50, for: span }))
 const slowLearner: Fault[] = [{ type: 'slowLearner', sid: 1, for: span }]
@@ -31,7 +31,7 @@ const mistakes: readonly OverloadMutant[] = [
     find: 'if (this.admitsAnyRead(connection))',
     replace: 'if (!isClear || this.admitsAnyRead(connection))',
     rules: ['WIRE-84'],
-    schedule: schedule(seeds.longFrames, rude('readsBehindWrite')),
+    schedule: schedule(seeds.longFrames, abusive('readsBehindWrite')),
   },
   {
     id: 'events-keep-their-buffers',
@@ -39,7 +39,7 @@ const mistakes: readonly OverloadMutant[] = [
     find: "connection.isOutputKept = taken !== 'taken';",
     replace: '',
     rules: ['WIRE-84'],
-    schedule: schedule(seeds.longFrames, rude('stalledWatcher', 2), rude('oneWrite', 3)),
+    schedule: schedule(seeds.longFrames, abusive('stalledWatcher', 2), abusive('oneWrite', 3)),
   },
   {
     id: 'multi-read-copies-each-part',
@@ -47,7 +47,7 @@ const mistakes: readonly OverloadMutant[] = [
     find: 'value.length < worthSharing',
     replace: 'true',
     rules: ['WIRE-84'],
-    schedule: schedule(seeds.usual, rude('multiRead')),
+    schedule: schedule(seeds.usual, abusive('multiRead')),
   },
   {
     id: 'long-frames-need-no-share',
@@ -55,7 +55,7 @@ const mistakes: readonly OverloadMutant[] = [
     find: 'others + frame <= limits.input',
     replace: 'true',
     rules: ['WIRE-84'],
-    schedule: schedule(seeds.longFrames, rude('stalledSender', 8)),
+    schedule: schedule(seeds.longFrames, abusive('stalledSender', 8)),
   },
   {
     id: 'requests-counted-in-items',
@@ -63,7 +63,7 @@ const mistakes: readonly OverloadMutant[] = [
     find: "this.mustWait(connection, 'requests') ? 'requests' : weight",
     replace: 'weight',
     rules: ['WIRE-84'],
-    schedule: schedule(seeds.longFrames, rude('longWrites', 10), slowDisks),
+    schedule: schedule(seeds.longFrames, abusive('longWrites', 10), slowDisks),
   },
   {
     id: 'snapshot-pieces-counted-in-items',
@@ -71,7 +71,7 @@ const mistakes: readonly OverloadMutant[] = [
     find: 'writer.position >= memory.chunkSize',
     replace: 'false',
     rules: ['WIRE-84'],
-    schedule: schedule(seeds.usual, rude('longWrites', 4)),
+    schedule: schedule(seeds.usual, abusive('longWrites', 4)),
   },
   {
     id: 'committed-log-counted-in-items',
@@ -79,7 +79,7 @@ const mistakes: readonly OverloadMutant[] = [
     find: 'this.weight > this.limitBytes',
     replace: 'false',
     rules: ['WIRE-84'],
-    schedule: schedule(seeds.usual, rude('longWrites', 4)),
+    schedule: schedule(seeds.usual, abusive('longWrites', 4)),
   },
   {
     id: 'end-of-session-exceeds-packets',
@@ -87,7 +87,7 @@ const mistakes: readonly OverloadMutant[] = [
     find: 'packet: transaction + unit',
     replace: 'packet: frame + unit',
     rules: ['WIRE-87'],
-    schedule: schedule(seeds.longFrames, rude('ephemerals', 2)),
+    schedule: schedule(seeds.longFrames, abusive('ephemerals', 2)),
   },
   {
     id: 'expanded-acls-exceed-packets',
@@ -95,7 +95,7 @@ const mistakes: readonly OverloadMutant[] = [
     find: 'throw tooLong;',
     replace: 'return;',
     rules: ['WIRE-87'],
-    schedule: schedule(seeds.usual, rude('authAcls', 2)),
+    schedule: schedule(seeds.usual, abusive('authAcls', 2)),
   },
   {
     id: 'identities-exceed-packets',
@@ -103,7 +103,7 @@ const mistakes: readonly OverloadMutant[] = [
     find: 'Math.floor(limits.packet / minIdentity)',
     replace: 'limits.identityCount / 4',
     rules: ['WIRE-87'],
-    schedule: schedule(seeds.usual, rude('identities', 2)),
+    schedule: schedule(seeds.usual, abusive('identities', 2)),
   },
   {
     id: 'writes-outrun-a-learner',
@@ -111,7 +111,7 @@ const mistakes: readonly OverloadMutant[] = [
     find: 'this.links.slow.isCongested',
     replace: 'false',
     rules: ['WIRE-84', 'WIRE-87'],
-    schedule: schedule(seeds.usual, slowLearner, rude('longWrites', 10)),
+    schedule: schedule(seeds.usual, slowLearner, abusive('longWrites', 10)),
   },
   {
     id: 'sessions-exceed-a-ping',
@@ -119,7 +119,7 @@ const mistakes: readonly OverloadMutant[] = [
     find: 'this.parts.limits.sessionsPerPing',
     replace: 'Infinity',
     rules: ['WIRE-87'],
-    schedule: schedule(seeds.shortFrames, rude('idle', 450).slice(0, 1)),
+    schedule: schedule(seeds.shortFrames, abusive('idle', 450).slice(0, 1)),
   },
   {
     id: 'slow-reader-taken-for-silent',
@@ -127,7 +127,7 @@ const mistakes: readonly OverloadMutant[] = [
     find: 'return this.parts.sessions.touch(',
     replace: 'return connection.backlog !== undefined || this.parts.sessions.touch(',
     rules: ['WIRE-86'],
-    schedule: schedule(seeds.usual, rude('slowReader')),
+    schedule: schedule(seeds.usual, abusive('slowReader')),
   },
   {
     id: 'held-client-taken-for-silent',
@@ -135,7 +135,7 @@ const mistakes: readonly OverloadMutant[] = [
     find: 'flow.silentMs <= this.limits.pauseGraceMs',
     replace: 'false',
     rules: ['WIRE-86'],
-    schedule: schedule(seeds.longFrames, [...rude('oneWrite'), ...rude('longWrites', 10)], slowDisks),
+    schedule: schedule(seeds.longFrames, [...abusive('oneWrite'), ...abusive('longWrites', 10)], slowDisks),
   },
   {
     id: 'pause-taken-for-silence',
@@ -143,7 +143,7 @@ const mistakes: readonly OverloadMutant[] = [
     find: 'heardUntil ?? this.context.now()',
     replace: 'this.context.now()',
     rules: ['WIRE-86', 'SESSION-31'],
-    schedule: schedule(seeds.usual, rude('idle'), pause, [], [], [], [], pause),
+    schedule: schedule(seeds.usual, abusive('idle'), pause, [], [], [], [], pause),
   },
 ]
 

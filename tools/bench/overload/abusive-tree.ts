@@ -1,6 +1,6 @@
-/** The znodes that rude clients use. All their names are fixed, so the tree stays below 50 MB however long the clients run. */
+/** The znodes that abusive clients use. All their names are fixed, so the tree stays below 50 MB however long the clients run. */
 import { type AskedAcl, CreateMode, type MultiOp, Perms } from '../../../spec/vocabulary/index.js'
-import { emptyTally, RudeConnection } from './rude-connection.js'
+import { emptyTally, AbusiveConnection } from './abusive-connection.js'
 
 export const paths = {
   small: '/small',
@@ -38,10 +38,10 @@ export const setData = (path: string, data = smallData): MultiOp => ({
   version: -1,
 })
 
-/** @param size as in `RudeOrder` */
+/** @param size as in `AbusiveOrder` */
 export async function plantTree(port: number, size: number): Promise<void> {
   const tally = emptyTally()
-  const connection = new RudeConnection(port, tally)
+  const connection = new AbusiveConnection(port, tally)
   const all = [
     ...Object.values(paths),
     ...deepPaths(size),

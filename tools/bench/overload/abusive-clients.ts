@@ -1,4 +1,4 @@
-/** The kinds of rude clients. Each runs on one server, and starts again when it ends or loses a connection. */
+/** The kinds of abusive clients. Each runs on one server, and starts again when it ends or loses a connection. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import {
   AddWatchMode,
@@ -8,23 +8,23 @@ import {
   Perms,
   type Request,
 } from '../../../spec/vocabulary/index.js'
-import type { RudeConnection } from './rude-connection.js'
-import { create, deepPaths, largeData, openAcl, paths, setData, times } from './rude-tree.js'
+import type { AbusiveConnection } from './abusive-connection.js'
+import { create, deepPaths, largeData, openAcl, paths, setData, times } from './abusive-tree.js'
 
-/** A rude client's view of its server. */
+/** An abusive client's view of its server. */
 export interface Visit {
   /** Scales the loads; 1 is their full size. */
   readonly size: number
   /** The beginning of paths that the clients of other servers don't use. */
   readonly prefix: string
   /** Opens a session. */
-  open(this: void, timeOut?: number): Promise<RudeConnection>
+  open(this: void, timeOut?: number): Promise<AbusiveConnection>
   askWord(this: void, word: string): Promise<void>
   /** Waits between large writes in a long run, which would otherwise fill the disk. */
   rest(this: void, seconds: number): Promise<void>
 }
 
-export interface RudeKind {
+export interface AbusiveKind {
   readonly name: string
   /** Present if all its requests set this znode, whose version then counts them. */
   readonly sets?: string
@@ -48,7 +48,7 @@ const closeSession: Request = { op: 'closeSession' }
 /** Longer than the server waits for a connection that makes no progress. */
 const stallMs = 15_000
 
-async function flood(connection: RudeConnection, count: number, request: Request): Promise<never> {
+async function flood(connection: AbusiveConnection, count: number, request: Request): Promise<never> {
   const requests = times(count, () => request)
   for (;;) await connection.ask(requests)
 }
@@ -57,7 +57,7 @@ const together = <Result>(count: number, run: (at: number) => Promise<Result>): 
   Promise.all(times(count, run))
 
 /** Kinds whose sessions leave work behind come last. */
-export const rudeKinds: readonly RudeKind[] = [
+export const abusiveKinds: readonly AbusiveKind[] = [
   { name: 'pipelined reads', run: async ({ open }) => flood(await open(), 10_000, getData(paths.small)) },
   {
     name: 'costly reads',

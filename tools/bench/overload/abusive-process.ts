@@ -1,10 +1,10 @@
-/** Runs rude clients in a process of their own, so that their work doesn't delay the client that is measured. */
+/** Runs abusive clients in a process of their own, so that their work doesn't delay the client that is measured. */
 import { type ChildProcess, fork } from 'node:child_process'
 import { once } from 'node:events'
 import { end } from '../contenders.js'
-import type { Tally } from './rude-connection.js'
+import type { Tally } from './abusive-connection.js'
 
-export interface RudeOrder {
+export interface AbusiveOrder {
   /** Each of these kinds visits each port. */
   readonly kinds: readonly string[]
   readonly ports: readonly number[]
@@ -17,12 +17,14 @@ export interface RudeOrder {
 /** The tallies by the name of their kind. */
 export type Tallies = Readonly<Record<string, Tally>>
 
-export class RudeProcess {
+export class AbusiveProcess {
   private readonly child: ChildProcess
   private readonly ended: Promise<unknown>
 
-  constructor(order: RudeOrder) {
-    this.child = fork(new URL('./rude-main.js', import.meta.url), [JSON.stringify(order)], { execArgv: [] })
+  constructor(order: AbusiveOrder) {
+    this.child = fork(new URL('./abusive-main.js', import.meta.url), [JSON.stringify(order)], {
+      execArgv: [],
+    })
     this.ended = once(this.child, 'exit')
   }
 

@@ -2,11 +2,11 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type Client, connect, type Session } from '../../../src/client/io/connect.js'
 
-export const politeFolder = '/polite'
+export const wellBehavedFolder = '/polite'
 const sessionTimeout = 10_000
 const pauseMs = 200
 
-export class PoliteClient {
+export class WellBehavedClient {
   /** The names of its znodes. */
   readonly acknowledged: string[] = []
   failed = 0
@@ -23,10 +23,10 @@ export class PoliteClient {
     this.writing = this.write()
   }
 
-  static async start(port: number): Promise<PoliteClient> {
+  static async start(port: number): Promise<WellBehavedClient> {
     const client = await connect(`127.0.0.1:${port}`, { sessionTimeout })
-    await client.create(`${politeFolder}/${port}`, '', { ephemeral: true, parents: true })
-    return new PoliteClient(client, String(port))
+    await client.create(`${wellBehavedFolder}/${port}`, '', { ephemeral: true, parents: true })
+    return new WellBehavedClient(client, String(port))
   }
 
   /** Stops writing. @returns whether the client still has its first session, and its server agrees */
@@ -34,7 +34,9 @@ export class PoliteClient {
     const { client, session } = this
     this.stopping.abort()
     await this.writing
-    const stat = await client.setData(`${politeFolder}/${this.name}`, '', { signal }).catch(() => undefined)
+    const stat = await client
+      .setData(`${wellBehavedFolder}/${this.name}`, '', { signal })
+      .catch(() => undefined)
     return stat?.ephemeralOwner === session.id && !session.signal.aborted
   }
 
@@ -49,7 +51,7 @@ export class PoliteClient {
       const name = `${this.name}-${count}`
       const began = performance.now()
       try {
-        await this.client.create(`${politeFolder}/${name}`, '', { signal })
+        await this.client.create(`${wellBehavedFolder}/${name}`, '', { signal })
         this.acknowledged.push(name)
       } catch {
         if (!signal.aborted) this.failed++

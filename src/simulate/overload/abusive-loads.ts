@@ -1,4 +1,4 @@
-/** What each kind of rude client sends. All sizes follow the server's limits. */
+/** What each kind of abusive client sends. All sizes follow the server's limits. */
 import {
   AddWatchMode,
   CreateMode,
@@ -14,7 +14,7 @@ interface Draw {
   readonly random: Random
 }
 
-export interface RudeLoad {
+export interface AbusiveLoad {
   /** The most clients of one fault. */
   readonly max: number
   /** Its first requests, whose replies it reads at once. */
@@ -56,7 +56,7 @@ const createDocuments = (draw: Draw): Request[] =>
 const readDocuments = (): Request[] => times(documents, (at) => get(document(at)))
 const watchAll = (): Request[] => [{ op: 'addWatch', path: '/', mode: AddWatchMode.persistentRecursive }]
 
-export const rudeLoads = {
+export const abusiveLoads = {
   idle: { max: 30, round: () => [] },
   oneWrite: { max: 3, setUp: createShort, round: () => [shortWrite] },
   shortReads: { max: 3, setUp: createShort, round: () => times(150, () => get('/short')) },
@@ -124,7 +124,7 @@ export const rudeLoads = {
       ]
     },
   },
-} satisfies Record<string, RudeLoad>
+} satisfies Record<string, AbusiveLoad>
 
-export type RudeKind = keyof typeof rudeLoads
-export const rudeKinds = Object.keys(rudeLoads) as readonly RudeKind[]
+export type AbusiveKind = keyof typeof abusiveLoads
+export const abusiveKinds = Object.keys(abusiveLoads) as readonly AbusiveKind[]

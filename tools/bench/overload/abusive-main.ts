@@ -1,22 +1,22 @@
-/** The process of the rude clients. Its argument is a `RudeOrder`. It answers each message with its tallies. */
+/** The process of the abusive clients. Its argument is a `AbusiveOrder`. It answers each message with its tallies. */
 import { connect } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { type RudeKind, rudeKinds } from './rude-clients.js'
-import { Disconnected, emptyTally, RudeConnection, type Tally } from './rude-connection.js'
-import type { RudeOrder } from './rude-process.js'
-import { paths } from './rude-tree.js'
+import { type AbusiveKind, abusiveKinds } from './abusive-clients.js'
+import { Disconnected, emptyTally, AbusiveConnection, type Tally } from './abusive-connection.js'
+import type { AbusiveOrder } from './abusive-process.js'
+import { paths } from './abusive-tree.js'
 
-const { kinds, ports, size, rests } = JSON.parse(process.argv[2]!) as RudeOrder
+const { kinds, ports, size, rests } = JSON.parse(process.argv[2]!) as AbusiveOrder
 
-async function keepVisiting(kind: RudeKind, port: number, tally: Tally): Promise<never> {
+async function keepVisiting(kind: AbusiveKind, port: number, tally: Tally): Promise<never> {
   for (;;) {
-    const connections: RudeConnection[] = []
+    const connections: AbusiveConnection[] = []
     try {
       await kind.run({
         size,
         prefix: `${paths.scratch}/${port}-`,
         async open(timeOut = 30_000) {
-          const connection = new RudeConnection(port, tally)
+          const connection = new AbusiveConnection(port, tally)
           connections.push(connection)
           await connection.greet(timeOut)
           return connection
@@ -48,5 +48,5 @@ function askWord(port: number, word: string, tally: Tally): Promise<void> {
 const tallies = Object.fromEntries(kinds.map((name) => [name, emptyTally()]))
 process.on('disconnect', () => process.exit())
 process.on('message', () => process.send!(tallies))
-for (const kind of rudeKinds.filter(({ name }) => kinds.includes(name)))
+for (const kind of abusiveKinds.filter(({ name }) => kinds.includes(name)))
   for (const port of ports) void keepVisiting(kind, port, tallies[kind.name]!)

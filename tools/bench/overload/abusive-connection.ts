@@ -1,4 +1,4 @@
-/** The connection of a rude client. It counts replies without keeping them, so that a flood costs the server more than its sender. */
+/** The connection of an abusive client. It counts replies without keeping them, so that a flood costs the server more than its sender. */
 import { connect, type Socket } from 'node:net'
 import { type Request, Xid } from '../../../spec/vocabulary/index.js'
 import { JuteWriter, writeConnectRequest, writeRequest } from '../../../src/core/wire/index.js'
@@ -25,7 +25,7 @@ export class Disconnected extends Error {
 const offsets = { xid: 4, err: 16, firstPart: 20 }
 const headSize = 24
 
-export class RudeConnection {
+export class AbusiveConnection {
   /** Limits the reading, like a slow link. */
   bytesPerMs = Infinity
   private readonly socket: Socket

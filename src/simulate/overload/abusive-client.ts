@@ -1,4 +1,4 @@
-/** One session of a rude client, on one connection. It pings however long its replies take, and the spec judges all that it receives. */
+/** One session of an abusive client, on one connection. It pings however long its replies take, and the spec judges all that it receives. */
 import type { Request, SessionId } from '../../../spec/vocabulary/index.js'
 import type { Link, LinkListener } from '../../base/platform/peer-network.js'
 import type { ClientEvent } from '../../client/recorded-events.js'
@@ -7,7 +7,7 @@ import type { Limits } from '../../server/limits.js'
 import type { EnsembleClientOptions } from '../ensemble/ensemble-client.js'
 import type { ClientHistory } from '../ensemble/judge/client-history.js'
 import { Violation } from '../ensemble/judge/violation.js'
-import type { RudeLoad } from './rude-loads.js'
+import type { AbusiveLoad } from './abusive-loads.js'
 
 /** Milliseconds: its session's timeout, between its pings, and at most between its rounds. */
 const timeOut = 1500
@@ -16,7 +16,7 @@ const maxRest = 1000
 /** Milliseconds in which a slow reader receives as much as the longest frame. */
 const slowFrame = 300
 
-export class RudeClient implements LinkListener {
+export class AbusiveClient implements LinkListener {
   /** Whether it has asked for the end of its session or its connection. */
   private isLeaving = false
   /** SESSION-27: whether its handshake has used up much of its session's first timeout. */
@@ -32,7 +32,7 @@ export class RudeClient implements LinkListener {
 
   constructor(
     link: Link,
-    private readonly load: RudeLoad,
+    private readonly load: AbusiveLoad,
     private readonly limits: Limits,
     private readonly options: EnsembleClientOptions,
     private readonly onEnd: () => void,
