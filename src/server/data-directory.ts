@@ -180,7 +180,7 @@ export class DataDirectory {
       fsyncs: this.fsyncs,
       onSynced: (ms, transactions) => {
         this.syncTime.add(ms)
-        metrics.synced(ms, transactions)
+        metrics.fsynced(ms, transactions)
       },
       onDurable: onLogged,
       onFailure,

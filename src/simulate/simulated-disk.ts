@@ -6,7 +6,7 @@ import type { Random } from '../base/random/random.js'
 import type { Claim, Disk, ReadFile, WriteFile } from '../server/storage/disk.js'
 import { type CrashKind, type DurableFile, emptyContent, SimulatedFile } from './simulated-file.js'
 
-type DiskOperation = 'create' | 'append' | 'sync' | 'rename' | 'remove' | 'truncate' | 'syncFolder'
+type DiskOperation = 'create' | 'append' | 'sync' | 'rename' | 'remove' | 'truncate' | 'fsyncFolder'
 
 /** Throws to make an operation fail. */
 type Fault = (operation: DiskOperation, path: string) => void
@@ -142,7 +142,7 @@ export class SimulatedDisk implements Disk {
     this.synced()
   }
 
-  syncFile(file: string): void {
+  fsyncFile(file: string): void {
     this.fault('sync', file)
     this.fileAt(file).beginSync()()
     this.synced()
@@ -165,8 +165,8 @@ export class SimulatedDisk implements Disk {
     }
   }
 
-  syncFolder(folder: string): void {
-    this.fault('syncFolder', folder)
+  fsyncFolder(folder: string): void {
+    this.fault('fsyncFolder', folder)
     if (!this.nameChanges.some((change) => change.folder === folder)) return this.synced()
     this.nameSyncs++
     for (const change of this.nameChanges) if (change.folder === folder) change.apply(this.durableNames)
@@ -189,7 +189,7 @@ export class SimulatedDisk implements Disk {
         end += bytes.length
       },
       resize: (size) => file.change({ kind: 'size', size }),
-      sync: (done) => {
+      fsync: (done) => {
         const finish = file.beginSync()
         const complete = (): void => {
           if (this.hangs(path)) return void this.hungSyncs.push(complete)

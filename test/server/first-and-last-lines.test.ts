@@ -24,7 +24,7 @@ class FullDisk extends FileDisk {
         file.append(bytes)
       },
       resize: (size) => file.resize(size),
-      sync: (done) => file.sync(done),
+      fsync: (done) => file.fsync(done),
       close: () => file.close(),
     }
   }

@@ -54,7 +54,7 @@ function memberDisk(folders: Folders): SimulatedDisk {
   const disk = diskWith(history, folders, [3])
   // Purged: without the snapshot, the tree is not whole.
   disk.remove(`${folders.logs}/log.1`)
-  disk.syncFolder(folders.logs)
+  disk.fsyncFolder(folders.logs)
   for (const [name, epoch] of [
     ['acceptedEpoch', '4'],
     ['currentEpoch', '1'],

@@ -12,8 +12,8 @@ let disk = Promise.resolve()
 const createFile = Reflect.get(FileDisk.prototype, 'create')
 FileDisk.prototype.create = function (path) {
   const file = createFile.call(this, path)
-  const sync = file.sync.bind(file)
-  file.sync = (done) => void disk.then(() => sync(done))
+  const sync = file.fsync.bind(file)
+  file.fsync = (done) => void disk.then(() => sync(done))
   return file
 }
 

@@ -24,9 +24,9 @@ function diskWith(files: Record<string, readonly Buffer[]>, isSynced = true): Si
   for (const [name, chunks] of Object.entries(files)) {
     const file = disk.create(`${folder}/${name}`)
     for (const chunk of chunks) file.append(chunk)
-    if (isSynced) disk.syncFile(`${folder}/${name}`)
+    if (isSynced) disk.fsyncFile(`${folder}/${name}`)
   }
-  disk.syncFolder(folder)
+  disk.fsyncFolder(folder)
   return disk
 }
 
@@ -40,7 +40,7 @@ test('BROADCAST-54: committed writes are synced on a majority', (t) => {
   const judge = judgeOf(diskWith(log), written, diskWith({}))
   const broken = t.throws(() => judge.committed(0x100000002n), { instanceOf: Violation })
   t.is(broken.message, '0x100000002 is committed: durable on 1 of 3 voters (1)')
-  written.syncFile(`${folder}/log.100000001`)
+  written.fsyncFile(`${folder}/log.100000001`)
   t.notThrows(() => judge.committed(0x100000002n))
   t.throws(() => judge.committed(0x100000003n), { instanceOf: Violation })
 })

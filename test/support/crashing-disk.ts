@@ -56,9 +56,9 @@ export class CrashingDisk implements Disk {
         this.step()
         file.resize(size)
       },
-      sync: (done) => {
+      fsync: (done) => {
         this.step()
-        file.sync(done)
+        file.fsync(done)
         this.inner.finishSync()
       },
       close: () => file.close(),
@@ -70,9 +70,9 @@ export class CrashingDisk implements Disk {
     this.inner.truncate(file, size)
   }
 
-  syncFile(file: string): void {
+  fsyncFile(file: string): void {
     this.step()
-    this.inner.syncFile(file)
+    this.inner.fsyncFile(file)
   }
 
   rename(from: string, to: string): void {
@@ -85,9 +85,9 @@ export class CrashingDisk implements Disk {
     this.inner.remove(file)
   }
 
-  syncFolder(folder: string): void {
+  fsyncFolder(folder: string): void {
     this.step()
-    this.inner.syncFolder(folder)
+    this.inner.fsyncFolder(folder)
   }
 
   lock(folder: string): Promise<Claim> {
@@ -137,9 +137,9 @@ export function copyOf(disk: SimulatedDisk): SimulatedDisk {
 export function writeDurably(disk: SimulatedDisk, path: string, bytes: Uint8Array): void {
   const file = disk.create(path)
   file.append(bytes)
-  file.sync(() => {})
+  file.fsync(() => {})
   disk.finishSync()
-  disk.syncFolder(path.slice(0, path.lastIndexOf('/')))
+  disk.fsyncFolder(path.slice(0, path.lastIndexOf('/')))
 }
 
 /** The names in a folder with their bytes. */

@@ -83,7 +83,7 @@ class RecoveredLog {
   close(): void {
     this.flush()
     this.file.close()
-    disk.syncFile(this.path)
+    disk.fsyncFile(this.path)
   }
 
   private missingBefore(zxid: Zxid): Zxid[] {

@@ -15,7 +15,7 @@ export class DiskMetrics extends MetricGroup {
   readonly replayed = this.summary('startup_txns_loaded', 'Transactions replayed from the log')
 
   /** The log was synced. */
-  synced(ms: number, transactions: number): void {
+  fsynced(ms: number, transactions: number): void {
     this.syncs.add(ms)
     this.flushes.add(ms)
     this.batches.add(transactions)

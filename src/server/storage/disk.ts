@@ -15,7 +15,7 @@ export interface WriteFile {
   /** Extends the file; the new part reads as zeros until it is written. */
   resize(size: number): void
   /** Syncs all appended bytes, and reports success or the error. */
-  sync(done: (error: Error | null) => void): void
+  fsync(done: (error: Error | null) => void): void
   close(): void
 }
 
@@ -36,12 +36,12 @@ export interface Disk {
   /** Truncates a file, and syncs it before it returns. */
   truncate(file: string, size: number): void
   /** Syncs a file that any process has written, before it returns. */
-  syncFile(file: string): void
+  fsyncFile(file: string): void
   rename(from: string, to: string): void
   /** Removes a file, or a folder with its files; it is no error if there is none. */
   remove(path: string): void
   /** Makes the names in a folder durable. */
-  syncFolder(folder: string): void
+  fsyncFolder(folder: string): void
   /** Claims a folder for this server; the end of its process ends the claim. Rejects where folders can't be claimed. */
   lock(folder: string): Promise<Claim>
 }
@@ -57,6 +57,6 @@ export function inFolder(folder: string, name: string): string {
 }
 
 /** Resolves when all that was appended to a file is on disk. */
-export function synced(file: WriteFile): Promise<void> {
-  return new Promise((resolve, reject) => file.sync((error) => (error === null ? resolve() : reject(error))))
+export function fsynced(file: WriteFile): Promise<void> {
+  return new Promise((resolve, reject) => file.fsync((error) => (error === null ? resolve() : reject(error))))
 }

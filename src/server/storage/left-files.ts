@@ -26,7 +26,7 @@ export function leaveFiles(
     const file = disk.create(inFolder(folder, name))
     for (const chunk of chunks) file.append(chunk)
     file.close()
-    disk.syncFile(inFolder(folder, name))
+    disk.fsyncFile(inFolder(folder, name))
   }
   write('acceptedEpoch', [Buffer.from(String(acceptedEpoch))])
   write('currentEpoch', [Buffer.from(String(currentEpoch))])
@@ -37,7 +37,7 @@ export function leaveFiles(
     )
   const [first] = log
   if (first !== undefined) write(fileName('log', first.header.zxid), [logHeader(), recordsOf(log)])
-  disk.syncFolder(folder)
+  disk.fsyncFolder(folder)
 }
 
 function recordsOf(log: readonly Transaction[]): Uint8Array {

@@ -97,9 +97,9 @@ export function recover(options: RecoveryOptions): Recovered {
  * memory. The new one is about to rely on them.
  */
 function makeDurable(disk: Disk, folders: Folders, logs: readonly NamedFile[]): void {
-  for (const { name } of logs) disk.syncFile(inFolder(folders.logs, name))
-  disk.syncFolder(folders.logs)
-  if (folders.snapshots !== folders.logs) disk.syncFolder(folders.snapshots)
+  for (const { name } of logs) disk.fsyncFile(inFolder(folders.logs, name))
+  disk.fsyncFolder(folders.logs)
+  if (folders.snapshots !== folders.logs) disk.fsyncFolder(folders.snapshots)
 }
 
 /** Snapshots that a crash left half-written. */

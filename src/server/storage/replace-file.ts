@@ -1,5 +1,5 @@
 /** Replaces a small file atomically. */
-import { type Disk, inFolder, synced } from './disk.js'
+import { type Disk, inFolder, fsynced } from './disk.js'
 
 /** The suffix of a file until it is complete. */
 const draftSuffix = '.tmp'
@@ -21,13 +21,13 @@ export async function prepareFile(
   const draft = disk.create(path + draftSuffix)
   try {
     draft.append(Buffer.from(text))
-    await synced(draft)
+    await fsynced(draft)
   } finally {
     draft.close()
   }
   return () => {
     disk.rename(path + draftSuffix, path)
-    disk.syncFolder(folder)
+    disk.fsyncFolder(folder)
   }
 }
 

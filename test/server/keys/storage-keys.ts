@@ -40,8 +40,8 @@ async function syncs(t: ExecutionContext, line: string): Promise<number> {
   class CountingDisk extends FileDisk {
     override create(path: string) {
       const file = super.create(path)
-      const sync = file.sync.bind(file)
-      if (path.includes('/log.')) file.sync = (done) => (count++, sync(done))
+      const sync = file.fsync.bind(file)
+      if (path.includes('/log.')) file.fsync = (done) => (count++, sync(done))
       return file
     }
   }

@@ -143,8 +143,8 @@ test('BROADCAST-45: the old files are durably removed before the snapshot has it
         super.remove(file)
       }
 
-      override syncFolder(folder: string): void {
-        super.syncFolder(folder)
+      override fsyncFolder(folder: string): void {
+        super.fsyncFolder(folder)
         const left = unsynced.filter((file) => !file.startsWith(`${folder}/`))
         unsynced.splice(0, Infinity, ...left)
       }

@@ -31,7 +31,7 @@ export const storageMutants: readonly Mutant[] = [
   {
     id: 'name-of-log-not-synced',
     file: 'src/server/storage/log/log-writer.ts',
-    find: 'disk.syncFolder(folder);',
+    find: 'disk.fsyncFolder(folder);',
     replace: '',
     rules: ['SERVICE-70'],
     tests,
@@ -39,7 +39,7 @@ export const storageMutants: readonly Mutant[] = [
   {
     id: 'snapshot-renamed-before-synced',
     file: 'src/server/storage/snapshot/snapshot-file.ts',
-    find: 'await synced(file);',
+    find: 'await fsynced(file);',
     replace: '',
     rules: ['SERVICE-70'],
     tests,
@@ -127,7 +127,7 @@ export const storageMutants: readonly Mutant[] = [
   {
     id: 'name-of-epoch-not-synced',
     file: 'src/server/storage/replace-file.ts',
-    find: 'disk.syncFolder(folder);',
+    find: 'disk.fsyncFolder(folder);',
     replace: '',
     rules: ['BROADCAST-12'],
     tests: ['dist/test/server/storage/epoch-files.test.js'],
@@ -175,7 +175,7 @@ export const storageMutants: readonly Mutant[] = [
   {
     id: 'trunc-before-removals-are-synced',
     file: 'src/server/storage/log/truncate-log.ts',
-    find: 'disk.syncFolder(folders.logs);\n            disk.truncate',
+    find: 'disk.fsyncFolder(folders.logs);\n            disk.truncate',
     replace: 'disk.truncate',
     rules: ['BROADCAST-41'],
     tests: ['dist/test/server/storage/truncate-log.test.js'],

@@ -229,7 +229,7 @@ class ConfigurationInData {
   /** A full disk has room for an empty file. */
   leaveToLog(): void {
     writeFileSync(this.fileOf('logged'), '', { flush: true })
-    new FileDisk().syncFolder(this.dataDir)
+    new FileDisk().fsyncFolder(this.dataDir)
   }
 
   fileOf(state: State | 'logged'): string {
@@ -252,13 +252,13 @@ function writeWhole(path: string, text: string): void {
     } finally {
       file.close()
     }
-    disk.syncFile(half)
+    disk.fsyncFile(half)
     disk.rename(half, path)
   } catch (error) {
     removeHalf(half)
     throw error
   }
-  disk.syncFolder(dirname(path))
+  disk.fsyncFolder(dirname(path))
 }
 
 function removeHalf(half: string): void {

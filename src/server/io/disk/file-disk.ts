@@ -62,14 +62,14 @@ export class FileDisk implements Disk {
     }
   }
 
-  syncFile(file: string): void {
+  fsyncFile(file: string): void {
     try {
-      syncAt(file, 'r+')
+      fsyncAt(file, 'r+')
     } catch (error) {
       // A backup needs no more than to read.
       const { code = '', syscall } = error as NodeJS.ErrnoException
       if (syscall !== 'open' || !['EROFS', 'EACCES', 'EPERM'].includes(code)) throw error
-      syncReadOnly(file)
+      fsyncReadOnly(file)
     }
   }
 
@@ -81,8 +81,8 @@ export class FileDisk implements Disk {
     rmSync(path, { force: true, recursive: true })
   }
 
-  syncFolder(folder: string): void {
-    syncReadOnly(folder)
+  fsyncFolder(folder: string): void {
+    fsyncReadOnly(folder)
   }
 
   lock(folder: string): Promise<Claim> {
@@ -91,11 +91,11 @@ export class FileDisk implements Disk {
 }
 
 /** Windows syncs only what is open for writing, and Node can't open a folder that way. There, names depend on the journal of NTFS. */
-function syncReadOnly(path: string): void {
-  if (process.platform !== 'win32') syncAt(path, 'r')
+function fsyncReadOnly(path: string): void {
+  if (process.platform !== 'win32') fsyncAt(path, 'r')
 }
 
-function syncAt(path: string, flags: 'r' | 'r+'): void {
+function fsyncAt(path: string, flags: 'r' | 'r+'): void {
   const fd = openSync(path, flags)
   try {
     fsyncSync(fd)
@@ -138,7 +138,7 @@ class OpenFile implements WriteFile {
     while (at < count) at += writeSync(this.fd, bytes, at, count - at, this.end + at)
   }
 
-  sync(done: (error: Error | null) => void): void {
+  fsync(done: (error: Error | null) => void): void {
     fdatasync(this.fd, done)
   }
 

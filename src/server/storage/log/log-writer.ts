@@ -123,7 +123,7 @@ export class LogWriter {
     // A new file must not be durable before the old one, or a crash would leave a gap.
     const old = this.retired[0]
     if (old !== undefined) {
-      this.sync(old, () => {
+      this.fsync(old, () => {
         old.close()
         this.retired.shift()
         this.commit()
@@ -135,10 +135,10 @@ export class LogWriter {
     const upTo = this.appended
     this.covered = this.unlogged
     if (this.file === undefined) this.done(upTo)
-    else this.sync(this.file, () => this.done(upTo))
+    else this.fsync(this.file, () => this.done(upTo))
   }
 
-  private sync(file: WriteFile, then: () => void): void {
+  private fsync(file: WriteFile, then: () => void): void {
     const { forceSync, clock, logger, syncWarningMs, onSynced, fsyncs } = this.options
     const transactions = this.unsynced
     this.unsynced = 0
@@ -148,7 +148,7 @@ export class LogWriter {
     const started = waited()
     const { path } = this
     fsyncs?.begin()
-    file.sync((error) => {
+    file.fsync((error) => {
       fsyncs?.finish()
       if (this.isFailed) return
       if (error !== null) return this.fail('synced', error)
@@ -203,7 +203,7 @@ export class LogWriter {
     file.append(header)
     this.size = header.length
     this.allocated = header.length
-    disk.syncFolder(folder)
+    disk.fsyncFolder(folder)
     return file
   }
 

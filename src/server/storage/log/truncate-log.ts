@@ -21,12 +21,12 @@ export function truncateLog(disk: Disk, folders: Folders, zxid: Zxid): boolean {
     if (isAtStart && (hasLater || isLast)) disk.remove(path)
     else if (hasLater) {
       // Removals must be durable before a gap appears before them.
-      disk.syncFolder(folders.logs)
+      disk.fsyncFolder(folders.logs)
       disk.truncate(path, offset)
     }
     if (!isAtStart) isLast = false
   }
-  disk.syncFolder(folders.logs)
+  disk.fsyncFolder(folders.logs)
   return true
 }
 

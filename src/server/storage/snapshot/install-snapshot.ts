@@ -59,9 +59,9 @@ export function finishInstalling(disk: Disk, folders: Folders): void {
 /** The mark is durable before the snapshot has its name, and the snapshot before the earlier files move. */
 function nameRestored(disk: Disk, folder: string, from: string, name: string): void {
   disk.create(inFolder(folder, markPrefix + name)).close()
-  disk.syncFolder(folder)
+  disk.fsyncFolder(folder)
   disk.rename(from, inFolder(folder, name))
-  disk.syncFolder(folder)
+  disk.fsyncFolder(folder)
 }
 
 function replaceAll(disk: Disk, folders: Folders, name: string): void {
@@ -70,10 +70,10 @@ function replaceAll(disk: Disk, folders: Folders, name: string): void {
   for (const { name: earlier } of sorted('snapshot', disk.list(snapshots)))
     disk.remove(inFolder(snapshots, earlier))
   // After the snapshot has its final name, no old file may reappear.
-  disk.syncFolder(logs)
-  disk.syncFolder(snapshots)
+  disk.fsyncFolder(logs)
+  disk.fsyncFolder(snapshots)
   disk.rename(inFolder(snapshots, name), inFolder(snapshots, name.slice(prefix.length)))
-  disk.syncFolder(snapshots)
+  disk.fsyncFolder(snapshots)
 }
 
 /** Only files before the snapshot: another server may have served from it meanwhile. */
@@ -86,7 +86,7 @@ function keepEarlier(disk: Disk, { snapshots, logs }: Folders, mark: string): vo
     keep(disk, snapshots, found, zxid)
   }
   disk.remove(inFolder(snapshots, mark))
-  disk.syncFolder(snapshots)
+  disk.fsyncFolder(snapshots)
 }
 
 function keep(disk: Disk, folder: string, files: readonly NamedFile[], before: Zxid): void {
@@ -94,8 +94,8 @@ function keep(disk: Disk, folder: string, files: readonly NamedFile[], before: Z
   if (earlier.length === 0) return
   const kept = inFolder(folder, replacedFolder(before))
   disk.makeFolder(kept)
-  disk.syncFolder(folder)
+  disk.fsyncFolder(folder)
   for (const { name } of earlier) disk.rename(inFolder(folder, name), inFolder(kept, name))
-  disk.syncFolder(kept)
-  disk.syncFolder(folder)
+  disk.fsyncFolder(kept)
+  disk.fsyncFolder(folder)
 }

@@ -2,7 +2,7 @@
 import { type Clock, nextTurn } from '../../../base/platform/clock.js'
 import type { Compression } from '../../../base/platform/compression.js'
 import type { DataTree } from '../../../core/tree/data-tree.js'
-import { type Disk, inFolder, synced } from '../disk.js'
+import { type Disk, inFolder, fsynced } from '../disk.js'
 import { fileName } from '../names.js'
 import { compressed, type CompressionMethod, suffixOf } from './snapshot-compression.js'
 import { type SessionEntry, writeSnapshot } from './snapshot-format.js'
@@ -44,7 +44,7 @@ export async function saveSnapshot(
       await nextTurn(clock)
       if (isCancelled()) return undefined
     }
-    await synced(file)
+    await fsynced(file)
     isWhole = !isCancelled()
   } finally {
     file.close()
@@ -53,6 +53,6 @@ export async function saveSnapshot(
   if (!isWhole) return undefined
   const path = inFolder(folder, prefix + name)
   if (path !== draft) disk.rename(draft, path)
-  disk.syncFolder(folder)
+  disk.fsyncFolder(folder)
   return path
 }
