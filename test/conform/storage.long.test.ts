@@ -18,7 +18,7 @@ import { seed } from '../support/runs.js'
 const serve = `"${process.execPath}" "${join(import.meta.dirname, 'serve.js')}"`
 
 /** The outcome of each case, or what is wrong with it. */
-async function played(command: string, cases: readonly Case[]): Promise<readonly string[]> {
+async function run(command: string, cases: readonly Case[]): Promise<readonly string[]> {
   const control = await LaunchedTarget.launch(command)
   try {
     await (await connectWhenReady(control.addresses[0]!)).close()
@@ -35,7 +35,7 @@ test('FILES-12, FILES-46: zoospec recovers from the files of any seed, and from 
   t.timeout(120_000)
   const cases = [...fileCases(seed), ...crashCases().filter(({ crashes }) => crashes!.settings !== undefined)]
   t.deepEqual(
-    await played(`${serve} {config}`, cases),
+    await run(`${serve} {config}`, cases),
     cases.map(() => 'kept'),
   )
 })
@@ -44,7 +44,7 @@ test('a server whose dataDir has other files is skipped with the reason', async 
   const foreign =
     'mkdir -p {dir}/data/version-2; echo own | tee {dir}/data/version-2/log.1 >{dir}/data/version-2/snapshot.0'
   const elsewhere = `sed 's,/data$,/own,' {config} >{dir}/own.cfg; mkdir -p {dir}/own; ${serve} {dir}/own.cfg`
-  t.deepEqual(await played(`${foreign}; ${elsewhere}`, fileCases().slice(0, 1)), [
+  t.deepEqual(await run(`${foreign}; ${elsewhere}`, fileCases().slice(0, 1)), [
     'the server does not keep the files of spec/files in its dataDir',
   ])
 })
@@ -53,7 +53,7 @@ test('crashes between many logs are skipped if the server takes no snapshot', as
   t.timeout(120_000)
   const cases = crashCases().filter(({ crashes }) => crashes!.needsSnapshot === true)
   const unrolled = `grep -v snapCount {config} >{dir}/own.cfg; ${serve} {dir}/own.cfg`
-  t.deepEqual(await played(unrolled, cases), ['with snapCount=10, the server wrote no snapshot in time'])
+  t.deepEqual(await run(unrolled, cases), ['with snapCount=10, the server wrote no snapshot in time'])
 })
 
 test('a snapshot counts as complete only with its seal, unless its format is unknown', (t) => {

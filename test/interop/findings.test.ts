@@ -1,7 +1,7 @@
-/** Plays the scenarios of docs/findings.md on whole ensembles: Apache's servers show the findings, and zoospec's lose nothing. */
+/** Runs the scenarios of docs/findings.md on whole ensembles: Apache's servers show the findings, and zoospec's lose nothing. */
 import { readFileSync } from 'node:fs'
 import test from 'ava'
-import { type Played, playScenario } from '../../src/conform/real/io/play-scenario.js'
+import { type Outcome, runScenario } from '../../src/conform/real/io/run-scenario.js'
 import { readCounterexampleFile } from '../../src/check/io/counterexample-files.js'
 import { spaceOf } from '../../src/check/io/requested-space.js'
 import { cliPath } from '../support/cli.js'
@@ -32,10 +32,10 @@ const findings = [
   },
 ]
 
-async function play(name: string, launch: string): Promise<Played> {
+async function run(name: string, launch: string): Promise<Outcome> {
   const scenario = readCounterexampleFile(`docs/findings/${name}.txt`)
   const { plain } = await spaceOf(scenario.request)
-  return playScenario(scenario, plain, { launch })
+  return runScenario(scenario, plain, { launch })
 }
 
 // These depend on timing, need a quiet machine, and may take minutes.
@@ -43,21 +43,21 @@ const onApache = atNight(ifInstalled(isApacheInstalled && canRun('3.8.0'), 'zook
 for (const { name, title, broken, launch = apache } of findings)
   onApache(title, async (t) => {
     t.timeout(patience)
-    let played = await play(name, launch)
-    // The bug is a race within Apache's servers: on a busy machine, most plays miss it.
-    for (let again = 0; again < 30 && !played.broken; again++) played = await play(name, launch)
-    t.log(`${played.matched} of ${played.steps.length} steps`)
-    t.is(played.broken?.rule, broken.rule)
-    t.regex(played.broken?.found ?? '', broken.found)
+    let outcome = await run(name, launch)
+    // The bug is a race within Apache's servers: on a busy machine, most runs miss it.
+    for (let again = 0; again < 30 && !outcome.broken; again++) outcome = await run(name, launch)
+    t.log(`${outcome.matched} of ${outcome.steps.length} steps`)
+    t.is(outcome.broken?.rule, broken.rule)
+    t.regex(outcome.broken?.found ?? '', broken.found)
   })
 
 atNight(ifInstalled(canRun('3.9.6'), 'zookeeper', test.serial))(
   "BROADCAST-16: Apache's servers of 3.9.6 keep the write in that scenario",
   async (t) => {
     t.timeout(patience)
-    // 3.8.0 loses the write in 7 of 10 plays.
-    for (let plays = 0; plays < 5; plays++) {
-      const { broken, matched, steps } = await play('committed-write-cut', releaseCommand('3.9.6'))
+    // 3.8.0 loses the write in 7 of 10 runs.
+    for (let runs = 0; runs < 5; runs++) {
+      const { broken, matched, steps } = await run('committed-write-cut', releaseCommand('3.9.6'))
       t.is(broken, null, `after ${matched} of ${steps.length} steps`)
     }
   },
@@ -74,7 +74,7 @@ test('docs/testing-a-server.md shows what is found on Apache', (t) => {
 
 test.serial('BROADCAST-61: our servers take the same steps, and lose nothing', async (t) => {
   t.timeout(patience)
-  const { broken, matched, steps } = await play('acknowledged-write-lost', own)
+  const { broken, matched, steps } = await run('acknowledged-write-lost', own)
   t.is(broken, null)
   t.true(matched > 0.8 * steps.length, `${matched} of ${steps.length} steps`)
 })

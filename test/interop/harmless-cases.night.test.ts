@@ -83,10 +83,10 @@ type Role = 'leader' | 'follower' | 'all servers'
 
 const options = { patience, configured: { enforceQuota: true, superDigest, checkInterval } }
 
-/** Plays the cases one at a time, and returns the first after which the ensemble is harmed. */
-async function firstHarmful(ensemble: Ensemble, cases: readonly Case[], { play }: Visit): Promise<number> {
+/** Runs the cases one at a time, and returns the first after which the ensemble is harmed. */
+async function firstHarmful(ensemble: Ensemble, cases: readonly Case[], { run }: Visit): Promise<number> {
   for (const [at, each] of cases.entries()) {
-    const { why } = await play(each)
+    const { why } = await run(each)
     if (why?.startsWith('not reached') === true) throw new Error(`${each.name}: ${why}`)
     if (!(await ensemble.isUnharmed())) return at
   }
@@ -118,13 +118,13 @@ withApache(`random programs don't harm Apache ${apacheRelease}`, async (t) => {
   const ensemble = await Ensemble.launch(t)
   const { outcome } = await visitTarget(await ensemble.addressesOf('all servers'), options, (visit) => {
     // Only harm ends the run, and no other deviation.
-    const play: Visit['play'] = async (each) => {
-      const result = { ...(await visit.play(each)) }
+    const run: Visit['run'] = async (each) => {
+      const result = { ...(await visit.run(each)) }
       delete result.deviation
       if (await ensemble.isUnharmed()) return result
       throw new Error(`harmed by\n${result.transcript.join('\n')}`)
     }
-    return runRandomPrograms({ ...visit, play }, { seed, milliseconds: 60_000 })
+    return runRandomPrograms({ ...visit, run }, { seed, milliseconds: 60_000 })
   })
   t.is(outcome, 'kept')
   t.true(await ensemble.survivesRestart())

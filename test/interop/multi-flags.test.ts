@@ -1,4 +1,4 @@
-/** TREE-82's table of what the flags of a creation make in a multi: played on the model, this server and Apache ZooKeeper. */
+/** TREE-82's table of what the flags of a creation make in a multi: run on the model, this server and Apache ZooKeeper. */
 import test from 'ava'
 import { emptyTree, evaluate } from '../../spec/tree/tree-model.js'
 import { ErrorCode, OpCode, openAcl, type MultiOp } from '../../spec/vocabulary/index.js'
@@ -101,7 +101,7 @@ function cameOf(frame: Buffer, path: string): Came {
   return { type, hasStat: size === 4 + path.length + (isSequential ? 10 : 0) + 68 }
 }
 
-function plays(name: string, start: () => Promise<TemporaryServer>, table = cells): void {
+function runs(name: string, start: () => Promise<TemporaryServer>, table = cells): void {
   test(`TREE-82, TREE-83: ${name} does what the table says`, async (t) => {
     const server = await start()
     t.teardown(() => server.stop())
@@ -122,9 +122,9 @@ function plays(name: string, start: () => Promise<TemporaryServer>, table = cell
   })
 }
 
-plays('zoospec', () => startTemporary({ config: { extendedTypes: true } }))
+runs('zoospec', () => startTemporary({ config: { extendedTypes: true } }))
 if (isApacheInstalled)
-  plays(
+  runs(
     'Apache ZooKeeper',
     () => startApache(undefined, ['extendedTypesEnabled=true']),
     apacheRelease === '3.8.0' ? cells.map(asIn38) : cells,

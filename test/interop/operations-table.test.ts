@@ -1,4 +1,4 @@
-/** The table "Operations at a glance" of `spec/wire`: played on this server and, where it is installed, on Apache ZooKeeper. */
+/** The table "Operations at a glance" of `spec/wire`: run on this server and, where it is installed, on Apache ZooKeeper. */
 import { readFileSync } from 'node:fs'
 import test, { type ExecutionContext } from 'ava'
 import { ErrorCode, OpCode, openAcl, type ErrorName, type Request } from '../../spec/vocabulary/index.js'
@@ -107,7 +107,7 @@ async function demandRefusal(
   t.deepEqual({ errors, closed }, { errors: op === 'check' ? [ErrorCode.Unimplemented] : [], closed: true })
 }
 
-function plays(name: string, start: () => Promise<TemporaryServer>, followed: readonly Row[]): void {
+function runs(name: string, start: () => Promise<TemporaryServer>, followed: readonly Row[]): void {
   const running = start()
   test.after.always(async () => (await running).stop())
 
@@ -203,9 +203,9 @@ for (const { op, touches } of rows) {
   })
 }
 
-plays('zoospec', () => startTemporary({ config: { maxClientCnxns: 0 } }), rows)
+runs('zoospec', () => startTemporary({ config: { maxClientCnxns: 0 } }), rows)
 if (isApacheInstalled)
-  plays(
+  runs(
     'Apache ZooKeeper',
     () => startApache(undefined, ['maxClientCnxns=0', 'extendedTypesEnabled=true']),
     rows.map(onApache),

@@ -15,7 +15,7 @@ const outside = Object.values(networkInterfaces())
   .find((each) => each?.family === 'IPv4' && !each.internal)?.address
 
 /** The client may not change the configuration, so nothing is ever activated. */
-async function plays(
+async function runs(
   t: ExecutionContext,
   kinds: readonly Kind[],
   settings: readonly string[],
@@ -60,6 +60,6 @@ for (const kinds of ensembles)
     withNetwork,
   )(`${title} to ${kinds.join(' and ')}`, async (t) => {
     t.timeout(60_000)
-    if (kinds.length > 1) await plays(t, kinds, [], requests)
-    else await plays(t, kinds, ['standaloneEnabled=false'], requestsToOne)
+    if (kinds.length > 1) await runs(t, kinds, [], requests)
+    else await runs(t, kinds, ['standaloneEnabled=false'], requestsToOne)
   })

@@ -6,7 +6,7 @@ import test from 'ava'
 import { passwordOf } from '../../spec/session/password.js'
 import { isApacheInstalled, startApache } from './apache.js'
 import { exchangesBelow } from '../../src/conform/suite/bytes/byte-cases.js'
-import { playExchange } from '../../src/conform/suite/bytes/play-exchange.js'
+import { runExchange } from '../../src/conform/suite/bytes/run-exchange.js'
 import { startTemporary, type TemporaryServer } from '../support/server.js'
 import { ask, buffer, headerOf, hello, int, talk } from './bytes.js'
 import { skipMissing } from '../support/skips.js'
@@ -25,7 +25,7 @@ function rules(name: string, start: () => Promise<TemporaryServer>): void {
     run(`${rule}: ${title}, on ${name}`, async (t) => {
       const { port } = await running
       const address = { host: '127.0.0.1', port }
-      const { wrong, transcript } = await playExchange(address, exchange, 60_000)
+      const { wrong, transcript } = await runExchange(address, exchange, 60_000)
       t.is(wrong, undefined, transcript.join('\n'))
     })
   }

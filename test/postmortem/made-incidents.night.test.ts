@@ -3,7 +3,7 @@ import { cpSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
 import test, { type ExecutionContext } from 'ava'
 import { openAcl } from '../../spec/vocabulary/index.js'
-import { playScenario } from '../../src/conform/real/io/play-scenario.js'
+import { runScenario } from '../../src/conform/real/io/run-scenario.js'
 import { readCounterexampleFile } from '../../src/check/io/counterexample-files.js'
 import { spaceOf } from '../../src/check/io/requested-space.js'
 import { connectClient } from '../../src/client/io/client-socket.js'
@@ -29,7 +29,7 @@ const played =
     const launch = releaseCommand(release, '-Dzookeeper.preAllocSize=64', ...logsToFile)
     // The bug is a race within Apache's servers: on a busy machine, most plays miss it.
     for (let tries = 1; tries <= 30; tries++) {
-      const { broken } = await playScenario(scenario, plain, { launch, keep })
+      const { broken } = await runScenario(scenario, plain, { launch, keep })
       t.log(broken?.found ?? 'nothing broke')
       if (broken?.rule === rule) return
     }

@@ -1,13 +1,13 @@
 /**
  * Draws the message flow of an ensemble, phase by phase: a sequence diagram for each part of a scenario of `spec/ensemble` with
- * a comment `picture NAME`. The scenario is played again, so a picture shows the current machines.
+ * a comment `picture NAME`. The scenario is run again, so a picture shows the current machines.
  */
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { sequenceMermaid } from '../../src/diagram/sequence/sequence-mermaid.js'
 import { sequenceSvg } from '../../src/diagram/sequence/sequence-svg.js'
 import { sequenceOf, type Sequence } from '../../src/diagram/sequence/sequence.js'
-import { type Played, playEnsemble } from '../../src/check/scenario/play-ensemble.js'
+import { type Outcome, playEnsemble } from '../../src/check/scenario/run-ensemble.js'
 import { findRoot } from '../../src/base/io/read-rules.js'
 import { parseScenario } from '../../src/compare/scenario/scenario-file.js'
 import { decodeText } from '../../src/base/text/decode-text.js'
@@ -19,9 +19,9 @@ export function drawFlows(): readonly { readonly name: string; readonly text: st
   const folder = join(findRoot(), scenarios)
   const files = readdirSync(folder).filter((name) => name.endsWith('.txt'))
   return files.sort().flatMap((file) => {
-    const played = playEnsemble(parseScenario(decodeText(readFileSync(join(folder, file)), file)), file)
-    return picturesIn(played).flatMap((picture) => {
-      const sequence = flowOf(played, picture)
+    const outcome = playEnsemble(parseScenario(decodeText(readFileSync(join(folder, file)), file)), file)
+    return picturesIn(outcome).flatMap((picture) => {
+      const sequence = flowOf(outcome, picture)
       const title = picture.replaceAll('-', ' ')
       const from = `From [${file}](../../spec/ensemble/scenarios/${file}).`
       const mermaid = `# Message flow: ${title}\n\n${from}\n\n\`\`\`mermaid\n${sequenceMermaid(sequence)}\`\`\`\n`
@@ -33,15 +33,15 @@ export function drawFlows(): readonly { readonly name: string; readonly text: st
   })
 }
 
-function picturesIn({ blocks }: Played): readonly string[] {
+function picturesIn({ blocks }: Outcome): readonly string[] {
   return [...new Set(blocks.flat().flatMap(({ picture }) => picture ?? []))]
 }
 
 /** The steps of a picture, between the servers that take part. */
-export function flowOf({ processes, blocks }: Played, picture: string): Sequence {
+export function flowOf({ processes, blocks }: Outcome, picture: string): Sequence {
   const steps = blocks
     .flat()
-    .filter((played) => played.picture === picture)
+    .filter((outcome) => outcome.picture === picture)
     .map(({ step }) => step)
   const part = steps.flatMap(({ process, messages, changes }) => [
     ...(process === undefined ? [] : [process]),

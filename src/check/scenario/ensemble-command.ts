@@ -89,7 +89,7 @@ export function parseEnsembleCommand(line: string): EnsembleCommand {
 export function commandOf(action: EnsembleAction): string | null {
   if (action.kind === 'deliver') return `deliver ${action.from + 1} to ${action.to + 1}`
   if (action.kind === 'lose') return null
-  if (action.kind === 'world') return worldCommand(action.action as PlayedWorldAction)
+  if (action.kind === 'world') return worldCommand(action.action as ExecutedWorldAction)
   const { process, event } = action
   if (event.type === 'WRITE') return `write ${process + 1}`
   if (event.type === 'LOG') return `log ${process + 1}`
@@ -98,9 +98,9 @@ export function commandOf(action: EnsembleAction): string | null {
   return `synchronize ${to}${fuzzy.length === 0 ? '' : ` fuzzy ${fuzzy.join(' ')}`}`
 }
 
-type PlayedWorldAction = ChangingStep['action'] | RestoringStep['action']
+type ExecutedWorldAction = ChangingStep['action'] | RestoringStep['action']
 
-function worldCommand(action: PlayedWorldAction): string {
+function worldCommand(action: ExecutedWorldAction): string {
   switch (action.do) {
     case 'reconfigure':
     case 'compete':

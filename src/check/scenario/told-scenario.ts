@@ -1,12 +1,12 @@
 /**
- * A scenario as steps with messages, for films and diagrams. Those of ensembles and elections are played on the spec; one of
+ * A scenario as steps with messages, for films and diagrams. Those of ensembles and elections are run on the spec; one of
  * clients has the server's recorded answers.
  */
 import { parseScenario, type Block, type Scenario } from '../../compare/scenario/scenario-file.js'
 import type { PathStep } from '../model/counterexample.js'
 import type { AnyModel } from '../model/space.js'
-import { type ElectionStep, playElection } from './play-election.js'
-import { playEnsemble } from './play-ensemble.js'
+import { type ElectionStep, playElection } from './run-election.js'
+import { playEnsemble } from './run-ensemble.js'
 
 interface ToldScenario {
   readonly processes: readonly string[]

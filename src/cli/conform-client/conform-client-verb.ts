@@ -82,11 +82,11 @@ export async function conformClientWith(args: readonly string[], output: Output)
     const results = await withProgressLines(output, count, async () => {
       const ofCases = await runClientSuite(cases, { ...options, warn })
       if (random.milliseconds === 0) return ofCases
-      const played = (all: number): void => {
+      const run = (all: number): void => {
         programs = all
         progress(output, count())
       }
-      return [...ofCases, await runClientPrograms(options, { ...random, waivers, ended: played }, ofCases)]
+      return [...ofCases, await runClientPrograms(options, { ...random, waivers, ended: run }, ofCases)]
     })
     progress(output, '')
     const seconds = (performance.now() - began) / 1000

@@ -36,7 +36,7 @@ export async function conformPeerWith(args: readonly string[], output: Output): 
   requireShell('conform peer')
   try {
     return await (flags.real === undefined
-      ? playScripted(flags, output)
+      ? runScripted(flags, output)
       : conformReal(flags.real, flags, output))
   } catch (error) {
     if (!(error instanceof UnusableTarget)) throw error
@@ -45,8 +45,8 @@ export async function conformPeerWith(args: readonly string[], output: Output): 
   }
 }
 
-/** Plays cases and schedules, with scripted members around the server. */
-async function playScripted(flags: PeerFlags, output: Output): Promise<number> {
+/** Runs cases and schedules, with scripted members around the server. */
+async function runScripted(flags: PeerFlags, output: Output): Promise<number> {
   const { launch: command, walk, ports, 'tick-time': tickTime } = flags
   const part = partOf(flags)
   const cases = walk === undefined ? ownOf(part?.shard, casesOf(flags)) : []
@@ -119,7 +119,7 @@ function groupsOf(
   }))
 }
 
-/** What earlier runs played, and the first seed that they didn't use. */
+/** What earlier runs run, and the first seed that they didn't use. */
 export function earlierSchedules(file: string): {
   readonly reached: readonly string[]
   readonly next: number
@@ -149,9 +149,9 @@ function recordOf(part: Part, flags: PeerFlags, seed: number, planned: number, w
 /** What makes the run fail: the violation of a MUST, or a change from the baseline. */
 function findingsOf(result: Result, waivers: Waivers, command: string): readonly PartFinding[] {
   if (!failsRun(result, waivers)) return []
-  const { deviation, baseline, case: played } = result
-  const [, seed] = /^schedule \d+ of seed (\d+)$/.exec(played.name) ?? []
-  const which = seed === undefined ? `--only '${played.name}'` : `--seed ${seed} --walks ${groupSize}`
+  const { deviation, baseline, case: outcome } = result
+  const [, seed] = /^schedule \d+ of seed (\d+)$/.exec(outcome.name) ?? []
+  const which = seed === undefined ? `--only '${outcome.name}'` : `--seed ${seed} --walks ${groupSize}`
   return [
     {
       key: deviation?.rule ?? baseline!.text,

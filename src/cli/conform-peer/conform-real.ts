@@ -1,4 +1,4 @@
-/** `zoospec conform peer --real N`: plays counterexamples of the checker on an ensemble of the user's servers. */
+/** `zoospec conform peer --real N`: runs counterexamples of the checker on an ensemble of the user's servers. */
 import { existsSync, readdirSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -6,7 +6,7 @@ import { locateRequest, readCounterexampleFile } from '../../check/io/counterexa
 import { spaceOf } from '../../check/io/requested-space.js'
 import type { Counterexample } from '../../check/model/counterexample.js'
 import { onOtherPorts } from '../../conform/io/retried-process.js'
-import { type Played, playScenario } from '../../conform/real/io/play-scenario.js'
+import { type Outcome, runScenario } from '../../conform/real/io/run-scenario.js'
 import { scenarioResult } from '../../conform/real/io/scenario-result.js'
 import { findNotTested } from '../../conform/suite/report/not-tested.js'
 import { exitCodeOf } from '../../conform/suite/report/report.js'
@@ -41,22 +41,22 @@ export async function conformReal(servers: number, flags: PeerFlags, output: Out
   for (const each of scenarios) {
     const { scenario } = each
     const taken = (count: number) => progress(output, `${count} of ${scenario.steps.length} steps`)
-    const { played, result: own } = await playUntilBroken(each, tries, { launch, taken, keep })
+    const { outcome, result: own } = await runUntilBroken(each, tries, { launch, taken, keep })
     const result = compared({ ...judging, results: [own] })[0]!
     results.push(result)
     progress(output, '')
     const { name } = result.case
     if (flags.json) {
-      const { sids, epochsAhead } = played
+      const { sids, epochsAhead } = outcome
       const waived = result.deviation && waiverOf(result, waivers)
       const judged = { waived, baseline: result.baseline, notTested: findNotTested(results) }
       const scenariosLeft = scenarios.length - results.length
-      output.write(followedJson(scenario, played, { sids, epochsAhead, name, scenariosLeft, ...judged }))
+      output.write(followedJson(scenario, outcome, { sids, epochsAhead, name, scenariosLeft, ...judged }))
     } else if (failsRun(result, waivers) || flags.scenario !== undefined || flags.details)
-      printPlayed(each, played, result, output)
-    else if (played.broken === null)
+      printOutcome(each, outcome, result, output)
+    else if (outcome.broken === null)
       output.write(
-        `all rules hold: ${name}, of whose ${scenario.steps.length} steps the servers took ${played.matched}\n`,
+        `all rules hold: ${name}, of whose ${scenario.steps.length} steps the servers took ${outcome.matched}\n`,
       )
   }
   const seconds = (performance.now() - began) / 1000
@@ -66,21 +66,21 @@ export async function conformReal(servers: number, flags: PeerFlags, output: Out
   return exitCodeOf(report)
 }
 
-/** Plays a scenario up to `tries` times. The result is of the play that violates a rule, or else of the closest one. */
-export async function playUntilBroken(
+/** Runs a scenario up to `tries` times. The result is of the run that violates a rule, or else of the closest one. */
+export async function runUntilBroken(
   { file, scenario }: ScenarioFile,
   tries: number,
-  options: Parameters<typeof playScenario>[2],
-): Promise<{ readonly played: Played; readonly result: Result }> {
+  options: Parameters<typeof runScenario>[2],
+): Promise<{ readonly outcome: Outcome; readonly result: Result }> {
   const began = performance.now()
   const { plain } = await spaceOf(scenario.request)
-  const play = () => onOtherPorts(() => playScenario(scenario, plain, options))
-  let played = await play()
-  for (let left = tries - 1; left > 0 && played.broken === null; left--) {
-    const again = await play()
-    if (again.broken !== null || again.matched > played.matched) played = again
+  const run = () => onOtherPorts(() => runScenario(scenario, plain, options))
+  let outcome = await run()
+  for (let left = tries - 1; left > 0 && outcome.broken === null; left--) {
+    const again = await run()
+    if (again.broken !== null || again.matched > outcome.matched) outcome = again
   }
-  return { played, result: scenarioResult(file, played, (performance.now() - began) / 1000) }
+  return { outcome, result: scenarioResult(file, outcome, (performance.now() - began) / 1000) }
 }
 
 function scenariosFor(servers: number, file: string | undefined): ScenarioFile[] {
@@ -91,7 +91,7 @@ function scenariosFor(servers: number, file: string | undefined): ScenarioFile[]
   throw new UsageError(`${file} is a scenario of ${needed} servers; expected --real ${needed}`)
 }
 
-/** The scenarios that are played without `--scenario`. */
+/** The scenarios that are run without `--scenario`. */
 export function shippedScenarios(servers: number): ScenarioFile[] {
   const folder = join(root, 'docs/findings')
   const paths = readdirSync(folder).map((name) => join(folder, name))
@@ -115,13 +115,13 @@ function located(file: string): Counterexample {
   return { ...read, request: locateRequest(read.request, ['.', root]) }
 }
 
-function printPlayed(
+function printOutcome(
   { file, scenario }: ScenarioFile,
-  played: Played,
+  outcome: Outcome,
   { baseline }: Result,
   output: Output,
 ): void {
-  const { sids, epochsAhead } = played
+  const { sids, epochsAhead } = outcome
   const hasOwnIds = sids.some((sid, at) => sid !== at + 1)
   const ids = sids.map((sid, at) => `server ${at + 1} is ${sid}`).join(', ')
   const notes = [
@@ -130,5 +130,5 @@ function printPlayed(
     ...(hasOwnIds ? [`ids: ${ids}; the highest id wins a tied election`] : []),
     ...(epochsAhead === 0 ? [] : [`the servers' epochs are ${epochsAhead} higher than in the scenario`]),
   ]
-  output.write(`${formatFollowed(scenario, played, output.look, { notes, end: 'a crash of all' })}\n`)
+  output.write(`${formatFollowed(scenario, outcome, output.look, { notes, end: 'a crash of all' })}\n`)
 }

@@ -1,11 +1,11 @@
-/** `zoospec conform --launch COMMAND --all`: plays all suites for servers, with one report. */
+/** `zoospec conform --launch COMMAND --all`: runs all suites for servers, with one report. */
 import { basename } from 'node:path'
 import { UnusableTarget } from '../../conform/io/unusable-target.js'
 import { allPeerCases } from '../../conform/peer/cases/index.js'
 import { runPeerSuite } from '../../conform/peer/run-peer-suite.js'
 import { type Case, serverActionsOf, serversOf } from '../../conform/suite/case.js'
 import { readCases } from '../../conform/suite/io/read-cases.js'
-import { severalAtOnce } from '../../conform/suite/played-cases.js'
+import { severalAtOnce } from '../../conform/suite/scripted-cases.js'
 import type { Baseline } from '../../conform/suite/report/baseline.js'
 import type { Behaviours } from '../../conform/suite/report/behaviours.js'
 import type { SuiteOutage } from '../../conform/suite/report/report.js'
@@ -14,12 +14,12 @@ import type { Outage } from '../../conform/suite/target/outages.js'
 import type { SpareTarget } from '../../conform/suite/target/target.js'
 import { Interrupted } from '../../conform/suite/visit-target.js'
 import { syntax as peer } from '../conform-peer/conform-peer-syntax.js'
-import { playUntilBroken, shippedScenarios } from '../conform-peer/conform-real.js'
+import { runUntilBroken, shippedScenarios } from '../conform-peer/conform-real.js'
 import { type Output, progress } from '../terminal/output.js'
 import { withProgressLines } from '../terminal/progress-lines.js'
 import { baselineOf } from './baseline-argument.js'
 import { combinationsFor, type ConformArguments, selected } from './conform-arguments.js'
-import { failurePrinter, playTarget, withLaunched } from './play-target.js'
+import { failurePrinter, runOnTarget, withLaunched } from './run-on-target.js'
 import { printReport } from './write-report.js'
 
 const ensembleSize = 3
@@ -32,10 +32,10 @@ interface Planned {
   readonly suite: Suite
   readonly size: number
   /** Rejects with `Interrupted` if the signal ends it early. */
-  readonly play: (ended: (result: Result) => void, baseline: Baseline | undefined) => Promise<Played>
+  readonly run: (ended: (result: Result) => void, baseline: Baseline | undefined) => Promise<Outcome>
 }
 
-interface Played {
+interface Outcome {
   readonly results: readonly Result[]
   readonly behaviours?: Behaviours
   readonly outages?: readonly Outage[]
@@ -55,7 +55,7 @@ export async function conformAll(parsed: ConformArguments, command: string, outp
   let isPartial = false
 
   const runPlanned = async (group: Planned): Promise<void> => {
-    const { suite, play } = group
+    const { suite, run: runCase } = group
     if (signal.aborted) return
     const printFailure = failurePrinter(output, flags, { suite, waivers, baseline })
     const ended = (result: Result): void => {
@@ -64,14 +64,14 @@ export async function conformAll(parsed: ConformArguments, command: string, outp
       progress(output, count())
     }
     try {
-      const played = await play(ended, baseline)
-      found.set(group, played.results)
-      for (const each of played.outages ?? []) outages.push({ ...each, suite })
-      if (played.behaviours !== undefined) behaviours[suite] = played.behaviours
+      const outcome = await runCase(ended, baseline)
+      found.set(group, outcome.results)
+      for (const each of outcome.outages ?? []) outages.push({ ...each, suite })
+      if (outcome.behaviours !== undefined) behaviours[suite] = outcome.behaviours
     } catch (error) {
       if (signal.aborted) return
       isPartial = true
-      // A command that has served elsewhere can play the other suites.
+      // A command that has served elsewhere can run the other suites.
       const hasServed = [...found.values()].some((own) => own.length > 0)
       if (!hasServed || !(error instanceof UnusableTarget)) unusable.abort()
       if (!(error instanceof UnusableTarget)) throw error
@@ -117,11 +117,11 @@ function planSuites(parsed: ConformArguments, command: string, signal: AbortSign
     return {
       suite,
       size: own.length,
-      play: (ended, baseline) => launch((main) => playTarget(main, { ended, suite, baseline }, spares)),
+      run: (ended, baseline) => launch((main) => runOnTarget(main, { ended, suite, baseline }, spares)),
     }
   }
   const peerCases = allPeerCases.filter(isChosen)
-  const playPeer: Planned['play'] = async (ended) => ({
+  const runPeer: Planned['run'] = async (ended) => ({
     results: await runPeerSuite(peerCases, {
       command,
       tickTime: peer.flags['tick-time'].default!,
@@ -133,10 +133,10 @@ function planSuites(parsed: ConformArguments, command: string, signal: AbortSign
       },
     }),
   })
-  const playReal: Planned['play'] = async (ended) => {
+  const runReal: Planned['run'] = async (ended) => {
     const results: Result[] = []
     for (const each of scenarios.filter(isChosen)) {
-      const { result } = await playUntilBroken(each, 1, { launch: command, taken: stopIfAborted })
+      const { result } = await runUntilBroken(each, 1, { launch: command, taken: stopIfAborted })
       stopIfAborted()
       results.push(result)
       ended(result)
@@ -149,8 +149,8 @@ function planSuites(parsed: ConformArguments, command: string, signal: AbortSign
   const all: readonly Planned[] = [
     onServers('server', 1, [...ofServer, ...alone.filter(isChosen)]),
     onServers('ensemble', ensembleSize, [...ofEnsemble, ...inEnsemble.filter(isChosen)]),
-    { suite: 'peer', size: peerCases.length, play: playPeer },
-    { suite: 'real', size: scenarios.filter(isChosen).length, play: playReal },
+    { suite: 'peer', size: peerCases.length, run: runPeer },
+    { suite: 'real', size: scenarios.filter(isChosen).length, run: runReal },
   ]
   return all.filter(({ size }) => size > 0)
 }

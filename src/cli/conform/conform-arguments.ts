@@ -135,7 +135,7 @@ export interface ConformArguments {
   readonly cases: readonly Case[]
   readonly options: SuiteOptions
   readonly waivers: Waivers
-  /** Duration of random programs; 0 plays none. */
+  /** Duration of random programs; 0 runs none. */
   readonly random: { readonly seed: number; readonly milliseconds: number }
   readonly flags: Flags
 }

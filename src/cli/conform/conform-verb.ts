@@ -13,7 +13,7 @@ import { type Output, progress, terminal } from '../terminal/output.js'
 import { withProgressLines } from '../terminal/progress-lines.js'
 import { baselineOf } from './baseline-argument.js'
 import { conformArguments, type ConformArguments } from './conform-arguments.js'
-import { failurePrinter, type Listeners, playTarget, withLaunched } from './play-target.js'
+import { failurePrinter, type Listeners, runOnTarget, withLaunched } from './run-on-target.js'
 import { printReport } from './write-report.js'
 
 export { syntax } from './conform-arguments.js'
@@ -80,7 +80,7 @@ async function report(
     parsed,
     baseline,
     output,
-    (listeners) => playTarget(parsed, { ...listeners, suite: suiteOf(parsed), baseline }),
+    (listeners) => runOnTarget(parsed, { ...listeners, suite: suiteOf(parsed), baseline }),
   )
   progress(output, '')
   if (isPartial) output.aside.write('interrupted: the report covers the cases played so far\n')
@@ -108,8 +108,8 @@ async function report(
 /** Prints the differences between two servers. The exit code is 1 if there are any. */
 async function compare(parsed: ConformArguments, other: readonly Address[], output: Output): Promise<number> {
   const runs = [
-    await playCases(parsed.addresses, parsed, output),
-    await playCases(other, parsed, output),
+    await runCases(parsed.addresses, parsed, output),
+    await runCases(other, parsed, output),
   ] as const
   progress(output, '')
   const differences = compareRuns(...runs)
@@ -122,7 +122,7 @@ async function compare(parsed: ConformArguments, other: readonly Address[], outp
   return differences.length === 0 ? 0 : 1
 }
 
-function playCases(
+function runCases(
   addresses: readonly Address[],
   parsed: ConformArguments,
   output: Output,
@@ -133,12 +133,12 @@ function playCases(
   )
 }
 
-/** Prints the progress and the failures while the cases are played. */
+/** Prints the progress and the failures while the cases are run. */
 function withProgress<T>(
   parsed: ConformArguments,
   baseline: Baseline | undefined,
   output: Output,
-  play: (listeners: Listeners) => Promise<T>,
+  run: (listeners: Listeners) => Promise<T>,
 ): Promise<T> {
   const { cases, waivers, flags } = parsed
   const printFailure = failurePrinter(output, flags, { suite: suiteOf(parsed), waivers, baseline })
@@ -154,5 +154,5 @@ function withProgress<T>(
     programs = all
     progress(output, count())
   }
-  return withProgressLines(output, count, () => play({ ended, programEnded }))
+  return withProgressLines(output, count, () => run({ ended, programEnded }))
 }

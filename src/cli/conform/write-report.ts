@@ -69,7 +69,7 @@ export function judgeRun(run: Run): Report {
   const isIncomplete = isPartial || (variant !== undefined && isUnexercised(variant))
   let verdict: Report['verdict'] = verdictOf(results, waivers)
   if (verdict !== 'not conformant' && results.some(isWorse)) verdict = 'worse than the baseline'
-  // The cases that were not played might have failed.
+  // The cases that were not run might have failed.
   else if (verdict !== 'not conformant' && isIncomplete) verdict = 'incomplete'
   return {
     subject,
@@ -106,7 +106,7 @@ export function printReport(run: Run, flags: ReportFlags, output: Output): numbe
   return exitCodeOf(report)
 }
 
-/** Two suites play the same files of cases, so a report of several names the suite before the file. */
+/** Two suites run the same files of cases, so a report of several names the suite before the file. */
 function withSuitesInFiles(report: Report): Report {
   if (new Set(report.results.map(({ suite }) => suite)).size < 2) return report
   const placed = (each: Result) => ({

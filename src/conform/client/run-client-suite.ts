@@ -1,10 +1,10 @@
 /** Runs client cases, several at once, each with a client and servers of its own. */
-import { runPlayedCases, type RunOptions } from '../suite/played-cases.js'
+import { runScriptedCases, type RunOptions } from '../suite/scripted-cases.js'
 import { type Result, skipped } from '../suite/result.js'
 import type { ClientCase } from './client-case.js'
 import type { ClientStageOptions } from './client-stage.js'
 import { AdapterFault, expectedLines } from './io/adapter.js'
-import { type Played, playClientCase } from './play-client-case.js'
+import { type Outcome, runClientCase } from './run-client-case.js'
 
 export interface ClientSuiteOptions extends ClientStageOptions, RunOptions {
   /** Called once if the adapter prints lines that the suite ignores. */
@@ -17,12 +17,12 @@ export async function runClientSuite(
   options: ClientSuiteOptions,
 ): Promise<readonly Result[]> {
   await rehearse(options)
-  const played = new Map<ClientCase, Played>()
-  await runPlayedCases(cases, options, async (each) => {
-    played.set(each, await playClientCase(each, options))
-    return played.get(each)!.result
+  const outcome = new Map<ClientCase, Outcome>()
+  await runScriptedCases(cases, options, async (each) => {
+    outcome.set(each, await runClientCase(each, options))
+    return outcome.get(each)!.result
   })
-  const all = cases.map((each) => played.get(each)!)
+  const all = cases.map((each) => outcome.get(each)!)
   const stray = all.find(({ strayLine }) => strayLine !== undefined)?.strayLine
   if (stray !== undefined) options.warn?.(`ignored: ${stray}\n${expectedLines}`)
   const keepsWatches = all.some(({ judgement }) => judgement?.sendsSetWatches)
@@ -43,7 +43,7 @@ export const reportedRules = (results: readonly Result[]): ReadonlySet<string> =
  * @param keepsWatches whether the client has sent `setWatches` in any case
  */
 export function withFindings(
-  { result, judgement }: Played,
+  { result, judgement }: Outcome,
   isReported: (rule: string) => boolean = () => false,
   keepsWatches = false,
 ): Result {
@@ -63,9 +63,9 @@ export function withFindings(
 
 /** Without a fault of the server, whatever goes wrong is the adapter's, unless the judge finds a mistake of the client. */
 async function rehearse(options: ClientStageOptions): Promise<void> {
-  const play: ClientCase['play'] = async (stage) => stage.start(await stage.proxy())
-  const rehearsal = { name: 'the adapter answers a call', rules: [], file: '', play }
-  const { result, judgement, strayLine } = await playClientCase(rehearsal, options)
+  const run: ClientCase['run'] = async (stage) => stage.start(await stage.proxy())
+  const rehearsal = { name: 'the adapter answers a call', rules: [], file: '', run }
+  const { result, judgement, strayLine } = await runClientCase(rehearsal, options)
   const isJudged = result.outcome === 'broken' && judgement === undefined
   if (result.outcome === 'kept' || isJudged) return
   if (strayLine !== undefined) throw new AdapterFault(`${strayLine}\n${expectedLines}`)

@@ -1,6 +1,6 @@
 /** Runs peer cases, several at once, each on a server of its own. */
 import { onOtherPorts } from '../io/retried-process.js'
-import { resultOf, type RunOptions, runPlayedCases } from '../suite/played-cases.js'
+import { resultOf, type RunOptions, runScriptedCases } from '../suite/scripted-cases.js'
 import type { Result } from '../suite/result.js'
 import type { PeerCase } from './peer-case.js'
 import { Stage, type StageOptions } from './stage.js'
@@ -12,10 +12,10 @@ export function runPeerSuite(
   cases: readonly PeerCase[],
   options: PeerSuiteOptions,
 ): Promise<readonly Result[]> {
-  return runPlayedCases(cases, options, (each) => onOtherPorts(() => playPeerCase(each, options)))
+  return runScriptedCases(cases, options, (each) => onOtherPorts(() => runPeerCase(each, options)))
 }
 
-async function playPeerCase(each: PeerCase, options: StageOptions): Promise<Result> {
+async function runPeerCase(each: PeerCase, options: StageOptions): Promise<Result> {
   const stage = await Stage.set(each, options)
-  return resultOf(each, () => stage.run(() => each.play(stage)), { transcript: stage.transcript.lines })
+  return resultOf(each, () => stage.run(() => each.run(stage)), { transcript: stage.transcript.lines })
 }

@@ -16,7 +16,7 @@ import type { Notification } from '../../core/wire/peer/notification.js'
 import { DataFolder } from '../io/data-folder.js'
 import { RetriedProcess } from '../io/retried-process.js'
 import { DeviationError } from '../suite/judge/deviation.js'
-import { SkippedCase } from '../suite/played-cases.js'
+import { SkippedCase } from '../suite/scripted-cases.js'
 import { UnusableTarget } from '../io/unusable-target.js'
 import { withLimit } from '../suite/with-limit.js'
 import type { PortRange } from './port-range.js'
@@ -201,11 +201,11 @@ export class Stage {
     throw new UnusableTarget(`the server that the command starts ${what}; ${printed}`)
   }
 
-  /** Starts the server, plays on it, and clears the stage. */
-  async run(play: () => Promise<void>): Promise<void> {
+  /** Starts the server, runs on it, and clears the stage. */
+  async run(run: () => Promise<void>): Promise<void> {
     try {
       await this.start()
-      await play()
+      await run()
       if (this.garbled !== undefined) throw this.garbled
     } catch (error) {
       this.server.demandPorts()

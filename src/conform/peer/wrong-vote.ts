@@ -35,7 +35,7 @@ export function checkVote(rule: string, which: string, found: Vote, wanted: Vote
 export function checkFirstVote(sid: number, found: Vote, isObserver = false): void {
   const wanted = { state: 'LOOKING', leader: BigInt(sid), zxid: 0n, peerEpoch: 0n, round: 1n } as const
   if (!isObserver) return checkVote('ELECTION-73', 'the first vote of a new server', found, wanted)
-  // This mistake concerns observers only, so the other cases are played.
+  // This mistake concerns observers only, so the other cases are run.
   const nobody = { ...wanted, leader: minLong, zxid: minLong, peerEpoch: minLong }
   const wrong = differences(found, nobody)
   if (wrong !== '')

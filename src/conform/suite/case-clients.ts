@@ -9,7 +9,7 @@ import { CaseClient, isProbeXid, minPingInterval } from './case-client.js'
 import { type Deviation, DeviationError, deviationOf } from './judge/deviation.js'
 import type { SessionIds } from './judge/session-ids.js'
 import type { ParallelSpec } from './judge/parallel-spec.js'
-import { SkippedCase } from './played-cases.js'
+import { SkippedCase } from './scripted-cases.js'
 import { withLimit } from './with-limit.js'
 import { codeOf } from './judge/failure-code.js'
 

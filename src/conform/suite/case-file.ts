@@ -12,7 +12,7 @@
  * - Paths are below the case's own znode, except `/zookeeper/...` and those that begin with `@/`, which are paths of the whole target.
  * - `since` and `seen` count from the last zxid that a client of the case has received: `since=-1` is before the last write.
  * - `a: connect server=2` connects to another server than the default, `server=1`; with `session=b`, that session moves there. The case is
- *   played once with each server of an ensemble as the first.
+ *   run once with each server of an ensemble as the first.
  * - `a: connect server=leader`, `follower` or `observer` chooses the server by its answer to `srvr`. `leader: kill` stops the leader, and
  *   `learners: kill` that follower and that observer.
  * - A line with `{1..200}` is repeated with each of these numbers, without waiting. It connects, sends a request, or awaits an expiry.

@@ -63,7 +63,7 @@ export interface Case {
   readonly rules: readonly string[]
   /** Link to the bug report that the case comes from, if there is one. */
   readonly source: string | undefined
-  /** Defined if it is played only on a target that may be lost: the reason, which may be empty. */
+  /** Defined if it is run only on a target that may be lost: the reason, which may be empty. */
   readonly destructive: string | undefined
   /** The file, from the project's root. */
   readonly file: string

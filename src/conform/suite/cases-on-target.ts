@@ -1,13 +1,13 @@
-/** Plays cases on a target, each below a znode of its own, and cleans up. */
+/** Runs cases on a target, each below a znode of its own, and cleans up. */
 import type { Request } from '../../../spec/vocabulary/index.js'
 import { service } from '../../../spec/service/standard-service.js'
 import { Coverage } from '../../compare/traces/rule-coverage.js'
 import { askWithin, usualPatience } from './ask-within.js'
-import { playBytes } from './bytes/play-exchange.js'
+import { runBytes } from './bytes/run-exchange.js'
 import { CaseClients } from './case-clients.js'
 import { type Case, needsZnode, serverActionsOf, serversOf } from './case.js'
 import { quotas, unplaced } from './case-paths.js'
-import { CrashPlay } from './crashes/play-crashes.js'
+import { CrashRun } from './crashes/run-crashes.js'
 import { Barrier } from './combinations/barrier.js'
 import { causeSnapshots } from './storage/prepare-restart.js'
 import { findSkipReason } from './target/skip-reason.js'
@@ -18,13 +18,13 @@ import { UnusableTarget } from '../io/unusable-target.js'
 import { acceptsLongFrames, hasLocalSessions } from './target/probe.js'
 import type { Outages } from './target/outages.js'
 import { cannotStart, causedOutage } from './outage-results.js'
-import { CasePlay, type Played, type PlayOptions } from './play-case.js'
+import { CaseRun, type Outcome, type CaseRunOptions } from './run-case.js'
 import { interrupted, type Result, skipped } from './result.js'
 import { historyRoot } from './storage/history.js'
 import { reapsOften } from './judge/reaping.js'
 import { reaping } from './storage/settings.js'
 import { configuredFor, linesFor, setsInterval } from './target/case-settings.js'
-import { playFiles } from './storage/play-files.js'
+import { runFiles } from './storage/run-files.js'
 import { type Address, type Feature, openTo, type Target } from './target/target.js'
 import type { SessionIds } from './judge/session-ids.js'
 import { ParallelSpec } from './judge/parallel-spec.js'
@@ -63,7 +63,7 @@ interface Round {
 const maxBatchTries = 3
 
 export class CasesOnTarget {
-  private readonly playing = new Set<CaseClients>()
+  private readonly running = new Set<CaseClients>()
   private isStopped = false
   /** Whether the servers obey the interval that the suite gives them; undefined until a case needs it. */
   private reapsOften: boolean | undefined
@@ -75,12 +75,12 @@ export class CasesOnTarget {
     private readonly options: VisitOptions,
   ) {}
 
-  async play(each: Case, isAlone = false): Promise<Result> {
+  async run(each: Case, isAlone = false): Promise<Result> {
     const { outages } = this.side
-    const reason = this.whyNotPlayed(each)
+    const reason = this.findReasonToSkip(each)
     if (reason !== undefined) return skipped(each, reason)
     const isFine = ({ result, isClean }: Done) => result.outcome !== 'broken' && isClean
-    const work = () => this.playOnAll(each)
+    const work = () => this.runOnAll(each)
     try {
       const { value, failure, isShared } = await (isAlone || needsTargetAlone(each, this.options)
         ? outages.runAlone(work, isFine, each)
@@ -96,22 +96,22 @@ export class CasesOnTarget {
   }
 
   /** Runs cases that stop and start the same servers, all at once, so that they share each restart. */
-  async playBatch(cases: readonly Case[], tries = maxBatchTries): Promise<readonly Result[]> {
-    const chosen = cases.filter((each) => this.whyNotPlayed(each) === undefined)
+  async runBatch(cases: readonly Case[], tries = maxBatchTries): Promise<readonly Result[]> {
+    const chosen = cases.filter((each) => this.findReasonToSkip(each) === undefined)
     const others = cases
       .filter((each) => !chosen.includes(each))
-      .map((each) => skipped(each, this.whyNotPlayed(each)!))
+      .map((each) => skipped(each, this.findReasonToSkip(each)!))
     if (chosen.length === 0) return others
     const isFine = (all: readonly Done[]) => all.every(({ result }) => result.outcome !== 'broken')
     try {
-      const { value, failure } = await this.side.outages.runAlone(() => this.playTogether(chosen), isFine)
+      const { value, failure } = await this.side.outages.runAlone(() => this.runTogether(chosen), isFine)
       if (value === undefined) throw new UnusableTarget(`the server ${failure!.text}`)
       const again = value.filter(({ isDoubtful }) => isDoubtful === true && tries > 1)
       const settled = value.filter((each) => !again.includes(each)).map(({ result }) => result)
       return [
         ...others,
         ...settled,
-        ...(await this.playBatch(
+        ...(await this.runBatch(
           again.map(({ result }) => result.case),
           tries - 1,
         )),
@@ -121,13 +121,13 @@ export class CasesOnTarget {
     }
   }
 
-  private async playTogether(cases: readonly Case[]): Promise<readonly Done[]> {
+  private async runTogether(cases: readonly Case[]): Promise<readonly Done[]> {
     const why = await this.configureFor(cases[0]!)
     if (why !== undefined) return cases.map((each) => ({ result: skipped(each, why), isClean: true }))
     const batch = new Barrier(cases.length)
     const all = await Promise.all(
       cases.map((each) =>
-        this.playFrom(each, { first: 0, isLast: true, batch })
+        this.runFrom(each, { first: 0, isLast: true, batch })
           .catch((error: unknown) => ({ result: cannotStart(each, error), isClean: true }))
           .finally(() => batch.leave()),
       ),
@@ -151,10 +151,10 @@ export class CasesOnTarget {
     return this.hasLocalSessions ? undefined : 'the server ignores localSessionsEnabled in zoo.cfg'
   }
 
-  /** A case is played with each server as its first, because a leader and its followers run different code. */
-  private async playOnAll(each: Case): Promise<Done> {
+  /** A case is run with each server as its first, because a leader and its followers run different code. */
+  private async runOnAll(each: Case): Promise<Done> {
     const { address, addresses } = this.target
-    const why = this.whyNotPlayed(each)
+    const why = this.findReasonToSkip(each)
     if (why !== undefined) return { result: skipped(each, why), isClean: true }
     const { patience = usualPatience, configured } = this.options
     const needsLimit = each.exchange?.('').forLimit !== undefined && configured?.maxBuffer === undefined
@@ -175,7 +175,7 @@ export class CasesOnTarget {
     let seconds = 0
     for (let first = 0; ; first++) {
       const isLast = first === rounds - 1
-      const { result, isClean } = await this.playFrom(each, { first, isLast })
+      const { result, isClean } = await this.runFrom(each, { first, isLast })
       seconds += result.seconds
       if (isLast || !isClean || result.outcome !== 'kept') return { result: { ...result, seconds }, isClean }
     }
@@ -193,11 +193,11 @@ export class CasesOnTarget {
   /** Aborts the running cases by closing their connections. */
   stop(): void {
     this.isStopped = true
-    for (const each of this.playing) each.drop()
+    for (const each of this.running) each.drop()
   }
 
-  /** Why a case can't be played; undefined when it can. */
-  private whyNotPlayed(each: Case): string | undefined {
+  /** Why a case can't be run; undefined when it can. */
+  private findReasonToSkip(each: Case): string | undefined {
     const { faulty } = this.target
     if (this.isStopped) return interrupted
     const { lost } = this.side.outages
@@ -208,7 +208,7 @@ export class CasesOnTarget {
     return findSkipReason(each, this.target, this.options)
   }
 
-  private async playFrom(each: Case, round: Round, tries = 5): Promise<Done> {
+  private async runFrom(each: Case, round: Round, tries = 5): Promise<Done> {
     const { first, isLast, batch } = round
     const { target } = this
     const { suiteRoot, servers, probe, sessionIds } = this.side
@@ -233,7 +233,7 @@ export class CasesOnTarget {
     const isEnsemble = addresses.length > 1
     const variant = this.options.variantSpec?.forCase()
     const spec = new ParallelSpec(variant ?? service, { ...initial, isEnsemble }, steps)
-    const options: PlayOptions = {
+    const options: CaseRunOptions = {
       open: (server) => openTo(addressOf(server)),
       serverWith: async (role) => {
         const found = await servers.findByRole(role)
@@ -265,12 +265,12 @@ export class CasesOnTarget {
       tickTime: target.settings.minSessionTimeout / 2,
     }
     const clients = new CaseClients(spec, options)
-    this.playing.add(clients)
-    const played = await this.playScript(each, addressOf(1), clients, spec, options).finally(async () => {
+    this.running.add(clients)
+    const outcome = await this.runScript(each, addressOf(1), clients, spec, options).finally(async () => {
       await clients.end()
-      this.playing.delete(clients)
+      this.running.delete(clients)
     })
-    const { deviation, isUnclear, isLate, transcript } = played
+    const { deviation, isUnclear, isLate, transcript } = outcome
     coverage?.add(steps)
     const paths: string[] = !needsZnode(each) ? [] : needsQuotas ? [root, quotas + root] : [root]
     if (each.files !== undefined) paths.push(historyRoot)
@@ -281,7 +281,7 @@ export class CasesOnTarget {
     const isDoubtful = isUnclear === true || isLate === true
     // If the target no longer answers, a repetition would only lose the result.
     if (isDoubtful && isClean && tries > 1 && batch === undefined && !this.isStopped)
-      return this.playFrom(each, round, tries - 1)
+      return this.runFrom(each, round, tries - 1)
     const seconds = (performance.now() - began) / 1000
     const own = (text: string) => unplaced(text, root)
     const common = {
@@ -291,7 +291,7 @@ export class CasesOnTarget {
       seconds,
       ...(variant?.hasDiffered() === true && { differsFromSpec: true as const }),
     }
-    if (played.skipped !== undefined) return { result: skipped(each, played.skipped), isClean }
+    if (outcome.skipped !== undefined) return { result: skipped(each, outcome.skipped), isClean }
     // Surplus bytes come last, so that they hide no other mistake.
     const found = deviation ?? ended ?? clients.wrongBytes
     if (found === undefined)
@@ -305,27 +305,27 @@ export class CasesOnTarget {
     return { result: { ...common, outcome: 'broken', deviation: shown }, isClean, isDoubtful }
   }
 
-  private playScript(
+  private runScript(
     each: Case,
     address: Address,
     clients: CaseClients,
     spec: ParallelSpec,
-    options: PlayOptions,
-  ): Promise<Played> {
+    options: CaseRunOptions,
+  ): Promise<Outcome> {
     const { control, configured } = this.options
     const { root, patience } = options
     if (each.exchange !== undefined) {
-      return playBytes(each, address, each.exchange(root), { patience, maxBuffer: configured?.maxBuffer })
+      return runBytes(each, address, each.exchange(root), { patience, maxBuffer: configured?.maxBuffer })
     }
     if (each.files !== undefined) {
       const folder = control!.dataFolderOf!(1)
-      return playFiles(each, each.files(), { servers: this.side.servers, folder, root, patience })
+      return runFiles(each, each.files(), { servers: this.side.servers, folder, root, patience })
     }
     const script =
       each.crashes === undefined
-        ? new CasePlay(each, clients, spec, options)
-        : new CrashPlay(each.crashes, clients, spec, options)
-    return clients.keepAliveDuring(() => script.play())
+        ? new CaseRun(each, clients, spec, options)
+        : new CrashRun(each.crashes, clients, spec, options)
+    return clients.keepAliveDuring(() => script.run())
   }
 
   /**

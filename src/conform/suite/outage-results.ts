@@ -12,18 +12,18 @@ import type { Failure } from './target/target-servers.js'
 export function causedOutage(
   each: Case,
   failure: Failure,
-  played: Result | undefined,
+  outcome: Result | undefined,
   { isShared, isLost }: { readonly isShared: boolean; readonly isLost: boolean },
 ): Result {
   const elsewhere = isShared ? ', or during a case that ran at the same time' : ''
-  const op = isShared || isLost ? undefined : lastAsked(each, played?.transcript ?? [])
+  const op = isShared || isLost ? undefined : lastAsked(each, outcome?.transcript ?? [])
   const at = op === undefined ? '' : ` at ${op}`
   const found = {
     code: `${failure.code} ${op ?? 'unknown'}`,
     why: `the server ${failure.text} during this case${elsewhere}`,
     cause: `the server ${failure.text.replace(/^[^,]*/, `$&${at}`)}`,
   }
-  return broken(each, { rule: 'WIRE-44', ...found, allowed: ['the server keeps serving'] }, played)
+  return broken(each, { rule: 'WIRE-44', ...found, allowed: ['the server keeps serving'] }, outcome)
 }
 
 /** The operations that were running when a target ended, because each may be another cause. */
@@ -44,9 +44,9 @@ export function cannotStart(each: Case, error: unknown): Result {
   return broken(each, { rule, code: `cannot-start ${codeOf(error)}`, why, allowed: [] })
 }
 
-/** @param played what is known of how far it came */
-function broken(each: Case, found: Omit<Deviation, 'line'>, played?: Result): Result {
-  const { transcript = [], decided = [], seconds = 0 } = played ?? {}
-  const deviation = { ...found, line: played?.deviation?.line }
+/** @param outcome what is known of how far it came */
+function broken(each: Case, found: Omit<Deviation, 'line'>, outcome?: Result): Result {
+  const { transcript = [], decided = [], seconds = 0 } = outcome ?? {}
+  const deviation = { ...found, line: outcome?.deviation?.line }
   return { case: each, outcome: 'broken', deviation, transcript, decided, seconds }
 }

@@ -77,9 +77,9 @@ export interface RandomOptions {
   readonly ended?: (programs: number) => void
 }
 
-/** Plays programs until the time is up or one breaks a rule: the result of the shortest that does, or of all together. */
+/** Runs programs until the time is up or one breaks a rule: the result of the shortest that does, or of all together. */
 export async function runRandomPrograms(
-  { target, play }: Visit,
+  { target, run }: Visit,
   { seed, milliseconds, destructive = false, waivers = new Map(), isKnown, ended }: RandomOptions,
 ): Promise<Result> {
   const began = performance.now()
@@ -87,7 +87,7 @@ export async function runRandomPrograms(
   let differsFromSpec: true | undefined
   let broken: Result | undefined
   const property = fc.asyncProperty(programsFor(target, destructive), async (steps) => {
-    const result = await play(caseOf(steps, seed))
+    const result = await run(caseOf(steps, seed))
     if (result.outcome === 'skipped') throw new Error(`${result.case.name} was not played: ${result.why!}`)
     programs++
     differsFromSpec ??= result.differsFromSpec

@@ -29,13 +29,13 @@ export interface Result {
   /** The variant that the target is tested against has decided otherwise than the spec. */
   readonly differsFromSpec?: true
   readonly seconds: number
-  /** The suite that has played the case. */
+  /** The suite that has run the case. */
   readonly suite?: Suite
-  /** The comparison with a baseline. `known`: it fails as it did there. `new`: it was not played there. */
+  /** The comparison with a baseline. `known`: it fails as it did there. `new`: it was not run there. */
   readonly baseline?: { readonly standing: 'known' | 'worse' | 'better' | 'new'; readonly text: string }
 }
 
-/** `server` and `ensemble` play the same cases. */
+/** `server` and `ensemble` run the same cases. */
 export const suites = ['server', 'ensemble', 'peer', 'real', 'client'] as const
 export type Suite = (typeof suites)[number]
 

@@ -5,7 +5,7 @@ import type { Case } from './case.js'
 import { runCombinations } from './combinations/run-combinations.js'
 import { interrupted, type Result, skipped } from './result.js'
 import { needsTargetAlone } from './cases-on-target.js'
-import { severalAtOnce } from './played-cases.js'
+import { severalAtOnce } from './scripted-cases.js'
 import { linesFor } from './target/case-settings.js'
 import type { Address, ServerControl, SpareTarget, Target } from './target/target.js'
 import type { VisitOptions } from './visit-options.js'
@@ -58,8 +58,8 @@ export async function runSuite(
     results[at] = result
     ended?.(result)
   }
-  const runOne = async ({ play }: Visit, entry: [number, Case], isAlone: boolean): Promise<void> => {
-    const result = await play(entry[1], isAlone)
+  const runOne = async ({ run }: Visit, entry: [number, Case], isAlone: boolean): Promise<void> => {
+    const result = await run(entry[1], isAlone)
     if (result.countsZxids === true && !isAlone) again.push(entry)
     else record(entry[0], result)
   }
@@ -110,8 +110,8 @@ export async function runSuite(
     ending.abort()
     await Promise.allSettled(onSpares)
     if (!(error instanceof Interrupted)) throw error
-    const played = cases.map((each, at) => results[at] ?? skipped(each, interrupted))
-    throw new Interrupted(error.message, [...known, ...played])
+    const outcome = cases.map((each, at) => results[at] ?? skipped(each, interrupted))
+    throw new Interrupted(error.message, [...known, ...outcome])
   }
 }
 

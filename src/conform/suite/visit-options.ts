@@ -8,7 +8,7 @@ import type { Release } from './target/releases.js'
 import type { ServerControl, Feature, SpareTarget } from './target/target.js'
 
 export interface VisitOptions {
-  /** The cases to play, if they are known: only the operations that they need are tried before. */
+  /** The cases to run, if they are known: only the operations that they need are tried before. */
   readonly cases?: readonly Case[]
   /** Features that the target lacks. */
   readonly without?: readonly Feature[]
@@ -20,7 +20,7 @@ export interface VisitOptions {
   readonly patience?: number
   /** Interrupts the run: the suite cleans up and rejects with `Interrupted`. */
   readonly signal?: AbortSignal
-  /** Whether to play cases that may stop the target or spoil its data. */
+  /** Whether to run cases that may stop the target or spoil its data. */
   readonly destructive?: boolean
   /** Counts the spec's transitions and rules. */
   readonly coverage?: Coverage

@@ -1,4 +1,4 @@
-/** Runs the suite on one target: probes it, plays the cases and cleans up. */
+/** Runs the suite on one target: probes it, runs the cases and cleans up. */
 import type { Client } from '../../client/recording-client.js'
 import { noAnswerOf, usualPatience } from './ask-within.js'
 import type { Case } from './case.js'
@@ -23,9 +23,9 @@ export interface Visit {
   /** Missing or faulty operations; cases that need them are skipped. */
   readonly faults: readonly Result[]
   /** @param isAlone whether it waits for all other cases, and they for it */
-  play(each: Case, isAlone?: boolean): Promise<Result>
+  run(each: Case, isAlone?: boolean): Promise<Result>
   /** Runs cases that share their restarts. The results are in any order. */
-  playBatch(cases: readonly Case[]): Promise<readonly Result[]>
+  runBatch(cases: readonly Case[]): Promise<readonly Result[]>
 }
 
 /** Throws `UnusableTarget` if there is no server. */
@@ -131,8 +131,8 @@ class SuiteOnTarget {
       faults: [...tried.faults].flatMap(([feature, fault]) =>
         isNeeded(feature) || outages.lost !== undefined ? [fault] : [],
       ),
-      play: (each, isAlone) => cases.play(each, isAlone),
-      playBatch: (batch) => cases.playBatch(batch),
+      run: (each, isAlone) => cases.run(each, isAlone),
+      runBatch: (batch) => cases.runBatch(batch),
     }
   }
 
@@ -158,7 +158,7 @@ class SuiteOnTarget {
   }
 }
 
-/** Needed by more than 12 cases at the same time, as {@link CasesOnTarget} plays them. */
+/** Needed by more than 12 cases at the same time, as {@link CasesOnTarget} runs them. */
 const maxConnections = 48
 
 /** Time limit for one of many concurrent requests, in milliseconds. */

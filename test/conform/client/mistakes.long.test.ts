@@ -2,7 +2,7 @@
 // runner: alone
 import test from 'ava'
 import { allClientCases } from '../../../src/conform/client/cases/index.js'
-import { playClientCase } from '../../../src/conform/client/play-client-case.js'
+import { runClientCase } from '../../../src/conform/client/run-client-case.js'
 import { runClientSuite, withFindings } from '../../../src/conform/client/run-client-suite.js'
 import { launches } from '../peer/run-verb.js'
 import { sampleOf } from '../../support/runs.js'
@@ -211,7 +211,7 @@ for (const [declare, [mistake, only, finding]] of rotate(test.serial, found, 20)
   declare(`${only}: a client that ${mistake} is found`, async (t) => {
     t.timeout(120_000)
     const { deviation, transcript } = withFindings(
-      await playClientCase(casesWith(only)[0]!, clientThat(mistake)),
+      await runClientCase(casesWith(only)[0]!, clientThat(mistake)),
     )
     const text = `${deviation?.rule}: ${deviation?.why}`
     t.true(text.startsWith(finding), [text, ...transcript].join('\n'))

@@ -1,10 +1,10 @@
 /** Random programs find mistakes that take several steps, and accept a correct client. */
 // runner: alone
 import test from 'ava'
-import { playProgram } from '../../../src/conform/client/random/play-program.js'
+import { runProgram } from '../../../src/conform/client/random/run-one-program.js'
 import { type Fault, faults, type Step } from '../../../src/conform/client/random/program.js'
 import { defaultPrograms, runClientPrograms } from '../../../src/conform/client/random/run-programs.js'
-import { playClientCase } from '../../../src/conform/client/play-client-case.js'
+import { runClientCase } from '../../../src/conform/client/run-client-case.js'
 import { withFindings } from '../../../src/conform/client/run-client-suite.js'
 import { launches } from '../peer/run-verb.js'
 import { rotate } from '../../support/skips.js'
@@ -20,23 +20,23 @@ const watch: Step = { ...read, watch: true }
 const wait: Step = { type: 'wait' }
 const cut = fault('the connection ends')
 
-const play = (command: string, steps: readonly Step[]) =>
-  playClientCase(
-    { name: 'a program', rules: [], file: '', play: (stage) => playProgram(stage, steps) },
+const run = (command: string, steps: readonly Step[]) =>
+  runClientCase(
+    { name: 'a program', rules: [], file: '', run: (stage) => runProgram(stage, steps) },
     { command, patience: 10_000 },
-  ).then((played) => withFindings(played))
+  ).then((outcome) => withFindings(outcome))
 
 test('zoospec/client passes a program with every fault', async (t) => {
   const other: Step = { type: 'other', op: 'create', path: '/a/c' }
   const steps = faults.flatMap((each) => [watch, fault(each), write, other, read, wait])
-  const { deviation, transcript } = await play(correct, steps)
+  const { deviation, transcript } = await run(correct, steps)
   t.is(deviation, undefined, transcript.join('\n'))
 })
 
 for (const [declare, program] of rotate(test.serial, defaultPrograms, 6))
   declare(`zoospec/client passes ${program.name}`, async (t) => {
     const { outcome, deviation, transcript } = withFindings(
-      await playClientCase(program, { command: correct, patience: 10_000 }),
+      await runClientCase(program, { command: correct, patience: 10_000 }),
     )
     t.is(outcome, 'kept', [deviation?.why, ...transcript].join('\n'))
   })
@@ -58,7 +58,7 @@ const found: readonly (readonly [mistake: string, rule: string, steps: readonly 
 
 for (const [declare, [mistake, rule, steps]] of rotate(test.serial, found, 4))
   declare(`${rule}: a program finds a client that ${mistake}`, async (t) => {
-    const { deviation, transcript } = await play(mistaken(mistake), steps)
+    const { deviation, transcript } = await run(mistaken(mistake), steps)
     t.is(deviation?.rule, rule, transcript.join('\n'))
   })
 

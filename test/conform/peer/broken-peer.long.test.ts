@@ -23,7 +23,7 @@ test.serial('a server that does not store the accepted epoch violates BROADCAST-
 const garbled = (mistake: string): string =>
   `${launches('test/conform/peer/garbled-server.js')} ${mistake} {config}`
 
-/** The mistake, the level that is played, and what the report has found. */
+/** The mistake, the level that is run, and what the report has found. */
 const garblings = [
   [
     'round-for-epoch',
@@ -90,18 +90,18 @@ test.serial('a generated schedule finds a server that does not store the accepte
   t.regex(text, /FOLLOWERINFO accepted \d/)
 })
 
-/** Plays a schedule on a server that ends at a moment. @returns the report, and for how many plays the server was started */
-async function playEnding(t: ExecutionContext, moment: 'truncate' | 'lead', ...flags: string[]) {
+/** Runs a schedule on a server that ends at a moment. @returns the report, and for how many plays the server was started */
+async function runEnding(t: ExecutionContext, moment: 'truncate' | 'lead', ...flags: string[]) {
   t.timeout(300_000)
   const starts = join(temporaryFolder(t), 'starts')
   const ending = `echo {dir} >> ${starts}; ${launches('test/conform/peer/ending-server.js')} ${moment} {config}`
   const { code, text } = await conformPeer(ending, '--patience', '20', ...flags)
   t.is(code, 1, text)
-  return { text, plays: new Set(readFileSync(starts, 'utf8').trim().split('\n')).size }
+  return { text, runs: new Set(readFileSync(starts, 'utf8').trim().split('\n')).size }
 }
 
 test.serial('a failing schedule reports that the process ended, and the last packet', async (t) => {
-  const { text } = await playEnding(t, 'truncate', '--walk', '3', '--seed', '3', '--shorten', '0')
+  const { text } = await runEnding(t, 'truncate', '--walk', '3', '--seed', '3', '--shorten', '0')
   // On a busy machine one more packet may be sent before the end is seen, or the leader be lost.
   t.regex(
     text,
@@ -110,16 +110,16 @@ test.serial('a failing schedule reports that the process ended, and the last pac
 })
 
 test.serial('a failing schedule is shortened, and with --shorten 0 it is played once', async (t) => {
-  const play = async (...flags: string[]) => {
-    const { text, plays } = await playEnding(t, 'lead', '--walk', '1', '--seed', '11', '--json', ...flags)
+  const run = async (...flags: string[]) => {
+    const { text, runs } = await runEnding(t, 'lead', '--walk', '1', '--seed', '11', '--json', ...flags)
     const [{ rule, transcript }] = (JSON.parse(text) as { results: [{ rule: string; transcript: string[] }] })
       .results
     const count = (pattern: RegExp) => transcript.filter((line) => pattern.test(line)).length
-    return { rule, plays, crashes: count(/ is killed$/), elections: count(/ elect server /) }
+    return { rule, plays: runs, crashes: count(/ is killed$/), elections: count(/ elect server /) }
   }
-  const unchanged = await play('--shorten', '0')
-  t.like(unchanged, { plays: 1, crashes: 1, elections: 2 })
-  t.like(await play(), { rule: unchanged.rule, crashes: 0, elections: 1 })
+  const unchanged = await run('--shorten', '0')
+  t.like(unchanged, { runs: 1, crashes: 1, elections: 2 })
+  t.like(await run(), { rule: unchanged.rule, crashes: 0, elections: 1 })
 })
 
 test.serial('schedules end with an error if the server does not start', async (t) => {

@@ -9,7 +9,7 @@ import { temporaryFolder } from '../../support/folders.js'
 import { conformPeer, launches, zoospec } from './run-verb.js'
 import { rotate } from '../../support/skips.js'
 
-// All of them are played by the command without --only; these are a third, so that the tests stay short.
+// All of them are run by the command without --only; these are a third, so that the tests stay short.
 test.serial('zoospec passes the cases of synchronization', async (t) => {
   t.timeout(300_000)
   const { code, text } = await conformPeer(zoospec, '--only', 'NEWLEADER')

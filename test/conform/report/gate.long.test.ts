@@ -33,10 +33,10 @@ for (const [mutant, only] of [
 ] as const)
   test(`Apache's waivers don't hide ${mutant.id}, as a waiver of its rule does`, async (t) => {
     const server = await mutatedServer(t, mutant)
-    const play = (waivers: string) => conformPeer(server, '--only', only, '--waive', waivers)
-    const { code, text } = await play('docs/waivers/apache-3.8.0-peers.txt')
+    const run = (waivers: string) => conformPeer(server, '--only', only, '--waive', waivers)
+    const { code, text } = await run('docs/waivers/apache-3.8.0-peers.txt')
     t.is(code, 1, text)
-    t.is((await play(temporaryFile(t, 'waivers.txt', `${mutant.rules[0]!}: known`))).code, 0)
+    t.is((await run(temporaryFile(t, 'waivers.txt', `${mutant.rules[0]!}: known`))).code, 0)
   })
 
 // Serial, because a mutant has one file.

@@ -2,7 +2,7 @@
 import test, { type ExecutionContext } from 'ava'
 import { baselineOf } from '../../../src/cli/conform/baseline-argument.js'
 import { conformArguments } from '../../../src/cli/conform/conform-arguments.js'
-import { playTarget } from '../../../src/cli/conform/play-target.js'
+import { runOnTarget } from '../../../src/cli/conform/run-on-target.js'
 import { type Case, hasCommand, hasRace } from '../../../src/conform/suite/case.js'
 import { parseCases } from '../../../src/conform/suite/case-file.js'
 import { readCases } from '../../../src/conform/suite/io/read-cases.js'
@@ -87,7 +87,7 @@ test.serial('random programs continue after a failure that the baseline knows', 
   const { port, run } = await startMutant(t, 'sequence-nine-digits')
   const parsed = conformArguments([`${port}`, '--only', 'TREE-42'])
   const [, file] = baseline(t, await run(parsed.cases), inServer)
-  const { results } = await playTarget(
+  const { results } = await runOnTarget(
     { ...parsed, random: { seed: 1, milliseconds: 3000 } },
     { ...inServer, ended: () => {}, baseline: baselineOf([file!], ['server']) },
   )

@@ -14,7 +14,7 @@ import { newFolder, removeFolder } from '../../support/folders.js'
 /** Cases for a single server that can run concurrently. */
 const cases = readCases().filter((each) => serversOf(each) === 1 && serverActionsOf(each).length === 0)
 
-async function played(): Promise<readonly Result[]> {
+async function run(): Promise<readonly Result[]> {
   const dataDir = newFolder()
   const known = { enforceQuota: true, superDigest }
   const config = { maxClientCnxns: 0, extendedTypes: true, tickTime: 500, containerCheckIntervalMs: 300 }
@@ -35,7 +35,7 @@ async function played(): Promise<readonly Result[]> {
 
 // The first test starts the suite. At import it would run beside other files' tests, which can block it past a session's timeout.
 let running: Promise<readonly Result[]> | undefined
-const results = () => (running ??= played())
+const results = () => (running ??= run())
 
 test('every case passes, including destructive ones', async (t) => {
   for (const { case: one, outcome, deviation, why, transcript } of await results())

@@ -30,11 +30,11 @@ test('SESSION-62: only a later write may be notified after the reply to closeSes
   await visitTarget(
     { host: '127.0.0.1', port: relay.port },
     { cases: [program!], patience: 60_000 },
-    async ({ play }) => {
+    async ({ run }) => {
       distance = 1n
-      t.is((await play(program!)).outcome, 'kept')
+      t.is((await run(program!)).outcome, 'kept')
       distance = 0n
-      t.is((await play(program!)).deviation?.rule, 'SERVICE-47')
+      t.is((await run(program!)).deviation?.rule, 'SERVICE-47')
     },
   )
 })

@@ -3,7 +3,7 @@
 import test from 'ava'
 import { execCommand } from '../../../src/base/io/server-process.js'
 import { conformArguments } from '../../../src/cli/conform/conform-arguments.js'
-import { playTarget, withLaunched } from '../../../src/cli/conform/play-target.js'
+import { runOnTarget, withLaunched } from '../../../src/cli/conform/run-on-target.js'
 import type { Case } from '../../../src/conform/suite/case.js'
 import { dimensions } from '../../../src/conform/suite/combinations/dimensions.js'
 import { pairsOf } from '../../../src/conform/suite/report/pair-coverage.js'
@@ -34,7 +34,7 @@ async function run(
   ])
   const chosen = { ...parsed, cases: choose(parsed.cases), random: { seed: 1, milliseconds } }
   const { results } = await withLaunched(chosen, command, undefined, (launched) =>
-    playTarget(launched, { ended() {} }),
+    runOnTarget(launched, { ended() {} }),
   )
   return results
 }

@@ -95,10 +95,10 @@ test.serial(
     const certain = running.filter(
       ({ combination: of }) => of!.operation.failsAt !== undefined && !isCostly(of!),
     )
-    await visitTarget({ host: '127.0.0.1', port: server.port }, { patience: 60_000 }, async ({ play }) => {
+    await visitTarget({ host: '127.0.0.1', port: server.port }, { patience: 60_000 }, async ({ run }) => {
       for (const each of sampleOf(certain, 12)) {
         const { failure, pending, pendingFrom, operation } = each.combination!
-        const { outcome, transcript } = await play(each)
+        const { outcome, transcript } = await run(each)
         const untilSurvey = transcript.slice(0, transcript.indexOf('> survey /'))
         const replies = untilSurvey
           .filter((line) => line.startsWith('< a: reply'))

@@ -14,7 +14,7 @@ import { inGate } from '../../support/skips.js'
 const cases = crashCases().filter((each) => serversOf(each) === 1 && each.crashes!.settings === undefined)
 
 /** @param forceSync as in zoo.cfg: whether a write is on disk before it is answered */
-async function played(forceSync: boolean): Promise<readonly Result[]> {
+async function run(forceSync: boolean): Promise<readonly Result[]> {
   const control = new OwnMachine({ forceSync })
   await control.start()
   try {
@@ -25,12 +25,12 @@ async function played(forceSync: boolean): Promise<readonly Result[]> {
 }
 
 inGate(test)('zoospec loses no acknowledged write in a crash, and no part of a write', async (t) => {
-  for (const { case: one, outcome, deviation, why, transcript } of await played(true))
+  for (const { case: one, outcome, deviation, why, transcript } of await run(true))
     t.is(outcome, 'kept', `${one.name}\n${transcript.join('\n')}\n${deviation?.why ?? why ?? ''}`)
 })
 
 test('a server that replies before a write is on disk is not conformant', async (t) => {
-  const [result] = await played(false)
+  const [result] = await run(false)
   t.is(result?.outcome, 'broken')
   t.is(result?.deviation?.rule, 'SERVICE-70')
   t.regex(result?.deviation?.why ?? '', /was answered with zxid 0x\w+, and is missing after the crash/)

@@ -1,4 +1,4 @@
-/** Servers that end during a case: the report names the case, and the others are played. */
+/** Servers that end during a case: the report names the case, and the others are run. */
 import anyTest from 'ava'
 import { parseCases } from '../../../src/conform/suite/case-file.js'
 import { readCases } from '../../../src/conform/suite/io/read-cases.js'

@@ -4,7 +4,7 @@ import { ErrorCode, EventType, KeeperState, type Notification } from '../../../s
 import { service } from '../../../spec/service/standard-service.js'
 import { defaultSettings } from '../../../spec/tree/default-settings.js'
 import { UnreadableAnswer } from '../../../src/client/recorded-events.js'
-import { wrongFrame } from '../../../src/conform/suite/bytes/play-exchange.js'
+import { wrongFrame } from '../../../src/conform/suite/bytes/run-exchange.js'
 import {
   missingNotification,
   unexpectedNotification,

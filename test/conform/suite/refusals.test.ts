@@ -23,9 +23,9 @@ async function failures(
   }
   const server = await startFaultyServer({ ...faults, alter })
   t.teardown(() => server.stop())
-  return visitTarget({ host: '127.0.0.1', port: server.port }, { destructive: true }, async ({ play }) => {
+  return visitTarget({ host: '127.0.0.1', port: server.port }, { destructive: true }, async ({ run }) => {
     active = errors
-    const results = await Promise.all(cases.map((each) => play(each)))
+    const results = await Promise.all(cases.map((each) => run(each)))
     return results.map(({ outcome, deviation }) =>
       deviation ? `${deviation.rule} ${deviation.code}` : outcome,
     )

@@ -1,8 +1,8 @@
-/** Cases and schedules are played several at once. */
+/** Cases and schedules are run several at once. */
 // runner: computes
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import test from 'ava'
-import { severalAtOnce } from '../../../src/conform/suite/played-cases.js'
+import { severalAtOnce } from '../../../src/conform/suite/scripted-cases.js'
 
 test('no more items begin after one has thrown', async (t) => {
   const begun: number[] = []

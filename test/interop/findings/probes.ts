@@ -9,7 +9,7 @@ import { releaseCommand } from '../apache.js'
 export interface Probe {
   /** What a reader runs or opens, in Markdown. */
   readonly shownBy: string
-  /** The text that selects its conformance case, if it plays one. */
+  /** The text that selects its conformance case, if it runs one. */
   readonly only?: string
   observe(release: ApacheRelease): Promise<boolean>
 }

@@ -35,8 +35,8 @@ function fill(bytes: Buffer, fields: readonly NamedField[], learned: Learned): B
   return filled
 }
 
-/** Plays the conversation; what comes back must be the page's bytes but for the volatile fields. */
-async function play(t: ExecutionContext, port: number): Promise<void> {
+/** Runs the conversation; what comes back must be the page's bytes but for the volatile fields. */
+async function run(t: ExecutionContext, port: number): Promise<void> {
   const learned: Learned = new Map()
   let reader: FrameReader | undefined
   for (const { title, opens, frames } of conversation) {
@@ -105,13 +105,13 @@ test('The conversation of spec/wire/bytes.md, on zoospec', async (t) => {
   const dataDir = temporaryFolder(t)
   const server = await startServer({ port: 0, dataDir })
   t.teardown(() => server.stop())
-  await play(t, server.port)
+  await run(t, server.port)
 })
 
 if (isApacheInstalled) {
   test('The conversation of spec/wire/bytes.md, on Apache ZooKeeper', async (t) => {
     const apache = await startApache()
     t.teardown(() => apache.stop())
-    await play(t, apache.port)
+    await run(t, apache.port)
   })
 } else skipMissing('spec/wire/bytes.md on Apache ZooKeeper', 'zookeeper')

@@ -3,7 +3,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'
-import { playEnsemble } from '../../../src/check/scenario/play-ensemble.js'
+import { playEnsemble } from '../../../src/check/scenario/run-ensemble.js'
 import { drawFlows, flowOf } from '../../../tools/generate/message-flows.js'
 import { findRoot } from '../../../src/base/io/read-rules.js'
 import { parseScenario } from '../../../src/compare/scenario/scenario-file.js'
@@ -28,9 +28,9 @@ test('each phase has a picture, as SVG and as Mermaid', (t) => {
 test('a picture begins and ends where nothing that it shows is under way', (t) => {
   const folder = join(findRoot(), 'spec', 'ensemble', 'scenarios')
   for (const file of readdirSync(folder)) {
-    const played = playEnsemble(parseScenario(readFileSync(join(folder, file), 'utf8')), file)
+    const outcome = playEnsemble(parseScenario(readFileSync(join(folder, file), 'utf8')), file)
     for (const name of pictures) {
-      for (const { text, sent, ends } of flowOf(played, name).messages) {
+      for (const { text, sent, ends } of flowOf(outcome, name).messages) {
         t.true(sent > 0, `${name}: ${text} was sent before`)
         t.not(ends, undefined, `${name}: ${text} does not arrive`)
       }
@@ -39,11 +39,11 @@ test('a picture begins and ends where nothing that it shows is under way', (t) =
 })
 
 test('only those who have a part in it are drawn, and an election marks all that it changes', (t) => {
-  const played = playEnsemble(
+  const outcome = playEnsemble(
     parseScenario('servers 3\n----\n\npicture some\nelect 3 by 2 3\ndeliver 2 to 3\n----\n'),
     'some.txt',
   )
-  const { lifelines, steps, messages } = flowOf(played, 'some')
+  const { lifelines, steps, messages } = flowOf(outcome, 'some')
   t.deepEqual(lifelines, ['server 2', 'server 3'])
   t.deepEqual(
     steps.map(({ at, text }) => [text, ...at]),

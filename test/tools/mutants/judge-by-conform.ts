@@ -20,11 +20,11 @@ const support = join(resolve(folder), 'dist/test/support')
 const { OwnMachine } = (await import(join(support, 'own-machine.js'))) as typeof ownMachine
 const { OwnEnsemble } = (await import(join(support, 'own-ensemble.js'))) as typeof ownEnsemble
 
-let played = 0
+let executed = 0
 
 // The server is in this process, and may end it.
 process.once('uncaughtException', (error) => {
-  console.log(`not ok ${++played} - the server ends: ${error.message}`)
+  console.log(`not ok ${++executed} - the server ends: ${error.message}`)
   process.exit(1)
 })
 
@@ -36,7 +36,7 @@ function firstBroken(
 ): Promise<string | undefined> {
   return new Promise((found) => {
     const ended = ({ case: { name }, outcome, deviation }: Result): void => {
-      if (outcome === 'kept') console.log(`ok ${++played} - ${name}`)
+      if (outcome === 'kept') console.log(`ok ${++executed} - ${name}`)
       if (outcome === 'broken') found(`${name}: ${deviation!.why}`)
     }
     runSuite(where, cases, { patience, ...options, ended }).then(
@@ -82,6 +82,6 @@ const broken = await new Promise<string | undefined>((decided) => {
   for (const run of runs) void run.then((found) => found !== undefined && decided(found))
   void Promise.all(runs).then(() => decided(undefined))
 })
-if (broken !== undefined) console.log(`not ok ${++played} - ${broken}`)
+if (broken !== undefined) console.log(`not ok ${++executed} - ${broken}`)
 // Servers and folders go with the process and the workspace.
 process.exit(broken === undefined ? 0 : 1)

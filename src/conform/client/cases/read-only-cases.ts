@@ -1,7 +1,7 @@
 /** Cases of a server without a quorum, for clients that accept one. */
 import { ErrorCode } from '../../../../spec/vocabulary/index.js'
 import { formatHex } from '../../../core/tree/zxid.js'
-import { SkippedCase } from '../../suite/played-cases.js'
+import { SkippedCase } from '../../suite/scripted-cases.js'
 import { create, errorOf, exists } from '../calls.js'
 import { clientCases } from '../client-case.js'
 import type { ClientStage } from '../client-stage.js'

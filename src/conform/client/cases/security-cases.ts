@@ -1,6 +1,6 @@
 /** Cases of refused identities, SASL and TLS. */
 import { ErrorCode } from '../../../../spec/vocabulary/index.js'
-import { SkippedCase } from '../../suite/played-cases.js'
+import { SkippedCase } from '../../suite/scripted-cases.js'
 import { errorOf, getData } from '../calls.js'
 import { certificates } from '../io/certificates.js'
 import { clientCases } from '../client-case.js'

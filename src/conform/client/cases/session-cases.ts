@@ -1,6 +1,6 @@
 /** Cases of sessions: how a client continues one on another connection, and what it reports when one ends. */
 import { ErrorCode } from '../../../../spec/vocabulary/index.js'
-import { SkippedCase } from '../../suite/played-cases.js'
+import { SkippedCase } from '../../suite/scripted-cases.js'
 import { exists, getData } from '../calls.js'
 import { clientCases } from '../client-case.js'
 import { sessionTimeout } from '../server-values.js'

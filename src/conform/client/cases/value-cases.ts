@@ -1,6 +1,6 @@
 /** Cases of each call on a healthy server, and of the values that clients get wrong. */
 import { ErrorCode, Perms } from '../../../../spec/vocabulary/index.js'
-import { SkippedCase } from '../../suite/played-cases.js'
+import { SkippedCase } from '../../suite/scripted-cases.js'
 import { type Call, create, exists, getChildren, getData } from '../calls.js'
 import { clientCases } from '../client-case.js'
 import type { ClientStage } from '../client-stage.js'

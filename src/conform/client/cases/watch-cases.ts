@@ -1,6 +1,6 @@
 /** Cases of watches, on one connection and over several. Each case ends with a change of every znode that is still watched. */
 import type { Client } from '../../../client/io/connect.js'
-import { SkippedCase } from '../../suite/played-cases.js'
+import { SkippedCase } from '../../suite/scripted-cases.js'
 import { type Call, create, exists, getChildren, getData } from '../calls.js'
 import { clientCases } from '../client-case.js'
 import type { ClientStage } from '../client-stage.js'

@@ -1,13 +1,13 @@
-/** Plays random programs on a client until the time is up or one fails. fast-check shortens that one. */
+/** Runs random programs on a client until the time is up or one fails. fast-check shortens that one. */
 import fc from 'fast-check'
 import { numbered } from '../../../base/text/format-numbers.js'
 import type { RandomOptions } from '../../suite/random-programs.js'
 import { choicesOf, type Result } from '../../suite/result.js'
 import { waiverOf } from '../../suite/verdict.js'
 import type { ClientCase } from '../client-case.js'
-import { playClientCase } from '../play-client-case.js'
+import { runClientCase } from '../run-client-case.js'
 import { type ClientSuiteOptions, reportedRules, withFindings } from '../run-client-suite.js'
-import { playProgram } from './play-program.js'
+import { runProgram } from './run-one-program.js'
 import { programs, type Step } from './program.js'
 
 const file = 'src/conform/client/random/program.ts'
@@ -19,7 +19,7 @@ export const defaultPrograms: readonly ClientCase[] = fc
     name: `random program ${at + 1}`,
     rules: [],
     file,
-    play: (stage) => playProgram(stage, steps),
+    run: (stage) => runProgram(stage, steps),
   }))
 
 /** Milliseconds for shortening a program: a client that hangs takes all the patience each time. */
@@ -35,7 +35,7 @@ export async function runClientPrograms(
   ofCases: readonly Result[] = [],
 ): Promise<Result> {
   const began = performance.now()
-  const played: Result[] = []
+  const executed: Result[] = []
   const reported = reportedRules(ofCases)
   let end = began + milliseconds
   let failure: { readonly seed: number; readonly result: Result } | undefined
@@ -43,10 +43,10 @@ export async function runClientPrograms(
     const property = fc.asyncProperty(programs(), async (steps) => {
       const isOver = () => failure !== undefined && failure.seed !== own
       if (isOver() || performance.now() > end) throw new fc.PreconditionFailure(true)
-      const result = withFindings(await playClientCase(caseOf(steps, own), options), (rule) =>
+      const result = withFindings(await runClientCase(caseOf(steps, own), options), (rule) =>
         reported.has(rule),
       )
-      ended?.(played.push({ ...result, transcript: [] }))
+      ended?.(executed.push({ ...result, transcript: [] }))
       if (result.deviation === undefined || waiverOf(result, waivers) || isOver()) return true
       // A shorter program that breaks another rule shows another mistake.
       if (failure === undefined) end = performance.now() + shortening
@@ -59,20 +59,20 @@ export async function runClientPrograms(
   }
   await Promise.all(Array.from({ length: options.atOnce }, (_, at) => run(seed + at)))
   if (failure !== undefined) return failure.result
-  const passed = played.filter(({ outcome }) => outcome === 'kept').length
-  const broken = played.filter(({ outcome }) => outcome === 'broken').length
+  const passed = executed.filter(({ outcome }) => outcome === 'kept').length
+  const broken = executed.filter(({ outcome }) => outcome === 'broken').length
   const waived = broken === 0 ? '' : `, and ${broken} that break waived rules`
   const name = `${numbered(passed, 'random program')} of seed ${seed}${waived}`
   const seconds = (performance.now() - began) / 1000
-  const [{ case: each }] = played as [Result]
+  const [{ case: each }] = executed as [Result]
   const outcome =
-    passed > 0 ? { outcome: 'kept' as const } : { outcome: 'skipped' as const, why: played[0]!.why ?? name }
+    passed > 0 ? { outcome: 'kept' as const } : { outcome: 'skipped' as const, why: executed[0]!.why ?? name }
   return {
     case: { ...each, name },
     ...outcome,
     transcript: [],
     decided: [],
-    choices: choicesOf(played),
+    choices: choicesOf(executed),
     seconds,
   }
 }
@@ -81,5 +81,5 @@ const caseOf = (steps: readonly Step[], seed: number): ClientCase => ({
   name: `a random program of seed ${seed}, ${numbered(steps.length, 'step')}`,
   rules: [],
   file,
-  play: (stage) => playProgram(stage, steps),
+  run: (stage) => runProgram(stage, steps),
 })

@@ -45,10 +45,10 @@ async function expectToWait(
     ])
 }
 
-type ClientPlay = (stage: Stage, learner: LearnerConnection, client: Client) => Promise<void>
+type ClientScript = (stage: Stage, learner: LearnerConnection, client: Client) => Promise<void>
 
 /** They hold for followers and for observers. */
-export const clientPlays = {
+export const clientScripts = {
   async waitsForSync(stage, learner, client) {
     learner.unanswered.add('SYNC')
     const answer = client.request({ op: 'sync', path: '/' })
@@ -95,24 +95,24 @@ export const clientPlays = {
         ['the session, in the next answer'],
       )
   },
-} satisfies Record<string, ClientPlay>
+} satisfies Record<string, ClientScript>
 
-const withClient = (play: ClientPlay) => async (stage: Stage) => {
+const withClient = (run: ClientScript) => async (stage: Stage) => {
   const learner = await serveClient(stage)
-  await play(stage, learner, stage.latestClient)
+  await run(stage, learner, stage.latestClient)
 }
 
 export const followerClientCases = peerCases('follower-client-cases.ts', {
   'BROADCAST-59, ANSWERS-20: a sync is answered after the leader has answered it': withClient(
-    clientPlays.waitsForSync,
+    clientScripts.waitsForSync,
   ),
   'SESSION-53: the leader decides whether a returning client’s session is alive': withClient(
-    clientPlays.asksAboutSession,
+    clientScripts.asksAboutSession,
   ),
   'BROADCAST-90, BROADCAST-94: a forwarded write has the identities of its client': withClient(
-    clientPlays.forwardsIdentities,
+    clientScripts.forwardsIdentities,
   ),
   'BROADCAST-59: a follower reports which sessions it has heard from': withClient(
-    clientPlays.reportsSessions,
+    clientScripts.reportsSessions,
   ),
 })

@@ -2,7 +2,7 @@
 import { ErrorCode, OpCode, openAcl, type Request } from '../../../../spec/vocabulary/index.js'
 import type { Client } from '../../../client/recording-client.js'
 import { makeZxid } from '../../../core/tree/zxid.js'
-import { SkippedCase } from '../../suite/played-cases.js'
+import { SkippedCase } from '../../suite/scripted-cases.js'
 import { withLimit } from '../../suite/with-limit.js'
 import { dropLeader } from '../electing.js'
 import type { LeaderConnection } from '../leader-connection.js'

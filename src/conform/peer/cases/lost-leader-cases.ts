@@ -110,7 +110,7 @@ async function expectRecovery(stage: Stage, rule: string, last: Step, cut: numbe
 }
 
 /** One server loses a leader after each packet in turn, because a start takes longer than all of them. */
-function losingEach(kind: Kind, isLate: boolean): PeerCase['play'] {
+function losingEach(kind: Kind, isLate: boolean): PeerCase['run'] {
   const rule = isLate ? 'BROADCAST-63' : 'BROADCAST-64'
   return async (stage) => {
     let now = { learner: await followLeader(stage, 1), epoch: 1, history: [] as readonly Transaction[] }

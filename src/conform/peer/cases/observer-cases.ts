@@ -17,7 +17,7 @@ import {
   synchronizeFrom,
 } from '../synchronizing.js'
 import { write, writes } from '../transactions.js'
-import { clientPlays, serveClient } from './follower-client-cases.js'
+import { clientScripts, serveClient } from './follower-client-cases.js'
 
 /** The leader commits one write before NEWLEADER, one before UPTODATE and one after it. Returns them. */
 async function informThroughout(
@@ -95,9 +95,9 @@ export const observerCases = peerCases(
     'BROADCAST-59, BROADCAST-90, SESSION-53, ANSWERS-20: an observer reports and forwards for its clients':
       async (stage) => {
         const learner = await serveClient(stage)
-        const { reportsSessions, waitsForSync, asksAboutSession, forwardsIdentities } = clientPlays
-        for (const play of [reportsSessions, waitsForSync, asksAboutSession, forwardsIdentities])
-          await play(stage, learner, stage.latestClient)
+        const { reportsSessions, waitsForSync, asksAboutSession, forwardsIdentities } = clientScripts
+        for (const run of [reportsSessions, waitsForSync, asksAboutSession, forwardsIdentities])
+          await run(stage, learner, stage.latestClient)
       },
   },
   4,

@@ -1,5 +1,5 @@
 /**
- * Generates schedules from a seed, and chooses those worth playing: the ones that would expose a known mistake, or bring the server under
+ * Generates schedules from a seed, and chooses those worth running: the ones that would expose a known mistake, or bring the server under
  * test into the rarest situations. Rare situations are found by extending schedules that reached one.
  */
 import { setImmediate } from 'node:timers/promises'
@@ -22,14 +22,14 @@ import type { Schedule, Turn, Action } from './turn.js'
 const choicesPerServer = 24
 /** Number of schedules kept for each situation, because not all can be extended. */
 const pathsPerSituation = 3
-/** Schedules that are generated for each that is played. */
+/** Schedules that are generated for each that is run. */
 const candidates = 40
 
 export class ScheduleGenerator {
   private readonly random: Random
   /** How many schedules reached each situation, and the latest of them. */
   private readonly situations = new Map<string, { times: number; paths: readonly ScheduledEnsemble[] }>()
-  private readonly played = new Set<string>()
+  private readonly outcome = new Set<string>()
   /** How many schedules ended with each wrong packet. */
   private readonly wrongPackets = new Map<string, number>()
   private readonly known = new KnownMistakes()
@@ -45,7 +45,7 @@ export class ScheduleGenerator {
     this.random = new Random(seed)
   }
 
-  /** The next schedule. Generation pauses regularly, so that schedules can be played in the meantime. */
+  /** The next schedule. Generation pauses regularly, so that schedules can be run in the meantime. */
   next(): Promise<Schedule> {
     const next = this.latest.then(() => this.choose())
     this.latest = next
@@ -66,20 +66,20 @@ export class ScheduleGenerator {
       const { schedule, choices, ending } = exposure
       // If a step exposes the mistake, the ending may expose another one.
       const prefix = ending === undefined ? this.withWrongPacket(schedule, choices) : { choices, ending }
-      return this.play(schedule, prefix ?? { choices, ending: 'crash' })
+      return this.run(schedule, prefix ?? { choices, ending: 'crash' })
     }
     const scored = made.map((schedule) => ({ schedule, score: this.scoreOf(schedule) }))
     const { schedule } = scored.reduce((best, each) => (each.score > best.score ? each : best))
     const whole: Prefix = { choices: schedule.taken.length, ending: 'crash' }
-    return this.play(
+    return this.run(
       schedule,
       (this.random.below(2) === 0 ? undefined : this.withWrongPacket(schedule)) ?? whole,
     )
   }
 
-  private play(schedule: ScheduledEnsemble, { choices, ending }: Prefix): Schedule {
-    for (const turn of schedule.turns) if (turn.choices <= choices) this.played.add(situationOf(turn))
-    this.known.played(schedule, { choices, ending })
+  private run(schedule: ScheduledEnsemble, { choices, ending }: Prefix): Schedule {
+    for (const turn of schedule.turns) if (turn.choices <= choices) this.outcome.add(situationOf(turn))
+    this.known.run(schedule, { choices, ending })
     return { initial: schedule.initial, choices: schedule.taken.slice(0, choices), ending }
   }
 
@@ -161,11 +161,11 @@ export class ScheduleGenerator {
     this.known.learn(schedule)
   }
 
-  /** Higher for rare situations that were not played yet. */
+  /** Higher for rare situations that were not run yet. */
   private scoreOf({ turns }: ScheduledEnsemble): number {
     const situations = [...new Set(turns.map(situationOf))]
     return situations.reduce(
-      (sum, each) => sum + (this.played.has(each) ? 0.1 : 1) / this.situations.get(each)!.times,
+      (sum, each) => sum + (this.outcome.has(each) ? 0.1 : 1) / this.situations.get(each)!.times,
       0,
     )
   }

@@ -62,7 +62,7 @@ export class KnownMistakes {
       .reduce((best, each) => (each.choices < best.choices ? each : best))
   }
 
-  played(schedule: ScheduledEnsemble, { choices, ending }: Prefix): void {
+  run(schedule: ScheduledEnsemble, { choices, ending }: Prefix): void {
     for (const turn of schedule.turns)
       if (turn.choices <= choices)
         for (const { mistake } of turn.divergences) this.shown.add(exposureKey(mistake, 'step'))

@@ -1,17 +1,17 @@
-/** Plays generated schedules on the server under test, and shortens those that find a deviation. */
+/** Runs generated schedules on the server under test, and shortens those that find a deviation. */
 import { onOtherPorts } from '../../io/retried-process.js'
 import { DeviationError } from '../../suite/judge/deviation.js'
-import { headingOf, type RunOptions, severalAtOnce } from '../../suite/played-cases.js'
+import { headingOf, type RunOptions, severalAtOnce } from '../../suite/scripted-cases.js'
 import type { Result } from '../../suite/result.js'
 import { Stage, type StageOptions } from '../stage.js'
 import { ScheduleGenerator, situationOf } from './generate-schedule.js'
 import { replaySchedule } from './schedule.js'
 import type { Schedule, Action, Turn } from './turn.js'
-import { SchedulePlay } from './schedule-play.js'
+import { ScheduleRun } from './schedule-run.js'
 
 interface ScheduleOptions extends StageOptions, RunOptions {
   readonly seed: number
-  /** How many are played. */
+  /** How many are run. */
   readonly schedules: number
   /** How many of the seed's schedules are left out before them. */
   readonly skipped?: number
@@ -19,7 +19,7 @@ interface ScheduleOptions extends StageOptions, RunOptions {
   readonly shorteningTime?: number
 }
 
-interface Played {
+interface Outcome {
   readonly result: Omit<Result, 'case' | 'seconds'>
   /** How many choices had led to its end. */
   readonly choices: number
@@ -37,15 +37,15 @@ export async function runSchedules(options: ScheduleOptions): Promise<readonly R
   await severalAtOnce(places, options.atOnce, async (at) => {
     const began = performance.now()
     const schedule = await schedules.next()
-    let played = await play(schedule, options)
-    const rule = played.result.deviation?.rule
+    let outcome = await run(schedule, options)
+    const rule = outcome.result.deviation?.rule
     if (rule !== undefined && !shown.has(rule)) {
       shown.add(rule)
-      played = await shorten(schedule, played, options)
+      outcome = await shorten(schedule, outcome, options)
     }
     const name = `schedule ${skipped + at + 1} of seed ${options.seed}`
     const heading = headingOf({ name, rules: [], file: 'src/conform/peer/schedules' })
-    const result = { case: heading, ...played.result, seconds: (performance.now() - began) / 1000 }
+    const result = { case: heading, ...outcome.result, seconds: (performance.now() - began) / 1000 }
     results[at] = result
     options.ended?.(result)
   })
@@ -53,29 +53,29 @@ export async function runSchedules(options: ScheduleOptions): Promise<readonly R
 }
 
 /** Choices that the spec no longer allows are left out. */
-const play = (schedule: Schedule, options: StageOptions): Promise<Played> =>
-  onOtherPorts(() => playOnStage(schedule, options))
+const run = (schedule: Schedule, options: StageOptions): Promise<Outcome> =>
+  onOtherPorts(() => runOnStage(schedule, options))
 
-async function playOnStage(schedule: Schedule, options: StageOptions): Promise<Played> {
+async function runOnStage(schedule: Schedule, options: StageOptions): Promise<Outcome> {
   const ensemble = replaySchedule(schedule)
   const stage = await Stage.set(
     { servers: schedule.initial.servers, awaited: ['initLimit', 'syncLimit'] },
     options,
   )
-  const played = new SchedulePlay(stage)
+  const executed = new ScheduleRun(stage)
   let outcome: Pick<Result, 'outcome' | 'why' | 'deviation'> = { outcome: 'kept' }
   try {
-    await stage.run(() => played.play(ensemble))
+    await stage.run(() => executed.run(ensemble))
   } catch (error) {
     if (!(error instanceof DeviationError)) throw error
     const { rule, code, message: why, allowed } = error
     outcome =
-      played.excuse === undefined
+      executed.excuse === undefined
         ? { outcome: 'broken', deviation: { rule, code, why, allowed, line: undefined } }
-        : { outcome: 'skipped', why: played.excuse }
+        : { outcome: 'skipped', why: executed.excuse }
   }
   const { turns, taken } = ensemble
-  const { choices } = played
+  const { choices } = executed
   const decided = [...new Set(turns.flatMap(({ rules }) => rules))]
   const steps = [
     ...new Set(turns.filter((turn) => turn.choices <= choices).map((turn) => stepOf(turn, taken))),
@@ -86,17 +86,17 @@ async function playOnStage(schedule: Schedule, options: StageOptions): Promise<P
 /** Removes choices as long as the same rule is broken. */
 async function shorten(
   { initial, choices, ending }: Schedule,
-  broken: Played,
+  broken: Outcome,
   options: ScheduleOptions,
-): Promise<Played> {
+): Promise<Outcome> {
   const until = performance.now() + (options.shorteningTime ?? 0)
   // Later choices don't matter.
   let [best, found] = [choices.slice(0, broken.choices), broken]
   for (let size = best.length >> 1; size > 0; size >>= 1) {
     for (let at = best.length - size; at >= 0 && performance.now() < until; at -= size) {
       const fewer = [...best.slice(0, at), ...best.slice(at + size)]
-      const played = await play({ initial, choices: fewer, ending }, options)
-      if (played.result.deviation?.rule === broken.result.deviation?.rule) [best, found] = [fewer, played]
+      const outcome = await run({ initial, choices: fewer, ending }, options)
+      if (outcome.result.deviation?.rule === broken.result.deviation?.rule) [best, found] = [fewer, outcome]
     }
   }
   return found

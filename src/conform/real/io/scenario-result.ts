@@ -1,8 +1,8 @@
-/** Turns a played scenario into the result of a case, for reports, waivers and baselines. */
+/** Turns a run scenario into the result of a case, for reports, waivers and baselines. */
 import { basename } from 'node:path'
-import { headingOf } from '../../suite/played-cases.js'
+import { headingOf } from '../../suite/scripted-cases.js'
 import type { Result } from '../../suite/result.js'
-import type { Played } from './play-scenario.js'
+import type { Outcome } from './run-scenario.js'
 
 /** The rules that are checked after every scenario. */
 const checked = [
@@ -11,7 +11,7 @@ const checked = [
 ]
 
 /** The case has the file's name and no rules, so a waiver has to name the violated one. */
-export function scenarioResult(file: string, { steps, broken }: Played, seconds: number): Result {
+export function scenarioResult(file: string, { steps, broken }: Outcome, seconds: number): Result {
   const transcript = steps.map(({ text, match }) =>
     match.as === 'same' ? text : `${text} (not so: ${match.why})`,
   )

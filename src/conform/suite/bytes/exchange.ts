@@ -23,7 +23,7 @@ export interface Exchange {
   readonly text?: RegExp
   /** Whether the server closes the connection after its last reply. */
   readonly closes?: boolean
-  /** The difference between the zxids of consecutive replies, from the second on. Such an exchange is played alone. */
+  /** The difference between the zxids of consecutive replies, from the second on. Such an exchange is run alone. */
   readonly zxids?: readonly bigint[]
   /** This exchange needs the default `jute.maxbuffer`. With another known `limit`, it is replaced by this one. */
   readonly forLimit?: (limit: number) => Pick<Exchange, 'sent' | 'replies'>
@@ -34,7 +34,7 @@ export interface Exchange {
   /** The tested operation, if a target may lack it. */
   readonly type?: number
   readonly source?: string
-  /** It is played only on a target that may be lost. */
+  /** It is run only on a target that may be lost. */
   readonly isDestructive?: boolean
   /** Apache's server deviates here, as the rule says. */
   readonly isOursAlone?: boolean

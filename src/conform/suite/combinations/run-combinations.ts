@@ -2,7 +2,7 @@
 import { ExitedAtStart, UnusableTarget } from '../../io/unusable-target.js'
 import type { Case } from '../case.js'
 import { cannotStart } from '../outage-results.js'
-import { severalAtOnce } from '../played-cases.js'
+import { severalAtOnce } from '../scripted-cases.js'
 import type { Result } from '../result.js'
 import type { VisitOptions } from '../visit-options.js'
 import { type Visit, visitTarget } from '../visit-target.js'
@@ -84,10 +84,10 @@ async function runRound(
       )
       if (origin === 'memory')
         await severalAtOnce(group, atOnce, async (each) => {
-          if (!isOver()) report(await visit.play(each))
+          if (!isOver()) report(await visit.run(each))
         })
       else
         for (let at = 0; at < group.length && !isOver(); at += maxBatchSize)
-          for (const result of await visit.playBatch(group.slice(at, at + maxBatchSize))) report(result)
+          for (const result of await visit.runBatch(group.slice(at, at + maxBatchSize))) report(result)
     }
 }

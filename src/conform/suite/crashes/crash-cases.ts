@@ -1,6 +1,6 @@
 /** Crash cases: what the clients write, and when the server is killed. */
 import type { Case } from '../case.js'
-import { headingOf } from '../played-cases.js'
+import { headingOf } from '../scripted-cases.js'
 import { purging, rolling } from '../storage/settings.js'
 import type { Crashes } from './crashes.js'
 

@@ -5,7 +5,7 @@ import { parseRequest } from '../../../compare/scenario/scenario-command.js'
 import type { CaseClient } from '../case-client.js'
 import { placedRequest } from '../case-paths.js'
 import { DeviationError } from '../judge/deviation.js'
-import type { PlayOptions } from '../play-case.js'
+import type { CaseRunOptions } from '../run-case.js'
 import { withLimit } from '../with-limit.js'
 import type { Crashes } from './crashes.js'
 import type { Written } from './taken-effect.js'
@@ -33,7 +33,7 @@ export class Writers {
 
   constructor(
     private readonly crashes: Pick<Crashes, 'writes' | 'isSteady'>,
-    private readonly options: Pick<PlayOptions, 'root' | 'patience' | 'areServing'>,
+    private readonly options: Pick<CaseRunOptions, 'root' | 'patience' | 'areServing'>,
   ) {}
 
   /**

@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { ErrorCode } from '../../../../spec/vocabulary/index.js'
 import type { CaseClient } from '../case-client.js'
 import type { CaseClientsOptions } from '../case-clients.js'
-import { SkippedCase } from '../played-cases.js'
+import { SkippedCase } from '../scripted-cases.js'
 import { DeviationError } from './deviation.js'
 import { isExpired } from './ended-sessions.js'
 

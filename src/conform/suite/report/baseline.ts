@@ -81,11 +81,11 @@ export class Baseline {
     return changed.filter((each) => waiverOf(each, waivers) === undefined)
   }
 
-  /** The number of its played cases that a run of the same suites lacks: they were not selected, or no longer exist. */
+  /** The number of its run cases that a run of the same suites lacks: they were not selected, or no longer exist. */
   countAbsent(results: readonly Result[]): number {
-    const played = new Set(results.map(({ suite }) => suite))
+    const executed = new Set(results.map(({ suite }) => suite))
     const present = new Set(results.flatMap(keysOf))
-    const isDue = ({ suite, outcome }: EarlierResult) => played.has(suite) && outcome !== 'skipped'
+    const isDue = ({ suite, outcome }: EarlierResult) => executed.has(suite) && outcome !== 'skipped'
     return [...this.cases].filter(([key, earlier]) => !present.has(key) && earlier.some(isDue)).length
   }
 
@@ -104,12 +104,14 @@ export class Baseline {
     made: readonly Choice[],
     waivers: Waivers,
   ): Comparison {
-    const played = earlier.filter(({ outcome }) => outcome !== 'skipped')
-    if (result.outcome !== 'kept' || played.length === 0 || isGenerated(result.case.name)) return undefined
+    const outcome = earlier.filter(({ outcome }) => outcome !== 'skipped')
+    if (result.outcome !== 'kept' || outcome.length === 0 || isGenerated(result.case.name)) return undefined
     const counts = ({ rule }: Choice) => waiverOf(result, waivers, [rule]) === undefined
     const begun = result.choices?.find((each) => !includes(this.choices, each) && counts(each))
     if (begun !== undefined) return worse(`${begun.rule}: a choice that the baseline lacks: ${begun.text}`)
-    const usual = played[0]!.choices.filter((each) => played.every(({ choices }) => includes(choices, each)))
+    const usual = outcome[0]!.choices.filter((each) =>
+      outcome.every(({ choices }) => includes(choices, each)),
+    )
     const ended = usual.find((each) => !includes(made, each) && counts(each))
     return ended && worse(`${ended.rule}: a choice of the baseline is no longer made: ${ended.text}`)
   }
@@ -117,25 +119,25 @@ export class Baseline {
 
 function compareOutcomes(result: Result, earlier: readonly EarlierResult[]): Comparison {
   const { outcome, why, case: of } = result
-  const played = earlier.filter((each) => each.outcome !== 'skipped')
+  const executed = earlier.filter((each) => each.outcome !== 'skipped')
   const failures = earlier.flatMap(({ failure }) => failure ?? [])
   if (outcome === 'skipped') {
-    const wasAlwaysPlayed = played.length > 0 && played.length === earlier.length
+    const wasAlwaysExecuted = executed.length > 0 && executed.length === earlier.length
     // A client that passed has not used the freedom for which it is skipped now.
     const isBySuite =
       isLaterSkip(result) &&
-      played.some(
+      executed.some(
         (each) => each.isFirstFormat === true && (each.suite !== 'client' || each.outcome === 'broken'),
       )
     // A combination's name says all that it does. Other generated cases differ from run to run.
-    const isSameCase = of.combination === undefined ? !isGenerated(of.name) : played[0]?.name === of.name
-    const isLost = wasAlwaysPlayed && !isBySuite && why !== interrupted && isSameCase
+    const isSameCase = of.combination === undefined ? !isGenerated(of.name) : executed[0]?.name === of.name
+    const isLost = wasAlwaysExecuted && !isBySuite && why !== interrupted && isSameCase
     return isLost ? worse(`played in the baseline, and skipped now: ${why!}`) : undefined
   }
-  if (played.length === 0) return { standing: 'new', text: 'the baseline has not played this case' }
+  if (executed.length === 0) return { standing: 'new', text: 'the baseline has not played this case' }
   const failure = failureOf(result)
   if (failure === undefined)
-    return failures.length === played.length && !hasRace(of)
+    return failures.length === executed.length && !hasRace(of)
       ? { standing: 'better', text: 'failed in the baseline' }
       : undefined
   // A step that the case no longer has can't be compared.

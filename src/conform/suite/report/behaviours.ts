@@ -2,7 +2,7 @@
  * The behaviours that the suite detects and then expects in all cases. No case fails if one of them changes, so reports record them, and a
  * baseline compares them.
  */
-import { headingOf } from '../played-cases.js'
+import { headingOf } from '../scripted-cases.js'
 import type { Result, Suite } from '../result.js'
 import type { Behaviour } from '../target/releases.js'
 import type { Target } from '../target/target.js'

@@ -22,9 +22,9 @@ const otherPages = ['client', 'recipes', 'proof']
 
 export function findNotTested(results: readonly Result[]): NotTested {
   const unreached = new Set(causesOf(results).flatMap((cause) => cause.unreached))
-  const played = results.filter((each) => each.outcome !== 'skipped' && !unreached.has(each))
+  const outcome = results.filter((each) => each.outcome !== 'skipped' && !unreached.has(each))
   const tested = new Set(
-    played.flatMap(({ case: of, deviation, decided }) => [
+    outcome.flatMap(({ case: of, deviation, decided }) => [
       ...of.rules,
       ...(deviation ? [deviation.rule] : decided),
     ]),
@@ -42,13 +42,13 @@ export function findNotTested(results: readonly Result[]): NotTested {
   return {
     of: binding.length,
     rules: binding.map(({ id }) => id).filter((id) => !tested.has(id)),
-    features: [...unusedFeatures(results, played), ...pages, ...untouched(ofOtherPages, sectionOf)],
+    features: [...unusedFeatures(results, outcome), ...pages, ...untouched(ofOtherPages, sectionOf)],
   }
 }
 
-/** Features that only cases need that were not played. */
-function unusedFeatures(results: readonly Result[], played: readonly Result[]): readonly Feature[] {
+/** Features that only cases need that were not run. */
+function unusedFeatures(results: readonly Result[], outcome: readonly Result[]): readonly Feature[] {
   const neededBy = (some: readonly Result[]) => new Set(some.flatMap((each) => [...featuresOf(each.case)]))
-  const [needed, used] = [neededBy(results), neededBy(played)]
+  const [needed, used] = [neededBy(results), neededBy(outcome)]
   return (Object.keys(features) as Feature[]).filter((each) => needed.has(each) && !used.has(each))
 }

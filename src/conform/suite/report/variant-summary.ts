@@ -7,9 +7,9 @@ import type { Result } from '../result.js'
 export interface VariantSummary {
   readonly id: string
   readonly title: string
-  /** The number of played cases in which the variant differs from the spec. */
+  /** The number of run cases in which the variant differs from the spec. */
   readonly changedCases: number
-  /** The number of played cases whose expected answers are written out, and so are the spec's. */
+  /** The number of run cases whose expected answers are written out, and so are the spec's. */
   readonly fixedCases: number
   /** The variant's new requests, which have no wire format. */
   readonly notSent: readonly string[]
@@ -22,12 +22,12 @@ export function summarizeVariant(
   { id, title, requests = {} }: Variant,
   results: readonly Result[],
 ): VariantSummary {
-  const played = results.filter(({ outcome }) => outcome !== 'skipped')
+  const outcome = results.filter(({ outcome }) => outcome !== 'skipped')
   return {
     id,
     title,
-    changedCases: played.filter((each) => each.differsFromSpec).length,
-    fixedCases: played.filter((each) => hasFixedAnswers(each.case)).length,
+    changedCases: outcome.filter((each) => each.differsFromSpec).length,
+    fixedCases: outcome.filter((each) => hasFixedAnswers(each.case)).length,
     notSent: Object.keys(requests),
   }
 }

@@ -2,7 +2,7 @@
 import type { Zxid } from '../../../../spec/vocabulary/index.js'
 import { sorted } from '../../../server/storage/names.js'
 import type { DataFolder } from '../../io/data-folder.js'
-import { SkippedCase } from '../played-cases.js'
+import { SkippedCase } from '../scripted-cases.js'
 import { waitUntil } from '../wait-until.js'
 import { snapshotting } from './settings.js'
 

@@ -5,7 +5,7 @@
 import { ErrorCode, openAcl, type Reply, type Request } from '../../../../spec/vocabulary/index.js'
 import { formatError } from '../../../compare/traces/format-event.js'
 import { askWithin, failing, missingOperation, NoAnswer, noAnswerOf } from '../ask-within.js'
-import { headingOf } from '../played-cases.js'
+import { headingOf } from '../scripted-cases.js'
 import { purpose } from '../suite-root.js'
 import { UnusableTarget } from '../../io/unusable-target.js'
 import type { Outages } from './outages.js'

@@ -1,9 +1,9 @@
-/** Plays a case of files: kills the server, replaces its snapshots and logs, starts it, and compares its tree with the spec's. */
+/** Runs a case of files: kills the server, replaces its snapshots and logs, starts it, and compares its tree with the spec's. */
 import { zxidOf } from '../../../server/storage/names.js'
 import type { DataFolder } from '../../io/data-folder.js'
 import type { Case } from '../case.js'
 import { DeviationError, deviationOf } from '../judge/deviation.js'
-import type { Played } from '../play-case.js'
+import type { Outcome } from '../run-case.js'
 import type { TargetServers } from '../target/target-servers.js'
 import { holdsWithin } from '../wait-until.js'
 import { expectHistory } from './expect-history.js'
@@ -24,10 +24,10 @@ export interface FilesOptions {
 /** How long a server that serves may take to purge, in milliseconds. */
 const purgeTime = 2000
 
-export async function playFiles({ rules }: Case, given: Files, options: FilesOptions): Promise<Played> {
+export async function runFiles({ rules }: Case, given: Files, options: FilesOptions): Promise<Outcome> {
   const { servers, folder, root, patience } = options
   const transcript: string[] = []
-  const skip = (skipped: string): Played => ({ deviation: undefined, skipped, transcript })
+  const skip = (skipped: string): Outcome => ({ deviation: undefined, skipped, transcript })
   if (!folder.hasLogged(root)) return skip(otherFiles)
   const { history, snapshot, files, retained } = given
   const rule = rules[0]!

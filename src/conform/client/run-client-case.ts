@@ -1,6 +1,6 @@
-/** Plays one case, and gives all that happened to the judge. */
+/** Runs one case, and gives all that happened to the judge. */
 import { DeviationError } from '../suite/judge/deviation.js'
-import { resultOf, SkippedCase } from '../suite/played-cases.js'
+import { resultOf, SkippedCase } from '../suite/scripted-cases.js'
 import { type Result, skipped } from '../suite/result.js'
 import type { ClientCase } from './client-case.js'
 import { ClientStage, type ClientStageOptions } from './client-stage.js'
@@ -9,7 +9,7 @@ import { findFatal, judge, type Judgement } from './judge/judge.js'
 import { sessionTimeout } from './server-values.js'
 import { clipped, shortened } from './transcript.js'
 
-export interface Played {
+export interface Outcome {
   /** It lacks the findings of the judgement: which of them count depends on the other cases. */
   readonly result: Result
   /** Undefined if the case was skipped, or if the judge has ended it. */
@@ -23,22 +23,22 @@ const maxStall = 1000
 const silence = (2 / 3) * sessionTimeout
 const tries = 3
 
-/** A case in which the suite has stalled is played again. If it stalls each time, a failure counts as not tested. */
-export async function playClientCase(each: ClientCase, options: ClientStageOptions): Promise<Played> {
+/** A case in which the suite has stalled is run again. If it stalls each time, a failure counts as not tested. */
+export async function runClientCase(each: ClientCase, options: ClientStageOptions): Promise<Outcome> {
   for (let tried = 1; ; tried++) {
     const stopMeasuring = measureStalls()
     const stage = new ClientStage(options)
     let stall = 0
     // A server that waits for its disk is as silent as a process that doesn't run.
-    const played = await playOnce(each, stage).finally(() => {
+    const outcome = await runOnce(each, stage).finally(() => {
       stall = stage.allConnections.reduce((max, { maxDelay }) => Math.max(max, maxDelay), stopMeasuring())
     })
-    const { result, judgement, strayLine } = played
+    const { result, judgement, strayLine } = outcome
     // What the judge finds doesn't depend on the time.
-    if (result.outcome === 'broken' ? judgement === undefined : judgement?.findings.length) return played
-    if (stall < (result.outcome === 'kept' ? silence : maxStall)) return played
+    if (result.outcome === 'broken' ? judgement === undefined : judgement?.findings.length) return outcome
+    if (stall < (result.outcome === 'kept' ? silence : maxStall)) return outcome
     if (tried < tries) continue
-    if (result.outcome !== 'broken') return played
+    if (result.outcome !== 'broken') return outcome
     return {
       result: skipped(result.case, 'the suite itself stalled; run it on a less busy machine'),
       strayLine,
@@ -61,12 +61,12 @@ function measureStalls(): () => number {
   }
 }
 
-async function playOnce(each: ClientCase, stage: ClientStage): Promise<Played> {
+async function runOnce(each: ClientCase, stage: ClientStage): Promise<Outcome> {
   let judgement: Judgement | undefined
-  const play = async (): Promise<void> => {
+  const run = async (): Promise<void> => {
     let deviation: DeviationError | undefined
     try {
-      await each.play(stage)
+      await each.run(stage)
       await fireWatches(stage)
     } catch (error) {
       if (!(error instanceof DeviationError)) throw error
@@ -83,7 +83,7 @@ async function playOnce(each: ClientCase, stage: ClientStage): Promise<Played> {
     if (deviation !== undefined) throw deviation
   }
   try {
-    const result = await resultOf(each, play, { transcript: [], choices: stage.choices })
+    const result = await resultOf(each, run, { transcript: [], choices: stage.choices })
     if (result.outcome === 'skipped') return { result, strayLine: stage.strayLine }
     const printed = stage.adapter.output.split('\n').filter(Boolean).slice(-3)
     const transcript = [...shortened(stage.lines), ...printed.map((line) => `stderr: ${clipped(line)}`)]

@@ -3,7 +3,7 @@ import type { Case } from './case.js'
 import { DeviationError, deviationOf, notReached } from './judge/deviation.js'
 import { type Result, skipped } from './result.js'
 
-export interface PlayedCase {
+export interface ScriptedCase {
   /** Unique, for example `ELECTION-40: a better vote replaces the proposal`. */
   readonly name: string
   readonly rules: readonly string[]
@@ -18,7 +18,7 @@ export interface RunOptions {
   readonly ended?: (result: Result) => void
 }
 
-/** The case can't be played on this target. The message is the reason. */
+/** The case can't be run on this target. The message is the reason. */
 export class SkippedCase extends Error {
   override readonly name = 'SkippedCase'
 }
@@ -26,17 +26,17 @@ export class SkippedCase extends Error {
 /** A name begins with the case's rules. */
 export const rulesOf = (name: string): readonly string[] => name.slice(0, name.indexOf(': ')).split(', ')
 
-/** Results in the order of the cases. If a deviation has a cause, no other case is played. Rejects as soon as `play` does. */
-export async function runPlayedCases<Each extends PlayedCase>(
+/** Results in the order of the cases. If a deviation has a cause, no other case is run. Rejects as soon as `run` does. */
+export async function runScriptedCases<Each extends ScriptedCase>(
   cases: readonly Each[],
   { atOnce, ended }: RunOptions,
-  play: (each: Each) => Promise<Result>,
+  run: (each: Each) => Promise<Result>,
 ): Promise<readonly Result[]> {
   const results: Result[] = []
   /** What makes all other cases useless. */
   let cause: string | undefined
   await severalAtOnce(cases.entries(), atOnce, async ([at, each]) => {
-    const result = cause === undefined ? await play(each) : skipped(headingOf(each), notReached(cause))
+    const result = cause === undefined ? await run(each) : skipped(headingOf(each), notReached(cause))
     cause ??= result.deviation?.cause
     results[at] = result
     ended?.(result)
@@ -46,16 +46,16 @@ export async function runPlayedCases<Each extends PlayedCase>(
 
 /**
  * The result of a case.
- * @param play throws `DeviationError` if the target violates a rule
- * @param noted what the case leaves besides its outcome; filled while it is played
+ * @param run throws `DeviationError` if the target violates a rule
+ * @param noted what the case leaves besides its outcome; filled while it is run
  */
 export async function resultOf(
-  each: PlayedCase,
-  play: () => Promise<void>,
+  each: ScriptedCase,
+  run: () => Promise<void>,
   noted: Pick<Result, 'transcript' | 'choices'>,
 ): Promise<Result> {
   const began = performance.now()
-  const played = (outcome: Partial<Result> & Pick<Result, 'outcome'>): Result => ({
+  const resultWith = (outcome: Partial<Result> & Pick<Result, 'outcome'>): Result => ({
     case: headingOf(each),
     ...noted,
     decided: each.rules,
@@ -63,17 +63,17 @@ export async function resultOf(
     ...outcome,
   })
   try {
-    await play()
-    return played({ outcome: 'kept' })
+    await run()
+    return resultWith({ outcome: 'kept' })
   } catch (error) {
     if (error instanceof SkippedCase) return skipped(headingOf(each), error.message)
     if (!(error instanceof DeviationError)) throw error
-    return played({ outcome: 'broken', deviation: deviationOf(error, undefined) })
+    return resultWith({ outcome: 'broken', deviation: deviationOf(error, undefined) })
   }
 }
 
 /** A case as the reports know it. */
-export function headingOf({ name, rules, file }: PlayedCase): Case {
+export function headingOf({ name, rules, file }: ScriptedCase): Case {
   return { name, rules, file, source: undefined, destructive: undefined, steps: [] }
 }
 

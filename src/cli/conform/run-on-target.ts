@@ -1,4 +1,4 @@
-/** Starts a server or an ensemble, and plays cases and random programs on it. */
+/** Starts a server or an ensemble, and runs cases and random programs on it. */
 import { LaunchedTarget } from '../../conform/io/launched-target.js'
 import { onOtherPorts } from '../../conform/io/retried-process.js'
 import { ExitedAtStart, UnusableTarget } from '../../conform/io/unusable-target.js'
@@ -94,7 +94,7 @@ type Outcome = Pick<Run, 'target' | 'results'> & {
   readonly isPartial: boolean
 }
 
-export async function playTarget(
+export async function runOnTarget(
   parsed: ConformArguments,
   { ended, programEnded = () => {}, ...judging }: Listeners & Pick<Run, 'suite' | 'baseline'>,
   spares: readonly SpareTarget[] = [],

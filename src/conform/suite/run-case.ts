@@ -1,4 +1,4 @@
-/** Plays a case on a target and on the spec, step by step, and compares their outputs. */
+/** Runs a case on a target and on the spec, step by step, and compares their outputs. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Request, Reply } from '../../../spec/vocabulary/index.js'
 import type { Asked } from '../../../spec/service/service-events.js'
@@ -19,25 +19,25 @@ import type { ServerAction } from './target/target.js'
 import type { ParallelSpec } from './judge/parallel-spec.js'
 import { compareSubtrees, requireEqual, type Subtree } from './judge/read-subtree.js'
 import type { DataFolder } from '../io/data-folder.js'
-import { SkippedCase } from './played-cases.js'
+import { SkippedCase } from './scripted-cases.js'
 import { beginLogs } from './storage/prepare-restart.js'
 import { traceBack } from './judge/first-deviation.js'
 import { readSlowly } from './judge/slow-reader.js'
 import { raceSync } from './judge/sync-race.js'
 
-export interface Played {
+export interface Outcome {
   readonly deviation: Deviation | undefined
   /** Some of the target's replies may have been lost, so a deviation doesn't count. */
   readonly isUnclear?: boolean
   /** A session may have expired before its client could reconnect ({@link CaseClients.areLate}), so a deviation doesn't count. */
   readonly isLate?: boolean
-  /** Why the case can't be played on this target. */
+  /** Why the case can't be run on this target. */
   readonly skipped?: string
   /** The transcript: requests and outputs, one line each. */
   readonly transcript: readonly string[]
 }
 
-export interface PlayOptions extends ExpiryOptions {
+export interface CaseRunOptions extends ExpiryOptions {
   /** How many servers it has. */
   readonly servers: number
   /**
@@ -67,7 +67,7 @@ const reportTolerance = 2000
 type Expire = Extract<CaseCommand, { type: 'expire' }>
 type Ask = Extract<Command, { type: 'request' }>
 
-export class CasePlay {
+export class CaseRun {
   private readonly transcript: string[] = []
   private readonly comparison: OutputComparison
   /** The clients are on several servers, which may lag behind each other. */
@@ -83,13 +83,13 @@ export class CasePlay {
     private readonly of: Case,
     private readonly clients: CaseClients,
     private readonly spec: ParallelSpec,
-    private readonly options: PlayOptions,
+    private readonly options: CaseRunOptions,
   ) {
     this.isSpread = serversOf(of) > 1
     this.comparison = new OutputComparison(spec, this.transcript, options.isEnsemble)
   }
 
-  async play(): Promise<Played> {
+  async run(): Promise<Outcome> {
     let line: number | undefined
     try {
       for (const step of this.of.steps) {

@@ -1,8 +1,8 @@
-/** Plays an exchange of bytes on a target and compares the response. */
+/** Runs an exchange of bytes on a target and compares the response. */
 import { ErrorCode, type Request } from '../../../../spec/vocabulary/index.js'
 import { exchange } from '../../io/exchange.js'
 import type { Case } from '../case.js'
-import type { Played } from '../play-case.js'
+import type { Outcome } from '../run-case.js'
 import type { Address } from '../target/target.js'
 import {
   requestNames,
@@ -50,31 +50,31 @@ interface BytesOptions {
   readonly maxBuffer: number | undefined
 }
 
-/** Plays a case that consists of an exchange. */
-export async function playBytes(
+/** Runs a case that consists of an exchange. */
+export async function runBytes(
   { rules }: Case,
   address: Address,
   asked: Exchange,
   { patience, maxBuffer }: BytesOptions,
-): Promise<Played> {
+): Promise<Outcome> {
   const variant = maxBuffer === undefined ? {} : asked.forLimit?.(maxBuffer)
-  const { wrong, transcript } = await playExchange(address, { ...asked, ...variant }, patience)
+  const { wrong, transcript } = await runExchange(address, { ...asked, ...variant }, patience)
   if (wrong === undefined) return { deviation: undefined, transcript }
   const { isUnclear = false, ...found } = wrong
   return { deviation: { rule: rules[0]!, ...found, line: undefined }, isUnclear, transcript }
 }
 
 /** An exchange that counts zxids needs a target on which nobody else writes. */
-export async function playExchange(address: Address, asked: Exchange, patience: number): Promise<Exchanged> {
-  const played = await compareExchange(address, asked, patience)
+export async function runExchange(address: Address, asked: Exchange, patience: number): Promise<Exchanged> {
+  const outcome = await compareExchange(address, asked, patience)
   const { rule, title, otherwise = asked.mayBeRefused === true ? [refusalOf(asked)] : [] } = asked
-  if (played.wrong === undefined || otherwise.length === 0) return played
+  if (outcome.wrong === undefined || otherwise.length === 0) return outcome
   const transcript: string[] = []
   for (const [at, each] of otherwise.entries()) {
-    const { wrong, transcript: lines } = await playExchange(address, { rule, title, ...each }, patience)
+    const { wrong, transcript: lines } = await runExchange(address, { rule, title, ...each }, patience)
     transcript.push(...lines)
     // A server that comes as far as the last of several exchanges has chosen this behaviour.
-    if (wrong !== undefined) return at > 0 && at === otherwise.length - 1 ? { wrong, transcript } : played
+    if (wrong !== undefined) return at > 0 && at === otherwise.length - 1 ? { wrong, transcript } : outcome
   }
   return { wrong: undefined, transcript }
 }

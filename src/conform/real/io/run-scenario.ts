@@ -1,4 +1,4 @@
-/** Plays a counterexample of the checker on an ensemble of real server processes. */
+/** Runs a counterexample of the checker on an ensemble of real server processes. */
 import { cpSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -30,7 +30,7 @@ import { settledElections } from '../settled-elections.js'
 import { untilServing } from '../until-serving.js'
 import { Writers } from '../writers.js'
 
-interface PlayOptions {
+interface CaseRunOptions {
   /** The command that starts a server (see `ServerProcess`). */
   readonly launch: string
   /** Called with the number of each step. */
@@ -39,7 +39,7 @@ interface PlayOptions {
   readonly keep?: string | undefined
 }
 
-export interface Played extends Followed {
+export interface Outcome extends Followed {
   /** The ids of the servers that the scenario calls 1, 2, ... */
   readonly sids: readonly number[]
   /** How much later the servers' epochs are than the scenario's. */
@@ -67,7 +67,7 @@ const longTicks = ['tickTime=200000', 'initLimit=2', 'syncLimit=2']
 
 const starting = 30_000
 
-const playedModels = [...steeredModels, 'reconfiguration']
+const executedModels = [...steeredModels, 'reconfiguration']
 const changingSettings = [
   'reconfigEnabled=true',
   'standaloneEnabled=false',
@@ -78,15 +78,15 @@ const changingSettings = [
  * @param spec the spec with the scenario's mistake
  * @throws InputError for a scenario that servers can't be led along, UnusableTarget where the servers don't serve at all
  */
-export async function playScenario(
+export async function runScenario(
   scenario: Counterexample,
   spec: AnyModel,
-  { launch, taken, keep }: PlayOptions,
-): Promise<Played> {
+  { launch, taken, keep }: CaseRunOptions,
+): Promise<Outcome> {
   const { request } = scenario
-  if (!playedModels.includes(request.model))
+  if (!executedModels.includes(request.model))
     throw new InputError(
-      `--real plays scenarios of the models ${playedModels.join(', ')}; this one is of ${request.model}`,
+      `--real plays scenarios of the models ${executedModels.join(', ')}; this one is of ${request.model}`,
     )
   const path = walkPath(scenario, new ModelWalk(spec) as unknown as EnsembleWalk)
   const [first] = path

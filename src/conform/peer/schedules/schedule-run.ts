@@ -1,5 +1,5 @@
 /**
- * Plays a schedule on a real server. The server gets the packets, clients and crashes that the spec's server gets, and must send the same
+ * Runs a schedule on a real server. The server gets the packets, clients and crashes that the spec's server gets, and must send the same
  * packets and votes.
  */
 import type {
@@ -41,7 +41,7 @@ const longMoment = 400
 /** Events that a server causes itself. */
 const ownEvents: readonly string[] = ['WRITE', 'LOG', 'SYNCHRONIZED']
 
-export class SchedulePlay {
+export class ScheduleRun {
   private readonly links = new Map<number, LearnerConnection | LeaderConnection>()
   private readonly disk = new DiskTracker()
   /** The server has another history than the spec's, which is allowed: they can't be compared any more. */
@@ -54,7 +54,7 @@ export class SchedulePlay {
   constructor(private readonly stage: Stage) {}
 
   /** Throws {@link DeviationError} if the server deviates from the spec's. */
-  async play(ensemble: ScheduledEnsemble): Promise<void> {
+  async run(ensemble: ScheduledEnsemble): Promise<void> {
     const { turns } = ensemble
     const { servers, history, down } = ensemble.initial
     if (history !== undefined) await installDisk(this.stage, history.disks[testedOf(servers) - 1]!)
@@ -77,9 +77,9 @@ export class SchedulePlay {
   }
 
   /** If the server's process exits over a turn, that is the deviation, and not the missing packets. */
-  private async unlessExited(turn: Turn | undefined, play: () => Promise<void>): Promise<void> {
+  private async unlessExited(turn: Turn | undefined, run: () => Promise<void>): Promise<void> {
     try {
-      await play()
+      await run()
     } catch (error) {
       if (!(error instanceof DeviationError) || turn === undefined || turn.event.type === 'START') throw error
       // A process that exits closes its connections first.

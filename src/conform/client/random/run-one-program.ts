@@ -1,4 +1,4 @@
-/** Plays a random program on a client of two servers that share their data. */
+/** Runs a random program on a client of two servers that share their data. */
 import type { Client } from '../../../client/io/connect.js'
 import { type Call, create, exists } from '../calls.js'
 import type { ClientStage } from '../client-stage.js'
@@ -9,16 +9,16 @@ import type { Fault, Step, WriteOp } from './program.js'
 const probe = exists('/')
 
 /** Throws `DeviationError` if the client violates a rule. */
-export async function playProgram(stage: ClientStage, steps: readonly Step[]): Promise<void> {
+export async function runProgram(stage: ClientStage, steps: readonly Step[]): Promise<void> {
   const server = await stage.server()
   const proxies = [await stage.proxy(true, server), await stage.proxy(true, server)]
   await stage.start(...proxies)
-  const play = new Play(stage, proxies)
-  for (const [at, step] of steps.entries()) await play.step(step, `step-${at + 1}`)
-  await play.settle()
+  const run = new Script(stage, proxies)
+  for (const [at, step] of steps.entries()) await run.step(step, `step-${at + 1}`)
+  await run.settle()
 }
 
-class Play {
+class Script {
   private other: Client | undefined
   private readonly deleted = new Set<string>()
   private hasExpired = false

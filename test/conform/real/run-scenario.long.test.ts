@@ -3,7 +3,7 @@
 import test from 'ava'
 import { InputError } from '../../../src/check/model/input-error.js'
 import { conformPeerWith } from '../../../src/cli/conform-peer/conform-peer-verb.js'
-import { playScenario } from '../../../src/conform/real/io/play-scenario.js'
+import { runScenario } from '../../../src/conform/real/io/run-scenario.js'
 import { readCounterexampleFile } from '../../../src/check/io/counterexample-files.js'
 import { spaceOf } from '../../../src/check/io/requested-space.js'
 import { UsageError } from '../../../src/cli/usage.js'
@@ -98,7 +98,7 @@ test('a scenario with initial disks is rejected if the server has another dataDi
 
 test('a scenario of another model is rejected, with the possible ones', async (t) => {
   const { scenario, spec } = await electionScenario()
-  const found = playScenario(scenario, spec, { launch: own })
+  const found = runScenario(scenario, spec, { launch: own })
   await t.throwsAsync(found, {
     instanceOf: InputError,
     message: /of the models ensemble, broadcast, composed, reconfiguration; this one is of election/,

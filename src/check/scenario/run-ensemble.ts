@@ -1,4 +1,4 @@
-/** Plays a scenario of the ensemble on the spec, and prints what the machines did below each command. */
+/** Runs a scenario of the ensemble on the spec, and prints what the machines did below each command. */
 import type { Members, Packet } from '../../../spec/broadcast/broadcast-types.js'
 import type { EnsembleSetup } from '../../../spec/ensemble/ensemble-network.js'
 import type { Server } from '../../../spec/ensemble/ensemble-server.js'
@@ -33,40 +33,40 @@ import {
 } from './ensemble-command.js'
 
 /** A step of a scenario, for diagrams and text. */
-export interface PlayedStep {
+export interface ExecutedStep {
   readonly step: PathStep
   readonly lines: readonly string[]
   /** The picture that it belongs to, if any. */
   readonly picture: string | undefined
 }
 
-/** A played scenario. */
-export interface Played {
+/** A run scenario. */
+export interface Outcome {
   /** The model that allows the steps. */
   readonly model: AnyModel
   readonly processes: readonly string[]
   /** By block. */
-  readonly blocks: readonly (readonly PlayedStep[])[]
+  readonly blocks: readonly (readonly ExecutedStep[])[]
 }
 
 /**
- * Plays a file on the spec or a variant. Throws an {@link InputError} with file and line for an invalid or impossible
+ * Runs a file on the spec or a variant. Throws an {@link InputError} with file and line for an invalid or impossible
  * command.
  */
-export function playEnsemble(scenario: Scenario, file: string, variant?: Variant): Played {
-  const play = new Play(variant)
+export function playEnsemble(scenario: Scenario, file: string, variant?: Variant): Outcome {
+  const run = new Script(variant)
   const blocks = scenario.blocks.map(({ commands, line }) => {
     const steps = commands.flatMap((text, at) => {
       try {
-        return play.perform(parseEnsembleCommand(text))
+        return run.perform(parseEnsembleCommand(text))
       } catch (error) {
         if (!(error instanceof EnsembleCommandError)) throw error
         throw new InputError(`${file}: line ${line + at}: ${error.message}`, { cause: error })
       }
     })
-    return [...steps, ...play.endQuiet()]
+    return [...steps, ...run.endQuiet()]
   })
-  return { processes: play.processes, blocks, model: play.running }
+  return { processes: run.processes, blocks, model: run.running }
 }
 
 /** The steps of each block, with their changes and messages. Throws an {@link InputError}. */
@@ -80,7 +80,7 @@ export function runEnsembleScenario(
 
 /** More steps than any scenario needs. */
 const enough = 1000
-const usual: PlayedSetup = {
+const usual: ExecutedSetup = {
   servers: 3,
   observers: 0,
   history: 0,
@@ -90,26 +90,26 @@ const usual: PlayedSetup = {
   backup: undefined,
 }
 
-class Play {
+class Script {
   private setup = usual
   private model: Model<EnsembleState, EnsembleAction> | undefined
   private state!: EnsembleState
   private picture: string | undefined
   constructor(private readonly variant: Variant | undefined) {}
 
-  private quiet: { readonly before: EnsembleState; readonly steps: PlayedStep[] } | undefined
+  private quiet: { readonly before: EnsembleState; readonly steps: ExecutedStep[] } | undefined
 
   get processes(): readonly string[] {
     return this.running.processes
   }
 
-  perform(command: EnsembleCommand): PlayedStep[] {
+  perform(command: EnsembleCommand): ExecutedStep[] {
     return command.type === 'quietly'
       ? this.quietly(command.command)
       : [...this.endQuiet(), ...this.do(command)]
   }
 
-  private do(command: EnsembleCommand): PlayedStep[] {
+  private do(command: EnsembleCommand): ExecutedStep[] {
     switch (command.type) {
       case 'servers':
       case 'observers':
@@ -138,7 +138,7 @@ class Play {
     }
   }
 
-  private setUp(changed: Partial<PlayedSetup>): PlayedStep[] {
+  private setUp(changed: Partial<ExecutedSetup>): ExecutedStep[] {
     if (this.model !== undefined)
       throw new EnsembleCommandError('what there is must be said before anything happens')
     this.setup = { ...this.setup, ...changed }
@@ -147,7 +147,7 @@ class Play {
 
   get running(): Model<EnsembleState, EnsembleAction> {
     if (this.model !== undefined) return this.model
-    this.model = playedNetwork(this.setup, this.variant)
+    this.model = executedNetwork(this.setup, this.variant)
     this.state = this.model.initial()[0]!
     return this.model
   }
@@ -167,8 +167,8 @@ class Play {
   }
 
   /** Takes the chosen actions until none is left, deliveries first. */
-  private repeat(isMeant: (action: EnsembleAction) => boolean): PlayedStep[] {
-    const steps: PlayedStep[] = []
+  private repeat(isMeant: (action: EnsembleAction) => boolean): ExecutedStep[] {
+    const steps: ExecutedStep[] = []
     for (;;) {
       const open = this.running.actions(this.state).filter(isMeant)
       const next = open.find(({ kind }) => kind === 'deliver') ?? open[0]
@@ -179,7 +179,7 @@ class Play {
   }
 
   /** Steps that are shown together; {@link endQuiet} prints their result. */
-  private quietly(command: EnsembleCommand): PlayedStep[] {
+  private quietly(command: EnsembleCommand): ExecutedStep[] {
     void this.running
     this.quiet ??= { before: this.state, steps: [] }
     this.quiet.steps.push(...this.do(command))
@@ -187,7 +187,7 @@ class Play {
   }
 
   /** The steps that are shown together, if any. */
-  endQuiet(): PlayedStep[] {
+  endQuiet(): ExecutedStep[] {
     if (this.quiet === undefined) return []
     const { before, steps } = this.quiet
     this.quiet = undefined
@@ -200,7 +200,7 @@ class Play {
     return steps.map(({ step }, at) => ({ step, lines: at === 0 ? lines : [], picture: undefined }))
   }
 
-  private take(action: EnsembleAction): PlayedStep {
+  private take(action: EnsembleAction): ExecutedStep {
     const { running: model, state: before } = this
     this.state = model.next(before, action)
     const { text, rules, process, messages = [] } = model.tell(before, action, this.state)
@@ -240,16 +240,16 @@ function isAmong(action: EnsembleAction, among: readonly number[] | null): boole
   return among.includes(process) && (event.type !== 'SYNCHRONIZED' || among.includes(event.to - 1))
 }
 
-interface PlayedSetup extends EnsembleSetup {
+interface ExecutedSetup extends EnsembleSetup {
   /** The members at first, and those that clients ask for, if they change. */
   readonly members: readonly Members[]
   /** The epoch of the backup that is restored, if any. */
   readonly backup: number | undefined
 }
 
-/** The network that a scenario plays on: an ensemble, one whose members change, or one that restores a backup. */
-function playedNetwork(
-  { members, backup, ...setup }: PlayedSetup,
+/** The network that a scenario runs on: an ensemble, one whose members change, or one that restores a backup. */
+function executedNetwork(
+  { members, backup, ...setup }: ExecutedSetup,
   variant: Variant | undefined,
 ): Model<EnsembleState, EnsembleAction> {
   const made = (network: { readonly worldSteps: readonly unknown[] }) =>

@@ -1,4 +1,4 @@
-/** Plays a scenario of the election on the spec: the machines' steps, each with the states around it, and a line of text. */
+/** Runs a scenario of the election on the spec: the machines' steps, each with the states around it, and a line of text. */
 import { type ElectionWorldAction, formatAction } from '../../../spec/election/format-election-step.js'
 import type { ElectionLocal } from '../../../spec/election/process-state.js'
 import type { ElectionWorld } from '../../../spec/election/election-world.js'
@@ -35,13 +35,13 @@ export interface ElectionStep {
   readonly after: ElectionState
 }
 
-interface PlayedElection {
+interface ExecutedElection {
   readonly processes: readonly string[]
   readonly blocks: readonly { readonly lines: readonly string[]; readonly steps: readonly ElectionStep[] }[]
 }
 
 /** Throws a {@link ScenarioError} for an invalid or impossible command. */
-export function playElection(scenario: Scenario): PlayedElection {
+export function playElection(scenario: Scenario): ExecutedElection {
   const run = new Run()
   const blocks = scenario.blocks.map(({ commands, line }) => {
     const lines = commands.flatMap((text, at) => {

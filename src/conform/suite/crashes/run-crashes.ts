@@ -1,5 +1,5 @@
 /**
- * Plays a crash case: three clients write without waiting, a server is killed, and the clients reconnect to their sessions. The spec then
+ * Runs a crash case: three clients write without waiting, a server is killed, and the clients reconnect to their sessions. The spec then
  * applies the surviving writes in the order of their zxids, and the trees must be equal. In an ensemble, each server is killed in turn.
  */
 import { parseRequest } from '../../../compare/scenario/scenario-command.js'
@@ -9,7 +9,7 @@ import { type CaseClients, newSession } from '../case-clients.js'
 import { placedRequest } from '../case-paths.js'
 import { DeviationError, deviationOf } from '../judge/deviation.js'
 import { OutputComparison } from '../judge/output-comparison.js'
-import type { Played, PlayOptions } from '../play-case.js'
+import type { Outcome, CaseRunOptions } from '../run-case.js'
 import type { ParallelSpec } from '../judge/parallel-spec.js'
 import { requireEqual, compareSubtrees, type Subtree } from '../judge/read-subtree.js'
 import type { Crashes } from './crashes.js'
@@ -24,7 +24,7 @@ const snapshotTime = 5000
 /** After so many crashes without any snapshot, the case is skipped. */
 const snapshotTries = 3
 
-export class CrashPlay {
+export class CrashRun {
   private readonly comparison: OutputComparison
   private readonly transcript: string[] = []
   private readonly writers: Writers
@@ -36,13 +36,13 @@ export class CrashPlay {
     private readonly crashes: Crashes,
     private readonly clients: CaseClients,
     private readonly spec: ParallelSpec,
-    private readonly options: PlayOptions,
+    private readonly options: CaseRunOptions,
   ) {
     this.comparison = new OutputComparison(spec, [], options.isEnsemble)
     this.writers = new Writers(crashes, options)
   }
 
-  async play(): Promise<Played> {
+  async run(): Promise<Outcome> {
     const { servers } = this.options
     try {
       await this.configure()
@@ -56,10 +56,10 @@ export class CrashPlay {
       this.transcript.push('> the clients close their sessions')
       for (const client of names) await this.ask(client, 'closeSession')
       await this.compare('SERVICE-59')
-      const played = { deviation: undefined, transcript: this.transcript }
+      const outcome = { deviation: undefined, transcript: this.transcript }
       return this.takesNoSnapshots
-        ? { ...played, skipped: `with ${this.crashes.settings![0]!}, the server wrote no snapshot in time` }
-        : played
+        ? { ...outcome, skipped: `with ${this.crashes.settings![0]!}, the server wrote no snapshot in time` }
+        : outcome
     } catch (error) {
       if (!(error instanceof DeviationError)) throw error
       const deviation = deviationOf(error, undefined)
