@@ -190,7 +190,7 @@ export class ServerCore {
     )
     const { tree, preparer } = this.parts.state
     for (const path of this.parts.state.reapable(time, max)) {
-      // A proposed write can replace the znode, or restart its time to live. The next check judges the result.
+      // A proposed write can replace the znode, or restart its time to live. The next check validates the result.
       const expected = preparer.outstanding.expected(path)
       if (expected !== undefined && expected.mzxid !== tree.get(path)?.mzxid) continue
       this.parts.replication.proposeOwn({ cause: 'reap', path }, { op: 'deleteContainer', path }, 0n)

@@ -140,7 +140,7 @@ test('a file or folder without such content is named', async (t) => {
 })
 
 test('FILES-46: a digest is not compared with a snapshot that has a later change', async (t) => {
-  const judge = async (changed: bigint) => {
+  const validate = async (changed: bigint) => {
     const mismatches: bigint[] = []
     const mismatch = (zxid: bigint) => void mismatches.push(zxid)
     const options = {
@@ -159,6 +159,6 @@ test('FILES-46: a digest is not compared with a snapshot that has a later change
     readSnapshot([readFileSync(file)], options, 5n)
     return [(await run(snapshotVerify, file)).code, mismatches]
   }
-  t.deepEqual(await judge(5n), [1, [5n]])
-  t.deepEqual(await judge(6n), [0, []])
+  t.deepEqual(await validate(5n), [1, [5n]])
+  t.deepEqual(await validate(6n), [0, []])
 })

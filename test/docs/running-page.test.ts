@@ -37,8 +37,8 @@ unitTest('systemd accepts the unit', (t) => {
   t.is(status, 0)
   // From 0, without any exposure, to 10. The threshold is in tenths.
   const security = ['security', '--offline=true', '--threshold=45', file]
-  const judged = spawnSync(analyze, security, { encoding: 'utf8' })
-  t.is(judged.status, 0, judged.stdout.split('\n').at(-2))
+  const validated = spawnSync(analyze, security, { encoding: 'utf8' })
+  t.is(validated.status, 0, validated.stdout.split('\n').at(-2))
 })
 
 test('systemd starts a failed server again for as long as it takes', (t) => {

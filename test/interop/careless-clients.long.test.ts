@@ -110,7 +110,7 @@ for (const kind of ['zoospec', 'apache'] as const) {
       const all = await CarelessProcesses.start(kind, seed)
       t.teardown(() => all.stop())
       await all.failUntil(Date.now() + seconds * 1000)
-      if (all.complaints.length === 0) await all.judgeServers()
+      if (all.complaints.length === 0) await all.validateServers()
       t.log(`${all.uses} uses; ${all.story.join('; ')}`)
       t.deepEqual(all.complaints, [])
     },

@@ -1,4 +1,4 @@
-/** Many processes that use the client carelessly on three servers which fail, and the judgement of what stays behind. */
+/** Many processes that use the client carelessly on three servers which fail, and the verdict of what stays behind. */
 import { type ChildProcess, fork } from 'node:child_process'
 import { once } from 'node:events'
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -177,7 +177,7 @@ export class CarelessProcesses {
   }
 
   /** Ends all processes. Nothing of them stays at the servers, except for items, events and what they wrote. */
-  async judgeServers(): Promise<void> {
+  async validateServers(): Promise<void> {
     await this.end(size)
     const { ensemble } = this
     const left = async (): Promise<readonly string[]> => {

@@ -3,7 +3,7 @@
 import test, { type ExecutionContext } from 'ava'
 import { isApacheInstalled } from './apache.js'
 import { ChangingEnsemble } from './changing-ensemble.js'
-import { JudgedWriters } from './judged-writers.js'
+import { ValidatedWriters } from './validated-writers.js'
 import type { Kind } from './mixed-ensemble.js'
 import { ifInstalled, rotate } from '../support/skips.js'
 
@@ -131,20 +131,24 @@ const procedures: Readonly<Record<string, Procedure>> = {
   },
 }
 
-async function judged(t: ExecutionContext, kinds: readonly Kind[], { from, run }: Procedure): Promise<void> {
+async function validated(
+  t: ExecutionContext,
+  kinds: readonly Kind[],
+  { from, run }: Procedure,
+): Promise<void> {
   t.timeout(240_000)
   const ensemble = await ChangingEnsemble.of(kinds)
   t.teardown(() => ensemble.stop())
   for (const sid of from) ensemble.start(sid, from)
   await ensemble.untilServing(...from)
   const running = { ensemble, members: from }
-  const writers = new JudgedWriters(() => running.members.map((sid) => ensemble.clientPort(sid)))
+  const writers = new ValidatedWriters(() => running.members.map((sid) => ensemble.clientPort(sid)))
   t.teardown(() => writers.stop())
   await run(running)
   await writers.stop()
   const { acknowledged, maxPause, lostSessions } = writers
   t.log(`${acknowledged.length} writes, the longest pause ${Math.round(maxPause)} ms`)
-  t.deepEqual(await writers.judge(running.members.map((sid) => ensemble.clientPort(sid))), [])
+  t.deepEqual(await writers.validate(running.members.map((sid) => ensemble.clientPort(sid))), [])
   t.is(lostSessions, 0)
 }
 
@@ -165,7 +169,7 @@ for (const [declare, { title, kinds, procedure }] of rotate(test.serial, trials,
     isApacheInstalled || !kinds.includes('apache'),
     'zookeeper',
     declare,
-  )(title, (t) => judged(t, kinds, procedure))
+  )(title, (t) => validated(t, kinds, procedure))
 
 test.serial(
   'RECONFIGURATION-22: servers that can’t change their zoo.cfg restart with the new members',

@@ -4,7 +4,7 @@ import test from 'ava'
 import { Random } from '../../src/base/random/random.js'
 import { isApacheInstalled } from './apache.js'
 import { ChangingEnsemble } from './changing-ensemble.js'
-import { JudgedWriters } from './judged-writers.js'
+import { ValidatedWriters } from './validated-writers.js'
 import type { Kind } from './mixed-ensemble.js'
 import { skipMissing } from '../support/skips.js'
 
@@ -37,7 +37,7 @@ for (const [whose, kinds] of Object.entries(ensembles)) {
       let voters: readonly number[] = [1, 2, 3]
       for (const sid of voters) ensemble.start(sid, voters)
       await ensemble.untilServing(...voters)
-      const writers = new JudgedWriters(() => voters.map((sid) => ensemble.clientPort(sid)))
+      const writers = new ValidatedWriters(() => voters.map((sid) => ensemble.clientPort(sid)))
       t.teardown(() => writers.stop())
       for (const end = Date.now() + duration; Date.now() < end;) {
         const spare = kinds.map((_, at) => at + 1).filter((sid) => !voters.includes(sid))
@@ -64,6 +64,6 @@ for (const [whose, kinds] of Object.entries(ensembles)) {
       await writers.stop()
       const { acknowledged, maxPause } = writers
       t.log(`${acknowledged.length} writes, the longest pause ${Math.round(maxPause)} ms`)
-      t.deepEqual(await writers.judge(voters.map((sid) => ensemble.clientPort(sid))), [])
+      t.deepEqual(await writers.validate(voters.map((sid) => ensemble.clientPort(sid))), [])
     })
 }

@@ -1,4 +1,4 @@
-/** Processes that use all recipes on an ensemble, with faults on the way, and the judgement of what they did. */
+/** Processes that use all recipes on an ensemble, with faults on the way, and the verdict of what they did. */
 import { type ChildProcess, fork } from 'node:child_process'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
@@ -82,7 +82,7 @@ export class RecipeProcesses {
   }
 
   /** Ends the turns. @returns everything that is wrong */
-  async judge(): Promise<readonly string[]> {
+  async validate(): Promise<readonly string[]> {
     for (const child of this.processes.values()) child.send('finish')
     await this.until('the last turn', (name, recipe) =>
       this.reports.some((each) => each.type === 'finished' && each.name === name && each.recipe === recipe),
@@ -93,11 +93,11 @@ export class RecipeProcesses {
       each.type === 'failed' ? [`${each.name}, ${each.recipe}: ${each.message}`] : [],
     )
     for (const recipe of recipes) {
-      const { judge, folders = [] } = trials[recipe]!
+      const { validate, folders = [] } = trials[recipe]!
       const facts = this.reports.flatMap((each): Fact[] =>
         each.type === 'fact' && each.recipe === recipe ? [each.fact] : [],
       )
-      const wrong = [...(await judge(client, facts, names))]
+      const wrong = [...(await validate(client, facts, names))]
       for (const folder of folders) wrong.push(...(await this.left(folder)))
       complaints.push(...wrong.map((what) => `${recipe}: ${what}`))
     }

@@ -18,7 +18,7 @@ export interface Worker {
   readonly name: string
   /** Aborts when the turns end: who waits for other processes stops then. */
   readonly ending: AbortSignal
-  /** Sends the judge a fact. */
+  /** Sends the oracle a fact. */
   note(fact: Fact): void
   /** Keeps something for a moment and notes for how long the process could rely on it. */
   keep(held: Held, during?: () => Promise<void>): Promise<void>
@@ -45,7 +45,7 @@ export type Fact =
 interface Trial {
   turn(worker: Worker): Promise<void>
   /** Once all processes have ended their turns, but not their sessions. @returns what is wrong */
-  judge(client: Client, facts: readonly Fact[], names: readonly string[]): Promise<readonly string[]>
+  validate(client: Client, facts: readonly Fact[], names: readonly string[]): Promise<readonly string[]>
   /** A folder for entries, which exists from the start. */
   readonly log?: string
   /** Must be empty in the end. */
@@ -66,7 +66,11 @@ async function write(lock: Lock, log: string): Promise<void> {
 }
 
 /** LOCK-20, LOCK-40: tokens are unique, and no write comes after one of a later holder. */
-async function judgeWrites(client: Client, log: string, facts: readonly Fact[]): Promise<readonly string[]> {
+async function validateWrites(
+  client: Client,
+  log: string,
+  facts: readonly Fact[],
+): Promise<readonly string[]> {
   const tokens = facts.flatMap((fact) => (fact.type === 'token' ? [fact.token] : []))
   const { children } = await client.getChildren(log)
   const entries = await Promise.all(children.map((name) => client.getData(`${log}/${name}`)))
@@ -81,7 +85,7 @@ async function judgeWrites(client: Client, log: string, facts: readonly Fact[]):
 }
 
 /** @returns a complaint if more processes than `max` relied on it at the same time */
-function judgeHolders(facts: readonly Fact[], max: number): readonly string[] {
+function validateHolders(facts: readonly Fact[], max: number): readonly string[] {
   const changes = facts.flatMap((fact) =>
     fact.type === 'held'
       ? ([
@@ -112,9 +116,9 @@ const lockTrial = (
       await also?.(worker, lock)
     })
   },
-  judge: async (client, facts) => [
-    ...(await judgeWrites(client, `${folder}-log`, facts)),
-    ...judgeHolders(facts, 1),
+  validate: async (client, facts) => [
+    ...(await validateWrites(client, `${folder}-log`, facts)),
+    ...validateHolders(facts, 1),
   ],
   log: `${folder}-log`,
   folders: [folder],
@@ -140,7 +144,7 @@ export const trials: Readonly<Record<string, Trial>> = {
       await sleep(20)
       await guest.leave()
     },
-    async judge(client, _, names) {
+    async validate(client, _, names) {
       let found = ''
       try {
         // What is shown at first may be old.
@@ -171,9 +175,9 @@ export const trials: Readonly<Record<string, Trial>> = {
         await reader.release()
       }
     },
-    judge: async (client, facts) => [
-      ...(await judgeWrites(client, '/shared-log', facts)),
-      ...judgeHolders(facts, 1),
+    validate: async (client, facts) => [
+      ...(await validateWrites(client, '/shared-log', facts)),
+      ...validateHolders(facts, 1),
     ],
     log: '/shared-log',
     folders: ['/shared'],
@@ -181,7 +185,7 @@ export const trials: Readonly<Record<string, Trial>> = {
 
   semaphore: {
     turn: async ({ client, keep }) => keep(await client.semaphore('/places', 2), () => sleep(20)),
-    judge: async (_, facts) => judgeHolders(facts, 2),
+    validate: async (_, facts) => validateHolders(facts, 2),
     folders: ['/places/leases', '/places/locks'],
   },
 
@@ -204,7 +208,7 @@ export const trials: Readonly<Record<string, Trial>> = {
       }
     },
     // BARRIER-30, BARRIER-31: whoever gets in meets all others.
-    async judge(_, facts) {
+    async validate(_, facts) {
       const visits = facts.flatMap((fact) => (fact.type === 'passed' ? [fact] : []))
       return visits.flatMap(({ by, in: at }) => {
         if (at === undefined) return []
@@ -232,7 +236,7 @@ export const trials: Readonly<Record<string, Trial>> = {
         await item.release()
       }
     },
-    async judge(client, facts) {
+    async validate(client, facts) {
       const those = (type: 'put' | 'taken' | 'finished') =>
         facts.flatMap((fact) => (fact.type === type ? [fact.item] : []))
       const finished = those('finished')
@@ -268,7 +272,7 @@ export const trials: Readonly<Record<string, Trial>> = {
       }
       await sleep(20)
     },
-    async judge(client, facts) {
+    async validate(client, facts) {
       const value = Number(await client.counter('/count').get())
       const sure = facts.filter((fact) => fact.type === 'added' && fact.isSure).length
       const max = facts.filter(({ type }) => type === 'added').length

@@ -39,7 +39,7 @@ for (const [declare, [fault, happen]] of rotate(test.serial, Object.entries(faul
       try {
         await happen(all)
         await all.allTakeTurns()
-        t.deepEqual(await all.judge(), [])
+        t.deepEqual(await all.validate(), [])
         t.true(
           all.reports.some(({ type }) => type === 'lost'),
           'the fault was not noticed',

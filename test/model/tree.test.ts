@@ -143,7 +143,7 @@ test('TREE-12 to TREE-95: the implementation’s tree equals the spec’s, also 
           assert.deepEqual(sorted(got), sorted(expected), asked.op)
           return
         }
-        // Quotas may be judged by somewhat earlier counts while writes are under way (TREE-92).
+        // Quotas may be validated by somewhat earlier counts while writes are under way (TREE-92).
         if (rules.enforceQuota || lag.next().value === 0) applyAll()
         zxid++
         const at = { zxid, now }

@@ -6,7 +6,7 @@
 // runner: computes
 import test from 'ava'
 import { firstSeed, isNight } from '../support/runs.js'
-import { judgeIncident } from './judge-incident.js'
+import { validateIncident } from './validate-incident.js'
 import { basicActs } from './operator.js'
 
 const seeds = Number(process.env['INCIDENTS'] ?? (isNight ? 1000 : 80))
@@ -17,7 +17,7 @@ test('an operator’s mistakes are reported, and their repair loses no acknowled
   const counts = { clean: 0, unknown: 0, fault: 0, losing: 0 }
   // A few seeds may lose nothing, so further ones are taken until one does.
   for (let seed = first; seed < first + seeds + (counts.losing > 0 ? 0 : 100); seed++) {
-    const { failures, report, story, lost } = await judgeIncident(seed)
+    const { failures, report, story, lost } = await validateIncident(seed)
     counts[report.verdict]++
     if (lost > 0) counts.losing++
     t.deepEqual(failures, [], [`INCIDENT_SEED=${seed}: ${report.sentence}`, ...story].join('\n'))
@@ -77,7 +77,7 @@ const rare: Readonly<Record<string, readonly [seed: number, lostWrites: number, 
 
 for (const [what, [seed, lostWrites, words]] of Object.entries(rare))
   test.serial(`no write is lost if ${what}`, async (t) => {
-    const { failures, report, lost } = await judgeIncident(seed, basicActs)
+    const { failures, report, lost } = await validateIncident(seed, basicActs)
     t.is(lost, lostWrites, 'the seed draws another incident: find one that draws this one')
     t.deepEqual(failures, [])
     const told = [report.sentence, ...report.causes.map(({ trace }) => trace)].join('\n')
@@ -97,7 +97,7 @@ const rareOfAllActs: Readonly<Record<string, readonly [seed: number, line: strin
 
 for (const [what, [seed, line]] of Object.entries(rareOfAllActs))
   test.serial(`the advice works if ${what}`, async (t) => {
-    const { failures, story } = await judgeIncident(seed)
+    const { failures, story } = await validateIncident(seed)
     t.true(story.includes(line), 'the seed draws another incident: find one that draws this one')
     t.deepEqual(failures, [])
   })

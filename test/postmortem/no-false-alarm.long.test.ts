@@ -29,7 +29,7 @@ test('no copy of a simulated ensemble has a fault, and healed ensembles are clea
   t.timeout(3_600_000)
   const counts = { clean: 0, unknown: 0, fault: 0, torn: 0, discarding: 0, changing: 0, unproven: 0 }
   const hasEachKind = () => counts.clean > 2 * seeds && counts.discarding > 0 && counts.changing > 0
-  // A few seeds may lack a kind of history, so further ones are taken until each was judged.
+  // A few seeds may lack a kind of history, so further ones are taken until each was validated.
   for (let seed = first; seed < first + (hasEachKind() ? seeds : 10 * seeds); seed++) {
     const at = Math.floor(seed / 2) % sizes.length
     const schedule = drawSchedule(seed, sizes[at]!, faults[at])

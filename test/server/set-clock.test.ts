@@ -42,7 +42,7 @@ for (const hours of [-1000, 1000])
     clock.ahead = hours * 3_600_000
     server.core.tick()
     t.true(server.core.context.parts.sessions.isOpen(client.sessionId))
-    // Its trace is judged too, whose session begins and ends by the one clock, and has znodes of the other.
+    // Its trace is validated too, whose session begins and ends by the one clock, and has znodes of the other.
     const brief = await connectClient({ port: server.port, timeOut: 100 })
     await client.request(create('/later', 0))
     brief.destroy()

@@ -2,10 +2,10 @@
 // runner: computes
 import test, { type ExecutionContext } from 'ava'
 import { ErrorCode, EventType, KeeperState, type Request } from '../../spec/vocabulary/index.js'
-import { ClientHistory, type Shared } from '../../src/simulate/ensemble/judge/client-history.js'
-import { judgeHandshake } from '../../src/simulate/ensemble/judge/handshake.js'
-import { SpecOrder } from '../../src/simulate/ensemble/judge/spec-order.js'
-import { Violation } from '../../src/simulate/ensemble/judge/violation.js'
+import { ClientHistory, type Shared } from '../../src/simulate/ensemble/oracle/client-history.js'
+import { validateHandshake } from '../../src/simulate/ensemble/oracle/handshake.js'
+import { SpecOrder } from '../../src/simulate/ensemble/oracle/spec-order.js'
+import { Violation } from '../../src/simulate/ensemble/oracle/violation.js'
 
 const session = 7n
 const set: Request = { op: 'setData', path: '/a', data: null, version: -1 }
@@ -32,7 +32,7 @@ function client(request = set, localSessions = false) {
   if (localSessions) order.openLocal(session, 4000)
   const header = { clientId: session, cxid: 0, zxid: 1n, time: 1, type: -10 }
   order.take({ header, txn: { op: 'createSession', timeOut: 4000 } })
-  const shared: Shared = { order, acknowledged: 0n, unjudged: 0, judged: 0, answered: 0, expired: 0 }
+  const shared: Shared = { order, acknowledged: 0n, unvalidated: 0, validated: 0, answered: 0, expired: 0 }
   return { order, history: new ClientHistory(session, shared, 1) }
 }
 
@@ -130,10 +130,10 @@ test('SESSION-20, SESSION-41, SESSION-42: which clients get a session, and with 
   const { order } = client()
   const asked = { timeOut: 4000, session, hasPassword: true, wasAlive: true }
   const given = { protocolVersion: 0, timeOut: 4000, sessionId: session, passwd: new Uint8Array(16) }
-  t.notThrows(() => judgeHandshake(order, asked, given))
-  t.notThrows(() => judgeHandshake(order, asked, { ...given, timeOut: 0, sessionId: 0n }))
-  breaks(t, 'SESSION-20', () => judgeHandshake(order, { ...asked, timeOut: 1 }, given))
-  breaks(t, 'SESSION-41', () => judgeHandshake(order, { ...asked, hasPassword: false }, given))
-  breaks(t, 'SESSION-42', () => judgeHandshake(order, { ...asked, wasAlive: false }, given))
-  breaks(t, 'SESSION-42', () => judgeHandshake(order, asked, { ...given, timeOut: 0 }))
+  t.notThrows(() => validateHandshake(order, asked, given))
+  t.notThrows(() => validateHandshake(order, asked, { ...given, timeOut: 0, sessionId: 0n }))
+  breaks(t, 'SESSION-20', () => validateHandshake(order, { ...asked, timeOut: 1 }, given))
+  breaks(t, 'SESSION-41', () => validateHandshake(order, { ...asked, hasPassword: false }, given))
+  breaks(t, 'SESSION-42', () => validateHandshake(order, { ...asked, wasAlive: false }, given))
+  breaks(t, 'SESSION-42', () => validateHandshake(order, asked, { ...given, timeOut: 0 }))
 })

@@ -2,8 +2,8 @@
 // runner: computes
 import test from 'ava'
 import { OpCode } from '../../spec/vocabulary/index.js'
-import { DurableQuorum } from '../../src/simulate/ensemble/judge/durable-quorum.js'
-import { Violation } from '../../src/simulate/ensemble/judge/violation.js'
+import { DurableQuorum } from '../../src/simulate/ensemble/oracle/durable-quorum.js'
+import { Violation } from '../../src/simulate/ensemble/oracle/violation.js'
 import { SimulatedDisk } from '../../src/simulate/simulated-disk.js'
 import { logHeader, writeRecord } from '../../src/server/storage/log/log-format.js'
 import { JuteWriter } from '../../src/core/wire/index.js'
@@ -30,28 +30,28 @@ function diskWith(files: Record<string, readonly Buffer[]>, isSynced = true): Si
   return disk
 }
 
-const judgeOf = (...disks: SimulatedDisk[]) =>
+const oracleOf = (...disks: SimulatedDisk[]) =>
   new DurableQuorum(() => [disks.map((disk, at) => ({ sid: BigInt(at + 1), disk }))])
 
 const log = { 'log.100000001': [logHeader(), record(0x100000001n), record(0x100000002n)] }
 
 test('BROADCAST-54: committed writes are synced on a majority', (t) => {
   const written = diskWith(log, false)
-  const judge = judgeOf(diskWith(log), written, diskWith({}))
-  const broken = t.throws(() => judge.committed(0x100000002n), { instanceOf: Violation })
+  const oracle = oracleOf(diskWith(log), written, diskWith({}))
+  const broken = t.throws(() => oracle.committed(0x100000002n), { instanceOf: Violation })
   t.is(broken.message, '0x100000002 is committed: durable on 1 of 3 voters (1)')
   written.fsyncFile(`${folder}/log.100000001`)
-  t.notThrows(() => judge.committed(0x100000002n))
-  t.throws(() => judge.committed(0x100000003n), { instanceOf: Violation })
+  t.notThrows(() => oracle.committed(0x100000002n))
+  t.throws(() => oracle.committed(0x100000003n), { instanceOf: Violation })
 })
 
 test('BROADCAST-54: truncated transactions are not durable', (t) => {
   const cut = diskWith(log)
-  const judge = judgeOf(diskWith(log), cut, diskWith({}))
-  judge.committed(0x100000002n)
+  const oracle = oracleOf(diskWith(log), cut, diskWith({}))
+  oracle.committed(0x100000002n)
   cut.truncate(`${folder}/log.100000001`, logHeader().length + record(1n).length)
-  t.notThrows(() => judge.committed(0x100000001n))
-  t.throws(() => judge.committed(0x100000002n), { instanceOf: Violation })
+  t.notThrows(() => oracle.committed(0x100000001n))
+  t.throws(() => oracle.committed(0x100000002n), { instanceOf: Violation })
 })
 
 test('BROADCAST-28, BROADCAST-39, BROADCAST-47: a leader has its epoch and its history on the disks of a majority', (t) => {
@@ -62,13 +62,13 @@ test('BROADCAST-28, BROADCAST-39, BROADCAST-47: a leader has its epoch and its h
   const behind = diskWith(log)
   const ready = diskWith({ ...epochs(2, 2), ...log })
   const sent = diskWith({ ...epochs(2, 2), 'snapshot.100000002': [Buffer.alloc(8)] })
-  const rule = (judge: DurableQuorum, sid = 1n) => {
-    const broken = t.throws(() => judge.leads(sid, 2, 0x100000002n), { instanceOf: Violation })
+  const rule = (oracle: DurableQuorum, sid = 1n) => {
+    const broken = t.throws(() => oracle.leads(sid, 2, 0x100000002n), { instanceOf: Violation })
     return broken.rule
   }
-  t.notThrows(() => judgeOf(ready, sent, behind).leads(1n, 2, 0x100000002n))
-  t.is(rule(judgeOf(ready, sent, behind), 3n), 'BROADCAST-47')
-  t.is(rule(judgeOf(ready, behind, behind)), 'BROADCAST-28')
-  t.is(rule(judgeOf(ready, diskWith({ ...epochs(2, 1), ...log }), behind)), 'BROADCAST-39')
-  t.is(rule(judgeOf(ready, diskWith(epochs(2, 2)), diskWith({}))), 'BROADCAST-39')
+  t.notThrows(() => oracleOf(ready, sent, behind).leads(1n, 2, 0x100000002n))
+  t.is(rule(oracleOf(ready, sent, behind), 3n), 'BROADCAST-47')
+  t.is(rule(oracleOf(ready, behind, behind)), 'BROADCAST-28')
+  t.is(rule(oracleOf(ready, diskWith({ ...epochs(2, 1), ...log }), behind)), 'BROADCAST-39')
+  t.is(rule(oracleOf(ready, diskWith(epochs(2, 2)), diskWith({}))), 'BROADCAST-39')
 })

@@ -39,8 +39,8 @@ for (const [at, { only, ...size }] of searches.entries())
     async (t) => {
       if (process.env['SIMULATED_ENSEMBLES'] !== undefined) t.timeout(1_200_000)
       const count = Math.ceil(seeds / searches.length)
-      let judged = 0
-      let unjudged = 0
+      let validated = 0
+      let unvalidated = 0
       let elections = 0
       let reached = 0
       let readOnly = 0
@@ -48,18 +48,18 @@ for (const [at, { only, ...size }] of searches.entries())
         const { violation } = run.result
         if (violation !== undefined)
           return t.fail(`${violation.rule}: ${violation.message}\nschedule:\n${scheduleText(run.schedule)}`)
-        judged += run.result.judged
-        unjudged += run.result.unjudged
+        validated += run.result.validated
+        unvalidated += run.result.unvalidated
         elections += run.result.elections
         reached = run.reached
         readOnly += run.result.readOnly
       }
       t.log(
-        `${count} runs, ${elections} elections, ${judged} reads judged, ${readOnly} of servers without a quorum, ${reached} turns with faults reached`,
+        `${count} runs, ${elections} elections, ${validated} reads judged, ${readOnly} of servers without a quorum, ${reached} turns with faults reached`,
       )
       t.true(
-        elections >= count && judged > 50 * count && unjudged < judged / 20,
-        `${elections} ${judged} ${unjudged}`,
+        elections >= count && validated > 50 * count && unvalidated < validated / 20,
+        `${elections} ${validated} ${unvalidated}`,
       )
     },
   )

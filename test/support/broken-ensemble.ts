@@ -1,7 +1,7 @@
 /** Simulates an ensemble until a server reports an error. For `importMutated`, which gives each test its own copy of all classes. */
 import { silent } from '../../src/base/platform/logger.js'
 import { LeaderLink } from '../../src/server/ensemble/leader-link.js'
-import { Violation } from '../../src/simulate/ensemble/judge/violation.js'
+import { Violation } from '../../src/simulate/ensemble/oracle/violation.js'
 import { SimulatedEnsemble } from '../../src/simulate/ensemble/simulated-ensemble.js'
 import type { LearnerMessage } from '../../src/core/wire/peer/quorum-message.js'
 

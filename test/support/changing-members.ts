@@ -8,8 +8,8 @@ import type { ServerConfig } from '../../src/server/config/config.js'
 import { readConfigText } from '../../src/server/config/dynamic-config.js'
 import { configText, type EnsembleConfig } from '../../src/server/config/ensemble-config.js'
 import type { EnsembleServer } from '../../src/server/ensemble/ensemble-server.js'
-import { CommitOrder } from '../../src/simulate/ensemble/judge/commit-order.js'
-import { Violation } from '../../src/simulate/ensemble/judge/violation.js'
+import { CommitOrder } from '../../src/simulate/ensemble/oracle/commit-order.js'
+import { Violation } from '../../src/simulate/ensemble/oracle/violation.js'
 import { EventQueue } from '../../src/simulate/ensemble/event-queue.js'
 import { SimulatedNetwork } from '../../src/simulate/ensemble/network.js'
 import { type Crash, SimulatedMember } from '../../src/simulate/ensemble/simulated-member.js'
@@ -65,11 +65,13 @@ export class ChangingMembers {
           ...this.config,
         },
         ...(this.logger === undefined ? {} : { logger: this.logger(sid) }),
-        appended: (...of) => this.judge(() => this.commits.appended(...of)),
-        committed: (...of) => this.judge(() => this.commits.committed(...of)),
+        appended: (...of) => this.validate(() => this.commits.appended(...of)),
+        committed: (...of) => this.validate(() => this.commits.committed(...of)),
         established: (of, epoch, isLeader, data) =>
-          this.judge(() => (isLeader ? this.commits.leads(of, epoch, data) : this.commits.serves(of, data))),
-        stepped: (event) => this.judge(() => this.check(event)),
+          this.validate(() =>
+            isLeader ? this.commits.leads(of, epoch, data) : this.commits.serves(of, data),
+          ),
+        stepped: (event) => this.validate(() => this.check(event)),
         tracesClients: false,
         failed: (_, error) => void this.failures.push(error),
       })
@@ -88,7 +90,7 @@ export class ChangingMembers {
     throw new Violation(rule, `${why}; the spec allows ${allowed.join(', ')}`)
   }
 
-  private judge(work: () => void): void {
+  private validate(work: () => void): void {
     try {
       work()
     } catch (error) {

@@ -10,7 +10,7 @@ import {
   summarize,
   type Tested,
 } from '../clients/clients-page.js'
-import { judgeLibrary } from '../clients/judge-library.js'
+import { validateLibrary } from '../clients/validate-library.js'
 import { libraries } from '../clients/libraries.js'
 
 const { path: folder } = new ScratchFolder('clients')
@@ -26,7 +26,7 @@ for (const library of libraries) {
     if (known) tested.push(known)
     continue
   }
-  const report = await judgeLibrary(library, folder)
+  const report = await validateLibrary(library, folder)
   tested.push(summarize(name, library.version(), report, cases))
   const broken = report.results.filter(({ outcome }) => outcome === 'broken').length
   process.stdout.write(`${name}: ${broken} of ${report.results.length} cases failed\n`)

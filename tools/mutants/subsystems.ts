@@ -34,7 +34,7 @@ const usersOf: Readonly<Record<string, readonly string[]>> = {
   ],
 }
 
-/** The sets of quick tests that judge a folder's generated mutants, apart from its model test. */
+/** The sets of quick tests that validate a folder's generated mutants, apart from its model test. */
 export const quickTestsOf = (folder: string): readonly (readonly string[])[] =>
   [`${pathOfCore(folder)}/**/*`, ...(usersOf[folder] ?? [])].map((files) => [
     `dist/test/${files}.test.js`,

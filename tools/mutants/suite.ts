@@ -46,7 +46,7 @@ export function testsIn(folder: string, files: readonly string[]): readonly stri
 
 /** The checkout's `zoospec conform` on the workspace's server. */
 export function conformanceOf(folder: string, checkout: string): readonly string[] {
-  return [join(checkout, 'dist/test/tools/mutants/judge-by-conform.js'), folder]
+  return [join(checkout, 'dist/test/tools/mutants/validate-by-conform.js'), folder]
 }
 
 /** Runs the suite in a workspace. */

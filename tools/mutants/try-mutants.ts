@@ -73,7 +73,7 @@ async function chooseMutants(): Promise<readonly Mutant[]> {
 const scenarios = ['dist/test/compare/scenario/scenarios.test.js']
 const comparison = ['dist/test/{model,compare/scenario}/**/*.test.js', '!dist/test/**/*.{long,night}.test.js']
 
-/** The sets of test files that judge a mutant, the likeliest first. */
+/** The sets of test files that validate a mutant, the likeliest first. */
 function testsFor(mutant: Mutant): readonly (readonly string[])[] {
   const subsystem = subsystemOf(mutant)
   const own = isModelled(subsystem) ? [[modelTestOf(subsystem)]] : []
@@ -83,7 +83,7 @@ function testsFor(mutant: Mutant): readonly (readonly string[])[] {
 }
 
 /** Runs the sets in turn, until one doesn't pass. */
-async function judge(
+async function validate(
   { folder }: Workspace,
   sets: readonly (readonly string[])[],
   mutant?: Mutant,
@@ -111,7 +111,7 @@ async function tryMutants(
     `seed ${seed}. The unchanged build first: its tests must pass, or a failure would mean nothing`,
   )
   const sets = new Map(chosen.flatMap(testsFor).map((files) => [files.join(), files]))
-  const base = await judge(workspaces[0]!, [...sets.values()])
+  const base = await validate(workspaces[0]!, [...sets.values()])
   if (base.outcome !== 'passed') {
     console.error(
       `the unchanged build: ${base.outcome}`,
@@ -128,7 +128,7 @@ async function tryMutants(
   const work = async (workspace: Workspace): Promise<void> => {
     while (waiting.length > 0) {
       const mutant = waiting.shift()!
-      const verdict = await workspace.withMutant(mutant, () => judge(workspace, testsFor(mutant), mutant))
+      const verdict = await workspace.withMutant(mutant, () => validate(workspace, testsFor(mutant), mutant))
       rows.push({ mutant, verdict })
       const result = { passed: 'SURVIVED', broken: 'BROKEN  ', failed: 'killed  ', hung: 'hung    ' }[
         verdict.outcome

@@ -17,7 +17,7 @@ export const pathOfCore = (name: string): string => `${name === 'storage' ? 'ser
  * @param files by their paths from the checkout
  * @returns a table for people, and a line for each floor that is missed
  */
-export function judgeCoverage(files: Readonly<Record<string, FileCoverage>>): {
+export function validateCoverage(files: Readonly<Record<string, FileCoverage>>): {
   readonly table: string
   readonly missed: readonly string[]
 } {

@@ -4,7 +4,7 @@ import { readdirSync, readFileSync, rmSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { isStub } from '../../src/check/io/source-digest.js'
 import { root } from '../checkout.js'
-import { type FileCoverage, judgeCoverage } from './folder-coverage.js'
+import { type FileCoverage, validateCoverage } from './folder-coverage.js'
 
 process.chdir(root)
 
@@ -42,7 +42,7 @@ const summary = JSON.parse(readFileSync('coverage/coverage-summary.json', 'utf8'
   string,
   FileCoverage
 >
-const { table, missed } = judgeCoverage(
+const { table, missed } = validateCoverage(
   Object.fromEntries(Object.entries(summary).map(([path, file]) => [relative(root, path), file])),
 )
 console.log(['', table, '', ...missed, 'coverage/lcov-report/index.html shows each line.'].join('\n'))

@@ -50,14 +50,14 @@ export class DigestMd5Server implements SaslExchange {
     if (this.isOver) throw new SaslError('the exchange is over')
     if (this.nonce !== undefined) {
       this.isOver = true
-      return this.judge(token, this.nonce)
+      return this.validate(token, this.nonce)
     }
     this.nonce = this.tools.nonce()
     const realm = quoted(this.names.host)
     return { token: bytesOf(`realm=${realm},nonce="${this.nonce}",charset=utf-8,algorithm=md5-sess`) }
   }
 
-  private judge(token: Uint8Array, nonce: string): SaslStep {
+  private validate(token: Uint8Array, nonce: string): SaslStep {
     const directives = readDirectives(token)
     const user = need(directives, 'username')
     const name = Buffer.from(user, 'latin1').toString('utf8')

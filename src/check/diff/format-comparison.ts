@@ -16,13 +16,13 @@ export interface VersionComparison {
 }
 
 export function formatComparison(
-  judgements: readonly VersionComparison[],
+  verdicts: readonly VersionComparison[],
   versions: readonly [Version, Version],
   { paint }: Look,
 ): string {
-  if (judgements.length === 0) return 'no model runs a machine that differs, so there is nothing to check\n'
+  if (verdicts.length === 0) return 'no model runs a machine that differs, so there is nothing to check\n'
   const width = Math.max(...versions.map(({ name }) => name.length))
-  return judgements
+  return verdicts
     .flatMap(({ request, verdicts }) => [
       `${paint.strong('verdicts')}  ${paint.faint(formatRequest(request))}`,
       ...verdicts.flatMap((verdict, at) => [

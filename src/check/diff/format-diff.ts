@@ -41,8 +41,8 @@ export function formatDifferences(
   const { paint } = look
   const changed = machines.filter(({ kind }) => kind !== 'same')
   const files = differingFiles(before, after)
-  const judged = [before, after].flatMap(({ variant }, at) =>
-    judgementLines(variant, at === 0 ? '-' : '+', look),
+  const validated = [before, after].flatMap(({ variant }, at) =>
+    verdictLines(variant, at === 0 ? '-' : '+', look),
   )
   const quorums = quorumLines(before.variant, after.variant, look)
   const requests = [
@@ -58,9 +58,9 @@ export function formatDifferences(
       ? [paint.strong('files'), ...files.map((file) => `  ${paint.old('~')} ${file}`), '']
       : []),
     ...(requests.length > 0 ? [paint.strong('requests'), ...requests, ''] : []),
-    ...(judged.length > 0 ? [paint.strong('invariants'), ...judged, ''] : []),
+    ...(validated.length > 0 ? [paint.strong('invariants'), ...validated, ''] : []),
     ...(quorums.length > 0 ? [paint.strong('quorums'), ...quorums, ''] : []),
-    ...([changed, rules, files, requests, judged, quorums].every(({ length }) => length === 0)
+    ...([changed, rules, files, requests, validated, quorums].every(({ length }) => length === 0)
       ? ['nothing differs', '']
       : []),
   ]
@@ -92,7 +92,7 @@ function quorumLines(before: Variant | undefined, after: Variant | undefined, { 
 }
 
 /** The variant's own invariants, and those of the spec that it replaces. */
-function judgementLines(variant: Variant | undefined, sign: '-' | '+', { paint }: Look): string[] {
+function verdictLines(variant: Variant | undefined, sign: '-' | '+', { paint }: Look): string[] {
   const [own, other] = sign === '+' ? [paint.good, paint.bad] : [paint.bad, paint.good]
   return [
     ...[...(variant?.invariants ?? []), ...(variant?.stepInvariants ?? [])].map(

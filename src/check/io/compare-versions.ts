@@ -19,10 +19,10 @@ function requestsOf(
     {},
     ...versions.map(({ variant }) => variant?.bounds ?? {}),
   )
-  const judged = versions
+  const validated = versions
     .flatMap(({ variant }) => variant?.invariants ?? [])
     .map(({ model }): string => model)
-  const named = shown['model'] === undefined ? (changed.length === 0 ? judged : null) : [shown['model']]
+  const named = shown['model'] === undefined ? (changed.length === 0 ? validated : null) : [shown['model']]
   const asked =
     named === null
       ? modelsFor(models, changed, Object.keys(shown))
@@ -49,7 +49,7 @@ export async function compareVersions(
   onProgress: (progress: Progress) => void,
   signal: AbortSignal,
 ): Promise<readonly VersionComparison[]> {
-  const judgements: VersionComparison[] = []
+  const verdicts: VersionComparison[] = []
   for (const request of requestsOf(changed, on.models, versions)) {
     const verdictOf = async ({ variant, name, built }: Version): Promise<CheckResult | string> => {
       if (signal.aborted) return 'not checked'
@@ -61,9 +61,9 @@ export async function compareVersions(
         signal,
       )
     }
-    judgements.push({ request, verdicts: [await verdictOf(versions[0]), await verdictOf(versions[1])] })
+    verdicts.push({ request, verdicts: [await verdictOf(versions[0]), await verdictOf(versions[1])] })
   }
-  return judgements
+  return verdicts
 }
 
 /** Runs another checkout's own checker. */

@@ -5,7 +5,7 @@ import { engine } from './engine.js'
 import type { Counterexample, Violation } from '../model/counterexample.js'
 import { locateRequest } from './counterexample-files.js'
 import { noPaint } from '../../base/text/colors.js'
-import { judgeReplay } from '../replay/replay-counterexample.js'
+import { validateReplay } from '../replay/replay-counterexample.js'
 import { formatReplay } from '../report/format-replay.js'
 
 export type { Counterexample } from '../model/counterexample.js'
@@ -26,7 +26,7 @@ export async function replayCounterexample(
   from: string,
 ): Promise<ReplayVerdict> {
   const request = locateRequest(counterexample.request, [dirname(fileURLToPath(from)), '.'])
-  const replayed = judgeReplay(counterexample, await engine.replayable(request))
+  const replayed = validateReplay(counterexample, await engine.replayable(request))
   return {
     violation: replayed.undecided === undefined ? replayed.violation : counterexample.violation,
     told: formatReplay(counterexample, replayed, { width: 100, paint: noPaint }),

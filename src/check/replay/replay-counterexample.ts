@@ -23,9 +23,9 @@ export interface Replay {
 
 /**
  * Takes the steps until a violation, a refusal, or the end of the path.
- * @param judgesRefusal whether the goal is searched for where a step is refused. At large bounds that takes minutes
+ * @param validatesRefusal whether the goal is searched for where a step is refused. At large bounds that takes minutes
  */
-export function replay(counterexample: Counterexample, spec: ModelWalk, judgesRefusal = true): Replay {
+export function replay(counterexample: Counterexample, spec: ModelWalk, validatesRefusal = true): Replay {
   const start = spec.start(counterexample.start)
   const steps: PathStep[] = []
   let differs = isSameState(start, counterexample.start) ? null : 0
@@ -41,7 +41,8 @@ export function replay(counterexample: Counterexample, spec: ModelWalk, judgesRe
   if (atStart !== null) return end(atStart)
   for (const recorded of counterexample.steps) {
     const taken = spec.step(recorded.action)
-    if (isRefusal(taken)) return end(spec.violation(judgesRefusal), { at: steps.length + 1, refusal: taken })
+    if (isRefusal(taken))
+      return end(spec.violation(validatesRefusal), { at: steps.length + 1, refusal: taken })
     steps.push(taken)
     if (differs === null && !isAsRecorded(counterexample, steps.length - 1, taken, spec))
       differs = steps.length
@@ -72,7 +73,7 @@ const laterStates = 20_000
  * Replays a counterexample for a verdict. A violation is gone only if the behaviour has changed. If the invariant has changed
  * instead, it may notice the same bug a few steps later, so the path is continued.
  */
-export function judgeReplay(counterexample: Counterexample, spec: ModelWalk): Replay {
+export function validateReplay(counterexample: Counterexample, spec: ModelWalk): Replay {
   const replayed = replay(counterexample, spec)
   const recorded = counterexample.violation
   const { rule, kind } = recorded

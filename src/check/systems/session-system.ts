@@ -155,7 +155,7 @@ export function session(
         const { asked, connection } = action
         const input: SessionInput = { id: idOf(at), settings, asked, connection, now }
         const first = machine.initial(input)
-        return judged(state, action, first, [], isChanged ? openingDifferences(input, first, text) : [])
+        return validated(state, action, first, [], isChanged ? openingDifferences(input, first, text) : [])
       }
       const taken = stepOf(state, action)
       if (taken === null && ignored(state, action) === null) throw new Error(`no rule allows: ${text()}`)
@@ -164,7 +164,7 @@ export function session(
       const rules =
         lifted.length === 0 ? [] : (stepBySpec(before, eventOf(action, now))?.transition.rules ?? [])
       const mayEnd = action.kind === 'close' || rules.some((rule) => lifted.includes(rule))
-      return judged(state, action, taken ?? before, taken?.transition.actions ?? [], differences, mayEnd)
+      return validated(state, action, taken ?? before, taken?.transition.actions ?? [], differences, mayEnd)
     },
     invariants: statements.map(brokenOf),
     mayEnd: ({ machines, broken }) =>
@@ -215,7 +215,7 @@ const latest = (phase: number): number => -(phase + ticksAfterDeadline * setting
 type Move = Exclude<SessionAction, { kind: 'pass' }>
 
 /** The state after a step, with what is wrong with it. @param actions those that the machine has run */
-function judged(
+function validated(
   state: SessionState,
   action: Move,
   reached: PureState<SessionContext>,

@@ -23,7 +23,7 @@ import { Coverage } from '../coverage/coverage.js'
 import type { Model } from '../model/model.js'
 import { brokenOf, rulesOf, type Broken, type Statement, violationsOf } from './statements.js'
 import { awaitedAfter, isAway, missedBy, setAgain } from './watcher/away-client.js'
-import { changeJudge, stillNotifies, tablesOf } from './watcher/judge-change.js'
+import { changeOracle, stillNotifies, tablesOf } from './watcher/validate-change.js'
 import type { PlainWatch } from './watcher/plain-watch.js'
 import { watchRelease } from './watcher/watch-release.js'
 import { sameTold, sameWatches } from './watcher/watch-differences.js'
@@ -94,7 +94,7 @@ export function watcher(
     ...(variant !== undefined && size['further-samples'] ? furtherWatchActions : []),
   ]
   const effects = effectsOf(release, coverage)
-  const judgeChange = changeJudge(effects.added, release.expected)
+  const validateChange = changeOracle(effects.added, release.expected)
   const fresh = places.map(() => noModes)
 
   /** The outcome of an action, before connections are sorted. */
@@ -155,7 +155,7 @@ export function watcher(
       const outcome = outcomeOf(state, action, effects.take)
       return {
         watches: size.symmetry ? sorted(outcome.watches) : outcome.watches,
-        broken: [...outcome.different, ...judged(state, action, outcome, judgeChange)],
+        broken: [...outcome.different, ...validated(state, action, outcome, validateChange)],
       }
     },
     invariants: statements.map(brokenOf),
@@ -217,11 +217,11 @@ const stepsOf = ({ watches }: WatcherState, action: WatcherAction): readonly Wat
 export const watchesSeen = ({ watches }: WatcherState): [Watches] => [tablesOf(watches)]
 
 /** The invariants that a step violates. */
-function judged(
+function validated(
   state: WatcherState,
   action: WatcherAction,
   { tables, watches, told }: Outcome,
-  judgeChange: ReturnType<typeof changeJudge>,
+  validateChange: ReturnType<typeof changeOracle>,
 ): readonly Broken[] {
   const found = () => formatAction(action)
   const alive = new Set(watches.flatMap((own, connection) => (isAway(own) ? [] : [connection])))
@@ -229,7 +229,7 @@ function judged(
   const broken = violationsOf(watcherInvariants, found, tables, alive)
   if (action.kind === 'change') {
     const change = { type: action.type, path: paths[action.path]! }
-    return [...broken, ...judgeChange(found, state.watches, change, watches, told)]
+    return [...broken, ...validateChange(found, state.watches, change, watches, told)]
   }
   if (action.kind !== 'back') return broken
   const missed = missedBy(state.watches[action.connection]!)

@@ -157,7 +157,7 @@ export function wire(
       const isOver = value === 'closed' || actions.includes('dropOutstanding')
       const after = { value, ...context, owed: isOver ? 0 : owed, isLeaving: isLeaving(state, event) }
       const said = event.type === 'HANDSHAKE' && value !== 'closed' ? unanswered[event.session] : undefined
-      const broken = judged(state, actions, { ...after, broken: [] })
+      const broken = validated(state, actions, { ...after, broken: [] })
       return {
         ...after,
         broken: said === undefined ? broken : [...broken, { ...said, found: `it is ${value}` }],
@@ -189,7 +189,7 @@ export function wire(
 const isLeaving = (state: WireState, event: WireEvents): boolean =>
   state.isLeaving || (event.type === 'REQUEST' && event.frame === 'close')
 
-function judged(before: WireState, actions: readonly string[], after: WireState): readonly Broken[] {
+function validated(before: WireState, actions: readonly string[], after: WireState): readonly Broken[] {
   const broken = violationsOf(
     wireInvariants,
     () => `${after.value} with ${after.outstanding}`,

@@ -51,7 +51,7 @@ async function runScripted(flags: PeerFlags, output: Output): Promise<number> {
   const part = partOf(flags)
   const cases = walk === undefined ? ownOf(part?.shard, casesOf(flags)) : []
   const waivers = waiversOf(flags.waive)
-  const judging = { suite: 'peer' as const, waivers, baseline: baselineOf(flags.baseline, ['peer']) }
+  const validating = { suite: 'peer' as const, waivers, baseline: baselineOf(flags.baseline, ['peer']) }
   const options = {
     command,
     tickTime,
@@ -75,7 +75,7 @@ async function runScripted(flags: PeerFlags, output: Output): Promise<number> {
   record?.covers(() => ({ reached: [...covered] }))
   const ended = (result: Result) => {
     for (const step of [...result.decided, ...(result.steps ?? [])]) covered.add(step)
-    record?.ran(findingsOf(compared({ ...judging, results: [result] })[0]!, waivers, command))
+    record?.ran(findingsOf(compared({ ...validating, results: [result] })[0]!, waivers, command))
     progress(output, `${++done} of ${planned} cases and schedules`)
   }
   const began = performance.now()
@@ -89,7 +89,7 @@ async function runScripted(flags: PeerFlags, output: Output): Promise<number> {
   }
   const seconds = (performance.now() - began) / 1000
   return printReport(
-    { subject: command, target: { command, tickTime }, results, seconds, ...judging },
+    { subject: command, target: { command, tickTime }, results, seconds, ...validating },
     flags,
     output,
   )

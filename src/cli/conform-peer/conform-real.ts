@@ -16,7 +16,7 @@ import { failsRun, waiverOf } from '../../conform/suite/verdict.js'
 import { followedJson, formatFollowed } from '../../simulate/on-servers/format-followed.js'
 import { baselineOf } from '../conform/baseline-argument.js'
 import { waiversOf } from '../conform/waivers-argument.js'
-import { compared, judgeRun, writeReportFiles } from '../conform/write-report.js'
+import { compared, validateRun, writeReportFiles } from '../conform/write-report.js'
 import { type Output, progress } from '../terminal/output.js'
 import { UsageError } from '../usage.js'
 import type { PeerFlags } from './conform-peer-syntax.js'
@@ -35,23 +35,23 @@ export async function conformReal(servers: number, flags: PeerFlags, output: Out
   if (keep !== undefined && existsSync(keep) && readdirSync(keep).length > 0)
     throw new UsageError(`--keep: ${keep} has files; expected an empty or a new folder`)
   const waivers = waiversOf(flags.waive)
-  const judging = { suite: 'real' as const, waivers, baseline: baselineOf(flags.baseline, ['real']) }
+  const validating = { suite: 'real' as const, waivers, baseline: baselineOf(flags.baseline, ['real']) }
   const began = performance.now()
   const results: Result[] = []
   for (const each of scenarios) {
     const { scenario } = each
     const taken = (count: number) => progress(output, `${count} of ${scenario.steps.length} steps`)
     const { outcome, result: own } = await runUntilBroken(each, tries, { launch, taken, keep })
-    const result = compared({ ...judging, results: [own] })[0]!
+    const result = compared({ ...validating, results: [own] })[0]!
     results.push(result)
     progress(output, '')
     const { name } = result.case
     if (flags.json) {
       const { sids, epochsAhead } = outcome
       const waived = result.deviation && waiverOf(result, waivers)
-      const judged = { waived, baseline: result.baseline, notTested: findNotTested(results) }
+      const validated = { waived, baseline: result.baseline, notTested: findNotTested(results) }
       const scenariosLeft = scenarios.length - results.length
-      output.write(followedJson(scenario, outcome, { sids, epochsAhead, name, scenariosLeft, ...judged }))
+      output.write(followedJson(scenario, outcome, { sids, epochsAhead, name, scenariosLeft, ...validated }))
     } else if (failsRun(result, waivers) || flags.scenario !== undefined || flags.details)
       printOutcome(each, outcome, result, output)
     else if (outcome.broken === null)
@@ -60,7 +60,13 @@ export async function conformReal(servers: number, flags: PeerFlags, output: Out
       )
   }
   const seconds = (performance.now() - began) / 1000
-  const report = judgeRun({ subject: launch, target: { command: launch }, results, seconds, ...judging })
+  const report = validateRun({
+    subject: launch,
+    target: { command: launch },
+    results,
+    seconds,
+    ...validating,
+  })
   writeReportFiles(report, flags, output)
   if (!flags.json) output.write(formatSummary(report, output.look))
   return exitCodeOf(report)

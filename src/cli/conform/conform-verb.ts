@@ -62,7 +62,7 @@ async function withVariant(parsed: ConformArguments): Promise<ConformArguments> 
   if (file === undefined) return parsed
   // The checker takes long to load.
   const { loadVariant } = await import('../../check/io/variant-file.js')
-  const { VariantSpec } = await import('../../conform/suite/judge/variant-spec.js')
+  const { VariantSpec } = await import('../../conform/suite/oracle/variant-spec.js')
   return { ...parsed, options: { ...parsed.options, variantSpec: new VariantSpec(await loadVariant(file)) } }
 }
 

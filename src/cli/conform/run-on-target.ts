@@ -4,7 +4,7 @@ import { onOtherPorts } from '../../conform/io/retried-process.js'
 import { ExitedAtStart, UnusableTarget } from '../../conform/io/unusable-target.js'
 import { usualPatience } from '../../conform/suite/ask-within.js'
 import { symptomOf } from '../../conform/suite/causes.js'
-import { levelOf } from '../../conform/suite/judge/clauses.js'
+import { levelOf } from '../../conform/suite/oracle/clauses.js'
 import { runRandomPrograms } from '../../conform/suite/random-programs.js'
 import { type Behaviours, behavioursOf } from '../../conform/suite/report/behaviours.js'
 import type { Result } from '../../conform/suite/result.js'
@@ -96,7 +96,7 @@ type Outcome = Pick<Run, 'target' | 'results'> & {
 
 export async function runOnTarget(
   parsed: ConformArguments,
-  { ended, programEnded = () => {}, ...judging }: Listeners & Pick<Run, 'suite' | 'baseline'>,
+  { ended, programEnded = () => {}, ...validating }: Listeners & Pick<Run, 'suite' | 'baseline'>,
   spares: readonly SpareTarget[] = [],
 ): Promise<Outcome> {
   const { addresses, cases, waivers, random } = parsed
@@ -117,7 +117,7 @@ export async function runOnTarget(
     if (random.milliseconds === 0) return { ...known, isPartial: false }
     const failures = known.results.filter(({ outcome }) => outcome === 'broken')
     const isKnown = (program: Result) => {
-      const result = compared({ ...judging, waivers, results: [...failures, program] }).at(-1)!
+      const result = compared({ ...validating, waivers, results: [...failures, program] }).at(-1)!
       return (
         result.baseline?.standing === 'known' ||
         waiverOf(result, waivers, violatedRules(result)) !== undefined

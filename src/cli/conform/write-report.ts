@@ -1,4 +1,4 @@
-/** Judges a run's results, and writes its report to the terminal and to the files that the flags name. */
+/** Validates a run's results, and writes its report to the terminal and to the files that the flags name. */
 import type { Baseline } from '../../conform/suite/report/baseline.js'
 import { htmlReport } from '../../conform/suite/report/html-report.js'
 import { jsonReport } from '../../conform/suite/report/json-report.js'
@@ -36,7 +36,7 @@ export const reportFlags = {
 
 export type ReportFlags = Values<typeof reportFlags>
 
-/** A run before it is judged. */
+/** A run before it is validated. */
 export interface Run extends Pick<
   Report,
   | 'subject'
@@ -62,7 +62,7 @@ export function compared(run: Pick<Run, 'results' | 'waivers' | 'suite' | 'basel
   return baseline?.compare(results, waivers) ?? results
 }
 
-export function judgeRun(run: Run): Report {
+export function validateRun(run: Run): Report {
   const { subject, target, variant, behaviours, waivers, seconds, baseline, isPartial = false } = run
   const cases = compared(run)
   const results = [...cases, ...(baseline?.compareBehaviours(behaviours ?? {}, waivers) ?? [])]
@@ -99,7 +99,7 @@ export function writeReportFiles(report: Report, flags: ReportFlags, output: Out
 
 /** @returns the exit code */
 export function printReport(run: Run, flags: ReportFlags, output: Output): number {
-  const report = judgeRun(run)
+  const report = validateRun(run)
   writeReportFiles(report, flags, output)
   if (flags.json) output.write(jsonReport(withholdDetails(report)))
   else output.write(formatReport(withSuitesInFiles(report), output.look, flags.details))

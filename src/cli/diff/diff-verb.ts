@@ -69,7 +69,7 @@ export async function diffWith(
     : differing
   const options = { walk: false, seed: 1, workers: availableParallelism(), resume: false, maxViolations: 1 }
   const line = progressLine(output.aside, () => performance.now())
-  const judgements = await compareVersions(
+  const verdicts = await compareVersions(
     on,
     versions,
     changed,
@@ -78,9 +78,9 @@ export async function diffWith(
     signal,
   )
   line.clear()
-  output.write(formatComparison(judgements, versions, output.look))
+  output.write(formatComparison(verdicts, versions, output.look))
   return exitCodeOf(
-    judgements.flatMap(({ verdicts }) =>
+    verdicts.flatMap(({ verdicts }) =>
       verdicts.flatMap((result) => (typeof result === 'string' ? [] : [result.verdict])),
     ),
   )

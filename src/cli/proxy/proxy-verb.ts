@@ -56,16 +56,16 @@ export async function proxyWith(
   } finally {
     trace?.close()
   }
-  const { judged, broken } = watcher
+  const { validated, broken } = watcher
   output.write(
-    `${amount(judged)} replies checked, ${broken === 0 ? 'no violation' : numbered(broken, 'violation')}\n`,
+    `${amount(validated)} replies checked, ${broken === 0 ? 'no violation' : numbered(broken, 'violation')}\n`,
   )
   return broken === 0 ? 0 : 1
 }
 
 class ProxyListener implements Onlooker {
   broken = 0
-  private readonly judge = new TrafficChecker()
+  private readonly oracle = new TrafficChecker()
   private readonly readers = new Map<number, ConnectionReader>()
   /** Clients retry: the message is printed once until the server answers again. */
   private isGone = false
@@ -76,8 +76,8 @@ class ProxyListener implements Onlooker {
     private readonly trace: TraceFile | undefined,
   ) {}
 
-  get judged(): number {
-    return this.judge.judged
+  get validated(): number {
+    return this.oracle.validated
   }
 
   passed(connection: number, from: 'client' | 'server', bytes: Buffer): void {
@@ -112,7 +112,7 @@ class ProxyListener implements Onlooker {
       instance: String(connection),
       input: { ...message },
     })
-    for (const { rule, why } of this.judge.take(connection, message)) {
+    for (const { rule, why } of this.oracle.take(connection, message)) {
       this.broken++
       const { bad, rule: id } = output.look.paint
       output.write(`${bad('violation of')} ${id(rule)} on connection ${connection}: ${why}\n`)

@@ -10,7 +10,7 @@ import { InputError } from '../../check/model/input-error.js'
 import type { AnyModel } from '../../check/model/space.js'
 import { unknownAction } from '../../check/replay/known-actions.js'
 import { withEveryStep } from '../../check/replay/opening.js'
-import { judgeReplay } from '../../check/replay/replay-counterexample.js'
+import { validateReplay } from '../../check/replay/replay-counterexample.js'
 import { formatReplay } from '../../check/report/format-replay.js'
 import { formatSequence } from '../../diagram/sequence/sequence-text.js'
 import { sequenceOf } from '../../diagram/sequence/sequence.js'
@@ -88,8 +88,8 @@ export async function replayWith(on: Engine, args: readonly string[], output: Ou
     )
     return 0
   }
-  const judged = flags.variant === 'none' ? withoutOwnRule(counterexample, spec.plain) : counterexample
-  const replayed = judgeReplay(judged, spec)
+  const validated = flags.variant === 'none' ? withoutOwnRule(counterexample, spec.plain) : counterexample
+  const replayed = validateReplay(validated, spec)
   if (replayed.diverged !== null) {
     const { at, refusal } = replayed.diverged
     const allowed = refusal.allowed.map((each) => each.action)
@@ -102,7 +102,7 @@ export async function replayWith(on: Engine, args: readonly string[], output: Ou
   }
   const taken = { ...counterexample, start: replayed.start, steps: replayed.steps }
   const { opening } = flags.all ? {} : (await retrace(on, taken)).counterexample
-  output.write(formatReplay(judged, replayed, output.look, opening))
+  output.write(formatReplay(validated, replayed, output.look, opening))
   if (flags.sequence) {
     const shown = {
       ...withEveryStep(taken),
@@ -151,7 +151,7 @@ async function replayOnServers(
   return followed.broken === null ? 0 : 1
 }
 
-/** A variant's own rule means nothing to the unchanged spec, so `--variant none` judges the path by the spec's rules alone. */
+/** A variant's own rule means nothing to the unchanged spec, so `--variant none` validates the path by the spec's rules alone. */
 function withoutOwnRule(counterexample: Counterexample, { invariants, goal }: AnyModel): Counterexample {
   const { kind, rule } = counterexample.violation
   const isOwn =

@@ -1,7 +1,7 @@
 /** Prints what a simulated run came to, and shortens the schedule of one that failed. */
 import type { Schedule } from '../../simulate/ensemble/fault.js'
-import type { ProofResult } from '../../simulate/ensemble/judge/proof-steps.js'
-import type { Violation } from '../../simulate/ensemble/judge/violation.js'
+import type { ProofResult } from '../../simulate/ensemble/oracle/proof-steps.js'
+import type { Violation } from '../../simulate/ensemble/oracle/violation.js'
 import type { RunResult } from '../../simulate/ensemble/run-schedule.js'
 import { shrink } from '../../simulate/ensemble/shrink.js'
 import type { WaitSummary } from '../../simulate/liveness/deadlines.js'
@@ -19,17 +19,19 @@ export function reportRun(
   output: Output,
   more: string,
 ): void {
-  const { violation, time, commits, elections, answers, judged, unjudged, expired, recovery, events } = result
+  const { violation, time, commits, elections, answers, validated, unvalidated, expired, recovery, events } =
+    result
   if (isJson) {
     const broken = violation === undefined ? null : { rule: violation.rule, message: violation.message }
     const line = { seed, faults: faults.length, time: Math.round(time), events, elections, commits, answers }
     const { reconfigurations, proof, liveness } = result
-    const counts = { judgedReads: judged, unjudgedReads: unjudged, expired, reconfigurations }
+    const counts = { judgedReads: validated, unjudgedReads: unvalidated, expired, reconfigurations }
     const end = { recovery: Math.round(recovery), proof, liveness, violation: broken }
     return output.write(`${JSON.stringify({ ...line, ...counts, ...end })}\n`)
   }
   const verdict = violation === undefined ? 'no rule broken' : `${ruleOf(violation)} broken`
-  const reads = unjudged === 0 ? `${judged} reads judged` : `${judged} reads judged, ${unjudged} not`
+  const reads =
+    unvalidated === 0 ? `${validated} reads judged` : `${validated} reads judged, ${unvalidated} not`
   output.write(
     `seed ${seed}: ${verdict}; ${faults.length} faults, ${elections} elections, ${commits} writes, ` +
       `${answers} answers, ${reads}, ${expired} sessions expired${more}\n`,

@@ -34,7 +34,7 @@ export class TrafficChecker {
   /** Connections with a data watch, by path. */
   private readonly watchers = new Map<string, Set<number>>()
   private acknowledged: Zxid = 0n
-  judged = 0
+  validated = 0
 
   /** The violations; empty if there are none. */
   take(connection: number, message: ProxiedMessage): readonly Finding[] {
@@ -59,7 +59,7 @@ export class TrafficChecker {
         return [{ rule: 'SERVICE-47', why: `a notification for ${path}, which this client does not watch` }]
       }
       case 'reply':
-        this.judged++
+        this.validated++
         return this.reply(connection, view, message.reply)
       case 'closed':
         for (const path of view.read) this.forgetWatcher(path, connection)

@@ -18,7 +18,7 @@ const fields: Readonly<Record<ProxiedMessage['type'], readonly string[]>> = {
 }
 
 export class TrafficValidator {
-  private readonly judge = new TrafficChecker()
+  private readonly oracle = new TrafficChecker()
 
   /** Throws {@link TraceInputError} for other events. */
   read(event: TraceEvent): Rejection | undefined {
@@ -31,7 +31,7 @@ export class TrafficValidator {
         `unknown wire event "${type}"; expected one of ${Object.keys(fields).join(', ')}`,
       )
     if (missing !== undefined) throw new TraceInputError(`the wire event ${type} needs ${missing}`)
-    const [finding] = this.judge.take(Number(event.instance), event.input as unknown as ProxiedMessage)
+    const [finding] = this.oracle.take(Number(event.instance), event.input as unknown as ProxiedMessage)
     return finding === undefined ? undefined : { event, ...finding, allowed: [] }
   }
 }

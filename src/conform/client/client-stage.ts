@@ -12,7 +12,7 @@ import type { EmbeddedServer } from '../../server/io/embedded-server.js'
 import { freePort } from '../../base/io/free-ports.js'
 import { waitUntil } from '../suite/wait-until.js'
 import type { ProxiedMessage } from '../../compare/traffic/proxied-message.js'
-import { DeviationError } from '../suite/judge/deviation.js'
+import { DeviationError } from '../suite/oracle/deviation.js'
 import { SkippedCase } from '../suite/scripted-cases.js'
 import type { Choice } from '../suite/result.js'
 import { type Answer, type Call, create, errorOf, exists, isUnsupported } from './calls.js'
@@ -20,14 +20,14 @@ import { Adapter, type Settings } from './io/adapter.js'
 import { CaseServers, readTransactions } from './io/case-servers.js'
 import { FaultProxy } from './io/fault-proxy.js'
 import type { ProxyConnection, ProxyLog, Seen } from './io/proxy-connection.js'
-import { changesOf } from './judge/changes.js'
-import { History } from './judge/history.js'
-import { findFatal } from './judge/judge.js'
+import { changesOf } from './oracle/changes.js'
+import { History } from './oracle/history.js'
+import { findFatal } from './oracle/validate-run.js'
 import { ServerValues, sessionTimeout } from './server-values.js'
-import { masked } from '../suite/judge/failure-code.js'
+import { masked } from '../suite/oracle/failure-code.js'
 
-/** Milliseconds between two looks of the judge at a case that waits. */
-const judgeInterval = 1000
+/** Milliseconds between two looks of the oracle at a case that waits. */
+const validateInterval = 1000
 
 export interface ClientStageOptions {
   /** The shell command that starts the adapter, with `{servers}` in place of the addresses. */
@@ -209,7 +209,7 @@ export class ClientStage {
     return answer
   }
 
-  /** Makes calls one after another. The judge compares their outcomes with the replies; here they only must not be lost. */
+  /** Makes calls one after another. The oracle compares their outcomes with the replies; here they only must not be lost. */
   async perform(rule: string, ...calls: readonly Call[]): Promise<void> {
     for (const call of calls) {
       const answer = await this.ask(call, rule)
@@ -272,7 +272,7 @@ export class ClientStage {
     return this.adapter.told.filter((each) => each.type === 'state' && each.state === state).length
   }
 
-  // Judgement
+  // Verdict
 
   history(): History {
     const { calls, told } = this.adapter
@@ -286,7 +286,7 @@ export class ClientStage {
     if (garbledLine !== undefined) throw new SkippedCase(garbledLine)
   }
 
-  /** Waits until `look` returns a value; the rule is violated if it doesn't. Ends early if the judge finds the cause. */
+  /** Waits until `look` returns a value; the rule is violated if it doesn't. Ends early if the oracle finds the cause. */
   async until<T>(
     rule: string,
     code: string,
@@ -294,12 +294,12 @@ export class ClientStage {
     look: () => T | undefined | Promise<T | undefined>,
     within = this.options.patience,
   ): Promise<T> {
-    let judgedAt = performance.now()
+    let validatedAt = performance.now()
     const isOver = (): boolean => {
       if (this.adapter.ending !== undefined) return true
-      if (performance.now() - judgedAt < judgeInterval) return false
+      if (performance.now() - validatedAt < validateInterval) return false
       const isFatal = findFatal(this.history()) !== undefined
-      judgedAt = performance.now()
+      validatedAt = performance.now()
       return isFatal || this.adapter.garbledLine !== undefined
     }
     const found = await waitUntil(async () => {

@@ -1,11 +1,11 @@
-/** The end of every case: changes each znode that the application still watches, so that the judge sees whether its watches work. */
+/** The end of every case: changes each znode that the application still watches, so that the oracle sees whether its watches work. */
 import type { WatchKind } from '../../../spec/watcher/watch-life-machine.js'
 import { type Client, ZooKeeperError } from '../../client/io/connect.js'
 import { waitUntil } from '../suite/wait-until.js'
 import { exists } from './calls.js'
 import type { ClientStage } from './client-stage.js'
-import { EventJudge } from './judge/judge-events.js'
-import { Watches } from './judge/watches.js'
+import { EventOracle } from './oracle/validate-events.js'
+import { Watches } from './oracle/watches.js'
 
 /** Milliseconds in which an adapter prints an event whose notification came before an answer. */
 const eventPatience = 5000
@@ -29,7 +29,7 @@ export async function fireWatches(stage: ClientStage): Promise<void> {
       await Promise.all(waiting.map(({ kind, path }) => change(other, kind, path).catch(unlessRefused)))
       await works()
     }
-    const areReported = () => !new EventJudge(stage.history()).findUnreported(false) || undefined
+    const areReported = () => !new EventOracle(stage.history()).findUnreported(false) || undefined
     await waitUntil(areReported, eventPatience, quiet)
   }
   await stage.pause(quiet)

@@ -1,19 +1,19 @@
-/** Runs one case, and gives all that happened to the judge. */
-import { DeviationError } from '../suite/judge/deviation.js'
+/** Runs one case, and gives all that happened to the oracle. */
+import { DeviationError } from '../suite/oracle/deviation.js'
 import { resultOf, SkippedCase } from '../suite/scripted-cases.js'
 import { type Result, skipped } from '../suite/result.js'
 import type { ClientCase } from './client-case.js'
 import { ClientStage, type ClientStageOptions } from './client-stage.js'
 import { fireWatches } from './fire-watches.js'
-import { findFatal, judge, type Judgement } from './judge/judge.js'
+import { findFatal, validate, type Verdict } from './oracle/validate-run.js'
 import { sessionTimeout } from './server-values.js'
 import { clipped, shortened } from './transcript.js'
 
 export interface Outcome {
-  /** It lacks the findings of the judgement: which of them count depends on the other cases. */
+  /** It lacks the findings of the verdict: which of them count depends on the other cases. */
   readonly result: Result
-  /** Undefined if the case was skipped, or if the judge has ended it. */
-  readonly judgement?: Judgement
+  /** Undefined if the case was skipped, or if the oracle has ended it. */
+  readonly verdict?: Verdict
   readonly strayLine: string | undefined
 }
 
@@ -33,9 +33,9 @@ export async function runClientCase(each: ClientCase, options: ClientStageOption
     const outcome = await runOnce(each, stage).finally(() => {
       stall = stage.allConnections.reduce((max, { maxDelay }) => Math.max(max, maxDelay), stopMeasuring())
     })
-    const { result, judgement, strayLine } = outcome
-    // What the judge finds doesn't depend on the time.
-    if (result.outcome === 'broken' ? judgement === undefined : judgement?.findings.length) return outcome
+    const { result, verdict, strayLine } = outcome
+    // What the oracle finds doesn't depend on the time.
+    if (result.outcome === 'broken' ? verdict === undefined : verdict?.findings.length) return outcome
     if (stall < (result.outcome === 'kept' ? silence : maxStall)) return outcome
     if (tried < tries) continue
     if (result.outcome !== 'broken') return outcome
@@ -62,7 +62,7 @@ function measureStalls(): () => number {
 }
 
 async function runOnce(each: ClientCase, stage: ClientStage): Promise<Outcome> {
-  let judgement: Judgement | undefined
+  let verdict: Verdict | undefined
   const run = async (): Promise<void> => {
     let deviation: DeviationError | undefined
     try {
@@ -75,10 +75,10 @@ async function runOnce(each: ClientCase, stage: ClientStage): Promise<Outcome> {
     const history = stage.history()
     const fatal = findFatal(history)
     if (fatal !== undefined) throw new DeviationError(fatal.rule, fatal.code!, fatal.why, fatal.allowed)
-    judgement = judge(history, deviation === undefined)
-    if (deviation ?? judgement.findings[0]) stage.skipIfGarbled()
+    verdict = validate(history, deviation === undefined)
+    if (deviation ?? verdict.findings[0]) stage.skipIfGarbled()
     // The case has waited for a client that was free to stop.
-    if (deviation?.rule === 'CLIENT-66' && history.timedOutAt < Infinity && judgement.findings.length === 0)
+    if (deviation?.rule === 'CLIENT-66' && history.timedOutAt < Infinity && verdict.findings.length === 0)
       throw new SkippedCase('the client has ended its session by its own clock (CLIENT-85)')
     if (deviation !== undefined) throw deviation
   }
@@ -87,7 +87,7 @@ async function runOnce(each: ClientCase, stage: ClientStage): Promise<Outcome> {
     if (result.outcome === 'skipped') return { result, strayLine: stage.strayLine }
     const printed = stage.adapter.output.split('\n').filter(Boolean).slice(-3)
     const transcript = [...shortened(stage.lines), ...printed.map((line) => `stderr: ${clipped(line)}`)]
-    return { result: { ...result, transcript }, ...(judgement && { judgement }), strayLine: stage.strayLine }
+    return { result: { ...result, transcript }, ...(verdict && { verdict }), strayLine: stage.strayLine }
   } finally {
     await stage.clear()
   }

@@ -25,7 +25,7 @@ export async function runClientSuite(
   const all = cases.map((each) => outcome.get(each)!)
   const stray = all.find(({ strayLine }) => strayLine !== undefined)?.strayLine
   if (stray !== undefined) options.warn?.(`ignored: ${stray}\n${expectedLines}`)
-  const keepsWatches = all.some(({ judgement }) => judgement?.sendsSetWatches)
+  const keepsWatches = all.some(({ verdict }) => verdict?.sendsSetWatches)
   // The first round excuses every finding outside a case's own rules.
   const reported = reportedRules(all.map((each) => withFindings(each, () => true, keepsWatches)))
   return all.map((each) => withFindings(each, (rule) => reported.has(rule), keepsWatches))
@@ -38,20 +38,20 @@ export const reportedRules = (results: readonly Result[]): ReadonlySet<string> =
   )
 
 /**
- * The result of a case with the judge's findings. A mistake that shows on every connection would fail most cases and hide other mistakes
+ * The result of a case with the oracle's findings. A mistake that shows on every connection would fail most cases and hide other mistakes
  * there. So a finding outside the case's own rules counts only if no case about its rule reports it.
  * @param keepsWatches whether the client has sent `setWatches` in any case
  */
 export function withFindings(
-  { result, judgement }: Outcome,
+  { result, verdict }: Outcome,
   isReported: (rule: string) => boolean = () => false,
   keepsWatches = false,
 ): Result {
-  if (judgement === undefined) return result
+  if (verdict === undefined) return result
   // Whether a program runs into a known mistake can be a matter of timing.
   if (result.case.rules.length === 0 && result.deviation && isReported(result.deviation.rule))
     return skipped(result.case, `a violation of ${result.deviation.rule} has ended it, which a case reports`)
-  const { findings, dropped } = judgement
+  const { findings, dropped } = verdict
   const all = dropped && keepsWatches ? [...findings, dropped] : findings
   const own = all.find(({ rule }) => result.case.rules.includes(rule))
   const deviation = own ?? result.deviation ?? all.find(({ rule }) => !isReported(rule))
@@ -61,13 +61,13 @@ export function withFindings(
   return { ...result, choices, ...(deviation && { outcome: 'broken', deviation }) }
 }
 
-/** Without a fault of the server, whatever goes wrong is the adapter's, unless the judge finds a mistake of the client. */
+/** Without a fault of the server, whatever goes wrong is the adapter's, unless the oracle finds a mistake of the client. */
 async function rehearse(options: ClientStageOptions): Promise<void> {
   const run: ClientCase['run'] = async (stage) => stage.start(await stage.proxy())
   const rehearsal = { name: 'the adapter answers a call', rules: [], file: '', run }
-  const { result, judgement, strayLine } = await runClientCase(rehearsal, options)
-  const isJudged = result.outcome === 'broken' && judgement === undefined
-  if (result.outcome === 'kept' || isJudged) return
+  const { result, verdict, strayLine } = await runClientCase(rehearsal, options)
+  const isValidated = result.outcome === 'broken' && verdict === undefined
+  if (result.outcome === 'kept' || isValidated) return
   if (strayLine !== undefined) throw new AdapterFault(`${strayLine}\n${expectedLines}`)
   const lines = result.transcript.map((line) => `\n  ${line}`).join('')
   throw new AdapterFault(

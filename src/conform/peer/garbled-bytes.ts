@@ -1,5 +1,5 @@
 /** Bytes of the server under test that are no message. No case can continue after them, so they end the run. */
-import { DeviationError } from '../suite/judge/deviation.js'
+import { DeviationError } from '../suite/oracle/deviation.js'
 
 /** Milliseconds between the parts of a message. */
 const maxPause = 1000

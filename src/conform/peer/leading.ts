@@ -6,7 +6,7 @@ import type { LeaderConnection } from './leader-connection.js'
 import type { LearnerOptions } from './scripted-member.js'
 import type { Stage } from './stage.js'
 import { followLeader, logProposals } from './synchronizing.js'
-import { placesIn } from '../suite/judge/failure-code.js'
+import { placesIn } from '../suite/oracle/failure-code.js'
 
 /** A learner's history. */
 interface LearnerState {

@@ -7,12 +7,12 @@ import type { Transaction } from '../../core/tree/txn.js'
 import { leaderPacket } from '../../core/wire/peer/leader-message-bytes.js'
 import { readLearnerMessage } from '../../core/wire/peer/learner-message-bytes.js'
 import type { LeaderMessage, LearnerMessage } from '../../core/wire/peer/quorum-message.js'
-import { DeviationError } from '../suite/judge/deviation.js'
+import { DeviationError } from '../suite/oracle/deviation.js'
 import { nameOfMessage } from '../../simulate/on-servers/spec-packets.js'
 import { holdsWithin } from '../suite/wait-until.js'
 import { sessionOf, withZxid, write } from './transactions.js'
 import { PacketConnection } from './packet-connection.js'
-import { placesIn } from '../suite/judge/failure-code.js'
+import { placesIn } from '../suite/oracle/failure-code.js'
 
 export class LearnerConnection extends PacketConnection<LearnerMessage, LeaderMessage> {
   /** The number of expected acknowledgements so far. */

@@ -2,7 +2,7 @@
 import type { Link, LinkListener } from '../../base/platform/peer-network.js'
 import type { QuorumMessage } from '../../core/wire/peer/quorum-message.js'
 import { packetBytes, type QuorumPacket, QuorumPacketStream } from '../../core/wire/peer/quorum-packet.js'
-import { DeviationError } from '../suite/judge/deviation.js'
+import { DeviationError } from '../suite/oracle/deviation.js'
 import { nameOfMessage } from '../../simulate/on-servers/spec-packets.js'
 import { garbledBytes, StallWatch } from './garbled-bytes.js'
 import type { Transcript } from './transcript.js'

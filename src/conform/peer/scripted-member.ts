@@ -1,7 +1,7 @@
 /** A scripted member of the ensemble: its vote, its learners, and its connection as a learner. */
 import type { Link, PeerPort } from '../../base/platform/peer-network.js'
 import type { LearnerInfo } from '../../core/wire/peer/quorum-message.js'
-import { DeviationError } from '../suite/judge/deviation.js'
+import { DeviationError } from '../suite/oracle/deviation.js'
 import { succeeds } from '../suite/with-limit.js'
 import { LeaderConnection } from './leader-connection.js'
 import { LearnerConnection } from './learner-connection.js'

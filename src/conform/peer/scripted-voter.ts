@@ -17,7 +17,7 @@ import {
   readInitialMessage,
 } from '../../core/wire/peer/initial-message.js'
 import { type Notification, notificationBytes, readNotification } from '../../core/wire/peer/notification.js'
-import { DeviationError } from '../suite/judge/deviation.js'
+import { DeviationError } from '../suite/oracle/deviation.js'
 import { garbledBytes, StallWatch } from './garbled-bytes.js'
 import type { ConnectionOptions } from './packet-connection.js'
 import { describeVote } from './transcript.js'

@@ -2,7 +2,7 @@
 import { formatHex, makeZxid } from '../../core/tree/zxid.js'
 import type { Transaction } from '../../core/tree/txn.js'
 import type { LearnerMessage } from '../../core/wire/peer/quorum-message.js'
-import { DeviationError } from '../suite/judge/deviation.js'
+import { DeviationError } from '../suite/oracle/deviation.js'
 import { joinLeader } from './electing.js'
 import type { LearnerConnection } from './learner-connection.js'
 import type { Stage } from './stage.js'

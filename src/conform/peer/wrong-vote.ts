@@ -1,6 +1,6 @@
 /** Names the wrong fields of a vote. Most cases depend on correct votes, so such a deviation ends the run. */
 import { formatHex } from '../../core/tree/zxid.js'
-import { DeviationError } from '../suite/judge/deviation.js'
+import { DeviationError } from '../suite/oracle/deviation.js'
 import type { Vote } from './scripted-voter.js'
 import { describeVote } from './transcript.js'
 

@@ -11,7 +11,7 @@ import { connectClient } from '../../client/io/client-socket.js'
 import { withLimit } from '../suite/with-limit.js'
 import { untilServing } from './until-serving.js'
 import { ephemeralOf, pathOf, type Writers } from './writers.js'
-import { masked } from '../suite/judge/failure-code.js'
+import { masked } from '../suite/oracle/failure-code.js'
 
 /** @param names the members, if they have changed */
 export async function checkFinalState(

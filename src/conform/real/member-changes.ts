@@ -1,4 +1,4 @@
-/** The changes of members in a scenario. Judges them by the packets between the servers, and by what each server reports as active. */
+/** The changes of members in a scenario. Validates them by the packets between the servers, and by what each server reports as active. */
 import { isQuorum, majority } from '../../../spec/quorum/quorum.js'
 import { ask } from '../../base/io/four-letter-words.js'
 import { connectClient } from '../../client/io/client-socket.js'
@@ -58,7 +58,7 @@ export class MemberChanges {
   }
 
   /** The first rule that the packets so far violate. */
-  judgePackets(): BrokenRule | undefined {
+  validatePackets(): BrokenRule | undefined {
     const proposed = this.proposed()
     for (const [at, change] of proposed.entries()) {
       const earlier = proposed[at - 1]
@@ -78,7 +78,7 @@ export class MemberChanges {
   }
 
   /** A server that serves shows its active configuration in `conf`, any other in its notifications. */
-  async judgeActive(): Promise<BrokenRule | undefined> {
+  async validateActive(): Promise<BrokenRule | undefined> {
     for (const name of this.ensemble.names) {
       const { version } = await configurationOf(this.ensemble, name)
       const versions = [version, ...this.notifiedVersions(name)]

@@ -70,11 +70,11 @@ export class RealServers implements LedServers {
     this.packets = new HeldPackets(ensemble, past, writers)
     this.elections = new Elections(ensemble, this.packets)
     this.roles = ensemble.names.map(() => 'looking')
-    ensemble.quorum.onLeaving = (leaving) => this.judgeLeaving(leaving)
+    ensemble.quorum.onLeaving = (leaving) => this.validateLeaving(leaving)
   }
 
   get broken(): BrokenRule | undefined {
-    return (this.found ??= this.changes?.judgePackets())
+    return (this.found ??= this.changes?.validatePackets())
   }
 
   get acknowledged(): number {
@@ -99,7 +99,7 @@ export class RealServers implements LedServers {
     this.arrive()
     if (this.changes !== undefined) {
       await sleep(settlingTime)
-      this.found = this.broken ?? (await this.changes.judgeActive()) ?? (await this.checkMembers(last))
+      this.found = this.broken ?? (await this.changes.validateActive()) ?? (await this.checkMembers(last))
       return
     }
     const holders = serversWithLastWrite(last)
@@ -283,7 +283,7 @@ export class RealServers implements LedServers {
   }
 
   /** BROADCAST-60, BROADCAST-82: only the leader of an old epoch loses its learners by itself (BROADCAST-26). */
-  private judgeLeaving({ who, whom, heard }: Leaving<QuorumPacket>): void {
+  private validateLeaving({ who, whom, heard }: Leaving<QuorumPacket>): void {
     const isLearner = this.roles[who - 1] === whom && this.roles[whom - 1] === whom
     const last = heard.at(-1)
     if (!isLearner || last === undefined || last.type === PacketType.LEADERINFO || endsInTruncation(heard))

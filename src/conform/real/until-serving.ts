@@ -4,7 +4,7 @@ import type { BrokenRule } from '../../simulate/on-servers/follow-path.js'
 import type { ServerStatus } from '../../base/io/four-letter-words.js'
 import type { ProxiedEnsemble } from '../io/proxied-ensemble.js'
 import { epochOf } from '../../core/tree/zxid.js'
-import { masked } from '../suite/judge/failure-code.js'
+import { masked } from '../suite/oracle/failure-code.js'
 
 /** Milliseconds in which processes start, on a machine that is busy with them. */
 const starting = 120_000

@@ -4,7 +4,7 @@ import type { Client } from '../../client/recording-client.js'
 import { UnreadableAnswer } from '../../client/recorded-events.js'
 import { FrameError } from '../../core/wire/index.js'
 import { inTime } from './with-limit.js'
-import { unreadable } from './judge/wrong-output.js'
+import { unreadable } from './oracle/wrong-output.js'
 
 /** The default time limit for answers, in milliseconds. */
 export const usualPatience = 10_000

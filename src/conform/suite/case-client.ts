@@ -15,11 +15,11 @@ import { malformedFrame } from '../../compare/scenario/malformed-frame.js'
 import { formatHex } from '../../core/tree/zxid.js'
 import { requestNames } from '../../core/wire/index.js'
 import { explainSilence } from './ask-within.js'
-import { DeviationError } from './judge/deviation.js'
-import { stillOpen } from './judge/still-open.js'
-import { type Answered, wrongBytes } from './judge/wrong-bytes.js'
+import { DeviationError } from './oracle/deviation.js'
+import { stillOpen } from './oracle/still-open.js'
+import { type Answered, wrongBytes } from './oracle/wrong-bytes.js'
 import { inTime } from './with-limit.js'
-import { nameOfOperation } from './judge/wrong-output.js'
+import { nameOfOperation } from './oracle/wrong-output.js'
 
 /** A sent request with its xid and its reply, which is undefined if the connection ended without one. */
 interface Sent {

@@ -6,12 +6,12 @@ import type { Client } from '../../client/recording-client.js'
 import type { ConnectTo } from './case.js'
 import type { Role } from './target/target.js'
 import { CaseClient, isProbeXid, minPingInterval } from './case-client.js'
-import { type Deviation, DeviationError, deviationOf } from './judge/deviation.js'
-import type { SessionIds } from './judge/session-ids.js'
-import type { ParallelSpec } from './judge/parallel-spec.js'
+import { type Deviation, DeviationError, deviationOf } from './oracle/deviation.js'
+import type { SessionIds } from './oracle/session-ids.js'
+import type { ParallelSpec } from './oracle/parallel-spec.js'
 import { SkippedCase } from './scripted-cases.js'
 import { withLimit } from './with-limit.js'
-import { codeOf } from './judge/failure-code.js'
+import { codeOf } from './oracle/failure-code.js'
 
 export interface CaseClientsOptions {
   /** Connects to a server, by its number in the case, from 1. */

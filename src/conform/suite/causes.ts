@@ -1,7 +1,7 @@
 /** Groups failed cases by cause, because one mistake can fail hundreds. */
 import { groupBy } from '../../base/collections/group-by.js'
-import { levelOf } from './judge/clauses.js'
-import { type Deviation, notReached } from './judge/deviation.js'
+import { levelOf } from './oracle/clauses.js'
+import { type Deviation, notReached } from './oracle/deviation.js'
 import { outlineOf } from './report/way-of-failing.js'
 import type { Result } from './result.js'
 import { excuseOf, waiverOf, type Waivers } from './verdict.js'

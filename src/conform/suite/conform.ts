@@ -9,7 +9,7 @@ import type { Address } from './target/target.js'
 import { shareWaivers, type Verdict, verdictOf, type Waivers } from './verdict.js'
 
 export type { Case } from './case.js'
-export type { Deviation } from './judge/deviation.js'
+export type { Deviation } from './oracle/deviation.js'
 export type { Release } from './target/releases.js'
 export type { ServerAction as Deed, ServerControl } from './target/target.js'
 export type { Result } from './result.js'

@@ -1,6 +1,6 @@
 /** The result of a case. */
 import type { Case } from './case.js'
-import type { Deviation } from './judge/deviation.js'
+import type { Deviation } from './oracle/deviation.js'
 
 /** The outcome of one case. */
 export interface Result {

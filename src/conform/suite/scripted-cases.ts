@@ -1,6 +1,6 @@
 /** Runs cases that are programs instead of steps, several at once. */
 import type { Case } from './case.js'
-import { DeviationError, deviationOf, notReached } from './judge/deviation.js'
+import { DeviationError, deviationOf, notReached } from './oracle/deviation.js'
 import { type Result, skipped } from './result.js'
 
 export interface ScriptedCase {

@@ -19,8 +19,8 @@ import { formatError } from '../../compare/traces/format-event.js'
 import { UnusableTarget } from '../io/unusable-target.js'
 import { askWithin, missingOperation } from './ask-within.js'
 import { quotas } from './case-paths.js'
-import type { InitialState } from './judge/parallel-spec.js'
-import type { ReadZnode, Subtree } from './judge/read-subtree.js'
+import type { InitialState } from './oracle/parallel-spec.js'
+import type { ReadZnode, Subtree } from './oracle/read-subtree.js'
 import type { Feature, Target } from './target/target.js'
 
 /** The name of the suite's znode, and its data. */

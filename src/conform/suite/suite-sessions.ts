@@ -5,7 +5,7 @@ import { usualPatience } from './ask-within.js'
 import { UnusableTarget } from '../io/unusable-target.js'
 import { type Address, openTo } from './target/target.js'
 import { withLimit } from './with-limit.js'
-import { codeOf } from './judge/failure-code.js'
+import { codeOf } from './oracle/failure-code.js'
 
 /** A start may take this many times as long as an answer. */
 export const startLimit = 6

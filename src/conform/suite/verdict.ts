@@ -1,6 +1,6 @@
 /** Whether a target is conformant: violations of a MUST count unless they are waived or known, deviations from a SHOULD don't. */
 import { titlesOf } from './earlier-titles.js'
-import { levelOf } from './judge/clauses.js'
+import { levelOf } from './oracle/clauses.js'
 import { hashText } from './report/way-of-failing.js'
 import { type Result, titleOf } from './result.js'
 

@@ -1,7 +1,7 @@
 /** The options of a suite's run. */
 import type { Coverage } from '../../compare/traces/rule-coverage.js'
 import type { Case } from './case.js'
-import type { VariantSpec } from './judge/variant-spec.js'
+import type { VariantSpec } from './oracle/variant-spec.js'
 import type { Configured } from './target/configured.js'
 import type { Outage } from './target/outages.js'
 import type { Release } from './target/releases.js'

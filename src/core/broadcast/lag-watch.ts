@@ -39,11 +39,11 @@ export class LagWatch<Learner extends Watched> {
     for (const learner of learners) {
       const kept = before.get(learner.id) ?? { since: lastProposed, behindAt: undefined }
       this.kept.set(learner.id, kept)
-      this.judge(learner, kept, now, due)
+      this.validate(learner, kept, now, due)
     }
   }
 
-  private judge(learner: Learner, kept: Kept, now: number, due: Zxid): void {
+  private validate(learner: Learner, kept: Kept, now: number, due: Zxid): void {
     const isSilent = now - learner.heardAt > lagTicks
     if (isSilent || (learner.isVoter && due > kept.since && learner.logged < due)) {
       if (kept.behindAt === undefined) this.report(learner, true)

@@ -81,15 +81,15 @@ export abstract class OrderingReplication {
     return weigh(transaction) + changeWeight * (this.changes - changesBefore)
   }
 
-  /** SERVICE-60: while a reaping waits, a write can replace its znode or restart the time to live. The next check judges the result. */
+  /** SERVICE-60: while a reaping waits, a write can replace its znode or restart the time to live. The next check validates the result. */
   private guardReaping(path: string, order: () => number): () => number {
     const { tree, preparer } = this.parts.state
-    const judged = tree.get(path)?.mzxid
+    const validated = tree.get(path)?.mzxid
     this.reaping.add(path)
     return () => {
       this.reaping.delete(path)
       const expected = preparer.outstanding.expected(path)
-      return expected === undefined || expected.mzxid === judged ? order() : 0
+      return expected === undefined || expected.mzxid === validated ? order() : 0
     }
   }
 }

@@ -4,8 +4,8 @@ import type { Link, LinkListener, PeerNetwork } from '../../base/platform/peer-n
 import type { Random } from '../../base/random/random.js'
 import { clientPort } from './config-file.js'
 import type { EventQueue } from './event-queue.js'
-import type { ClientHistory } from './judge/client-history.js'
-import type { Hello } from './judge/handshake.js'
+import type { ClientHistory } from './oracle/client-history.js'
+import type { Hello } from './oracle/handshake.js'
 import type { Requests } from './workload.js'
 
 export interface EnsembleClient {
@@ -52,7 +52,7 @@ export interface EnsembleClientOptions extends ClientMachine {
   mayRenew(session: SessionId): boolean
   sessionOpened(asked: Hello, response: ConnectResponse): void
   /** Runs the checks of what it receives. */
-  judge(work: () => void): void
+  validate(work: () => void): void
 }
 
 /** Connects to a server that is drawn at random. */

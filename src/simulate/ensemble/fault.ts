@@ -140,7 +140,7 @@ export interface Schedule {
   readonly localSessions?: boolean
   /** The recipes that clients use, instead of single requests. */
   readonly recipes?: readonly string[]
-  /** The servers have small limits, and their memory is judged. */
+  /** The servers have small limits, and their memory is validated. */
   readonly overload?: boolean
   /** It implies the limits and the faults of `overload`. */
   readonly liveness?: LivenessPhase

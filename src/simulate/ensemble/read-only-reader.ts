@@ -9,12 +9,12 @@ import {
 import { Client } from '../../client/recording-client.js'
 import { counterOf, formatHex } from '../../core/tree/zxid.js'
 import { type ClientMachine, connectToAny } from './ensemble-client.js'
-import type { SpecOrder } from './judge/spec-order.js'
-import { Violation } from './judge/violation.js'
+import type { SpecOrder } from './oracle/spec-order.js'
+import { Violation } from './oracle/violation.js'
 
 interface ReadOnlyReaderOptions extends ClientMachine {
   readonly order: SpecOrder
-  judge(work: () => void): void
+  validate(work: () => void): void
 }
 
 /** Milliseconds between two connections, and between two reads, at most. */
@@ -24,8 +24,8 @@ const timeOut = 4000
 const paths = ['/r0', '/r1', '/r2', '/queue', '/held']
 
 export class ReadOnlyReader {
-  /** Reads of read-only servers that the spec judged. */
-  judged = 0
+  /** Reads of read-only servers that the spec validated. */
+  validated = 0
   private seen: Zxid = 0n
   private session: { readonly id: SessionId; readonly passwd: Uint8Array } | undefined
   private isOver = false
@@ -78,9 +78,9 @@ export class ReadOnlyReader {
     while (!this.isOver && random.below(20) > 0) {
       const path = random.pick(paths)
       const { zxid, err, result } = await this.ask(client, { op: 'getData', path, watch: true })
-      this.judgeRead(path, zxid, err, result?.op === 'getData' ? result.stat.mzxid : undefined)
+      this.validateRead(path, zxid, err, result?.op === 'getData' ? result.stat.mzxid : undefined)
       const refused = await this.ask(client, { op: 'setData', path, data: null, version: -1 })
-      this.options.judge(() => {
+      this.options.validate(() => {
         if (refused.err !== ErrorCode.NotReadOnly)
           throw new Violation('SERVICE-82', `a read-only server answers a write with ${refused.err}`)
       })
@@ -90,7 +90,7 @@ export class ReadOnlyReader {
 
   private async ask(client: Client, request: Request): Promise<Reply> {
     const reply = await client.request(request)
-    this.options.judge(() => {
+    this.options.validate(() => {
       // SERVICE-62: the zxid with which an epoch begins stands for the last write before it.
       const before = counterOf(this.seen) === 0n ? this.options.order.at(this.seen)?.zxid : undefined
       if (reply.zxid < (before ?? this.seen))
@@ -104,12 +104,12 @@ export class ReadOnlyReader {
   }
 
   /** A read must show the committed data up to the server's last write, unless that write isn't committed. */
-  private judgeRead(path: string, zxid: Zxid, err: number, mzxid: Zxid | undefined): void {
-    const { order, judge } = this.options
+  private validateRead(path: string, zxid: Zxid, err: number, mzxid: Zxid | undefined): void {
+    const { order, validate } = this.options
     const then = order.at(zxid)
     if (then?.zxid !== zxid) return
-    this.judged++
-    judge(() => {
+    this.validated++
+    validate(() => {
       const due = then.tree.get(path)?.mzxid
       if (due !== mzxid || (due === undefined) !== (err === ErrorCode.NoNode))
         throw new Violation(

@@ -9,8 +9,8 @@ import { maxPause } from '../overload/small-limits.js'
 import { applyFault, healAll, healQuorum } from './apply-fault.js'
 import { copyFilesRegularly } from './copy-files.js'
 import type { Schedule } from './fault.js'
-import type { ProofResult } from './judge/proof-steps.js'
-import { Violation } from './judge/violation.js'
+import type { ProofResult } from './oracle/proof-steps.js'
+import { Violation } from './oracle/violation.js'
 import { type EnsembleOptions, SimulatedEnsemble } from './simulated-ensemble.js'
 import { isLeftOut, type SimulatedMember } from './simulated-member.js'
 
@@ -31,10 +31,10 @@ export interface RunResult {
   readonly elections: number
   /** Requests that clients had answered. */
   readonly answers: number
-  /** Reads that the spec judged, and those that it could not. */
-  readonly judged: number
-  readonly unjudged: number
-  /** Reads of servers without a quorum that the spec judged. */
+  /** Reads that the spec validated, and those that it could not. */
+  readonly validated: number
+  readonly unvalidated: number
+  /** Reads of servers without a quorum that the spec validated. */
   readonly readOnly: number
   readonly expired: number
   /** Changes of the members that the ensemble has accepted. */
@@ -78,7 +78,7 @@ export async function runSchedule(schedule: Schedule, options: RunOptions = {}):
   const { expired } = ensemble.shared
   await ensemble.runUntil(queue.now + afterLoad)
   await settle(ensemble)
-  ensemble.judge(() => {
+  ensemble.validate(() => {
     // SESSION-92: a local session ends for a client that moves.
     if (schedule.localSessions !== true && ensemble.shared.expired > expired)
       throw new Violation('SERVICE-56', 'a session expired without a fault while its client was connected')
@@ -97,9 +97,9 @@ export async function runSchedule(schedule: Schedule, options: RunOptions = {}):
     commits: counts.commits,
     elections: counts.elections,
     answers: shared.answered,
-    judged: shared.judged,
-    unjudged: shared.unjudged,
-    readOnly: ensemble.reader?.judged ?? 0,
+    validated: shared.validated,
+    unvalidated: shared.unvalidated,
+    readOnly: ensemble.reader?.validated ?? 0,
     expired: shared.expired,
     reconfigurations: ensemble.active.changes,
     recovery,
@@ -120,7 +120,7 @@ async function runLivenessPhase(ensemble: SimulatedEnsemble): Promise<void> {
   liveness.begin()
   while (!liveness.isOver && ensemble.violation === undefined) {
     await ensemble.runUntil(queue.now + tickTime / 2)
-    ensemble.judge(() => liveness.check())
+    ensemble.validate(() => liveness.check())
     liveness.endIfStable()
   }
 }
@@ -182,7 +182,7 @@ async function endOverload(ensemble: SimulatedEnsemble): Promise<void> {
   await ensemble.runUntil(begun + maxPause)
   while (!overload.isFinished && queue.now < begun + recoveryBound && !ensemble.violation)
     await ensemble.runUntil(queue.now + 1000)
-  ensemble.judge(() => overload.checkEnd())
+  ensemble.validate(() => overload.checkEnd())
 }
 
 /** Ends the load, and waits until lost sessions have expired. */

@@ -7,9 +7,9 @@ import { Client } from '../../client/recording-client.js'
 import type { ClientEvent } from '../../client/recorded-events.js'
 import type { Link } from '../../base/platform/peer-network.js'
 import { connectToAny, type EnsembleClient, type EnsembleClientOptions } from './ensemble-client.js'
-import type { ClientHistory } from './judge/client-history.js'
-import type { SetWatches } from './judge/client-watches.js'
-import type { Hello } from './judge/handshake.js'
+import type { ClientHistory } from './oracle/client-history.js'
+import type { SetWatches } from './oracle/client-watches.js'
+import type { Hello } from './oracle/handshake.js'
 import { type KeptSession, type Requests, Workload } from './workload.js'
 
 /** The longest pause between two requests, in milliseconds. */
@@ -223,7 +223,7 @@ export class SimulatedClient implements EnsembleClient {
   }
 
   private take(client: Client, asked: Hello): void {
-    this.options.judge(() => {
+    this.options.validate(() => {
       for (const event of client.events.splice(0))
         if (client === this.connection) this.handle(client, event, asked)
     })

@@ -21,15 +21,15 @@ import { changingKeys, configFile, password, syncLimit } from './config-file.js'
 import type { EnsembleClient, EnsembleClientOptions } from './ensemble-client.js'
 import { EventQueue } from './event-queue.js'
 import type { Schedule } from './fault.js'
-import { ActiveMembers } from './judge/active-members.js'
-import { ClientHistory, type Shared } from './judge/client-history.js'
-import { CommitOrder } from './judge/commit-order.js'
-import { judgeHandshake } from './judge/handshake.js'
-import { DurableData } from './judge/durable-data.js'
-import { ProofSteps } from './judge/proof-steps.js'
-import { DurableQuorum } from './judge/durable-quorum.js'
-import { SpecOrder } from './judge/spec-order.js'
-import { Violation } from './judge/violation.js'
+import { ActiveMembers } from './oracle/active-members.js'
+import { ClientHistory, type Shared } from './oracle/client-history.js'
+import { CommitOrder } from './oracle/commit-order.js'
+import { validateHandshake } from './oracle/handshake.js'
+import { DurableData } from './oracle/durable-data.js'
+import { ProofSteps } from './oracle/proof-steps.js'
+import { DurableQuorum } from './oracle/durable-quorum.js'
+import { SpecOrder } from './oracle/spec-order.js'
+import { Violation } from './oracle/violation.js'
 import { service } from '../../../spec/service/standard-service.js'
 import { ServerValidator } from '../../compare/traces/server-validator.js'
 import type { TraceEvent } from '../../server/trace/trace-event.js'
@@ -167,7 +167,7 @@ export class SimulatedEnsemble {
         })
       },
     })
-    const counts = { unjudged: 0, judged: 0, answered: 0, expired: 0 }
+    const counts = { unvalidated: 0, validated: 0, answered: 0, expired: 0 }
     this.shared = { order: this.order, acknowledged: 0n, ...counts }
     if (schedule.recipes !== undefined)
       this.recipes = new RecipesInUse({
@@ -179,7 +179,7 @@ export class SimulatedEnsemble {
         queue: this.queue,
         tickTime,
         grace: schedule.faults.every(({ fault }) => 'client' in fault) ? 0 : tickTime * (syncLimit + 1),
-        judge: (work) => this.judge(work),
+        validate: (work) => this.validate(work),
       })
     if (isReadOnly)
       this.reader = new ReadOnlyReader({
@@ -189,7 +189,7 @@ export class SimulatedEnsemble {
         hosts: this.hosts,
 
         order: this.order,
-        judge: (work) => this.judge(work),
+        validate: (work) => this.validate(work),
       })
     this.commits = new CommitOrder((transaction) => {
       this.counts.commits++
@@ -216,7 +216,7 @@ export class SimulatedEnsemble {
           committed: (...of) => this.committed(...of),
           established: (...of) => this.established(...of),
           stepped: (event) => this.checkStep(sid, event),
-          synced: () => this.judge(() => this.proof?.synced(this.member(sid))),
+          synced: () => this.validate(() => this.proof?.synced(this.member(sid))),
           lostDisk: () => this.proof?.lostDisk(this.member(sid)),
           tracesClients: small === undefined && seed % clientsTraced === 0,
           failed: (of, error) => this.failed(of, error),
@@ -225,7 +225,7 @@ export class SimulatedEnsemble {
   }
 
   /** Runs a check. A violation stops the simulation. */
-  judge(work: () => void): void {
+  validate(work: () => void): void {
     if (this.violation !== undefined) return
     try {
       work()
@@ -285,7 +285,7 @@ export class SimulatedEnsemble {
     return client
   }
 
-  /** The machine of another client, and its judges. */
+  /** The machine of another client, and its oracles. */
   newClientOptions(): EnsembleClientOptions {
     const number = ++this.clientsBegun
     const name = `client${number}`
@@ -305,14 +305,14 @@ export class SimulatedEnsemble {
       sessionOpened: (asked, response) => {
         if (localSessions === true && asked.session === 0n)
           this.order.openLocal(response.sessionId, response.timeOut)
-        judgeHandshake(this.order, asked, response, this.unclaimed.delete(response.sessionId))
+        validateHandshake(this.order, asked, response, this.unclaimed.delete(response.sessionId))
       },
       historyOf: (session, connection) => {
         const history = new ClientHistory(session, this.shared, connection)
         this.histories.set(session, history)
         return history
       },
-      judge: (work) => this.judge(work),
+      validate: (work) => this.validate(work),
     }
   }
 
@@ -325,7 +325,7 @@ export class SimulatedEnsemble {
   }
 
   private appended(sid: bigint, transaction: Transaction, after: Zxid): void {
-    this.judge(() => {
+    this.validate(() => {
       this.proof?.appended(this.member(Number(sid)), transaction)
       this.overload?.weigh(this.member(Number(sid)), transaction)
       this.commits.appended(sid, transaction, after)
@@ -333,7 +333,7 @@ export class SimulatedEnsemble {
   }
 
   private committed(sid: bigint, transaction: Transaction, after: Zxid): void {
-    this.judge(() => {
+    this.validate(() => {
       this.proof?.committed(this.member(Number(sid)), transaction)
       this.overload?.weigh(this.member(Number(sid)), transaction)
       const { last } = this.commits
@@ -344,7 +344,7 @@ export class SimulatedEnsemble {
 
   private established(sid: bigint, epoch: number, isLeader: boolean, data: EstablishedWith): void {
     this.servedEpochs.set(this.hosts[Number(sid) - 1]!, epoch)
-    this.judge(() => {
+    this.validate(() => {
       this.proof?.established(this.member(Number(sid)), data)
       if (!isLeader) {
         this.commits.serves(sid, data)
@@ -361,11 +361,11 @@ export class SimulatedEnsemble {
   /** Checks every step of every server against the spec's machines. */
   private checkStep(sid: number, event: TraceEvent): void {
     this.tracer?.(event)
-    this.judge(() => this.proof?.stepped(this.member(sid), event))
+    this.validate(() => this.proof?.stepped(this.member(sid), event))
     if (event.before !== event.after) this.reached.mayHaveTurned()
     if (this.administrator !== undefined && (event.subsystem === 'leader' || event.subsystem === 'learner'))
       return
-    this.judge(() => {
+    this.validate(() => {
       // A server's first event begins a new process.
       if (event.seq === 1) this.turns.set(event.server, new ServerValidator(service, this.settings))
       const rejection = this.turns.get(event.server)?.accept(event)

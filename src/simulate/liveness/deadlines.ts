@@ -1,7 +1,7 @@
 /** Compares the waits of the liveness phase with the bounds of BROADCAST-86, SESSION-57 and WIRE-92. */
 import type { EventQueue } from '../ensemble/event-queue.js'
 import type { Schedule } from '../ensemble/fault.js'
-import { Violation } from '../ensemble/judge/violation.js'
+import { Violation } from '../ensemble/oracle/violation.js'
 import { type Bounds, deriveBounds, tickTime } from './bounds.js'
 import { faultTimes } from './phase.js'
 

@@ -5,8 +5,8 @@ import { formatHex } from '../../core/tree/zxid.js'
 import type { Limits } from '../../server/limits.js'
 import { clientPort } from '../ensemble/config-file.js'
 import type { Fault, LivenessPhase } from '../ensemble/fault.js'
-import type { SpecOrder } from '../ensemble/judge/spec-order.js'
-import { Violation } from '../ensemble/judge/violation.js'
+import type { SpecOrder } from '../ensemble/oracle/spec-order.js'
+import { Violation } from '../ensemble/oracle/violation.js'
 import { NameService } from '../ensemble/name-service.js'
 import { isLeftOut, type SimulatedMember } from '../ensemble/simulated-member.js'
 import type { Ensemble } from '../overload/overload.js'
@@ -114,7 +114,7 @@ export class Liveness {
     options.network
       .connect({ host: member.host, port: clientPort }, tickTime, (link) => {
         const onEnd = () => {
-          ensemble.judge(() => this.disconnected(probe))
+          ensemble.validate(() => this.disconnected(probe))
           again()
         }
         const onReply = () => {

@@ -5,8 +5,8 @@ import type { ClientEvent } from '../../client/recorded-events.js'
 import { Client } from '../../client/recording-client.js'
 import type { Limits } from '../../server/limits.js'
 import type { EnsembleClientOptions } from '../ensemble/ensemble-client.js'
-import type { ClientHistory } from '../ensemble/judge/client-history.js'
-import { Violation } from '../ensemble/judge/violation.js'
+import type { ClientHistory } from '../ensemble/oracle/client-history.js'
+import { Violation } from '../ensemble/oracle/violation.js'
 import type { SimulatedNetwork } from '../ensemble/network.js'
 import { minRate, probeTimeout } from './bounds.js'
 import type { ProbeLoad } from './probe-loads.js'
@@ -68,7 +68,7 @@ export class Probe implements LinkListener {
   received(bytes: Buffer): void {
     const { client, options } = this
     client.received(bytes)
-    options.judge(() => client.events.splice(0).forEach((event) => this.handle(event)))
+    options.validate(() => client.events.splice(0).forEach((event) => this.handle(event)))
     // A part of a long reply is progress, but the reply to a ping is not.
     this.progress += bytes.length
     if (this.progress < 2 * pingReplySize) return

@@ -14,8 +14,8 @@ import type { Link, LinkListener } from '../../base/platform/peer-network.js'
 import { Client } from '../../client/recording-client.js'
 import type { Transaction } from '../../core/tree/txn.js'
 import { connectToAny, type EnsembleClientOptions } from '../ensemble/ensemble-client.js'
-import type { ClientHistory } from '../ensemble/judge/client-history.js'
-import { Violation } from '../ensemble/judge/violation.js'
+import type { ClientHistory } from '../ensemble/oracle/client-history.js'
+import { Violation } from '../ensemble/oracle/violation.js'
 import { probeTimeout } from './bounds.js'
 
 /** Milliseconds: the life of a connection, and the most until the client abandons a write. */
@@ -88,7 +88,7 @@ export class RestartingClient {
     return {
       received: (bytes) => {
         client.received(bytes)
-        options.judge(handleEvents)
+        options.validate(handleEvents)
       },
       drained: () => {},
       ended: () => (client.response === undefined ? this.connectLater() : this.connect()),

@@ -1,6 +1,6 @@
 /** Simulated servers that take a scenario's steps. */
 import type { Notification } from '../../../spec/election/election-types.js'
-import { judgeAftermath } from '../steered/final-state.js'
+import { validateAftermath } from '../steered/final-state.js'
 import type { SteeredEnsemble } from '../steered/steered-ensemble.js'
 import { type Expected, kindOf, type Match, none, other, same } from './follow-action.js'
 import type { BrokenRule, LedServers } from './follow-path.js'
@@ -34,7 +34,7 @@ export class SimulatedServers implements LedServers {
 
   letGo(): Promise<void> {
     this.writers = [...this.servers.clients]
-    return judgeAftermath(this.servers)
+    return validateAftermath(this.servers)
   }
 
   async deliver(from: number, to: number, expected: Expected): Promise<Match> {

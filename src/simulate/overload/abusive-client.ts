@@ -1,12 +1,12 @@
-/** One session of an abusive client, on one connection. It pings however long its replies take, and the spec judges all that it receives. */
+/** One session of an abusive client, on one connection. It pings however long its replies take, and the spec validates all that it receives. */
 import type { Request, SessionId } from '../../../spec/vocabulary/index.js'
 import type { Link, LinkListener } from '../../base/platform/peer-network.js'
 import type { ClientEvent } from '../../client/recorded-events.js'
 import { Client } from '../../client/recording-client.js'
 import type { Limits } from '../../server/limits.js'
 import type { EnsembleClientOptions } from '../ensemble/ensemble-client.js'
-import type { ClientHistory } from '../ensemble/judge/client-history.js'
-import { Violation } from '../ensemble/judge/violation.js'
+import type { ClientHistory } from '../ensemble/oracle/client-history.js'
+import { Violation } from '../ensemble/oracle/violation.js'
 import type { AbusiveLoad } from './abusive-loads.js'
 
 /** Milliseconds: its session's timeout, between its pings, and at most between its rounds. */
@@ -71,7 +71,7 @@ export class AbusiveClient implements LinkListener {
   received(bytes: Buffer): void {
     const { client, options } = this
     client.received(bytes)
-    options.judge(() => client.events.splice(0).forEach((event) => this.handle(event)))
+    options.validate(() => client.events.splice(0).forEach((event) => this.handle(event)))
     if (!this.isSetUp || this.isRetiring || this.load.reads !== 'slowly') return
     client.stopReading()
     options.queue.after((slowFrame * bytes.length) / this.limits.frame, () => client.startReading())

@@ -1,4 +1,4 @@
-/** Runs the abusive clients of a simulation, and judges memory, sessions and roles at every step (WIRE-84, WIRE-86, WIRE-87). */
+/** Runs the abusive clients of a simulation, and validates memory, sessions and roles at every step (WIRE-84, WIRE-86, WIRE-87). */
 import type { SessionId } from '../../../spec/vocabulary/index.js'
 import { weigh } from '../../core/tree/txn-size.js'
 import type { Transaction } from '../../core/tree/txn.js'
@@ -9,11 +9,11 @@ import { clientPort } from '../ensemble/config-file.js'
 import type { EnsembleClientOptions } from '../ensemble/ensemble-client.js'
 import type { EventQueue } from '../ensemble/event-queue.js'
 import type { Fault, Schedule } from '../ensemble/fault.js'
-import { Violation } from '../ensemble/judge/violation.js'
+import { Violation } from '../ensemble/oracle/violation.js'
 import type { SimulatedNetwork } from '../ensemble/network.js'
 import type { SimulatedMember } from '../ensemble/simulated-member.js'
 import { endOfFaults } from '../liveness/phase.js'
-import { MemoryJudge } from './memory-judge.js'
+import { MemoryOracle } from './memory-oracle.js'
 import { AbusiveClient } from './abusive-client.js'
 import { type AbusiveKind, abusiveLoads } from './abusive-loads.js'
 import { maxPause, slowestDisk } from './small-limits.js'
@@ -27,7 +27,7 @@ export interface Ensemble {
   readonly network: SimulatedNetwork
   readonly members: readonly SimulatedMember[]
   newClientOptions(): EnsembleClientOptions
-  judge(work: () => void): void
+  validate(work: () => void): void
 }
 
 /** An abusive client's place. */
@@ -38,10 +38,10 @@ interface Connected {
 }
 
 export class Overload {
-  /** Whether no fault of the schedule justifies the end of a role, or of a live session. Otherwise only memory is judged. */
+  /** Whether no fault of the schedule justifies the end of a role, or of a live session. Otherwise only memory is validated. */
   readonly isMild: boolean
   private hasShed = false
-  private readonly memory: MemoryJudge
+  private readonly memory: MemoryOracle
   private readonly clients = new Map<AbusiveClient, Connected>()
   private readonly serving = new WeakSet<EnsembleServer>()
 
@@ -52,7 +52,7 @@ export class Overload {
     const { faults, servers, observers } = ensemble.schedule
     ensemble.network.readSizes = { client: limits.outputChunk, server: limits.frame }
     this.isMild = ensemble.schedule.liveness === undefined && faults.every(({ fault }) => isMild(fault))
-    this.memory = new MemoryJudge(limits, servers + observers - 1)
+    this.memory = new MemoryOracle(limits, servers + observers - 1)
   }
 
   get isFinished(): boolean {
@@ -70,7 +70,7 @@ export class Overload {
     options.network
       .connect({ host: member.host, port: clientPort }, retry, (link) => {
         const client = new AbusiveClient(link, abusiveLoads[kind], limits, options, () => {
-          ensemble.judge(() => this.checkClosed(client))
+          ensemble.validate(() => this.checkClosed(client))
           this.clients.delete(client)
           again()
         })

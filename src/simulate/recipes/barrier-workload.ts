@@ -1,5 +1,5 @@
 /** Clients go through a barrier in pairs, and at the end all of them together. */
-import { Violation } from '../ensemble/judge/violation.js'
+import { Violation } from '../ensemble/oracle/violation.js'
 import type { Committed, RecipeWorkload, User } from './recipe-workload.js'
 
 const pairs = '/pairs'

@@ -1,13 +1,13 @@
-/** Reads what a client and its servers send, so that the same checks judge it as every simulated client. */
+/** Reads what a client and its servers send, so that the same checks validate it as every simulated client. */
 import type { ConnectRequest, ConnectResponse, Request } from '../../../spec/vocabulary/index.js'
 import { Xid } from '../../../spec/vocabulary/index.js'
 import { ConnectionReader } from '../../compare/traffic/connection-reader.js'
 import type { ProxiedMessage, Side } from '../../compare/traffic/proxied-message.js'
 import type { EnsembleClientOptions } from '../ensemble/ensemble-client.js'
-import type { ClientHistory } from '../ensemble/judge/client-history.js'
-import type { SetWatches } from '../ensemble/judge/client-watches.js'
-import type { Hello } from '../ensemble/judge/handshake.js'
-import { Violation } from '../ensemble/judge/violation.js'
+import type { ClientHistory } from '../ensemble/oracle/client-history.js'
+import type { SetWatches } from '../ensemble/oracle/client-watches.js'
+import type { Hello } from '../ensemble/oracle/handshake.js'
+import { Violation } from '../ensemble/oracle/violation.js'
 
 export class ClientTap {
   private reader: ConnectionReader | undefined

@@ -1,6 +1,6 @@
 /** Clients count together. */
 import { ZooKeeperError } from '../../client/zookeeper-error.js'
-import { Violation } from '../ensemble/judge/violation.js'
+import { Violation } from '../ensemble/oracle/violation.js'
 import { demandOneMark } from './one-mark.js'
 import type { Committed, RecipeWorkload, User } from './recipe-workload.js'
 

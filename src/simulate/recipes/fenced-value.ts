@@ -2,7 +2,7 @@
 import type { Lock } from '../../client/recipes/lock.js'
 import { ZooKeeperError } from '../../client/zookeeper-error.js'
 import { formatHex } from '../../core/tree/zxid.js'
-import { Violation } from '../ensemble/judge/violation.js'
+import { Violation } from '../ensemble/oracle/violation.js'
 import type { Committed, User } from './recipe-workload.js'
 
 export class FencedValue {

@@ -1,7 +1,7 @@
 /** The clients that have a lock, as they think, against the folder's znodes. */
 import type { SessionId } from '../../../spec/vocabulary/index.js'
 import { formatHex } from '../../core/tree/zxid.js'
-import { Violation } from '../ensemble/judge/violation.js'
+import { Violation } from '../ensemble/oracle/violation.js'
 import type { Committed } from './recipe-workload.js'
 
 interface Contender {

@@ -1,6 +1,6 @@
 /** Clients lead a group in turn, and all of them see who leads. */
 import { formatHex } from '../../core/tree/zxid.js'
-import { Violation } from '../ensemble/judge/violation.js'
+import { Violation } from '../ensemble/oracle/violation.js'
 import { Holders } from './holders.js'
 import type { Committed, RecipeWorkload, User } from './recipe-workload.js'
 

@@ -1,7 +1,7 @@
 /** Clients join a group and leave it, also under names that another one has, and all of them see the members. */
 import type { SessionId } from '../../../spec/vocabulary/index.js'
 import { formatHex } from '../../core/tree/zxid.js'
-import { Violation } from '../ensemble/judge/violation.js'
+import { Violation } from '../ensemble/oracle/violation.js'
 import type { Committed, RecipeWorkload, User } from './recipe-workload.js'
 
 const folder = '/group'

@@ -1,5 +1,5 @@
 /** COUNTER-11: a client has one mark in a folder, however many objects the application makes. */
-import { Violation } from '../ensemble/judge/violation.js'
+import { Violation } from '../ensemble/oracle/violation.js'
 import type { Committed } from './recipe-workload.js'
 
 export function demandOneMark({ tree }: Committed, folder: string): void {

@@ -2,7 +2,7 @@
 import type { SessionId } from '../../../spec/vocabulary/index.js'
 import type { Item } from '../../client/recipes/queue.js'
 import { ZooKeeperError } from '../../client/zookeeper-error.js'
-import { Violation } from '../ensemble/judge/violation.js'
+import { Violation } from '../ensemble/oracle/violation.js'
 import { demandOneMark } from './one-mark.js'
 import type { Committed, RecipeWorkload, User } from './recipe-workload.js'
 

@@ -4,7 +4,7 @@ import type { Client } from '../../client/recipes/client.js'
 import type { Held } from '../../client/recipes/held.js'
 import { ZooKeeperError } from '../../client/zookeeper-error.js'
 import type { EnsembleClient, EnsembleClientOptions } from '../ensemble/ensemble-client.js'
-import { Violation } from '../ensemble/judge/violation.js'
+import { Violation } from '../ensemble/oracle/violation.js'
 import { ClientTap } from './client-tap.js'
 import { ProcessHost } from './process-host.js'
 import type { RecipeWorkload, User } from './recipe-workload.js'
@@ -47,8 +47,8 @@ export class RecipeClient implements EnsembleClient {
     this.host = new ProcessHost({
       ...options,
       opened: () => tap.opened(),
-      sent: (bytes) => options.judge(() => tap.sent(bytes)),
-      received: (bytes) => options.judge(() => tap.received(bytes)),
+      sent: (bytes) => options.validate(() => tap.sent(bytes)),
+      received: (bytes) => options.validate(() => tap.received(bytes)),
     })
   }
 
@@ -81,7 +81,7 @@ export class RecipeClient implements EnsembleClient {
 
   start(): void {
     this.running = this.run().catch((error: unknown) =>
-      this.options.judge(() => {
+      this.options.validate(() => {
         this.unlessEnding(error)
       }),
     )
@@ -107,7 +107,7 @@ export class RecipeClient implements EnsembleClient {
 
   /** The application stops what it does, and closes its client after a while, whether or not all of it has stopped. */
   end(): void {
-    const { queue, random, judge, timeOut, name, tell } = this.options
+    const { queue, random, validate, timeOut, name, tell } = this.options
     tell('is told to end')
     this.isGone = true
     this.isBusy = false
@@ -118,7 +118,7 @@ export class RecipeClient implements EnsembleClient {
     void Promise.all([closing, this.running]).then(() => {
       hasEnded = true
       queue.after(maxPauseOfClient, () =>
-        judge(() => {
+        validate(() => {
           const [left] = this.host.left
           if (left !== undefined) throw new Violation('CLIENT-50', `${name} is closed, and leaves ${left}`)
         }),
@@ -126,7 +126,7 @@ export class RecipeClient implements EnsembleClient {
     })
     const { timeout } = this.client?.session ?? { timeout: timeOut }
     queue.after(maxFarewell + timeout + maxEnd, () =>
-      judge(() => {
+      validate(() => {
         if (!hasEnded) throw new Violation('CLIENT-65', `${name} was told to end, and still waits`)
       }),
     )

@@ -3,8 +3,8 @@ import type { SessionId } from '../../../spec/vocabulary/index.js'
 import { formatHex } from '../../core/tree/zxid.js'
 import type { EnsembleClient, EnsembleClientOptions } from '../ensemble/ensemble-client.js'
 import type { EventQueue } from '../ensemble/event-queue.js'
-import type { SpecOrder } from '../ensemble/judge/spec-order.js'
-import { Violation } from '../ensemble/judge/violation.js'
+import type { SpecOrder } from '../ensemble/oracle/spec-order.js'
+import { Violation } from '../ensemble/oracle/violation.js'
 import type { Story } from '../ensemble/story.js'
 import { RecipeClient } from './recipe-client.js'
 import type { RecipeWorkload } from './recipe-workload.js'
@@ -21,7 +21,7 @@ interface RecipesInUseOptions {
   /** Milliseconds for which a client may rely on a session that has ended. */
   readonly grace: number
   readonly tickTime: number
-  judge(work: () => void): void
+  validate(work: () => void): void
 }
 
 export class RecipesInUse {
@@ -72,10 +72,10 @@ export class RecipesInUse {
       this.clients.find((client) => !client.isGone && client.reliesOn(session))
     const relying = reliesOn()
     if (relying === undefined) return
-    const { queue, judge, tickTime } = this.options
+    const { queue, validate, tickTime } = this.options
     const grace = this.options.grace + relying.unconfirmedLease(queue.now - tickTime)
     queue.after(grace, () =>
-      judge(() => {
+      validate(() => {
         const client = reliesOn()
         if (client !== undefined)
           throw new Violation(

@@ -1,6 +1,6 @@
 /** Clients contend for the leases of a semaphore. */
 import type { SessionId } from '../../../spec/vocabulary/index.js'
-import { Violation } from '../ensemble/judge/violation.js'
+import { Violation } from '../ensemble/oracle/violation.js'
 import type { Committed, RecipeWorkload, User } from './recipe-workload.js'
 
 const folder = '/semaphore'

@@ -1,7 +1,7 @@
 /** Clients publish events, and all of them read every event. */
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 import { ZooKeeperError } from '../../client/zookeeper-error.js'
-import { Violation } from '../ensemble/judge/violation.js'
+import { Violation } from '../ensemble/oracle/violation.js'
 import { demandOneMark } from './one-mark.js'
 import type { Committed, RecipeWorkload, User } from './recipe-workload.js'
 

@@ -1,6 +1,6 @@
 /** The final checks of a steered ensemble: all servers serve and have every acknowledged write, also after a power failure. */
 import { formatHex } from '../../core/tree/zxid.js'
-import { Violation } from '../ensemble/judge/violation.js'
+import { Violation } from '../ensemble/oracle/violation.js'
 import { compareTrees, recover } from '../ensemble/run-schedule.js'
 import type { SteeredClient } from './steered-client.js'
 import { sessionsOf, type SteeredEnsemble } from './steered-ensemble.js'
@@ -9,20 +9,20 @@ import { sessionsOf, type SteeredEnsemble } from './steered-ensemble.js'
 const answerBound = 1000
 
 /** The violation, as in `ensemble.violation`. */
-export async function judgeAftermath(steered: SteeredEnsemble): Promise<void> {
+export async function validateAftermath(steered: SteeredEnsemble): Promise<void> {
   steered.letGo()
-  await judgeAll(steered)
+  await validateAll(steered)
   steered.losePower()
-  await judgeAll(steered)
+  await validateAll(steered)
 }
 
-async function judgeAll(steered: SteeredEnsemble): Promise<void> {
+async function validateAll(steered: SteeredEnsemble): Promise<void> {
   const { ensemble } = steered
   await recover(ensemble)
   const asked: SteeredClient[] = []
   for (const sid of steered.sids) asked.push(await steered.request(sid))
   await ensemble.runUntil(ensemble.queue.now + answerBound)
-  ensemble.judge(() => {
+  ensemble.validate(() => {
     const unanswered = asked.findIndex(({ session }) => session === undefined)
     if (unanswered !== -1)
       throw new Violation('BROADCAST-85', `server ${unanswered + 1} serves, but does not answer a write`)

@@ -7,13 +7,13 @@ import type { Zxid } from '../../../spec/vocabulary/index.js'
 import type { Logger } from '../../base/platform/logger.js'
 import type { SessionEntry } from '../../server/storage/snapshot/snapshot-format.js'
 import type { Transaction } from '../../core/tree/txn.js'
-import { DurableQuorum } from '../ensemble/judge/durable-quorum.js'
-import { Violation } from '../ensemble/judge/violation.js'
+import { DurableQuorum } from '../ensemble/oracle/durable-quorum.js'
+import { Violation } from '../ensemble/oracle/violation.js'
 import { SimulatedEnsemble } from '../ensemble/simulated-ensemble.js'
 import type { MemberSteering, SimulatedMember } from '../ensemble/simulated-member.js'
 import { type Found, foundDisk } from './found-disk.js'
 import { HeldPackets } from './held-packets.js'
-import { StartJudge, type Write } from './judge-start.js'
+import { StartOracle, type Write } from './validate-start.js'
 import { MessageElections } from './message-elections.js'
 import { SteppedElections } from './one-step-elections.js'
 import { SteeredClient } from './steered-client.js'
@@ -48,7 +48,7 @@ export class SteeredEnsemble {
   private readonly syncs = new Map<number, (() => void)[]>()
   private readonly committed: Write[] = []
   private readonly disks: DurableQuorum
-  private readonly starts = new StartJudge()
+  private readonly starts = new StartOracle()
   private isSteered = true
   private hasElections = false
 
@@ -263,7 +263,7 @@ export class SteeredEnsemble {
     const { queue } = this.ensemble
     await this.ensemble.runUntil(queue.now + stepTime)
     for (const sid of this.sids) await this.settle(sid)
-    this.ensemble.judge(() => {
+    this.ensemble.validate(() => {
       for (const { zxid } of this.committed) this.disks.committed(zxid)
       for (const member of this.ensemble.members) this.starts.check(member, this.committed)
     })

@@ -3,7 +3,7 @@
 import test from 'ava'
 import type { Model } from '../../../src/check/model/model.js'
 import { noPaint } from '../../../src/base/text/colors.js'
-import { judgeReplay, replay } from '../../../src/check/replay/replay-counterexample.js'
+import { validateReplay, replay } from '../../../src/check/replay/replay-counterexample.js'
 import { formatReplay } from '../../../src/check/report/format-replay.js'
 import { ModelWalk, isRefusal } from '../../../src/check/replay/model-walk.js'
 import { type Lease, type LeaseAction, model } from '../../support/lease-model.js'
@@ -110,7 +110,7 @@ test('of several first states, the one that shows what was recorded', (t) => {
 })
 
 const withInvariants = (invariants: Model<Lease, LeaseAction>['invariants'], lease = true) =>
-  judgeReplay(bothWork(), new ModelWalk({ ...model({ lease }), invariants }))
+  validateReplay(bothWork(), new ModelWalk({ ...model({ lease }), invariants }))
 const [atMostOne] = model({}).invariants
 
 test('an invariant that notices the bug later still finds it: the path is continued', (t) => {

@@ -28,7 +28,7 @@ function modelOf(name: keyof typeof small, fields: Partial<Variant>, bounds: Bou
 }
 
 /** The rule that the hint names, the violated rule, or the verdict. */
-async function judge(...asked: Parameters<typeof modelOf>): Promise<string> {
+async function validate(...asked: Parameters<typeof modelOf>): Promise<string> {
   const { verdict, violations } = await explore(modelOf(...asked))
   if (violations[0] === undefined) return verdict
   const { rule, found } = violations[0].violation
@@ -47,14 +47,14 @@ const noDeletion = treeWith('mayDelete', () => false)
 
 test('a check that passes more is excused by its own rule only', async (t) => {
   const machines = treeWith('mayWrite', () => true)
-  t.is(await judge('tree', { machines, replaces: ['TREE-30', 'TREE-58', 'TREE-59'] }), hint('TREE-57'))
-  t.is(await judge('tree', { machines, replaces: ['TREE-57'] }), 'holds')
+  t.is(await validate('tree', { machines, replaces: ['TREE-30', 'TREE-58', 'TREE-59'] }), hint('TREE-57'))
+  t.is(await validate('tree', { machines, replaces: ['TREE-57'] }), 'holds')
 })
 
 test('a check that refuses more is excused by its rule or that of the effect, also in a multi', async (t) => {
-  t.is(await judge('tree', { machines: noDeletion, replaces: ['TREE-48', 'TREE-81'] }), hint('TREE-47'))
+  t.is(await validate('tree', { machines: noDeletion, replaces: ['TREE-48', 'TREE-81'] }), hint('TREE-47'))
   for (const rule of ['TREE-47', 'TREE-50'])
-    t.is(await judge('tree', { machines: noDeletion, replaces: [rule] }), 'holds')
+    t.is(await validate('tree', { machines: noDeletion, replaces: [rule] }), 'holds')
 })
 
 test('the report has each kind of excused difference once, with an example', async (t) => {
@@ -80,15 +80,15 @@ test('a trace has the answers and the tree of the variant', (t) => {
 
 test('TREE-12, SERVICE-12: the consequences of an excused decision are checked', async (t) => {
   t.is(
-    await judge('tree', { machines: treeWith('hasNoChildren', () => true), replaces: ['TREE-51'] }),
+    await validate('tree', { machines: treeWith('hasNoChildren', () => true), replaces: ['TREE-51'] }),
     'TREE-12',
   )
   t.is(
-    await judge('tree', { machines: treeWith('parentExists', () => true), replaces: ['TREE-35'] }),
+    await validate('tree', { machines: treeWith('parentExists', () => true), replaces: ['TREE-35'] }),
     hint('TREE-46'),
   )
   t.is(
-    await judge('tree', { machines: treeWith('nodeExists', () => true), replaces: ['TREE-48'] }),
+    await validate('tree', { machines: treeWith('nodeExists', () => true), replaces: ['TREE-48'] }),
     'SERVICE-12',
   )
 })
@@ -100,13 +100,13 @@ test('TREE-85: nested ephemerals of one session end together', async (t) => {
     'parentIsNoEphemeral',
     (asked) => checks.parentIsNoEphemeral(asked) || isEphemeral(asked),
   )
-  t.is(await judge('tree', { machines, replaces: ['TREE-39'] }, { 'further-samples': true }), 'holds')
+  t.is(await validate('tree', { machines, replaces: ['TREE-39'] }, { 'further-samples': true }), 'holds')
 })
 
 test('the further samples find a check of the wrong permission', async (t) => {
   const machines = treeWith('mayAdmin', checks.mayRead)
-  t.is(await judge('tree', { machines }), 'not exercised')
-  t.is(await judge('tree', { machines }, { 'further-samples': true }), hint('TREE-63'))
+  t.is(await validate('tree', { machines }), 'not exercised')
+  t.is(await validate('tree', { machines }, { 'further-samples': true }), hint('TREE-63'))
 })
 
 test('TREE-12: a new request is checked against the invariants of the tree', async (t) => {
@@ -121,8 +121,8 @@ test('TREE-12: a new request is checked against the invariants of the tree', asy
     samples,
     evaluate: (tree, { path }, { at }) => (tree.has(path) ? deleted(tree, path, at) : {}),
   })
-  t.is(await judge('tree', { requests: { drop: careful } }), 'holds')
-  t.is(await judge('tree', { requests: { drop: careless } }), 'TREE-12')
+  t.is(await validate('tree', { requests: { drop: careful } }), 'holds')
+  t.is(await validate('tree', { requests: { drop: careless } }), 'TREE-12')
 })
 
 test('TREE-57, WATCHER-31: a new write needs its permission, and fires watches', async (t) => {
@@ -138,8 +138,8 @@ test('TREE-57, WATCHER-31: a new write needs its permission, and fires watches',
     samples: [{}],
     evaluate: (tree, _, { run }) => ({ ...run(tree, write), changes: [] }),
   })
-  t.is(await judge('tree', { requests: { clear: unchecked } }), 'TREE-57')
-  t.is(await judge('tree', { requests: { clear: silent } }), 'WATCHER-31')
+  t.is(await validate('tree', { requests: { clear: unchecked } }), 'TREE-57')
+  t.is(await validate('tree', { requests: { clear: silent } }), 'WATCHER-31')
 })
 
 test('an invariant over a step sees the samples of the variant', async (t) => {
@@ -159,14 +159,14 @@ test('an invariant over a step sees the samples of the variant', async (t) => {
     },
   ]
   const samples = { paths: ['/p'], acls: [[{ perms: Perms.READ, id }]] }
-  t.is(await judge('tree', { stepInvariants, samples }), 'holds')
-  t.is(await judge('tree', { stepInvariants, samples: { ...samples, identities: [id] } }), 'OWN-1')
+  t.is(await validate('tree', { stepInvariants, samples }), 'holds')
+  t.is(await validate('tree', { stepInvariants, samples: { ...samples, identities: [id] } }), 'OWN-1')
 })
 
 test('an access decision is excused by the rule of the guard that changed', async (t) => {
   const acl = provide({ guards: { someAddressIsMalformed: () => true } })
-  t.is(await judge('acl', { machines: { acl }, replaces: ['ACL-20', 'ACL-40'] }), hint('ACL-43'))
-  t.is(await judge('acl', { machines: { acl }, replaces: ['ACL-43'] }), 'holds')
+  t.is(await validate('acl', { machines: { acl }, replaces: ['ACL-20', 'ACL-40'] }), hint('ACL-43'))
+  t.is(await validate('acl', { machines: { acl }, replaces: ['ACL-43'] }), 'holds')
 })
 
 test('ACL-31: a client has the identity that the variant grants', (t) => {
@@ -181,19 +181,19 @@ const sessionWith = (state: string, on: Readonly<Record<string, object>>) => ({
 
 test('SESSION-33: a session ends only if an action has ordered it', async (t) => {
   const machines = sessionWith('attached', { CLOSE: { actions: [] } })
-  t.is(await judge('session', { machines, replaces: ['SESSION-10'] }), hint('SESSION-60'))
-  t.is(await judge('session', { machines, replaces: ['SESSION-60'] }), 'SESSION-33')
-  t.is(await judge('session', { machines, replaces: ['SESSION-60', 'SESSION-33'] }), 'SESSION-31')
+  t.is(await validate('session', { machines, replaces: ['SESSION-10'] }), hint('SESSION-60'))
+  t.is(await validate('session', { machines, replaces: ['SESSION-60'] }), 'SESSION-33')
+  t.is(await validate('session', { machines, replaces: ['SESSION-60', 'SESSION-33'] }), 'SESSION-31')
 })
 
 test('SESSION-83: only CLOSE may end a session early, or an event whose rule of survival is replaced', async (t) => {
   const machines = sessionWith('attached', {
     DISCONNECT: { target: 'closing', actions: ['detach', 'orderCloseSession'] },
   })
-  t.is(await judge('session', { machines, replaces: ['SESSION-41'] }), 'SESSION-83')
-  t.is(await judge('session', { machines, replaces: ['SESSION-46'] }), 'holds')
+  t.is(await validate('session', { machines, replaces: ['SESSION-41'] }), 'SESSION-83')
+  t.is(await validate('session', { machines, replaces: ['SESSION-46'] }), 'holds')
   const onTouch = sessionWith('attached', { TOUCH: { target: 'closing', actions: ['orderCloseSession'] } })
-  t.is(await judge('session', { machines: onTouch, replaces: ['SESSION-25', 'SESSION-46'] }), 'SESSION-83')
+  t.is(await validate('session', { machines: onTouch, replaces: ['SESSION-25', 'SESSION-46'] }), 'SESSION-83')
 })
 
 test('the effects of a session are checked within a replaced rule', async (t) => {
@@ -205,7 +205,7 @@ test('the effects of a session are checked within a replaced rule', async (t) =>
     ['SESSION-81', 'SESSION-42', 'ended', { RENEW: { target: 'closing' } }],
   ] as const
   for (const [rule, replaced, state, on] of mistakes)
-    t.is(await judge('session', { machines: sessionWith(state, on), replaces: [replaced] }), rule)
+    t.is(await validate('session', { machines: sessionWith(state, on), replaces: [replaced] }), rule)
 })
 
 test('SESSION-41: the rule of a renewal excuses no wrong password, in an added state either', async (t) => {
@@ -215,7 +215,7 @@ test('SESSION-41: the rule of a renewal excuses no wrong password, in an added s
     sessionWith('attached', { DISCONNECT: { target: 'away' } }).session,
   )
   t.is(
-    await judge('session', { machines: { session }, replaces: ['SESSION-43', 'SESSION-46'] }),
+    await validate('session', { machines: { session }, replaces: ['SESSION-43', 'SESSION-46'] }),
     hint('SESSION-41'),
   )
 })
@@ -233,9 +233,9 @@ const pausing = (paused: object) => ({
 test('a new state of a watch table is compared as the watch that it stands for', async (t) => {
   const on = { CREATED: { actions: 'tellCreated' }, DATA_CHANGED: { actions: 'tellDataChanged' } }
   const nested = { on, initial: 'inner', states: { inner: { on: { DELETED: { actions: 'tellDeleted' } } } } }
-  t.is(await judge('watcher', { machines: pausing(nested) }), 'holds')
+  t.is(await validate('watcher', { machines: pausing(nested) }), 'holds')
   t.is(
-    await judge('watcher', {
+    await validate('watcher', {
       machines: pausing({ on }),
       replaces: ['WATCHER-11', 'WATCHER-12', 'WATCHER-35'],
     }),

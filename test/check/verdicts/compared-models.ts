@@ -60,15 +60,15 @@ function networkOf(
     leader: byXstate(varied(leaderMachine, variant)),
   }
   const stepElection = stepOf(varied(electionMachine, variant))
-  const judged = (network: object, of: Parameters<typeof networkWithChecks>[2]) =>
+  const validated = (network: object, of: Parameters<typeof networkWithChecks>[2]) =>
     networkWithChecks(network as never, variant, of) as unknown as AnyNetwork
   switch (model) {
     case 'ensemble':
-      return judged(ensembleOf(machines, bounds), { ensemble: (state) => [state] as never })
+      return validated(ensembleOf(machines, bounds), { ensemble: (state) => [state] as never })
     case 'broadcast':
-      return judged(broadcastNetwork(machines, bounds), { ensemble: (state) => [state] as never })
+      return validated(broadcastNetwork(machines, bounds), { ensemble: (state) => [state] as never })
     case 'composed':
-      return judged(composedWithin(machines, stepElection, bounds), {
+      return validated(composedWithin(machines, stepElection, bounds), {
         composed: (state) => [state] as never,
         ensemble: ({ locals, world }) =>
           [{ locals: (locals as readonly ComposedLocal[]).map(({ server }) => server), world }] as never,
@@ -81,7 +81,7 @@ function networkOf(
       }
       const histories = all.map(() => ({ zxid: 0, peerEpoch: 0 }))
       const servers = all.map((sid) => serverOf(sid, ensemble))
-      return judged(electionWithin({ ...bounds, ensemble, histories }, stepElection), {
+      return validated(electionWithin({ ...bounds, ensemble, histories }, stepElection), {
         election: (state) => [{ servers, ...state }] as never,
       })
     }

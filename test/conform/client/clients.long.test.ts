@@ -3,7 +3,7 @@
 import { existsSync } from 'node:fs'
 import test from 'ava'
 import { ScratchFolder } from '../../../src/base/io/scratch-folder.js'
-import { judgeLibrary } from '../../../tools/clients/judge-library.js'
+import { validateLibrary } from '../../../tools/clients/validate-library.js'
 import { libraries, type Library } from '../../../tools/clients/libraries.js'
 import { apacheJars, currentRelease } from '../../../tools/install/apache-releases.js'
 import { curatorFolder, goModules, python } from '../../../tools/install/client-libraries.js'
@@ -48,7 +48,7 @@ for (const [declare, library] of [
   )(`${name} breaks ${broken.join(', ') || 'no rule'}`, async (t) => {
     t.timeout(900_000)
     t.is(await library.prepare(folder.path), undefined)
-    const { results, choices } = await judgeLibrary(library, folder.path)
+    const { results, choices } = await validateLibrary(library, folder.path)
     const failed = results.filter(({ outcome }) => outcome === 'broken')
     const rules = new Set(failed.map(({ rule }) => rule!))
     if (name === 'zoospec/client')

@@ -1,12 +1,12 @@
-/** A case is judged by the clause that it tests, whatever else its rule says. */
+/** A case is validated by the clause that it tests, whatever else its rule says. */
 import { readdirSync, readFileSync } from 'node:fs'
 import test from 'ava'
 import { rules } from '../../../src/base/io/read-rules.js'
 import { allPeerCases } from '../../../src/conform/peer/cases/index.js'
 import { readCases } from '../../../src/conform/suite/io/read-cases.js'
-import { levelOf, testedClauses } from '../../../src/conform/suite/judge/clauses.js'
-import { DeviationError } from '../../../src/conform/suite/judge/deviation.js'
-import { untilReaped } from '../../../src/conform/suite/judge/reaping.js'
+import { levelOf, testedClauses } from '../../../src/conform/suite/oracle/clauses.js'
+import { DeviationError } from '../../../src/conform/suite/oracle/deviation.js'
+import { untilReaped } from '../../../src/conform/suite/oracle/reaping.js'
 import type { Stat } from '../../../spec/vocabulary/index.js'
 import { fails, report } from './runs.js'
 

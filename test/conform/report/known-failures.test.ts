@@ -1,7 +1,7 @@
 /** A known mistake stays known in generated programs and races, and excuses no other. */
 import test from 'ava'
 import { parseCases } from '../../../src/conform/suite/case-file.js'
-import type { Deviation } from '../../../src/conform/suite/judge/deviation.js'
+import type { Deviation } from '../../../src/conform/suite/oracle/deviation.js'
 import type { Result } from '../../../src/conform/suite/result.js'
 import { baseline, fails, passes, report, waive } from './runs.js'
 

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
-import { judgeRun, type Run } from '../../../src/cli/conform/write-report.js'
+import { validateRun, type Run } from '../../../src/cli/conform/write-report.js'
 import { noPaint } from '../../../src/base/text/colors.js'
 import { findProblems } from '../../../src/conform/suite/report/problems.js'
 import { formatReport } from '../../../src/conform/suite/report/terminal-report.js'
@@ -54,7 +54,7 @@ test('a problem names its suites and its related symptoms', (t) => {
     { ...deletion, suite: 'server' },
     { ...change, suite: 'ensemble' },
   ] as const
-  const run = judgeRun({ subject: 'it', target: {}, results, waivers: new Map(), seconds: 1 })
+  const run = validateRun({ subject: 'it', target: {}, results, waivers: new Map(), seconds: 1 })
   const text = (details: boolean) => formatReport(run, { width: 100, paint: noPaint }, details)
   t.regex(text(false), /^not conformant: .* \(TREE-49\)\. 2 of 2 cases affected\n/)
   t.regex(text(false), /suites +server, ensemble\n +related +TREE-58, 1 case: /)

@@ -5,7 +5,7 @@ import { syntax } from '../../../src/cli/conform/conform-arguments.js'
 import { waiversOf } from '../../../src/cli/conform/waivers-argument.js'
 import { printReport, type Run } from '../../../src/cli/conform/write-report.js'
 import { parseArguments } from '../../../src/cli/arguments/syntax.js'
-import type { Deviation } from '../../../src/conform/suite/judge/deviation.js'
+import type { Deviation } from '../../../src/conform/suite/oracle/deviation.js'
 import { headingOf, rulesOf } from '../../../src/conform/suite/scripted-cases.js'
 import { type Result, skipped } from '../../../src/conform/suite/result.js'
 import { temporaryFile } from '../../support/folders.js'
@@ -34,10 +34,10 @@ export const isSkipped = (name: string, why: string): Result => skipped(caseOf(n
 export function report(results: readonly Result[], args: readonly string[] = [], more: Partial<Run> = {}) {
   const { flags } = parseArguments(syntax, args)
   const { suite = 'peer' } = more
-  const judging = { suite, waivers: waiversOf(flags.waive), baseline: baselineOf(flags.baseline, [suite]) }
+  const validating = { suite, waivers: waiversOf(flags.waive), baseline: baselineOf(flags.baseline, [suite]) }
   const output = kept()
   const code = printReport(
-    { subject: 'it', target: {}, results, seconds: 1, ...judging, ...more },
+    { subject: 'it', target: {}, results, seconds: 1, ...validating, ...more },
     flags,
     output,
   )

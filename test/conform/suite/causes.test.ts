@@ -2,7 +2,7 @@
 import test from 'ava'
 import { waiversOf } from '../../../src/cli/conform/waivers-argument.js'
 import { causesOf } from '../../../src/conform/suite/causes.js'
-import type { Deviation } from '../../../src/conform/suite/judge/deviation.js'
+import type { Deviation } from '../../../src/conform/suite/oracle/deviation.js'
 import { formatReport } from '../../../src/conform/suite/report/terminal-report.js'
 import { jsonReport } from '../../../src/conform/suite/report/json-report.js'
 import type { Result } from '../../../src/conform/suite/result.js'

@@ -35,13 +35,13 @@ test('--case plays a user’s file, and a case copied from a report', async (t) 
   const server = await startServer()
   t.teardown(() => server.stop())
   const file = join(folder, 'own.txt')
-  const judged = async (text: string) => {
+  const validated = async (text: string) => {
     writeFileSync(file, text)
     return runConform(String(server.port), '--case', file)
   }
-  t.regex((await judged('a: create /x\r\n  delete /x\r\n')).text, /: conformant\. 1 case passed/)
+  t.regex((await validated('a: create /x\r\n  delete /x\r\n')).text, /: conformant\. 1 case passed/)
   const printed = '    > a: create /x\n    >   b: exists /x\n    < a: reply to xid 1, zxid 0x1a, Ok\n'
-  t.regex((await judged(printed)).text, /: conformant\. 1 case passed/)
-  await t.throwsAsync(judged('a: fly /x'), { message: /own\.txt:1: unknown operation "fly"/ })
-  await t.throwsAsync(judged('\n'), { message: /own\.txt has no case/ })
+  t.regex((await validated(printed)).text, /: conformant\. 1 case passed/)
+  await t.throwsAsync(validated('a: fly /x'), { message: /own\.txt:1: unknown operation "fly"/ })
+  await t.throwsAsync(validated('\n'), { message: /own\.txt has no case/ })
 })

@@ -12,7 +12,7 @@ import { onPosix } from '../../support/skips.js'
 import { ensembleProvider } from '../../../src/server/config/settings/server-settings.js'
 
 /** Runs the cases that have a text in them on a server of that configuration. */
-async function judged(
+async function validated(
   t: ExecutionContext,
   config: Readonly<Record<string, number | boolean | string>>,
   only: string,
@@ -27,31 +27,31 @@ async function judged(
 const quotas = 'a hard limit allows that many'
 
 test.serial('quotas are tested if the configuration enforces them', async (t) => {
-  t.is((await judged(t, {}, quotas)).code, 0)
-  t.is((await judged(t, { enforceQuota: true }, quotas)).code, 0)
-  const { code, text } = await judged(t, {}, quotas, 'enforceQuota=true')
+  t.is((await validated(t, {}, quotas)).code, 0)
+  t.is((await validated(t, { enforceQuota: true }, quotas)).code, 0)
+  const { code, text } = await validated(t, {}, quotas, 'enforceQuota=true')
   t.is(code, 1)
   t.regex(text, /Ok instead of QuotaExceeded/)
 })
 
 test.serial('a session timeout above the configured maximum is reported', async (t) => {
   const only = 'a timeout that is too long is lowered'
-  t.is((await judged(t, {}, only)).code, 0)
-  t.is((await judged(t, {}, only, 'maxSessionTimeout=10000')).code, 0)
-  t.is((await judged(t, {}, only, 'maxSessionTimeout=9000')).code, 1)
+  t.is((await validated(t, {}, only)).code, 0)
+  t.is((await validated(t, {}, only, 'maxSessionTimeout=10000')).code, 0)
+  t.is((await validated(t, {}, only, 'maxSessionTimeout=9000')).code, 1)
 })
 
 test.serial(
   'a server that never deletes containers is reported if its check interval is configured',
   async (t) => {
     const only = 'a container that lost its last child is reaped'
-    const skipped = await judged(t, {}, only)
+    const skipped = await validated(t, {}, only)
     t.is(skipped.code, 2)
     t.regex(skipped.text, /the server has to reap every second/)
-    t.is((await judged(t, {}, only, 'znode.container.checkIntervalMs=60000')).code, 2)
+    t.is((await validated(t, {}, only, 'znode.container.checkIntervalMs=60000')).code, 2)
     const told = 'znode.container.checkIntervalMs=100'
-    t.is((await judged(t, { 'znode.container.checkIntervalMs': 100 }, only, told)).code, 0)
-    const { text } = await judged(t, {}, only, told)
+    t.is((await validated(t, { 'znode.container.checkIntervalMs': 100 }, only, told)).code, 0)
+    const { text } = await validated(t, {}, only, told)
     t.regex(text, /^SHOULD TREE-86, SERVICE-60: /m)
     t.regex(text, /\/used may be reaped, and still exists after 5\d{3} ms/)
   },
@@ -60,9 +60,9 @@ test.serial(
 test.serial('WIRE-16: the configured jute.maxbuffer is tested', async (t) => {
   const only = 'a length above the limit closes'
   const larger = { 'jute.maxbuffer': 0x200000 }
-  t.is((await judged(t, larger, only, 'jute.maxbuffer=0x200000')).code, 0)
-  t.is((await judged(t, larger, only, 'jute.maxbuffer=2000000')).code, 1)
-  const { code, text } = await judged(t, {}, only, 'jute.maxbuffer=2097152')
+  t.is((await validated(t, larger, only, 'jute.maxbuffer=0x200000')).code, 0)
+  t.is((await validated(t, larger, only, 'jute.maxbuffer=2000000')).code, 1)
+  const { code, text } = await validated(t, {}, only, 'jute.maxbuffer=2097152')
   t.is(code, 1)
   t.regex(text, /ping is not answered, and the connection closed/)
 })
@@ -88,8 +88,8 @@ onPosix(test)('a server that the suite starts gets the stated configuration', as
 test.serial(
   'ACL-34, ACL-35: the scheme ensemble is tested if the configuration names the ensemble',
   async (t) => {
-    const codeOf = async (config: Parameters<typeof judged>[1]) =>
-      (await judged(t, config, 'the name of another ensemble', 'ensembleAuthName=zoospec')).code
+    const codeOf = async (config: Parameters<typeof validated>[1]) =>
+      (await validated(t, config, 'the name of another ensemble', 'ensembleAuthName=zoospec')).code
     t.is(await codeOf({ 'authProvider.1': ensembleProvider, ensembleAuthName: 'zoospec' }), 0)
     t.is(await codeOf({ 'authProvider.1': ensembleProvider }), 1)
     t.is(await codeOf({}), 1)

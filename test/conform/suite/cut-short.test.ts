@@ -7,7 +7,7 @@ import { runConform } from './run-conform.js'
 const authFailed = -115
 
 /** Tests a server that resets connections instead of refusing an `auth` the given number of times. */
-async function judged(t: ExecutionContext, resets: number) {
+async function validated(t: ExecutionContext, resets: number) {
   const server = await startServer({ config: { maxClientCnxns: 0 } })
   let left = resets
   const proxy = await startAlteringProxy(server.port, (reply) =>
@@ -21,11 +21,11 @@ async function judged(t: ExecutionContext, resets: number) {
 }
 
 test('SERVICE-37: a case is repeated if a reset connection has lost the refusal', async (t) => {
-  t.is((await judged(t, 2)).code, 0)
+  t.is((await validated(t, 2)).code, 0)
 })
 
 test('SERVICE-37: a server that resets every connection instead of refusing is reported', async (t) => {
-  const { code, text } = await judged(t, Infinity)
+  const { code, text } = await validated(t, Infinity)
   t.is(code, 1)
   t.regex(text, /closed: another output is due first/)
 })

@@ -8,13 +8,13 @@ import { wrongFrame } from '../../../src/conform/suite/bytes/run-exchange.js'
 import {
   missingNotification,
   unexpectedNotification,
-} from '../../../src/conform/suite/judge/wrong-notification.js'
+} from '../../../src/conform/suite/oracle/wrong-notification.js'
 import type { CaseClient } from '../../../src/conform/suite/case-client.js'
-import { DeviationError } from '../../../src/conform/suite/judge/deviation.js'
-import { unexpectedOutput } from '../../../src/conform/suite/judge/judge-output.js'
-import { ParallelSpec } from '../../../src/conform/suite/judge/parallel-spec.js'
-import { stillOpen } from '../../../src/conform/suite/judge/still-open.js'
-import { unreadable, wrongField } from '../../../src/conform/suite/judge/wrong-output.js'
+import { DeviationError } from '../../../src/conform/suite/oracle/deviation.js'
+import { unexpectedOutput } from '../../../src/conform/suite/oracle/validate-output.js'
+import { ParallelSpec } from '../../../src/conform/suite/oracle/parallel-spec.js'
+import { stillOpen } from '../../../src/conform/suite/oracle/still-open.js'
+import { unreadable, wrongField } from '../../../src/conform/suite/oracle/wrong-output.js'
 import { MarshallingError } from '../../../src/core/wire/index.js'
 
 const welcome = `00000000${'.'.repeat(24)}00000010${'.'.repeat(32)}00`

@@ -9,7 +9,7 @@ import { inGate } from '../../support/skips.js'
 const test = anyTest.serial
 
 /** The exit code, the report and its headline without the verdict, for a server with these faults. */
-async function judged(t: ExecutionContext, faults: Faults, ...flags: string[]) {
+async function validated(t: ExecutionContext, faults: Faults, ...flags: string[]) {
   const server = await startFaultyServer(faults)
   t.teardown(() => server.stop())
   const { code, text } = await runConform(String(server.port), ...flags)
@@ -22,7 +22,7 @@ const tens = (digit: number): string => `TREE-${digit}`
 inGate(test)(
   'a server with only create and getData: the missing operations are reported, the others tested',
   async (t) => {
-    const { code, text, first } = await judged(t, { operations: ['create', 'getData'] }, '--only', tens(3))
+    const { code, text, first } = await validated(t, { operations: ['create', 'getData'] }, '--only', tens(3))
     t.is(code, 1)
     t.regex(first, /^operations are missing: ping, .*\bexists\b.*\bsetACL\b/)
     t.regex(text, /\n {2}not reached:\n/)
@@ -31,7 +31,7 @@ inGate(test)(
 )
 
 inGate(test)('a field that every Stat lacks is reported, and cases without a Stat are played', async (t) => {
-  const { code, text, first } = await judged(t, { alter: mistakes.shortStat }, '--only', tens(4))
+  const { code, text, first } = await validated(t, { alter: mistakes.shortStat }, '--only', tens(4))
   t.is(code, 1)
   t.regex(first, /^a Stat is truncated before pzxid \(WIRE-51\)/)
   t.regex(text, /: not conformant\. [1-9]\d* cases passed/)
@@ -41,14 +41,14 @@ test('an operation that always fails is reported once, and cases that need it ar
   const alter = (frame: Buffer, op: string) => {
     if (op === 'auth') frame.writeInt32BE(ErrorCode.APIError, 12)
   }
-  const { text, first } = await judged(t, { alter }, '--only', 'ACL-23')
+  const { text, first } = await validated(t, { alter }, '--only', 'ACL-23')
   t.regex(first, /^valid requests fail with APIError: auth \(WIRE-50\)/)
   t.regex(text, /: not conformant\. \d+ cases? passed, 1 failed, [1-9]\d* not reached/)
 })
 
 test('an operation in --without is not reported', async (t) => {
   const operations = ['ping', 'create', 'delete', 'exists', 'getData', 'getChildren', 'closeSession'] as const
-  const { code, text } = await judged(
+  const { code, text } = await validated(
     t,
     { operations },
     '--only',
@@ -60,7 +60,7 @@ test('an operation in --without is not reported', async (t) => {
 })
 
 test('an operation that ends the server is found by trying it alone', async (t) => {
-  const { first } = await judged(
+  const { first } = await validated(
     t,
     { endsAt: (op) => op === 'getACL' },
     '--only',

@@ -2,7 +2,7 @@
 // runner: computes
 import test from 'ava'
 import { buffer, int, long } from '../../../src/conform/suite/bytes/by-hand.js'
-import { wrongBytes } from '../../../src/conform/suite/judge/wrong-bytes.js'
+import { wrongBytes } from '../../../src/conform/suite/oracle/wrong-bytes.js'
 
 const reply = (err: number, ...record: Buffer[]) => Buffer.concat([int(5), long(7n), int(err), ...record])
 

@@ -56,7 +56,7 @@ export function killing(probe: Probe): Probe {
 }
 
 /** Whether the cases violate the rule. They must all run, and violate no other. */
-export function judgeCases(results: readonly CaseResult[], rule: string): boolean {
+export function validateCases(results: readonly CaseResult[], rule: string): boolean {
   const broken = results.filter(({ outcome }) => outcome === 'broken')
   if (broken.some((each) => each.rule === rule)) return true
   if (results.length > 0 && results.every(({ outcome }) => outcome === 'kept')) return false
@@ -75,7 +75,7 @@ export function conforming(rule: string, ...args: readonly string[]): Probe {
       const launch = ['--launch', releaseCommand(release), '--json']
       const { stdout, stderr } = await outputOf([cliPath, 'conform', ...args, ...launch])
       if (stdout === '') throw new Error(`no report on ${rule}: ${stderr}`)
-      return judgeCases((JSON.parse(stdout) as { results: CaseResult[] }).results, rule)
+      return validateCases((JSON.parse(stdout) as { results: CaseResult[] }).results, rule)
     },
   }
 }
@@ -96,7 +96,10 @@ export function replaying(rule: string, scenario: string): Probe {
       ])
       if (stdout === '') throw new Error(`no report on ${rule}: ${stderr}`)
       const { broken } = JSON.parse(stdout) as { broken: { rule: string } | null }
-      return judgeCases([{ name: scenario, outcome: broken === null ? 'kept' : 'broken', ...broken }], rule)
+      return validateCases(
+        [{ name: scenario, outcome: broken === null ? 'kept' : 'broken', ...broken }],
+        rule,
+      )
     },
   }
 }

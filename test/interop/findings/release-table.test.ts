@@ -6,7 +6,7 @@ import { readCases } from '../../../src/conform/suite/conform.js'
 import { atNight, ifInstalled, rotate } from '../../support/skips.js'
 import { apacheRelease, isApacheInstalled } from '../apache.js'
 import { type Finding, findings } from './known-findings.js'
-import { judgeCases, killing } from './probes.js'
+import { validateCases, killing } from './probes.js'
 import { absent, findingsPage, observeCell, present, readCell, withTable } from './release-table.js'
 
 const page = readFileSync(findingsPage, 'utf8')
@@ -27,10 +27,14 @@ test('each --only of the table of releases selects one case', (t) => {
 })
 
 test('a case that was skipped, or that violates another rule, gives no verdict on a finding', (t) => {
-  const judge = (outcome: 'kept' | 'broken' | 'skipped', rule = 'ACL-25') =>
-    judgeCases([{ name: 'a case', outcome, rule }], 'ACL-25')
-  t.deepEqual([judge('broken'), judge('kept')], [true, false])
-  for (const run of [() => judge('skipped'), () => judge('broken', 'ACL-61'), () => judgeCases([], 'ACL-25')])
+  const validate = (outcome: 'kept' | 'broken' | 'skipped', rule = 'ACL-25') =>
+    validateCases([{ name: 'a case', outcome, rule }], 'ACL-25')
+  t.deepEqual([validate('broken'), validate('kept')], [true, false])
+  for (const run of [
+    () => validate('skipped'),
+    () => validate('broken', 'ACL-61'),
+    () => validateCases([], 'ACL-25'),
+  ])
     t.throws(run, { message: /^no verdict on ACL-25/ })
 })
 
@@ -39,7 +43,7 @@ test('a run in which the kill keeps 3.8 from starting is neither a hit nor a mis
     killing({
       shownBy: 'a case',
       observe: async () =>
-        judgeCases(
+        validateCases(
           [{ name: 'a case', outcome: 'broken', rule: rules.shift() ?? 'BROADCAST-80' }],
           'BROADCAST-47',
         ),

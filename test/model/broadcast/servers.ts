@@ -6,9 +6,9 @@ import assert from 'node:assert/strict'
 import { makeZxid, type Sid } from '../../../spec/broadcast/zxid.js'
 import { transactionOf } from '../../../src/simulate/on-servers/spec-packets.js'
 import type { Schedule } from '../../../src/simulate/ensemble/fault.js'
-import type { Violation } from '../../../src/simulate/ensemble/judge/violation.js'
+import type { Violation } from '../../../src/simulate/ensemble/oracle/violation.js'
 import { runSchedule } from '../../../src/simulate/ensemble/run-schedule.js'
-import { judgeAftermath } from '../../../src/simulate/steered/final-state.js'
+import { validateAftermath } from '../../../src/simulate/steered/final-state.js'
 import { SteeredEnsemble } from '../../../src/simulate/steered/steered-ensemble.js'
 import { sorted } from '../../../src/server/storage/names.js'
 import { txnAt } from './disks.js'
@@ -181,7 +181,7 @@ export async function checkProgram({ histories, forceSnapshotSync, commands }: S
     await servers.take(command)
   }
   assertNone(steered.ensemble.violation)
-  await judgeAftermath(steered)
+  await validateAftermath(steered)
   assertNone(steered.ensemble.violation)
 }
 

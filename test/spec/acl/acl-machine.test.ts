@@ -13,7 +13,7 @@ const alice = { scheme: 'digest', id: 'alice:x' }
 const certified = { scheme: 'x509', id: 'CN=ann' }
 const usual: AclSettings = { skipAcl: false, superDigest: digestOf(secret) }
 
-const judge = (...entries: readonly Id[]): AclEvent => ({
+const validate = (...entries: readonly Id[]): AclEvent => ({
   type: 'JUDGE',
   acl: entries.map((id) => ({ perms: 1, id })),
   perms: 17,
@@ -26,11 +26,11 @@ const prove = (scheme: string, auth: Uint8Array | null = null): AclEvent => ({ t
 
 /** The rule that decides, its answer, the question, and who asks, beside the address. */
 const examples: readonly (readonly [string, string, AclEvent, (readonly Id[])?, Partial<AclSettings>?])[] = [
-  ['ACL-20', 'permitted', judge(alice), [], { skipAcl: true }],
-  ['ACL-21', 'permitted', judge()],
-  ['ACL-22', 'permitted', judge(alice), [{ scheme: 'super', id: '' }]],
-  ['ACL-23,ACL-24', 'permitted', judge(alice, { scheme: 'ip', id: '10.0.0.0/8' })],
-  ['ACL-23', 'refused', judge({ scheme: 'digest', id: 'bob:y' }), [alice]],
+  ['ACL-20', 'permitted', validate(alice), [], { skipAcl: true }],
+  ['ACL-21', 'permitted', validate()],
+  ['ACL-22', 'permitted', validate(alice), [{ scheme: 'super', id: '' }]],
+  ['ACL-23,ACL-24', 'permitted', validate(alice, { scheme: 'ip', id: '10.0.0.0/8' })],
+  ['ACL-23', 'refused', validate({ scheme: 'digest', id: 'bob:y' }), [alice]],
   ['ACL-31', 'provedSuper', prove('digest', secret)],
   ['ACL-30', 'proved', prove('digest', new Uint8Array())],
   ['ACL-32', 'proved', prove('ip')],

@@ -192,13 +192,13 @@ test('ELECTION-87: is broken when what was dropped is never told again', (t) => 
 test('ELECTION-89: an order of votes may break ties in any way, but a later history must win', (t) => {
   const { broken } = serverInvariants.find(({ rule }) => rule === 'ELECTION-89')!
   const server = serverOf(1, { quorums: [majority([1, 2])], observers: [] })
-  const judge = (order: VoteOrder) => broken(server, { value: 'stopped' } as never, order)
+  const validate = (order: VoteOrder) => broken(server, { value: 'stopped' } as never, order)
   t.is(
-    judge((a, b) => compareHistories(a, b) || b.leader - a.leader),
+    validate((a, b) => compareHistories(a, b) || b.leader - a.leader),
     null,
   )
   t.regex(
-    judge((a, b) => a.leader - b.leader || compareHistories(a, b))!,
+    validate((a, b) => a.leader - b.leader || compareHistories(a, b))!,
     /doesn't win over/,
   )
 })

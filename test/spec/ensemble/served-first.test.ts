@@ -1,4 +1,4 @@
-/** Servers that serve a write before their leader has committed it are judged by the disks. */
+/** Servers that serve a write before their leader has committed it are validated by the disks. */
 // runner: computes, large
 import test from 'ava'
 import type { FollowerContext, FollowerEvent } from '../../../spec/broadcast/follower-actions.js'

@@ -6,8 +6,8 @@ import type { Timed } from '../../../src/simulate/ensemble/fault.js'
 import { SimulatedEnsemble } from '../../../src/simulate/ensemble/simulated-ensemble.js'
 import type { SimulatedMember } from '../../../src/simulate/ensemble/simulated-member.js'
 
-/** The judges of commits know no restoration: for them a history only grows. */
-const unjudged = { last: 0n, appended() {}, committed() {}, leads() {}, serves() {} }
+/** The oracles of commits know no restoration: for them a history only grows. */
+const unvalidated = { last: 0n, appended() {}, committed() {}, leads() {}, serves() {} }
 
 interface Outcome {
   /** The problem that the server reported; null if it restored the backup, undefined if it crashed. */
@@ -51,7 +51,7 @@ export async function restoreWith(
   const [path, { czxid }] = [...leader.server!.tree.entries()].find(
     ([, znode]) => znode.czxid > zxid && znode.ephemeralOwner === 0n,
   )!
-  Object.assign(ensemble, { commits: unjudged, disks: unjudged })
+  Object.assign(ensemble, { commits: unvalidated, disks: unvalidated })
   for (const { at, fault } of faults(Number(leader.sid))) queue.after(at, () => applyFault(ensemble, fault))
   const restoring = leader.server!.backup.restore(
     (async function* () {

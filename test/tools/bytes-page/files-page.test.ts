@@ -38,7 +38,7 @@ function dataFolder(t: ExecutionContext): string {
   return folder
 }
 
-async function judge(t: ExecutionContext, port: number): Promise<void> {
+async function validate(t: ExecutionContext, port: number): Promise<void> {
   await using client = await connect(`127.0.0.1:${port}`)
   const { data, stat } = await client.getData('/app')
   t.deepEqual([data.toString(), stat.version, stat.czxid, stat.mzxid], ['v2', 1, 2n, 4n])
@@ -49,7 +49,7 @@ test('FILES-11, FILES-24, FILES-46, FILES-50: zoospec starts with the files of t
   const config = { ...defaultConfig(), fourLetterWords: ['mntr'] }
   const server = await startServer({ dataDir: dataFolder(t), port: 0, config })
   t.teardown(() => server.stop())
-  await judge(t, server.port)
+  await validate(t, server.port)
 })
 
 /** Sends the requests of the page to a new server, and compares its log with the page's. */
@@ -93,7 +93,7 @@ const run = ifInstalled(isApacheInstalled, 'zookeeper', test)
 run('FILES-11 to FILES-50: Apache ZooKeeper starts with the files of the page', async (t) => {
   const apache = await startApache(dataFolder(t), ['4lw.commands.whitelist=*'])
   t.teardown(() => apache.stop())
-  await judge(t, apache.port)
+  await validate(t, apache.port)
 })
 
 run('FILES-21, FILES-22: Apache ZooKeeper logs the transactions of the page', async (t) => {

@@ -138,7 +138,7 @@ const allowed: readonly (readonly [file: string, text: string])[] = [
   ['tools/check/check-larger-bounds.ts', use('../../src/check/io/explore-space.js')],
 ]
 
-/** Each case has a file of its own, so that one run of the linter judges all. */
+/** Each case has a file of its own, so that one run of the linter validates all. */
 const cases = [...forbidden, ...allowed].map(([file, text, why], at) => ({
   path: join(dirname(file), `${at + 1}-${basename(file)}`),
   text,

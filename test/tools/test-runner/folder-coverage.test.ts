@@ -2,7 +2,12 @@
 // runner: computes
 import { readFileSync } from 'node:fs'
 import test from 'ava'
-import { coreFolders, floors, judgeCoverage, pathOfCore } from '../../../tools/test-runner/folder-coverage.js'
+import {
+  coreFolders,
+  floors,
+  validateCoverage,
+  pathOfCore,
+} from '../../../tools/test-runner/folder-coverage.js'
 
 const file = (lines: number, branches: number, total = 100) => ({
   lines: { total, covered: lines },
@@ -13,17 +18,17 @@ const atFloors = Object.fromEntries(
 )
 
 test('core folders at their floors pass, whatever other folders have', (t) => {
-  const { table, missed } = judgeCoverage({ ...atFloors, 'src/core/trees/a.ts': file(0, 0) })
+  const { table, missed } = validateCoverage({ ...atFloors, 'src/core/trees/a.ts': file(0, 0) })
   t.deepEqual(missed, [])
   t.regex(table, new RegExp(`^src/core/tree +${floors.lines}.0 % +${floors.branches}.0 %$`, 'm'))
 })
 
 test('one more file without coverage fails its folder, and so does a folder without files', (t) => {
   t.regex(
-    judgeCoverage({ ...atFloors, 'src/core/acl/deep/b.ts': file(0, 1, 1) }).missed.join('\n'),
+    validateCoverage({ ...atFloors, 'src/core/acl/deep/b.ts': file(0, 1, 1) }).missed.join('\n'),
     /^src\/core\/acl: [\d.]+ % of lines are covered, the floor is \d+ %$/,
   )
-  t.is(judgeCoverage({}).missed.length, 2 * coreFolders.length)
+  t.is(validateCoverage({}).missed.length, 2 * coreFolders.length)
 })
 
 test('the docs state the floors', (t) => {

@@ -64,7 +64,7 @@ export function findLostWrite(protocol: Protocol, seed: number, walks = 1000): r
         ),
       ),
     )
-    const judge = createJudge(protocol, world)
+    const validate = createOracle(protocol, world)
     let runs: readonly Run[] = [
       { rows: emptyRows(protocol), commits: new Int32Array(epochs), led: 0, path: [] },
     ]
@@ -76,7 +76,7 @@ export function findLostWrite(protocol: Protocol, seed: number, walks = 1000): r
         const plan = range(phasesPerEpoch).map(() =>
           random.pick(count % 8 === 0 ? random.pick(phases) : ofEpoch),
         )
-        const loss = walk(plan, run, judge, random)
+        const loss = walk(plan, run, validate, random)
         if (loss !== undefined)
           return [
             JSON.stringify(world),
@@ -111,10 +111,10 @@ const listChoices = (name: string, { parameters }: Step, take: Move, world: Worl
 
 /** The choices of each step. */
 type Phase = readonly (readonly Choice[])[]
-type Judge = (run: Run) => string | undefined
+type Oracle = (run: Run) => string | undefined
 
 /** The loss, if there is one. */
-function walk(plan: readonly Phase[], run: Run, judge: Judge, random: Random): string | undefined {
+function walk(plan: readonly Phase[], run: Run, validate: Oracle, random: Random): string | undefined {
   const { rows, path } = run
   for (const phase of plan) {
     // Each phase leaves out other steps. Steps that block or undo progress are left out more often.
@@ -128,15 +128,15 @@ function walk(plan: readonly Phase[], run: Run, judge: Judge, random: Random): s
       const choice = choices[((bits >>> 10) & 0x3fff) % choices.length]!
       if (!choice.take(rows, choice.values)) continue
       path.push(choice)
-      const loss = judge(run)
+      const loss = validate(run)
       if (loss !== undefined) return loss
     }
   }
   return undefined
 }
 
-/** The judge must see each state of one walk. */
-function createJudge(protocol: Protocol, { servers, WriteQuorum }: World): Judge {
+/** The oracle must see each state of one walk. */
+function createOracle(protocol: Protocol, { servers, WriteQuorum }: World): Oracle {
   const row = (relation: string) => firstRowOf(protocol, relation)
   const [committed, started, history, disk] = [row('committed'), row('started'), row('history'), row('disk')]
   return (run) => {

@@ -89,7 +89,7 @@ const ofStatements: Kinds = {
   'drop an axiom': ({ random }) => ({ axioms: { [random.pick(Object.keys(zab.axioms))]: null } }),
 }
 
-/** A changed statement changes every obligation, which makes it slow to judge, so these kinds are rarer. */
+/** A changed statement changes every obligation, which makes it slow to validate, so these kinds are rarer. */
 const kinds = [ofSteps, ofStatements, ofSteps, ofSteps].flatMap((each) => Object.entries(each))
 
 /** The kinds take turns. A change depends only on the seed and its number. */

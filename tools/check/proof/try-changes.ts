@@ -43,7 +43,7 @@ const solver: Solver = {
   },
 }
 
-async function judge(change: ProtocolChange): Promise<Outcome> {
+async function validate(change: ProtocolChange): Promise<Outcome> {
   let protocol: Protocol
   try {
     protocol = changedProtocol(zab, change)
@@ -59,7 +59,7 @@ async function judge(change: ProtocolChange): Promise<Outcome> {
 const outcomes: Outcome[] = []
 for (let number = 1; number <= count; number++) {
   const { kind, change } = generateChange(seed, number)
-  const outcome = await judge(change)
+  const outcome = await validate(change)
   const { verdict, says, loss } = outcome
   outcomes.push(outcome)
   console.error(`${number} ${verdict}${loss ? ', loses a write' : ''}: ${kind}: ${says}`)

@@ -146,7 +146,7 @@ class RecipeSpace extends PlainSpace {
     const { next, znodes } = values.service.value(service)
     const { called } = values.recorded.value(recorded)
     const after = called === undefined ? { clients, next, znodes } : { clients, next, znodes, called }
-    const found = this.parts.judge(after, this.before, step)
+    const found = this.parts.validate(after, this.before, step)
     row[n] = values.upTo(service, oldest)
     row[n + 1] =
       found.length + broken.length === 0 ? recorded : this.withBroken(recorded, [...broken, ...found])

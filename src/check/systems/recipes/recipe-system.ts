@@ -75,7 +75,7 @@ export interface RecipeParts extends Pick<RecipeBounds, 'lag' | 'symmetry'> {
   /** The state after a step, with the service's numbers. */
   after(state: RecipeState, step: RecipeStep): RecipeState
   /** The rules that a step violates. */
-  judge(after: RecipeWorld, before: RecipeWorld, step: RecipeStep): readonly Broken[]
+  validate(after: RecipeWorld, before: RecipeWorld, step: RecipeStep): readonly Broken[]
 }
 
 const unanswered: Statement = statement('recipe', 'the machine has a transition for each answer')
@@ -214,9 +214,9 @@ export function recipeModel<Context>(
     stepsOfService: ({ znodes }) => (znodes[0]!.some(isAbandoned) ? [{ kind: 'expire abandoned' }] : []),
     counted: (before, step) => (allows(before, step) ? counted(recipe, before, step) : null),
     after: (state, step) => stepped(state, step).after,
-    judge: (after, before, step) =>
-      invariants.flatMap(({ rule, name, broken: judge }) => {
-        const found = judge(after, before, step)
+    validate: (after, before, step) =>
+      invariants.flatMap(({ rule, name, broken: validate }) => {
+        const found = validate(after, before, step)
         return found === null ? [] : [{ rule, name, found }]
       }),
   }
@@ -247,7 +247,7 @@ export function recipeModel<Context>(
     },
     next(state, step) {
       const after = parts.after(state, step)
-      const all = within({ ...after, broken: [...after.broken, ...parts.judge(after, state, step)] }, lag)
+      const all = within({ ...after, broken: [...after.broken, ...parts.validate(after, state, step)] }, lag)
       if (isForReaders) return all
       const smaller = renumbered(all)
       return symmetry ? ordered(smaller) : smaller

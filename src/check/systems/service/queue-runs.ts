@@ -146,7 +146,7 @@ export function queueRuns(checked: CheckedService, { sessions, requests, symmetr
   }
 }
 
-/** Takes an action's events one by one, judges each, and keeps what clients know. */
+/** Takes an action's events one by one, validates each, and keeps what clients know. */
 function tryAction(
   checked: CheckedService,
   from: ServiceState,

@@ -7,7 +7,7 @@ import { clientCases } from '../client-case.js'
 import type { ClientStage } from '../client-stage.js'
 import type { FaultProxy } from '../io/fault-proxy.js'
 import { sessionTimeout } from '../server-values.js'
-import { masked } from '../../suite/judge/failure-code.js'
+import { masked } from '../../suite/oracle/failure-code.js'
 
 const read = exists('/')
 const write = create('/b')

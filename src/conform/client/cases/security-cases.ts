@@ -6,7 +6,7 @@ import { certificates } from '../io/certificates.js'
 import { clientCases } from '../client-case.js'
 import type { ClientStage } from '../client-stage.js'
 import type { FaultProxy } from '../io/fault-proxy.js'
-import { masked } from '../../suite/judge/failure-code.js'
+import { masked } from '../../suite/oracle/failure-code.js'
 
 const read = getData('/a')
 

@@ -61,7 +61,7 @@ export const sessionCases = clientCases('session-cases.ts', {
     await stage.expect(read, 'CLIENT-66')
     const { sessionId } = stage.welcomes.at(-1)!
     proxy.close()
-    // The judge checks the time of the report.
+    // The oracle checks the time of the report.
     const hasGivenUp = await stage.soon(
       () => stage.toldStates('Expired') > 0 || undefined,
       2 * sessionTimeout,

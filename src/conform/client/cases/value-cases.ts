@@ -4,7 +4,7 @@ import { SkippedCase } from '../../suite/scripted-cases.js'
 import { type Call, create, exists, getChildren, getData } from '../calls.js'
 import { clientCases } from '../client-case.js'
 import type { ClientStage } from '../client-stage.js'
-import { isAdapterAtNull } from '../judge/call-meaning.js'
+import { isAdapterAtNull } from '../oracle/call-meaning.js'
 import { watchAll } from './watch-cases.js'
 
 const setData = (path: string, data: string): Call => ({ op: 'setData', path, data })

@@ -11,7 +11,7 @@ export type Settings = Readonly<
   Partial<Record<'ZOOSPEC_READ_ONLY' | 'ZOOSPEC_SASL' | 'ZOOSPEC_TLS_CA', string>>
 >
 
-/** The adapter doesn't answer its first call: the client can't be judged. */
+/** The adapter doesn't answer its first call: the client can't be validated. */
 export class AdapterFault extends Error {
   override readonly name = 'AdapterFault'
 }

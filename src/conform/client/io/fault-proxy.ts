@@ -4,7 +4,7 @@ import { createConnection, createServer, type Server, type Socket } from 'node:n
 import { type SecureContext, TLSSocket } from 'node:tls'
 import { firstByte } from '../../../server/io/tls/first-byte.js'
 import type { ProxiedMessage } from '../../../compare/traffic/proxied-message.js'
-import { isForCall } from '../judge/call-meaning.js'
+import { isForCall } from '../oracle/call-meaning.js'
 import { type Fate, type Passing, ProxyConnection, type ProxyLog } from './proxy-connection.js'
 
 const host = '127.0.0.1'

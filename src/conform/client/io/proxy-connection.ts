@@ -12,7 +12,7 @@ import {
   writeReply,
   writeRequest,
 } from '../../../core/wire/index.js'
-import type { Frame } from '../judge/history.js'
+import type { Frame } from '../oracle/history.js'
 import type { ServerValues } from '../server-values.js'
 import { clipped } from '../transcript.js'
 

@@ -6,7 +6,7 @@ import { expectVote, ownVote } from '../served.js'
 import { acceptEpoch, followLeader, joinEpoch, logProposals } from '../synchronizing.js'
 import { writes } from '../transactions.js'
 import { checkVote } from '../wrong-vote.js'
-import { placesIn } from '../../suite/judge/failure-code.js'
+import { placesIn } from '../../suite/oracle/failure-code.js'
 
 export const discoveryCases = peerCases('discovery-cases.ts', {
   // First, because other cases read the server's history from its votes.

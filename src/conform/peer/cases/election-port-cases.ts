@@ -7,7 +7,7 @@ import type { Stage } from '../stage.js'
 import { syncLimit } from '../stage.js'
 import { makeZxid } from '../../../core/tree/zxid.js'
 import { waitUntil } from '../../suite/wait-until.js'
-import { masked } from '../../suite/judge/failure-code.js'
+import { masked } from '../../suite/oracle/failure-code.js'
 
 /** A better vote than that of a new server, of a member in the server's round, as bytes. */
 async function betterVote(stage: Stage, voter: ScriptedVoter): Promise<Buffer> {

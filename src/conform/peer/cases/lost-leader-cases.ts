@@ -16,7 +16,7 @@ import {
   synchronizeFrom,
 } from '../synchronizing.js'
 import { writes } from '../transactions.js'
-import { placesIn } from '../../suite/judge/failure-code.js'
+import { placesIn } from '../../suite/oracle/failure-code.js'
 
 type Kind = 'DIFF' | 'TRUNC' | 'SNAP'
 

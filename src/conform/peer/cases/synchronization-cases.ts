@@ -16,7 +16,7 @@ import {
 } from '../synchronizing.js'
 import { write, writes } from '../transactions.js'
 import { waitUntil } from '../../suite/wait-until.js'
-import { placesIn } from '../../suite/judge/failure-code.js'
+import { placesIn } from '../../suite/oracle/failure-code.js'
 
 /** So many transactions that the server is killed before it has logged all. */
 const many = 1500

@@ -3,12 +3,12 @@ import { formatHex } from '../../../core/tree/zxid.js'
 import type { LeaderPacket, LearnerPacket, Txn } from '../../../../spec/broadcast/broadcast-types.js'
 import type { Server } from '../../../../spec/ensemble/ensemble-server.js'
 import { nameOfMessage, nameOfPacket } from '../../../simulate/on-servers/spec-packets.js'
-import { DeviationError } from '../../suite/judge/deviation.js'
+import { DeviationError } from '../../suite/oracle/deviation.js'
 import type { LeaderConnection } from '../leader-connection.js'
 import type { LearnerConnection } from '../learner-connection.js'
 import { holdsWithin } from '../../suite/wait-until.js'
 import { isSameHistory } from './same-history.js'
-import { placesIn } from '../../suite/judge/failure-code.js'
+import { placesIn } from '../../suite/oracle/failure-code.js'
 
 /** Time for a packet that a leader may hold back, in milliseconds. */
 const packetWaitMs = 400
@@ -39,7 +39,7 @@ export async function expectFromLearner(
   }
 }
 
-/** The server leads. A synchronization is judged by the learner's history afterwards. */
+/** The server leads. A synchronization is validated by the learner's history afterwards. */
 export async function expectFromLeader(
   link: LeaderConnection,
   rule: string,

@@ -1,6 +1,6 @@
 /** Runs generated schedules on the server under test, and shortens those that find a deviation. */
 import { onOtherPorts } from '../../io/retried-process.js'
-import { DeviationError } from '../../suite/judge/deviation.js'
+import { DeviationError } from '../../suite/oracle/deviation.js'
 import { headingOf, type RunOptions, severalAtOnce } from '../../suite/scripted-cases.js'
 import type { Result } from '../../suite/result.js'
 import { Stage, type StageOptions } from '../stage.js'

@@ -13,7 +13,7 @@ import { lastLogged } from '../../../../spec/broadcast/store.js'
 import { epochOf, makeZxid } from '../../../../spec/broadcast/zxid.js'
 import { formatHex } from '../../../core/tree/zxid.js'
 import { nameOfMessage, nameOfPacket } from '../../../simulate/on-servers/spec-packets.js'
-import { DeviationError } from '../../suite/judge/deviation.js'
+import { DeviationError } from '../../suite/oracle/deviation.js'
 import { firstVote, joinLeader, dropLeader } from '../electing.js'
 import { LeaderConnection } from '../leader-connection.js'
 import { LearnerConnection } from '../learner-connection.js'
@@ -31,7 +31,7 @@ import { testedOf } from './initial-disks.js'
 import { mayGiveUp, type ScheduledEnsemble } from './schedule.js'
 import { ruleOfPacket, ruleOfSent, ruleOfVote } from './known-deviations.js'
 import type { Turn } from './turn.js'
-import { placesIn } from '../../suite/judge/failure-code.js'
+import { placesIn } from '../../suite/oracle/failure-code.js'
 
 /** Time to wait for a packet that must not come, in milliseconds. */
 const silenceMs = 15

@@ -20,11 +20,11 @@ import {
   nameOfOperation,
   overtaking,
   wrongField,
-} from '../judge/wrong-output.js'
-import { wrongBytes } from '../judge/wrong-bytes.js'
+} from '../oracle/wrong-output.js'
+import { wrongBytes } from '../oracle/wrong-bytes.js'
 import { any, headerOf, hello, ping } from './by-hand.js'
 import type { Exchange, Reply } from './exchange.js'
-import { masked } from '../judge/failure-code.js'
+import { masked } from '../oracle/failure-code.js'
 
 interface Wrong {
   /** The exchange's own by default. */

@@ -3,9 +3,9 @@ import type { Reply, Zxid } from '../../../../spec/vocabulary/index.js'
 import type { Asked } from '../../../../spec/service/service-events.js'
 import { formatHex } from '../../../core/tree/zxid.js'
 import type { CaseClient } from '../case-client.js'
-import { DeviationError } from '../judge/deviation.js'
-import type { Subtree } from '../judge/read-subtree.js'
-import { masked } from '../judge/failure-code.js'
+import { DeviationError } from '../oracle/deviation.js'
+import type { Subtree } from '../oracle/read-subtree.js'
+import { masked } from '../oracle/failure-code.js'
 
 /** A sent write with its reply, if one came. */
 export interface Written {

@@ -4,12 +4,12 @@ import type { Reply } from '../../../../spec/vocabulary/index.js'
 import { parseRequest } from '../../../compare/scenario/scenario-command.js'
 import type { CaseClient } from '../case-client.js'
 import { placedRequest } from '../case-paths.js'
-import { DeviationError } from '../judge/deviation.js'
+import { DeviationError } from '../oracle/deviation.js'
 import type { CaseRunOptions } from '../run-case.js'
 import { withLimit } from '../with-limit.js'
 import type { Crashes } from './crashes.js'
 import type { Written } from './taken-effect.js'
-import { masked } from '../judge/failure-code.js'
+import { masked } from '../oracle/failure-code.js'
 
 /** The minimum number of writes that a client sends at once. It sends the next ones when half of these have replies. */
 const burst = 8

@@ -33,7 +33,7 @@ export interface EarlierRun {
   readonly results: readonly EarlierResult[]
   readonly choices: readonly Choice[]
   readonly behaviours?: BehavioursBySuite
-  /** The id of the variant that it was judged by. */
+  /** The id of the variant that it was validated by. */
   readonly variant?: string | undefined
 }
 

@@ -1,6 +1,6 @@
 /** The report as JSON: one object, its results in the order of the cases. */
 import { causesOf } from '../causes.js'
-import { levelOf } from '../judge/clauses.js'
+import { levelOf } from '../oracle/clauses.js'
 import { choicesOf } from '../result.js'
 import { unmatchedWaivers, unusedWaivers, waiverOf } from '../verdict.js'
 import { failureOf } from './baseline.js'

@@ -5,7 +5,7 @@
 import { ErrorCode, errorName } from '../../../../spec/vocabulary/index.js'
 import { type Cause, causesOf, isAbout } from '../causes.js'
 import { groupBy } from '../../../base/collections/group-by.js'
-import type { Deviation } from '../judge/deviation.js'
+import type { Deviation } from '../oracle/deviation.js'
 import { type Result, type Suite, suites } from '../result.js'
 import { failsRun, type Waivers } from '../verdict.js'
 

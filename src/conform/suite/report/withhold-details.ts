@@ -1,6 +1,6 @@
 /** Removes the requests that may harm a server from a report, because workflows publish reports and baselines. */
-import { levelOf } from '../judge/clauses.js'
-import { notReached } from '../judge/deviation.js'
+import { levelOf } from '../oracle/clauses.js'
+import { notReached } from '../oracle/deviation.js'
 import type { Result } from '../result.js'
 import { isWorse } from '../verdict.js'
 import { formatStep } from './baseline.js'

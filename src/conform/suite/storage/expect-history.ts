@@ -8,10 +8,10 @@ import { formatAcl, formatError, formatValue } from '../../../compare/traces/for
 import type { Txn } from '../../../core/tree/txn.js'
 import { formatHex } from '../../../core/tree/zxid.js'
 import { askWithin, noAnswerOf } from '../ask-within.js'
-import { DeviationError } from '../judge/deviation.js'
+import { DeviationError } from '../oracle/deviation.js'
 import { type History, historyRoot } from './history.js'
 import type { Snapshot } from './snapshots.js'
-import { masked } from '../judge/failure-code.js'
+import { masked } from '../oracle/failure-code.js'
 
 export interface Expectation {
   readonly history: History

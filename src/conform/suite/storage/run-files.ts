@@ -2,7 +2,7 @@
 import { zxidOf } from '../../../server/storage/names.js'
 import type { DataFolder } from '../../io/data-folder.js'
 import type { Case } from '../case.js'
-import { DeviationError, deviationOf } from '../judge/deviation.js'
+import { DeviationError, deviationOf } from '../oracle/deviation.js'
 import type { Outcome } from '../run-case.js'
 import type { TargetServers } from '../target/target-servers.js'
 import { holdsWithin } from '../wait-until.js'

@@ -1,6 +1,6 @@
 /** Compares what a case needs with what a target offers. */
 import { type Case, hasCommand, needsZnode, serverActionsOf, serversOf } from '../case.js'
-import { notReached } from '../judge/deviation.js'
+import { notReached } from '../oracle/deviation.js'
 import { mayHarm } from '../result.js'
 import type { VisitOptions } from '../visit-options.js'
 import { configuredFor } from './case-settings.js'

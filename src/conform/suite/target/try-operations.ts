@@ -14,7 +14,7 @@ import { connect, disconnect } from '../suite-sessions.js'
 import { type Address, type Feature, features } from './target.js'
 import { withLimit } from '../with-limit.js'
 import type { Failure } from './target-servers.js'
-import { codeOf } from '../judge/failure-code.js'
+import { codeOf } from '../oracle/failure-code.js'
 
 const data = new Uint8Array()
 const watches = { relativeZxid: 0n, dataWatches: [], existWatches: [], childWatches: [] }

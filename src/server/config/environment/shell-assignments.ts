@@ -1,6 +1,6 @@
 /**
  * Reads the assignments of a shell script, such as `java.env`, without running it. Commands and conditions are not evaluated;
- * they are returned, so that the caller can judge them.
+ * they are returned, so that the caller can validate them.
  */
 
 /** A statement that isn't an assignment, or depends on a condition, or an assignment with a part that only the shell can tell. */

@@ -41,7 +41,7 @@ export async function openHttpPort(options: HttpOptions, listener: RequestListen
   const https = tls && createHttps({ ...limits, ...tls.serverOptions() }, listener)
   // Before HTTP reads from it.
   https?.prependListener('secureConnection', (socket) => {
-    const { refusal, certificate } = tls!.judge(socket)
+    const { refusal, certificate } = tls!.validate(socket)
     if (refusal === undefined) return
     refused({ peer: peerOf(socket), ...(certificate && { subject: subjectName(certificate.raw) }) }, refusal)
     socket.destroy()

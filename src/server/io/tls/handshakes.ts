@@ -123,7 +123,7 @@ export class Handshakes {
 }
 
 /**
- * Node's option also closes connections whose certificate OpenSSL doesn't accept, before {@link TlsContext.refusalOf} can judge it and
+ * Node's option also closes connections whose certificate OpenSSL doesn't accept, before {@link TlsContext.refusalOf} can validate it and
  * the log can name it. `keylog` is the only event that has the socket before that. Its secret isn't used.
  */
 function leaveVerdict(socket: TLSSocket): void {

@@ -92,7 +92,7 @@ export class TlsContext {
   ): Promise<string | undefined> {
     const { hostnameVerification, clientHostnameVerification, allowReverseDnsLookup } = this.settings
     const isAccepted = host === undefined
-    const { certificate, refusal } = this.judge(socket, isAccepted)
+    const { certificate, refusal } = this.validate(socket, isAccepted)
     if (refusal !== undefined || certificate === undefined) return refusal
     if (!hostnameVerification || (isAccepted && !clientHostnameVerification)) return undefined
     const from = { address: socket.remoteAddress ?? '', name: host, others }
@@ -100,7 +100,7 @@ export class TlsContext {
   }
 
   /** The same without the host's name, which takes no time. */
-  judge(
+  validate(
     socket: TLSSocket,
     isAccepted = true,
   ): { readonly certificate?: X509Certificate; readonly refusal?: string | undefined } {

@@ -1,4 +1,4 @@
-/** Changes with states and actions of their own, which are judged by their effects: ZOOKEEPER-4466, ZOOKEEPER-4883 and unsafe twins. */
+/** Changes with states and actions of their own, which are validated by their effects: ZOOKEEPER-4466, ZOOKEEPER-4883 and unsafe twins. */
 import type { Store } from '../../../../spec/broadcast/broadcast-types.js'
 import * as follower from '../../../../spec/broadcast/follower-actions.js'
 import type { FollowerContext, FollowerEvent } from '../../../../spec/broadcast/follower-actions.js'

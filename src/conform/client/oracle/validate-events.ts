@@ -1,14 +1,14 @@
-/** Judges the events: each has a watch and a change of its own, and each watch reports its changes. */
+/** Validates the events: each has a watch and a change of its own, and each watch reports its changes. */
 import { toApplication } from '../../../../spec/client/chroot-model.js'
 import { reaching } from '../../../../spec/watcher/watch-life-machine.js'
-import type { Deviation } from '../../suite/judge/deviation.js'
+import type { Deviation } from '../../suite/oracle/deviation.js'
 import { groupBy } from '../../../base/collections/group-by.js'
 import { clipped } from '../transcript.js'
 import { eventFor } from './changes.js'
 import { finding } from './finding.js'
 import { type Exchange, type History } from './history.js'
 import { type Event, isOneTime, type Watch, Watches } from './watches.js'
-import { masked } from '../../suite/judge/failure-code.js'
+import { masked } from '../../suite/oracle/failure-code.js'
 
 /** The right to one event: a one-time watch has one, and a persistent watch has one for each change. */
 interface Claim {
@@ -17,7 +17,7 @@ interface Claim {
   readonly allows: (event: Event) => boolean
 }
 
-export class EventJudge {
+export class EventOracle {
   readonly watches: Watches
   /** Whether the client sets a watch by itself, as it must to keep watches over connections. */
   private readonly isRestoring: boolean

@@ -14,7 +14,7 @@ import { formatError } from '../../../compare/traces/format-event.js'
 import { type Case, hasRace } from '../case.js'
 import type { CaseClient } from '../case-client.js'
 import { DeviationError } from './deviation.js'
-import { unexpectedOutput } from './judge-output.js'
+import { unexpectedOutput } from './validate-output.js'
 import type { ParallelSpec, Served } from './parallel-spec.js'
 import { type Mistake, wrongField } from './wrong-output.js'
 

@@ -73,14 +73,14 @@ export class UnknownTimes {
         typeof other === 'number'
       ) {
         this.known.set(value as number, other)
-        const wrong = this.judge(other, this.places.get(value as number)!)
+        const wrong = this.validate(other, this.places.get(value as number)!)
         if (wrong !== undefined) return { code: `${key} ${wrong.code}`, why: `${key} ${other} ${wrong.why}` }
       }
     }
     return undefined
   }
 
-  private judge(actual: number, { from, to }: Period): WrongTime | undefined {
+  private validate(actual: number, { from, to }: Period): WrongTime | undefined {
     const min = actual - to
     const max = actual - from
     if (min > tolerance || max < -tolerance)

@@ -37,8 +37,8 @@ export interface Shared {
   /** The last acknowledged write of any client. */
   acknowledged: Zxid
   /** The numbers of reads that could not be checked, and that were. */
-  unjudged: number
-  judged: number
+  unvalidated: number
+  validated: number
   /** Requests that were answered. */
   answered: number
   /** Sessions that have expired. */
@@ -218,9 +218,9 @@ export class ClientHistory {
   private read(request: Request, reply: Reply): void {
     if (request.op === 'addWatch' || request.op === 'removeWatches') return
     const due = this.shared.order.read(this.session, reply.xid, request, reply.zxid)
-    if (due === undefined) this.shared.unjudged++
+    if (due === undefined) this.shared.unvalidated++
     else {
-      this.shared.judged++
+      this.shared.validated++
       this.compare(request, { ...due, zxid: reply.zxid }, reply)
     }
   }

@@ -7,7 +7,7 @@ import { logHeaderSize, recordAt } from '../../server/storage/log/log-format.js'
 import { formatHex } from '../../core/tree/zxid.js'
 import { sorted } from '../../server/storage/names.js'
 import { recover } from '../../server/storage/recovery.js'
-import { Violation } from '../ensemble/judge/violation.js'
+import { Violation } from '../ensemble/oracle/violation.js'
 import type { SimulatedDisk } from '../simulated-disk.js'
 import { noCompression, nothingKept, type SimulatedMember } from '../ensemble/simulated-member.js'
 
@@ -20,7 +20,7 @@ export interface Write {
 const folders = foldersOf('/data', null)
 
 /** Checks a server's disk each time that it has changed. */
-export class StartJudge {
+export class StartOracle {
   private readonly seen = new Map<bigint, string>()
 
   /** @param committed in their order */
@@ -30,11 +30,11 @@ export class StartJudge {
     const now = [committed.length, ...state].join()
     if (this.seen.get(member.sid) === now || !files.some(([name]) => name.startsWith('snapshot.'))) return
     this.seen.set(member.sid, now)
-    judgeStart(member, committed)
+    validateStart(member, committed)
   }
 }
 
-function judgeStart({ sid, disk }: SimulatedMember, committed: readonly Write[]): void {
+function validateStart({ sid, disk }: SimulatedMember, committed: readonly Write[]): void {
   const fail = (rule: string, what: string): never => {
     throw new Violation(rule, `if server ${sid} started now, ${what}`)
   }

@@ -1,4 +1,4 @@
-/** Judges each `setWatches` by the earlier traffic (WATCHER-60). The events show whether a watch is missing in it. */
+/** Validates each `setWatches` by the earlier traffic (WATCHER-60). The events show whether a watch is missing in it. */
 import { EventType, type Reply, type Request } from '../../../../spec/vocabulary/index.js'
 import { reaching, type WatchKind } from '../../../../spec/watcher/watch-life-machine.js'
 import { nameOf } from '../../../compare/traces/format-event.js'
@@ -8,11 +8,11 @@ import { reportedBy } from './changes.js'
 import { type Check, finding } from './finding.js'
 import type { Conversation } from './history.js'
 import { isOneTime, kindSetBy } from './watches.js'
-import { masked } from '../../suite/judge/failure-code.js'
+import { masked } from '../../suite/oracle/failure-code.js'
 
 const kinds = Object.keys(reaching) as readonly WatchKind[]
 
-export const judgeSetWatches: Check = (history) => {
+export const validateSetWatches: Check = (history) => {
   /** The watches that the client can still have, each as its kind and path. */
   const held = new Set<string>()
   for (const conversation of history.conversations) {

@@ -1,17 +1,17 @@
-/** Judges each call: its request on the wire, its place among the others, and its outcome. */
+/** Validates each call: its request on the wire, its place among the others, and its outcome. */
 import { ErrorCode, type Request } from '../../../../spec/vocabulary/index.js'
 import { formatRequest } from '../../../compare/traces/format-request.js'
-import type { Deviation } from '../../suite/judge/deviation.js'
+import type { Deviation } from '../../suite/oracle/deviation.js'
 import { groupBy } from '../../../base/collections/group-by.js'
 import { type Answer, errorOf } from '../calls.js'
 import { clipped } from '../transcript.js'
 import { isForCall, isWrite, keyOf, outcomeOf } from './call-meaning.js'
 import { type Check, finding } from './finding.js'
 import { endsSession, type Exchange, type History, isWelcomed, type Performed } from './history.js'
-import { differingKeys, masked } from '../../suite/judge/failure-code.js'
+import { differingKeys, masked } from '../../suite/oracle/failure-code.js'
 
 /** Each write on the wire is that of one call. */
-export const judgeWrites: Check = (history) => {
+export const validateWrites: Check = (history) => {
   const calls = history.calls.filter(({ needed }) => isWrite(needed))
   const byKey = groupBy(calls, ({ needed }) => keyOf(needed))
   const sent = new Set<Performed>()
@@ -48,7 +48,7 @@ export const judgeWrites: Check = (history) => {
 }
 
 /** Each result is what a server has answered to the call's request, and so is each error of a server. */
-export const judgeResults: Check = (history) => {
+export const validateResults: Check = (history) => {
   const answered = new Set<number>()
   for (const told of history.recording.told) {
     if (told.type !== 'answer') continue
@@ -90,7 +90,7 @@ export const judgeResults: Check = (history) => {
 }
 
 /** Each error that the client makes itself has a cause. */
-export const judgeOwnErrors: Check = (history) => {
+export const validateOwnErrors: Check = (history) => {
   const { calls, conversations, closedAt } = history
   const garbled = conversations.find(({ connection }) => connection.isGarbled)
   // After these a library can be closed, and has errors of its own.
@@ -158,7 +158,7 @@ export const judgeOwnErrors: Check = (history) => {
 }
 
 /** The answered requests can be picked so that their order is that of the calls. */
-export const judgeOrder: Check = ({ calls }) => {
+export const validateOrder: Check = ({ calls }) => {
   let last = { id: 0, at: 0 }
   for (const { id, needed, told, replies } of calls) {
     // A read can wait for its persistent watch (CLIENT-40), and overtakes writes on a read-only server (CLIENT-72).

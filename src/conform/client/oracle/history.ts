@@ -1,7 +1,7 @@
 /**
  * What the suite has seen of a case, and how its parts belong together: requests with their replies, and calls with their requests.
  *
- * The adapter's lines and the client's frames arrive by different routes, so their order proves nothing. The judge relies only on causes:
+ * The adapter's lines and the client's frames arrive by different routes, so their order proves nothing. The oracle relies only on causes:
  * the suite records a call or a reply before the client can react to it.
  */
 import {

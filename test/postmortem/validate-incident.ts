@@ -103,7 +103,7 @@ async function writeFor(ensemble: OperatedEnsemble, milliseconds: number): Promi
   await ensemble.wait(300)
 }
 
-export async function judgeIncident(seed: number, acts?: ActName[]) {
+export async function validateIncident(seed: number, acts?: ActName[]) {
   const { ensemble, done, story } = await drawIncident(seed, acts)
   const { machines, acknowledged } = ensemble
   const images = machines.map(({ image }) => image)

@@ -2,10 +2,10 @@
 import type { ServerCore } from '../../server/core.js'
 import type { HeldBytes } from '../../server/ensemble/held-bytes.js'
 import { entryOverhead, type Limits } from '../../server/limits.js'
-import { Violation } from '../ensemble/judge/violation.js'
+import { Violation } from '../ensemble/oracle/violation.js'
 import type { SimulatedMember } from '../ensemble/simulated-member.js'
 
-export class MemoryJudge {
+export class MemoryOracle {
   /** The weight of the heaviest transaction so far. */
   private heaviest = 0
 

@@ -5,7 +5,7 @@ import type { ClientReport } from './clients-page.js'
 import type { Library } from './libraries.js'
 
 /** @param folder as for `Library.prepare` */
-export async function judgeLibrary(library: Library, folder: string): Promise<ClientReport> {
+export async function validateLibrary(library: Library, folder: string): Promise<ClientReport> {
   let [report, remarks] = ['', '']
   // Only the names of the random programs have no colon. Whether a program meets a library's mistake is a matter of timing.
   const flags = ['--only', ':', '--at-once', '8', '--json']

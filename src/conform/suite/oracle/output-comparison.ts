@@ -4,7 +4,7 @@ import type { ServiceOutput } from '../../../../spec/service/service-events.js'
 import { formatOutput } from '../../../compare/traces/format-event.js'
 import type { CaseClient } from '../case-client.js'
 import { DeviationError } from './deviation.js'
-import { unexpectedOutput, missingOutput } from './judge-output.js'
+import { unexpectedOutput, missingOutput } from './validate-output.js'
 import type { ParallelSpec } from './parallel-spec.js'
 
 export class OutputComparison {

@@ -1,23 +1,23 @@
 /**
- * The judge of every case and program. It compares all that the suite has seen with the spec. A case only causes the situation, and checks
+ * The oracle of every case and program. It compares all that the suite has seen with the spec. A case only causes the situation, and checks
  * what takes a clock or depends on the adapter's threads.
  */
-import type { Deviation } from '../../suite/judge/deviation.js'
+import type { Deviation } from '../../suite/oracle/deviation.js'
 import type { Check } from './finding.js'
 import type { History } from './history.js'
-import { judgeOrder, judgeOwnErrors, judgeResults, judgeWrites } from './judge-calls.js'
+import { validateOrder, validateOwnErrors, validateResults, validateWrites } from './validate-calls.js'
 import {
-  judgeExpiry,
-  judgeFrames,
-  judgeLastZxid,
-  judgeOpening,
-  judgeSessions,
-  judgeXids,
-} from './judge-connections.js'
-import { EventJudge, sendsSetWatches } from './judge-events.js'
-import { judgeSetWatches } from './judge-set-watches.js'
+  validateExpiry,
+  validateFrames,
+  validateLastZxid,
+  validateOpening,
+  validateSessions,
+  validateXids,
+} from './validate-connections.js'
+import { EventOracle, sendsSetWatches } from './validate-events.js'
+import { validateSetWatches } from './validate-set-watches.js'
 
-export interface Judgement {
+export interface Verdict {
   /** The violations after which the client still works, at most one of each check. */
   readonly findings: readonly Deviation[]
   /** A watch that has ended with its connection. It is a violation only if the client sends `setWatches` elsewhere (CLIENT-82). */
@@ -25,14 +25,14 @@ export interface Judgement {
   readonly sendsSetWatches: boolean
 }
 
-const fatalChecks: readonly Check[] = [judgeFrames, judgeSessions, judgeWrites, judgeResults]
+const fatalChecks: readonly Check[] = [validateFrames, validateSessions, validateWrites, validateResults]
 const otherChecks: readonly Check[] = [
-  judgeLastZxid,
-  judgeExpiry,
-  judgeOwnErrors,
-  judgeOpening,
-  judgeXids,
-  judgeOrder,
+  validateLastZxid,
+  validateExpiry,
+  validateOwnErrors,
+  validateOpening,
+  validateXids,
+  validateOrder,
 ]
 
 /** The violation that ends a case, because whatever goes wrong later can be its consequence. It can be looked for at any time. */
@@ -45,13 +45,13 @@ export function findFatal(history: History): Deviation | undefined {
 }
 
 /** @param isComplete whether the client has had the time to report each change */
-export function judge(history: History, isComplete: boolean): Judgement {
-  const events = new EventJudge(history)
+export function validate(history: History, isComplete: boolean): Verdict {
+  const events = new EventOracle(history)
   const dropped = isComplete ? events.findUnreported(true) : undefined
   const isSilent = dropped?.rule === 'CLIENT-82'
   // A wrong setWatches causes wrong events, and a wrong event leaves a change unreported.
   const ofWatches =
-    judgeSetWatches(history) ??
+    validateSetWatches(history) ??
     events.findUnfounded() ??
     (isSilent ? dropped : isComplete ? events.findUnreported(false) : undefined)
   return {

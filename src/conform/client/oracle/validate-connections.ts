@@ -1,4 +1,4 @@
-/** Judges what a client sends for its connections and its session: frames, handshakes, identities and xids. */
+/** Validates what a client sends for its connections and its session: frames, handshakes, identities and xids. */
 import { formatHex } from '../../../core/tree/zxid.js'
 import { defaultMaxBuffer, requestNames } from '../../../core/wire/index.js'
 import { isForCall, keyOf } from './call-meaning.js'
@@ -6,7 +6,7 @@ import { type Check, finding } from './finding.js'
 import { type Conversation, endsSession, type Exchange, isWelcomed } from './history.js'
 
 /** A server can read each frame. */
-export const judgeFrames: Check = ({ recording }) => {
+export const validateFrames: Check = ({ recording }) => {
   for (const { message, connection, length } of recording.frames) {
     const where = `connection ${connection.number}`
     if (message.type === 'unreadable' && message.from === 'client')
@@ -59,7 +59,7 @@ export const judgeFrames: Check = ({ recording }) => {
 }
 
 /** Each handshake names the client's session with its password, and no zxid that it can't have seen. */
-export const judgeSessions: Check = (history) => {
+export const validateSessions: Check = (history) => {
   // A client may have missed a welcome or a refusal, so several sessions can be its own.
   const own = new Map<bigint, Uint8Array | undefined>([[0n, undefined]])
   const readOnly = new Set<bigint>()
@@ -127,7 +127,7 @@ const isWritable = ({ response }: Conversation): boolean =>
 
 const hex = (bytes: Uint8Array): string => `0x${Buffer.from(bytes).toString('hex')}`
 
-export const judgeLastZxid: Check = (history) => {
+export const validateLastZxid: Check = (history) => {
   for (const conversation of history.conversations) {
     const { handshake, connection } = conversation
     const { min } = history.seenBefore(conversation)
@@ -143,7 +143,7 @@ export const judgeLastZxid: Check = (history) => {
 }
 
 /** The application hears of the end of a session only if there was one, and before any result of the next one. */
-export const judgeExpiry: Check = (history) => {
+export const validateExpiry: Check = (history) => {
   const { conversations, calls, closedAt } = history
   const reports = history.toldOf('Expired')
   const ends = conversations.filter(endsSession)
@@ -177,7 +177,7 @@ export const judgeExpiry: Check = (history) => {
 }
 
 /** The order after a welcome: SASL, identities, watches, and then the calls. */
-export const judgeOpening: Check = ({ conversations }) => {
+export const validateOpening: Check = ({ conversations }) => {
   const proved = new Set<string>()
   for (const { exchanges, connection } of conversations) {
     const where = `connection ${connection.number}`
@@ -224,7 +224,7 @@ export const judgeOpening: Check = ({ conversations }) => {
 }
 
 /** No xid of a session's earlier connection returns with another request. */
-export const judgeXids: Check = ({ conversations }) => {
+export const validateXids: Check = ({ conversations }) => {
   const used = new Map<string, Exchange>()
   for (const { exchanges, response, connection } of conversations)
     for (const exchange of exchanges.filter(({ request }) => response && isForCall(request))) {

@@ -1,5 +1,5 @@
-/** What a check of the judge returns. */
-import type { Deviation } from '../../suite/judge/deviation.js'
+/** What a check of the oracle returns. */
+import type { Deviation } from '../../suite/oracle/deviation.js'
 import { clipped } from '../transcript.js'
 import type { History } from './history.js'
 

@@ -16,7 +16,7 @@ export interface Hello {
 }
 
 /** Throws a {@link Violation} for an answer that no rule allows. @param isLate whether the new session has expired before its answer (SESSION-27) */
-export function judgeHandshake(
+export function validateHandshake(
   order: SpecOrder,
   asked: Hello,
   response: ConnectResponse,

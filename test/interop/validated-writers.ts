@@ -14,7 +14,7 @@ const folder = '/written'
 /** A request without an answer for so long has failed, in milliseconds. */
 const patience = 5000
 
-export class JudgedWriters {
+export class ValidatedWriters {
   readonly acknowledged: Acknowledged[] = []
   /** The longest time without an answer to any client, in milliseconds. */
   maxPause = 0
@@ -38,7 +38,7 @@ export class JudgedWriters {
   }
 
   /** What is wrong on these servers. All must have the same znodes, with all acknowledged ones in the order of their answers. */
-  async judge(ports: readonly number[]): Promise<readonly string[]> {
+  async validate(ports: readonly number[]): Promise<readonly string[]> {
     const trees = await Promise.all(ports.map((port) => createdOn(port)))
     const [first] = trees as [ReadonlyMap<string, bigint>]
     const wrong: string[] = []

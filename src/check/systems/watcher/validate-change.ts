@@ -1,4 +1,4 @@
-/** Judges a change by the watches that clients have set and the notifications that they get. */
+/** Validates a change by the watches that clients have set and the notifications that they get. */
 import type { Change } from '../../../../spec/tree/tree-types.js'
 import { statement } from '../../../../spec/notation/invariant.js'
 import {
@@ -37,7 +37,7 @@ export const stillNotifies = statement<[due: readonly Fired[], told: readonly Fi
 )
 
 /** @param expected the spec's effect */
-export function changeJudge(added: AddedModes, expected: EffectOf) {
+export function changeOracle(added: AddedModes, expected: EffectOf) {
   const hasAdded = (watches: AllModes): boolean =>
     watches.flat().some((modes) => setIn(modes).some((watch) => added.has(...watch)))
   const seen = (watches: AllModes, convert = (modes: Modes) => added.inSpec(modes)): Watches =>

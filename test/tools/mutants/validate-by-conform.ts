@@ -1,5 +1,5 @@
 /**
- * Judges a build of the server as `zoospec conform` does other people's: `node judge-by-conform.js FOLDER`. The suite is this checkout's own,
+ * Validates a build of the server as `zoospec conform` does other people's: `node judge-by-conform.js FOLDER`. The suite is this checkout's own,
  * the server the folder's. Prints the first case that finds something, in TAP.
  */
 import { join, resolve } from 'node:path'
