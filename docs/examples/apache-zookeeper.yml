@@ -60,7 +60,7 @@ jobs:
           mvn -B -ntp -f "$tree/pom.xml" -pl zookeeper-server -am package -DskipTests >&2 || exit 2
           classes="$tree/conf:$tree/zookeeper-server/target/classes:$tree/zookeeper-server/target/lib/*"
           java="java -Xmx256m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp '$classes'"
-          exec node zoospec/dist/src/cli/main.js conform --all --patience 30 --launch "exec $java org.apache.zookeeper.server.quorum.QuorumPeerMain {config}" "$@"
+          exec node zoospec/dist/src/cli/main.js conform --all --reply-timeout 30 --launch "exec $java org.apache.zookeeper.server.quorum.QuorumPeerMain {config}" "$@"
           END
       - name: Take the baseline
         if: steps.baseline.outputs.cache-hit != 'true'

@@ -8,7 +8,7 @@
  * sent nor waiting notifications: servers reconnect and send them then. With `repeats`, the last one is even sent twice
  * (ELECTION-76).
  *
- * There is no time: a wait can end at any moment, and a server can lose patience at any moment. In practice a wait usually ends
+ * There is no time: a wait can end at any moment, and a server can time out at any moment. In practice a wait usually ends
  * when no better vote is on its way, but the model doesn't assume it (ELECTION-48). Settling early (ELECTION-49) needs no step
  * of its own.
  */

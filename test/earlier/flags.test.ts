@@ -1,6 +1,10 @@
 /** Command lines for earlier versions: each verb still accepts its flags, with or without a value. */
+import { once } from 'node:events'
 import { readFileSync } from 'node:fs'
+import { type AddressInfo, createServer } from 'node:net'
 import test from 'ava'
+import { conformArguments } from '../../src/cli/conform/conform-arguments.js'
+import { conform } from '../../src/conform/suite/conform.js'
 import { helpOf } from '../support/help.js'
 
 /** What 8060f58 and 985c210 took, as their helps have it. */
@@ -49,3 +53,15 @@ for (const line of readFileSync('test/earlier/files/fecbd58d/flags.txt', 'utf8')
     )
   })
 }
+
+test('--patience sets the reply timeout', (t) => {
+  t.is(conformArguments(['2181', '--only', 'TREE-49', '--patience=7']).options.replyTimeout, 7000)
+})
+
+test('the option patience sets the reply timeout of the library', async (t) => {
+  const silent = createServer((socket) => socket.resume().on('error', () => {})).listen(0, '127.0.0.1')
+  t.teardown(() => silent.close())
+  await once(silent, 'listening')
+  const { port } = silent.address() as AddressInfo
+  await t.throwsAsync(conform({ port }, { cases: [], patience: 3100 }), { message: /within 3\.1 s/ })
+})

@@ -43,7 +43,7 @@ if (!isApacheInstalled) {
     ])
     const written = cases.filter(({ combination }) => combination === undefined)
     const chosen = [...written, ...sampleOf(cases.slice(written.length), 10)]
-    const { results } = await runSuite(addresses, chosen, { ...options, patience: 60_000 })
+    const { results } = await runSuite(addresses, chosen, { ...options, replyTimeout: 60_000 })
     for (const result of results) {
       const { case: one, outcome, deviation, why, transcript } = result
       const needsMore = one.destructive !== undefined || serverActionsOf(one).length > 0 || serversOf(one) > 1

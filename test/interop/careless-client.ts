@@ -30,7 +30,7 @@ const usual = ['ConnectionLoss', 'SessionExpired', 'NoNode', 'NodeExists', 'NotE
 /** How many uses a process makes at the same time. */
 const lines = 6
 /** The longest time after which a use is given up, and in which it must end then, in milliseconds. */
-const [patience, maxEnd] = [1500, 10_000]
+const [replyTimeout, maxEnd] = [1500, 10_000]
 
 class GivenUp extends Error {}
 
@@ -61,7 +61,7 @@ async function useCarelessly(servers: string, seed: number): Promise<void> {
     const [name, run] = Object.entries(uses)[random.below(Object.keys(uses).length)]!
     const giveUp = new AbortController()
     const end = (): void => giveUp.abort(new GivenUp())
-    const timer = setTimeout(end, random.part() ** 3 * patience)
+    const timer = setTimeout(end, random.part() ** 3 * replyTimeout)
     stop.signal.addEventListener('abort', end)
     let late: NodeJS.Timeout | undefined
     giveUp.signal.addEventListener('abort', () => {

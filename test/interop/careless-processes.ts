@@ -17,7 +17,7 @@ const size = 3
 /** Milliseconds in which a process ends that is told to: those of a server that doesn't answer, on a busy machine. */
 const maxEnd = 25_000
 /** Milliseconds in which everything works again, and what was given up has been removed. */
-const patience = 120_000
+const replyTimeout = 120_000
 /** How many more objects a process may have than at its first rest. Each of its thousands of uses makes dozens. */
 const tolerance = 100
 
@@ -150,7 +150,7 @@ export class CarelessProcesses {
     await Promise.all(
       this.processes.map(async (each) => {
         const { name, child, reports } = each
-        for (const end = Date.now() + patience; ;) {
+        for (const end = Date.now() + replyTimeout; ;) {
           const from = reports.length
           child.send('rest')
           while (!reports.slice(from).some(({ type }) => type === 'rests')) {
@@ -188,7 +188,7 @@ export class CarelessProcesses {
         ),
       )
     }
-    for (const end = Date.now() + patience; (await left()).length > 0; await sleep(200))
+    for (const end = Date.now() + replyTimeout; (await left()).length > 0; await sleep(200))
       if (Date.now() > end) return void this.complaints.push(...(await left()))
     await using client = await connect(`127.0.0.1:${ensemble.clientPort(1)}`)
     const tree = await client.tree('/')

@@ -9,7 +9,7 @@ import { ServerProcess } from '../../src/base/io/server-process.js'
 import { apacheCommand } from './apache.js'
 import { DividedNetwork } from './divided-network.js'
 import { type Kind } from './mixed-ensemble.js'
-import { patience, ProcessEnsemble } from './process-ensemble.js'
+import { replyTimeout, ProcessEnsemble } from './process-ensemble.js'
 
 type Role = 'participant' | 'observer'
 
@@ -143,7 +143,7 @@ export class ChangingEnsemble extends ProcessEnsemble {
   /** Sends `reconfig` to a server until its configuration has changed. */
   async reconfig(through: number, change: Change): Promise<void> {
     let last: unknown = 'no answer'
-    for (const end = Date.now() + patience; Date.now() < end; await sleep(200)) {
+    for (const end = Date.now() + replyTimeout; Date.now() < end; await sleep(200)) {
       try {
         if (this.isIn(await this.configurationOf(through), change, through)) return
         const err = await this.request(through, change)

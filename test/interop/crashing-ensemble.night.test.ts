@@ -20,7 +20,7 @@ for (const words of [
         apache,
         '--servers',
         '3',
-        '--patience',
+        '--reply-timeout',
         '60',
         ...only,
       )

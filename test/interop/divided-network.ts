@@ -5,7 +5,7 @@ import { PeerProxies } from '../../src/conform/io/peer-proxies.js'
 import type { QuorumPacket } from '../../src/core/wire/peer/quorum-packet.js'
 
 export class DividedNetwork {
-  private readonly quorum = new PeerProxies<QuorumPacket>({ cut: () => cutPackets(), patience: 3000 })
+  private readonly quorum = new PeerProxies<QuorumPacket>({ cut: () => cutPackets(), replyTimeout: 3000 })
   private readonly election: PeerProxies<ElectionChunk> = new PeerProxies<ElectionChunk>({
     cut: (from, to, isCaller) =>
       cutNotifications(isCaller ? { host: '127.0.0.1', port: this.election.portOf(to, from)! } : undefined),

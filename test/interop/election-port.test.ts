@@ -15,11 +15,11 @@ import { skipMissing } from '../support/skips.js'
 import { listen } from '../support/sockets.js'
 
 const host = '127.0.0.1'
-const patience = 30_000
+const replyTimeout = 30_000
 
 /** Connects, as soon as the other side listens. */
 async function connected(port: number): Promise<Socket> {
-  for (const until = Date.now() + patience; ; await sleep(100)) {
+  for (const until = Date.now() + replyTimeout; ; await sleep(100)) {
     const socket = connect({ port, host })
     const error = await once(socket, 'connect').then(
       () => undefined,
@@ -48,7 +48,7 @@ const name = 'ELECTION-70 to ELECTION-73: the messages of Apache ZooKeeper are r
 if (!isApacheInstalled) skipMissing(name, 'zookeeper')
 else
   test(name, async (t) => {
-    t.timeout(2 * patience)
+    t.timeout(2 * replyTimeout)
     const folder = temporaryFolder(t)
     const server = createServer()
     const ourPort = await listen(server)

@@ -10,7 +10,7 @@ import { atNight, ifInstalled } from '../support/skips.js'
 
 const apache = apacheCommand()
 const own = `exec "${process.execPath}" "${cliPath}" serve {config}`
-const patience = 900_000
+const replyTimeout = 900_000
 
 const findings = [
   {
@@ -42,7 +42,7 @@ async function run(name: string, launch: string): Promise<Outcome> {
 const onApache = atNight(ifInstalled(isApacheInstalled && canRun('3.8.0'), 'zookeeper', test.serial))
 for (const { name, title, broken, launch = apache } of findings)
   onApache(title, async (t) => {
-    t.timeout(patience)
+    t.timeout(replyTimeout)
     let outcome = await run(name, launch)
     // The bug is a race within Apache's servers: on a busy machine, most runs miss it.
     for (let again = 0; again < 30 && !outcome.broken; again++) outcome = await run(name, launch)
@@ -54,7 +54,7 @@ for (const { name, title, broken, launch = apache } of findings)
 atNight(ifInstalled(canRun('3.9.6'), 'zookeeper', test.serial))(
   "BROADCAST-16: Apache's servers of 3.9.6 keep the write in that scenario",
   async (t) => {
-    t.timeout(patience)
+    t.timeout(replyTimeout)
     // 3.8.0 loses the write in 7 of 10 runs.
     for (let runs = 0; runs < 5; runs++) {
       const { broken, matched, steps } = await run('committed-write-cut', releaseCommand('3.9.6'))
@@ -73,7 +73,7 @@ test('docs/testing-a-server.md shows what is found on Apache', (t) => {
 })
 
 test.serial('BROADCAST-61: our servers take the same steps, and lose nothing', async (t) => {
-  t.timeout(patience)
+  t.timeout(replyTimeout)
   const { broken, matched, steps } = await run('acknowledged-write-lost', own)
   t.is(broken, null)
   t.true(matched > 0.8 * steps.length, `${matched} of ${steps.length} steps`)

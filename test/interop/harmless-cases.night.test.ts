@@ -15,7 +15,7 @@ import { seed } from '../support/runs.js'
 import { ifInstalled } from '../support/skips.js'
 import { apacheCommand, apacheRelease, isApacheInstalled } from './apache.js'
 
-const patience = 15_000
+const replyTimeout = 15_000
 const checkInterval = 300
 const settings = ['tickTime=500', 'syncLimit=20', 'enforceQuota=true']
 const superUser = `DigestAuthenticationProvider.superDigest=${superDigest}`
@@ -66,14 +66,14 @@ class Ensemble {
 
   private async untilServing(): Promise<void> {
     this.epoch = undefined
-    for (const each of this.target.addresses) await disconnect(await connectWhenReady(each, { patience }))
+    for (const each of this.target.addresses) await disconnect(await connectWhenReady(each, { replyTimeout }))
     await this.write(this.target.addresses[0]!)
   }
 
   private async write(address: Address): Promise<void> {
-    const client = await connect(address, undefined, patience)
+    const client = await connect(address, undefined, replyTimeout)
     const request = { op: 'setData', path: '/', data: null, version: -1 } as const
-    const { err, zxid } = await askWithin(client, request, patience).finally(() => disconnect(client))
+    const { err, zxid } = await askWithin(client, request, replyTimeout).finally(() => disconnect(client))
     this.epoch ??= zxid >> 32n
     if (err !== 0 || zxid >> 32n !== this.epoch) throw new Error('the write failed, or followed an election')
   }
@@ -81,7 +81,7 @@ class Ensemble {
 
 type Role = 'leader' | 'follower' | 'all servers'
 
-const options = { patience, configured: { enforceQuota: true, superDigest, checkInterval } }
+const options = { replyTimeout, configured: { enforceQuota: true, superDigest, checkInterval } }
 
 /** Runs the cases one at a time, and returns the first after which the ensemble is harmed. */
 async function firstHarmful(ensemble: Ensemble, cases: readonly Case[], { run }: Visit): Promise<number> {

@@ -8,7 +8,7 @@ import { PacketType } from '../../src/core/wire/peer/quorum-packet.js'
 import { newFolder, removeFolder } from '../support/folders.js'
 
 const running = [1, 2, 3]
-const patience = 30_000
+const replyTimeout = 30_000
 
 export class HeldWrites {
   private constructor(
@@ -32,7 +32,7 @@ export class HeldWrites {
       observers: 0,
     })
     try {
-      await Promise.all(running.map((name) => ensemble.start(name, patience)))
+      await Promise.all(running.map((name) => ensemble.start(name, replyTimeout)))
       const leader = await leaderOf(ensemble)
       const [first, second] = running.filter((name) => name !== leader)
       return new HeldWrites(folder, ensemble, leader, first!, second!)
@@ -81,17 +81,17 @@ export class HeldWrites {
   }
 
   private async until(what: string, isSo: () => boolean): Promise<void> {
-    for (const end = performance.now() + patience; !isSo(); await this.ensemble.quorum.more(100))
-      if (performance.now() > end) throw new Error(`${what} was expected within ${patience} ms`)
+    for (const end = performance.now() + replyTimeout; !isSo(); await this.ensemble.quorum.more(100))
+      if (performance.now() > end) throw new Error(`${what} was expected within ${replyTimeout} ms`)
   }
 }
 
 async function leaderOf(ensemble: ProxiedEnsemble): Promise<number> {
-  for (const end = performance.now() + patience; performance.now() < end; await sleep(50)) {
+  for (const end = performance.now() + replyTimeout; performance.now() < end; await sleep(50)) {
     const modes = await Promise.all(running.map(async (name) => (await ensemble.status(name))?.mode))
     if (modes.includes('leader') && !modes.includes(undefined)) return running[modes.indexOf('leader')]!
   }
-  throw new Error(`no leader within ${patience} ms`)
+  throw new Error(`no leader within ${replyTimeout} ms`)
 }
 
 async function remove(ensemble: ProxiedEnsemble, folder: string): Promise<void> {

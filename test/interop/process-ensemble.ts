@@ -13,7 +13,7 @@ import { cliPath } from '../support/cli.js'
 import { newFolder, removeFolder } from '../support/folders.js'
 
 /** The general time limit on a busy machine, in milliseconds. */
-export const patience = 60_000
+export const replyTimeout = 60_000
 
 export class ProcessEnsemble {
   /** It has a folder for each server. */
@@ -48,7 +48,7 @@ export class ProcessEnsemble {
 
   /** Waits until these servers serve, and returns their leader. */
   async untilServing(...sids: readonly number[]): Promise<number> {
-    for (const end = Date.now() + patience; ; await sleep(100)) {
+    for (const end = Date.now() + replyTimeout; ; await sleep(100)) {
       const modes = await Promise.all(sids.map((sid) => this.mode(sid)))
       const leader = sids[modes.indexOf('leader')]
       if (leader !== undefined && modes.every((mode) => mode !== undefined)) return leader

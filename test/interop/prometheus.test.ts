@@ -13,7 +13,7 @@ import { alertExpressions, dashboardNames } from './prometheus-names.js'
 import { skipMissing } from '../support/skips.js'
 
 const program = '/usr/bin/prometheus'
-const patience = 60_000
+const replyTimeout = 60_000
 
 class Prometheus {
   private readonly folder = new ScratchFolder('prometheus')
@@ -72,7 +72,7 @@ const name = 'published dashboards and alert rules for Prometheus find data in a
 if (!existsSync(program)) skipMissing(name, 'prometheus')
 else
   test(name, async (t) => {
-    t.timeout(2 * patience)
+    t.timeout(2 * replyTimeout)
     const ports = await freePorts(3)
     const ensemble = await MixedEnsemble.of(['zoospec', 'zoospec', 'zoospec'], (sid) => [
       'metricsProvider.className=org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider',
@@ -96,7 +96,7 @@ else
         )
         return alertExpressions.filter((_, at) => counts[at] === 0)
       }
-      for (const end = Date.now() + patience; Date.now() < end; await sleep(500)) {
+      for (const end = Date.now() + replyTimeout; Date.now() < end; await sleep(500)) {
         // A leader has samples of acknowledgements once a second, of writes.
         await client.request({ op: 'setData', path: '/app', data: Buffer.alloc(9), version: -1 })
         if ((await missing()).length + (await silent()).length === 0) break

@@ -11,7 +11,7 @@ import { type Fact, names, trials } from './recipes-on-trial.js'
 const script = fileURLToPath(new URL('./recipe-worker.js', import.meta.url))
 const recipes = Object.keys(trials)
 /** Within this, in milliseconds, everything works again after a fault. */
-const patience = 25_000
+const replyTimeout = 25_000
 
 export class RecipeProcesses {
   readonly reports: (WorkerReport & { readonly name: string })[] = []
@@ -74,7 +74,7 @@ export class RecipeProcesses {
   /** The next report that is so. */
   async next(isSo: (report: WorkerReport) => boolean): Promise<WorkerReport & { readonly name: string }> {
     const from = this.reports.length
-    for (const end = Date.now() + patience; Date.now() < end; await sleep(1)) {
+    for (const end = Date.now() + replyTimeout; Date.now() < end; await sleep(1)) {
       const found = this.reports.slice(from).find(isSo)
       if (found !== undefined) return found
     }
@@ -125,7 +125,7 @@ export class RecipeProcesses {
       names.flatMap((name) =>
         recipes.filter((recipe) => !isSo(name, recipe)).map((recipe) => `${name}, ${recipe}`),
       )
-    for (const end = Date.now() + patience; missing().length > 0; await sleep(50))
+    for (const end = Date.now() + replyTimeout; missing().length > 0; await sleep(50))
       if (Date.now() > end) throw new Error(`${what} is missing: ${missing().join('; ')}`)
   }
 }

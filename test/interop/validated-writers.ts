@@ -12,7 +12,7 @@ interface Acknowledged {
 
 const folder = '/written'
 /** A request without an answer for so long has failed, in milliseconds. */
-const patience = 5000
+const replyTimeout = 5000
 
 export class ValidatedWriters {
   readonly acknowledged: Acknowledged[] = []
@@ -97,7 +97,7 @@ async function connectInTime(port: number, session: Hello): Promise<Client> {
 
 /** Closes the connection if there is no answer. */
 async function inTime<T>(client: Client, answer: Promise<T>): Promise<T> {
-  const timer = setTimeout(() => client.destroy(), patience)
+  const timer = setTimeout(() => client.destroy(), replyTimeout)
   try {
     return await answer
   } finally {

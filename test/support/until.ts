@@ -4,9 +4,9 @@ import { setTimeout as sleep } from 'node:timers/promises'
 type Condition = () => boolean | Promise<boolean>
 
 /** Whether a condition comes to hold. Tries are counted, not timed, so a busy machine gets longer. */
-export async function eventually(holds: Condition, patience = 5000, pause = 20): Promise<boolean> {
+export async function eventually(holds: Condition, timeout = 5000, pause = 20): Promise<boolean> {
   for (let waited = 0; !(await holds()); waited += pause) {
-    if (waited >= patience) return false
+    if (waited >= timeout) return false
     await sleep(pause)
   }
   return true

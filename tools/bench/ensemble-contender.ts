@@ -6,7 +6,7 @@ import { execCommand, type ServerProcess } from '../../src/base/io/server-proces
 import { apache, type ContenderName, residentAfterCollection, type Servers, zoospec } from './contenders.js'
 
 /** Timeout in milliseconds for each step. */
-const patience = 120_000
+const timeout = 120_000
 
 export const usualSettings = [
   'tickTime=1000',
@@ -86,7 +86,7 @@ export class EnsembleContender {
 
   /** The leader's sid, once all running servers serve. */
   async leader(): Promise<number> {
-    for (const until = Date.now() + patience; ; await pause(50)) {
+    for (const until = Date.now() + timeout; ; await pause(50)) {
       const running = this.sids.filter((sid) => this.servers[sid - 1]!.isRunning)
       const modes = await Promise.all(running.map(async (sid) => (await statusOf(this.portOf(sid)))?.mode))
       const leader = running[modes.indexOf('leader')]
@@ -98,7 +98,7 @@ export class EnsembleContender {
   /** Waits until a server has all transactions of another. */
   async caughtUp(sid: number, other: number): Promise<void> {
     const wanted = (await statusOf(this.portOf(other)))?.zxid ?? 0n
-    for (const until = Date.now() + patience; ; await pause(20)) {
+    for (const until = Date.now() + timeout; ; await pause(20)) {
       const { mode, zxid = 0n } = (await statusOf(this.portOf(sid))) ?? {}
       if (mode !== undefined && zxid >= wanted) return
       if (Date.now() > until) throw new Error(`${this.name}: server ${sid} does not catch up`)

@@ -32,7 +32,7 @@ export interface ExploreOptions {
   /** States that the table takes at first (1,000,000); it doubles by itself. */
   readonly capacity?: number
   /** Milliseconds after which a function of the model is taken to be endless (5,000). */
-  readonly patience?: number
+  readonly callTimeout?: number
   /** Bytes that the process may take; by default most of the machine's. */
   readonly memoryLimit?: number | undefined
   /** Bits of each half of a fingerprint that count (32). For tests of collisions. */

@@ -74,7 +74,7 @@ export class Exploration {
       this.shared,
       () => this.explored(),
       (found) => this.breakOff(found),
-      this.options.patience,
+      this.options.callTimeout,
     )
     try {
       await (saved === null ? this.begin() : this.goOn(saved))

@@ -18,15 +18,15 @@ const maxWait = 16
 /**
  * Watches the threads of a run. @returns a function that stops watching
  * @param explored is called when a thread seems stuck
- * @param patience the time limit in milliseconds for a thread's progress, and for a function
+ * @param callTimeout the time limit in milliseconds for a thread's progress, and for a function
  */
 export function watchThreads(
   { places, counts }: SharedCounters,
   explored: () => Explored,
   onStuck: (found: Counterexample) => void,
-  patience = 5000,
+  callTimeout = 5000,
 ): () => void {
-  const since = Array.from(places, () => ({ place: idle, count: 0, at: 0, wait: patience }))
+  const since = Array.from(places, () => ({ place: idle, count: 0, at: 0, wait: callTimeout }))
   const poll = (): void => {
     const now = performance.now()
     for (const [at, thread] of since.entries()) {
@@ -36,13 +36,13 @@ export function watchThreads(
         continue
       }
       if (now - thread.at < thread.wait) continue
-      const found = neverReturning(explored(), place, patience, thread.wait >= maxWait * patience)
+      const found = neverReturning(explored(), place, callTimeout, thread.wait >= maxWait * callTimeout)
       if (found !== null) return onStuck(found)
       // It was only slow.
       thread.wait *= 4
     }
   }
-  const timer = setInterval(poll, patience / 5)
+  const timer = setInterval(poll, callTimeout / 5)
   return () => clearInterval(timer)
 }
 
@@ -53,7 +53,7 @@ export function watchThreads(
 function neverReturning(
   { space, visited, narrow, request }: Explored,
   place: number,
-  patience: number,
+  callTimeout: number,
   mayBlock: boolean,
 ): Counterexample | null {
   const { plain } = space
@@ -74,7 +74,7 @@ function neverReturning(
     }
   }
   // With more time, what is only slow gets farther; what never returns is where it was.
-  const calls = [patience / 2, patience].map((milliseconds) => {
+  const calls = [callTimeout / 2, callTimeout].map((milliseconds) => {
     const before = latest.calls
     invariants = 0
     // Only this time counts: finding the state takes a processor too.
@@ -92,7 +92,7 @@ function neverReturning(
     kind: 'error',
     rule: 'exception',
     name: 'every function of a model must return',
-    found: `${what} has not returned within ${patience / 1000} seconds`,
+    found: `${what} has not returned within ${callTimeout / 1000} seconds`,
   })
 }
 

@@ -18,6 +18,8 @@ export interface Flag<Value = unknown> {
   readonly combine?: (earlier: string, text: string) => string
   /** Whether it may name a file of the package, such as `docs/bugs/zookeeper-4643.txt`. */
   readonly isInput?: true
+  /** A deprecated name that is still accepted. */
+  readonly alias?: string
 }
 
 export const toggle = (about: string): Flag<boolean> => ({ about, read: () => true, default: false })
@@ -34,6 +36,8 @@ export const outputFolder = (about: string) => custom('DIR', about, checkWritabl
 export function required<Value>(flag: Flag<Value | undefined>, missing: string): Flag<Value> {
   return { ...(flag as Flag<Value>), missing }
 }
+
+export const formerly = <Value>(alias: string, flag: Flag<Value>): Flag<Value> => ({ ...flag, alias })
 
 export function repeated(label: string, about: string): Flag<readonly string[]> {
   // No argument can contain this character.

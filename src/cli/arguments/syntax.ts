@@ -69,10 +69,11 @@ export function parseArguments<Table extends FlagTable, Min extends 0 | 1 | 2>(
 export const allFlags = ({ flags }: Syntax): FlagTable => ({ ...flags, help: toggle('show this help') })
 
 export function formatHelp(syntax: Syntax): string {
-  const rows = Object.entries(allFlags(syntax)).map(([name, { label, about }]) => [
-    `  --${name}${label === undefined ? '' : ` ${label}`}`,
-    about,
-  ])
+  const rows = Object.entries(allFlags(syntax)).flatMap(([name, { label, about, alias }]) => {
+    const value = label === undefined ? '' : ` ${label}`
+    const row = [`  --${name}${value}`, about]
+    return alias === undefined ? [row] : [row, [`  --${alias}${value}`, `deprecated name of --${name}`]]
+  })
   return `usage: zoospec ${syntax.usage}\n\n${syntax.about}\n\n${alignColumns(rows).join('\n')}\n`
 }
 
@@ -89,7 +90,8 @@ function splitArguments(
       positional.push(shippedFile(argument))
       continue
     }
-    const [, dashes, name = '', inline] = /^(-+)([^=]*)(?:=(.*))?$/s.exec(argument)!
+    const [, dashes, typed = '', inline] = /^(-+)([^=]*)(?:=(.*))?$/s.exec(argument)!
+    const name = Object.keys(flags).find((each) => flags[each]!.alias === typed) ?? typed
     if (!Object.hasOwn(flags, name)) {
       const meant = nearest(name, Object.keys(flags))
       throw new UsageError(`unknown flag ${dashes}${name}${meant ? `; did you mean --${meant}?` : ''}`)

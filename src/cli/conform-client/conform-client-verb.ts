@@ -34,7 +34,10 @@ Exit code 0: conformant; 1: a MUST is violated, or a case is worse than in the b
       max: 999,
     }),
     seed: flag.whole('N', 'the seed of those programs', { max: 1e9 }),
-    patience: flag.whole('S', 'seconds to wait for a reply or a connection', { max: 999, default: 15 }),
+    'reply-timeout': flag.formerly(
+      'patience',
+      flag.whole('S', 'seconds to wait for a reply or a connection', { max: 999, default: 15 }),
+    ),
     'at-once': flag.whole('N', 'concurrent cases, each with its own client and servers', {
       max: 999,
       default: 4,
@@ -75,7 +78,7 @@ export async function conformClientWith(args: readonly string[], output: Output)
     done++
     progress(output, count())
   }
-  const options = { command, patience: 1000 * flags.patience, atOnce: flags['at-once'], ended }
+  const options = { command, replyTimeout: 1000 * flags['reply-timeout'], atOnce: flags['at-once'], ended }
   const warn = (text: string): void => void output.aside.write(`${text}\n`)
   const began = performance.now()
   try {

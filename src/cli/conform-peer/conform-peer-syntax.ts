@@ -39,7 +39,10 @@ Exit code 0: conformant; 1: a MUST is violated, or a case is worse than in the b
       default: 20,
     }),
     'tick-time': flag.whole('MS', 'tickTime of the servers in milliseconds', { max: 60_000, default: 200 }),
-    patience: flag.whole('S', 'seconds to wait for a message', { max: 9999, default: 10 }),
+    'reply-timeout': flag.formerly(
+      'patience',
+      flag.whole('S', 'seconds to wait for a message', { max: 9999, default: 10 }),
+    ),
     'at-once': flag.whole('N', 'concurrent cases, each with its own server', { max: 100, default: 4 }),
     ports: flag.custom(
       'FROM-TO',
@@ -83,7 +86,7 @@ Exit code 0: conformant; 1: a MUST is violated, or a case is worse than in the b
         'seed',
         'shorten',
         'tick-time',
-        'patience',
+        'reply-timeout',
         'at-once',
         'shard',
         'report',

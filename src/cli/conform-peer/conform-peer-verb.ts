@@ -55,7 +55,7 @@ async function runScripted(flags: PeerFlags, output: Output): Promise<number> {
   const options = {
     command,
     tickTime,
-    patience: 1000 * flags.patience,
+    replyTimeout: 1000 * flags['reply-timeout'],
     shorteningTime: 1000 * flags.shorten,
     atOnce: Math.min(flags['at-once'], ports?.cases ?? Infinity),
     ...(ports && { ports }),

@@ -125,7 +125,7 @@ function planSuites(parsed: ConformArguments, command: string, signal: AbortSign
     results: await runPeerSuite(peerCases, {
       command,
       tickTime: peer.flags['tick-time'].default!,
-      patience: 1000 * parsed.flags.patience,
+      replyTimeout: 1000 * parsed.flags['reply-timeout'],
       atOnce: Math.min(peer.flags['at-once'].default!, parsed.flags['at-once']),
       ended: (result) => {
         stopIfAborted()

@@ -5,7 +5,7 @@ import { commandedTarget, namesServer } from '../../conform/io/commanded-target.
 import { passesConfig } from '../../conform/io/launched-target.js'
 import { pairCases, type TargetKind } from '../../conform/suite/combinations/combination-cases.js'
 import { nameIncludes, selectsCombinations } from '../../conform/suite/earlier-titles.js'
-import { usualPatience } from '../../conform/suite/ask-within.js'
+import { defaultReplyTimeout } from '../../conform/suite/ask-within.js'
 import { CaseFileError, parseProgram } from '../../conform/suite/case-file.js'
 import type { Case } from '../../conform/suite/case.js'
 import { isCore } from '../../conform/suite/core-cases.js'
@@ -68,7 +68,10 @@ Exit code 0: conformant; 1: a MUST is violated, or a case is worse than in the b
     }),
     seed: flag.whole('N', 'the seed of --minutes', { max: 1e9 }),
     compare: flag.custom('HOST:PORT', 'print only the differences to this second server', readAddresses),
-    patience: flag.whole('S', 'seconds to wait for a reply', { max: 9999, default: usualPatience / 1000 }),
+    'reply-timeout': flag.formerly(
+      'patience',
+      flag.whole('S', 'seconds to wait for a reply', { max: 9999, default: defaultReplyTimeout / 1000 }),
+    ),
     'at-once': flag.whole('N', 'concurrent cases, each with up to three connections', {
       max: 9999,
       default: 12,
@@ -160,7 +163,7 @@ export function conformArguments(args: readonly string[]): ConformArguments {
       ...(release === undefined ? {} : { release }),
       ...(flags.destructive ? { destructive: true } : {}),
       ...controlOf(flags, addresses),
-      patience: 1000 * flags.patience,
+      replyTimeout: 1000 * flags['reply-timeout'],
       atOnce: flags['at-once'],
     },
     waivers: waiversOf(flags.waive),

@@ -2,7 +2,7 @@
 import { LaunchedTarget } from '../../conform/io/launched-target.js'
 import { onOtherPorts } from '../../conform/io/retried-process.js'
 import { ExitedAtStart, UnusableTarget } from '../../conform/io/unusable-target.js'
-import { usualPatience } from '../../conform/suite/ask-within.js'
+import { defaultReplyTimeout } from '../../conform/suite/ask-within.js'
 import { symptomOf } from '../../conform/suite/causes.js'
 import { levelOf } from '../../conform/suite/oracle/clauses.js'
 import { runRandomPrograms } from '../../conform/suite/random-programs.js'
@@ -60,11 +60,11 @@ async function launchUntilServing(
     },
   )
   const { addresses } = target
-  const { patience = usualPatience, signal } = parsed.options
+  const { replyTimeout = defaultReplyTimeout, signal } = parsed.options
   try {
     for (const [at, address] of addresses.entries()) {
       const hasEnded = () => target.hasEnded(at + 1)
-      const meeting = () => connectWhenReady(address, { hasEnded, patience, signal })
+      const meeting = () => connectWhenReady(address, { hasEnded, replyTimeout, signal })
       const starting = () => `waiting until server ${at + 1} of ${addresses.length} creates sessions`
       const met = output === undefined ? meeting() : withProgressLines(output, starting, meeting)
       const client = await met.catch((error: Error) => {

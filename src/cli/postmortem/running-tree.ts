@@ -14,7 +14,7 @@ export interface Address extends AddressArgument {
 }
 
 /** Milliseconds for each answer. */
-const patience = 10_000
+const timeout = 10_000
 /** Children above which a znode is not listed: that would keep its server busy. */
 const maxChildren = 20_000
 
@@ -30,7 +30,7 @@ export class RunningTree {
 
   static async open(address: Address): Promise<RunningTree> {
     const client = await openClient(address)
-    if ((await withLimit(client.greet(), patience)) !== undefined) return new RunningTree(address, client)
+    if ((await withLimit(client.greet(), timeout)) !== undefined) return new RunningTree(address, client)
     client.destroy()
     throw new Error(`${address.name} does not answer`)
   }
@@ -70,7 +70,7 @@ export class RunningTree {
     const silent = () => new Error(`${this.name} has stopped answering`)
     return inTime(
       this.client.request(request).catch(() => Promise.reject(silent())),
-      patience,
+      timeout,
       silent,
     )
   }

@@ -33,7 +33,7 @@ export interface ClientStageOptions {
   /** The shell command that starts the adapter, with `{servers}` in place of the addresses. */
   readonly command: string
   /** Milliseconds to wait for an answer or a connection. */
-  readonly patience: number
+  readonly replyTimeout: number
 }
 
 export class ClientStage {
@@ -160,7 +160,11 @@ export class ClientStage {
   }
 
   /** Waits for a new connection that shakes hands. */
-  async nextHandshake(rule: string, after: number, within = this.options.patience): Promise<ConnectRequest> {
+  async nextHandshake(
+    rule: string,
+    after: number,
+    within = this.options.replyTimeout,
+  ): Promise<ConnectRequest> {
     const look = (): ConnectRequest | undefined => this.handshakes[after]
     return this.until(rule, 'no-reconnect', 'the client connects again', look, within)
   }
@@ -292,7 +296,7 @@ export class ClientStage {
     code: string,
     what: string,
     look: () => T | undefined | Promise<T | undefined>,
-    within = this.options.patience,
+    within = this.options.replyTimeout,
   ): Promise<T> {
     let validatedAt = performance.now()
     const isOver = (): boolean => {

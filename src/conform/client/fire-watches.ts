@@ -8,7 +8,7 @@ import { EventOracle } from './oracle/validate-events.js'
 import { Watches } from './oracle/watches.js'
 
 /** Milliseconds in which an adapter prints an event whose notification came before an answer. */
-const eventPatience = 5000
+const eventTimeout = 5000
 /** Milliseconds for events that must not come. */
 const quiet = 100
 
@@ -30,7 +30,7 @@ export async function fireWatches(stage: ClientStage): Promise<void> {
       await works()
     }
     const areReported = () => !new EventOracle(stage.history()).findUnreported(false) || undefined
-    await waitUntil(areReported, eventPatience, quiet)
+    await waitUntil(areReported, eventTimeout, quiet)
   }
   await stage.pause(quiet)
 }

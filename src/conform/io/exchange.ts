@@ -19,7 +19,7 @@ export async function exchange(
   { host = '127.0.0.1', port }: { readonly host?: string; readonly port: number },
   bytes: readonly Uint8Array[],
   wanted: number,
-  { then = [], patience = 60_000 }: { then?: readonly Uint8Array[]; patience?: number } = {},
+  { then = [], replyTimeout = 60_000 }: { then?: readonly Uint8Array[]; replyTimeout?: number } = {},
 ): Promise<Answer> {
   const socket = createConnection({ port, host, noDelay: true })
   socket.on('error', () => {}) // only its end matters
@@ -28,7 +28,7 @@ export async function exchange(
   const timer = setTimeout(() => {
     isLate = true
     socket.destroy()
-  }, patience)
+  }, replyTimeout)
   let rest = Buffer.alloc(0)
   const frames: Buffer[] = []
   try {

@@ -12,7 +12,7 @@ interface ProxyOptions<T> {
   /** Whether only the newest waiting message of a connection is kept. */
   readonly keepsNewest?: boolean
   /** Milliseconds that a server is waited for that doesn't listen yet. */
-  readonly patience?: number
+  readonly replyTimeout?: number
 }
 
 /** A server has closed a connection; `heard` are the messages that it received there, oldest first. */
@@ -196,7 +196,7 @@ export class PeerProxies<T> {
 
   /** Connects to a server, which may not listen yet. */
   private async reach(port: number, caller: Socket): Promise<Socket | undefined> {
-    for (let left = this.options.patience ?? 0; !caller.destroyed; left -= 50) {
+    for (let left = this.options.replyTimeout ?? 0; !caller.destroyed; left -= 50) {
       const socket = await connected(port)
       if (socket !== undefined || left <= 0) return socket
       await sleep(50)

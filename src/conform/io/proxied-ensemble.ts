@@ -33,7 +33,7 @@ export class ProxiedEnsemble {
   /** Between leaders and learners. */
   readonly quorum: PeerProxies<QuorumPacket> = new PeerProxies<QuorumPacket>({
     cut: (from, to) => this.translating(from, to, cutPackets()),
-    patience: 3000,
+    replyTimeout: 3000,
   })
   readonly election: PeerProxies<ElectionChunk> = new PeerProxies<ElectionChunk>({
     cut: (from, to, isCaller) =>
@@ -132,10 +132,10 @@ export class ProxiedEnsemble {
   }
 
   /** Starts a server and waits until it answers. False if it doesn't within the given number of milliseconds. */
-  async start(name: number, patience: number): Promise<boolean> {
+  async start(name: number, replyTimeout: number): Promise<boolean> {
     const server = this.server(name)
     server.start()
-    for (const end = performance.now() + patience; performance.now() < end; await sleep(50)) {
+    for (const end = performance.now() + replyTimeout; performance.now() < end; await sleep(50)) {
       server.demandPorts()
       if (!server.isRunning) return false
       if ((await this.status(name)) !== undefined) return true

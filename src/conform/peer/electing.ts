@@ -55,7 +55,7 @@ export async function expectLeading(stage: Stage, vote: Vote, { voter } = stage.
   const found = await waitUntil(async () => {
     await voter.sendVote({ ...vote, state: 'LOOKING' })
     return waitUntil(() => voter.newVotes.find(isLeading), askInterval)
-  }, stage.patience)
+  }, stage.replyTimeout)
   if (found === undefined)
     stage.deviates(
       'ELECTION-36',

@@ -69,7 +69,7 @@ export class LearnerConnection extends PacketConnection<LearnerMessage, LeaderMe
   /** The server acknowledges a zxid `times` times. It may acknowledge others too (BROADCAST-57). */
   async expectAck(rule: string, zxid: bigint, times = 1): Promise<void> {
     const isThere = () => this.acks.filter((each) => each === zxid).length >= times
-    await holdsWithin(() => isThere() || this.isEnded, this.options.patience)
+    await holdsWithin(() => isThere() || this.isEnded, this.options.replyTimeout)
     if (isThere()) return
     const last = this.acks.at(-1)
     const lastAck = last === undefined ? 'no ACK arrives' : `the last ACK is ${formatHex(last)}`
@@ -85,7 +85,7 @@ export class LearnerConnection extends PacketConnection<LearnerMessage, LeaderMe
   /** The server closes the connection because of the last packet, without acknowledging it. */
   async expectRefusal(rule: string, why: string): Promise<void> {
     const before = this.acks.length
-    await holdsWithin(() => this.isEnded || this.acks.length > before, this.options.patience)
+    await holdsWithin(() => this.isEnded || this.acks.length > before, this.options.replyTimeout)
     const ack = this.acks[before]
     if (this.isEnded && ack === undefined) return
     const found = ack === undefined ? 'the connection stays open' : `ACK ${formatHex(ack)}`

@@ -16,7 +16,7 @@ export interface ConnectionOptions {
   readonly sid: number
   readonly transcript: Transcript
   /** Time limit for answers, in milliseconds. */
-  readonly patience: number
+  readonly replyTimeout: number
   /** Milliseconds. */
   readonly tickTime: number
   /** Whether the server under test is an observer. */
@@ -77,7 +77,7 @@ export abstract class PacketConnection<Heard extends QuorumMessage, Said extends
   }
 
   async nextOf(rule: string, types: readonly Heard['type'][]): Promise<Heard> {
-    const found = await this.nextWithin(this.options.patience)
+    const found = await this.nextWithin(this.options.replyTimeout)
     if (found !== undefined && found !== null && types.includes(found.type)) {
       this.readCount++
       return found
@@ -113,13 +113,13 @@ export abstract class PacketConnection<Heard extends QuorumMessage, Said extends
 
   /** The server must close this connection; its messages before that don't matter. */
   async expectClosed(rule: string, why: string, code = 'stays-open'): Promise<void> {
-    if (await this.endsWithin(this.options.patience)) return
+    if (await this.endsWithin(this.options.replyTimeout)) return
     throw new DeviationError(rule, code, `the connection stays open: ${why}`, ['the server closes it'])
   }
 
   /** The next thing is to be the connection's end. */
   async expectCloseNext(rule: string, instead: string): Promise<void> {
-    const found = await this.nextWithin(this.options.patience)
+    const found = await this.nextWithin(this.options.replyTimeout)
     if (found === null) return
     throw new DeviationError(rule, `not-closed-next ${kindOf(found)}`, this.nameOf(found), [instead])
   }

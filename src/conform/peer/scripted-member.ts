@@ -49,7 +49,7 @@ export class ScriptedMember {
 
   /** The server's next connection to this member, as its learner. */
   async learner(rule: string): Promise<LearnerConnection> {
-    const found = await waitUntil(() => this.learners[this.usedLearners], this.options.patience)
+    const found = await waitUntil(() => this.learners[this.usedLearners], this.options.replyTimeout)
     if (found === undefined)
       throw new DeviationError(
         rule,
@@ -71,7 +71,7 @@ export class ScriptedMember {
    * @param isWelcome whether the connection is to stay
    */
   async follow(rule: string, asks: LearnerOptions = {}, isWelcome = true): Promise<LeaderConnection> {
-    const { patience, server, sid } = this.options
+    const { replyTimeout, server, sid } = this.options
     const { isObserver = false, ...info } = asks
     const connection = await waitUntil(async () => {
       const connection = await this.connect()
@@ -87,7 +87,7 @@ export class ScriptedMember {
       if (!isWelcome) return connection
       // A server that doesn't lead yet may close the connection at once (BROADCAST-65).
       return (await connection.endsWithin(50)) ? undefined : connection
-    }, patience)
+    }, replyTimeout)
     if (connection !== undefined) return connection
     throw new DeviationError(
       rule,
@@ -99,13 +99,13 @@ export class ScriptedMember {
 
   /** A new connection to the server's quorum port; undefined if it is refused. */
   async connect(): Promise<LeaderConnection | undefined> {
-    const { network, server, patience } = this.options
+    const { network, server, replyTimeout } = this.options
     let connection: LeaderConnection | undefined
     const listen = (link: Link) => {
       connection = new LeaderConnection(link, this.options)
       this.leaders.push(connection)
       return connection.listener
     }
-    return (await succeeds(network.connect(server.quorum, patience, listen))) ? connection : undefined
+    return (await succeeds(network.connect(server.quorum, replyTimeout, listen))) ? connection : undefined
   }
 }

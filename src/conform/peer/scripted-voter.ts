@@ -95,7 +95,7 @@ export class ScriptedVoter {
 
   /** Sends a notification as soon as there is a connection. */
   async sendVote(told: Vote): Promise<void> {
-    const link = await waitUntil(() => this.link, this.options.patience)
+    const link = await waitUntil(() => this.link, this.options.replyTimeout)
     if (link === undefined)
       throw new DeviationError(
         'ELECTION-70',
@@ -122,10 +122,10 @@ export class ScriptedVoter {
 
   /** Connects without sending anything. Returns whether the server closes the connection within the given time. */
   async connectSilently(within: number): Promise<boolean> {
-    const { network, server, patience } = this.options
+    const { network, server, replyTimeout } = this.options
     let isEnded = false
     const ended = (): void => void (isEnded = true)
-    const link = await network.connect(server.election, patience, () => ({ ...ignoreEvents, ended }))
+    const link = await network.connect(server.election, replyTimeout, () => ({ ...ignoreEvents, ended }))
     return holdsWithin(() => isEnded, within).finally(() => link.close())
   }
 
@@ -135,7 +135,7 @@ export class ScriptedVoter {
     wanted: string,
     isWanted: (notification: Notification) => boolean,
   ): Promise<Notification> {
-    const found = await waitUntil(() => this.newVotes.find(isWanted), this.options.patience)
+    const found = await waitUntil(() => this.newVotes.find(isWanted), this.options.replyTimeout)
     if (found !== undefined) return found
     const last = this.newVotes.at(-1)
     const told = `the server sends ${this.sid} ${last === undefined ? 'no vote' : `this vote last: ${describeVote(last)}`}`
@@ -144,10 +144,10 @@ export class ScriptedVoter {
 
   /** Connects to the server, as the one of greater sid does. */
   async connect(): Promise<void> {
-    const { network, server, sid, election, patience } = this.options
+    const { network, server, sid, election, replyTimeout } = this.options
     const listener = (link: Link): LinkListener => this.listenerOf(link, false)
-    const dial = () => network.connect(server.election, patience, listener).catch(() => undefined)
-    const link = await waitUntil(() => (this.isClosed ? undefined : dial()), patience)
+    const dial = () => network.connect(server.election, replyTimeout, listener).catch(() => undefined)
+    const link = await waitUntil(() => (this.isClosed ? undefined : dial()), replyTimeout)
     if (link === undefined) return
     if (this.isClosed) return link.close()
     // In one write, because Apache closes a connection if they come in parts.

@@ -33,7 +33,7 @@ export interface StageOptions {
   /** Milliseconds. */
   readonly tickTime: number
   /** Time limit for answers, in milliseconds. */
-  readonly patience: number
+  readonly replyTimeout: number
   /** The ports of all members; by default any free ones. */
   readonly ports?: PortRange | undefined
 }
@@ -61,12 +61,12 @@ const shortLimits = { initLimit, syncLimit }
 export type Limit = keyof typeof shortLimits
 
 /**
- * A limit in ticks. One that the case doesn't wait for outlasts several of its waits, whatever the patience is. Otherwise the server's
+ * A limit in ticks. One that the case doesn't wait for outlasts several of its waits, whatever the reply timeout is. Otherwise the server's
  * timeout could close a connection that the server should have refused.
  */
-function ticksOf(limit: Limit, { awaited = [] }: Setup, { tickTime, patience }: StageOptions): number {
+function ticksOf(limit: Limit, { awaited = [] }: Setup, { tickTime, replyTimeout }: StageOptions): number {
   if (awaited.includes(limit)) return shortLimits[limit]
-  return Math.ceil((4 * patience) / tickTime) + 10 * shortLimits[limit]
+  return Math.ceil((4 * replyTimeout) / tickTime) + 10 * shortLimits[limit]
 }
 
 /** Time limit for a start, in milliseconds. */
@@ -78,7 +78,7 @@ export class Stage {
   readonly sid: number
   readonly others: readonly ScriptedMember[]
   readonly tickTime: number
-  readonly patience: number
+  readonly replyTimeout: number
   /** Of the server under test. */
   readonly electionPort: number
   private readonly clients: Client[] = []
@@ -99,17 +99,17 @@ export class Stage {
   ) {
     const { tickTime } = options
     // The time for an answer begins when the awaited limit is over.
-    const patience =
-      options.patience + tickTime * Math.max(0, ...(setup.awaited ?? []).map((each) => shortLimits[each]))
+    const replyTimeout =
+      options.replyTimeout + tickTime * Math.max(0, ...(setup.awaited ?? []).map((each) => shortLimits[each]))
     this.tickTime = tickTime
-    this.patience = patience
+    this.replyTimeout = replyTimeout
     this.sid = own.sid
     this.electionPort = own.election.port
     const garbled = (fault: DeviationError): void => void (this.garbled ??= fault)
     const isObserved = setup.isObserver === true
     const shared = { network: new SocketPeerNetwork(), server: own, transcript: this.transcript, garbled }
     this.others = others.map(
-      (ports) => new ScriptedMember({ ...ports, ...shared, tickTime, patience, isObserved }),
+      (ports) => new ScriptedMember({ ...ports, ...shared, tickTime, replyTimeout, isObserved }),
     )
   }
 
@@ -261,19 +261,20 @@ export class Stage {
   }
 
   /** A client with a session, as soon as the server serves; undefined if it doesn't within `within` ms. */
-  client(within = this.patience): Promise<Client | undefined> {
+  client(within = this.replyTimeout): Promise<Client | undefined> {
     return this.greeted({ timeOut: maxSession }, within)
   }
 
   /** A client of an earlier session, as soon as the server serves; undefined if it doesn't accept the client in time. */
-  returningClient(hello: Hello, within = this.patience): Promise<Client | undefined> {
+  returningClient(hello: Hello, within = this.replyTimeout): Promise<Client | undefined> {
     return this.greeted(hello, within)
   }
 
   private greeted(hello: Hello, within: number): Promise<Client | undefined> {
     return waitUntil(async () => {
       const client = await this.open()
-      const response = client && (await withLimit(client.greet(hello), this.patience).catch(() => undefined))
+      const response =
+        client && (await withLimit(client.greet(hello), this.replyTimeout).catch(() => undefined))
       return response === undefined || response.timeOut === 0 ? undefined : client
     }, within)
   }
@@ -284,9 +285,9 @@ export class Stage {
       const client = await this.open()
       if (client === undefined) return undefined
       void client.greet({ timeOut: maxSession }).catch(() => {})
-      await holdsWithin(() => isHeard() || client.isClosed, this.patience)
+      await holdsWithin(() => isHeard() || client.isClosed, this.replyTimeout)
       return isHeard() || !client.isClosed || undefined
-    }, this.patience)
+    }, this.replyTimeout)
   }
 
   /** A connection to the client port, without a handshake; undefined if it is refused. */

@@ -8,7 +8,7 @@ import { waitUntil } from '../suite/wait-until.js'
 import { type HeldPackets, pairsOf } from './held-packets.js'
 
 /** Milliseconds. Servers without an answer repeat their notifications after growing pauses. */
-const patience = 20_000
+const timeout = 20_000
 /** Time in which a leader notices the loss of its quorum, in milliseconds: it checks once a tick. */
 const quorumLossTime = 30_000
 
@@ -113,6 +113,6 @@ export class Elections {
 
   private among(names: readonly number[], found: () => number | undefined): Promise<number | undefined> {
     this.release(names)
-    return waitUntil(found, patience, 20).finally(() => this.hold())
+    return waitUntil(found, timeout, 20).finally(() => this.hold())
   }
 }

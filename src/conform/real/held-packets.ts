@@ -12,14 +12,14 @@ const free: readonly number[] = [PacketType.PING, PacketType.REVALIDATE, PacketT
 const isHeld = (packet: QuorumPacket | null): boolean => packet === null || !free.includes(packet.type)
 
 /** Time limit for an expected packet, in milliseconds. */
-const patience = 8000
+const timeout = 8000
 /** Time after which an unexpected packet is taken as the last one, in milliseconds. */
 const quiet = 3000
 /** Time in which a server processes a packet, in milliseconds. */
 const moment = 300
 /** After so many steps without an effect, the servers have diverged from the scenario and are no longer waited for. */
 const missesAtMost = 3
-const divergedPatience = 300
+const divergedTimeout = 300
 
 export class HeldPackets {
   /** The zxids of the scenario's writes on the servers. */
@@ -58,7 +58,7 @@ export class HeldPackets {
     let [names, since] = [this.waiting(from, to), begun]
     while (!isWanted(names)) {
       const now = performance.now()
-      const [max, still] = isLost ? [divergedPatience, divergedPatience] : [patience, quiet]
+      const [max, still] = isLost ? [divergedTimeout, divergedTimeout] : [timeout, quiet]
       if (now - begun > max || (names.length > 0 && now - since > still)) {
         this.misses++
         return names

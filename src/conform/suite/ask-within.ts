@@ -7,7 +7,7 @@ import { inTime } from './with-limit.js'
 import { unreadable } from './oracle/wrong-output.js'
 
 /** The default time limit for answers, in milliseconds. */
-export const usualPatience = 10_000
+export const defaultReplyTimeout = 10_000
 
 interface NoAnswerOptions {
   /** The same in words that many requests may have in common, which follow it: `no reply to`. */
@@ -59,11 +59,13 @@ export const failing = (op: string, error: string): NoAnswer =>
   })
 
 /** The reply to a request. Throws {@link NoAnswer}. */
-export async function askWithin(client: Client, request: Request, patience: number): Promise<Reply> {
+export async function askWithin(client: Client, request: Request, replyTimeout: number): Promise<Reply> {
   const before = client.events.length
   const sent = performance.now()
   const answer = client.request(request).catch(() => undefined)
-  const reply = await inTime(answer, patience, () => explainSilence(client, request, before, patience))
+  const reply = await inTime(answer, replyTimeout, () =>
+    explainSilence(client, request, before, replyTimeout),
+  )
   if (reply !== undefined) return validReply(reply, request)
   const closing = closingOf(client, request)
   // The session expires while its request is ignored. Clients give up after two thirds of its timeout.
@@ -87,7 +89,7 @@ export function explainSilence(
   client: Client,
   { op }: { readonly op: string },
   before: number,
-  patience: number,
+  replyTimeout: number,
 ): NoAnswer {
   const replies = client.events.slice(before).filter((each) => each.type === 'reply')
   const stray = replies.find((each) => each.op === undefined)
@@ -102,7 +104,7 @@ export function explainSilence(
       },
     )
   }
-  const why = `${op}: no reply within ${patience / 1000} s on an open connection`
+  const why = `${op}: no reply within ${replyTimeout / 1000} s on an open connection`
   return new NoAnswer('SERVICE-12', `unanswered ${op}`, why, {
     problem: 'no reply to',
     cause: `${op} is not answered`,

@@ -56,7 +56,7 @@ export class CaseClient {
     /** Which of the case's servers it is connected to, from 1. */
     readonly server: number,
     /** Time limit for answers, in milliseconds. */
-    private readonly patience: number,
+    private readonly replyTimeout: number,
     /** The request that only tests whether the server answers. */
     private readonly probeRequest: Request = { op: 'ping' },
   ) {
@@ -110,8 +110,8 @@ export class CaseClient {
 
   /** A request's reply. Throws {@link DeviationError} if the target doesn't answer at all. */
   answer({ request, reply }: Sent): Promise<Reply | undefined> {
-    return inTime(reply, this.patience, () => {
-      const { rule, code, message, cause } = explainSilence(this.client, request, 0, this.patience)
+    return inTime(reply, this.replyTimeout, () => {
+      const { rule, code, message, cause } = explainSilence(this.client, request, 0, this.replyTimeout)
       return new DeviationError(rule, code, message, [], cause)
     })
   }
@@ -126,11 +126,11 @@ export class CaseClient {
       if (this.client.isClosed) return
       const reached = await this.lastApplied()
       if (reached === undefined || reached >= until) return
-      if (performance.now() - began > this.patience)
+      if (performance.now() - began > this.replyTimeout)
         throw new DeviationError(
           'SERVICE-27',
           'server-lags',
-          `the server of ${this.name} is still at ${formatHex(reached)}, ${this.patience / 1000} s after another server returned ${formatHex(until)}`,
+          `the server of ${this.name} is still at ${formatHex(reached)}, ${this.replyTimeout / 1000} s after another server returned ${formatHex(until)}`,
         )
       await sleep(2)
     }
@@ -210,15 +210,19 @@ export class CaseClient {
 
   private answered<T>(answer: Promise<T>, rule: string, what: string, op: string): Promise<T> {
     const cause = `${nameOfOperation(op)} is not answered`
-    const why = `${what} is not answered within ${this.patience / 1000} s`
-    return inTime(answer, this.patience, () => new DeviationError(rule, `unanswered ${op}`, why, [], cause))
+    const why = `${what} is not answered within ${this.replyTimeout / 1000} s`
+    return inTime(
+      answer,
+      this.replyTimeout,
+      () => new DeviationError(rule, `unanswered ${op}`, why, [], cause),
+    )
   }
 
   /** Expects the server to close the connection because of one of these rules. */
   end(rules: readonly string[]): Promise<void> {
     // A server closes any connection that is silent for its session's timeout, and an ignored client doesn't ping.
     const untilIdle = this.isIgnored ? (this.client.response?.timeOut ?? Infinity) - this.silence : Infinity
-    return inTime(this.client.closed, Math.min(this.patience, untilIdle), () => stillOpen(rules))
+    return inTime(this.client.closed, Math.min(this.replyTimeout, untilIdle), () => stillOpen(rules))
   }
 
   /** The target's new messages, without the replies to {@link receiveAll}. */

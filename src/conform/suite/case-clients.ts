@@ -21,7 +21,7 @@ export interface CaseClientsOptions {
   /** The target has several servers, whether the case names them or not. */
   readonly isEnsemble: boolean
   /** Time limit for answers, in milliseconds. */
-  readonly patience: number
+  readonly replyTimeout: number
   /** The request that only tests whether the server answers. */
   readonly probe: Request
   /** All session ids that the target has used since its data began. */
@@ -157,7 +157,7 @@ export class CaseClients {
       if (!client.isClosed) void client.request({ op: 'closeSession' }).catch(() => {})
     }
     const ended = Promise.all(this.all.map(({ client }) => client.closed))
-    const timer = setTimeout(() => this.drop(), this.options.patience / 5)
+    const timer = setTimeout(() => this.drop(), this.options.replyTimeout / 5)
     await ended
     clearTimeout(timer)
   }
@@ -169,12 +169,12 @@ export class CaseClients {
 
   /** SESSION-47: a server that knows less than the client turns it away until it knows as much. */
   private async openConnection(name: string, server: number, hello: ConnectRequest, mayKnow: boolean) {
-    const { patience, isEnsemble, probe } = this.options
+    const { replyTimeout, isEnsemble, probe } = this.options
     const id = ++this.connections
     const mayWait = isEnsemble && mayKnow
     const began = performance.now()
     for (;;) {
-      const isLast = !mayWait || performance.now() - began > patience
+      const isLast = !mayWait || performance.now() - began > replyTimeout
       const client = await this.options.open(server).catch((error: Error) => {
         if (isLast)
           throw new DeviationError(
@@ -184,7 +184,7 @@ export class CaseClients {
           )
       })
       if (client !== undefined) {
-        const made = new CaseClient(id, name, client, server, patience, probe)
+        const made = new CaseClient(id, name, client, server, replyTimeout, probe)
         const response = await made.greet(hello).catch((error: Error) => {
           client.destroy() // no other client has seen it yet
           throw error

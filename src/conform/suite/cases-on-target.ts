@@ -2,7 +2,7 @@
 import type { Request } from '../../../spec/vocabulary/index.js'
 import { service } from '../../../spec/service/standard-service.js'
 import { Coverage } from '../../compare/traces/rule-coverage.js'
-import { askWithin, usualPatience } from './ask-within.js'
+import { askWithin, defaultReplyTimeout } from './ask-within.js'
 import { runBytes } from './bytes/run-exchange.js'
 import { CaseClients } from './case-clients.js'
 import { type Case, needsZnode, serverActionsOf, serversOf } from './case.js'
@@ -140,14 +140,14 @@ export class CasesOnTarget {
   /** Restarts launched servers with the settings that a case needs. Returns why it must be skipped, if they don't obey. */
   private async configureFor(each: Case): Promise<string | undefined> {
     const { servers } = this.side
-    const { patience = usualPatience } = this.options
+    const { replyTimeout = defaultReplyTimeout } = this.options
     const lines = linesFor(each, this.options)
     if (each.combination === undefined) await servers.runWith(lines)
     else if (!(await servers.tryRunWith(lines))) return `the server exits with ${lines.join(', ')}`
     if (setsInterval(each, this.options) && !(await this.obeysInterval()))
       return `the server ignores ${reaping[0]!} in zoo.cfg and in JAVA_TOOL_OPTIONS`
     if (each.combination?.route.isLocal !== true) return undefined
-    this.hasLocalSessions ??= await hasLocalSessions(this.target.addresses, patience)
+    this.hasLocalSessions ??= await hasLocalSessions(this.target.addresses, replyTimeout)
     return this.hasLocalSessions ? undefined : 'the server ignores localSessionsEnabled in zoo.cfg'
   }
 
@@ -156,9 +156,9 @@ export class CasesOnTarget {
     const { address, addresses } = this.target
     const why = this.findReasonToSkip(each)
     if (why !== undefined) return { result: skipped(each, why), isClean: true }
-    const { patience = usualPatience, configured } = this.options
+    const { replyTimeout = defaultReplyTimeout, configured } = this.options
     const needsLimit = each.exchange?.('').forLimit !== undefined && configured?.maxBuffer === undefined
-    if (needsLimit && (await acceptsLongFrames(address, patience)))
+    if (needsLimit && (await acceptsLongFrames(address, replyTimeout)))
       return {
         result: skipped(
           each,
@@ -183,9 +183,9 @@ export class CasesOnTarget {
 
   private async obeysInterval(): Promise<boolean> {
     const { servers, suiteRoot } = this.side
-    const { patience = usualPatience } = this.options
+    const { replyTimeout = defaultReplyTimeout } = this.options
     const offers = (feature: Feature) => !this.target.missing.has(feature) && !this.target.faulty.has(feature)
-    const ask = (request: Request) => askWithin(servers.clientOn(1)!, request, patience)
+    const ask = (request: Request) => askWithin(servers.clientOn(1)!, request, replyTimeout)
     this.reapsOften ??= await reapsOften(ask, suiteRoot.root, offers)
     return this.reapsOften
   }
@@ -212,7 +212,7 @@ export class CasesOnTarget {
     const { first, isLast, batch } = round
     const { target } = this
     const { suiteRoot, servers, probe, sessionIds } = this.side
-    const { patience = usualPatience, coverage } = this.options
+    const { replyTimeout = defaultReplyTimeout, coverage } = this.options
     const { addresses } = target
     await servers.runWith(linesFor(each, this.options)) // a failed try has renewed them
     const began = performance.now()
@@ -242,7 +242,7 @@ export class CasesOnTarget {
       share: (work) => batch?.share(work) ?? work(),
       causeSnapshots: async () => {
         await servers.areCommitting()
-        const { zxid } = await askWithin(servers.clientOn(1)!, probe, patience)
+        const { zxid } = await askWithin(servers.clientOn(1)!, probe, replyTimeout)
         await causeSnapshots(options.folders(), zxid, options.catchUp)
       },
       isEnsemble,
@@ -257,7 +257,7 @@ export class CasesOnTarget {
       survey: (path, server) =>
         suiteRoot.readSubtree(path, server === undefined ? undefined : servers.clientOn(numberOf(server))),
       root,
-      patience,
+      replyTimeout,
       probe,
       sessionIds,
       checkInterval: configuredFor(each, this.options).checkInterval ?? 0,
@@ -313,13 +313,13 @@ export class CasesOnTarget {
     options: CaseRunOptions,
   ): Promise<Outcome> {
     const { control, configured } = this.options
-    const { root, patience } = options
+    const { root, replyTimeout } = options
     if (each.exchange !== undefined) {
-      return runBytes(each, address, each.exchange(root), { patience, maxBuffer: configured?.maxBuffer })
+      return runBytes(each, address, each.exchange(root), { replyTimeout, maxBuffer: configured?.maxBuffer })
     }
     if (each.files !== undefined) {
       const folder = control!.dataFolderOf!(1)
-      return runFiles(each, each.files(), { servers: this.side.servers, folder, root, patience })
+      return runFiles(each, each.files(), { servers: this.side.servers, folder, root, replyTimeout })
     }
     const script =
       each.crashes === undefined

@@ -17,6 +17,8 @@ export interface SuiteOptions extends VisitOptions {
   readonly atOnce?: number
   /** Called after each case. */
   readonly ended?: (result: Result) => void
+  /** @deprecated Use `replyTimeout`. */
+  readonly patience?: number
 }
 
 /** Fewer cases don't pay for the start of a spare target. */
@@ -37,9 +39,10 @@ export interface SuiteRun {
 export async function runSuite(
   addresses: Address | readonly Address[],
   cases: readonly Case[],
-  { atOnce = 12, ended, ...options }: SuiteOptions = {},
+  { atOnce = 12, ended, patience, ...given }: SuiteOptions = {},
   spares: readonly SpareTarget[] = [],
 ): Promise<SuiteRun> {
+  const options: VisitOptions = { ...(patience !== undefined && { replyTimeout: patience }), ...given }
   const results: Result[] = []
   let known: readonly Result[] = []
   const all = [...cases.entries()].filter(([, each]) => each.combination === undefined)

@@ -45,12 +45,12 @@ export class SuiteRoot {
 
   /**
    * @param clients one for each server of the target; the first works, the others see that theirs keep up
-   * @param patience how long an answer may take, in milliseconds
+   * @param replyTimeout how long an answer may take, in milliseconds
    */
   constructor(
     private readonly clients: readonly Client[],
     readonly root: string,
-    private readonly patience: number,
+    private readonly replyTimeout: number,
   ) {}
 
   /** Creates the suite's znode if it doesn't exist, and an ephemeral in it that marks the running suite. */
@@ -117,10 +117,10 @@ export class SuiteRoot {
 
   /** Waits until all servers have applied the case's initial writes. */
   private async waitForServers(zxid: Zxid): Promise<void> {
-    const limit = 3 * this.patience
+    const limit = 3 * this.replyTimeout
     const until = performance.now() + limit
     for (const other of this.clients.slice(1))
-      while ((await askWithin(other, { op: 'ping' }, this.patience)).zxid < zxid) {
+      while ((await askWithin(other, { op: 'ping' }, this.replyTimeout)).zxid < zxid) {
         if (performance.now() > until)
           throw new UnusableTarget(`a server of the ensemble is ${limit / 1000} s behind the others`)
         await sleep(2)
@@ -143,7 +143,7 @@ export class SuiteRoot {
 
   /** A znode and all below it. */
   async readSubtree(path: string, reader = this.clients[0]!): Promise<Subtree> {
-    const ask = (request: Request) => askWithin(reader, request, this.patience)
+    const ask = (request: Request) => askWithin(reader, request, this.replyTimeout)
     if (this.clients.length > 1) await ask({ op: 'sync', path })
     const found = new Map<string, ReadZnode>()
     const visit = async (at: string): Promise<void> => {
@@ -200,7 +200,7 @@ export class SuiteRoot {
 
   /** Throws {@link NoAnswer}. */
   private ask(request: Request): Promise<Reply> {
-    return askWithin(this.clients[0]!, request, this.patience)
+    return askWithin(this.clients[0]!, request, this.replyTimeout)
   }
 
   /** The zxid of its creation. */

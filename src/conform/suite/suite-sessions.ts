@@ -1,7 +1,7 @@
 /** Sessions of the suite itself, for work outside the cases. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Client } from '../../client/recording-client.js'
-import { usualPatience } from './ask-within.js'
+import { defaultReplyTimeout } from './ask-within.js'
 import { UnusableTarget } from '../io/unusable-target.js'
 import { type Address, openTo } from './target/target.js'
 import { withLimit } from './with-limit.js'
@@ -14,7 +14,7 @@ interface Starting {
   /** Nothing is to be hoped for any more. */
   readonly hasEnded?: () => boolean
   /** Time limit for answers, in milliseconds. */
-  readonly patience?: number
+  readonly replyTimeout?: number
   /** Time limit for a new session, in milliseconds. */
   readonly limit?: number
   readonly signal?: AbortSignal | undefined
@@ -23,12 +23,17 @@ interface Starting {
 /** Opens a session on a server that has just been started. Throws {@link UnusableTarget} if that fails for a long time. */
 export async function connectWhenReady(
   address: Address,
-  { hasEnded = () => false, patience = usualPatience, limit = startLimit * patience, signal }: Starting = {},
+  {
+    hasEnded = () => false,
+    replyTimeout = defaultReplyTimeout,
+    limit = startLimit * replyTimeout,
+    signal,
+  }: Starting = {},
 ): Promise<Client> {
   const until = performance.now() + limit
   for (;;) {
     try {
-      return await connect(address, 40_000, Math.max(1000, patience / 10)) // Apache's server may never answer a handshake that comes while it starts
+      return await connect(address, 40_000, Math.max(1000, replyTimeout / 10)) // Apache's server may never answer a handshake that comes while it starts
     } catch (error) {
       const isOver = hasEnded() || performance.now() > until || signal?.aborted === true
       if (!(error instanceof UnusableTarget) || isOver) throw error
@@ -51,7 +56,7 @@ class NoSession extends UnusableTarget {
 export async function connect(
   address: Address,
   timeOut = 10_000,
-  limit = usualPatience / 2,
+  limit = defaultReplyTimeout / 2,
 ): Promise<Client> {
   const where = `${address.host}:${address.port}`
   const refused = (code: string, why: string) => new NoSession(code, `${where} ${why}`)

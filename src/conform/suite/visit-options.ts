@@ -17,7 +17,7 @@ export interface VisitOptions {
   /** The target's configuration, where clients can't distinguish it from a mistake. */
   readonly configured?: Configured
   /** Time limit for answers, in milliseconds. */
-  readonly patience?: number
+  readonly replyTimeout?: number
   /** Interrupts the run: the suite cleans up and rejects with `Interrupted`. */
   readonly signal?: AbortSignal
   /** Whether to run cases that may stop the target or spoil its data. */

@@ -1,6 +1,6 @@
 /** Runs the suite on one target: probes it, runs the cases and cleans up. */
 import type { Client } from '../../client/recording-client.js'
-import { noAnswerOf, usualPatience } from './ask-within.js'
+import { noAnswerOf, defaultReplyTimeout } from './ask-within.js'
 import type { Case } from './case.js'
 import { CasesOnTarget } from './cases-on-target.js'
 import { Commits } from './target/commits.js'
@@ -59,7 +59,7 @@ export class Interrupted extends Error {
 class SuiteOnTarget {
   /** One for each server that runs. */
   private readonly clients: Client[] = []
-  private readonly patience: number
+  private readonly replyTimeout: number
   /** Time limit for each request before the cases, in milliseconds, so that a silent server is reported soon. */
   private readonly brief: number
   private readonly heartbeat: Heartbeat
@@ -73,23 +73,23 @@ class SuiteOnTarget {
     private readonly options: VisitOptions,
   ) {
     // For the suite's own requests. The user's limit holds for cases.
-    this.patience = Math.max(options.patience ?? usualPatience, leastPatience)
-    this.brief = Math.max(this.patience / 2, leastPatience)
-    this.heartbeat = new Heartbeat(this.clients, this.patience)
+    this.replyTimeout = Math.max(options.replyTimeout ?? defaultReplyTimeout, minReplyTimeout)
+    this.brief = Math.max(this.replyTimeout / 2, minReplyTimeout)
+    this.heartbeat = new Heartbeat(this.clients, this.replyTimeout)
   }
 
   async prepare(): Promise<Visit> {
-    const { addresses, clients, patience, brief, heartbeat, options } = this
+    const { addresses, clients, replyTimeout, brief, heartbeat, options } = this
     const address = addresses[0]!
     const { without = [], cases: chosen } = options
     // Reading all programs takes seconds. A session that was opened before could expire.
     const needed = chosen && (await this.unlessStopped(findNeededFeatures(chosen)))
-    for (const each of addresses) clients.push(await this.unlessStopped(connect(each, 40_000, patience)))
+    for (const each of addresses) clients.push(await this.unlessStopped(connect(each, 40_000, replyTimeout)))
     const root = `/zoospec-${BigInt.asUintN(64, clients[0]!.sessionId).toString(36)}`
     const sessionIds = new SessionIds()
-    const suiteRoot = new SuiteRoot(clients, root, patience)
+    const suiteRoot = new SuiteRoot(clients, root, replyTimeout)
     this.suiteRoot = suiteRoot
-    const commits = new Commits(root, patience)
+    const commits = new Commits(root, replyTimeout)
     const servers = new TargetServers(
       addresses,
       options.control,
@@ -97,7 +97,7 @@ class SuiteOnTarget {
       suiteRoot,
       heartbeat,
       commits,
-      patience,
+      replyTimeout,
       sessionIds,
     )
     const outages = new Outages(servers, options.onOutage)
@@ -110,14 +110,14 @@ class SuiteOnTarget {
       max === undefined
         ? await this.unlessStopped(countAcceptedConnections(address, wanted, brief, sessionIds))
         : availableConnections(max)
-    const trial = { address, patience: brief, root, creation, without, needed }
+    const trial = { address, replyTimeout: brief, root, creation, without, needed }
     const tried = await this.unlessStopped(tryOperations(outages, trial))
     const offers = (feature: Feature) => !tried.missing.has(feature) && !tried.faults.has(feature)
     suiteRoot.offers = offers
     heartbeat.start(probeRequest(offers))
     await this.unlessStopped(suiteRoot.deleteLeftovers().catch(noAnswerOf))
     if (offers('create') && offers('delete')) await this.unlessStopped(commits.start(clients))
-    const known = { addresses, root, tried, connections, patience: brief }
+    const known = { addresses, root, tried, connections, replyTimeout: brief }
     const target = await this.unlessStopped(probe(known, options))
     const isNeeded = (feature: Feature) => feature === 'create' || (needed?.has(feature) ?? true)
     const cases = new CasesOnTarget(
@@ -144,7 +144,7 @@ class SuiteOnTarget {
   /** Cleans up, unless the target no longer answers. The verdict doesn't depend on it. */
   async leave(): Promise<void> {
     const isThere = this.clients[0]?.isClosed === false && this.outages?.lost === undefined
-    const limit = this.isStopped ? Math.min(this.patience, cleanupTime) : this.patience
+    const limit = this.isStopped ? Math.min(this.replyTimeout, cleanupTime) : this.replyTimeout
     if (isThere) await withLimit(this.suiteRoot?.deleteAll().catch(() => {}) ?? Promise.resolve(), limit)
     this.heartbeat.stop()
     await Promise.all(this.clients.map(disconnect))
@@ -162,7 +162,7 @@ class SuiteOnTarget {
 const maxConnections = 48
 
 /** Time limit for one of many concurrent requests, in milliseconds. */
-const leastPatience = 3000
+const minReplyTimeout = 3000
 
 /** Time limit for cleaning up after an interruption, in milliseconds. */
 const cleanupTime = 3000

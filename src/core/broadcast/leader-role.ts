@@ -339,9 +339,9 @@ export class LeaderRole implements LearnersLeader {
 
   /** BROADCAST-69: a learner that is being synchronized can't answer while it saves a snapshot, so `initLimit` is its only limit. */
   isAwaited({ stage, heardAt }: LearnerHandler): boolean {
-    const { patience, tickTime } = this.options
-    if (patience === undefined) return false
-    return stage !== stages.uptodate || (this.clock.count - heardAt - 1) * (tickTime / 2) < patience
+    const { patience, stallTimeout = patience, tickTime } = this.options
+    if (stallTimeout === undefined) return false
+    return stage !== stages.uptodate || (this.clock.count - heardAt - 1) * (tickTime / 2) < stallTimeout
   }
 
   /** BROADCAST-69 @param waiting unsent bytes */
@@ -374,7 +374,7 @@ export class LeaderRole implements LearnersLeader {
     const sent = this.learners
       .all()
       .filter(({ stage, isSentSnapshot }) => isSentSnapshot && stage === stages.synchronizing)
-    return sent.length >= (this.options.mostSnapshots ?? Infinity)
+    return sent.length >= (this.options.maxSnapshots ?? this.options.mostSnapshots ?? Infinity)
   }
 
   private synchronize(learner: LearnerHandler): void {

@@ -7,7 +7,7 @@ import { RepeatLimit } from '../repeat-limit.js'
 import type { MemberData } from './member-data.js'
 
 /** A leader that is about to give up can be found once or twice. */
-const patience = 3
+const maxTries = 3
 /** Milliseconds between two warnings. */
 const period = 60_000
 
@@ -30,7 +30,7 @@ export class AheadOfLeader {
   proposed(epoch: number, leader: bigint, { epochs, tree }: Pick<MemberData, 'epochs' | 'tree'>): void {
     this.times = epoch === this.offered ? this.times + 1 : 1
     this.offered = epoch
-    this.isLasting = epoch < epochs.accepted && this.times >= patience
+    this.isLasting = epoch < epochs.accepted && this.times >= maxTries
     if (!this.isLasting) return
     const now = this.clock.elapsed()
     const zxid = tree.lastProcessedZxid

@@ -74,9 +74,9 @@ export class LeaderService implements Role {
         return parts.configuration.latestWithSameVoters
       },
       forceSnapSync: config.forceSnapshotSync,
-      mostSnapshots: config.maxConcurrentSnapSyncs,
+      maxSnapshots: config.maxConcurrentSnapSyncs,
       backlogLimit: limits.learnerBacklog,
-      patience: limits.stallMs,
+      stallTimeout: limits.stallMs,
     }
     this.leader = new Leader(options, {
       logFrom: (zxid, before) => data.logFrom(zxid, before),

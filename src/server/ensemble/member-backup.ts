@@ -26,7 +26,7 @@ export class MemberBackup implements BackupHost {
   private awaited: ((ending: Ending) => void) | undefined
 
   /** Milliseconds that an election and the synchronization of a quorum may take. */
-  private readonly patience: number
+  private readonly timeout: number
 
   constructor(
     private readonly clock: Clock,
@@ -34,7 +34,7 @@ export class MemberBackup implements BackupHost {
     private readonly data: MemberData,
     private readonly member: BackedUp,
   ) {
-    this.patience = Math.max(10_000, 2 * (initLimit + syncLimit) * tickTime)
+    this.timeout = Math.max(10_000, 2 * (initLimit + syncLimit) * tickTime)
   }
 
   restoreRefusal(): string | undefined {
@@ -114,7 +114,7 @@ export class MemberBackup implements BackupHost {
       leads: 'another server led meanwhile, with the earlier data',
       follows: `server ${this.member.leader()} leads now`,
       stops: 'the server stops',
-      late: `no leader was elected in ${this.patience} ms`,
+      late: `no leader was elected in ${this.timeout} ms`,
     }[ending]
     return new BackupError('unavailable', `nothing is restored, because ${why}; try again on the leader`)
   }
@@ -125,21 +125,21 @@ export class MemberBackup implements BackupHost {
       leads: '',
       follows: `server ${this.member.leader()} was elected, with the restored data or with the earlier`,
       stops: 'the server stops before a quorum has the restored data; it may still take them over',
-      late: `no quorum has taken the restored data over in ${this.patience} ms; it may still do so`,
+      late: `no quorum has taken the restored data over in ${this.timeout} ms; it may still do so`,
     }[ending]
     return new BackupError('unknown', `${why}. Look into the data before you try again`)
   }
 
   /** Ends this server's leadership, and resolves when it serves again. @param last what it does before the others are told */
   private roleAfter(last: () => Promise<void>): Promise<Ending> {
-    const { clock, patience } = this
+    const { clock, timeout } = this
     return new Promise((resolve) => {
       const settle = (ending: Ending) => {
         cancel()
         this.awaited = undefined
         resolve(ending)
       }
-      const cancel = clock.every(patience, () => settle('late'))
+      const cancel = clock.every(timeout, () => settle('late'))
       this.awaited = settle
       this.member.role()!.retire('a snapshot is restored', last)
     })

@@ -11,7 +11,7 @@ import { kindOf, RepeatLimit } from '../repeat-limit.js'
 const text = new TextEncoder()
 
 /** ENSEMBLE-63: milliseconds for which clients wait for the next leader. */
-const patience = 1000
+const gracePeriod = 1000
 /** Bytes that a waiting client may send: its handshake, and a few requests. */
 const maxBytes = 4096
 
@@ -29,7 +29,7 @@ export class NotServing implements Inbound {
   private readonly waiting = new Map<ConnectionNumber, WaitingClient>()
   private readonly notes: RepeatLimit
   private now = 0
-  private patientUntil = -Infinity
+  private waitsUntil = -Infinity
 
   constructor(
     private readonly listener: Pick<Listener, 'send' | 'close' | 'drop' | 'hand'>,
@@ -42,7 +42,7 @@ export class NotServing implements Inbound {
   /** The server has served until now. @param now milliseconds of a monotonic clock */
   leaderLost(now: number): void {
     this.now = now
-    this.patientUntil = now + patience
+    this.waitsUntil = now + gracePeriod
   }
 
   /** ENSEMBLE-63: a core serves the connections that have waited for one. */
@@ -57,7 +57,7 @@ export class NotServing implements Inbound {
 
   /** The server stops. */
   dropAll(): void {
-    this.patientUntil = -Infinity
+    this.waitsUntil = -Infinity
     for (const { id } of this.takeAll()) this.listener.drop(id)
   }
 
@@ -72,7 +72,7 @@ export class NotServing implements Inbound {
     if (client.bytes.length < 4) return
     const word = wordOf(client.bytes.readInt32BE(0))
     if (word === undefined) {
-      if (this.now >= this.patientUntil || client.bytes.length > maxBytes) this.turnAway(client)
+      if (this.now >= this.waitsUntil || client.bytes.length > maxBytes) this.turnAway(client)
       return
     }
     this.waiting.delete(id)
@@ -90,7 +90,7 @@ export class NotServing implements Inbound {
     this.notes.tick(now)
     for (const client of this.waiting.values()) {
       client.since ??= now
-      if (client.bytes.length >= 4 && now >= this.patientUntil) this.turnAway(client)
+      if (client.bytes.length >= 4 && now >= this.waitsUntil) this.turnAway(client)
       else if (now - client.since > this.config.sessionlessCnxnTimeout) this.listener.drop(client.id)
     }
   }

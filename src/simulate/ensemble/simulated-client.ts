@@ -17,7 +17,7 @@ const maxPause = 400
 /** Requests that are under way at most. */
 const maxInFlight = 8
 /** Milliseconds until a connection without a session is given up. */
-const patience = 1000
+const connectTimeout = 1000
 
 export class SimulatedClient implements EnsembleClient {
   private session: KeptSession | undefined
@@ -98,7 +98,7 @@ export class SimulatedClient implements EnsembleClient {
   private work(): void {
     if (this.isOver) return
     const { queue, random, minPause = 0 } = this.options
-    queue.after(random.part() * Math.min(maxPause, this.patience / 4), () => this.work())
+    queue.after(random.part() * Math.min(maxPause, this.connectTimeout / 4), () => this.work())
     const { connection } = this
     if (connection === undefined || !this.isReady || queue.now < this.silentUntil) return
     this.endSilence()
@@ -131,18 +131,18 @@ export class SimulatedClient implements EnsembleClient {
       for (let left = random.below(4); left > 0; left--) this.ask(connection, this.workload.write())
       if (draw < 3) this.leave(connection)
       else this.useTwoConnections(connection)
-    } else if (draw === 8 && !this.isCalm) this.pause(random.part() * 2 * this.patience)
+    } else if (draw === 8 && !this.isCalm) this.pause(random.part() * 2 * this.connectTimeout)
   }
 
   private keepAlive(connection: Client): void {
     const silence = this.options.queue.now - this.heardAt
-    if (silence > (this.patience * 2) / 3) connection.destroy()
-    else if (silence > this.patience / 3) void connection.ping().catch(() => {})
+    if (silence > (this.connectTimeout * 2) / 3) connection.destroy()
+    else if (silence > this.connectTimeout / 3) void connection.ping().catch(() => {})
   }
 
   /** Milliseconds of silence after which its session ends. */
-  private get patience(): number {
-    return this.session?.timeOut ?? patience
+  private get connectTimeout(): number {
+    return this.session?.timeOut ?? connectTimeout
   }
 
   /** Drops its connection, whatever is under way, for another one. */
@@ -167,7 +167,7 @@ export class SimulatedClient implements EnsembleClient {
     queue.after(random.part() * 40, writeOn)
   }
 
-  private connectLater(max = this.patience / 4): void {
+  private connectLater(max = this.connectTimeout / 4): void {
     const { queue, random } = this.options
     queue.after(random.part() * max, () => {
       if (!this.isOver) void this.connect()
@@ -176,7 +176,7 @@ export class SimulatedClient implements EnsembleClient {
 
   private async connect(): Promise<void> {
     try {
-      await connectToAny(this.options, this.patience / 3, (link, host) => this.use(link, host))
+      await connectToAny(this.options, this.connectTimeout / 3, (link, host) => this.use(link, host))
     } catch {
       this.connectLater()
     }
@@ -190,7 +190,7 @@ export class SimulatedClient implements EnsembleClient {
     this.serverEpoch = this.options.epochAt(host)
     this.heardAt = queue.now
     const asked = this.greet(client)
-    queue.after(this.patience / 3, () => {
+    queue.after(this.connectTimeout / 3, () => {
       if (client.response === undefined) client.destroy()
     })
     return {

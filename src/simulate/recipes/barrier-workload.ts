@@ -17,7 +17,7 @@ export class BarrierWorkload implements RecipeWorkload {
   async use(user: User): Promise<void> {
     const { client, random, isLast, clients } = user
     const [folder, size] = isLast ? [everybody, clients] : [pairs, 2]
-    const held = await client.barrier(folder, size, { signal: user.patience(3000, 1) })
+    const held = await client.barrier(folder, size, { signal: user.timeoutSignal(3000, 1) })
     user.tell(`is in with ${size - 1} others`)
     await user.sleep(random.part() * 300)
     user.tell('is ready to get out')

@@ -18,7 +18,7 @@ export class CounterWorkload implements RecipeWorkload {
   async use(user: User): Promise<void> {
     this.unsure++
     try {
-      const value = await user.client.counter(path).add(1, { signal: user.patience(50) })
+      const value = await user.client.counter(path).add(1, { signal: user.timeoutSignal(50) })
       user.tell(`counts ${value}`)
       if (this.reached.has(value))
         throw new Violation('COUNTER-20', `two additions make the counter ${value}`)

@@ -18,7 +18,7 @@ export class LeaderWorkload implements RecipeWorkload {
 
   async use(user: User): Promise<void> {
     const { client, random, name } = user
-    const lead = await client.lead(folder, name, { signal: user.patience(1000) })
+    const lead = await client.lead(folder, name, { signal: user.timeoutSignal(1000) })
     user.tell(`leads with token ${formatHex(lead.token)}`)
     user.holds(lead)
     this.holders.add(lead.token)

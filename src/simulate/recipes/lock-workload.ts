@@ -26,7 +26,7 @@ export class LockWorkload implements RecipeWorkload {
 
   async use(user: User): Promise<void> {
     const { client, random } = user
-    const lock = await this.acquire(client, folder, { signal: user.patience(600) })
+    const lock = await this.acquire(client, folder, { signal: user.timeoutSignal(600) })
     user.tell(`has the lock with token ${formatHex(lock.token)}`)
     user.holds(lock)
     this.holders.add(lock.token)

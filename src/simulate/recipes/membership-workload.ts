@@ -23,7 +23,7 @@ export class MembershipWorkload implements RecipeWorkload {
     const { client, random, isLast } = user
     const name = isLast ? user.name : `member${random.below(sharedNames)}`
     const path = `${folder}/${name}`
-    const member = await client.join(folder, name, user.name, { signal: user.patience(3000) })
+    const member = await client.join(folder, name, user.name, { signal: user.timeoutSignal(3000) })
     const session = client.session.id
     user.tell(`is ${name} in session ${formatHex(session)}`)
     this.members.set(path, session)

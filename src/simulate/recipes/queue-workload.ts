@@ -23,12 +23,12 @@ export class QueueWorkload implements RecipeWorkload {
   async use(user: User): Promise<void> {
     const { client, random, isLast } = user
     if (!(await this.put(user))) return
-    const item = await client.queue(folder).take({ signal: user.patience(1000) })
+    const item = await client.queue(folder).take({ signal: user.timeoutSignal(1000) })
     const name = this.begin(user, item)
     await user.sleep(random.part() * 300)
     if (isLast || random.below(4) > 0) await this.finish(user, item, name)
     if (this.handled.get(name) === client.session.id) this.handled.delete(name)
-    await item.release({ signal: user.patience(50) })
+    await item.release({ signal: user.timeoutSignal(50) })
   }
 
   /** QUEUE-31: each item is there once, until it is finished. */
@@ -51,7 +51,7 @@ export class QueueWorkload implements RecipeWorkload {
   private async put(user: User): Promise<boolean> {
     const name = `item ${++this.count} of ${user.name}`
     try {
-      await user.client.queue(folder).put(name, { signal: user.patience(50) })
+      await user.client.queue(folder).put(name, { signal: user.timeoutSignal(50) })
     } catch (error) {
       if (!(error instanceof ZooKeeperError) || user.isLast) throw error
       user.tell(`can't put ${name}: ${error.message}`)

@@ -26,7 +26,7 @@ const maxEnd = 8000
 /** Pauses between attempts are shorter, in milliseconds. */
 const maxPauseOfClient = 1000
 
-class PatienceEnded extends Error {}
+class TimedOut extends Error {}
 
 export class RecipeClient implements EnsembleClient {
   private client: Client | undefined
@@ -112,7 +112,7 @@ export class RecipeClient implements EnsembleClient {
     this.isGone = true
     this.isBusy = false
     this.host.goOn()
-    this.stopping.abort(new PatienceEnded())
+    this.stopping.abort(new TimedOut())
     let hasEnded = false
     const closing = this.host.sleep(random.part() * maxFarewell).then(() => this.client?.close())
     void Promise.all([closing, this.running]).then(() => {
@@ -166,7 +166,7 @@ export class RecipeClient implements EnsembleClient {
       while (this.isBusy) {
         await this.host.sleep(random.part() * maxPause)
         await recipe.use(this.user(client, false)).catch((error: unknown) => {
-          if (!(error instanceof PatienceEnded)) throw error
+          if (!(error instanceof TimedOut)) throw error
           tell('has given up waiting')
         })
       }
@@ -193,11 +193,11 @@ export class RecipeClient implements EnsembleClient {
       clients,
       holds: (held) => void (this.held = [...this.held.filter(({ isHeld }) => isHeld), held]),
       sleep: (ms) => this.host.sleep(ms),
-      patience: (max, part = 1 / 4) => {
+      timeoutSignal: (max, part = 1 / 4) => {
         const { signal } = this.stopping
         if (isLast || random.part() >= part) return isLast ? undefined : signal
         const ending = new AbortController()
-        this.host.later(random.part() * max, () => ending.abort(new PatienceEnded()))
+        this.host.later(random.part() * max, () => ending.abort(new TimedOut()))
         return AbortSignal.any([ending.signal, signal])
       },
     }

@@ -24,7 +24,7 @@ export interface User {
   /** The number of all clients. */
   readonly clients: number
   /** A signal for a part of the uses, which aborts after some simulated milliseconds. There is none for the last use. */
-  patience(max: number, part?: number): AbortSignal | undefined
+  timeoutSignal(max: number, part?: number): AbortSignal | undefined
   /** Registers a lock, a lease or an item, which must not count as held when the session ends (SESSION-85). */
   holds(held: Held): void
   /** Adds a line to the story of the run: `has the lock`. */
@@ -34,7 +34,7 @@ export interface User {
 export interface RecipeWorkload {
   /** The rule by which every use ends once there are no more faults. */
   readonly progress: string
-  /** Uses the recipe once. The client does so again and again; errors other than that of `patience` break `progress`. */
+  /** Uses the recipe once. The client does so again and again; errors other than that of `timeoutSignal` break `progress`. */
   use(user: User): Promise<void>
   /** Runs beside, for as long as the client lives. */
   observe?(user: User): Promise<void>

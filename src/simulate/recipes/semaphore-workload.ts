@@ -15,7 +15,7 @@ export class SemaphoreWorkload implements RecipeWorkload {
 
   async use(user: User): Promise<void> {
     const { client, random } = user
-    const held = await client.semaphore(folder, leases, { signal: user.patience(1000) })
+    const held = await client.semaphore(folder, leases, { signal: user.timeoutSignal(1000) })
     const session = client.session.id
     user.tell('has a lease')
     user.holds(held)

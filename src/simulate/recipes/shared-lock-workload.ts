@@ -19,7 +19,7 @@ export class SharedLockWorkload implements RecipeWorkload {
   async use(user: User): Promise<void> {
     const { client, random } = user
     const isWriter = random.below(3) === 0
-    const call = { signal: user.patience(600) }
+    const call = { signal: user.timeoutSignal(600) }
     const lock = await (isWriter ? client.writeLock(folder, call) : client.readLock(folder, call))
     user.tell(`${isWriter ? 'may write' : 'may read'} with token ${formatHex(lock.token)}`)
     user.holds(lock)

@@ -21,7 +21,7 @@ export class TopicWorkload implements RecipeWorkload {
   async use(user: User): Promise<void> {
     const event = `event ${++this.count} of ${user.name}`
     try {
-      await user.client.topic(folder).publish(event, { signal: user.patience(50) })
+      await user.client.topic(folder).publish(event, { signal: user.timeoutSignal(50) })
       user.tell(`has published ${event}`)
     } catch (error) {
       if (!(error instanceof ZooKeeperError) || user.isLast) throw error

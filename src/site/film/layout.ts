@@ -167,11 +167,11 @@ export function isBlocked({ from, to }: Flight, picture: Reachable): boolean {
 }
 
 /** Seconds for which a message is shown at a link that it can't cross. */
-const patience = 3
+const blockedSeconds = 3
 
 /** Whether a message has waited at its link for so long that it is hidden. */
 export const isStuck = (flight: Flight, picture: Reachable, time: number): boolean =>
-  isBlocked(flight, picture) && flight.isHeld !== true && time - flight.sentAt > patience
+  isBlocked(flight, picture) && flight.isHeld !== true && time - flight.sentAt > blockedSeconds
 
 /** A message's position. Opposite directions use different sides, like cars. */
 export function positionOf(flight: Flight, layout: Layout, time: number, blocked = false): Point {

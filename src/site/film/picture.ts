@@ -30,7 +30,7 @@ export interface ServerPicture {
   /** A post-mortem has found a fault in its files. */
   readonly isDamaged?: boolean
   /** It hears nothing of its leader, or too few followers: from when until it gives up, in seconds from the start. */
-  readonly patience?: { readonly since: number; readonly until: number }
+  readonly countdown?: { readonly since: number; readonly until: number }
   readonly log: readonly LogEntry[]
   /** The servers by which it counts votes, where they can change: `1 2 3`. */
   readonly members?: string

@@ -2,11 +2,11 @@
 import type { ServerPicture } from './picture.js'
 
 export function roleText(server: ServerPicture): string {
-  const { name, machine, role, epoch, leader, vote, isServing, isSilent, patience } = server
+  const { name, machine, role, epoch, leader, vote, isServing, isSilent, countdown: timeout } = server
   if (machine === 'model') return name
   if (server.isDamaged === true) return `${roleText({ ...server, isDamaged: false })}, damaged`
   if (isSilent === true) return 'no network'
-  if (patience !== undefined) return role === 'leading' ? 'lacks a quorum' : 'hears nothing'
+  if (timeout !== undefined) return role === 'leading' ? 'lacks a quorum' : 'hears nothing'
   switch (role) {
     case 'down':
       return 'down'

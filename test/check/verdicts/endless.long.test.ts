@@ -7,7 +7,7 @@ import { sourceOf } from '../../../src/check/io/requested-space.js'
 import { boundsOf } from './compared-models.js'
 
 const bounds = boundsOf('ensemble', { servers: 2, epochs: 1, crashes: 0 })
-const patience = 1500
+const timeout = 1500
 
 const endless: readonly (readonly [variant: string, names: RegExp])[] = [
   [
@@ -25,7 +25,11 @@ for (const [variant, names] of endless)
   test.serial(`${variant}: the run fails, and names it`, async (t) => {
     const file = fileURLToPath(new URL(`./endless/${variant}.js`, import.meta.url))
     const request = { model: 'ensemble', bounds, variant: file }
-    const { verdict, violations } = await check(sourceOf(request), { request, patience, capacity: 1000 })
+    const { verdict, violations } = await check(sourceOf(request), {
+      request,
+      callTimeout: timeout,
+      capacity: 1000,
+    })
     t.is(verdict, 'failed')
     t.regex(violations[0]!.violation.found, names)
     t.true(violations[0]!.steps.length > 10, 'the way there')
@@ -34,6 +38,6 @@ for (const [variant, names] of endless)
 test('a run that gets no processor for a while does not fail', async (t) => {
   const variant = fileURLToPath(new URL('./endless/stands-still.js', import.meta.url))
   const request = { model: 'ensemble', bounds, variant }
-  const { violations, exhausted } = await check(sourceOf(request), { request, patience })
+  const { violations, exhausted } = await check(sourceOf(request), { request, callTimeout: timeout })
   t.deepEqual([violations.map(({ violation }) => violation.found), exhausted], [[], true])
 })

@@ -27,7 +27,7 @@ onPosix(test)('a line in place of the first answer is shown, with its number', a
 })
 
 onPosix(test)('an adapter that never answers is reported with its call', async (t) => {
-  const { code, text } = await conformClient('cat >/dev/null; {servers}', '--patience', '1')
+  const { code, text } = await conformClient('cat >/dev/null; {servers}', '--reply-timeout', '1')
   t.is(code, 2)
   t.regex(text, /fails: waited 1 s in vain until call 1 is answered\n {2}app calls \{"id":1,/)
 })

@@ -201,7 +201,7 @@ const found: readonly (readonly [mistake: string, only: string, finding: string]
 
 const clientThat = (mistake: string) => ({
   command: `${launches('test/conform/client/mistaken-client.js')} '${mistake}' {servers}`,
-  patience: 5000,
+  replyTimeout: 5000,
   atOnce: 4,
 })
 const casesWith = (...texts: readonly string[]) =>
@@ -250,7 +250,7 @@ for (const [declare, [habit, texts, rules]] of rotate(test.serial, runs, 4))
 for (const habit of ['follows the page', 'asks ruok before it connects', 'pings before each request'])
   test.serial(`the client of docs/writing-a-client.md passes if it ${habit}`, async (t) => {
     t.timeout(600_000)
-    const options = { ...clientThat(habit), patience: 15_000, atOnce: 8 }
+    const options = { ...clientThat(habit), replyTimeout: 15_000, atOnce: 8 }
     const results = await runClientSuite(
       sampleOf(allClientCases, habit === 'follows the page' ? 10 : 30),
       options,

@@ -23,7 +23,7 @@ const cut = fault('the connection ends')
 const run = (command: string, steps: readonly Step[]) =>
   runClientCase(
     { name: 'a program', rules: [], file: '', run: (stage) => runProgram(stage, steps) },
-    { command, patience: 10_000 },
+    { command, replyTimeout: 10_000 },
   ).then((outcome) => withFindings(outcome))
 
 test('zoospec/client passes a program with every fault', async (t) => {
@@ -36,7 +36,7 @@ test('zoospec/client passes a program with every fault', async (t) => {
 for (const [declare, program] of rotate(test.serial, defaultPrograms, 6))
   declare(`zoospec/client passes ${program.name}`, async (t) => {
     const { outcome, deviation, transcript } = withFindings(
-      await runClientCase(program, { command: correct, patience: 10_000 }),
+      await runClientCase(program, { command: correct, replyTimeout: 10_000 }),
     )
     t.is(outcome, 'kept', [deviation?.why, ...transcript].join('\n'))
   })
@@ -64,7 +64,7 @@ for (const [declare, [mistake, rule, steps]] of rotate(test.serial, found, 4))
 
 test.serial('a random program that fails is shortened to the fault that matters', async (t) => {
   t.timeout(300_000)
-  const options = { command: mistaken('forgets its session'), patience: 10_000, atOnce: 1 }
+  const options = { command: mistaken('forgets its session'), replyTimeout: 10_000, atOnce: 1 }
   const { case: each, deviation } = await runClientPrograms(options, { seed: 1, milliseconds: 120_000 })
   t.is(each.name, 'a random program of seed 1, 1 step')
   t.is(deviation?.rule, 'CLIENT-16')

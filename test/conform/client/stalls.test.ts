@@ -15,7 +15,7 @@ function stalling(times: number): ClientCase {
   return { name: 'CLIENT-20: a case', rules: ['CLIENT-20'], file: '', run }
 }
 
-const options = { command: 'cat >/dev/null', patience: 1000 }
+const options = { command: 'cat >/dev/null', replyTimeout: 1000 }
 
 onPosix(test.serial)('a case that fails during a stall is played again', async (t) => {
   t.is((await runClientCase(stalling(1), options)).result.outcome, 'kept')

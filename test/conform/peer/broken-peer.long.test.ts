@@ -40,7 +40,7 @@ const garblings = [
 
 for (const [declare, [mistake, level, found]] of rotate(test.serial, garblings, 3))
   declare(`wrong bytes are the one cause of all failures: ${mistake}, level ${level}`, async (t) => {
-    // Shorter than the patience, which the suite must not wait for.
+    // Shorter than the reply timeout, which the suite must not wait for.
     t.timeout(50_000)
     const { code, text } = await conformPeer(garbled(mistake), '--level', level, '--at-once', '1')
     t.is(code, 1, text)
@@ -59,8 +59,8 @@ const omissions = [
 for (const [declare, [mistake, only, rule, found]] of rotate(test.serial, omissions, 3))
   declare(`a follower that leaves its leader out violates ${rule}: ${mistake}`, async (t) => {
     const wayward = `${launches('test/conform/peer/wayward-server.js')} ${mistake} {config}`
-    const patience = mistake === 'ping' ? ['--patience', '5'] : []
-    const { code, text } = await conformPeer(wayward, '--only', only, ...patience)
+    const replyTimeout = mistake === 'ping' ? ['--reply-timeout', '5'] : []
+    const { code, text } = await conformPeer(wayward, '--only', only, ...replyTimeout)
     t.is(code, 1, text)
     t.true(text.includes(`found    ${found}\n`), text)
     t.true(text.includes(`rule     ${rule}:`), text)
@@ -68,7 +68,7 @@ for (const [declare, [mistake, only, rule, found]] of rotate(test.serial, omissi
 
 test.serial('a server that does not connect back to a smaller sid violates ELECTION-70', async (t) => {
   const aloof = `${launches('test/conform/peer/aloof-server.js')} {config}`
-  const { code, text } = await conformPeer(aloof, '--only', 'ELECTION-70', '--patience', '5')
+  const { code, text } = await conformPeer(aloof, '--only', 'ELECTION-70', '--reply-timeout', '5')
   t.is(code, 1, text)
   t.regex(text, /^MUST ELECTION-70: a server that has a leader connects back to a smaller sid that returns$/m)
   t.regex(text, /not conformant\. 1 case passed, 1 failed/)
@@ -95,7 +95,7 @@ async function runEnding(t: ExecutionContext, moment: 'truncate' | 'lead', ...fl
   t.timeout(300_000)
   const starts = join(temporaryFolder(t), 'starts')
   const ending = `echo {dir} >> ${starts}; ${launches('test/conform/peer/ending-server.js')} ${moment} {config}`
-  const { code, text } = await conformPeer(ending, '--patience', '20', ...flags)
+  const { code, text } = await conformPeer(ending, '--reply-timeout', '20', ...flags)
   t.is(code, 1, text)
   return { text, runs: new Set(readFileSync(starts, 'utf8').trim().split('\n')).size }
 }
@@ -123,6 +123,6 @@ test.serial('a failing schedule is shortened, and with --shorten 0 it is played 
 })
 
 test.serial('schedules end with an error if the server does not start', async (t) => {
-  const options = { command: 'exit 1', tickTime: 200, patience: 1000, atOnce: 2, seed: 1, schedules: 500 }
+  const options = { command: 'exit 1', tickTime: 200, replyTimeout: 1000, atOnce: 2, seed: 1, schedules: 500 }
   await t.throwsAsync(runSchedules(options), { instanceOf: UnusableTarget })
 })

@@ -12,4 +12,7 @@ export const zoospec = `${launches('src/cli/main.js')} serve {config}`
 
 /** Its exit code, and all that it printed. */
 export const conformPeer = (command: string, ...flags: string[]) =>
-  runVerb((output) => conformPeerWith(['--launch', command, '--patience', '60', ...flags], output), 'all')
+  runVerb(
+    (output) => conformPeerWith(['--launch', command, '--reply-timeout', '60', ...flags], output),
+    'all',
+  )

@@ -45,7 +45,7 @@ test.serial('zoospec passes generated schedules', async (t) => {
 
 test.serial('a schedule is the same alone as after the earlier ones of its seed', async (t) => {
   t.timeout(300_000)
-  const options = { command: zoospec, tickTime: 200, patience: 60_000, atOnce: 2, seed: 7 }
+  const options = { command: zoospec, tickTime: 200, replyTimeout: 60_000, atOnce: 2, seed: 7 }
   const [first, second] = await runSchedules({ ...options, schedules: 2 })
   const [alone] = await runSchedules({ ...options, schedules: 1, skipped: 1 })
   t.notDeepEqual(first!.steps, second!.steps)

@@ -53,7 +53,7 @@ test.serial('shards and their merge fail for what the baseline lacks', async (t)
   t.deepEqual([await merged(server), await merged(zoospec)], [0, 1])
 })
 
-const all = (only: string) => ['--launch', zoospec, '--patience', '60', '--all', '--only', only]
+const all = (only: string) => ['--launch', zoospec, '--reply-timeout', '60', '--all', '--only', only]
 
 test('--all has one report for its suites, which is their baseline too', async (t) => {
   const { code, text } = await runConform(...all('identities'), '--json')

@@ -115,7 +115,7 @@ test('an unreadable file of cases is reported with line and reason', (t) => {
 
 test('SESSION-62: a server that leaves connections open is reported, and does not delay the suite', async (t) => {
   await using proxy = await startAlteringProxy((await server).port, () => {}, false)
-  const flags = ['--only', 'closeSession is answered', '--patience', '1']
+  const flags = ['--only', 'closeSession is answered', '--reply-timeout', '1']
   const { code, text } = await runConform(`${proxy.port}`, ...flags)
   t.is(code, 1)
   t.regex(text, /MUST SESSION-62/)

@@ -26,7 +26,7 @@ async function run(): Promise<readonly Result[]> {
   try {
     const address = { host: '127.0.0.1', port: server.port }
     const configured = { ...known, ensembleAuthName, checkInterval: config.containerCheckIntervalMs }
-    return (await runSuite(address, cases, { destructive: true, patience: 60_000, configured })).results
+    return (await runSuite(address, cases, { destructive: true, replyTimeout: 60_000, configured })).results
   } finally {
     await server.stop()
     removeFolder(dataDir)

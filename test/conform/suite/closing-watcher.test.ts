@@ -29,7 +29,7 @@ test('SESSION-62: only a later write may be notified after the reply to closeSes
   t.teardown(() => relay.close())
   await visitTarget(
     { host: '127.0.0.1', port: relay.port },
-    { cases: [program!], patience: 60_000 },
+    { cases: [program!], replyTimeout: 60_000 },
     async ({ run }) => {
       distance = 1n
       t.is((await run(program!)).outcome, 'kept')

@@ -29,7 +29,7 @@ async function run(
     `${servers}`,
     '--only',
     'combination',
-    '--patience',
+    '--reply-timeout',
     '20',
   ])
   const chosen = { ...parsed, cases: choose(parsed.cases), random: { seed: 1, milliseconds } }

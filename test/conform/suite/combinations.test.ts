@@ -95,7 +95,7 @@ test.serial(
     const certain = running.filter(
       ({ combination: of }) => of!.operation.failsAt !== undefined && !isCostly(of!),
     )
-    await visitTarget({ host: '127.0.0.1', port: server.port }, { patience: 60_000 }, async ({ run }) => {
+    await visitTarget({ host: '127.0.0.1', port: server.port }, { replyTimeout: 60_000 }, async ({ run }) => {
       for (const each of sampleOf(certain, 12)) {
         const { failure, pending, pendingFrom, operation } = each.combination!
         const { outcome, transcript } = await run(each)

@@ -21,7 +21,7 @@ async function validated(
   const server = await startServer({ config: { maxClientCnxns: 0, tickTime: 500, ...config } })
   t.teardown(() => server.stop())
   const said = configured === undefined ? [] : ['--configured', configured]
-  return runConform(`${server.port}`, '--only', only, '--patience', '1', ...said)
+  return runConform(`${server.port}`, '--only', only, '--reply-timeout', '1', ...said)
 }
 
 const quotas = 'a hard limit allows that many'
@@ -119,7 +119,7 @@ test.serial(
     const ensemble = await OwnEnsemble.start(2, {}, { reconfigEnabled: true })
     t.teardown(() => ensemble.remove())
     const target = ensemble.addresses.map(({ port }) => port).join()
-    const { text } = await runConform(target, '--only', 'reconfig', '--patience', '5')
+    const { text } = await runConform(target, '--only', 'reconfig', '--reply-timeout', '5')
     t.regex(text, /reconfigEnabled is set/)
     t.notRegex(text, /ReconfigDisabled/)
   },

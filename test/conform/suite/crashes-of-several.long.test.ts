@@ -20,7 +20,7 @@ const ofSeveral = readCases().filter(({ file }) => file === 'spec/service/cases/
 async function isKept(t: ExecutionContext, each: Case): Promise<void> {
   const control = await OwnEnsemble.start(3)
   t.teardown(() => control.remove())
-  const { results } = await runSuite(control.addresses, [each], { control, patience: 60_000 })
+  const { results } = await runSuite(control.addresses, [each], { control, replyTimeout: 60_000 })
   const { outcome, deviation, why, transcript, decided } = results[0]!
   t.is(outcome, 'kept', `${transcript.join('\n')}\n${deviation?.why ?? why ?? ''}`)
   if (each.crashes === undefined)

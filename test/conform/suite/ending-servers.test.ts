@@ -32,7 +32,7 @@ test('only one case fails if the server can be restarted', async (t) => {
   t.teardown(() => server.stop())
   const { results } = await runSuite({ host: '127.0.0.1', port: server.port }, cases, {
     control: server,
-    patience: 2000,
+    replyTimeout: 2000,
   })
   t.deepEqual(
     results.map(({ outcome }) => outcome),
@@ -47,7 +47,7 @@ test('a restart that fails no case is recorded with the running cases', async (t
   const server = await startFaultyServer({ endsAt: (op, record) => isDeadly(op, record) && ++times === 1 })
   t.teardown(() => server.stop())
   const outages: Outage[] = []
-  const options = { control: server, patience: 2000, onOutage: (each: Outage) => outages.push(each) }
+  const options = { control: server, replyTimeout: 2000, onOutage: (each: Outage) => outages.push(each) }
   const { results } = await runSuite({ host: '127.0.0.1', port: server.port }, cases, options)
   t.true(results.every(({ outcome }) => outcome === 'kept'))
   t.deepEqual(
@@ -60,7 +60,7 @@ test('a server that stays down is reported with the running cases', async (t) =>
   const server = await startFaultyServer({ endsAt: isDeadly })
   t.teardown(() => server.stop())
   const { results } = await runSuite({ host: '127.0.0.1', port: server.port }, cases, {
-    patience: 1000,
+    replyTimeout: 1000,
     atOnce: 1,
   })
   t.is(results[0]!.outcome, 'kept')

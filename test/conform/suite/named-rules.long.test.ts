@@ -25,7 +25,7 @@ async function namedBy(
   })
   const cases = readCases().filter(({ name }) => name.includes(words))
   const { results } = await runSuite({ host: '127.0.0.1', port: server.port }, cases, {
-    patience: 20_000,
+    replyTimeout: 20_000,
     ...options,
   })
   await server.stop()

@@ -25,7 +25,7 @@ test('every case for several servers passes on an ensemble and tests one of its 
   const addresses = ensemble.members.map((member) => ({ host: '127.0.0.1', port: member.clientPort }))
   for (const address of addresses) await (await connectWhenReady(address)).close()
   const others = readCases().filter(({ file }) => file === 'spec/watcher/cases/order.txt')
-  const { results } = await runSuite(addresses, [...several, ...others], { patience: 60_000 })
+  const { results } = await runSuite(addresses, [...several, ...others], { replyTimeout: 60_000 })
   for (const { case: one, outcome, deviation, why, transcript, decided } of results) {
     t.is(outcome, 'kept', `${one.name}\n${transcript.join('\n')}\n${deviation?.why ?? why ?? ''}`)
     t.true(
@@ -40,7 +40,13 @@ async function besides(alter: Alter, only: string): Promise<{ code: number; text
   const server = await startServer({ config: { maxClientCnxns: 0 } })
   const proxy = await startAlteringProxy(server.port, alter)
   try {
-    return await runConform(`${server.port},${proxy.port},${server.port}`, '--only', only, '--patience', '2')
+    return await runConform(
+      `${server.port},${proxy.port},${server.port}`,
+      '--only',
+      only,
+      '--reply-timeout',
+      '2',
+    )
   } finally {
     proxy.close()
     await server.stop()
@@ -63,7 +69,7 @@ test('a sync that returns too early is reported', async (t) => {
 test.serial('an ensemble whose followers answer a sync without the leader violates SERVICE-33', async (t) => {
   t.timeout(120_000)
   const wayward = `${launches('test/conform/peer/wayward-server.js')} sync {config}`
-  const flags = ['--servers', '3', '--only', 'more are on their way', '--patience', '60']
+  const flags = ['--servers', '3', '--only', 'more are on their way', '--reply-timeout', '60']
   const { code, text } = await runConform('--launch', wayward, ...flags)
   t.is(code, 1, text)
   t.regex(text, /: a read after a sync misses an acknowledged write \(SERVICE-33\)/)

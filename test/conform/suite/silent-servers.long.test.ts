@@ -32,9 +32,13 @@ test.serial(
   async (t) => {
     const server = await startFaultyServer({ silentAfter: 700 })
     t.teardown(() => server.stop())
-    const command = spawn(process.execPath, [cliPath, 'conform', String(server.port), '--patience', '3'], {
-      stdio: 'ignore',
-    })
+    const command = spawn(
+      process.execPath,
+      [cliPath, 'conform', String(server.port), '--reply-timeout', '3'],
+      {
+        stdio: 'ignore',
+      },
+    )
     t.teardown(() => command.kill('SIGKILL'))
     const ended = once(command, 'exit')
     t.deepEqual(await Promise.race([ended, sleep(90_000, 'it runs on', { ref: false })]), [1, null])

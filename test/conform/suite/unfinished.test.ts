@@ -65,7 +65,7 @@ test('an operation that ends the server is found by trying it alone', async (t) 
     { endsAt: (op) => op === 'getACL' },
     '--only',
     'getACL',
-    '--patience',
+    '--reply-timeout',
     '8',
   )
   t.regex(first, /^the server went down while getACL was tried alone \(WIRE-44\)/)

@@ -6,7 +6,7 @@ export const faultsSayings: readonly Saying[] = [
     /^Server (\d) loses its network/,
     ({ server, picture: { servers } }, name) =>
       server(name!).isSilent === true &&
-      servers.every(({ leader, patience }) => leader !== Number(name) - 1 || patience !== undefined),
+      servers.every(({ leader, countdown: timeout }) => leader !== Number(name) - 1 || timeout !== undefined),
   ],
   [
     /^Servers (.*) have heard nothing of their leader/,

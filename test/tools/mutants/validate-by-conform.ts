@@ -13,7 +13,7 @@ import type * as ownEnsemble from '../../support/own-ensemble.js'
 import type * as ownMachine from '../../support/own-machine.js'
 
 /** How long an answer may take, in milliseconds: shorter than the whole run may be. */
-const patience = 5000
+const replyTimeout = 5000
 
 const [, , folder = '.'] = process.argv
 const support = join(resolve(folder), 'dist/test/support')
@@ -39,7 +39,7 @@ function firstBroken(
       if (outcome === 'kept') console.log(`ok ${++executed} - ${name}`)
       if (outcome === 'broken') found(`${name}: ${deviation!.why}`)
     }
-    runSuite(where, cases, { patience, ...options, ended }).then(
+    runSuite(where, cases, { replyTimeout, ...options, ended }).then(
       () => found(undefined),
       (error: Error) => found(`no case can be played: ${error.message}`),
     )

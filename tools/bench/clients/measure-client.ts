@@ -10,7 +10,7 @@ import { type ClientOrder, type ClientReport, folder, maxZnodes, target, znodeAt
 import { python } from '../../install/client-libraries.js'
 
 /** A client that takes longer has stopped, in milliseconds. */
-const patience = 120_000
+const timeout = 120_000
 const open = [{ perms: 31, id: { scheme: 'world', id: 'anyone' } }]
 
 /** Creates the znodes of all loads. */
@@ -29,7 +29,7 @@ export async function prepare(port: number, znodes = maxZnodes): Promise<void> {
 
 /** @returns how many a second, or how many bytes */
 export async function measure(port: number, order: Omit<ClientOrder, 'server'>): Promise<number> {
-  const client = await connectClient({ port, timeOut: patience })
+  const client = await connectClient({ port, timeOut: timeout })
   if (order.load.kind === 'changes' || order.load.kind === 'memory')
     await change(client, order.load.znodes, '0')
   const script = order.client === 'kazoo' ? join(root, 'tools/bench/clients/kazoo_client.py') : undefined
@@ -43,7 +43,7 @@ export async function measure(port: number, order: Omit<ClientOrder, 'server'>):
   let complaint = ''
   child.stderr.on('data', (bytes: Buffer) => (complaint = (complaint + bytes.toString()).slice(-2000)))
   const ended = new Promise((resolve) => child.once('close', resolve))
-  const timer = setTimeout(() => child.kill('SIGKILL'), patience)
+  const timer = setTimeout(() => child.kill('SIGKILL'), timeout)
   try {
     return await result(order, client, createInterface({ input: child.stdout }))
   } catch (error) {

@@ -28,7 +28,7 @@ const settings = [
 const logName = 'output.txt'
 const progressEveryMs = 10_000
 /** How long a server may take to answer before and after the load. */
-const patienceMs = 60_000
+const timeoutMs = 60_000
 
 /** Runs for `measureMs`, or until a server dies. */
 export async function benchOverload(
@@ -77,16 +77,16 @@ async function observe(
   const { ports, sids, pids } = ensemble
   const leader = await ensemble.leader()
   const memory = pids.map((pid) => new MemoryWatch(pid))
-  const patienceFor = (at: number): AbortSignal =>
-    memory[at]!.isAlive ? AbortSignal.timeout(patienceMs) : AbortSignal.abort()
-  const before = await Promise.all(ports.map((port, at) => countElections(port, patienceFor(at))))
+  const timeoutFor = (at: number): AbortSignal =>
+    memory[at]!.isAlive ? AbortSignal.timeout(timeoutMs) : AbortSignal.abort()
+  const before = await Promise.all(ports.map((port, at) => countElections(port, timeoutFor(at))))
   const abusive = new AbusiveProcess({ kinds, ports, size: plan.scale, rests: true })
   const load = await follow(abusive, memory, wellBehaved, plan).finally(() => abusive.stop())
   plan.progress('checking sessions, writes and elections')
-  const sessions = await Promise.all(wellBehaved.map((client, at) => client.finish(patienceFor(at))))
+  const sessions = await Promise.all(wellBehaved.map((client, at) => client.finish(timeoutFor(at))))
   const names = wellBehaved.flatMap(({ acknowledged }) => acknowledged)
   const servers = ports.map(async (port, at) => {
-    const signal = patienceFor(at)
+    const signal = timeoutFor(at)
     const lostWrites = await countLostWrites(port, names, load.tallies, signal)
     const after = await countElections(port, signal)
     const elections = after === null ? null : after - (before[at] ?? 0)

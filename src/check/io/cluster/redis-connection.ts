@@ -4,7 +4,7 @@ import { Redis } from 'ioredis'
 import { InputError } from '../../model/input-error.js'
 
 /** Milliseconds that a server has for its first answer, and those in which it may refuse connections: it may be starting. */
-const [patience, startTime] = [15_000, 5000]
+const [timeout, startTime] = [15_000, 5000]
 
 /** Throws an {@link InputError} if no Redis server can be used at the URL. */
 export async function connectRedis(url: string): Promise<Redis> {
@@ -12,7 +12,7 @@ export async function connectRedis(url: string): Promise<Redis> {
   const client = new Redis({
     ...address,
     maxRetriesPerRequest: null,
-    connectTimeout: patience,
+    connectTimeout: timeout,
     retryStrategy: () => 500,
   })
   let why = address.tls === undefined ? 'no answer' : 'no answer. Is it one with TLS? Others have redis://'
@@ -23,7 +23,7 @@ export async function connectRedis(url: string): Promise<Redis> {
       why = message
       if (advice(message, address) !== undefined || performance.now() - began > startTime) resolve(false)
     })
-    void sleep(patience, undefined, { ref: false }).then(() => resolve(false))
+    void sleep(timeout, undefined, { ref: false }).then(() => resolve(false))
   })
   try {
     if (!isReady) throw new Error(why)

@@ -22,7 +22,7 @@ function falsify(proxy: FaultProxy, op: 'auth' | 'sasl', right: RegExp, wrong: s
 async function expectRefusal(stage: ClientStage): Promise<void> {
   const isRefused = () =>
     stage.seen('reply').find(({ message: { reply } }) => reply.err === ErrorCode.AuthFailed)
-  if (!(await stage.soon(() => isRefused() && true, stage.options.patience)))
+  if (!(await stage.soon(() => isRefused() && true, stage.options.replyTimeout)))
     throw new SkippedCase('the client does not prove its identity again (CLIENT-41)')
   const isTold = await stage.soon(() => stage.toldStates('AuthFailed') > 0 || undefined, 2000)
   await stage.until('CLIENT-18', 'stays-open', 'the connection ends', () => isRefused()?.connection.endedAt)
@@ -66,7 +66,7 @@ async function startWithTls(stage: ClientStage): Promise<FaultProxy> {
   stage.launch(proxy)
   const isKnown = () =>
     proxy.gotPlainText || stage.handshakes.length > 0 || stage.adapter.ending !== undefined || undefined
-  await stage.soon(isKnown, stage.options.patience)
+  await stage.soon(isKnown, stage.options.replyTimeout)
   if (proxy.gotPlainText) throw new SkippedCase('the adapter does not use TLS')
   if (stage.handshakes.length === 0)
     throw new SkippedCase(

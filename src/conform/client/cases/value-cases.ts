@@ -117,7 +117,7 @@ export const valueCases = clientCases('value-cases.ts', {
     const padding = stage.adapter.call({ op: 'padding', padding: data })
     await stage.soon(
       () => ((stage.adapter.answerTo(padding) ?? stage.adapter.ending) === undefined ? undefined : true),
-      stage.options.patience,
+      stage.options.replyTimeout,
     )
     if (stage.adapter.answerTo(padding) === undefined || stage.adapter.garbledLine !== undefined)
       throw new SkippedCase("the adapter doesn't read long lines")

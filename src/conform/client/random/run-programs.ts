@@ -22,7 +22,7 @@ export const defaultPrograms: readonly ClientCase[] = fc
     run: (stage) => runProgram(stage, steps),
   }))
 
-/** Milliseconds for shortening a program: a client that hangs takes all the patience each time. */
+/** Milliseconds for shortening a program: a client that hangs takes the whole reply timeout each time. */
 const shortening = 120_000
 
 /**

@@ -50,7 +50,10 @@ export const electionPortCases = peerCases(
       const { voter } = stage.first
       const before = voter.initials.length
       await voter.connect()
-      const found = await waitUntil(() => (voter.initials.length > before ? true : undefined), stage.patience)
+      const found = await waitUntil(
+        () => (voter.initials.length > before ? true : undefined),
+        stage.replyTimeout,
+      )
       if (found === undefined)
         stage.deviates('ELECTION-70', 'does-not-connect-back', 'it does not connect back', [
           `a connection to ${voter.sid}`,
@@ -70,7 +73,10 @@ export const electionPortCases = peerCases(
       await voter.listen()
       const before = voter.initials.length
       await voter.connect()
-      const found = await waitUntil(() => (voter.initials.length > before ? true : undefined), stage.patience)
+      const found = await waitUntil(
+        () => (voter.initials.length > before ? true : undefined),
+        stage.replyTimeout,
+      )
       if (found === undefined)
         stage.deviates('ELECTION-70', 'does-not-connect-back', 'it does not connect back', [
           `a connection to ${voter.sid}`,
@@ -121,7 +127,7 @@ export const electionPortCases = peerCases(
       voter.sendLength(524_289)
       const found = await waitUntil(
         () => (voter.closedConnections > endings ? true : undefined),
-        stage.patience,
+        stage.replyTimeout,
       )
       if (found === undefined)
         stage.deviates('ELECTION-72', 'stays-open', 'the connection stays open', ['it is closed'])

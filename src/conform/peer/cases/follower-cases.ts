@@ -94,7 +94,7 @@ export const followerCases = peerCases('follower-cases.ts', {
 
   'BROADCAST-59: a follower answers PINGs': async (stage) => {
     const learner = await followLeader(stage, 1)
-    await holdsWithin(() => learner.answeredPings >= 3 || learner.isEnded, stage.patience)
+    await holdsWithin(() => learner.answeredPings >= 3 || learner.isEnded, stage.replyTimeout)
     if (learner.answeredPings < 3)
       stage.deviates('BROADCAST-59', 'pings-unanswered', `${learner.answeredPings} PINGs are answered`, [
         'a PING for each PING',

@@ -30,7 +30,7 @@ async function expectToWait(
   const { type } = ofLeader
   let isAnswered = false
   void succeeds(answer).then((isFulfilled) => (isAnswered = isFulfilled))
-  await holdsWithin(() => isAnswered || learner.unread !== undefined || learner.isEnded, stage.patience)
+  await holdsWithin(() => isAnswered || learner.unread !== undefined || learner.isEnded, stage.replyTimeout)
   if (!isAnswered) await learner.next(rule, type)
   if (await holdsWithin(() => isAnswered, silenceMs))
     stage.deviates(rule, `answers-without ${type}`, `the client is answered without the leader's ${type}`, [
@@ -39,7 +39,7 @@ async function expectToWait(
   // A learner may ask again for its own reasons, such as before the first write of a renewed session.
   learner.unanswered.delete(type)
   learner.send(ofLeader)
-  if (!(await holdsWithin(() => isAnswered, stage.patience)))
+  if (!(await holdsWithin(() => isAnswered, stage.replyTimeout)))
     stage.deviates(rule, 'client-unanswered', 'the client is not answered, though the leader has answered', [
       'an answer',
     ])
@@ -87,7 +87,7 @@ export const clientScripts = {
       await client.request({ op: 'exists', path: '/', watch: false })
       return learner.touched.has(client.sessionId) || undefined
     }
-    if ((await waitUntil(isReported, stage.patience)) === undefined)
+    if ((await waitUntil(isReported, stage.replyTimeout)) === undefined)
       stage.deviates(
         'BROADCAST-59',
         'session-unreported',

@@ -42,7 +42,7 @@ function creationCode(request: Request): string {
 async function localClient(stage: Stage, isOrdered: () => boolean): Promise<Client> {
   let client: Client | undefined
   void stage.client().then((found) => (client = found))
-  await holdsWithin(() => client !== undefined || isOrdered(), stage.patience)
+  await holdsWithin(() => client !== undefined || isOrdered(), stage.replyTimeout)
   if (isOrdered()) throw new SkippedCase(`the server has no local sessions with ${enabled}`)
   return (
     client ?? stage.deviates('SESSION-90', 'no-session', 'the server creates no session', ['a local session'])
@@ -82,7 +82,7 @@ async function errorOf(
   rule: string,
   reply: Promise<{ readonly err: number }>,
 ): Promise<number> {
-  const found = await withLimit(reply, stage.patience).catch(() => undefined)
+  const found = await withLimit(reply, stage.replyTimeout).catch(() => undefined)
   return found?.err ?? stage.deviates(rule, 'client-unanswered', 'the client gets no reply', ['a reply'])
 }
 
@@ -97,7 +97,7 @@ export const localFollowerCases = peerCases(
         await waitUntil(async () => {
           await errorOf(stage, 'SESSION-90', closing.request({ op: 'exists', path: '/', watch: false }))
           return learner.answeredPings > answeredPings + 2 || undefined
-        }, stage.patience)
+        }, stage.replyTimeout)
         if (learner.touched.has(closing.sessionId))
           stage.deviates(
             'SESSION-91',

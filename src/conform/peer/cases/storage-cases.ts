@@ -116,7 +116,7 @@ async function expectFuzzySnap(
     if (client === undefined)
       stage.deviates('BROADCAST-49', 'no-session', 'the server creates no session', ['a session'])
     const note = (text: string) => stage.transcript.note(text)
-    await expectHistory(client, { history, snapshot, rule: violated, patience: stage.patience, note })
+    await expectHistory(client, { history, snapshot, rule: violated, replyTimeout: stage.replyTimeout, note })
   }
   const learner = await joinEpoch(stage, 2)
   learner.send({ type: 'SNAP', zxid: snapshot.zxid })
@@ -179,7 +179,7 @@ const withManyLogs = peerCases(
         await logProposals(learner, writes(1, 4, 13))
         await stage.pause(300)
         const hasSnapshot = () => countersOf(stage, 'snapshot').some((counter) => counter > 0)
-        const isReady = await holdsWithin(hasSnapshot, stage.files.length > 0 ? stage.patience : 2000)
+        const isReady = await holdsWithin(hasSnapshot, stage.files.length > 0 ? stage.replyTimeout : 2000)
         await restart(stage, 'SERVICE-21')
         await expectServed(stage, await followLeader(stage, 2), 'SERVICE-21', 2, [...writes(1, 1, 13), last])
         skipUnless(isReady, stage, 'no snapshot')

@@ -77,7 +77,7 @@ export const truncationCases = peerCases('truncation-cases.ts', {
     // Both are allowed: to continue, or to leave the leader and start over.
     const isAlive = () =>
       learner.acks.length > 0 || stage.first.voter.newVotes.some(({ round }) => round > 2n)
-    await waitUntil(() => isAlive() || !stage.isRunning || undefined, stage.patience)
+    await waitUntil(() => isAlive() || !stage.isRunning || undefined, stage.replyTimeout)
     if (!isAlive())
       stage.deviates('BROADCAST-41', 'exits', 'its process exits', [
         'it continues, or looks for a leader again',

@@ -110,9 +110,9 @@ export class ScheduleRun {
     await this.stage.pause(silenceMs)
     if (divergences.some(({ reaction }) => reaction !== undefined && reaction.sends.length > 0))
       await holdsWithin(() => this.hasUnread, longMoment)
-    const patience = (initLimit * this.stage.tickTime) / 2
+    const replyTimeout = (initLimit * this.stage.tickTime) / 2
     // A delay that shows on one connection can have ended another.
-    if ([...this.links.values()].some(({ lastSent }) => performance.now() - lastSent > patience))
+    if ([...this.links.values()].some(({ lastSent }) => performance.now() - lastSent > replyTimeout))
       this.excuse = 'the machine was too slow for a verdict'
     for (const [sid, { unread, isEnded }] of this.links) {
       if (unread !== undefined) {

@@ -45,7 +45,7 @@ interface Exchanged {
 }
 
 interface BytesOptions {
-  readonly patience: number
+  readonly replyTimeout: number
   /** The target's `jute.maxbuffer`, if it is known. */
   readonly maxBuffer: number | undefined
 }
@@ -55,23 +55,27 @@ export async function runBytes(
   { rules }: Case,
   address: Address,
   asked: Exchange,
-  { patience, maxBuffer }: BytesOptions,
+  { replyTimeout, maxBuffer }: BytesOptions,
 ): Promise<Outcome> {
   const variant = maxBuffer === undefined ? {} : asked.forLimit?.(maxBuffer)
-  const { wrong, transcript } = await runExchange(address, { ...asked, ...variant }, patience)
+  const { wrong, transcript } = await runExchange(address, { ...asked, ...variant }, replyTimeout)
   if (wrong === undefined) return { deviation: undefined, transcript }
   const { isUnclear = false, ...found } = wrong
   return { deviation: { rule: rules[0]!, ...found, line: undefined }, isUnclear, transcript }
 }
 
 /** An exchange that counts zxids needs a target on which nobody else writes. */
-export async function runExchange(address: Address, asked: Exchange, patience: number): Promise<Exchanged> {
-  const outcome = await compareExchange(address, asked, patience)
+export async function runExchange(
+  address: Address,
+  asked: Exchange,
+  replyTimeout: number,
+): Promise<Exchanged> {
+  const outcome = await compareExchange(address, asked, replyTimeout)
   const { rule, title, otherwise = asked.mayBeRefused === true ? [refusalOf(asked)] : [] } = asked
   if (outcome.wrong === undefined || otherwise.length === 0) return outcome
   const transcript: string[] = []
   for (const [at, each] of otherwise.entries()) {
-    const { wrong, transcript: lines } = await runExchange(address, { rule, title, ...each }, patience)
+    const { wrong, transcript: lines } = await runExchange(address, { rule, title, ...each }, replyTimeout)
     transcript.push(...lines)
     // A server that comes as far as the last of several exchanges has chosen this behaviour.
     if (wrong !== undefined) return at > 0 && at === otherwise.length - 1 ? { wrong, transcript } : outcome
@@ -91,7 +95,7 @@ const refusalOf = ({ sent = [] }: Exchange) => ({
   closes: true,
 })
 
-async function compareExchange(address: Address, asked: Exchange, patience: number): Promise<Exchanged> {
+async function compareExchange(address: Address, asked: Exchange, replyTimeout: number): Promise<Exchanged> {
   const { sent = [], closes = false, welcome = welcomes } = asked
   const greeting = asked.hello ?? hello()
   const then = [...sent, ...(closes ? [] : [ping])]
@@ -103,7 +107,7 @@ async function compareExchange(address: Address, asked: Exchange, patience: numb
   // Reads one frame more than expected, because a surplus one is an error too. If the connection stays open, it doesn't wait for that.
   const wanted = closes ? due.length + 1 : due.length
   const began = performance.now()
-  const { frames, rest, ...end } = await exchange(address, [greeting], wanted, { then, patience })
+  const { frames, rest, ...end } = await exchange(address, [greeting], wanted, { then, replyTimeout })
   const closed = end.closed && !(closes && performance.now() - began >= idleLimit(frames[0]))
   const transcript = [
     ...[greeting, ...then].map((each) => `> ${shortened(each)}`),

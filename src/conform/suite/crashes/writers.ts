@@ -33,7 +33,7 @@ export class Writers {
 
   constructor(
     private readonly crashes: Pick<Crashes, 'writes' | 'isSteady'>,
-    private readonly options: Pick<CaseRunOptions, 'root' | 'patience' | 'areServing'>,
+    private readonly options: Pick<CaseRunOptions, 'root' | 'replyTimeout' | 'areServing'>,
   ) {}
 
   /**
@@ -66,12 +66,12 @@ export class Writers {
       }
       return sent
     })
-    const { patience } = this.options
-    if ((await withLimit(moment, patience)) === undefined)
+    const { replyTimeout } = this.options
+    if ((await withLimit(moment, replyTimeout)) === undefined)
       throw new DeviationError(
         'SERVICE-12',
         'too-few-replies',
-        `only ${replies} replies arrive within ${patience / 1000} s`,
+        `only ${replies} replies arrive within ${replyTimeout / 1000} s`,
         [`${after} or more`],
       )
     isKilling = true

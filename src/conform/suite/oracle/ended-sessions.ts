@@ -80,12 +80,12 @@ export function keptDeadline({ name, silence, client }: CaseClient): DeviationEr
 /** SESSION-42: a server refuses an expired session. */
 export async function isExpired(
   { client, server }: CaseClient,
-  { open, patience }: CaseClientsOptions,
+  { open, replyTimeout }: CaseClientsOptions,
 ): Promise<boolean> {
   const { sessionId, passwd, response } = client
   const again = await open(server).catch(() => undefined)
   const answer = again?.greet({ sessionId, passwd, timeOut: response!.timeOut }).catch(() => undefined)
-  const found = answer && (await withLimit(answer, patience))
+  const found = answer && (await withLimit(answer, replyTimeout))
   again?.destroy()
   return found?.timeOut === 0
 }

@@ -1,4 +1,4 @@
-/** Decides whether a timer of the target is overdue. The patience runs no part, or a longer one would accept a wrong timeout. */
+/** Decides whether a timer of the target is overdue. The reply timeout plays no part, or a longer one would accept a wrong timeout. */
 
 /** How late a timer may fire on a busy machine, in milliseconds. */
 export const tolerance = 5000

@@ -20,7 +20,7 @@ export interface Expectation {
   /** The violated rule if the trees differ. */
   readonly rule: string
   /** Time limit for answers, in milliseconds. */
-  readonly patience: number
+  readonly replyTimeout: number
   /** Adds a line to the transcript. */
   readonly note: (text: string) => void
 }
@@ -55,9 +55,9 @@ export async function expectHistory(client: Client, expectation: Expectation): P
 async function differenceAt(
   path: string,
   client: Client,
-  { history: { tree }, patience }: Expectation,
+  { history: { tree }, replyTimeout }: Expectation,
 ): Promise<Difference | undefined> {
-  const ask = (request: Request) => askWithin(client, request, patience)
+  const ask = (request: Request) => askWithin(client, request, replyTimeout)
   const replies = await Promise.all([
     ask({ op: 'getData', path, watch: false }),
     ask({ op: 'getChildren', path, watch: false }),

@@ -18,14 +18,14 @@ export interface FilesOptions {
   /** A znode that was just created. */
   readonly root: string
   /** Time limit for answers, in milliseconds. */
-  readonly patience: number
+  readonly replyTimeout: number
 }
 
 /** How long a server that serves may take to purge, in milliseconds. */
 const purgeTime = 2000
 
 export async function runFiles({ rules }: Case, given: Files, options: FilesOptions): Promise<Outcome> {
-  const { servers, folder, root, patience } = options
+  const { servers, folder, root, replyTimeout } = options
   const transcript: string[] = []
   const skip = (skipped: string): Outcome => ({ deviation: undefined, skipped, transcript })
   if (!folder.hasLogged(root)) return skip(otherFiles)
@@ -41,7 +41,7 @@ export async function runFiles({ rules }: Case, given: Files, options: FilesOpti
         'it serves their tree',
       ])
     })
-    await expectHistory(servers.clientOn(1)!, { history, snapshot, rule, patience, note })
+    await expectHistory(servers.clientOn(1)!, { history, snapshot, rule, replyTimeout, note })
   }
   try {
     await servers.apply('kill', [1])

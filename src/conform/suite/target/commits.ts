@@ -14,10 +14,10 @@ export class Commits {
   /** When a client sent the write that it has got no reply to, by `performance.now()`. */
   private readonly stuckSince = new WeakMap<Client, number>()
 
-  /** @param root the suite's znode @param patience time limit for answers, in milliseconds */
+  /** @param root the suite's znode @param replyTimeout time limit for answers, in milliseconds */
   constructor(
     private readonly root: string,
-    private readonly patience: number,
+    private readonly replyTimeout: number,
   ) {}
 
   /** Until now every server counts as committing. It stays so for a target that doesn't answer these writes. */
@@ -26,11 +26,11 @@ export class Commits {
     this.isStarted = isAnswered.every(Boolean)
   }
 
-  /** Whether a server answers a write: within the patience, counted from the first that it did not answer. */
+  /** Whether a server answers a write: within the reply timeout, counted from the first that it did not answer. */
   async isCommitting(client: Client): Promise<boolean> {
     if (!this.isStarted) return true
     const since = this.stuckSince.get(client) ?? performance.now()
-    const limit = Math.max(second, since + this.patience - performance.now())
+    const limit = Math.max(second, since + this.replyTimeout - performance.now())
     const isAnswered = (await withLimit(succeeds(this.write(client)), limit)) === true
     if (isAnswered) this.stuckSince.delete(client)
     else this.stuckSince.set(client, since)
@@ -39,7 +39,7 @@ export class Commits {
 
   private async write(client: Client): Promise<void> {
     const path = `${this.root}/write-${++this.count}`
-    await askWithin(client, creation(path), this.patience)
-    await askWithin(client, { op: 'delete', path, version: -1 }, this.patience)
+    await askWithin(client, creation(path), this.replyTimeout)
+    await askWithin(client, { op: 'delete', path, version: -1 }, this.replyTimeout)
   }
 }

@@ -32,7 +32,7 @@ export class Heartbeat {
   /** @param clients the suite's own, one for each server: others may take their places */
   constructor(
     private readonly clients: readonly Client[],
-    private readonly patience: number,
+    private readonly replyTimeout: number,
   ) {}
 
   start(sign: Request): void {
@@ -46,14 +46,14 @@ export class Heartbeat {
     clearInterval(this.timer)
   }
 
-  /** Whether a server answers: within the patience, counted from when it last did. */
+  /** Whether a server answers: within the reply timeout, counted from when it last did. */
   isAnswering(client: Client): Promise<boolean> {
     const silent = performance.now() - (this.answered.get(client) ?? performance.now())
-    return succeeds(this.beat(client, Math.max(second, this.patience - silent)))
+    return succeeds(this.beat(client, Math.max(second, this.replyTimeout - silent)))
   }
 
-  private async beat(client: Client, patience = this.patience): Promise<void> {
-    await askWithin(client, this.probe, patience)
+  private async beat(client: Client, replyTimeout = this.replyTimeout): Promise<void> {
+    await askWithin(client, this.probe, replyTimeout)
     this.answered.set(client, performance.now())
     this.hasAnswered = true
     if (client.events.length > maxEvents && !client.isClosed) client.events.length = 0

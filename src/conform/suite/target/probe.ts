@@ -26,11 +26,11 @@ interface Probed {
   /** The number of connections that it accepts. */
   readonly connections: number
   /** Time limit for answers, in milliseconds. */
-  readonly patience: number
+  readonly replyTimeout: number
 }
 
 export async function probe(
-  { addresses, root, tried, connections, patience }: Probed,
+  { addresses, root, tried, connections, replyTimeout }: Probed,
   { release, configured = {}, variantSpec }: VisitOptions,
 ): Promise<Target> {
   const address = addresses[0]!
@@ -41,19 +41,21 @@ export async function probe(
     whoAmI?.op === 'whoAmI'
       ? whoAmI.clientInfo.find(({ authScheme }) => authScheme === 'ip')?.user
       : undefined
-  if (isMissing('create') || (await hasNoQuotas(address, root, patience))) missing.add('quotas')
+  if (isMissing('create') || (await hasNoQuotas(address, root, replyTimeout))) missing.add('quotas')
   const usual = behaviourOf('3.8')
   const [ways, timeouts, enforceQuota, unreadable, isCheckRefused] = await Promise.all([
     release === undefined
-      ? askOrDefault(usual, () => detectBehaviour(address, root, isMissing, patience, variantSpec?.variant))
+      ? askOrDefault(usual, () =>
+          detectBehaviour(address, root, isMissing, replyTimeout, variantSpec?.variant),
+        )
       : behaviourOf(release),
-    sessionBounds(address, configured, patience),
+    sessionBounds(address, configured, replyTimeout),
     configured.enforceQuota ??
       (!isMissing('quotas') &&
-        askOrDefault(false, () => enforcesQuota(address, `${root}/limited`, patience))),
+        askOrDefault(false, () => enforcesQuota(address, `${root}/limited`, replyTimeout))),
     !isMissing('create', 'exists') &&
-      askOrDefault(false, () => notifiesOfUnreadable(address, `${root}/unreadable`, patience)),
-    !isMissing('multi') && askOrDefault(false, () => refusesCheck(address, `${root}/none`, patience)),
+      askOrDefault(false, () => notifiesOfUnreadable(address, `${root}/unreadable`, replyTimeout)),
+    !isMissing('multi') && askOrDefault(false, () => refusesCheck(address, `${root}/none`, replyTimeout)),
   ])
   const settings = {
     ...defaultSettings,
@@ -89,10 +91,10 @@ async function askOrDefault<T>(usual: T, ask: () => Promise<T>): Promise<T> {
 }
 
 /** Quotas exist if their znodes can be created. */
-async function hasNoQuotas(address: Address, root: string, patience: number): Promise<boolean> {
+async function hasNoQuotas(address: Address, root: string, replyTimeout: number): Promise<boolean> {
   return askOrDefault(true, async () => {
-    const client = await connect(address, undefined, patience)
-    const { err } = await askWithin(client, creation(quotas + root), patience)
+    const client = await connect(address, undefined, replyTimeout)
+    const { err } = await askWithin(client, creation(quotas + root), replyTimeout)
     await disconnect(client)
     return err !== ErrorCode.Ok
   })
@@ -104,11 +106,11 @@ type Bounds = Pick<Target['settings'], 'minSessionTimeout' | 'maxSessionTimeout'
 async function sessionBounds(
   address: Address,
   { minSessionTimeout, maxSessionTimeout }: Configured,
-  patience: number,
+  replyTimeout: number,
 ): Promise<Bounds> {
   const negotiated = (timeOut: number, usual: number) =>
     askOrDefault(usual, async () => {
-      const client = await connect(address, timeOut, patience)
+      const client = await connect(address, timeOut, replyTimeout)
       await disconnect(client)
       return client.response!.timeOut
     })
@@ -120,9 +122,9 @@ async function sessionBounds(
 }
 
 /** TREE-92: whether a hard limit of one znode prevents a second one. */
-async function enforcesQuota(address: Address, path: string, patience: number): Promise<boolean> {
-  const client = await connect(address, undefined, patience)
-  const make = (at: string, text?: string) => askWithin(client, creation(at, text), patience)
+async function enforcesQuota(address: Address, path: string, replyTimeout: number): Promise<boolean> {
+  const client = await connect(address, undefined, replyTimeout)
+  const make = (at: string, text?: string) => askWithin(client, creation(at, text), replyTimeout)
   await make(path)
   await make(quotas + path)
   await make(`${quotas}${path}/zookeeper_limits`, 'countHardLimit=1')
@@ -141,11 +143,11 @@ export const availableConnections = (max: number): number => (max === 0 ? Infini
 export async function countAcceptedConnections(
   address: Address,
   wanted: number,
-  patience: number,
+  replyTimeout: number,
   sessionIds: SessionIds,
 ): Promise<number> {
   const tried = await Promise.all(
-    Array.from({ length: wanted }, () => connect(address, undefined, patience).catch(() => undefined)),
+    Array.from({ length: wanted }, () => connect(address, undefined, replyTimeout).catch(() => undefined)),
   )
   for (const client of tried) if (client !== undefined) sessionIds.add(client.sessionId)
   // A server may accept a connection and close it a moment later.
@@ -158,10 +160,10 @@ export async function countAcceptedConnections(
  * WIRE-16: tests whether a target accepts longer frames than the default (`jute.maxbuffer`).
  * A valid `ping` that is one byte longer than the default limit.
  */
-export async function acceptsLongFrames(address: Address, patience: number): Promise<boolean> {
+export async function acceptsLongFrames(address: Address, replyTimeout: number): Promise<boolean> {
   const length = defaultMaxBuffer + 1
   const then = [int(length), int(-2), int(11), Buffer.alloc(length - 8)]
-  const { frames } = await exchange(address, [hello()], 2, { then, patience })
+  const { frames } = await exchange(address, [hello()], 2, { then, replyTimeout })
   return frames.length === 2
 }
 

@@ -57,13 +57,13 @@ export async function detectBehaviour(
   address: Address,
   root: string,
   isMissing: (...features: Feature[]) => boolean,
-  patience: number,
+  replyTimeout: number,
   variant?: Variant,
 ): Promise<Behaviour> {
   const usual = behaviourOf('3.8')
   if (isMissing('create', 'setData', 'getData')) return usual
-  const client = await connect(address, undefined, patience)
-  const ask = (request: Request) => askWithin(client, request, patience)
+  const client = await connect(address, undefined, replyTimeout)
+  const ask = (request: Request) => askWithin(client, request, replyTimeout)
   const path = `${root}/release`
   await ask(creation(path))
   if (!isMissing('persistentWatches')) await ask({ op: 'addWatch', path, mode: 0 })
@@ -107,19 +107,19 @@ export async function detectBehaviour(
 export async function notifiesOfUnreadable(
   address: Address,
   path: string,
-  patience: number,
+  replyTimeout: number,
 ): Promise<boolean> {
-  const client = await connect(address, undefined, patience)
-  await askWithin(client, { op: 'exists', path, watch: true }, patience)
-  await askWithin(client, creation(path, '', hidden), patience)
+  const client = await connect(address, undefined, replyTimeout)
+  await askWithin(client, { op: 'exists', path, watch: true }, replyTimeout)
+  await askWithin(client, creation(path, '', hidden), replyTimeout)
   await disconnect(client)
   return client.heard('notification').length > 0
 }
 
 /** WIRE-54: whether a `check` outside a multi is refused, which a server of either release may do. */
-export async function refusesCheck(address: Address, path: string, patience: number): Promise<boolean> {
-  const client = await connect(address, undefined, patience)
-  const asked = askWithin(client, { op: 'check', path, version: -1 }, patience)
+export async function refusesCheck(address: Address, path: string, replyTimeout: number): Promise<boolean> {
+  const client = await connect(address, undefined, replyTimeout)
+  const asked = askWithin(client, { op: 'check', path, version: -1 }, replyTimeout)
   const { err } = await asked.finally(() => disconnect(client))
   return err === ErrorCode.Unimplemented
 }

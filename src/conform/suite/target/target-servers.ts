@@ -73,7 +73,7 @@ export class TargetServers {
     private readonly heartbeat: Heartbeat,
     private readonly commits: Commits,
     /** Time limit for answers, in milliseconds. */
-    private readonly patience: number,
+    private readonly replyTimeout: number,
     private readonly sessionIds: SessionIds,
   ) {
     this.connections = new Map(clients.map((client, at) => [at + 1, client]))
@@ -97,7 +97,7 @@ export class TargetServers {
 
   private async askMode(server: number): Promise<string | undefined> {
     const { host, port } = this.addresses[server - 1]!
-    return this.down.has(server) ? undefined : (await statusOf(port, host, this.patience))?.mode
+    return this.down.has(server) ? undefined : (await statusOf(port, host, this.replyTimeout))?.mode
   }
 
   /** Whether a server that should run has exited, as far as that is known. */
@@ -218,7 +218,7 @@ export class TargetServers {
 
   /** A server that has only answered handshakes so far is not tested further. */
   private createsSessions(server: number): Promise<boolean> {
-    const limit = Math.max(1000, this.patience / 2)
+    const limit = Math.max(1000, this.replyTimeout / 2)
     return succeeds(connect(this.addresses[server - 1]!, undefined, limit).then(disconnect))
   }
 
@@ -238,7 +238,7 @@ export class TargetServers {
     if (!isSilent) await sleep(exitTime)
     const isKnownToRun = this.control?.hasEnded?.(server) === false
     try {
-      await join(this.control === undefined || isKnownToRun ? this.patience : this.patience / 5)
+      await join(this.control === undefined || isKnownToRun ? this.replyTimeout : this.replyTimeout / 5)
       if (isSilent) return outage(says)
       return outage(isKnownToRun ? 'closed' : 'closed-or-down')
     } catch {
@@ -330,9 +330,9 @@ export class TargetServers {
     for (const [, { sessionId }] of opened) this.sessionIds.add(sessionId)
   }
 
-  private sessionOn(server: number, limit = startLimit * this.patience): Promise<Client> {
+  private sessionOn(server: number, limit = startLimit * this.replyTimeout): Promise<Client> {
     const hasEnded = () => this.control?.hasEnded?.(server) ?? false
-    return connectWhenReady(this.addresses[server - 1]!, { hasEnded, patience: this.patience, limit })
+    return connectWhenReady(this.addresses[server - 1]!, { hasEnded, replyTimeout: this.replyTimeout, limit })
   }
 
   private dropClients(): void {

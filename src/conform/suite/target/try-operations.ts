@@ -88,7 +88,7 @@ interface TryOptions {
   /** The features that the chosen cases need; all by default. */
   readonly needed: ReadonlySet<Feature> | undefined
   /** Time limit for answers, in milliseconds. */
-  readonly patience: number
+  readonly replyTimeout: number
 }
 
 export async function tryOperations(outages: Outages, options: TryOptions): Promise<Tried> {
@@ -116,7 +116,7 @@ export async function tryOperations(outages: Outages, options: TryOptions): Prom
     if (missing.has(feature) || !(own.includes(feature) || (needed?.has(feature) ?? true))) continue
     // One after the other, so that the one that ended the server is known. Only a slow one doesn't delay the next.
     const isHeard = new Promise<true>((resolve) => trying.push(attempt(feature, () => resolve(true))))
-    if ((await withLimit(isHeard, options.patience / 25)) === true) await trying.at(-1)
+    if ((await withLimit(isHeard, options.replyTimeout / 25)) === true) await trying.at(-1)
     if (outages.lost !== undefined) break
   }
   await Promise.all(trying)
@@ -159,13 +159,13 @@ function faultsOf(failures: ReadonlyMap<Feature, NoAnswer>, isMute: boolean): Re
 }
 
 async function askOnNewConnection(
-  { address, patience }: TryOptions,
+  { address, replyTimeout }: TryOptions,
   request: Request,
 ): Promise<Reply | NoAnswer> {
-  const client = await connect(address, undefined, patience).catch(refusalOf)
+  const client = await connect(address, undefined, replyTimeout).catch(refusalOf)
   if (client instanceof NoAnswer) return client
   try {
-    return await askWithin(client, request, patience).catch(noAnswerOf)
+    return await askWithin(client, request, replyTimeout).catch(noAnswerOf)
   } finally {
     if (request.op === 'closeSession') client.destroy()
     else await disconnect(client)

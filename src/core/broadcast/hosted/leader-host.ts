@@ -73,6 +73,8 @@ export interface LeaderOptions extends RoleOptions {
   /** Every learner is sent a snapshot (`forceSnapSync`). */
   readonly forceSnapSync?: boolean
   /** Snapshots that may be sent at the same time, before further observers have to wait; no limit by default. */
+  readonly maxSnapshots?: number
+  /** @deprecated Use {@link maxSnapshots}. */
   readonly mostSnapshots?: number
   /** Bytes that may wait for one learner (BROADCAST-69). */
   readonly backlogLimit?: number
@@ -80,6 +82,8 @@ export interface LeaderOptions extends RoleOptions {
    * BROADCAST-69: for a host that delays writes while `LeaderCore.waitsFor` a learner. `backlogLimit` then applies only to a learner
    * that serves, and has been silent for so many milliseconds.
    */
+  readonly stallTimeout?: number
+  /** @deprecated Use {@link stallTimeout}. */
   readonly patience?: number
   /** The counter that no transaction gets: 0xffffffff where it is left out (BROADCAST-51). */
   readonly counterLimit?: bigint

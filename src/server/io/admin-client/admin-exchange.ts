@@ -22,7 +22,7 @@ export interface AdminAddress {
 }
 
 export interface Transfer {
-  readonly patience?: Patience
+  readonly timeouts?: Timeouts
   /** Called now and then. @param bytes sent or received so far; undefined while the server works */
   readonly onProgress?: ((bytes: number | undefined) => void) | undefined
 }
@@ -43,13 +43,13 @@ export class Exchange {
     const { origin, pathname } = new URL(address.url)
     const commands = pathname === '/' ? '/commands' : pathname.replace(/\/$/, '')
     const ruok = new URL(`${commands}/ruok`, origin)
-    const { patience = usualPatience } = transfer
+    const { timeouts = defaultTimeouts } = transfer
     if (ruok.protocol === 'https:') {
       // A server refuses a certificate after the client has connected. With this, it is certain that it got no command.
-      const { failure } = await probeAdmin(ruok, address.tls ?? {}, patience.silent)
+      const { failure } = await probeAdmin(ruok, address.tls ?? {}, timeouts.silent)
       if (failure !== undefined) throw unreachable(origin, failure)
     }
-    return new Exchange(address, method, new URL(`${commands}/${command}`, origin), ruok, patience, transfer)
+    return new Exchange(address, method, new URL(`${commands}/${command}`, origin), ruok, timeouts, transfer)
   }
 
   private constructor(
@@ -57,7 +57,7 @@ export class Exchange {
     method: string,
     private readonly target: URL,
     private readonly ruok: URL,
-    private readonly patience: Patience,
+    private readonly timeouts: Timeouts,
     { onProgress }: Transfer,
   ) {
     const isSecure = target.protocol === 'https:'
@@ -66,7 +66,7 @@ export class Exchange {
     this.request.on('socket', (socket) =>
       socket.once(isSecure ? 'secureConnect' : 'connect', () => (this.hasConnected = true)),
     )
-    this.endWatch = watchOver(this.request, ruok, tls, patience, (bytes) =>
+    this.endWatch = watchOver(this.request, ruok, tls, timeouts, (bytes) =>
       onProgress?.(this.request.writableFinished && !this.hasAnswer ? undefined : bytes),
     )
   }
@@ -89,7 +89,7 @@ export class Exchange {
   async unhandled(error: unknown): Promise<AdminError | undefined> {
     const { origin } = this
     if (!this.hasConnected) return unreachable(origin, error)
-    const timeout = Math.min(5000, this.patience.silent)
+    const timeout = Math.min(5000, this.timeouts.silent)
     if (this.hasAnswer || !(await needsHttps(this.ruok, timeout))) return undefined
     return new AdminError(`${origin} takes HTTPS only. Name it with https://`)
   }
@@ -118,21 +118,21 @@ const hints: readonly (readonly [RegExp, string])[] = [
 // Ends a request to an admin server that gives no sign of life. A server that works for long is no silent one.
 
 /** In milliseconds. */
-interface Patience {
+interface Timeouts {
   /** Without a sign of life. */
   readonly silent: number
   /** Without a byte, if the server answers on other connections, but shows no work: Apache's doesn't. */
   readonly working: number
 }
 
-const usualPatience: Patience = { silent: 60_000, working: 600_000 }
+const defaultTimeouts: Timeouts = { silent: 60_000, working: 600_000 }
 
 /** @param ruok the address of a command that every server answers @param onProbe called with the bytes so far @returns ends it */
 function watchOver(
   request: ClientRequest,
   ruok: URL,
   tls: ConnectionOptions,
-  { silent, working }: Patience,
+  { silent, working }: Timeouts,
   onProbe: (bytes: number) => void,
 ): () => void {
   const pause = Math.min(5000, silent / 4)

@@ -15,7 +15,7 @@ import { elapsed } from '../../../base/io/real-time.js'
 
 const path = '/metrics'
 /** Milliseconds that a client may take for its request, or without reading. */
-const patience = 10_000
+const timeout = 10_000
 const maxConnections = 100
 
 interface MetricsEndpoint {
@@ -51,8 +51,8 @@ export async function openMetricsEndpoint(
     excesses.write('excess', elapsed(), { peer }, `metrics for Prometheus: connection closed: ${reason}`)
   const listener = oneAtATime(answer, closed)
   const make = (): HttpServer => {
-    const server = createHttpServer({ requestTimeout: patience, headersTimeout: patience }, listener)
-    server.setTimeout(patience)
+    const server = createHttpServer({ requestTimeout: timeout, headersTimeout: timeout }, listener)
+    server.setTimeout(timeout)
     server.maxConnections = maxConnections
     return server.on('connection', guardFiles('operators', closed))
   }

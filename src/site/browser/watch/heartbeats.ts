@@ -34,10 +34,10 @@ export function moveHeartbeats(
     const { x, y } = between(layout.servers[from]!, layout.servers[to]!, progress)
     dot.setAttribute('transform', `translate(${x.toFixed(1)} ${y.toFixed(1)})`)
   }
-  picture.servers.forEach(({ patience }, at) => {
-    const ring = stage?.querySelector<SVGElement>(`[data-patience="${at}"]`)
-    if (!ring || patience === undefined) return
-    const left = Math.max(0, Math.min(1, (patience.until - time) / (patience.until - patience.since)))
+  picture.servers.forEach(({ countdown: timeout }, at) => {
+    const ring = stage?.querySelector<SVGElement>(`[data-countdown="${at}"]`)
+    if (!ring || timeout === undefined) return
+    const left = Math.max(0, Math.min(1, (timeout.until - time) / (timeout.until - timeout.since)))
     ring.setAttribute('stroke-dasharray', `${left.toFixed(3)} 1`)
   })
 }

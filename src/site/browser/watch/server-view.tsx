@@ -20,7 +20,7 @@ interface ServerProps {
 const maxWrites = 6
 
 export function ServerView({ server, at, radius, place, isActor, isSelected, select }: ServerProps) {
-  const { name, role, log, epoch, promised = epoch, isServing, machine, patience } = server
+  const { name, role, log, epoch, promised = epoch, isServing, machine, countdown } = server
   const classes = [
     'server',
     role,
@@ -36,14 +36,14 @@ export function ServerView({ server, at, radius, place, isActor, isSelected, sel
     <g class={classes} transform={`translate(${at.x} ${at.y})`}>
       <g aria-hidden="true">
         <circle class="halo" r={radius + 7} />
-        {patience !== undefined && (
+        {countdown !== undefined && (
           <circle
-            class="patience"
+            class="countdown"
             r={radius + 7}
             pathLength={1}
             stroke-dasharray="1 1"
             transform="rotate(-90)"
-            data-patience={place}
+            data-countdown={place}
           />
         )}
         <circle class="body" r={radius} />

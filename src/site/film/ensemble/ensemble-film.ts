@@ -153,7 +153,7 @@ export class EnsembleFilm implements FilmMaker {
     const { servers, ...drawn } = drawEnsemble(state)
     const picture: Picture = {
       ...drawn,
-      servers: servers.map((server, at) => withPatience(server, at + 1, possible, state)),
+      servers: servers.map((server, at) => withTimeout(server, at + 1, possible, state)),
       clients: clientsOf(asked),
     }
     this.moments.push({ frame: { ...step, picture }, state, flights, onTheirWay, asked, possible })
@@ -170,7 +170,7 @@ export class EnsembleFilm implements FilmMaker {
 }
 
 /** A server that serves, and gives up when it hears nothing of its leader, or too few followers, for too long. */
-function withPatience(
+function withTimeout(
   server: ServerPicture,
   sid: number,
   possible: readonly Possible[],
@@ -184,7 +184,7 @@ function withPatience(
   )
   if (givesUp === undefined || !server.isServing) return server
   const { action, since } = givesUp
-  return { ...server, patience: { since, until: since + durationOf(action, state)! } }
+  return { ...server, countdown: { since, until: since + durationOf(action, state)! } }
 }
 
 const channelOf = ({ lane, from, to }: Extract<EnsembleAction, { readonly kind: 'deliver' }>): string =>

@@ -24,7 +24,7 @@ async function listening(t: ExecutionContext, server: Server) {
 
 const answering = (t: ExecutionContext, listener: RequestListener) => listening(t, createServer(listener))
 const backup = () => Readable.from([Buffer.alloc(100)])
-const patience = { silent: 200, working: 60_000 }
+const timeout = { silent: 200, working: 60_000 }
 const isUnknown = /isn't known whether the backup is restored.*zoospec snapshot diff/
 
 test('a restoration without an answer says that its result isn’t known', async (t) => {
@@ -46,7 +46,7 @@ test('a restoration that ends before the server has the whole backup has changed
   const address = await answering(t, (request) => request.once('data', () => request.socket.destroy()))
   const body = new PassThrough()
   body.write(Buffer.alloc(100))
-  await t.throwsAsync(uploadSnapshot(address, body, { patience }), {
+  await t.throwsAsync(uploadSnapshot(address, body, { timeouts: timeout }), {
     message: /^nothing is restored: .* whole backup/,
   })
 })
@@ -76,10 +76,12 @@ test('a silent server ends a backup and a restoration', async (t) => {
   )
   const seen: unknown[] = []
   const onProgress = (bytes: number | undefined) => void seen.push(bytes)
-  await t.throwsAsync(uploadSnapshot(address, backup(), { patience, onProgress }), { message: isUnknown })
+  await t.throwsAsync(uploadSnapshot(address, backup(), { timeouts: timeout, onProgress }), {
+    message: isUnknown,
+  })
   t.true(seen.includes(undefined), 'it is shown that the server works')
   await t.throwsAsync(
-    downloadSnapshot(address, () => new PassThrough(), { patience }),
+    downloadSnapshot(address, () => new PassThrough(), { timeouts: timeout }),
     { message: /no sign of life/ },
   )
   while (open > 0) await pause(10) // open connections would keep the process
@@ -91,8 +93,8 @@ test('a server that works for long is waited for, as long as it answers others',
     if (request.url === '/commands/ruok') response.end('{}')
     else setTimeout(() => response.end('{}'), 1200)
   })
-  await t.notThrowsAsync(uploadSnapshot(address, backup(), { patience: { silent: 1000, working: 60_000 } }))
-  await t.throwsAsync(uploadSnapshot(address, backup(), { patience: { silent: 1000, working: 500 } }), {
+  await t.notThrowsAsync(uploadSnapshot(address, backup(), { timeouts: { silent: 1000, working: 60_000 } }))
+  await t.throwsAsync(uploadSnapshot(address, backup(), { timeouts: { silent: 1000, working: 500 } }), {
     message: /no sign of life.*isn't known/,
   })
 })
@@ -103,7 +105,7 @@ test('a lost connection is noticed soon if the server shows others that it works
     if (request.url === '/commands/ruok')
       response.setHeader('preference-applied', String(request.headers['prefer'])).end('{}')
   })
-  await t.throwsAsync(uploadSnapshot(address, backup(), { patience }), { message: isUnknown })
+  await t.throwsAsync(uploadSnapshot(address, backup(), { timeouts: timeout }), { message: isUnknown })
 })
 
 test('a port for HTTPS is named as one, and nothing is restored', async (t) => {
