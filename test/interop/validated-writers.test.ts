@@ -1,4 +1,4 @@
-/** The writers' validate notices lost, additional and reordered writes. */
+/** The writers' oracle notices lost, additional and reordered writes. */
 import test from 'ava'
 import { connectClient } from '../../src/client/io/client-socket.js'
 import { startServer } from '../../src/server/io/embedded-server.js'

@@ -1,5 +1,5 @@
 /**
- * A ZooKeeper server with mistakes of your choice, for tests of whoever validates servers: it lacks operations, leaves fields out, falls silent, or ends.
+ * A ZooKeeper server with mistakes of your choice, for tests of the suite: it lacks operations, leaves fields out, falls silent, or ends.
  * A sound server of this process does the work behind it.
  *
  *     const server = await startFaultyServer({ operations: ['create', 'getData'] })

@@ -6,7 +6,7 @@ export interface Shard {
   readonly of: number
 }
 
-/** Whether a part has a piece of work. @param slice the slices' numbers from 0 */
+/** Whether a part has a slice of the work. @param slice the slices' numbers from 0 */
 export const isOwn = ({ number, of }: Shard, slice: number): boolean => slice % of === number - 1
 
 /** A part's slices, in their order; all without a part. */

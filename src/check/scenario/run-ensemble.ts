@@ -40,7 +40,7 @@ export interface ExecutedStep {
   readonly picture: string | undefined
 }
 
-/** A run scenario. */
+/** The outcome of a scenario. */
 export interface Outcome {
   /** The model that allows the steps. */
   readonly model: AnyModel

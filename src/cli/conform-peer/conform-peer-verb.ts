@@ -119,7 +119,7 @@ function groupsOf(
   }))
 }
 
-/** What earlier runs run, and the first seed that they didn't use. */
+/** The schedules of earlier runs, and the first seed that they didn't use. */
 export function earlierSchedules(file: string): {
   readonly reached: readonly string[]
   readonly next: number

@@ -26,7 +26,7 @@ import { findFatal } from './oracle/validate-run.js'
 import { ServerValues, sessionTimeout } from './server-values.js'
 import { masked } from '../suite/oracle/failure-code.js'
 
-/** Milliseconds between two looks of the oracle at a case that waits. */
+/** Milliseconds between two validations of a case that waits. */
 const validateInterval = 1000
 
 export interface ClientStageOptions {

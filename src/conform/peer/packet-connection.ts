@@ -12,7 +12,7 @@ import { holdsWithin, waitUntil } from '../suite/wait-until.js'
 export const maxDataLength = 1 << 24
 
 export interface ConnectionOptions {
-  /** The member that the suite runs. */
+  /** The member that the suite scripts. */
   readonly sid: number
   readonly transcript: Transcript
   /** Time limit for answers, in milliseconds. */

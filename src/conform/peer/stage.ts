@@ -201,7 +201,7 @@ export class Stage {
     throw new UnusableTarget(`the server that the command starts ${what}; ${printed}`)
   }
 
-  /** Starts the server, runs on it, and clears the stage. */
+  /** Starts the server, runs a script against it, and clears the stage. */
   async run(run: () => Promise<void>): Promise<void> {
     try {
       await this.start()

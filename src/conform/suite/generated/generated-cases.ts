@@ -1,4 +1,4 @@
-/** The generated programs that every run runs. Their seeds are fixed, so that a baseline can compare them. */
+/** The generated programs of every run. Their seeds are fixed, so that a baseline can compare them. */
 import fc from 'fast-check'
 import type { Case } from '../case.js'
 import { parseCases } from '../case-file.js'

@@ -81,7 +81,7 @@ export class Baseline {
     return changed.filter((each) => waiverOf(each, waivers) === undefined)
   }
 
-  /** The number of its run cases that a run of the same suites lacks: they were not selected, or no longer exist. */
+  /** The number of its executed cases that a run of the same suites lacks: they were not selected, or no longer exist. */
   countAbsent(results: readonly Result[]): number {
     const executed = new Set(results.map(({ suite }) => suite))
     const present = new Set(results.flatMap(keysOf))

@@ -13,7 +13,7 @@ type Fields = Readonly<Record<string, unknown>>
 
 const expected = 'expected what a run of zoospec conform prints with --json'
 
-/** Throws {@link UnusableBaseline}, also for a run that was interrupted or run nothing. */
+/** Throws {@link UnusableBaseline}, also for a run that was interrupted or ran nothing. */
 export function parseEarlierRun(text: string): EarlierRun {
   if (text.trim() === '')
     throw new UnusableBaseline(`is empty; ${expected}. Don't redirect a run's output to its own baseline`)

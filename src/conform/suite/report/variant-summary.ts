@@ -7,9 +7,9 @@ import type { Result } from '../result.js'
 export interface VariantSummary {
   readonly id: string
   readonly title: string
-  /** The number of run cases in which the variant differs from the spec. */
+  /** The number of executed cases in which the variant differs from the spec. */
   readonly changedCases: number
-  /** The number of run cases whose expected answers are written out, and so are the spec's. */
+  /** The number of executed cases whose expected answers are written out, and so are the spec's. */
   readonly fixedCases: number
   /** The variant's new requests, which have no wire format. */
   readonly notSent: readonly string[]
