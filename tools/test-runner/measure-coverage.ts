@@ -1,4 +1,4 @@
-/** `npm run coverage`: `npm test` under c8. Fails if a test does, or if a core folder is below a floor. Arguments go to the runner. */
+/** `npm run coverage`: `npm test -- --gate` under c8. Fails if a test does, or if a core folder is below a floor. Arguments go to the runner. */
 import { spawnSync } from 'node:child_process'
 import { readdirSync, readFileSync, rmSync } from 'node:fs'
 import { join, relative } from 'node:path'
