@@ -1,4 +1,4 @@
-/** The verdicts of docs/changing-members.md are those of the checker. */
+/** The verdicts of spec/reconfiguration/README.md are those of the checker. */
 // runner: computes
 import { readFileSync } from 'node:fs'
 import test from 'ava'
@@ -10,7 +10,7 @@ const rules: Readonly<Record<string, string>> = {
   'stops for good': 'RECONFIGURATION-85',
 }
 
-const text = readFileSync('docs/changing-members.md', 'utf8')
+const text = readFileSync('spec/reconfiguration/README.md', 'utf8')
 const rows = [...text.matchAll(/^\| \[(\S+)\]\(\S+\) \| (.*?) \| (\d*) ?\| .*\|$/gm)]
 
 test('the table has at least eight procedures', (t) => t.true(rows.length >= 8))

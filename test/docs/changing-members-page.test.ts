@@ -7,15 +7,16 @@ import { checkPageCommands } from './page-commands.js'
 
 const page = 'docs/changing-members.md'
 const text = readFileSync(page, 'utf8')
+const verdicts = readFileSync('spec/reconfiguration/README.md', 'utf8')
 
-test('the page lists every procedure, and shows those that it recommends as they are checked', (t) => {
-  const listed = [...text.matchAll(/^\| \[(\S+)\]\(\.\.\/(\S+)\) \|/gm)]
-  t.deepEqual(listed.map(([, , path]) => path).sort(), readdirSync(folder).map((name) => `${folder}/${name}`).sort())
+test('every procedure has a verdict, and the page shows those that it recommends as they are checked', (t) => {
+  const listed = [...verdicts.matchAll(/^\| \[(\S+)\]\(procedures\/(\S+)\) \|/gm)]
+  t.deepEqual(listed.map(([, , path]) => path).sort(), readdirSync(folder).sort())
   const shown = [...text.matchAll(/^```text procedure=(\S+)\n([^]*?)^```$/gm)]
   t.true(shown.length >= 6)
   for (const [, name = '', steps] of shown) {
     t.is(shipped(name).replace(/^#.*\n/, ''), steps!, name)
-    t.regex(text, new RegExp(`^\\| \\[${name}\\]\\(\\S+\\) \\| safe`, 'm'))
+    t.regex(verdicts, new RegExp(`^\\| \\[${name}\\]\\(\\S+\\) \\| safe`, 'm'))
   }
 })
 

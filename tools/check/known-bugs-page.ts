@@ -36,7 +36,7 @@ export function bugPage(
       `[play](bugs/${bug.id}.txt), [drawing](bugs/${bug.id}.svg)`,
       bug.title,
       bug.forbidden.join(', '),
-      `${violation.rule}: ${violation.name}`,
+      violation.rule,
       formatBounds(bug.bounds),
       `${steps.length}`,
       bug.generated.toLocaleString('en-US'),

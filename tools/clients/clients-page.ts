@@ -76,7 +76,7 @@ export function clientsPage({ cases, libraries }: ClientResults): string {
   return `# Client libraries compared
 
 \`npm run generate clients-page\` writes this page: it runs [\`npx zoospec conform client\`](testing-a-client.md) on each library, without the random programs.
-A case is skipped if the library or its adapter lacks the feature. [The results](client-libraries.json) name all cases, and the skipped ones.
+A case is skipped if the library or its adapter lacks the feature. [The results](client-libraries.json) name all cases, and each library's failed and skipped ones.
 
 ${table(['library', 'passed', 'failed', 'skipped'], counts)}
 
@@ -84,10 +84,7 @@ ${table(['library', 'passed', 'failed', 'skipped'], counts)}
 
 [Findings](findings.md#client-libraries) explains them, with links to known reports. \`npx zoospec explain RULE\` prints a rule.
 
-${table(
-  ['case', 'violated rule', 'libraries'],
-  cases.flatMap((name) => failureRows(name, libraries)),
-)}
+${table(['library', 'violated rules'], libraries.flatMap(failureRow))}
 
 ## Choices
 
@@ -99,15 +96,9 @@ ${table(['choice', 'libraries'], chosen)}
 
 type Row = readonly (string | number)[]
 
-/** A row for each rule that libraries violate in one case. */
-function failureRows(name: string, libraries: readonly Tested[]): readonly Row[] {
-  const title = name.replace(/^.*?: /, '')
-  const rules = new Set(libraries.flatMap(({ failed }) => failed[name] ?? []))
-  return [...rules].map((rule) => [
-    title,
-    rule,
-    listNames(libraries.filter(({ failed }) => failed[name] === rule)),
-  ])
+function failureRow({ name, failed }: Tested): readonly Row[] {
+  const rules = [...new Set(Object.values(failed))].toSorted()
+  return rules.length === 0 ? [] : [[name, rules.join(', ')]]
 }
 
 const listNames = (libraries: readonly Tested[]): string => libraries.map(({ name }) => name).join(', ')

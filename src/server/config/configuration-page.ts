@@ -92,7 +92,14 @@ function table(keys: readonly OfferedKey[]): string {
     '| --- | --- | --- | --- |',
     ...keys.map(
       ({ key, expects, default: fallback, about }) =>
-        `| \`${key.replace(/\*$/, '…')}\` | ${expects} | ${fallback} | ${about} |`,
+        `| \`${key.replace(/\*$/, '…')}\` | ${abbreviate(expects)} | ${fallback} | ${about} |`,
     ),
   ].join('\n')
 }
+
+/** Shortens the phrase of an error message for a table's cell. */
+const abbreviate = (expects: string): string =>
+  expects
+    .replace(/^a whole number(?= of at least| from|$)/, 'integer')
+    .replace(' of at least ', ' ≥ ')
+    .replace(/^the path of a /, '')

@@ -32,8 +32,8 @@ test('the page counts the cases of each library, and lists only failures and cho
     '| library | passed | failed | skipped |',
     '| good | 1 | 0 | 2 |',
     '| bad 1.2 | 1 | 1 | 1 |',
-    '| case | violated rule | libraries |',
-    '| two | CLIENT-12 | bad |',
+    '| library | violated rules |',
+    '| bad | CLIENT-12 |',
     '| choice | libraries |',
     '| CLIENT-80: it ends | bad |',
   ])
