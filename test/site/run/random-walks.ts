@@ -1,5 +1,6 @@
 /** Random walks of a running poster, from each of its situations. */
 import fc from 'fast-check'
+import { choicesAmong } from '../../../src/site/run/choices.js'
 import { type Move, movesFrom } from '../../../src/site/run/moves.js'
 import { beginRun, type Run, stateAfter, writeRun } from '../../../src/site/run/run-address.js'
 import { runnables } from '../../../src/site/run/runnables.js'
@@ -11,7 +12,7 @@ const isLast = ({ after }: Move): boolean => after.snapshots.some(({ status }) =
 export function checkWalks(
   poster: string,
   observe: (run: Run) => (move: Move) => void,
-  { walks = 200, maxLength = 12 } = {},
+  maxLength = 12,
 ): void {
   const runnable = runnables.get(poster)!
   const starts = Object.keys(runnable.situations).map((situation) => beginRun(poster, situation))
@@ -21,7 +22,10 @@ export function checkWalks(
     const run = { ...starts[start]!, path }
     const check = observe(run)
     for (const [at, pick] of picked.entries()) {
-      const all = movesFrom(runnable, stateAfter(run))
+      const possible = movesFrom(runnable, stateAfter(run))
+      // The main choices lead deeper, so they count three times.
+      const main = choicesAmong(runnable, possible).main.flatMap(({ move }) => move ?? [])
+      const all = [...possible, ...main, ...main]
       // Most walks would end after a few steps otherwise.
       const moves = at >= picked.length - 2 || all.every(isLast) ? all : all.filter((move) => !isLast(move))
       if (moves.length === 0) return
@@ -33,5 +37,5 @@ export function checkWalks(
       }
     }
   }
-  fc.assert(fc.property(fc.nat(starts.length - 1), picks, walk), { numRuns: runs(walks), unbiased: true })
+  fc.assert(fc.property(fc.nat(starts.length - 1), picks, walk), { numRuns: runs(500), unbiased: true })
 }

@@ -59,5 +59,5 @@ function checkCommit(move: Move): void {
 }
 
 test('leader-and-follower: a random walk reports each commit, and only of a write on a quorum’s disks', (t) => {
-  t.notThrows(() => checkWalks('leader-and-follower', () => checkCommit, { maxLength: 40 }))
+  t.notThrows(() => checkWalks('leader-and-follower', () => checkCommit, 50))
 })

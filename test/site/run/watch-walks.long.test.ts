@@ -113,7 +113,5 @@ function observeWatches(poster: string) {
 
 for (const poster of ['watchLife', 'watches', 'watcher'])
   test(`${poster}: the service allows each step of a random walk, with the same notifications`, (t) => {
-    t.notThrows(() =>
-      checkWalks(poster, () => observeWatches(poster), { walks: poster === 'watchLife' ? 400 : 150 }),
-    )
+    t.notThrows(() => checkWalks(poster, () => observeWatches(poster)))
   })
