@@ -88,7 +88,7 @@ test('a variant is checked by the models that run its machines, at its bounds un
   })
 })
 
-test('of models that run its machines, those are asked that have all bounds which a variant names', (t) => {
+test('a variant is checked in the models that run its machines and have all its bounds', (t) => {
   const models = [
     { name: 'one', about: '', machines: ['leader'], bounds: { crashes: { default: 1, about: '' } } },
     {
@@ -143,7 +143,7 @@ test('a variant that no model shows, or with a bound that no model has, is refus
   })
 })
 
-test('what holds exits with 0, and says what was covered; progress goes aside', async (t) => {
+test('a check that holds exits with 0 and reports its coverage; progress goes to standard error', async (t) => {
   const output = kept()
   t.is(await checkWith(smallEngine(), [], output, never), 0)
   t.regex(
@@ -172,7 +172,7 @@ inGate(test)(
   },
 )
 
-test('of several models that are walked, none is said to hold', async (t) => {
+test('walks of several models report none as holding', async (t) => {
   const walked = smallEngine()
   const runCheck: typeof walked.runCheck = async (...args) => ({
     ...(await walked.runCheck(...args)),
@@ -183,7 +183,7 @@ test('of several models that are walked, none is said to hold', async (t) => {
   t.regex(output.text(), /\n2 models: 2 found nothing; [\d.]+ s\n$/)
 })
 
-test('what is broken exits with 1, is shown, kept in files, and replays', async (t) => {
+test('a violation exits with 1, is shown and saved, and replays', async (t) => {
   const out = join(temporaryFolder(t), 'found')
   const output = kept()
   t.is(await checkWith(smallEngine(), ['--model', 'lease', '--lease', '--out', out], output, never), 1)
@@ -244,7 +244,7 @@ test('Ctrl-C: a summary of what was seen, what was not checked, and 3', async (t
   t.regex(output.text(), /not checked: lease\n2 models: 0 hold, 1 unfinished/)
 })
 
-test('--resume goes on with a variant as it was, not with one that has changed since', async (t) => {
+test('--resume continues with a variant as it was, not with one that has changed since', async (t) => {
   const path = temporaryFolder(t)
   const [file, beside, saved] = [join(path, 'change.ts'), join(path, 'beside.ts'), join(path, 'kept')]
   writeFileSync(beside, `export const title = 'a change'\n`)

@@ -33,7 +33,7 @@ async function run(...args: string[]): Promise<{ readonly code: number; readonly
   return { code, text: output.text() }
 }
 
-test.serial('exit codes: what is broken weighs most, then what fails, then what proves nothing', (t) => {
+test.serial('exit codes: a violation outranks a failure, which outranks an inconclusive run', (t) => {
   t.is(exitCodeOf(['holds', 'found nothing']), 0)
   t.is(exitCodeOf(['not exercised', 'unfinished']), 3)
   t.is(exitCodeOf(['holds', 'not exercised']), 0, 'one model that puts a variant to the test is enough')
@@ -48,7 +48,7 @@ test.serial('a run that is cut short does not hold', async (t) => {
   t.is((await run('--model', 'wire', '--depth', '2')).code, 3)
 })
 
-test.serial('what must stay possible is asked of every run that comes to its end', async (t) => {
+test.serial('goals are checked in every run that completes', async (t) => {
   const never = variantOf(
     t,
     'provide({ guards: { makesQuorumSynced: () => false, makesQuorumWithItself: () => false } })',
@@ -150,7 +150,7 @@ test.serial(
   },
 )
 
-test.serial('a machine that no model put to the test is told by the exit code', (t) => {
+test.serial('the exit code shows that no model tested a machine', (t) => {
   const verdicts = ['holds', 'not exercised'] as const
   t.is(exitCodeOf(verdicts, [['follower'], ['election']]), 3)
   t.is(exitCodeOf(verdicts, [['follower', 'leader'], ['leader']]), 0)

@@ -31,7 +31,7 @@ async function diff(...args: string[]) {
   return { code, text: output.text() }
 }
 
-test('the spec and a variant: what the variant changes, and no more', async (t) => {
+test('the spec and a variant differ only in the variant’s changes', async (t) => {
   const file = variantFile(t)
   const { code, text } = await diff('spec', file)
   t.is(code, 0)
@@ -84,7 +84,7 @@ test('--check also says how often each change was taken, and whether it made a d
   )
 })
 
-test('what is no version is refused', async (t) => {
+test('an invalid version is refused', async (t) => {
   await t.throwsAsync(diff('spec'), { instanceOf: UsageError, message: /needs two versions/ })
   await t.throwsAsync(diff('spec', 'spce'), {
     instanceOf: InputError,

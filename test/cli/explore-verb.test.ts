@@ -123,7 +123,7 @@ test('a variant that is broken while it is open says what is wrong', async (t) =
   t.regex(await textAt(url, 'modules/0/mine.js'), /mine\.ts imports \.\/nothing\.js/)
 })
 
-test('what cannot be opened is said', async (t) => {
+test('a file that cannot be opened is reported', async (t) => {
   const wrong = temporaryFile(t, 'wrong.txt', 'nothing\n')
   const refused = (...args: string[]) =>
     t.throwsAsync(exploreUntil(args, new AbortController().signal, () => {}))

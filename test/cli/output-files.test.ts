@@ -80,7 +80,7 @@ test('a counterexample is printed where its folder has gone meanwhile', async (t
   t.regex(output.said(), /could not be written to .*out: EEXIST/)
 })
 
-test('a report that can’t be written any more is told of', (t) => {
+test('a report that can no longer be written causes an error message', (t) => {
   const gone = join(temporaryFolder(t), 'gone')
   const output = kept()
   t.false(writeOrReport(join(gone, 'report'), 'text', output))

@@ -113,7 +113,7 @@ test('a variant is found from the folder of the file that names it, wherever one
     )
 })
 
-test('what can not be replayed exits with 2 and says why', (t) => {
+test('a file that can’t be replayed exits with 2 and the reason', (t) => {
   const path = project(t)
   const says = (pattern: RegExp, ...args: string[]) => {
     const { status, stderr } = run(path, cliPath, 'replay', ...args)

@@ -34,7 +34,7 @@ const mistakes: readonly (readonly [what: string, right: string, wrong: string, 
   ['a bound', ' epochs=', ' epcohs=', /the model ensemble has no bound epcohs; did you mean epochs\?/],
 ]
 for (const [what, right, wrong, message] of mistakes)
-  test(`what a file has wrong is a mistake in it, not a violation that is gone: ${what}`, async (t) => {
+  test(`an invalid file is reported as an error, not as a violation that is gone: ${what}`, async (t) => {
     const path = temporaryFolder(t)
     const scenario = readFileSync('docs/bugs/zookeeper-4685.txt', 'utf8').replace(/^variant .*\n/m, '')
     t.true(scenario.includes(right))

@@ -46,7 +46,7 @@ for (const [typed, meant] of [
     t.regex(error!.message, new RegExp(`did you mean ${meant}\\?$`))
   })
 
-test('what is no file is named, with what was expected', async (t) => {
+test('a path that is not a file is named, with the expected input', async (t) => {
   for (const verb of [
     ['trace', 'check'],
     ['simulate', '--schedule'],

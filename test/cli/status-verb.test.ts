@@ -197,7 +197,7 @@ async function program(t: ExecutionContext, answer: string | undefined): Promise
   return String(await listenFor(t, server))
 }
 
-test('what has no quorum is alive and not ready, and what is no server is neither', async (t) => {
+test('a server without a quorum is alive and not ready, and another program is neither', async (t) => {
   const answers = [
     ['Mode: read-only\n', 0, 1, /^read-only\n$/],
     ['This ZooKeeper instance is not currently serving requests\n', 0, 1, /^no quorum\n$/],

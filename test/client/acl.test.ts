@@ -55,7 +55,7 @@ test('CLIENT-33: a change of a list whose answer is lost fails, and reading the 
   t.is((await read).acl.length, 1)
 })
 
-test('what is no list of permissions is refused before it is sent, as is one within multi', async (t) => {
+test('an invalid ACL is refused before it is sent, as is one within multi', async (t) => {
   await using server = await startServer()
   await using client = await connect(server.address)
   const lists: readonly unknown[] = [

@@ -148,7 +148,7 @@ test('a client keeps a process alive only while someone waits for it', async (t)
   )
 })
 
-test('bad input is refused at once, with a reason, and the client goes on', async (t) => {
+test('bad input is refused at once, with a reason, and the client continues', async (t) => {
   await using server = await startServer()
   await using client = await connect(server.address)
   const wrong: readonly (readonly [() => Promise<unknown>, RegExp])[] = [

@@ -65,7 +65,7 @@ for (const [name, call] of Object.entries(calls))
     }
   })
 
-test('CLIENT-25: what is given back while ZooKeeper is away ends with the session', async (t) => {
+test('CLIENT-25: a release during an outage completes when the session ends', async (t) => {
   await using server = await startServer({ config: { tickTime: 500 } })
   const client = await connect(server.address, { sessionTimeout: 3000 })
   await client.queue('/jobs').put('x')

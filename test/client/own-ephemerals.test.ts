@@ -82,7 +82,7 @@ test('creations whose answers were lost count, until the client has read its zno
   await t.throwsAsync(create(), { code: 'ConnectionLoss' })
 })
 
-test('what was created and deleted while the client reads its znodes counts', async (t) => {
+test('creations and deletions count while the client reads its znodes', async (t) => {
   let answer!: (paths: readonly string[]) => void
   const read = () => new Promise<readonly string[]>((resolve) => (answer = resolve))
   const own = new OwnEphemerals({ read, warn() {} }, 656) // Room for four.

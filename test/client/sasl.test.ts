@@ -14,7 +14,7 @@ async function serverFor(t: ExecutionContext, config: Readonly<Record<string, st
 const ann = { username: 'ann', password: 'annsecret' }
 const acl = [{ perms: 31, id: { scheme: 'sasl', id: 'ann' } }]
 
-test('CLIENT-19: what the client asks for waits until it has authenticated, on each connection', async (t) => {
+test('CLIENT-19: the client’s requests wait until it has authenticated, on each connection', async (t) => {
   const server = await serverFor(t, { sessionRequireClientSASLAuth: 'true' })
   const client = await connect(server.address, { sasl: ann })
   await client.create('/ann', 'one', { acl })

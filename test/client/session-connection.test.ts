@@ -50,7 +50,7 @@ test('CLIENT-15: a welcome with another session is the end of the own one', (t) 
   t.is(server.client.session.id, 8n)
 })
 
-test('CLIENT-16, CLIENT-34: after a refusal writes fail, and the client asks for a new session, in which reads go on', (t) => {
+test('CLIENT-16, CLIENT-34: after a refusal writes fail, and the client asks for a new session, in which reads continue', (t) => {
   const server = connected()
   server.client.lost()
   server.ask(write('/a'))
@@ -171,7 +171,7 @@ test('CLIENT-35: an answer that nobody waits for, or that can’t be read, ends 
   }
 })
 
-test('CLIENT-37: xids go on from one connection to the next', (t) => {
+test('CLIENT-37: xids continue from one connection to the next', (t) => {
   const server = connected()
   server.ask(write('/a'))
   server.client.lost()

@@ -37,7 +37,7 @@ test('a watch that the server refuses fails for everyone who asked, and is asked
   await t.notThrowsAsync(added())
 })
 
-test('WATCHER-12: who watches a list of children still hears of it when another part watches recursively', async (t) => {
+test('WATCHER-12: a watch on children still fires when the client also watches recursively', async (t) => {
   const sent: string[] = []
   const watched = new WatchedPaths(async (_, request) => {
     sent.push(`${request.op} ${'mode' in request ? request.mode : 'type' in request ? request.type : ''}`)

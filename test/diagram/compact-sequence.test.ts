@@ -116,7 +116,7 @@ test('51 steps are less than 2,500 px high, and 4,000 with those that get the en
   t.true(sequenceMermaid(sequenceOf(counterexample)).includes('1-19. elected 1, server 2 synchronized'))
 })
 
-test('what was sent in the opening and comes later, comes from it', (t) => {
+test('a message that was sent in the opening and arrives later is drawn from the opening', (t) => {
   const message = (as: 'sent' | 'taken', text: string) => ({ from: 0, to: 1, text, as })
   const step = (...messages: ReturnType<typeof message>[]) => ({
     text: '',

@@ -153,7 +153,7 @@ test('JSON is a definition that makes the same machine again', (t) => {
   t.deepEqual(chartOf(createMachine(definition)), chartOf(machines[0]!.machine))
 })
 
-test('what is written by hand above the mark of a page is kept', (t) => {
+test('hand-written text above the mark of a page is kept', (t) => {
   const written = pageOf('lamp', '# The lamp\n\nProse.\n', [])
   t.true(pageOf('lamp', written, []).startsWith('# The lamp\n\nProse.\n'))
   t.is(pageOf('lamp', written, []), written)

@@ -9,7 +9,7 @@ import { sequenceSvg } from '../../src/diagram/sequence/sequence-svg.js'
 import { formatSequence } from '../../src/diagram/sequence/sequence-text.js'
 import { bothWork, withCrash } from '../support/lease-paths.js'
 
-test('each arrival is paired with its sending; what is lost or under way is told apart', (t) => {
+test('each arrival is paired with its sending; lost messages differ from those in flight', (t) => {
   const told = (messages: ReturnType<typeof sequenceOf>['messages']) =>
     messages.map(({ from, to, text, sent, ends, lost }) =>
       [from, to, text, sent, ends ?? '-', lost].join(' '),
@@ -127,7 +127,7 @@ test('SVG: a slanted line for each message, a cross for what is lost and for a c
   t.is(sequenceSvg(sequenceOf(withCrash()), 'a lease'), svg)
 })
 
-test('what breaks nothing is drawn without a verdict', (t) => {
+test('a path without a violation is drawn without a verdict', (t) => {
   const fine = sequenceOf({ ...withCrash(), violation: null })
   t.false(sequenceSvg(fine, 'a lease').includes('class="broken"'))
   t.false(sequenceMermaid(fine).includes('LEASE-9'))

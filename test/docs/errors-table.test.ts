@@ -44,7 +44,7 @@ function refusals(): Map<number, Set<string>> {
   return seen
 }
 
-test('Who is answered an error of the tree is who the table names', (t) => {
+test('The table names exactly the operations that return each error of the tree', (t) => {
   const seen = refusals()
   t.true(seen.size >= 10)
   for (const [err, ops] of seen) {

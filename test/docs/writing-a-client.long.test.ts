@@ -60,7 +60,7 @@ function follows(name: string, portOf: () => Promise<number>): void {
     t.deepEqual(events(told).slice(2), ['1 /still', '3 /owned'])
   })
 
-  test.serial(`SERVICE-55: what was sent and not answered is lost with its connection, on ${name}`, async (t) => {
+  test.serial(`SERVICE-55: unanswered requests are lost with their connection, on ${name}`, async (t) => {
     const { client } = open(t, await portOf())
     await client.exists('/')
     const lost = client.exists('/')

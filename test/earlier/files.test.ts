@@ -83,7 +83,7 @@ test('a counterexample of 8060f58 has today’s names: past is find', (t) => {
   }
 })
 
-test.serial('a run goes on from a checkpoint of 985c210', async (t) => {
+test.serial('a run continues from a checkpoint of 985c210', async (t) => {
   const folder = copied(t, '985c210')
   const files = join(folder, 'checkpoint/lost-update.ts')
   writeFileSync(join(files, 'table.1'), gunzipSync(readFileSync(join(files, 'table.1.gz'))))

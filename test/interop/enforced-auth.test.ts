@@ -52,7 +52,7 @@ const expected = {
   'auth by digest, then getData and closeSession': [true, [6, 0], [7, 0], [8, 0]],
 }
 
-test('WIRE-58: who has proved nothing is refused whatever is asked, on zoospec', async (t) => {
+test('WIRE-58: every request of an unauthenticated client is refused, on zoospec', async (t) => {
   const config = { 'enforce.auth.enabled': true, 'enforce.auth.schemes': 'digest' }
   const server = await startServer({ config })
   t.teardown(() => server.stop())
@@ -62,7 +62,7 @@ test('WIRE-58: who has proved nothing is refused whatever is asked, on zoospec',
 if (!isApacheInstalled) {
   skipMissing('WIRE-58', 'zookeeper')
 } else {
-  test('WIRE-58: who has proved nothing is refused whatever is asked, on Apache ZooKeeper', async (t) => {
+  test('WIRE-58: every request of an unauthenticated client is refused, on Apache ZooKeeper', async (t) => {
     const apache = await startApache(undefined, ['enforce.auth.enabled=true', 'enforce.auth.schemes=digest'])
     t.teardown(() => apache.stop())
     t.deepEqual(await answers(apache.port), expected)

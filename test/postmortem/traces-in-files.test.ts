@@ -336,7 +336,7 @@ test('the advice has commands that work, however the folders are named', async (
   t.regex(unknowns.join(), /no log of servers 1, 2 and 3 \(--log\)/)
 })
 
-test('what is no ensemble’s data is refused with what to do', async (t) => {
+test('input that is not an ensemble’s data is refused, with the next step', async (t) => {
   const [folder, other] = [makeFolders(temporaryFolder(t), whole, whole), temporaryFolder(t)]
   for (const name of ['notes.txt', 'broken.tar.gz']) writeFileSync(join(other, name), 'no archive')
   const refused = (message: RegExp, ...args: string[]) => t.throwsAsync(run(...args), { message })

@@ -112,7 +112,7 @@ test('SERVICE-73: a restored tree replaces all, sessions end, and later writes s
   await server.stop()
 })
 
-test('SERVICE-73, RESTORATION-11: what is no whole snapshot changes nothing', async (t) => {
+test('SERVICE-73, RESTORATION-11: an incomplete snapshot changes nothing', async (t) => {
   const dataDir = temporaryFolder(t)
   const server = await start(dataDir)
   const client = await connectClient({ port: server.port })

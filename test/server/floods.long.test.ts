@@ -36,7 +36,7 @@ test('WIRE-81: a client that never reads costs bounded memory, and gets everythi
 /** The kernel delays or resets the connections for which its queue has no room. */
 const listening = { clientPortListenBacklog: 1024 }
 
-test('WIRE-18: of a thousand connections at once from one address sixty are accepted, and the rest closed', async (t) => {
+test('WIRE-18: sixty of a thousand simultaneous connections from one address are accepted, and the rest closed', async (t) => {
   await withAnotherClient(
     t,
     async (scene) => {

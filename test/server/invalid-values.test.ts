@@ -30,7 +30,7 @@ test('an invalid value that restricts nothing is warned about, and the default i
   }
 })
 
-test('what Apache takes for `false` is false, so that no empty disk is accepted', (t) => {
+test('any value that Apache reads as `false` is false, so that no empty disk is accepted', (t) => {
   const { config, warnings } = read('datadir.autocreate=no', 'db.autocreate=off', 'digest.enabled=0')
   t.like(config, { dataDirAutocreate: false, dbAutocreate: false, digestEnabled: false })
   t.regex(
@@ -119,7 +119,7 @@ test('an invalid standaloneEnabled leaves a server standalone', (t) => {
   t.is(read('standaloneEnabled=no', 'server.1=a:1:2').ensemble, undefined)
 })
 
-test('of several lines for a key the last one counts, and the others are warned about', (t) => {
+test('the last line for a key counts, and earlier ones cause a warning', (t) => {
   const { config, warnings } = read(
     'superUser=ann',
     'superUser=bob',
@@ -138,7 +138,7 @@ test('of several lines for a key the last one counts, and the others are warned 
   t.deepEqual(read('tickTime=2000', 'tickTime=2000').warnings, [])
 })
 
-test('of several lines for a member the last one counts, unless no other member is left', (t) => {
+test('the last line for a member counts, unless no other member is left', (t) => {
   const limits = ['initLimit=5', 'syncLimit=2']
   const { ensemble, warnings } = read(...limits, 'server.1=a:1:2', 'server.2=b:1:2', 'server.2=c:1:2')
   t.deepEqual(

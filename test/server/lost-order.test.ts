@@ -62,7 +62,7 @@ test('SERVICE-41: a transaction is applied once, and in order, whether clients a
   t.throws(commit, lost)
 })
 
-test('BROADCAST-52, SERVICE-26: what is not on disk is neither promised nor shown', async (t) => {
+test('BROADCAST-52, SERVICE-26: nothing is promised or shown before it is on disk', async (t) => {
   const data = memberData(temporaryFolder(t))
   await data.saveFirstSnapshot()
   t.throws(() => data.mustBeLogged(transaction(5n)), lost)

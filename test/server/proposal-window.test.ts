@@ -36,7 +36,7 @@ class Paced {
   }
 }
 
-test('WIRE-85: sessions that expire together end in pieces of time', (t) => {
+test('WIRE-85: sessions that expire together end over several time slices', (t) => {
   const paced = new Paced()
   const { bench } = paced
   for (const id of [1, 2, 3]) bench.connect(id)

@@ -140,7 +140,7 @@ test('RESTORATION-45: a restoration that an earlier version was killed in is com
   }
 })
 
-test('RESTORATION-45: what another server has written since a crash stays', async (t) => {
+test('RESTORATION-45: another server’s writes since a crash are kept', async (t) => {
   const disk = memberDisk(oneFolder)
   const { zxid } = await restore(new CrashingDisk(disk), oneFolder)
   // The mark of a restoration that was killed before the earlier files moved.

@@ -50,13 +50,13 @@ const kill = (sid: number, ms: number) => ({
 const cuts = { follower: [isolate(1)], leader: [isolate(3), kill(1, 10), kill(2, 10)] }
 
 for (const [role, faults] of Object.entries(cuts)) {
-  test(`SESSION-85, CLIENT-51: a holder at a ${role} that is cut off is told before its session ends`, async (t) => {
+  test(`SESSION-85, CLIENT-51: a holder at a ${role} that is cut off is notified before its session ends`, async (t) => {
     const { rule, kept } = await holdDuring(faults)
     t.is(rule, undefined)
     t.true(kept.includes(false))
   })
 
-  test(`CLIENT-24: a holder that trusts the answers of a ${role} that is cut off is told too late`, async (t) => {
+  test(`CLIENT-24: a holder that trusts the answers of a ${role} that is cut off is notified too late`, async (t) => {
     t.is((await holdDuring(faults, { trustsAnyAnswer: true })).rule, 'SESSION-85')
   })
 }

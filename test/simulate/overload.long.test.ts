@@ -12,7 +12,7 @@ const size = { servers: 3, observers: 1, clients: 2, duration: 15_000, overload:
 const count = runs(10)
 
 for (let seed = firstSeed(count); seed < firstSeed(count) + count; seed++)
-  test.serial(`WIRE-84, WIRE-86, WIRE-87: rude clients break no rule, with seed ${seed}`, async (t) => {
+  test.serial(`WIRE-84, WIRE-86, WIRE-87: abusive clients break no rule, with seed ${seed}`, async (t) => {
     const schedule = drawSchedule(seed, size)
     const { violation } = await runSchedule(schedule)
     t.is(violation, undefined, scheduleText(schedule))

@@ -34,7 +34,7 @@ test('every rule has its text, its place and its heading', (t) => {
   }
 })
 
-test('a rule is told whole: text, transitions, and who carries it', (t) => {
+test('a rule is printed with its text, its transitions, and the files that name it', (t) => {
   const { code, text } = explain('session-41')
   t.is(code, 0)
   t.regex(

@@ -4,7 +4,7 @@ import test from 'ava'
 import fc from 'fast-check'
 import { isOwn, ownOf, readShard } from '../../../src/base/shards/shard.js'
 
-test('every piece is in exactly one part', (t) => {
+test('every unit of work is in exactly one part', (t) => {
   fc.assert(
     fc.property(fc.integer({ min: 1, max: 40 }), fc.nat(200), (of, slices) => {
       const all = Array.from({ length: slices }, (_, at) => at)

@@ -42,7 +42,7 @@ test('UTF-16 without a mark is refused by its name', (t) => {
   t.is(decodeLeniently(Buffer.from('1\0')), '1\0')
 })
 
-test('a file in pieces is the same text, wherever it is cut', async (t) => {
+test('a file in chunks is the same text, wherever it is cut', async (t) => {
   const text = '{"path":"/däta"}\n'
   for (const bytes of [Buffer.from(text), Buffer.from(`\uFEFF${text}`), utf16(text), utf16(text, true)]) {
     for (const size of [3, 4, 1000]) {

@@ -186,7 +186,7 @@ for (const [what, change, lines] of differences) {
   })
 }
 
-test('what `named` makes is told by the function that it was made of', (t) => {
+test('a function that `named` wraps is identified by the wrapped function', (t) => {
   const { does, when } = named<{ readonly pushes: number }, { readonly type: 'PUSH' }>()
   t.is(sourceOf(when(({ pushes }) => pushes > 1)), '({ pushes }) => pushes > 1')
   t.is(sourceOf(does(() => ({ pushes: 2 }))), '() => ({ pushes: 2 })')
@@ -223,7 +223,7 @@ test('two checkouts: functions are compared by what they read, and files by all 
   t.true(text.endsWith('\nfiles\n  ~ spec/b.js\n'), text)
 })
 
-test('a function without a name is told by its text', (t) => {
+test('an anonymous function is identified by its source', (t) => {
   const guarded = (guard: () => boolean) => off({ BREAK: { guard: guard as never } })
   const [before, after] = [guarded(() => true)(lamp), guarded(() => false)(lamp)]
   const [machine] = compareMachines([before], [after])

@@ -16,7 +16,7 @@ const system: System = {
   bounds: { processes: 3, messages: 0, crashes: 2, cuts: 0, opens: 2 },
 }
 
-test('a run that goes on from its checkpoint counts what an uninterrupted one does', async (t) => {
+test('a run that continues from its checkpoint counts what an uninterrupted one does', async (t) => {
   const whole = await check(sourceOf(system), { request })
   for (const workers of [1, 2]) {
     const directory = temporaryFolder(t)
@@ -45,7 +45,7 @@ test('a run that goes on from its checkpoint counts what an uninterrupted one do
   }
 })
 
-test('a run that is killed goes on from its last checkpoint', async (t) => {
+test('a run that is killed continues from its last checkpoint', async (t) => {
   const directory = temporaryFolder(t)
   const child = fork(fileURLToPath(new URL('../systems/long-run.js', import.meta.url)), [directory])
   while (!fs.existsSync(join(directory, 'checkpoint.json')))

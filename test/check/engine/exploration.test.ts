@@ -73,7 +73,7 @@ test('an initial state may break something', async (t) => {
   t.is(violations[0]?.steps.length, 0)
 })
 
-test('what the model throws is a failure of its own, with the path to where it throws', async (t) => {
+test('an exception of the model is reported as a failure, with the path to it', async (t) => {
   const model = counter(() => null)
   const throwing = {
     ...model,

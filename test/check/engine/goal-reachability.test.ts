@@ -60,7 +60,7 @@ test('a receiver that does not look at the bit takes a message twice', async (t)
   ])
 })
 
-inGate(test)('what was logged follows the table when it grows', async (t) => {
+inGate(test)('logged entries follow the table when it grows', async (t) => {
   for (const options of [{ capacity: 10 }, { capacity: 10, workers: 2 }]) {
     const holds = await check(sourceOf({ system: 'commit', managers: 5 }), {
       request,
@@ -106,7 +106,7 @@ function tries(isDoomed: boolean): Model<string, string> {
   }
 }
 
-test('what the bounds cut off is excused for the last try alone', async (t) => {
+test('a goal that the bounds cut off is excused only for the last try', async (t) => {
   const able = await check(modelSpace(tries(false)), { request })
   t.is(able.verdict, 'holds')
   const { violations } = await check(modelSpace(tries(true)), { request })

@@ -33,7 +33,7 @@ const rally: Model<{ readonly ball: Ball }, string> = {
   show: ({ ball }) => ({ ball }),
 }
 
-test('the steps that go on for ever are shown, not the first state from which the goal is lost', async (t) => {
+test('the steps that continue for ever are shown, not the first state from which the goal is lost', async (t) => {
   const { violations } = await check(modelSpace(rally), { request: requestOf('rally') })
   const found = violations[0]!
   t.is(found.loop, 2)

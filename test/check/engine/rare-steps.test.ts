@@ -32,7 +32,7 @@ test('walks that know earlier ones reach more new steps', async (t) => {
   t.true(informed > 1.3 * uninformed, `${uninformed} new steps, ${informed} with the earlier walks`)
 })
 
-test('what is counted is the same, however many parts there are', async (t) => {
+test('the counts do not depend on the number of parts', async (t) => {
   const earlier = (await take(1, {})).walked
   const parts = [1, 2, 3].map(async (number) => (await take(2, earlier, { shard: { number, of: 3 } })).walked)
   t.deepEqual(addWalked(await Promise.all(parts)), (await take(2, earlier)).walked)
@@ -43,7 +43,7 @@ test('ways that other bounds don’t allow are left', async (t) => {
   t.is((await take(1, earlier)).walks, 60)
 })
 
-test('what such a walk finds can be replayed', async (t) => {
+test('such a walk’s counterexample can be replayed', async (t) => {
   const limits = { processes: 3, messages: 4, crashes: 2, cuts: 2, opens: 3, forbidden: 6 }
   const options = { request: requestOf('test'), depth: 200, seed: 1 }
   const { walked } = await walk(networkSpace(links(limits)), { ...options, walks: 1, earlier: {} })

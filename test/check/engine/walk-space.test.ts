@@ -19,7 +19,7 @@ import { inGate } from '../../support/skips.js'
 
 const options = { request: requestOf('test'), seed: 7, walks: 200, depth: 200 }
 
-test('what a walk meets is made as short as what the exhaustive run finds', async (t) => {
+test('a walk’s counterexample is shortened to the length that the exhaustive run finds', async (t) => {
   // The jugs have a second solution of 8 other steps, which can't be shortened. This seed meets the first.
   const jugs = await walk(modelSpace(dieHard('solvable')), { ...options, seed: 1 })
   t.is(jugs.violations[0]?.counterexample.steps.length, 6)

@@ -18,12 +18,12 @@ import { stepLines } from '../../../src/check/model/step-lines.js'
 import { temporaryFolder } from '../../support/folders.js'
 import { bothWork, withCrash } from '../../support/lease-paths.js'
 
-test('JSON: what is written is read again', (t) => {
+test('JSON: a written file reads back unchanged', (t) => {
   for (const counterexample of [bothWork(), withCrash()])
     t.deepEqual(readJson(writeJson(counterexample), 'x.json'), counterexample)
 })
 
-test('a scenario: what is written is read again, without the messages, and of each change what differs', (t) => {
+test('a written scenario reads back without its messages, and with only the differing part of each change', (t) => {
   const request = {
     model: 'ensemble',
     bounds: { servers: 3, lease: true, mode: 'fast' },

@@ -58,7 +58,7 @@ test('the next bounds are those with the least estimated time', (t) => {
   t.deepEqual(third.bounds, { ...min, lamps: 2, pushes: 1 })
 })
 
-test('what was seen of a bound once is expected of it again', (t) => {
+test('a bound’s observed growth predicts its next increase', (t) => {
   const search = new BoundsSearch(model)
   search.reached({ bounds: min, states: 1000, seconds: 1 })
   search.reached({ bounds: { ...min, lamps: 2 }, states: 50_000, seconds: 2 })
@@ -82,7 +82,7 @@ test('bounds are raised in turn: none twice before all were raised once, however
   t.is(raises.at(-1), 2)
 })
 
-test('what added no states is not raised again, and what would not end in time is not begun', (t) => {
+test('a bound that added no states is not raised again, and a run that would not end in time is not begun', (t) => {
   const search = new BoundsSearch(model)
   search.reached({ bounds: min, states: 100_000, seconds: 1 })
   search.reached({ bounds: { ...min, pushes: 1 }, states: 100_000, seconds: 1 })

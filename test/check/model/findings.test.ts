@@ -4,7 +4,7 @@ import test from 'ava'
 import type { AnyModel } from '../../../src/check/model/space.js'
 import { tellState } from '../../../src/check/model/findings.js'
 
-test('a state is told field by field', (t) => {
+test('a state is shown field by field', (t) => {
   const show = () => ({ 'server 1': { role: 'looking', log: [] }, committed: ['0x1', '0x2'] })
   t.is(
     tellState({ show } as unknown as AnyModel, null),

@@ -110,7 +110,7 @@ test('entry and exit actions are mutated too; mutants alike get a number', (t) =
   )
 })
 
-test('each reason is one of a mutant that there is', (t) => {
+test('each listed reason for surviving names an existing mutant', (t) => {
   const ids = new Set(specMachines.flatMap((machine) => mutantsOf(machine)).map(({ id }) => id))
   t.deepEqual(
     survivors.map(({ mutant }) => mutant).filter((mutant) => !ids.has(mutant)),

@@ -70,7 +70,7 @@ const ends: readonly (readonly [what: string, model: Model<number, number>])[] =
 ]
 
 for (const [what, model] of ends) {
-  test(`what the checker finds is still there when its scenario is replayed: ${what}`, async (t) => {
+  test(`a violation is still there when its scenario is replayed: ${what}`, async (t) => {
     const { violations } = await check(modelSpace(model), { request: requestOf('countdown') })
     const found = violations[0]!
     const read = readScenario(writeScenario(found), 'countdown.txt')

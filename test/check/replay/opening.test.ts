@@ -26,7 +26,7 @@ test('the opening ends before a step that a variant changes', async (t) => {
   t.is(openingOf(plain, state, actions, 3), null)
 })
 
-test('a path that ends within its opening is told step by step, and so is one of a model that has none', async (t) => {
+test('a path is shown step by step if it ends within its opening, or its model has none', async (t) => {
   const whole = readCounterexampleFile('docs/bugs/zookeeper-4685.txt')
   const { plain, state } = await engine.replayable(whole.request)
   const actions = whole.steps.map(({ action }) => action)

@@ -19,7 +19,7 @@ test('on the same model the violation is still there, and every step is what was
   t.regex(formatReplay(bothWork(), replayed, look), /still there\nviolated after step 7: LEASE-9/)
 })
 
-test('on a mended model a step is refused: which, and what is allowed there instead', (t) => {
+test('on a fixed model, the refused step is named, with the steps that are allowed instead', (t) => {
   const replayed = replay(bothWork(), new ModelWalk(model({ lease: false })))
   t.is(replayed.diverged?.at, 4)
   t.is(replayed.violation, null)
@@ -29,7 +29,7 @@ test('on a mended model a step is refused: which, and what is allowed there inst
   )
 })
 
-test('a step that does something else is told, and what is broken instead', (t) => {
+test('a step with another effect is reported, with the violation that follows instead', (t) => {
   const lease = model({ lease: true })
   const other: typeof lease = {
     ...lease,
@@ -102,7 +102,7 @@ test('a goal that no path reaches any more is a violation, looked for when it is
   })
 })
 
-test('of several first states, the one that shows what was recorded', (t) => {
+test('the initial state that matches the recording is chosen', (t) => {
   const walk = new ModelWalk(counter(undefined, undefined))
   t.deepEqual(walk.start({ count: '10' }), { count: '10' })
   const refused = walk.step(3)

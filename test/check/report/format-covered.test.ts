@@ -19,7 +19,7 @@ test('a model without machines has no such row', (t) => {
   t.is(formatCovered({ transitions: [] }), undefined)
 })
 
-test('of the spec, transitions that were never taken are named, the first of many', (t) => {
+test('the first transitions of the spec that were never taken are named', (t) => {
   t.deepEqual(formatCovered({ transitions: [push] }), ['1 of 1 transitions taken'])
   const never = Array.from({ length: 7 }, (_, at) => ({ ...push, turn: at + 2, taken: 0 }))
   const rows = formatCovered({ transitions: [push, ...never] })!
@@ -29,7 +29,7 @@ test('of the spec, transitions that were never taken are named, the first of man
   t.is(rows.at(-1), 'and 2 more (--json lists all)')
 })
 
-test('of a variant, each change is told with how often it was taken, and whether it makes a difference', (t) => {
+test('each change of a variant is listed with how often it was taken, and whether it makes a difference', (t) => {
   const rows = formatCovered({
     exercised: true,
     transitions: [

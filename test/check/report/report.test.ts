@@ -88,7 +88,7 @@ test('colours: on a terminal only, and not where NO_COLOR is set; without them t
   t.is(paintFor({}, {}), noPaint)
 })
 
-test('a change is told by its whole values; of long lists by what has come and gone', (t) => {
+test('a change is shown with its whole values, and for long lists with the added and removed items', (t) => {
   t.is(formatChange({ before: ['1'], after: ['1', '2'] }), '1 -> 1, 2')
   t.is(formatChange({ before: [], after: ['0x100000001=1'] }), 'nothing -> 0x100000001=1')
   t.is(formatChange({ before: 'looking', after: '' }), 'looking -> nothing')

@@ -64,7 +64,7 @@ test('closing loses what is under way both ways, and the peer meets the end', (t
   t.like(after(t, network, [does(a, 0), does(a, 1), deliver(a, b)]).locals[b], { got: 'end' })
 })
 
-test('who closes and opens again in one step sends on the new connection', (t) => {
+test('a server that closes and reopens in one step sends on the new connection', (t) => {
   const network = puppets([[{ sends: [[b, 0, 'old']] }, { closes: [b], sends: [[b, 0, 'new']] }]])
   t.deepEqual(channel(after(t, network, [does(a, 0), does(a, 1)]), a, b), [null, 'new'])
 })
@@ -86,7 +86,7 @@ test('closing a connection whose end is on its way tells nobody, and leaves the 
   t.deepEqual(channel(state, a, b), [])
 })
 
-test('who ends a connection twice, opening one between, is met with one end', (t) => {
+test('the peer sees one close if a server closes, reopens and closes again', (t) => {
   const network = puppets([
     [{ closes: [b] }],
     [{ closes: [a] }, { sends: [[a, 0, 'between']] }, { closes: [a], sends: [[a, 0, 'last']] }],

@@ -41,7 +41,7 @@ test('mail waits for who is down, outlives crashes, and forgets by its own rule,
   t.notDeepEqual(without.levels, fast.levels)
 })
 
-test('mail that another takes the place of is told as lost', (t) => {
+test('a message that another one replaces is shown as lost', (t) => {
   const mailed = {
     ...links({ ...small, messages: 2 }),
     mail: { lane: 1, queue: <Message>(_: readonly Message[], newest: Message) => [newest] },

@@ -48,7 +48,7 @@ inGate(test)('two values have the same hash when they have the same text, and on
   t.true(seen.size > 1000, `${seen.size} different values`)
 })
 
-test('what trades places is told apart', (t) => {
+test('swapped values are distinguished', (t) => {
   const values = [
     { a: 'b' },
     { b: 'a' },
@@ -86,7 +86,7 @@ test('each half of the hashes is spread as chance would spread it', (t) => {
     t.true(count - new Set(hashes.map((hash) => hash[half])).size < 25, half)
 })
 
-test('what is not plain data is refused by name', (t) => {
+test('a value that is not plain data is refused by name', (t) => {
   for (const value of [new Map(), NaN, () => 0, Symbol('x'), 1n, undefined])
     t.throws(() => hashValue([value]), { message: /not plain data/ })
 })

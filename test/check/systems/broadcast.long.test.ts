@@ -74,7 +74,7 @@ for (const [id, rule, bounds] of [
     t.is(violations[0]?.violation.rule, rule)
   })
 
-test('initial disks: what is committed is on the disks of a quorum, epochs and logs agree, nothing else was chosen', (t) => {
+test('initial disks: committed writes are on a quorum, epochs and logs agree, nothing else was chosen', (t) => {
   const ensemble = specEnsemble({ observers: [4] })
   const choices = initialDisksOf(ensemble, { committed: 1, uncommitted: 1, saved: true }, false)
   const requestsOf = ({ snapshot, log }: (typeof choices)[number]['disks'][number]): number[] =>

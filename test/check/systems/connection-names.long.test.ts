@@ -51,7 +51,7 @@ const models: readonly (readonly [string, () => readonly string[]])[] = [
   ],
 ]
 for (const [name, tell] of models)
-  test(`${name}: observer 4 is called so wherever it is told of, and nothing has two words`, (t) => {
+  test(`${name}: observer 4 is always called an observer, and each thing has one name`, (t) => {
     const told = tell()
     t.true(told.some((text) => text.includes('observer 4')))
     for (const text of told) {

@@ -79,7 +79,7 @@ test('ELECTION-80 to ELECTION-86: hold along random walks with crashes, an obser
   t.true(settled > 0)
 })
 
-test('what is under way is shown', (t) => {
+test('messages in flight are shown', (t) => {
   const { locals, world } = system.initial()
   t.deepEqual(system.processes, ['server 1', 'server 2', 'server 3', 'observer 4'])
   const [start] = system.worldSteps(
@@ -96,7 +96,7 @@ test('what is under way is shown', (t) => {
   t.deepEqual(system.show(0, step.local), { election: 'looking.collecting', vote: '(1, 0)', round: '1' })
 })
 
-test('ELECTION-88: a notification that no rule speaks of is told', async (t) => {
+test('ELECTION-88: a notification that no rule covers is reported', async (t) => {
   const deaf = patch({ states: { following: { on: { NOTIFICATION: { '#3': null } } } } })
   const variant = defineVariant({
     id: 'deaf',

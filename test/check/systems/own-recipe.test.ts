@@ -33,7 +33,7 @@ test('bounds, calls and fields that make no sense are refused', (t) => {
   refused({ allways: {} }, {}, /a recipe has no allways; did you mean always\?/)
 })
 
-test('a client that waits for a change of nothing is told so', async (t) => {
+test('waiting for a change without an earlier read is an error', async (t) => {
   const machine = createMachine({
     id: 'hasty',
     initial: 'idle',

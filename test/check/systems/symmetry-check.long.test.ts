@@ -53,7 +53,7 @@ const oneForgets = change({
 })
 
 for (const model of ['ensemble', 'broadcast'])
-  test(`${model}: what only one server does is not hidden by symmetry`, async (t) => {
+  test(`${model}: symmetry does not hide the behaviour of a single server`, async (t) => {
     t.regex(await found(oneForgets, false, model), /^BROADCAST-77/)
     t.regex(
       await found(oneForgets, true, model),

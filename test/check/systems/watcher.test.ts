@@ -77,7 +77,7 @@ test('WATCHER-11: a persistent watch that is used up is found', async (t) => {
   t.deepEqual([rule, steps], ['WATCHER-12', 2])
 })
 
-test('WATCHER-35: a change that is told as another is found', async (t) => {
+test('WATCHER-35: a change that is reported as another kind is detected', async (t) => {
   const change = inData('persistentRecursive', { DELETED: { actions: 'tellDataChanged' } })
   const [rule, , steps] = await firstBroken(watcher(small, variantOf('watcher', change)))
   t.deepEqual([rule, steps], ['WATCHER-35', 2])

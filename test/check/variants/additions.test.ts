@@ -38,7 +38,7 @@ export const variant = defineVariant({
 
 const written = (t: ExecutionContext, text: string): string => temporaryFolder(t, { 'change.mjs': text })
 
-test('a packet that the spec does not know is told by its type and fields, and so is one with a field more', (t) => {
+test('an unknown packet, or one with an extra field, is shown with its type and fields', (t) => {
   t.is(
     formatPacket({ type: 'ACKS', zxids: [4294967297], by: 2 } as unknown as Packet),
     'ACKS zxids [0x100000001], by 2',

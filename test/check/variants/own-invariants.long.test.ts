@@ -153,7 +153,7 @@ export const variant = defineVariant({
   t.regex(told.text, /spec +holds, [^]*change\.ts +violated after \d+ steps: OWN-1/)
 })
 
-test('what a replaced rule finds first does not hide what comes after it', (t) => {
+test('a violation of a replaced rule does not hide later ones', (t) => {
   const variant = { ...asking, replaces: ['BROADCAST-79'] }
   const { learn, initial, invariants } = networkWithChecks(ensemble(), variant, {})
   const broken = (rule: string) => ({ type: 'broken' as const, rule, found: 'so it is' })

@@ -130,7 +130,7 @@ const wrong: readonly (readonly [change: Change, message: RegExp])[] = [
   [provide({ actions: { glw: () => undefined } }), /no action glw; there are glow, hum$/],
 ]
 wrong.forEach(([change, message], at) => {
-  test(`what isn't there is named, with what is (${at + 1}): ${message.source}`, (t) => {
+  test(`an unknown name is reported with the existing ones (${at + 1}): ${message.source}`, (t) => {
     t.throws(() => change(lamp), { message })
   })
 })

@@ -75,7 +75,7 @@ test('quorums that tell servers by their names are refused where names count for
   })
 })
 
-test('a variant that replaces what one part counts by is told what goes on by majorities', async (t) => {
+test('a variant that replaces one quorum decision gets a list of those that majorities still make', async (t) => {
   const leader = provide({ guards: { makesQuorumConnected: () => true, makesQuorumAccepted: () => true } })
   const half = halfQuorums({ ...changed({}), quorums: undefined, machines: { leader } } as unknown as Variant)
   t.deepEqual(half?.own, ['choosing an epoch (BROADCAST-21)', 'accepting an epoch (BROADCAST-28)'])

@@ -48,7 +48,7 @@ for (const id of new Set(systems.flatMap(({ machines }) => machines)))
     else t.deepEqual([result.violations, [...seen]], [[], ['[]']])
   })
 
-test('what a model can’t run is refused before the check, also where xstate steps the machine', (t) => {
+test('a change that a model can’t run is refused before the check, also where xstate steps the machine', (t) => {
   const later = { after: { 10: { actions: [] } } } as never
   t.regex(refusal('watcher', add({ states: { watching: later } }))!, /^machine watcher\.watching: `after`/)
   t.regex(refusal('service', add({ states: { requests: later } }))!, /^machine service\.requests: `after`/)

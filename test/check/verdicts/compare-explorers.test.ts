@@ -49,7 +49,7 @@ test('a variant breaks the same rule', async (t) => {
   t.is(rule, 'BROADCAST-85')
 })
 
-test('a checker that explores something else is told from it', async (t) => {
+test('a checker that explores other states is detected', async (t) => {
   const bounds = boundsOf('ensemble', tiny['ensemble']!)
   const system = simpleSystemOf('ensemble', bounds)
   const { differs } = await compareSpace(spaceOf('ensemble', bounds, forgetful), system)

@@ -29,7 +29,7 @@ test('BARRIER-11, BARRIER-21: clients get in and out together, three times', asy
   await Promise.all(clients.map((client) => client.close()))
 })
 
-test('BARRIER-13: who stops waiting is not counted', async (t) => {
+test('BARRIER-13: a client that stops waiting is not counted', async (t) => {
   await using server = await startServer()
   const [one, two, three] = await Promise.all([1, 2, 3].map(() => connect(server.address)))
   await t.throwsAsync(one!.barrier('/start', 2, { signal: AbortSignal.timeout(50) }), { any: true })
@@ -39,7 +39,7 @@ test('BARRIER-13: who stops waiting is not counted', async (t) => {
   await Promise.all([one!, two!, three!].map((client) => client.close()))
 })
 
-test('BARRIER-13: who stops waiting at the moment of opening leaves no gate', async (t) => {
+test('BARRIER-13: a client that stops waiting as the barrier opens leaves no gate', async (t) => {
   await using server = await startServer()
   const clients = await Promise.all([1, 2].map(() => connect(server.address)))
   const ending = new AbortController()

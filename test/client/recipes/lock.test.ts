@@ -31,7 +31,7 @@ test('LOCK-12, LOCK-20: clients hold a lock in turn, with growing tokens', async
   await Promise.all(clients.map((client) => client.close()))
 })
 
-test('LOCK-31: who stops waiting leaves nothing behind', async (t) => {
+test('LOCK-31: a client that stops waiting leaves nothing behind', async (t) => {
   await using server = await startServer()
   await using client = await connect(server.address)
   await using other = await connect(server.address)

@@ -78,7 +78,7 @@ test('a hundred that take at once ask a few times for each item', async (t) => {
   t.true(requests <= 1000, `${requests} requests for 100 items`)
 })
 
-test('whoever gives up leaves its item to the others at once', async (t) => {
+test('a consumer that gives up releases its item at once', async (t) => {
   await using server = await startServer()
   await using client = await connect(server.address)
   const queue = client.queue('/jobs')

@@ -56,7 +56,7 @@ test('a held packet delays those behind it until it is delivered', async (t) => 
   )
 })
 
-test('a snapshot is one piece with its packet', (t) => {
+test('a snapshot is one chunk with its packet', (t) => {
   const snap = Buffer.concat([packetBytes(PacketType.SNAP, 5n), Buffer.from('its tree\0\0\0\nBenWasHere')])
   const cut = cutPackets()
   t.deepEqual(cut(snap.subarray(0, -1)).chunks, [])

@@ -50,7 +50,7 @@ test('BROADCAST-36: an outstanding proposal and later ones follow UPTODATE, each
   t.deepEqual(rig.closed, [])
 })
 
-test('BROADCAST-36, BROADCAST-37: what was committed during a snapshot precedes NEWLEADER, and the rest waits', (t) => {
+test('BROADCAST-36, BROADCAST-37: commits during a snapshot precede NEWLEADER, and the rest waits', (t) => {
   const rig = established()
   connects(rig, 2, 0n)
   commits(rig, 1n)
@@ -87,7 +87,7 @@ test('BROADCAST-36: zoospec’s own followers get everything at once', (t) => {
   t.deepEqual(rig.streamOf(2).slice(2), [`PROPOSAL ${zxid(1n)} 1`, 'NEWLEADER 1', `COMMIT ${zxid(1n)}`])
 })
 
-test('BROADCAST-69: what waits for UPTODATE is bounded, too', (t) => {
+test('BROADCAST-69: the packets that wait for UPTODATE are bounded, too', (t) => {
   const rig = established({ backlogLimit: 1000 })
   connects(rig, 2)
   propose(rig, ...Array.from({ length: 8 }, (_, at) => at + 1))

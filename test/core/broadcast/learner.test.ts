@@ -226,7 +226,7 @@ test('RECONFIGURATION-40: UPTODATE activates no configuration whose proposal is 
   }
 })
 
-test('BROADCAST-42: a learner ignores what its snapshot has, and goes on behind it', (t) => {
+test('BROADCAST-42: a learner ignores what its snapshot has, and continues behind it', (t) => {
   const rig = synchronizing()
   rig.learner.received({ type: 'SNAP', zxid: makeZxid(1, 2n) })
   rig.server.takeTree(makeZxid(1, 2n), [numbered(1, 1), numbered(1, 2)])

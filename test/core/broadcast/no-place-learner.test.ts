@@ -157,7 +157,7 @@ test('BROADCAST-67: messages that arrive during a disk write are processed after
   t.is(rig.learner.state, 'synchronization.awaitingUptodate')
 })
 
-test('BROADCAST-67: nor does a learner go on after it left while it waited for its disk', (t) => {
+test('BROADCAST-67: a learner that left while it waited for its disk does not continue', (t) => {
   const rig = learnerIn(['a later epoch'])
   rig.learner.received(leaderMessages['diff']!)
   rig.learner.disconnected()

@@ -20,7 +20,7 @@ const reconfiguration = (zxid: bigint): Transaction => {
 }
 
 for (const isSilent of [true, false])
-  test(`RECONFIGURATION-35: a leader ${isSilent ? 'soon stops' : 'goes on'} if an earlier write needs a voter that ${isSilent ? 'is silent' : 'responds'}`, (t) => {
+  test(`RECONFIGURATION-35: a leader ${isSilent ? 'soon stops' : 'continues'} if an earlier write needs a voter that ${isSilent ? 'is silent' : 'responds'}`, (t) => {
     // Server 2 was a voter, and servers 1 and 3 are now.
     const rig = established({ quorums: { ...majority([1, 3]), active: majority([1, 2]) } })
     joins(rig, 2)

@@ -223,7 +223,7 @@ test('ELECTION-71, ELECTION-72, ELECTION-74: nonsense costs its own connection, 
   t.deepEqual(await all.rest(), ['1 hears 2: 4'], 'the others go on')
 })
 
-test('clients and strangers on the election port are named, and taken for no server', async (t) => {
+test('clients and unknown programs on the election port are named, and not taken for servers', async (t) => {
   const all = new Servers()
   await all.start(1n)
   const strangers: readonly (readonly [bytes: Buffer, found: string])[] = [

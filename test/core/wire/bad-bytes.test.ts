@@ -94,7 +94,7 @@ test('frames arrive whole however the stream is split', (t) => {
   t.pass()
 })
 
-test('a negative or oversized frame length is an error, whole or in pieces', (t) => {
+test('a negative or oversized frame length is an error, whole or in chunks', (t) => {
   const splitter = new FrameSplitter(10)
   splitter.push(Buffer.from('ffffffff', 'hex'))
   t.throws(() => splitter.next(), { instanceOf: FrameError })

@@ -92,7 +92,7 @@ class HalfSilent extends Members {
   }
 }
 
-test('BROADCAST-20: of a leader’s addresses the first may be silent, and the second not listen yet', async (t) => {
+test('BROADCAST-20: a leader is reached although its first address is silent, and its second does not listen yet', async (t) => {
   const members = new HalfSilent(3)
   t.teardown(() => members.stopAll())
   await members.startAll()

@@ -51,7 +51,7 @@ async function keepOut(
   return { own: own!.join('\n'), theirs: theirs.flat().join('\n') }
 }
 
-test('TLS-63: a server with a stranger’s certificate is kept out, and all logs say why', async (t) => {
+test('TLS-63: a server with an untrusted certificate is rejected, and all logs say why', async (t) => {
   const members = await SecuredMembers.make(t, 3)
   const { secrets } = members
   const strange = new Authority(members.folder, 'stranger')

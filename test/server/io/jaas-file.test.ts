@@ -31,7 +31,7 @@ test('the JAAS file has a path or a URL, as Java accepts them', (t) => {
       t.is(loginFrom(named, 'Server', { javaProperties })?.users.get('ann'), 'annsecret', named)
 })
 
-test('what is no readable JAAS file is refused by its name', (t) => {
+test('an unreadable JAAS file is refused by its name', (t) => {
   const none = () => undefined
   t.throws(() => pathOf('https://host/jaas.conf', none), { message: /"https:.*; expected a path, or a URL/ })
   t.throws(() => pathOf('${x}/jaas.conf', none), { message: /system property x is not set/ })

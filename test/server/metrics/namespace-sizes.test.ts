@@ -25,7 +25,7 @@ test('clients can’t make the server keep more than a hundred of them', (t) => 
   t.is(sizes['/'], 100)
 })
 
-test('of reads that arrive together the first stands for all', (t) => {
+test('the first of the reads that arrive together stands for all', (t) => {
   const keyed = new Keyed(() => new Summary())
   const meter = new ReadMeter(keyed)
   for (const path of ['/a/1', '/b/1', '/a/2']) meter.read(path, 100, 1)

@@ -66,7 +66,7 @@ for (const snapshotCompression of ['checked', 'gz', 'snappy'] as const)
     t.true(gone.length >= snapshots.length - 1)
   })
 
-test('gzip’s members are read however a file is cut into pieces', (t) => {
+test('gzip’s members are read however a file is cut into chunks', (t) => {
   const texts = ['one', 'two'.repeat(100_000), '', 'three']
   const file = Buffer.concat(texts.map((text) => gzipSync(text)))
   for (const size of [1, 7, 100, file.length - 1, file.length]) {

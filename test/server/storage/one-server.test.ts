@@ -56,7 +56,7 @@ test('a server that was killed leaves no lock: the next one starts, and clears a
   t.deepEqual(sockets(dataDir), [])
 })
 
-test('of servers that start at the same time on one folder, at most one has it', async (t) => {
+test('at most one of the servers that start at once on a folder locks it', async (t) => {
   const disk = new FileDisk()
   for (let round = 0; round < 20; round++) {
     const folder = temporaryFolder(t)

@@ -52,7 +52,7 @@ const asked = storedHistory.chain((history) =>
   }),
 )
 
-test('BROADCAST-34: of any log, across files and epochs: from the last at or before a zxid up to another', (t) => {
+test('BROADCAST-34: any log is read across files and epochs, from the last transaction at or before a zxid up to another', (t) => {
   let many = 0
   fc.assert(
     fc.property(asked, ({ history, snapshots, zxid, before, folders }) => {

@@ -16,7 +16,7 @@ function apply(tree: DataTree, txn: Txn): void {
   tree.apply({ header, txn }, () => {})
 }
 
-test('WIRE-84, SERVICE-72: a snapshot has short pieces, and keeps old versions only until they are written', (t) => {
+test('WIRE-84, SERVICE-72: a snapshot has short chunks, and keeps old versions only until they are written', (t) => {
   const tree = new DataTree()
   for (const path of paths) {
     const acl = [{ perms: 31, id: { scheme: 'digest', id: path.repeat(200) } }]

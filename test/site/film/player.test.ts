@@ -38,7 +38,7 @@ test('steps go from caption to caption, and a moment has its messages', (t) => {
   t.is(player.at, 0)
 })
 
-test('an election’s result is told when there is a leader, and not before', (t) => {
+test('an election’s result is shown when there is a leader, and not before', (t) => {
   const player = playerOf('no-answer')
   player.toScene(1)
   const told = new Set<string>()

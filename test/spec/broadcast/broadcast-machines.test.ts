@@ -57,7 +57,7 @@ test('BROADCAST-50: before it serves, it takes no client’s write', (t) => {
     t.false(follower.can(value, following, { type: 'CLIENT', request: 7 }), value)
 })
 
-test('BROADCAST-50, BROADCAST-51: what is forwarded gets the next zxid, and goes to all followers, as a client’s own write', (t) => {
+test('BROADCAST-50, BROADCAST-51: a forwarded write gets the next zxid and goes to all followers, like a local one', (t) => {
   const forwarded = leader.step('broadcast', leading, { type: 'REQUEST', from: 2, request: 7 })!
   const own = leader.step('broadcast', leading, { type: 'CLIENT', request: 7 })!
   const proposed = { zxid: makeZxid(1, 5), request: 7 }

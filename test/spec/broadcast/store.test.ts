@@ -28,7 +28,7 @@ test('BROADCAST-13: a server that starts has its snapshot, and the log’s trans
   t.deepEqual(storeOf({}).database, { txns: [], lastProcessed: 0, committedLog: [] })
 })
 
-test('BROADCAST-11, BROADCAST-13: of what a snapshot caught, applying it again changes nothing', (t) => {
+test('BROADCAST-11, BROADCAST-13: reapplying a transaction that a snapshot contains changes nothing', (t) => {
   const fuzzy = { zxid: a.zxid, txns: [a, c] }
   const { txns, lastProcessed } = storeOf({ snapshot: fuzzy, log: [b, c] }).database
   t.deepEqual(txns, [a, b, c])
@@ -54,7 +54,7 @@ test('BROADCAST-14: a snapshot’s zxid counts where the log is empty', (t) => {
   t.is(recoverEpoch(disk).currentEpoch, 2)
 })
 
-test('BROADCAST-16: what is applied is in the committed log, which keeps the newest', (t) => {
+test('BROADCAST-16: applied transactions enter the committed log, which keeps the newest', (t) => {
   const short = { ...ensemble, committedLogLimit: 2 }
   const { committedLog, txns } = restore(storeOf({ log: [a, b, c] }).disk, short)
   t.deepEqual(committedLog, [b, c])
@@ -84,7 +84,7 @@ test('BROADCAST-58: a snapshot has what was applied, and the log what was not', 
   t.deepEqual(restore(disk, ensemble).txns, [a, b, c])
 })
 
-test('BROADCAST-63: what waits for the log is written, and then applied, committed or not', (t) => {
+test('BROADCAST-63: transactions that wait for the log are written, and then applied, committed or not', (t) => {
   const waiting = { ...storeOf({ log: [a] }), toLog: [b, c] }
   const { disk, database, toLog } = fastForward(flush(waiting))
   t.deepEqual(disk.log, [a, b, c])
@@ -110,7 +110,7 @@ test('BROADCAST-63: a leader that only began its epoch forgets that zxid with it
   t.is(fastForward(established).database.lastProcessed, a.zxid)
 })
 
-test('BROADCAST-64: what was only in memory is forgotten', (t) => {
+test('BROADCAST-64: state that was only in memory is discarded', (t) => {
   const before = { ...applyAll(append(storeOf({}), [a]), [a, b]), toLog: [c] }
   const { database, toLog } = reload(before)
   t.deepEqual(database.txns, [a])

@@ -29,7 +29,7 @@ test('BROADCAST-10: zxids are ordered by epoch, then by counter', (t) => {
   )
 })
 
-test('BROADCAST-43: what follows a zxid is the next counter, or counter 1 of a later epoch', (t) => {
+test('BROADCAST-43: a zxid’s successor has the next counter, or counter 1 of a later epoch', (t) => {
   const table: [previous: [number, number], next: [number, number], follows: boolean][] = [
     [[0, 0], [1, 1], true],
     [[1, 0], [1, 1], true],

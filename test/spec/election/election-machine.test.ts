@@ -52,13 +52,13 @@ test('ELECTION-16, ELECTION-24, ELECTION-25: losing a leader begins the next rou
   t.is(after(three, 1, ...settled, { type: 'CRASH' }, start()).round, 1)
 })
 
-test('ELECTION-31, ELECTION-40: a better vote is adopted, and everyone is told', (t) => {
+test('ELECTION-31, ELECTION-40: a better vote is adopted, and sent to all', (t) => {
   const better = after(five, 1, start(), says(3, 'looking', vote(3)))
   t.deepEqual(better.vote, vote(3))
   told(t, better, 'ELECTION-40', ...[2, 3, 4, 5].map((sid) => `${sid} looking 3 1`))
 })
 
-test('ELECTION-41: one that is not better is kept, and nobody is told', (t) => {
+test('ELECTION-41: a vote that is not better is recorded, and nothing is sent', (t) => {
   const kept = after(five, 3, start(), says(1, 'looking', vote(1)))
   t.deepEqual(kept.vote, vote(3))
   t.deepEqual(
@@ -68,7 +68,7 @@ test('ELECTION-41: one that is not better is kept, and nobody is told', (t) => {
   told(t, kept, 'ELECTION-41')
 })
 
-test('ELECTION-32: what is not for a voter, or from a server that observes, is ignored', (t) => {
+test('ELECTION-32: votes for a non-voter, or from an observer, are ignored', (t) => {
   told(t, after(three, 1, start(), says(3, 'looking', vote(9))), 'ELECTION-32')
   told(t, after(three, 1, start(), says(3, 'looking', vote(nobody))), 'ELECTION-32')
   told(t, after(three, 1, start(), says(3, 'observing', vote(3))), 'ELECTION-32')
@@ -107,7 +107,7 @@ test('ELECTION-35: a silence is broken by telling everyone again', (t) => {
   told(t, after(three, 1, start(), { type: 'RESEND' }), 'ELECTION-35', '2 looking 1 1', '3 looking 1 1')
 })
 
-test('ELECTION-36, ELECTION-37: who has settled answers those that look, and nobody else', (t) => {
+test('ELECTION-36, ELECTION-37: a settled server answers only looking servers', (t) => {
   const settled = [start(), says(3, 'looking', vote(3)), { type: 'SETTLE' }] as const
   told(t, after(three, 1, ...settled, says(2, 'looking', vote(2, 9, 9), 7)), 'ELECTION-36', '2 following 3 1')
   told(t, after(three, 1, ...settled, says(2, 'following', vote(2, 9, 9), 7)), 'ELECTION-37')
@@ -138,7 +138,7 @@ test('ELECTION-44: while it waits, what is not better is dropped, of a later rou
   told(t, after(three, 1, ...waits, says(2, 'looking', vote(2), 0)), 'ELECTION-33', '2 looking 3 1')
 })
 
-test('ELECTION-45: what is better ends the wait', (t) => {
+test('ELECTION-45: a better vote ends the wait', (t) => {
   const waits = [start(), says(3, 'looking', vote(3))] as const
   const later = after(three, 1, ...waits, says(2, 'looking', vote(2, 7), 2))
   t.deepEqual([later.round, later.vote], [2, vote(2, 7)])
@@ -211,7 +211,7 @@ test('ELECTION-54, ELECTION-56, ELECTION-57: an established ensemble is joined, 
   t.is(after(three, 1, start(), ...apart).value, 'looking.collecting')
 })
 
-test('ELECTION-58: the established epoch is what newcomers are told', (t) => {
+test('ELECTION-58: newcomers are sent the established epoch', (t) => {
   const established = { type: 'ESTABLISHED', peerEpoch: 6 } as const
   const settled = [start(), says(3, 'looking', vote(3)), { type: 'SETTLE' }, established] as const
   t.deepEqual(after(three, 1, ...settled).vote, vote(3, 0, 6))

@@ -40,7 +40,7 @@ const leads: readonly Event[] = [
   { type: 'FOLLOWERINFO', from: 2, acceptedEpoch: 0 },
 ]
 
-test('ENSEMBLE-50: what a step writes is on disk when its packets are on their way', (t) => {
+test('ENSEMBLE-50: a step’s writes are on disk when its packets are sent', (t) => {
   const offered: readonly Event[] = [
     { type: 'ELECTED', leader: 2 },
     { type: 'LEADERINFO', from: 2, epoch: 4 },
@@ -51,13 +51,13 @@ test('ENSEMBLE-50: what a step writes is on disk when its packets are on their w
   t.is(server.peer.disk.acceptedEpoch, 4)
 })
 
-test('ENSEMBLE-51: what is sent before the connection is closed is its last packet', (t) => {
+test('ENSEMBLE-51: a packet sent right before the connection is closed is its last', (t) => {
   const { sends, closes } = taking(farewell.machines, ...leads, { type: 'GIVE_UP' })
   t.deepEqual(sends as readonly unknown[], [{ to: 2, packet: { type: 'BYE' }, isLast: true }])
   t.deepEqual(closes, [2])
 })
 
-test('ENSEMBLE-52: what is sent after the connection was closed goes nowhere', (t) => {
+test('ENSEMBLE-52: a packet sent after the connection was closed is dropped', (t) => {
   const { sends, closes } = taking({ leader: tooLate }, ...leads, { type: 'GIVE_UP' })
   t.deepEqual(sends, [])
   t.deepEqual(closes, [2])
@@ -80,7 +80,7 @@ const staying = chain(
   }),
 )
 
-test('ENSEMBLE-53: who goes on after its connection has ended sends into nothing, until it connects again', (t) => {
+test('ENSEMBLE-53: packets after a connection’s end are dropped until the server reconnects', (t) => {
   const asked: Event = { type: 'CLIENT', request: 1 }
   const follows: Event = { type: 'ELECTED', leader: 2 }
   const pinged: Event = { type: 'PING', from: 2 }
@@ -128,7 +128,7 @@ test('a role begins where its machine does, and ends in any of its final states'
   t.is(taking({ leader: retires }, ...leads, { type: 'GIVE_UP' }).server.life, 'looking')
 })
 
-test('what the models decide of a server is refused, with what to change instead', (t) => {
+test('a change of a decision that the models make for a server is refused, with an alternative', (t) => {
   const more = add({ states: { asleep: {} } })(serverMachine)
   t.regex(refusalOf(more)!, /asleep can't be added; .* Add it to the machine follower or leader instead/)
   const inner = add({ states: { looking: { initial: 'idle', states: { idle: {} } } } })(serverMachine)

@@ -138,7 +138,7 @@ test('BROADCAST-85: fails where a leader that serves logs nothing, so that nothi
 // One counter an epoch: the second write needs a new leader, and gets one.
 const shortEpochs = { servers: 2, epochs: 2, transactions: 2, crashes: 0, counterLimit: 2 }
 
-test('BROADCAST-51: a leader whose counters are used up stops leading, and a new epoch goes on', async (t) => {
+test('BROADCAST-51: a leader whose counters are used up stops leading, and a new epoch begins', async (t) => {
   const result = await check(networkSpace(ensemble(shortEpochs)), {
     request: { model: 'ensemble', bounds: {} },
   })
@@ -149,7 +149,7 @@ test('BROADCAST-51: a leader whose counters are used up stops leading, and a new
   t.true(result.exhausted)
 })
 
-test('BROADCAST-51: fails where a leader goes on beyond its counters', async (t) => {
+test('BROADCAST-51: fails where a leader continues beyond its counters', async (t) => {
   const variant = defineVariant({
     id: 'endless-epoch',
     title: 'a leader proposes whatever the counter is',

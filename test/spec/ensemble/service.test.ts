@@ -48,7 +48,7 @@ function treesAfter(writes: readonly Txn[]): readonly Tree[] {
 const namesIn = (tree: Tree): readonly string[] =>
   [...tree.keys()].filter((path) => path.startsWith('/write-')).sort()
 
-test('ENSEMBLE-10, ENSEMBLE-11: what is committed, in its order, is a history of the service, and each server serves a state of it', (t) => {
+test('ENSEMBLE-10, ENSEMBLE-11: the committed writes form a history of the service, and each server serves a state of it', (t) => {
   const model = networkModel(
     ensemble({ history: 1, epochs: 4, transactions: 4, crashes: 3, partitions: 1, symmetry: false }),
   )

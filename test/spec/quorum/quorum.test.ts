@@ -29,14 +29,14 @@ test('QUORUM-12: a quorum is more than half of the voters', (t) => {
   t.deepEqual(sizes, [1, 2, 2, 3, 3, 4, 4])
 })
 
-test('QUORUM-10, QUORUM-11: who is no voter does not count', (t) => {
+test('QUORUM-10, QUORUM-11: non-voters do not count', (t) => {
   t.false(isQuorum(majority([1, 2, 3]), [1, 4, 5, 6]))
   t.true(isQuorum(majority([1, 2, 3]), [1, 3, 4, 5, 6]))
   t.false(isQuorum(nine, [1, 2, 10, 11, 12]))
   t.deepEqual(votersOf(nine), [1, 2, 3, 4, 5, 6, 7, 8, 9])
 })
 
-test('QUORUM-13, QUORUM-20: what a vote is worth', (t) => {
+test('QUORUM-13, QUORUM-20: the weight of a vote', (t) => {
   t.is(weightOf(majority([1, 2, 3]), 2), 1)
   t.is(weightOf(majority([1, 2, 3]), 4), 0)
   t.is(weightOf(weighted(members({ 1: 3, 2: 0 })), 1), 3)
@@ -103,7 +103,7 @@ test('QUORUM-40, QUORUM-41, QUORUM-42: hold of every small system, for every set
   t.is(tried, 4 + 9 + 81 + 729 + 6561)
 })
 
-test('QUORUM-40: what two quorums have in common has weight', (t) => {
+test('QUORUM-40: the intersection of two quorums has weight', (t) => {
   for (const system of systems(3)) {
     const quorums = subsetsOf(votersOf(system)).filter((set) => isQuorum(system, set))
     const apart = quorums.flatMap((one) =>

@@ -75,7 +75,7 @@ test('SERVICE-62: a client that has seen the beginning of an epoch is accepted i
   t.deepEqual(outputs(3n << 32n), ['closed'])
 })
 
-test('SERVICE-55: of two connections that are gone, the earlier one is forgotten when the later one is served', (t) => {
+test('SERVICE-55: the earlier of two closed connections is forgotten when the later one is served', (t) => {
   const renew: ServiceEvent = {
     type: 'connect',
     connection: 2,
@@ -114,12 +114,12 @@ test('SERVICE-56: a session is given up after its timeout, not before, and expir
   t.deepEqual(ended.outputs, [{ type: 'closed', connection: 1 }])
 })
 
-test('SERVICE-60: what is not due is not reaped', (t) => {
+test('SERVICE-60: a znode that is not due is not reaped', (t) => {
   const box = after(connect(1, 7n), ask(1, 'createContainer /box'), serve(1))
   t.is(refused(box, { type: 'reap', path: '/box', now }), 'SERVICE-60')
 })
 
-test('SERVICE-55: what a lost connection asked may be done, or forgotten, and is never answered', (t) => {
+test('SERVICE-55: a lost connection’s request may be executed or dropped, and is never answered', (t) => {
   const lost = after(connect(1, 7n), ask(1, 'create /a'), ask(1, 'create /b', 2), {
     type: 'disconnect',
     connection: 1,
@@ -133,7 +133,7 @@ test('SERVICE-55: what a lost connection asked may be done, or forgotten, and is
   t.true(step.ok && step.outputs.length === 0 && step.state.tree.has('/a') && !step.state.tree.has('/b'))
 })
 
-test('allowed: what the service may do by itself, and nothing else', (t) => {
+test('allowed: only the steps that the service may take by itself', (t) => {
   t.deepEqual(service.allowed(owner, now), [])
   t.deepEqual(service.allowed(owner, now + 5000), [{ type: 'giveUp', session: 7n, now: now + 5000 }])
   const asked = after(connect(1, 7n), ask(1, 'getData /'))

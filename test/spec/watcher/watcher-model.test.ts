@@ -75,7 +75,7 @@ test('WATCHER-26: addWatch in a mode that does not exist', (t) => {
   t.is(addWatch(noWatches, 1, '/a', 2).err, MarshallingError)
 })
 
-test('WATCHER-32: a deletion is told to the data table and to the child table', (t) => {
+test('WATCHER-32: a deletion fires the data table and the child table', (t) => {
   t.deepEqual(told(happens(look(noWatches, 'getChildren', '/a'), 'deleted', '/a')), [
     [1, EventType.NodeDeleted, '/a'],
   ])
@@ -99,7 +99,7 @@ test('WATCHER-34: a recursive watch hears of everything below, and not that chil
   ])
 })
 
-test('WATCHER-35: one event is told to one connection once, and uses up both its watches', (t) => {
+test('WATCHER-35: one event notifies a connection once, and uses up both its watches', (t) => {
   const watches = look(look(noWatches, 'getData', '/a'), 'getChildren', '/a')
   const after = happens(watches, 'deleted', '/a')
   t.deepEqual(told(after), [[1, EventType.NodeDeleted, '/a']])

@@ -96,7 +96,7 @@ test('WIRE-25: a refusal is the last thing sent', (t) => {
   t.deepEqual(sent, [])
 })
 
-test('WIRE-24: what arrives before the session is established is not taken', (t) => {
+test('WIRE-24: requests that arrive before the session is established are not processed', (t) => {
   const { trail } = run([{ type: 'HANDSHAKE', session: 'new' }, request('other'), { type: 'ESTABLISHED' }])
   t.deepEqual(trail, ['establishing 0', 'establishing 0', 'connected 0'])
 })
@@ -120,7 +120,7 @@ test('WIRE-57: an auth that proves nothing is answered, and the connection close
   t.is(run([...connect, request('auth')]).state, 'connected')
 })
 
-test('WIRE-70: what comes behind closeSession is not taken, what came before is answered first', (t) => {
+test('WIRE-70: requests after closeSession are ignored, and earlier ones are answered first', (t) => {
   const { trail } = run([
     ...connect,
     request('other'),

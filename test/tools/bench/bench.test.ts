@@ -46,7 +46,7 @@ test('frames are requests with xids in order, around the ring, and creates have 
   )
 })
 
-test('of mixed frames, three of 32 write, and each goes out whole', (t) => {
+test('three of 32 mixed frames are writes, and each is sent intact', (t) => {
   const traffic = new Traffic('mixed', 'm', 32)
   const writes: number[] = []
   const splitter = new FrameSplitter()

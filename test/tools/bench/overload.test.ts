@@ -8,7 +8,7 @@ import { wellBehavedFolder } from '../../../tools/bench/overload/well-behaved-cl
 import { emptyTally, AbusiveConnection } from '../../../tools/bench/overload/abusive-connection.js'
 import { create, largeData, paths, setData } from '../../../tools/bench/overload/abusive-tree.js'
 
-test('WIRE-87: a rude client tells replies, refusals and events apart', async (t) => {
+test('WIRE-87: an abusive client distinguishes replies, refusals and events', async (t) => {
   await using server = await startServer()
   const tally = emptyTally()
   const connection = new AbusiveConnection(server.port, tally)

@@ -34,7 +34,7 @@ test('each says which rules it breaks', (t) => {
   )
 })
 
-test('each names tests that there are', (t) => {
+test('each mutant names only test files that exist', (t) => {
   const named = mutants.flatMap(({ tests }) => tests ?? []).filter((file) => !file.includes('*'))
   t.true(named.length > 20)
   t.deepEqual(

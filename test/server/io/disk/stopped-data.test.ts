@@ -45,7 +45,7 @@ async function* chunksOf(file: string): AsyncGenerator<Uint8Array> {
   yield* createReadStream(file) as AsyncIterable<Uint8Array>
 }
 
-test('a second restoration needs the dataLogDir: its logs would go on from the same zxid', async (t) => {
+test('a second restoration needs the dataLogDir: its logs would continue from the same zxid', async (t) => {
   const [dataDir, dataLogDir] = [temporaryFolder(t), temporaryFolder(t)]
   await fill(dataDir, [['kept']], { dataLogDir })
   const named = { dataDir, dataLogDir, logger: silent }

@@ -53,7 +53,7 @@ test('a client that doesn’t read keeps nobody else waiting', async (t) => {
   lazy.destroy()
 })
 
-test('a metric that can’t be read is an error of the server, which goes on', async (t) => {
+test('a metric that can’t be read is an error of the server, which continues', async (t) => {
   let isBroken = true
   const port = await open(t, () => {
     if (isBroken) throw new Error('broken')

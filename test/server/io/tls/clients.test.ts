@@ -33,7 +33,7 @@ function isServedBySpec(clientAuth: 'need' | 'want' | 'none', certificate: Certi
 }
 
 for (const clientAuth of ['need', 'want', 'none'] as const)
-  test(`TLS-20, TLS-21, TLS-22, TLS-51: who is served with clientAuth=${clientAuth}, as in the spec`, async (t) => {
+  test(`TLS-20, TLS-21, TLS-22, TLS-51: the same clients are served with clientAuth=${clientAuth} as in the spec`, async (t) => {
     const { server } = await run(t, [...secured, `ssl.clientAuth=${clientAuth}`])
     for (const certificate of ['none', 'accepted', 'unaccepted'] as const)
       t.is(

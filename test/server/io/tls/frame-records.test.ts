@@ -38,7 +38,7 @@ test('TLS-15: an event and the reply to the write that has caused it are in reco
   t.true(records.every(isOneFrame))
 })
 
-test('TLS-15: of many replies at once, the last one is in a record of its own', async (t) => {
+test('TLS-15: the last of many simultaneous replies has a record of its own', async (t) => {
   const { client, records } = await secureClient(t)
   const replies = Array.from({ length: 500 }, () => client.request({ op: 'exists', path: '/', watch: false }))
   await Promise.all(replies)
