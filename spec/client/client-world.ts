@@ -28,7 +28,7 @@ export interface ClientWorld {
   readonly connection: Connection | null
   /** Writes of the session's lost connections that may still take effect. */
   readonly late: readonly number[]
-  /** Those of sessions that exist, and that the client has given up. */
+  /** The sessions that still exist, although the client has given them up. */
   readonly abandoned: readonly number[]
   /** The session that exists at the service; 0 if none does. */
   readonly living: number

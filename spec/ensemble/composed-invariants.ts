@@ -36,7 +36,7 @@ export interface All {
   readonly world: World
 }
 
-/** Of the world alone: the invariants of steps in the election. */
+/** The invariants of election steps, which read only the world. */
 const ofSteps: readonly Invariant<[World]>[] = Object.entries(stepRules).map(([rule, name]) =>
   noted(rule, name),
 )

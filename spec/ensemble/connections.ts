@@ -13,7 +13,7 @@ export function peersOf(server: Server): readonly Sid[] {
   return server.life === 'leading' ? server.peer.learners.map(({ sid }) => sid) : []
 }
 
-/** Those whose connection has ended. */
+/** The peers whose connection to this server has ended. */
 export const endedOf = (server: Server): readonly Sid[] => ('ended' in server && server.ended) || []
 
 /** A packet that opens a connection (BROADCAST-20). */

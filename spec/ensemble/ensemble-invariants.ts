@@ -53,7 +53,7 @@ const ofClients: readonly Invariant<[World]>[] = [
   noted('SERVICE-23', 'the writes of a client are ordered as it sent them'),
 ]
 
-/** Of the world alone. */
+/** The invariants that read only the world. */
 export const ofWorld: readonly Invariant<[World]>[] = [
   {
     rule: 'BROADCAST-70',
@@ -100,7 +100,7 @@ function holeIn(txns: readonly Txn[]): number | null {
   return txns.find(isHole)?.zxid ?? null
 }
 
-/** Of each server alone. */
+/** The invariants of a single server. */
 export const ofEach: readonly Invariant<[Each]>[] = [
   {
     rule: 'BROADCAST-79',
@@ -164,7 +164,7 @@ const acceptedOf = (server: Server): number =>
     ? server.peer.epoch
     : 0
 
-/** Of each two servers. */
+/** The invariants of each pair of servers. */
 export const ofPairs: readonly Invariant<[Pair]>[] = [
   {
     rule: 'BROADCAST-28',
@@ -199,7 +199,7 @@ const agreement = {
   name: 'agreement and total order: what is served is a beginning of what was committed',
 }
 
-/** Of each server and the history. */
+/** The invariants that compare one server with the history. */
 export const ofKnown: readonly Invariant<[Known]>[] = [
   {
     rule: 'BROADCAST-73',
@@ -232,7 +232,7 @@ export interface Views {
   readonly world: World
 }
 
-/** Of all servers' views and the history. @param members those in force; a function of the world if they change */
+/** The invariants that compare all servers with the history. @param members the active members; a function of the world if they change */
 export const ofViews = (members: Ensemble | ((world: World) => Ensemble)): readonly Invariant<[Views]>[] => [
   {
     rule: 'BROADCAST-77',

@@ -75,7 +75,7 @@ export function operatedNetwork(machines: Machines, procedure: Procedure) {
       if (seen.type === 'broken' || seen.type === 'ignored' || seen.type === 'served') return world
       const found = lostBy(world, seen)
       const broken = world.broken ?? (found === null ? null : { rule: 'BROADCAST-71', found })
-      // Who led when, and what was only proposed, decides nothing.
+      // Past leaders and uncommitted proposals don't affect the verdict.
       const { committed } = network.learn(world, process, seen)
       return { ...world, committed, broken }
     },

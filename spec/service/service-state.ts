@@ -70,7 +70,7 @@ export interface Service<W = unknown> {
   readonly now: number
   /** The last write's zxid. */
   readonly zxid: Zxid
-  /** Of a member of an ensemble: its leader's epoch. */
+  /** The leader's epoch, if the server is a member of an ensemble. */
   readonly epoch?: number
   readonly tree: Tree
   readonly history: Commit | null

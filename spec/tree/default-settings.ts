@@ -28,7 +28,7 @@ export const releaseSettings = {
   },
 } as const satisfies Readonly<Record<string, Partial<Settings>>>
 
-/** Those of zoospec's server without a `zoo.cfg`. */
+/** The settings of zoospec's server without a `zoo.cfg`. */
 export const defaultSettings: Settings = {
   skipAcl: false,
   extendedTypes: false,
@@ -40,5 +40,5 @@ export const defaultSettings: Settings = {
   ...releaseSettings.compatible,
 }
 
-/** Those of Apache 3.9.6, and of zoospec's server with `release=3.9`. */
+/** The settings of Apache 3.9.6, and of zoospec's server with `release=3.9`. */
 export const apacheSettings: Settings = { ...defaultSettings, ...releaseSettings['3.9'] }

@@ -13,7 +13,7 @@ const recipeBounds = {
   symmetry: 'boolean',
 } as const
 
-/** Of the models in which servers lead, follow and fail. */
+/** The bounds of the models in which servers lead, follow and fail. */
 const ensembleBounds = {
   servers: 'number',
   transactions: 'number',

@@ -12,7 +12,7 @@ export interface Shared {
   readonly watched: WatchedPaths
   readonly states: Set<Latest>
   readonly ephemerals: OwnEphemerals
-  /** Those of the recipes, by the znode that their paths are below. */
+  /** The recipes' folders, by the znode that their paths are below. */
   readonly folders: Map<string, SharedFolders>
   /** Aborts with the session. */
   ending: AbortController

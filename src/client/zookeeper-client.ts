@@ -83,7 +83,7 @@ export class ZooKeeperClient implements RecipeClient {
     const { session: own, lease, outage } = this.shared.connection
     const { signal } = this.shared.ending
     const session: Session = { ...own, signal, lease, gone: signal }
-    // Whoever knows the password can take the session over, so it stays out of logs, as does what knows it.
+    // The password allows taking the session over, so it and the objects that contain it stay out of logs.
     const hidden = { enumerable: false }
     const gone = { enumerable: false, get: () => AbortSignal.any([signal, outage.signal]) }
     const toJSON = { value: () => ({ id: String(own.id), timeout: own.timeout }) }

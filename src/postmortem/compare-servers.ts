@@ -20,7 +20,7 @@ export interface ZnodeState {
   readonly aversion: number
   readonly owner: SessionId
   readonly bytes: number
-  /** Of path and data. */
+  /** A hash of path and data. */
   readonly checksum: number
 }
 
@@ -29,7 +29,7 @@ export type States = ReadonlyMap<string, ZnodeState | null>
 
 export interface Compared extends Omit<Replayed, 'tree' | 'sessions'> {
   readonly server: Scanned
-  /** Of a server that is behind by purged logs: a znode whose change the others may never have had. */
+  /** Set if a server is behind and the logs are purged: a znode whose change the others may never have had. */
   readonly unconfirmed: string | undefined
   /** Ephemeral znodes whose session has ended. */
   readonly orphans: readonly { path: string; session: SessionId; servers: readonly string[] }[]

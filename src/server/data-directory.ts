@@ -52,7 +52,7 @@ export class DataDirectory {
   readonly place: SnapshotPlace
   /** The log until `close`. */
   log: LogWriter
-  /** Of the tree that it follows. */
+  /** Decides when the current tree gets a snapshot. */
   snapshots!: SnapshotPolicy
   private readonly syncTime = new SyncTime()
   private readonly claim = new FolderClaim()

@@ -45,7 +45,7 @@ export interface ServerParts {
   readonly random?: () => number
   /** This server has no quorum, and serves reads (SERVICE-80). */
   readonly isReadOnly?: boolean
-  /** Of a member: the beginning of the epoch in which it serves. */
+  /** In an ensemble, the zxid that begins the epoch in which this member serves. */
   readonly epochZxid?: Zxid
   /** The data for four-letter words. */
   readonly inspection: Inspection

@@ -41,7 +41,7 @@ export class SimulatedDisk implements Disk {
     return this.syncs.length
   }
 
-  /** Of all files. */
+  /** The paths of all files. */
   get paths(): Iterable<string> {
     return this.names.keys()
   }
@@ -95,7 +95,7 @@ export class SimulatedDisk implements Disk {
     if (!this.folders.has(folder)) throw new Error(`no such folder: ${folder}`)
     const start = `${folder}/`
     const below = [...this.names.keys()].filter((path) => path.startsWith(start))
-    // Of a folder below this one, its name.
+    // A subfolder is listed by its name.
     return [...new Set(below.map((path) => path.slice(start.length).split('/')[0]!))]
   }
 

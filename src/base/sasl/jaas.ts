@@ -59,7 +59,7 @@ export interface JaasLogin {
   readonly users: ReadonlyMap<string, string>
   /** For a client or a learner: who it is. */
   readonly own: { readonly username: string; readonly password: string } | undefined
-  /** Of Krb5LoginModule. */
+  /** The key that Krb5LoginModule names. */
   readonly kerberos: JaasKey | undefined
 }
 

@@ -10,7 +10,7 @@ export interface SignatureMethod {
 
 const pss = '1.2.840.113549.1.1.10'
 
-/** Those that Java accepts in TLS. Signatures with MD5 and older hashes can be forged. */
+/** The hashes that Java accepts in TLS. Signatures with MD5 and older hashes can be forged. */
 const hashes: Readonly<Record<string, string | null>> = {
   '1.2.840.113549.1.1.5': 'sha1',
   '1.2.840.113549.1.1.14': 'sha224',

@@ -90,7 +90,7 @@ function comparedWithSpec<Machine extends AnyStateMachine>(
 ): Covered<Machine> {
   const pure = new PureSteps(made)
   const sample = new XstateSample(made)
-  /** Those of the last step of `variant` or `spec`. */
+  /** The transitions of the last step of `variant` or `spec`. */
   const transitions: Transition[] = []
   const record = (transition: Transition) => void transitions.push(transition)
   const [variant, spec] = [compilePure(made, record), compilePure(machine, record)]

@@ -27,7 +27,7 @@ export interface StateDiff {
   readonly kind: 'same' | 'added' | 'removed' | 'changed'
   readonly before: ChartState | undefined
   readonly after: ChartState | undefined
-  /** Of the state itself, not of its transitions. */
+  /** The changes of the state itself, without its transitions. */
   readonly fields: readonly FieldChange[]
   readonly transitions: readonly TransitionDiff[]
 }

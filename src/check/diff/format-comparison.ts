@@ -11,7 +11,7 @@ import type { Version } from './spec-version.js'
 /** One model's verdicts. */
 export interface VersionComparison {
   readonly request: ModelRequest
-  /** Of both versions; a text if there is no verdict. */
+  /** The verdict on each version, or the reason why it has none. */
   readonly verdicts: readonly [CheckResult | string, CheckResult | string]
 }
 

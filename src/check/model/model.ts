@@ -16,7 +16,7 @@ export interface Told {
   readonly process?: number
   /** Messages that the step receives, sends or loses, for sequence diagrams. The checker adds those of a network. */
   readonly messages?: readonly ToldMessage[]
-  /** Who brings the step about, for models of clients and a service. */
+  /** The cause of the step, for models of clients and a service. */
   readonly by?: 'client' | 'service' | 'fault'
   /** For traces: the line with codes as numbers, where `text` has their names. */
   readonly tracedText?: string

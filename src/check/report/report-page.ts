@@ -24,7 +24,7 @@ export interface ReportedRun {
   readonly request: ModelRequest
   readonly verdict: Verdict
   readonly leavesProof?: boolean
-  /** Those of the terminal's summary. */
+  /** The same rows as in the terminal's summary. */
   readonly rows: readonly SummaryRow[]
   /** The table of corners, with its head; empty without any. */
   readonly corners: readonly (readonly string[])[]

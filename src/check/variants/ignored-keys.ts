@@ -22,7 +22,7 @@ const renamedSinceXstate4 = new Map([
   ['onExit', 'exit'],
 ])
 
-/** Those of a state and of its inner states. */
+/** Searches a state and its inner states. */
 export function findIgnoredKeys(node: AnyStateNode): readonly IgnoredKey[] {
   const { id, config, parent } = node
   const inReferences = (references: readonly unknown[]) =>

@@ -65,7 +65,7 @@ export class ShownRuns {
     })
   }
 
-  /** Those that the spec has too don't stand for one of the variant. */
+  /** Violations that the spec has too don't count against the variant. */
   private get violations(): readonly ReportedViolation[] {
     return this.runs.flatMap(({ violations }) => violations).filter(({ isInSpec }) => !isInSpec)
   }

@@ -49,7 +49,7 @@ export interface Run extends Pick<
   | 'isPartial'
   | 'outages'
 > {
-  /** That of all results; undefined if each names its own. */
+  /** The suite of all results; undefined if each names its own. */
   readonly suite?: Suite
   readonly baseline?: Baseline | undefined
 }

@@ -18,7 +18,7 @@ export async function withServerLogs(
   warn: (problem: string) => void,
 ): Promise<ServerFiles[]> {
   const logs = new Map(servers.map(({ name }) => [name, [] as ServerLog[]]))
-  // Of several files without dates the first counts, so rotated ones come last.
+  // Only the first of several files without dates is read, so rotated ones come last.
   const isRotated = (file: string) => Number(!/\.(log|out)$/.test(file))
   for (const { name, logFiles } of servers)
     for (const file of logFiles.toSorted((a, b) => isRotated(a) - isRotated(b))) {

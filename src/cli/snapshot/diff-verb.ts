@@ -145,7 +145,7 @@ const crc32 = crc32Of(nodeCompression)
 
 /** The parts of a znode that tell what has changed. */
 interface ZnodeMark {
-  /** Of path, data and Stat. */
+  /** A hash of path, data and Stat. */
   readonly digest: number
   readonly data: number
   readonly acl: number

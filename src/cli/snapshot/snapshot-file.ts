@@ -17,7 +17,7 @@ const disk = new FileDisk()
 
 /** What a snapshot has beside its znodes. */
 export interface ScannedSnapshot {
-  /** That of the file's name, or else of its content; undefined where neither has one. */
+  /** The zxid in the file's name, or else in its content; undefined if neither has one. */
   readonly zxid: Zxid | undefined
   readonly sessions: readonly SessionEntry[]
   readonly trailer: Trailer

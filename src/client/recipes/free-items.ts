@@ -19,7 +19,7 @@ export interface FreeItem {
 
 export class FreeItems {
   private readonly takers = new Set<Taker>()
-  /** Those that takers have been given since the list was read, or still try to claim. */
+  /** The items that consumers have been given since the list was read, or still try to claim. */
   private readonly given = new Map<string, { readonly isClaimed: boolean }>()
   private free: string[] = []
   private list = 0

@@ -23,7 +23,7 @@ export async function lostResults(
   for (const { create, setData, options } of operations) {
     if (setData !== undefined) {
       const stat = await client.exists(setData, call)
-      // Of several changes of one znode, only the last has left its version.
+      // If a znode was changed several times, it has only the version of the last change.
       const isLast = changed.indexOf(setData) === changed.lastIndexOf(setData)
       results.push(stat?.mzxid === zxid && isLast ? stat : lost(setData))
     } else if (create === undefined) results.push(null)

@@ -1,4 +1,4 @@
-/** Who holds a lock and who waits for it, for those who want to know (LOCK-51). */
+/** Lists a lock's holders and waiters (LOCK-51). */
 import type { Call, Znode } from '../client-types.js'
 import { orNull } from '../result-of.js'
 import { childOf, contendersIn, lastAhead } from './contenders.js'
@@ -12,7 +12,7 @@ export interface Contender {
   readonly name: string
   /** Whether it has the lock. Several readers can have it. */
   readonly isHolder: boolean
-  /** That of its `Lock`. */
+  /** The fencing token of its `Lock`. */
   readonly token: bigint
 }
 

@@ -12,11 +12,11 @@ interface EphemeralsHost {
   warn(message: string): void
 }
 
-/** So many are rarely what somebody wants. */
+/** The client warns at this number, which usually means a leak. */
 const manyEphemerals = 5000
-/** The part of the limit that may be unsure before the client asks. */
+/** The client lists its ephemerals again once creations with lost replies may take a quarter of the limit. */
 const partUnsure = 4
-/** What a transaction has beside the paths. */
+/** The bytes of a `closeSession` transaction besides its paths. */
 const otherBytes = 256
 const digitsOfNumber = 10
 
@@ -25,9 +25,9 @@ const isEphemeral = (flags: number): boolean => flags === 1 || flags === 3
 export class OwnEphemerals {
   private paths = new Set<string>()
   private bytes = 0
-  /** Of creations that are under way. */
+  /** The bytes of creations that are in flight. */
   private asked = 0
-  /** Of creations that may have taken effect: their answers were lost. */
+  /** The bytes of creations that may have taken effect, because their replies were lost. */
   private unsure = 0
   private reviewAt = manyEphemerals
   /** What answers said while the client reads its znodes, by path: whether it exists. */

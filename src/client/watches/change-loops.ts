@@ -113,7 +113,7 @@ const eventNames: ReadonlyMap<number, EventTypeName> = new Map(
 
 /** Yields every change of a znode, or of all below it too. */
 class EventLoop extends WatchLoop<WatchEvent> {
-  /** Those that the application has yet to see; undefined for none. */
+  /** The events that the application has yet to see; undefined for none. */
   private events: WatchEvent[] | undefined = undefined
 
   heard(event: Heard): void {

@@ -39,7 +39,7 @@ class Watched {
 export class WatchedPaths {
   /** One persistent listener, once the server has answered, stands for itself: most paths have no other. */
   private readonly table = new Map<string, Watched | Listener>()
-  /** Of the loops that read after changes. */
+  /** Limits how many loops read at once after changes. */
   readonly turns = new Turns()
 
   constructor(private readonly send: Send) {}

@@ -119,12 +119,12 @@ export class ClientStage {
 
   // What the client does
 
-  /** Those for four-letter words too, and those on which the client has sent nothing. */
+  /** Includes connections for four-letter words, and ones on which the client has sent nothing. */
   get allConnections(): readonly ProxyConnection[] {
     return this.log.connections
   }
 
-  /** Those for a session. A client can open others at any time, to ask a server for its state. */
+  /** The connections that ask for a session. A client can open others at any time, to ask a server for its state. */
   get connections(): readonly ProxyConnection[] {
     return this.log.connections.filter(({ purpose }) => purpose === 'session')
   }

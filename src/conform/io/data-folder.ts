@@ -65,7 +65,7 @@ export class DataFolder {
     return this.namesOf('snapshot').some(isSnapshot) && this.namesOf('log').toReversed().some(hasCreation)
   }
 
-  /** Of a compressed snapshot, or one of another format, only the name is known. */
+  /** For a compressed snapshot, or one of another format, only the name is checked. */
   private isComplete(snapshot: string): boolean {
     try {
       const bytes = disk.read(join(this.path, snapshot))

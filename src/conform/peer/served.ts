@@ -32,7 +32,7 @@ export async function expectServed(
   await expectVisible(stage, rule, history)
 }
 
-/** Of a longer history, a report names only the first difference. */
+/** For a longer history, a report names only the first difference. */
 const maxListLength = 8
 
 export async function expectVisible(

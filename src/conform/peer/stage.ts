@@ -79,7 +79,7 @@ export class Stage {
   readonly others: readonly ScriptedMember[]
   readonly tickTime: number
   readonly replyTimeout: number
-  /** Of the server under test. */
+  /** The election port of the server under test. */
   readonly electionPort: number
   private readonly clients: Client[] = []
   private hasVoted = false

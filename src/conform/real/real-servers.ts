@@ -64,7 +64,7 @@ export class RealServers implements LedServers {
     private readonly ensemble: ProxiedEnsemble,
     private readonly writers: Writers,
     past: SharedHistory,
-    /** Of a scenario that has them message by message. */
+    /** The results of elections that the scenario has message by message. */
     private readonly settled: ReadonlyMap<WalkedStep, Election>,
   ) {
     this.packets = new HeldPackets(ensemble, past, writers)

@@ -15,7 +15,7 @@ export function placed(path: string, root: string): string {
 /** The path of a quota, by the path that it is for (TREE-90). */
 export const quotas = '/zookeeper/quota'
 
-/** Of a {@link CreateMode}: the path gets a number. */
+/** The bit of a {@link CreateMode} that appends a number to the path. */
 const sequential = 2
 
 /** A request with its paths below the case's znode. */

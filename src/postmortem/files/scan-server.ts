@@ -21,7 +21,7 @@ export interface Run extends Range {
   /** By the leader's clock. */
   readonly firstTime: number
   readonly lastTime: number
-  /** Of each transaction's session, request and time, which tell two under one zxid apart. */
+  /** A hash of each transaction's session, request and time, which distinguishes two with the same zxid. */
   readonly marks: Int32Array
   /** Whether damaged bytes come before it. */
   readonly isAfterDamage: boolean
@@ -52,7 +52,7 @@ export interface Scanned extends ServerFiles {
   snapshotFiles: readonly NamedFile[]
   /** About files that are damaged, as `log verify` reports it. */
   readonly problems: string[]
-  /** Those of them that no crash leaves, or that keep a server from starting. */
+  /** The problems that no crash explains, or that keep a server from starting. */
   defects: Defect[]
   /** The numbers in its epoch files. */
   readonly epochFiles: { readonly current?: number | undefined; readonly accepted?: number | undefined }

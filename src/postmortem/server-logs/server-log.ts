@@ -46,7 +46,7 @@ export type ServerEvent = Happening & {
 
 export interface ServerLog {
   readonly lines: Line[]
-  /** Of Apache ZooKeeper. */
+  /** The releases of Apache ZooKeeper that the log names. */
   readonly releases: Set<string>
   /** The last one of each session. */
   readonly addresses: Map<SessionId, string>

@@ -80,5 +80,5 @@ function keysOf(settings: Readonly<Record<string, WithKeys>>): readonly OfferedK
 /** The keys for all servers, in the order of the documentation. */
 export const offeredKeys = keysOf(serverSettings)
 
-/** Those for members of an ensemble only. */
+/** The keys that only members of an ensemble use. */
 export const memberKeys = keysOf(memberSettings)

@@ -283,5 +283,5 @@ function meantKey(name: string): string | undefined {
   return closest(name, [...names, ...ofMembers], slipsIn(name))
 }
 
-/** Of a short name one letter makes another word. */
+/** Short names allow no typo, because one letter makes another word. */
 const slipsIn = ({ length }: { length: number }): number => (length < 5 ? 0 : length < 8 ? 1 : 2)

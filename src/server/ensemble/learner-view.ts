@@ -23,7 +23,7 @@ export class LearnerTraffic {
   requests = 0
   /** Packets that were sent since all of them had left. */
   queued = 0
-  /** Of the last packet that was sent with one. */
+  /** The last zxid that was sent to the learner. */
   lastZxid: Zxid = 0n
 
   /** @param established milliseconds since 1970 */

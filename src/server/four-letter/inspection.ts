@@ -66,7 +66,7 @@ export interface Inspection {
   watchSummary(): { readonly connections: number; readonly paths: number; readonly total: number }
   watchesBySession(): Listing<SessionId, string>
   watchesByPath(): Listing<string, SessionId>
-  /** Of a server that expires sessions; undefined where its leader does. */
+  /** Undefined on a learner, whose leader expires the sessions. */
   sessionsByExpiry(): readonly (readonly [number, readonly SessionId[]])[] | undefined
   /** Every session with its timeout in milliseconds, by id. */
   sessionTimeouts(): readonly (readonly [SessionId, number])[]

@@ -30,7 +30,7 @@ interface NumberedSocket extends Socket {
 
 interface ListenerOptions {
   readonly keepAlive: boolean
-  /** Those of the default configuration, if absent. */
+  /** Defaults to the limits of the default configuration. */
   readonly limits?: Limits
   readonly logger?: Logger
   /** The system's by default. */

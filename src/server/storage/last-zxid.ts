@@ -8,14 +8,14 @@ import { sorted } from './names.js'
 /** Later than each transaction: their zxids are enough. */
 const undecoded = (1n << 63n) - 1n
 
-/** That of the newest snapshot or transaction; 0 if there is none. */
+/** The zxid of the newest snapshot or transaction; 0 if there is none. */
 export function lastZxidIn(disk: Disk, { snapshots, logs }: Folders): Zxid {
   const snapshot = sorted('snapshot', disk.list(snapshots)).at(-1)?.zxid ?? 0n
   const logged = lastLogged(disk, logs)
   return logged > snapshot ? logged : snapshot
 }
 
-/** That of the newest transaction in a folder's logs; 0 if there is none. */
+/** The zxid of the newest transaction in a folder's logs; 0 if there is none. */
 export function lastLogged(disk: Disk, logs: string): Zxid {
   // The last log can be empty, and its name is then a zxid that no transaction has.
   for (const { name } of sorted('log', disk.list(logs)).toReversed()) {

@@ -12,7 +12,7 @@ export const traceSubsystems = [
   'tree',
   'connection',
   'storage',
-  // Of a member of an ensemble.
+  // Only members of an ensemble have these.
   'election',
   'learner',
   'leader',

@@ -34,7 +34,7 @@ function copyFiles({ members, network }: Watched): void {
   }
 }
 
-/** Of those with the same version, the one without lines that an operator has added. */
+/** Among configurations with the same version, prefers the one without lines that an operator has added. */
 function newestActive(members: readonly SimulatedMember[]): EnsembleConfig {
   const lists = members.map(({ kept }) => kept.active)
   const isBetter = (one: EnsembleConfig, other: EnsembleConfig) =>

@@ -54,7 +54,7 @@ export class SimulatedServers implements LedServers {
     return place === 0 ? same : other(`it takes ${names.slice(0, place).join(', ')} first`)
   }
 
-  /** Of an election, message by message. */
+  /** Delivers one notification of an election. */
   async tell(from: number, to: number, expected: Notification): Promise<Match> {
     const { servers } = this
     const [first] = servers.messageElections?.waiting(from, to) ?? []

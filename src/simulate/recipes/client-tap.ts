@@ -16,7 +16,7 @@ export class ClientTap {
   private connections = 0
   private history: ClientHistory | undefined
   private asked: Hello | undefined
-  /** Those without an answer. */
+  /** The `setWatches` requests without a reply. */
   private watchesToSet: SetWatches[] = []
 
   constructor(

@@ -29,7 +29,7 @@ export class SteppedElections {
     return this.looking.has(sid)
   }
 
-  /** Of some servers that look, the one with the best vote; `preferred` where it is as good as any. */
+  /** The looking server with the best vote; `preferred` wins a tie. */
   best(sids: readonly number[], preferred?: number): number {
     const first = preferred ?? Math.max(...sids)
     return sids.reduce((best, sid) => (this.isMore(sid, best) ? sid : best), first)

@@ -16,7 +16,7 @@ export interface Doable {
   readonly label: string
   /** The server or client that it affects; both ends of a link. */
   readonly to: readonly Place[]
-  /** Of a model's step: what causes it, and its rules. */
+  /** The cause and the rules of a model's step. */
   readonly by?: NonNullable<Told['by']>
   readonly rules?: readonly string[]
 }

@@ -10,7 +10,7 @@ import { clientRow, type ClientRow, shown } from './client-table.js'
 import { missing } from './installed-clients.js'
 import { measure, prepare } from './measure-client.js'
 
-/** Those without a lock recipe. */
+/** The clients without a lock recipe. */
 const lockless: readonly ClientName[] = ['node-zookeeper-client', 'zookeeper']
 
 export async function benchClients(

@@ -68,7 +68,7 @@ export class PartTasks {
     readonly part: ClusterPart,
     private readonly options: ProcessOptions,
     private readonly levels: number[],
-    /** Of the attempt that it continues. */
+    /** The totals of the attempt that this one continues. */
     private readonly before: Pick<Standing, 'seconds' | 'covered'>,
   ) {}
 

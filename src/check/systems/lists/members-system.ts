@@ -48,7 +48,7 @@ export function members(
       leader,
       first.participants,
     )
-    // Who led first decides nothing.
+    // The identity of the first leader doesn't affect the verdict.
     return { leader, locals, world: { ...all.world, ...world, established: [{ epoch: 1, leader: 0 }] } }
   })
   const budget = { transactions: writes, crashes, elections: messages ? maxElections : 0, others: 0 }

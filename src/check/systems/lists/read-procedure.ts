@@ -68,7 +68,7 @@ class ProcedureReader {
   readonly steps: OperatorStep[] = []
   /** The servers that the operator has running. */
   private readonly running = new Set<Sid>()
-  /** Those that have run. */
+  /** The servers that have run so far. */
   private readonly known = new Set<Sid>()
 
   read(line: string, refuse: Refuse): void {

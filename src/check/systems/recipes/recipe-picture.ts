@@ -191,7 +191,7 @@ function exchangeOf({ before, step, asked }: Taken): Exchange | null {
   }
 }
 
-/** Who brings a step about. A server that is behind is no fault (SERVICE-25). */
+/** The cause of a step. A server that is behind is no fault (SERVICE-25). */
 export function byWhom(step: RecipeStep): NonNullable<Told['by']> {
   switch (step.kind) {
     case 'call':

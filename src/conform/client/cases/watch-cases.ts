@@ -159,7 +159,7 @@ export const watchCases = clientCases('watch-cases.ts', {
   'CLIENT-43: events are reported in their order, and before a later answer': async (stage) => {
     const proxy = await stage.proxy()
     await stage.start(proxy)
-    // So many that threads which race are seen to do so.
+    // With this many paths, a race between threads shows.
     const paths = Array.from({ length: 500 }, (_, at) => `/n${at}`)
     const calls = paths.map((path) => stage.adapter.call(exists(path, true)))
     for (const call of calls) await stage.answer(call)

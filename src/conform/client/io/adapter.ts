@@ -16,7 +16,7 @@ export class AdapterFault extends Error {
   override readonly name = 'AdapterFault'
 }
 
-/** Of its standard error output, in characters. */
+/** How many characters of the adapter's standard error are kept. */
 const keptOutput = 4000
 
 /** Calls have names and data outside ASCII, and Java reads its input in the locale's encoding. */

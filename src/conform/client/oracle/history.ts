@@ -75,7 +75,7 @@ export interface Performed {
   readonly told: { readonly answer: Answer; readonly at: number } | undefined
   /** The fitting requests between the call and its answer. */
   readonly sent: readonly Exchange[]
-  /** Those of them whose replies explain the answer. */
+  /** The exchanges whose replies explain the answer. */
   readonly replies: readonly Replied[]
 }
 

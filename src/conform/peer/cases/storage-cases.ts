@@ -175,7 +175,7 @@ const withManyLogs = peerCases(
         await logProposals(learner, [longMulti(first, last)])
         learner.commit(first)
         await stage.pause(20)
-        // So many proposals begin a snapshot.
+        // This number of proposals triggers a snapshot.
         await logProposals(learner, writes(1, 4, 13))
         await stage.pause(300)
         const hasSnapshot = () => countersOf(stage, 'snapshot').some((counter) => counter > 0)

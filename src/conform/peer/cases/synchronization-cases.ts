@@ -18,7 +18,7 @@ import { write, writes } from '../transactions.js'
 import { waitUntil } from '../../suite/wait-until.js'
 import { placesIn } from '../../suite/oracle/failure-code.js'
 
-/** So many transactions that the server is killed before it has logged all. */
+/** Enough transactions that the server is killed before it has logged all. */
 const many = 1500
 
 export const synchronizationCases = peerCases('synchronization-cases.ts', {

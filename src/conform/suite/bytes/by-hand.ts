@@ -37,7 +37,7 @@ export const headerOf = (bytes: Buffer) => ({
 })
 
 export const hex = (...parts: Buffer[]): string => Buffer.concat(parts).toString('hex')
-/** So many bytes that no rule foretells, in a pattern of hexadecimal digits. */
+/** Matches `count` arbitrary bytes, in a pattern of hexadecimal digits. */
 export const any = (count: number): string => '.'.repeat(2 * count)
 
 /** The header of a part of a multi. */

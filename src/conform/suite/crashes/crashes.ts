@@ -8,7 +8,7 @@ export interface Crashes {
   readonly writes: (client: string, nth: number) => readonly string[]
   /** The total number of replies before each crash. */
   readonly after: readonly number[]
-  /** Of an ensemble all servers but one are killed, and no quorum is left; else one is killed. */
+  /** Kills all servers of an ensemble but one, which leaves no quorum. Otherwise one server is killed. */
   readonly leavesOne?: boolean
   /** Whether writes trickle in. Bursts fall into step with a group commit, and then none arrives during a sync of the log. */
   readonly isSteady?: boolean

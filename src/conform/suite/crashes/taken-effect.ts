@@ -111,5 +111,5 @@ function placeOf({ text, request }: Written, { created, written }: Places): Zxid
   return zxids[0]
 }
 
-/** Of a {@link CreateMode}. */
+/** @param flags a {@link CreateMode} */
 const isSequential = (flags: number): boolean => (flags & 2) !== 0

@@ -13,7 +13,7 @@ import type { ReapingOptions } from './reaping.js'
 export interface ExpiryOptions extends CaseClientsOptions, ReapingOptions {
   /** The znode below which the case has its paths. */
   readonly root: string
-  /** Of the target, in milliseconds. */
+  /** The target's tick, in milliseconds. */
   readonly tickTime: number
 }
 

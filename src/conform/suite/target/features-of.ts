@@ -69,7 +69,7 @@ function featuresOfCommand(command: CaseCommand): readonly Feature[] {
   }
 }
 
-/** Those of one request, and of its parts. */
+/** The features that one request and its parts need. */
 export function featuresOfRequest(request: Asked): readonly Feature[] {
   if (request.op === 'malformed') return featuresOfAll([names.get(request.opcode) ?? ''])
   const parts = request.op === 'multi' ? request.ops : []

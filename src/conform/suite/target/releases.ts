@@ -30,7 +30,7 @@ export interface Behaviour {
   readonly takesIpv6: boolean
 }
 
-/** Those of a release's last patch. */
+/** The behaviour of a release line's last patch. */
 export function behaviourOf(release: Release): Behaviour {
   const isLater = release === '3.9'
   return {

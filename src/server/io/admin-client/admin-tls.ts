@@ -13,7 +13,7 @@ interface AdminFiles {
   readonly cert: string | undefined
   /** The private key, if `cert` doesn't have it. */
   readonly key: string | undefined
-  /** That of all files that need one. */
+  /** The password of all files that need one. */
   readonly password: string | undefined
 }
 

@@ -123,7 +123,7 @@ function allows(extensions: CertificateFields['extensions'], bit: number): boole
   return usage === undefined || (firstBits(usage.value) & bit) !== 0
 }
 
-/** Of a bit string: its first byte counts unused bits. */
+/** Skips the first byte of a bit string, which counts unused bits. */
 const firstBits = (value: Uint8Array): number => contentOf(value)[1] ?? 0
 
 const sameBytes = (one: Uint8Array, other: Uint8Array): boolean => Buffer.compare(one, other) === 0

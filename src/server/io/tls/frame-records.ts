@@ -4,7 +4,7 @@
  */
 import type { Socket } from 'node:net'
 
-/** Of more frames all but the last share records, because each record costs a system call. The last one keeps the socket readable. */
+/** Above this number, all frames but the last share records, because each record costs a system call. The last one keeps the socket readable. */
 const maxAlone = 4
 
 /** Makes each write a record. Node would join those that wait. */

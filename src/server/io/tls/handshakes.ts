@@ -12,7 +12,7 @@ import type { TlsContext } from './tls-context.js'
 /** A client, for log lines. */
 export interface Refused {
   readonly peer: string
-  /** That of its certificate, as ACLs name it. */
+  /** The subject of the client's certificate, as ACLs name it. */
   readonly subject?: string
 }
 

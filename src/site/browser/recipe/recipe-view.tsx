@@ -90,7 +90,7 @@ function Client({ client: { name, state, isOver, asks, variables }, before, isAc
 interface ExchangeProps {
   readonly name: string
   readonly isOver: boolean
-  /** Of the last step; null if it sent nothing here. */
+  /** The exchange of the last step; null if it sent nothing here. */
   readonly exchange: Exchange | null
 }
 

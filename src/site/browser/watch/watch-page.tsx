@@ -86,7 +86,7 @@ export function WatchPage({ player, isOpening = false, keep, restart, following 
     const film = box.current!.closest('.watched')!
     if (layout.isNarrow && isShared && player.time > 0) film.scrollIntoView()
   }, [player, layout.isNarrow])
-  // Whoever copies the address while the film plays shares this sentence.
+  // An address that is copied while the film plays links to the current caption.
   useLayoutEffect(keep, [player.isPlaying, player.caption])
   // On a phone, the buttons of the server are on the screen, and the server too.
   useLayoutEffect(() => {

@@ -27,7 +27,7 @@ interface Server {
   log: LogEntry[]
   machine: string
   state: string
-  /** Of a leader: the servers behind its connections. */
+  /** On a leader, the sid behind each connection. */
   readonly learners: Map<number, number>
 }
 
