@@ -113,6 +113,7 @@ for (const [name, runnable] of runnables)
         t.deepEqual(await page.evaluate(flaws), [], where)
       }
       t.is(await reached(page, goal.text).count(), 1, goal.text)
+      t.regex(await page.locator('.effect').innerText(), /^✓ Goal reached/)
     }
     t.deepEqual(complaints(), [])
   })

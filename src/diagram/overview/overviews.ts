@@ -8,7 +8,7 @@ const election: Lane = {
     looking: { kind: 'frame', wide: [16, 82, 864, 206], narrow: [24, 62, 392, 320] },
     'looking.collecting': {
       includes: ['looking.counting'],
-      caption: 'first it votes for itself; newer data is better',
+      caption: 'a voter proposes itself; newer data is better',
       wide: [32, 122, 226, 150],
       narrow: [36, 96, 368, 92],
     },

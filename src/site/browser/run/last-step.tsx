@@ -5,12 +5,12 @@ import type { Move } from '../../run/moves.js'
 import type { Runnable } from '../../run/runnable.js'
 import { pageOfRule, RuleLinks } from '../explorer/rule-links.js'
 
-export function LastStep({ runnable, move }: { runnable: Runnable; move: Move }) {
+export function LastStep({ runnable, move, isGoal }: { runnable: Runnable; move: Move; isGoal: boolean }) {
   const { title, lines, rules } = describeStep(runnable, move)
   return (
     <>
       <p class="effect">
-        <b>{title}</b>
+        {isGoal && <b class="goal-reached">✓ Goal reached</b>} <b>{title}</b>
         {lines.map((line) => ` → ${line}`)}
       </p>
       {rules.map((rule) => (

@@ -1,5 +1,5 @@
 /** A running diagram, with its goals, its last step, its next ones and its variables. */
-import { useMemo } from 'preact/hooks'
+import { useLayoutEffect, useMemo, useRef } from 'preact/hooks'
 import { broadcastPair } from '../../../diagram/poster/broadcast-rows.js'
 import { inWords } from '../../../diagram/poster/phrases.js'
 import { hasReached } from '../../run/goals.js'
@@ -24,6 +24,11 @@ export function RunPage() {
   const walk = (next: readonly Move[]) => show({ poster, situation, start, path: next })
   const take = (move: Move) => walk([...path, move])
   const last = path.at(-1)
+  const lastStep = useRef<HTMLDivElement>(null)
+  // The reader may have scrolled through the previous step's rule.
+  useLayoutEffect(() => {
+    lastStep.current!.scrollTop = 0
+  }, [last])
   return (
     <>
       <div class="tools run-tools">
@@ -39,14 +44,18 @@ export function RunPage() {
       <div class="run">
         <div class="run-stage">
           <RunStage key={poster} run={run} before={before} moves={moves} take={take} />
-          <div class="last-step" aria-live="polite" tabIndex={0}>
+          <div class="last-step" ref={lastStep} aria-live="polite" tabIndex={0}>
             {last === undefined ? (
               <p>
                 <b>Choose a step, or click a phrase in a blue frame.</b> The yellow state is active.{' '}
                 {runnable.hint}
               </p>
             ) : (
-              <LastStep runnable={runnable} move={last} />
+              <LastStep
+                runnable={runnable}
+                move={last}
+                isGoal={runnable.goals.some((goal) => path.find((move) => goal.isReachedBy(move)) === last)}
+              />
             )}
           </div>
         </div>
