@@ -43,12 +43,12 @@ export function findKeeping(found: Diagnosed): Keeping {
     return isUnshown || keptEnds(server).some((end) => history.excludes(end) || end > target)
   }
   const forks = findings.filter(({ data }) => data === 'forked')
-  if (forks.some(({ isCertain, acts }) => isCertain || acts.length > 0)) return amongForks(sound, found)
+  if (forks.some(({ isCertain, acts }) => isCertain || acts.length > 0)) return chooseAmongForks(sound, found)
   const keeping = { isForked: false, zxid: target, trees: [] }
-  if (damaged.size === 0) return { ...keeping, source: completeSource(found) ?? history.newest, sound }
+  if (damaged.size === 0) return { ...keeping, source: findCompleteSource(found) ?? history.newest, sound }
   const intact = sound.filter((server) => compared.some((each) => each.server === server))
-  const source = servers.some(mayHaveMore) ? undefined : completeSource(found)
-  return source === undefined ? amongForks(sound, found) : { ...keeping, source, sound: intact }
+  const source = servers.some(mayHaveMore) ? undefined : findCompleteSource(found)
+  return source === undefined ? chooseAmongForks(sound, found) : { ...keeping, source, sound: intact }
 }
 
 /** The server whose tree, brought up to date, lacks the fewest writes. */
@@ -61,7 +61,7 @@ export function bestServer({ compared, explained, findings }: Diagnosed): Scanne
 }
 
 /** Within one history: the best server, or an old snapshot from which the logs rebuild just what that server lacks. */
-function completeSource(found: Diagnosed): Scanned | undefined {
+function findCompleteSource(found: Diagnosed): Scanned | undefined {
   const best = bestServer(found)
   const lacking = found.explained.filter(({ wrong }) => best && wrong.includes(best.name))
   if (best === undefined || lacking.length === 0) return best
@@ -78,9 +78,9 @@ function treeOf(server: Scanned, found: Diagnosed, isAlone = true): DataTree | u
   return typeof state === 'string' || state.behind !== undefined ? undefined : state.tree
 }
 
-function amongForks(undamaged: readonly Scanned[], found: Diagnosed): Keeping {
+function chooseAmongForks(undamaged: readonly Scanned[], found: Diagnosed): Keeping {
   const { servers, former, history, explained } = found
-  const unread = servers.filter(({ name }) => found.uncompared.some(({ server }) => server === name))
+  const unreplayable = servers.filter(({ name }) => found.uncompared.some(({ server }) => server === name))
   const all = distinctTrees(servers, former, found)
   const keeping = { isForked: true, trees: all.map(({ summary }) => summary) }
   for (const source of new Set([history.newest, ...all.map(({ server }) => server)])) {
@@ -89,20 +89,24 @@ function amongForks(undamaged: readonly Scanned[], found: Diagnosed): Keeping {
       explained.every(({ states }) =>
         states.some((each) => [name, source.name].every((one) => each.servers.includes(one))),
       )
-    const isBeginning = ({ name, runs, last }: Scanned) =>
+    const isPrefix = ({ name, runs, last }: Scanned) =>
       runs.at(-1)?.last === last &&
       endsWithin(runs.at(-1)!, source.runs) &&
       firstConflict([...runs, ...source.runs]) === undefined &&
       agrees(name)
-    const own = servers.filter((each) => each === source || (undamaged.includes(source) && isBeginning(each)))
-    const others = all.map(({ server }) => server).filter((each) => each !== source && !own.includes(each))
+    const matching = servers.filter(
+      (each) => each === source || (undamaged.includes(source) && isPrefix(each)),
+    )
+    const others = all
+      .map(({ server }) => server)
+      .filter((each) => each !== source && !matching.includes(each))
     // Logs that give no tree can have later writes.
-    if (tree === undefined || unread.some(({ last }) => last > tree.lastProcessedZxid)) continue
+    if (tree === undefined || unreplayable.some(({ last }) => last > tree.lastProcessedZxid)) continue
     if (!others.every((other) => covers(tree, source, other, found))) continue
     // Older files with another history would be reported again.
-    const isTidy = ({ name, last }: Scanned) =>
+    const hasNoOtherHistory = ({ name, last }: Scanned) =>
       former.every((each) => each.name !== name || each.last === last)
-    const sound = own.filter((server) => undamaged.includes(server) && isTidy(server))
+    const sound = matching.filter((server) => undamaged.includes(server) && hasNoOtherHistory(server))
     return { ...keeping, source, zxid: tree.lastProcessedZxid, sound }
   }
   return { ...keeping, source: undefined, zxid: 0n, sound: [] }

@@ -7,8 +7,8 @@ import type { ServerConfig } from './config/config.js'
 type SessionKind = 'global' | 'local' | 'renewed'
 
 export class ConnectionThrottle {
-  private readonly size: number
-  private readonly added: number
+  private readonly capacity: number
+  private readonly tokensPerFill: number
   private tokens: number
   private filledAt: number
   /** That a session is refused. */
@@ -22,20 +22,20 @@ export class ConnectionThrottle {
     private readonly random: () => number,
   ) {
     const weight = this.weightOf('global')
-    this.size = config.connectionThrottleTokens * weight
-    this.added = config.connectionThrottleFillCount * weight
-    this.tokens = this.size
+    this.capacity = config.connectionThrottleTokens * weight
+    this.tokensPerFill = config.connectionThrottleFillCount * weight
+    this.tokens = this.capacity
     this.filledAt = this.changedAt = now
   }
 
   /** Tokens that the bucket lacks. */
   get deficit(): number {
-    return this.size - this.tokens
+    return this.capacity - this.tokens
   }
 
   /** Takes the tokens for a session, if there are enough. */
   admits(kind: SessionKind, now: number): boolean {
-    if (this.size === 0) return true
+    if (this.capacity === 0) return true
     this.fill(now)
     this.changeProbability(now)
     const weight = this.weightOf(kind)
@@ -48,18 +48,18 @@ export class ConnectionThrottle {
     const { connectionThrottleFillTime: interval } = this.config
     const times = Math.floor((now - this.filledAt) / interval)
     this.filledAt += times * interval
-    this.tokens = Math.min(this.size, this.tokens + times * this.added)
+    this.tokens = Math.min(this.capacity, this.tokens + times * this.tokensPerFill)
   }
 
   private changeProbability(now: number): void {
-    const { config, size, tokens } = this
+    const { config, capacity, tokens } = this
     const { connectionThrottleFreezeTime: interval } = config
     if (interval === -1 || now - this.changedAt < interval) return
     this.changedAt = now
     const change =
       tokens < this.weightOf('local')
         ? config.connectionThrottleDropIncrease
-        : size - tokens <= size * config.connectionThrottleDecreaseRatio
+        : capacity - tokens <= capacity * config.connectionThrottleDecreaseRatio
           ? -config.connectionThrottleDropDecrease
           : 0
     this.probability = Math.min(1, Math.max(0, this.probability + change))

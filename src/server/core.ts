@@ -44,7 +44,7 @@ export class ServerCore {
     this.replies = new Replies(this.context, this.notifications, (id) => this.clientSessions.endLocal(id))
     this.words = new WordAnswers(this.context)
     this.clientSessions = new ClientSessions(this.context, this.notifications, this.words)
-    const requests = new RequestDispatch(this.context, this.replies, this.settled)
+    const requests = new RequestDispatch(this.context, this.replies, this.saslCompleted)
     this.flow = new FlowControl(this.context, this.notifications)
     const { context, clientSessions, notifications, slicer, flow } = this
     const admission = new Admission(context, notifications, this.words, flow)
@@ -70,10 +70,10 @@ export class ServerCore {
   /** A client has connected. */
   connectionOpened(id: ConnectionNumber, ip: string, port: number, secured?: Secured): void {
     this.context.beginInput()
-    const refusal = this.refusalOf(ip)
+    const refusal = this.findRefusal(ip)
     if (refusal !== undefined) {
       this.context.metrics.rejected.value++
-      this.context.complain('refused', { peer: `${ip}:${port}` }, `connection refused: ${refusal}`)
+      this.context.warn('refused', { peer: `${ip}:${port}` }, `connection refused: ${refusal}`)
       this.parts.transport.drop(id)
       return
     }
@@ -116,12 +116,12 @@ export class ServerCore {
     this.words.forget(connection)
     if (!connection.isOver) {
       if (connection.isConnected && !connection.isEvicted)
-        this.context.note('gone', connection.about, 'client disconnected without closing its session')
+        this.context.info('gone', connection.logFields, 'client disconnected without closing its session')
       this.context.metrics.dropped.value++
       this.context.trace?.disconnect(connection)
     }
     connection.step({ type: 'LOST' })
-    this.context.outlet.drop(connection)
+    this.context.output.drop(connection)
   }
 
   /** The client has read the waiting output. */
@@ -130,7 +130,7 @@ export class ServerCore {
     if (connection === undefined) return
     this.context.beginInput()
     this.flow.hasRead(connection)
-    this.context.outlet.drained(connection)
+    this.context.output.drained(connection)
   }
 
   answersWord(id: ConnectionNumber): boolean {
@@ -174,8 +174,8 @@ export class ServerCore {
         connection.step({ type: 'LATE' })
       }
     }
-    this.expireSessions(now)
-    this.context.tickComplaints()
+    this.clientSessions.expireOverdue(now)
+    this.context.tickLogLimits()
   }
 
   /**
@@ -212,12 +212,12 @@ export class ServerCore {
 
   /** Serves the requests that an input has made capacity for, and sends all output. To be called after every input. */
   flush(): void {
-    const { evicted, outlet } = this.context
+    const { evicted, output } = this.context
     if (this.input.needsTimeSlice) {
       this.context.beginInput()
       this.input.serveWaiting(false)
     }
-    outlet.flush()
+    output.flush()
     this.notifications.flushed()
     for (let connection = evicted.pop(); connection !== undefined; connection = evicted.pop()) {
       this.connectionClosed(connection.id)
@@ -235,35 +235,29 @@ export class ServerCore {
     const { sessions, state } = this.parts
     const { txn } = transaction
     const { clientId } = transaction.header
-    const isEnd = txn.op === 'closeSession'
+    const endsSession = txn.op === 'closeSession'
     writes.applied(transaction, context.inputs)
     context.trace?.commit(transaction, origin)
-    if (isEnd) context.audit?.sessionClosed(clientId, state.tree.ephemeralsOf(clientId))
+    if (endsSession) context.audit?.sessionClosed(clientId, state.tree.ephemeralsOf(clientId))
     mustBeLater(transaction.header.zxid, state.tree.lastProcessedZxid, 'the tree')
     const asked = origin.cause === 'request' ? origin.pending.request : undefined
     const applied = state.tree.apply(transaction, this.notifications.changed, asked)
     state.preparer.outstanding.applied(transaction.header.zxid)
     if (txn.op === 'createSession') sessions.add(clientId, txn.timeOut, context.now())
-    if (isEnd) sessions.remove(clientId) // SESSION-61
-    if (origin.cause === 'createSession') this.goOn(origin.connection, { type: 'ESTABLISHED' })
+    if (endsSession) sessions.remove(clientId) // SESSION-61
+    if (origin.cause === 'createSession') this.finishHandshake(origin.connection, { type: 'ESTABLISHED' })
     if (origin.cause === 'request') {
       origin.pending.transaction = transaction
       this.answerFinal(origin.pending, outcomeOf(applied))
     }
-    if (isEnd) clientSessions.sessionClosed(clientId) // SERVICE-57, SESSION-62, SESSION-64, WATCHER-71
+    if (endsSession) clientSessions.sessionClosed(clientId) // SERVICE-57, SESSION-62, SESSION-64, WATCHER-71
   }
 
   private revalidated(id: SessionId, isAlive: boolean): void {
     const connection = this.clientSessions.connectionOf(id)
     if (connection?.isRevalidating !== true) return
     this.context.trace?.revalidated(connection, isAlive)
-    this.goOn(connection, { type: isAlive ? 'ALIVE' : 'NOT_ALIVE' })
-  }
-
-  private expireSessions(now: number): void {
-    const { replication, sessions } = this.parts
-    for (const id of sessions.local?.overdue(now) ?? []) this.clientSessions.expireLocal(id)
-    if (replication.leads) for (const id of sessions.overdue(now)) this.clientSessions.expire(id) // SERVICE-85
+    this.finishHandshake(connection, { type: isAlive ? 'ALIVE' : 'NOT_ALIVE' })
   }
 
   /** Answers a request whose replication is over. Later requests of its session may have waited for that. */
@@ -276,13 +270,13 @@ export class ServerCore {
   }
 
   /** Resumes a connection that has waited for its session. */
-  private goOn(connection: Client, event: ConnectionEvent): void {
+  private finishHandshake(connection: Client, event: ConnectionEvent): void {
     connection.step(event)
-    this.opened(connection)
+    this.resumeRequests(connection)
   }
 
   /** A connection's session is open, or its identity is settled. */
-  private opened(connection: Client): void {
+  private resumeRequests(connection: Client): void {
     connection.flow.idleMs = 0
     this.flow.step(connection, 'ANSWERED')
     this.flow.regulate(connection, true)
@@ -297,7 +291,7 @@ export class ServerCore {
     slicer.begin()
     this.notifications.fanOut(slicer.hasTime)
     slicer.begin()
-    context.outlet.sendLater(slicer.hasTime)
+    context.output.sendLater(slicer.hasTime)
     this.words.sendChunks()
     this.flush()
   }
@@ -306,22 +300,22 @@ export class ServerCore {
     return (
       this.input.needsTimeSlice ||
       this.notifications.needsTimeSlice ||
-      this.context.outlet.needsTimeSlice ||
+      this.context.output.needsTimeSlice ||
       this.words.needsTimeSlice
     )
   }
 
   /** A SASL mechanism has answered after a while, which is an input of its own. */
-  private readonly settled = (connection: Client, answer: () => void): void => {
+  private readonly saslCompleted = (connection: Client, answer: () => void): void => {
     if (!connection.isConnected) return
     this.context.beginInput()
-    connection.isProving = false
+    connection.isAwaitingSasl = false
     answer()
-    this.opened(connection)
+    this.resumeRequests(connection)
     this.flush()
   }
 
-  private refusalOf(ip: string): string | undefined {
+  private findRefusal(ip: string): string | undefined {
     const { maxClientCnxns, maxCnxns } = this.parts.config
     const fromThere = this.perAddress.get(ip) ?? 0 // WIRE-18, TLS-40
     if (maxClientCnxns > 0 && fromThere >= maxClientCnxns) {

@@ -26,7 +26,7 @@ interface CoreParts extends Pick<ServerParts, Given> {
   readonly sid: bigint
   readonly tree: DataTree
   /** The sessions of the recovered data, with their timeouts in milliseconds. */
-  readonly found: ReadonlyMap<SessionId, number>
+  readonly recoveredSessions: ReadonlyMap<SessionId, number>
   readonly ids: SessionIds
   /** The time at which it begins (`Clock.steady`). */
   readonly begins: number
@@ -38,7 +38,18 @@ interface CoreParts extends Pick<ServerParts, Given> {
 }
 
 export function createCore(parts: CoreParts): ServerCore {
-  const { outside, sid, tree, found, ids, begins, hasLocalSessions, replicate, location, ...given } = parts
+  const {
+    outside,
+    sid,
+    tree,
+    recoveredSessions,
+    ids,
+    begins,
+    hasLocalSessions,
+    replicate,
+    location,
+    ...given
+  } = parts
   const { clock, hash, listener, random, sasl } = outside
   const { config, metrics } = given
   const limits = deriveLimits(config, outside.scale)
@@ -47,7 +58,7 @@ export function createCore(parts: CoreParts): ServerCore {
     config,
     hash,
     tree,
-    found,
+    recoveredSessions,
     begins,
     ids,
     hasLocalSessions,
@@ -67,7 +78,7 @@ export function createCore(parts: CoreParts): ServerCore {
       wall,
       reconfigEnabled: config.reconfigEnabled,
       sid,
-      complain: (...line) => core.context.complain(...line),
+      warn: (...line) => core.context.warn(...line),
     }),
     metrics: metrics.clients,
     inspection: new ServerInspection(() => core, state, sessions, outside, metrics, location),
@@ -85,7 +96,7 @@ export function assemble(
   config: ServerConfig,
   hash: Hash,
   tree: DataTree,
-  found: ReadonlyMap<SessionId, number>,
+  recoveredSessions: ReadonlyMap<SessionId, number>,
   now: number,
   ids: SessionIds,
   hasLocalSessions = false,
@@ -94,7 +105,7 @@ export function assemble(
   const local = hasLocalSessions ? new SessionTracker(config.tickTime, ids) : undefined
   const sessions = new SessionTracker(config.tickTime, ids, local)
   // SESSION-70, SESSION-72: after a restart and under a new leader, clients have a full timeout to reconnect.
-  for (const [id, timeout] of found) sessions.add(id, timeout, now)
+  for (const [id, timeout] of recoveredSessions) sessions.add(id, timeout, now)
   const { existsNeedsRead, findsAnyWatch } = behaviourOf(config)
   const access = new Access({
     existsNeedsRead,

@@ -21,7 +21,7 @@ import type { Outside } from './outside.js'
 import { deriveLimits, type Limits } from './limits.js'
 import { FsyncWatch } from './storage/fsync-watch.js'
 import { deriveTimeouts, type Timeouts } from './timeouts.js'
-import { GroupCommit, SyncTime } from './replication/group-commit.js'
+import { GroupCommit, FsyncTime } from './replication/group-commit.js'
 import { SnapshotMemory } from './storage/snapshot/snapshot-memory.js'
 
 export interface DataDirectoryOptions {
@@ -54,7 +54,7 @@ export class DataDirectory {
   log: LogWriter
   /** Decides when the current tree gets a snapshot. */
   snapshots!: SnapshotPolicy
-  private readonly syncTime = new SyncTime()
+  private readonly fsyncTime = new FsyncTime()
   private readonly claim = new FolderClaim()
 
   constructor(private readonly options: DataDirectoryOptions) {
@@ -85,7 +85,7 @@ export class DataDirectory {
   /** Group commit for this log, unless it is switched off. */
   createBatching(): GroupCommit | undefined {
     const { config, outside } = this.options
-    return config.groupCommit ? new GroupCommit(outside.clock, this.syncTime) : undefined
+    return config.groupCommit ? new GroupCommit(outside.clock, this.fsyncTime) : undefined
   }
 
   /** Creates the folders and claims them until `release`. @returns the ids of this server's sessions */
@@ -179,7 +179,7 @@ export class DataDirectory {
       syncWarningMs: config.fsyncWarningThresholdMs,
       fsyncs: this.fsyncs,
       onSynced: (ms, transactions) => {
-        this.syncTime.add(ms)
+        this.fsyncTime.add(ms)
         metrics.fsynced(ms, transactions)
       },
       onDurable: onLogged,

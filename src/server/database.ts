@@ -12,10 +12,10 @@ import type { DataTree } from '../core/tree/data-tree.js'
 import type { Preparer } from '../core/tree/prepare.js'
 import { type Asker, read, type ReadRequest } from '../core/tree/evaluate-read.js'
 import { reapable, type ReapOptions } from '../core/tree/reap.js'
+import { WatchRequests } from '../core/watcher/watch-requests.js'
 import type { WatchTable } from '../core/watcher/watchers-by-path.js'
 import type { ConnectionNumber } from './effects.js'
 import { done, type Outcome, outcomeOf } from './requests/outcome.js'
-import { WatchRequests } from './requests/watch-requests.js'
 
 /** The identities that an `auth` request proves; undefined if there are none. `known`: those that its connection has. */
 export type Authenticator = (
@@ -85,15 +85,15 @@ export class Database {
           result: { op: 'whoAmI', clientInfo: describeIdentities(by.identities, this.access.schemes) },
         }
       case 'addWatch':
-        return this.watchRequests.addWatch(request.path, request.mode, connection)
+        return toOutcome(request.op, this.watchRequests.addWatch(request.path, request.mode, connection))
       case 'setWatches':
       case 'setWatches2':
         this.watchRequests.setWatches(request, connection, (event) => deliver(connection, event))
         return done[request.op]
       case 'checkWatches':
-        return this.watchRequests.checkWatches(request.path, request.type, connection)
+        return toOutcome(request.op, this.watchRequests.checkWatches(request.path, request.type, connection))
       case 'removeWatches':
-        return this.watchRequests.removeWatches(request.path, request.type, connection)
+        return toOutcome(request.op, this.watchRequests.removeWatches(request.path, request.type, connection))
       case 'ping':
         return done.ping
       // SESSION-94: of a local session, which owns no znodes.
@@ -125,4 +125,8 @@ export class Database {
     if (request.watch && counts) this.watchRequests.set(request.op, request.path, connection)
     return outcome
   }
+}
+
+function toOutcome(op: keyof typeof done, err: ErrorCode): Outcome {
+  return err === ErrorCode.Ok ? done[op] : { err }
 }

@@ -34,7 +34,7 @@ export function startMaintenance(
 }
 
 /** Milliseconds that are worth a line. */
-const worthALine = 2000
+const minLoggedStallMs = 2000
 /** A process that had a CPU for this share of a stall was busy. On a loaded machine it gets only a part of one. */
 const busyShare = 0.15
 
@@ -42,25 +42,25 @@ const formatSeconds = (ms: number): string => `${(ms / 1000).toFixed(1)} s`
 
 /** Logs when the process was paused or busy, so that its delays aren't blamed on the disk or another server. */
 export class StallNotice {
-  private reported: number
-  private worked: number
+  private stallTotalMs: number
+  private cpuTotalMs: number
 
   constructor(
     private readonly clock: Clock,
     private readonly logger: Logger,
   ) {
-    this.reported = clock.stoodStill?.() ?? 0
-    this.worked = clock.workedInStalls?.() ?? 0
+    this.stallTotalMs = clock.stoodStill?.() ?? 0
+    this.cpuTotalMs = clock.workedInStalls?.() ?? 0
   }
 
   tick(): void {
     const total = this.clock.stoodStill?.() ?? 0
-    const ms = total - this.reported
-    this.reported = total
-    const worked = this.clock.workedInStalls?.() ?? 0
-    const cpuMs = worked - this.worked
-    this.worked = worked
-    if (ms < worthALine) return
+    const ms = total - this.stallTotalMs
+    this.stallTotalMs = total
+    const cpuTotalMs = this.clock.workedInStalls?.() ?? 0
+    const cpuMs = cpuTotalMs - this.cpuTotalMs
+    this.cpuTotalMs = cpuTotalMs
+    if (ms < minLoggedStallMs) return
     const what =
       cpuMs >= busyShare * ms
         ? `was busy for ${formatSeconds(ms)} and answered nobody: it used ${formatSeconds(cpuMs)} of CPU time`

@@ -56,7 +56,7 @@ export class ServerContext {
   readonly stats = new ServerStats()
   readonly metrics: ClientMetrics
   readonly slow = new SlowRequests()
-  readonly outlet: OutputBuffers
+  readonly output: OutputBuffers
   readonly throttle: Throttle
   /** Connections that a limit closes after the current input. */
   readonly evicted: Client[] = []
@@ -65,8 +65,8 @@ export class ServerContext {
   readonly trace: ServiceTrace | undefined
   /** Undefined unless `audit.enable` is set. */
   readonly audit: AuditLog | undefined
-  private readonly complaints: RepeatLimit
-  private readonly notes: RepeatLimit
+  private readonly warnings: RepeatLimit
+  private readonly infos: RepeatLimit
   /** The time at which the server was created. */
   readonly started: number
   private time: number
@@ -81,12 +81,12 @@ export class ServerContext {
     this.metrics = parts.metrics
     this.time = this.started = parts.now()
     this.trace = parts.tracer === undefined ? undefined : new ServiceTrace(parts.tracer, () => this.time)
-    this.outlet = new OutputBuffers(parts.transport, parts.limits, this)
+    this.output = new OutputBuffers(parts.transport, parts.limits, this)
     this.throttle = new Throttle(parts.config, parts.limits)
     this.connectionThrottle = new ConnectionThrottle(parts.config, this.time, parts.random ?? (() => 1))
     this.audit = parts.config.auditEnabled ? new AuditLog(parts.logger, userOf(parts.inspection)) : undefined
-    this.complaints = new RepeatLimit((fields, message) => parts.logger.warn(fields, message))
-    this.notes = new RepeatLimit((fields, message) => parts.logger.info(fields, message))
+    this.warnings = new RepeatLimit((fields, message) => parts.logger.warn(fields, message))
+    this.infos = new RepeatLimit((fields, message) => parts.logger.info(fields, message))
   }
 
   /** The time of the current input, for sessions and connections. It doesn't depend on changes of the machine's clock. */
@@ -102,7 +102,7 @@ export class ServerContext {
 
   /** Closes a connection after its last reply. */
   end(connection: Client): void {
-    this.outlet.end(connection)
+    this.output.end(connection)
     this.trace?.closed(connection)
   }
 
@@ -113,7 +113,7 @@ export class ServerContext {
     this.evicted.push(connection)
     this.metrics.evictions.of(limit).value++
     const message = `connection closed: ${why} (limit "${limit}": ${this.parts.limits[limit]})`
-    this.complain(limit, connection.about, message)
+    this.warn(limit, connection.logFields, message)
   }
 
   /** Counts a sign of a client's life. @returns whether its session is open */
@@ -122,19 +122,19 @@ export class ServerContext {
   }
 
   /** One line about a client, unless there were many of its kind. */
-  complain(kind: string, fields: Readonly<Record<string, unknown>>, message: string): void {
-    this.complaints.write(kind, this.time, fields, message)
+  warn(kind: string, fields: Readonly<Record<string, unknown>>, message: string): void {
+    this.warnings.write(kind, this.time, fields, message)
   }
 
   /** The same for what is no fault: a session that ends, or a connection of it. */
-  note(kind: string, fields: Readonly<Record<string, unknown>>, message: string): void {
-    this.notes.write(kind, this.time, fields, message)
+  info(kind: string, fields: Readonly<Record<string, unknown>>, message: string): void {
+    this.infos.write(kind, this.time, fields, message)
   }
 
   /** Logs how many lines were dropped, when it is due. */
-  tickComplaints(): void {
-    this.complaints.tick(this.time)
-    this.notes.tick(this.time)
+  tickLogLimits(): void {
+    this.warnings.tick(this.time)
+    this.infos.tick(this.time)
   }
 
   received(connection: Connection): void {

@@ -179,11 +179,11 @@ export class Server implements RunningServer, LifeContext {
       this.directory.abandon()
       throw error
     }
-    this.keepTime()
+    this.startTimers()
     this.step({ type: 'RECOVERED' })
   }
 
-  private keepTime(): void {
+  private startTimers(): void {
     const { config, directory, logger, metrics, timers } = this
     const { clock } = this.outside
     const reap = (now: number): void => this.core.reap(now)
@@ -209,7 +209,7 @@ export class Server implements RunningServer, LifeContext {
       config,
       sid: BigInt(standaloneSid),
       tree,
-      found,
+      recoveredSessions: found,
       ids,
       begins,
       replicate: (proposer) =>

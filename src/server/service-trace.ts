@@ -125,14 +125,14 @@ export class ServiceTrace {
 
   /** The server ends a connection. */
   closed(connection: Connection): void {
-    if (!connection.hasGreeted) return
+    if (!connection.hasHandshake) return
     const reason = connection.fault === '' ? {} : { reason: connection.fault }
     this.trace(connection, { type: 'closed', connection: connection.id, ...reason })
   }
 
   /** A connection has closed, but not by the server. */
   disconnect(connection: Connection): void {
-    if (connection.hasGreeted) this.trace(connection, { type: 'disconnect', connection: connection.id })
+    if (connection.hasHandshake) this.trace(connection, { type: 'disconnect', connection: connection.id })
   }
 
   private trace(connection: Connection | undefined, input: TraceEvent['input']): void {

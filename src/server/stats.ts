@@ -4,15 +4,15 @@
 export class Latency {
   /** -1: nothing was added. Small integers all, which V8 keeps in the object itself. */
   private minimum = -1
-  private greatest = 0
+  private maximum = 0
   sum = 0
   count = 0
 
   add(value: number): void {
-    const whole = value | 0
-    if (whole < this.minimum || this.minimum < 0) this.minimum = whole
-    if (whole > this.greatest) this.greatest = whole
-    this.sum += whole
+    const ms = value | 0
+    if (ms < this.minimum || this.minimum < 0) this.minimum = ms
+    if (ms > this.maximum) this.maximum = ms
+    this.sum += ms
     this.count++
   }
 
@@ -21,7 +21,7 @@ export class Latency {
   }
 
   get max(): number {
-    return this.greatest
+    return this.maximum
   }
 
   get mean(): number {
@@ -30,7 +30,7 @@ export class Latency {
 
   reset(): void {
     this.minimum = -1
-    this.greatest = 0
+    this.maximum = 0
     this.sum = 0
     this.count = 0
   }

@@ -30,19 +30,19 @@ export interface Timeouts {
 const usualSyncLimit = 5
 
 export function deriveTimeouts({ tickTime, initLimit, syncLimit }: ServerConfig): Timeouts {
-  const sync = tickTime * (syncLimit > 0 ? syncLimit : usualSyncLimit)
+  const syncLimitMs = tickTime * (syncLimit > 0 ? syncLimit : usualSyncLimit)
   return {
-    learnerDelay: sync / 3,
-    learnerLag: sync + tickTime,
+    learnerDelay: syncLimitMs / 3,
+    learnerLag: syncLimitMs + tickTime,
     probation: initLimit * tickTime,
-    report: sync,
-    fsync: sync,
-    logDelay: sync / 2,
-    quorumLag: Math.max(sync / 2, tickTime),
-    commit: 2 * sync,
+    report: syncLimitMs,
+    fsync: syncLimitMs,
+    logDelay: syncLimitMs / 2,
+    quorumLag: Math.max(syncLimitMs / 2, tickTime),
+    commit: 2 * syncLimitMs,
     abstention: 2 * tickTime,
     longAbstention: (Math.max(initLimit, syncLimit) + 2) * tickTime,
-    readiness: Math.max(sync / 2, 2000),
+    readiness: Math.max(syncLimitMs / 2, 2000),
   }
 }
 

@@ -1,4 +1,4 @@
-/** The tables in the READMEs of server and checker name functions that exist, and those of a write and of a handshake run. */
+/** The tables in the READMEs of server and checker name functions that exist, and the server's functions run. */
 // runner: alone, large
 import { once } from 'node:events'
 import { readFileSync } from 'node:fs'
@@ -44,6 +44,8 @@ const sections = [
   'A write at the leader',
   'A session is rejected',
   'A session is renewed',
+  'A session expires',
+  'Watches are set again',
   'A verdict of `check`',
 ]
 
@@ -141,4 +143,23 @@ test.serial('a handshake takes the path of the README', async (t) => {
     socket.destroy()
   }
   first.socket.destroy()
+})
+
+test.serial('an expiry takes the path of the README', async (t) => {
+  const server = await startServer({ config: { tickTime: 10 } })
+  t.teardown(() => server.stop())
+  const { socket, reply } = await greet(server.port)
+  hasRun(t, 'A session expires', await pathOf(1, () => Promise.all([reply(), once(socket, 'close')])))
+})
+
+test.serial('setWatches takes the path of the README', async (t) => {
+  const server = await startServer()
+  t.teardown(() => server.stop())
+  const { socket, reply } = await greet(server.port)
+  await reply()
+  const writer = new JuteWriter()
+  const watches = { dataWatches: ['/deleted'], existWatches: [], childWatches: [] }
+  writeRequest(writer, 1, { op: 'setWatches', relativeZxid: 0n, ...watches })
+  hasRun(t, 'Watches are set again', await pathOf(1, () => replyTo(socket, writer.take())))
+  socket.destroy()
 })

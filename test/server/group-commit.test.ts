@@ -4,7 +4,7 @@ import test from 'ava'
 import { Random } from '../../src/base/random/random.js'
 import { defaultConfig } from '../../src/server/config/config.js'
 import { deriveLimits } from '../../src/server/limits.js'
-import { GroupCommit, SyncTime } from '../../src/server/replication/group-commit.js'
+import { GroupCommit, FsyncTime } from '../../src/server/replication/group-commit.js'
 import { ProposalWindow } from '../../src/server/replication/proposal-window.js'
 import { EventQueue } from '../../src/simulate/ensemble/event-queue.js'
 import { MachineClock } from '../../src/simulate/ensemble/machine-clock.js'
@@ -24,7 +24,7 @@ class Rig {
   /** The longest time that a write has waited for its zxid. */
   maxHold = 0
   held = 0
-  private readonly syncTime = new SyncTime()
+  private readonly syncTime = new FsyncTime()
   private readonly clock = new MachineClock(this.queue, { rate: 1, ahead: 0, skipped: 0 })
   readonly window = new ProposalWindow({
     limits: deriveLimits(defaultConfig()),
@@ -185,7 +185,7 @@ test('gathering pauses if the expected clients often stay away', async (t) => {
 })
 
 test('one stalled sync hardly changes the time for which groups wait', (t) => {
-  const time = new SyncTime()
+  const time = new FsyncTime()
   for (let count = 0; count < 30; count++) time.add(2)
   t.is(time.ms, 2)
   time.add(5000)

@@ -179,14 +179,14 @@ for (const sid of both) {
 
   test(`SESSION-26, SESSION-96: a session of ${where} keeps the time that its client has now when it becomes global`, (t) => {
     const replicas = new Replicas(1, upgraded)
-    sessions(replicas, sid).takeHeard()
+    sessions(replicas, sid).takeTouched()
     replicas.server(sid).greet(1, { timeOut: 4000 })
     const id = replicas.server(sid).sessionOf(1)
     t.is(renew(replicas, sid, id, 2, 20_000), 20_000)
     replicas.server(sid).send(2, 1, ephemeral('/e'))
     replicas.settle()
     // A learner reports this to its leader with every ping.
-    for (const [heard, timeout] of sessions(replicas, sid).takeHeard())
+    for (const [heard, timeout] of sessions(replicas, sid).takeTouched())
       sessions(replicas, 1).touch(heard, timeout, replicas.leader.now)
     t.deepEqual(sessions(replicas, 1).entries(), [[id, 4000]])
     replicas.leader.wait(19_000)

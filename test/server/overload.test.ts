@@ -40,10 +40,10 @@ for (const [where, before] of [
     bench.stalled.add(1)
     bench.send(1, 1, ...before, ...times(20, (at) => get(`/${at}`)))
     bench.durable()
-    t.true(bench.core.context.outlet.bytes < 2 * unit)
+    t.true(bench.core.context.output.bytes < 2 * unit)
     readAll(bench, 1)
     t.deepEqual(bench.xids(1), numbers(20 + before.length))
-    t.is(bench.core.context.outlet.bytes, 0)
+    t.is(bench.core.context.output.bytes, 0)
   })
 
 test('WIRE-84: clients that read one znode share its data, and get the version that they asked for', (t) => {
@@ -52,7 +52,7 @@ test('WIRE-84: clients that read one znode share its data, and get the version t
     bench.stalled.add(id)
     bench.send(id, 1, get('/1'))
   }
-  t.true(bench.core.context.outlet.bytes < 3 * unit)
+  t.true(bench.core.context.output.bytes < 3 * unit)
   bench.send(100, 1, set('/1', long))
   bench.durable()
   readAll(bench, 99)
@@ -68,8 +68,8 @@ test('WIRE-84: a multiRead holds each repeated part once, and arrives intact', (
   )
   bench.stalled.add(1)
   bench.send(1, 1, { op: 'multiRead', ops })
-  const { outlet } = bench.core.context
-  t.true(outlet.bytes + outlet.hugeBytes < 4 * unit)
+  const { output } = bench.core.context
+  t.true(output.bytes + output.hugeBytes < 4 * unit)
   readAll(bench, 1)
   bench.send(1, 2, ops[0]!, ops[1]!)
   bench.work()
@@ -132,7 +132,7 @@ test('WIRE-84: a stalled watcher is closed at the limit of output, and a reading
     bench.durable()
     bench.work()
     if (bench.core.notifications.isBlocked) bench.pass(limits.stallMs + 1)
-    t.true(bench.core.context.outlet.bytes <= limits.output)
+    t.true(bench.core.context.output.bytes <= limits.output)
   }
   t.deepEqual([bench.ended, bench.xids(2).length], [[1], 201])
 })

@@ -1,9 +1,9 @@
 /** Asks a server's access control for bits of `Perms`, as the spec's model is asked. */
 import { type Acl, type Id, Perms } from '../../spec/vocabulary/index.js'
 import type { Access } from '../../src/core/acl/access.js'
-import type { Question } from '../../src/core/acl/permission-check.js'
+import type { AccessRequest } from '../../src/core/acl/permission-check.js'
 
-const operations = new Map<number, Question['op']>([
+const operations = new Map<number, AccessRequest['op']>([
   [Perms.READ, 'read'],
   [Perms.WRITE, 'setData'],
   [Perms.CREATE, 'create'],

@@ -7,7 +7,7 @@ import {
   PermissionCheck,
   type PermissionEvent,
   type PermissionOptions,
-  type Question,
+  type AccessRequest,
 } from './permission-check.js'
 import { permissionMachine } from './permission-machine.js'
 import { buildSchemes, type Scheme, type SchemeOptions } from './schemes.js'
@@ -31,15 +31,15 @@ export class Access {
   }
 
   /** The decision of {@link permissionMachine}. */
-  permits(question: Question, identities: readonly Id[]): boolean {
+  permits(request: AccessRequest, identities: readonly Id[]): boolean {
     // The machine permits everything under the open ACL. Most znodes have it, and the steps would slow their reads.
-    const { znode = question.parent, parent = znode } = question
+    const { znode = request.parent, parent = znode } = request
     if (znode === openAcl && parent === openAcl) return true
-    const check = new PermissionCheck(question, identities, this.options, this.grants)
+    const check = new PermissionCheck(request, identities, this.options, this.grants)
     let state = machine.step(machine.initial, check, REQUEST)
     while (!machine.isFinal(state)) {
       const next = machine.step(state, check, NEXT)
-      if (next === state) throw new Error(`no decision about ${question.op} in ${machine.stateName(state)}`)
+      if (next === state) throw new Error(`no decision about ${request.op} in ${machine.stateName(state)}`)
       state = next
     }
     return state === permitted

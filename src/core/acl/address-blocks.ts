@@ -3,7 +3,7 @@
 /** Four numbers of 8 bits, or eight of 16. */
 type Address = readonly number[]
 
-const widthOf = (address: Address): number => 2 * address.length
+const bitsPerGroup = (address: Address): number => 2 * address.length
 
 export const isBlock = (text: string): boolean => parseBlock(text) !== undefined
 
@@ -13,7 +13,7 @@ export function isInBlock(addressText: string, blockText: string): boolean {
   const block = parseBlock(blockText)
   if (address === undefined || block?.address.length !== address.length) return false
   return address.every(
-    (number, at) => (number ^ block.address[at]!) >> countIgnored(address, at, block.bits) === 0,
+    (group, at) => (group ^ block.address[at]!) >> countIgnored(address, at, block.bits) === 0,
   )
 }
 
@@ -27,18 +27,18 @@ export function listBlockKeys(text: string): string[] {
 export function listAddressKeys(text: string): string[] {
   const address = parseAddress(text)
   if (address === undefined) return []
-  return Array.from({ length: address.length * widthOf(address) + 1 }, (_, bits) =>
+  return Array.from({ length: address.length * bitsPerGroup(address) + 1 }, (_, bits) =>
     formatBlock(address, bits),
   )
 }
 
 function formatBlock(address: Address, bits: number): string {
-  return String.fromCharCode(bits, ...address.map((number, at) => number >> countIgnored(address, at, bits)))
+  return String.fromCharCode(bits, ...address.map((group, at) => group >> countIgnored(address, at, bits)))
 }
 
 /** The bits of one of an address's numbers that lie behind the first `bits`. */
 function countIgnored(address: Address, at: number, bits: number): number {
-  const width = widthOf(address)
+  const width = bitsPerGroup(address)
   return Math.min(width, Math.max(0, (at + 1) * width - bits))
 }
 
@@ -46,14 +46,14 @@ function parseBlock(text: string): { address: Address; bits: number } | undefine
   const slash = text.indexOf('/')
   const address = parseAddress(slash < 0 ? text : text.slice(0, slash))
   if (address === undefined) return undefined
-  const all = address.length * widthOf(address)
-  const bits = slash < 0 ? all : numberIn(text.slice(slash + 1), all)
+  const all = address.length * bitsPerGroup(address)
+  const bits = slash < 0 ? all : parseNumber(text.slice(slash + 1), all)
   return bits === undefined ? undefined : { address, bits }
 }
 
 function parseAddress(text: string): Address | undefined {
   if (text.includes(':')) return parseIpv6(text)
-  const numbers = text.split('.', 5).map((part) => numberIn(part, 255))
+  const numbers = text.split('.', 5).map((part) => parseNumber(part, 255))
   return numbers.length === 4 && numbers.every((each) => each !== undefined) ? numbers : undefined
 }
 
@@ -68,7 +68,7 @@ function parseIpv6(text: string): Address | undefined {
 }
 
 /** ACL-43: a number as Java reads it, with any leading zeros, and a sign. */
-function numberIn(text: string, max: number): number | undefined {
+function parseNumber(text: string, max: number): number | undefined {
   const value = /^[+-]?\d+$/.test(text) ? Number(text) : -1
   return value >= 0 && value <= max ? value : undefined
 }

@@ -7,27 +7,27 @@ import { TextMap } from '../../base/collections/text-map.js'
 import type { Scheme } from './schemes.js'
 
 /** Bits of permissions by key. An identity has all bits, so that both kinds of index intersect alike. */
-type Keys = TextMap<number>
+type PermsByKey = TextMap<number>
 
 interface IdentityIndex {
-  readonly keys: Keys
+  readonly keys: PermsByKey
   readonly hasSuper: boolean
   /** An ACL remembers this number, since the index itself would outlive its connection there. */
-  readonly number: number
+  readonly serial: number
 }
 
 interface AclIndex {
-  readonly keys: Keys
+  readonly keys: PermsByKey
   /** The last decision, for the other parts of a multi and the next requests of a pipeline. */
-  client: number
+  lastClientSerial: number
   granted: number
 }
 
 /** Up to so many entries and identities, and characters of an id, comparing them all is cheaper than an index. */
-const shortList = 16
-const shortId = 1024
+const maxUnindexedEntries = 16
+const maxUnindexedIdLength = 1024
 
-const everything = -1
+const allPerms = -1
 const anyone = 'world'
 
 export const isSuper = ({ scheme }: Id): boolean => scheme === 'super'
@@ -36,21 +36,21 @@ const isAnyone = ({ scheme, id }: Id): boolean => scheme === 'world' && id === '
 export class Grants {
   private readonly acls = new WeakMap<readonly Acl[], AclIndex>()
   private readonly clients = new WeakMap<readonly Id[], IdentityIndex>()
-  private lastNumber = 0
+  private lastSerial = 0
 
   constructor(private readonly schemes: ReadonlyMap<string, Scheme>) {}
 
   hasSuper(identities: readonly Id[]): boolean {
-    if (identities.length <= shortList) return identities.some(isSuper)
+    if (identities.length <= maxUnindexedEntries) return identities.some(isSuper)
     return (this.clients.get(identities) ?? this.indexIdentities(identities)).hasSuper
   }
 
   /** Whether an entry grants one of the permissions to anyone, or to one of the identities. */
   hasEntry(acl: readonly Acl[], perms: number, identities: readonly Id[]): boolean {
     if (
-      acl.length > shortList ||
-      identities.length > shortList ||
-      acl.some(({ id }) => id.id.length > shortId)
+      acl.length > maxUnindexedEntries ||
+      identities.length > maxUnindexedEntries ||
+      acl.some(({ id }) => id.id.length > maxUnindexedIdLength)
     )
       return (this.find(acl, identities) & perms) !== 0
     for (const { perms: granted, id } of acl) {
@@ -69,40 +69,39 @@ export class Grants {
   private find(acl: readonly Acl[], identities: readonly Id[]): number {
     const client = this.clients.get(identities) ?? this.indexIdentities(identities)
     const entries = this.acls.get(acl) ?? this.indexAcl(acl)
-    if (entries.client !== client.number) {
-      entries.client = client.number
+    if (entries.lastClientSerial !== client.serial) {
+      entries.lastClientSerial = client.serial
       entries.granted = intersect(entries.keys, client.keys)
     }
     return entries.granted
   }
 
   private indexAcl(acl: readonly Acl[]): AclIndex {
-    const keys: Keys = new TextMap()
+    const keys: PermsByKey = new TextMap()
     const grant = (key: string, perms: number): void => keys.set(key, (keys.get(key) ?? 0) | perms)
     for (const { perms, id } of acl) {
       if (isAnyone(id)) grant(anyone, perms)
       for (const key of this.schemes.get(id.scheme)?.entryKeys(id.id) ?? [])
         grant(`${id.scheme}:${key}`, perms)
     }
-    const index = { keys, client: 0, granted: 0 }
+    const index = { keys, lastClientSerial: 0, granted: 0 }
     this.acls.set(acl, index)
     return index
   }
 
   private indexIdentities(identities: readonly Id[]): IdentityIndex {
-    const keys: Keys = new TextMap()
-    keys.set(anyone, everything)
+    const keys: PermsByKey = new TextMap()
+    keys.set(anyone, allPerms)
     for (const { scheme, id } of identities) {
-      for (const key of this.schemes.get(scheme)?.clientKeys(id) ?? [])
-        keys.set(`${scheme}:${key}`, everything)
+      for (const key of this.schemes.get(scheme)?.clientKeys(id) ?? []) keys.set(`${scheme}:${key}`, allPerms)
     }
-    const index = { keys, hasSuper: identities.some(isSuper), number: ++this.lastNumber }
+    const index = { keys, hasSuper: identities.some(isSuper), serial: ++this.lastSerial }
     this.clients.set(identities, index)
     return index
   }
 }
 
-function intersect(few: Keys, many: Keys): number {
+function intersect(few: PermsByKey, many: PermsByKey): number {
   if (few.size > many.size) return intersect(many, few)
   let granted = 0
   for (const [key, perms] of few) granted |= perms & (many.get(key) ?? 0)

@@ -6,7 +6,7 @@ import type { Grants } from './grants.js'
  * What a client wants to do, with the ACLs that the server has looked up. `read` stands for all that needs READ in every release.
  * Requests that never need a permission don't ask.
  */
-export type Question =
+export type AccessRequest =
   | { readonly op: 'create' | 'delete'; readonly parent: readonly Acl[]; readonly znode?: readonly Acl[] }
   | {
       readonly op: 'setData' | 'read' | 'exists' | 'getACL' | 'setACL'
@@ -29,42 +29,42 @@ export class PermissionCheck {
   private perms = 0
 
   constructor(
-    private readonly question: Question,
+    private readonly request: AccessRequest,
     private readonly identities: readonly Id[],
     private readonly options: PermissionOptions,
     private readonly grants: Grants,
   ) {}
 
   isCreate(): boolean {
-    return this.question.op === 'create'
+    return this.request.op === 'create'
   }
 
   isDelete(): boolean {
-    return this.question.op === 'delete'
+    return this.request.op === 'delete'
   }
 
   isSetData(): boolean {
-    return this.question.op === 'setData'
+    return this.request.op === 'setData'
   }
 
   isRead(): boolean {
-    return this.question.op === 'read'
+    return this.request.op === 'read'
   }
 
   isExists(): boolean {
-    return this.question.op === 'exists' && this.options.existsNeedsRead === true
+    return this.request.op === 'exists' && this.options.existsNeedsRead === true
   }
 
   isGetAcl(): boolean {
-    return this.question.op === 'getACL'
+    return this.request.op === 'getACL'
   }
 
   isSetAcl(): boolean {
-    return this.question.op === 'setACL'
+    return this.request.op === 'setACL'
   }
 
   needsNone(): boolean {
-    return this.question.op === 'exists'
+    return this.request.op === 'exists'
   }
 
   needCreate(): void {
@@ -92,11 +92,11 @@ export class PermissionCheck {
   }
 
   useParentAcl(): void {
-    this.acl = this.question.parent ?? unknownAcl
+    this.acl = this.request.parent ?? unknownAcl
   }
 
   useZnodeAcl(): void {
-    this.acl = this.question.znode ?? unknownAcl
+    this.acl = this.request.znode ?? unknownAcl
   }
 
   aclIsSkipped(): boolean {

@@ -23,17 +23,17 @@ export class Commits {
   nextLeader: bigint | undefined
 
   /**
-   * @param want adds to what is to be done
+   * @param emit adds to what is to be done
    * @param forward sends a message to learners that are or will be synchronized
-   * @param activated a reconfiguration is committed
+   * @param onActivated a reconfiguration is committed
    */
   constructor(
-    private readonly want: (effect: LeaderEffect) => void,
+    private readonly emit: (effect: LeaderEffect) => void,
     private readonly options: LeaderOptions,
     private readonly queries: LeaderQueries,
     private readonly learners: Learners,
     private readonly forward: (learners: readonly LearnerHandler[], message: LeaderMessage) => void,
-    private readonly activated: () => void,
+    private readonly onActivated: () => void,
   ) {
     this.lastProcessed = options.lastZxid
     this.proposals = new Proposals(options.sid, options.quorums)
@@ -54,7 +54,7 @@ export class Commits {
       )
     if (readConfiguration(transaction) !== undefined) this.pendingReconfiguration = zxid
     this.proposals.add(transaction)
-    this.want({ type: 'APPEND', transaction })
+    this.emit({ type: 'APPEND', transaction })
     this.forward(this.learners.followers, { type: 'PROPOSAL', transaction })
   }
 
@@ -78,9 +78,9 @@ export class Commits {
 
   /** ANSWERS-22: a learner that has left gets no answer. */
   private answerSync(learner: number | undefined): void {
-    if (learner === undefined) this.want({ type: 'SYNCED' })
+    if (learner === undefined) this.emit({ type: 'SYNCED' })
     else if (this.learners.get(learner) !== undefined)
-      this.want({ type: 'SEND', to: learner, message: { type: 'SYNC' } })
+      this.emit({ type: 'SEND', to: learner, message: { type: 'SYNC' } })
   }
 
   private commit(transaction: Transaction): void {
@@ -90,7 +90,7 @@ export class Commits {
     if (config !== undefined) this.activate(zxid, config)
     this.lastProcessed = zxid
     this.options.committedLog.add(transaction)
-    this.want({ type: 'COMMIT', transaction })
+    this.emit({ type: 'COMMIT', transaction })
     if (config === undefined) {
       this.forward(followers, { type: 'COMMIT', zxid })
       this.forward(observers, { type: 'INFORM', transaction })
@@ -98,7 +98,7 @@ export class Commits {
       const nextLeader = this.nextLeader ?? this.options.sid
       this.forward(followers, { type: 'COMMITANDACTIVATE', zxid, nextLeader })
       this.forward(observers, { type: 'INFORMANDACTIVATE', zxid, nextLeader, transaction })
-      this.activated()
+      this.onActivated()
     }
     while ((this.syncs.peek()?.zxid ?? Infinity) <= zxid) this.answerSync(this.syncs.shift()!.learner)
   }
@@ -109,7 +109,7 @@ export class Commits {
     this.pendingReconfiguration = undefined
     if (quorums.active !== undefined) this.proposals.alsoNeed(quorums.active)
     const isReplaced = this.queries.canLead?.(sid, config) === false
-    this.want({ type: 'ACTIVATED', text: config })
+    this.emit({ type: 'ACTIVATED', text: config })
     if (isReplaced) this.nextLeader = this.bestSuccessor(zxid, config)
   }
 

@@ -9,9 +9,9 @@ import { Fifo } from '../../base/collections/fifo.js'
 const defaultCommitLogCount = 500
 
 export class CommittedLog {
-  private readonly kept = new Fifo<Transaction>()
-  private readonly weights = new Fifo<number>()
-  private weight = 0
+  private readonly transactions = new Fifo<Transaction>()
+  private readonly sizes = new Fifo<number>()
+  private totalBytes = 0
 
   /**
    * @param limit how many are kept, 1 or more
@@ -25,16 +25,16 @@ export class CommittedLog {
   }
 
   get length(): number {
-    return this.kept.length
+    return this.transactions.length
   }
 
   /** Roughly the memory that its transactions take; 0 without a limit in bytes. */
   get bytes(): number {
-    return this.weight
+    return this.totalBytes
   }
 
   get last(): Transaction | undefined {
-    return this.kept.at(this.length - 1)
+    return this.transactions.at(this.length - 1)
   }
 
   /** @throws RangeError for one that is not later than the last: the caller has lost its place */
@@ -44,31 +44,31 @@ export class CommittedLog {
     if (last !== undefined && zxid <= last)
       throw new RangeError(`${formatHex(zxid)} after ${formatHex(last)} in the committed log: must be later`)
     // Programs that embed the broadcast have transactions of their own kind.
-    const weight = this.limitBytes === Infinity ? 0 : weigh(transaction)
-    this.kept.push(transaction)
-    this.weights.push(weight)
-    this.weight += weight
-    while (this.length > this.limit || (this.weight > this.limitBytes && this.length > 1)) {
-      this.kept.shift()
-      this.weight -= this.weights.shift()!
+    const size = this.limitBytes === Infinity ? 0 : weigh(transaction)
+    this.transactions.push(transaction)
+    this.sizes.push(size)
+    this.totalBytes += size
+    while (this.length > this.limit || (this.totalBytes > this.limitBytes && this.length > 1)) {
+      this.transactions.shift()
+      this.totalBytes -= this.sizes.shift()!
     }
   }
 
   clear(): void {
-    this.kept.clear()
-    this.weights.clear()
-    this.weight = 0
+    this.transactions.clear()
+    this.sizes.clear()
+    this.totalBytes = 0
   }
 
   /** Oldest first. */
   toArray(): readonly Transaction[] {
-    return Array.from({ length: this.length }, (_, place) => this.kept.at(place)!)
+    return Array.from({ length: this.length }, (_, index) => this.transactions.at(index)!)
   }
 
   /** The first and the last zxid; both `lastProcessed` if the log is empty (BROADCAST-31). */
   bounds(lastProcessed: Zxid): { readonly min: Zxid; readonly max: Zxid } {
     return {
-      min: this.kept.peek()?.header.zxid ?? lastProcessed,
+      min: this.transactions.peek()?.header.zxid ?? lastProcessed,
       max: this.last?.header.zxid ?? lastProcessed,
     }
   }

@@ -7,7 +7,7 @@ export class EffectLoop<Effect> {
   private readonly steps: (() => readonly Effect[] | void)[] = []
   private isBusy = false
 
-  constructor(private readonly carryOut: (effect: Effect) => void) {}
+  constructor(private readonly execute: (effect: Effect) => void) {}
 
   /** Takes a step, at once or after those that are under way. */
   run(step: () => readonly Effect[] | void): void {
@@ -16,7 +16,7 @@ export class EffectLoop<Effect> {
     this.isBusy = true
     try {
       for (let next = this.steps.shift(); next !== undefined; next = this.steps.shift())
-        for (const effect of next() ?? []) this.carryOut(effect)
+        for (const effect of next() ?? []) this.execute(effect)
     } finally {
       this.isBusy = false
     }

@@ -2,19 +2,19 @@
 export class HalfTicks {
   /** How many have passed. */
   count = 0
-  private readonly length: number
-  private due: number | undefined
+  private readonly halfTickMs: number
+  private dueAt: number | undefined
 
   /** @param tickTime milliseconds */
   constructor(tickTime: number) {
-    this.length = tickTime / 2
+    this.halfTickMs = tickTime / 2
   }
 
   /** Whether a half tick has ended. @param now milliseconds of any monotonic clock */
   passed(now: number): boolean {
-    this.due ??= now + this.length
-    if (now < this.due) return false
-    this.due = Math.max(this.due + this.length, now)
+    this.dueAt ??= now + this.halfTickMs
+    if (now < this.dueAt) return false
+    this.dueAt = Math.max(this.dueAt + this.halfTickMs, now)
     this.count++
     return true
   }

@@ -6,7 +6,7 @@ import { follows } from '../tree/zxid.js'
 
 export class KeptProposals {
   /** How many, from the oldest, are committed. */
-  committed = 0
+  committedCount = 0
   private readonly kept = new Fifo<Transaction>()
 
   /** @param last the last zxid that the learner received, kept or not */
@@ -32,7 +32,7 @@ export class KeptProposals {
 
   /** The zxid that a COMMIT has to name: that of the oldest which is not committed. */
   get nextCommit(): Zxid | undefined {
-    return this.kept.at(this.committed)?.header.zxid
+    return this.kept.at(this.committedCount)?.header.zxid
   }
 
   get oldest(): Transaction | undefined {
@@ -41,7 +41,7 @@ export class KeptProposals {
 
   /** Whether all kept proposals are committed. */
   get isAllCommitted(): boolean {
-    return this.committed === this.kept.length
+    return this.committedCount === this.kept.length
   }
 
   /** Removes the oldest, committed or not. */
@@ -51,14 +51,14 @@ export class KeptProposals {
 
   /** Removes the committed ones, oldest first. */
   takeCommitted(): readonly Transaction[] {
-    const { committed } = this
-    this.committed = 0
-    return Array.from({ length: committed }, () => this.take()).filter((each) => each !== undefined)
+    const { committedCount } = this
+    this.committedCount = 0
+    return Array.from({ length: committedCount }, () => this.take()).filter((each) => each !== undefined)
   }
 
   /** The committed ones, or all, oldest first. */
   list(count = this.kept.length): readonly Transaction[] {
-    return Array.from({ length: count }, (_, place) => this.kept.at(place)).filter(
+    return Array.from({ length: count }, (_, index) => this.kept.at(index)).filter(
       (each) => each !== undefined,
     )
   }

@@ -12,12 +12,12 @@ interface Watched {
 }
 
 /** Half ticks until a learner counts as lagging, and in which it must keep up to count as caught up. */
-const lagTicks = 2
-const probation = 10
+const lagHalfTicks = 2
+const recoveryHalfTicks = 10
 
-interface Kept {
+interface LagState {
   /** The last zxid proposed before the learner was synchronized, which it need not acknowledge. */
-  readonly since: Zxid
+  readonly firstSeenZxid: Zxid
   /** The half tick in which it last lagged; undefined while it doesn't. */
   behindAt: number | undefined
 }
@@ -25,7 +25,7 @@ interface Kept {
 export class LagWatch<Learner extends Watched> {
   /** The last zxid that was proposed, at the last half ticks, oldest first. */
   private readonly proposed: Zxid[] = []
-  private kept = new Map<number, Kept>()
+  private states = new Map<number, LagState>()
 
   /** @param report called once when a learner starts to lag, and once when it has caught up */
   constructor(private readonly report: (learner: Learner, isBehind: boolean) => void) {}
@@ -33,23 +33,23 @@ export class LagWatch<Learner extends Watched> {
   /** Called every half tick. Forgets learners that are not in the list. */
   halfTick(now: number, lastProposed: Zxid, learners: readonly Learner[]): void {
     this.proposed.push(lastProposed)
-    const due = this.proposed.length > lagTicks ? this.proposed.shift()! : 0n
-    const before = this.kept
-    this.kept = new Map()
+    const dueZxid = this.proposed.length > lagHalfTicks ? this.proposed.shift()! : 0n
+    const before = this.states
+    this.states = new Map()
     for (const learner of learners) {
-      const kept = before.get(learner.id) ?? { since: lastProposed, behindAt: undefined }
-      this.kept.set(learner.id, kept)
-      this.validate(learner, kept, now, due)
+      const state = before.get(learner.id) ?? { firstSeenZxid: lastProposed, behindAt: undefined }
+      this.states.set(learner.id, state)
+      this.check(learner, state, now, dueZxid)
     }
   }
 
-  private validate(learner: Learner, kept: Kept, now: number, due: Zxid): void {
-    const isSilent = now - learner.heardAt > lagTicks
-    if (isSilent || (learner.isVoter && due > kept.since && learner.logged < due)) {
-      if (kept.behindAt === undefined) this.report(learner, true)
-      kept.behindAt = now
-    } else if (kept.behindAt !== undefined && now - kept.behindAt >= probation) {
-      kept.behindAt = undefined
+  private check(learner: Learner, state: LagState, now: number, dueZxid: Zxid): void {
+    const isSilent = now - learner.heardAt > lagHalfTicks
+    if (isSilent || (learner.isVoter && dueZxid > state.firstSeenZxid && learner.logged < dueZxid)) {
+      if (state.behindAt === undefined) this.report(learner, true)
+      state.behindAt = now
+    } else if (state.behindAt !== undefined && now - state.behindAt >= recoveryHalfTicks) {
+      state.behindAt = undefined
       this.report(learner, false)
     }
   }

@@ -19,7 +19,7 @@ const lateLearners = {
   },
 } as const
 
-const handedUp = { guard: 'serves', actions: 'passToHost' } as const
+const passedToHost = { guard: 'serves', actions: 'passToHost' } as const
 const unexpected = { actions: 'refuseMessage', meta: { rule: 'BROADCAST-67' } } as const
 const knownAck = { guard: 'isKnownAck', meta: { rule: 'BROADCAST-57' } } as const
 const phaseOver = {
@@ -178,10 +178,10 @@ export const leaderMachine = setup({
           knownAck,
         ],
         ...lateLearners,
-        REQUEST: { ...handedUp, meta: { rule: 'BROADCAST-50' } },
-        SYNC: { ...handedUp, meta: { rule: 'BROADCAST-59' } },
-        REVALIDATE: { ...handedUp, meta: { rule: 'BROADCAST-59' } },
-        PING: { ...handedUp, meta: { rule: 'BROADCAST-59' } },
+        REQUEST: { ...passedToHost, meta: { rule: 'BROADCAST-50' } },
+        SYNC: { ...passedToHost, meta: { rule: 'BROADCAST-59' } },
+        REVALIDATE: { ...passedToHost, meta: { rule: 'BROADCAST-59' } },
+        PING: { ...passedToHost, meta: { rule: 'BROADCAST-59' } },
         HALF_TICK: [
           { guard: 'hasLostQuorum', target: 'left', actions: 'leave', meta: { rule: 'BROADCAST-62' } },
           { actions: 'pingLearners', meta: { rule: 'BROADCAST-59' } },

@@ -307,7 +307,10 @@ export class LeaderRole implements LearnersLeader {
     const { learners, proposals } = this
     const { quorums, sid } = this.options
     // Voters that have become observers acknowledge nothing: the next leader commits what waits for them.
-    if (!quorums.isQuorum(new Set(this.heard)) || !proposals.canCommitWith(learners.acknowledging(sid)))
+    if (
+      !quorums.isQuorum(new Set(this.presentVoters)) ||
+      !proposals.canCommitWith(learners.acknowledging(sid))
+    )
       return true
     const responsive = learners.acknowledging(sid, this.clock.count - 2 * earlierVoterTicks)
     return !proposals.canCommitWith(responsive) && quorums.isQuorum(responsive)
@@ -361,7 +364,7 @@ export class LeaderRole implements LearnersLeader {
   }
 
   /** This server, and the followers that are here and have a vote. */
-  get heard(): readonly bigint[] {
+  get presentVoters(): readonly bigint[] {
     const { learners, options } = this
     return [...learners.acknowledging(options.sid)].filter((sid) => sid === options.sid || this.isVoter(sid))
   }
@@ -380,7 +383,7 @@ export class LeaderRole implements LearnersLeader {
   private synchronize(learner: LearnerHandler): void {
     this.advance(learner, 'SYNCHRONIZE')
     if (this.learners.get(learner.id) === undefined) return
-    this.learners.sort()
+    this.learners.updateLists()
     if (!learner.isSentSnapshot) this.advance(learner, 'SENT')
   }
 
@@ -399,11 +402,11 @@ export class LeaderRole implements LearnersLeader {
 }
 
 /** The leader's state when it left its role. */
-interface Left {
+interface LastState {
   readonly epoch: number
   readonly isEstablished: boolean
   /** This server, and the followers that are here and have a vote. */
-  readonly heard: readonly bigint[]
+  readonly presentVoters: readonly bigint[]
   /** The voters that have reached these points. */
   readonly connected: VotersSet
   readonly accepted: VotersSet
@@ -411,8 +414,8 @@ interface Left {
 }
 
 /** Why a server stopped leading, for the log. */
-function explainLeaving(event: LeaderEvent, left: Left): string {
-  const { epoch, isEstablished, heard, connected, accepted, synced } = left
+function explainLeaving(event: LeaderEvent, state: LastState): string {
+  const { epoch, isEstablished, presentVoters, connected, accepted, synced } = state
   switch (event.type) {
     case 'GIVE_UP':
     case 'LOG_FAILED':
@@ -421,7 +424,7 @@ function explainLeaving(event: LeaderEvent, left: Left): string {
       return `epoch ${epoch} has used all its zxids`
     default:
       return isEstablished
-        ? `lost the quorum: left are servers ${heard.join(', ')}`
+        ? `lost the quorum: left are servers ${presentVoters.join(', ')}`
         : `no quorum in time: connected ${connected.toString()}; ` +
             `accepted epoch ${epoch}: ${accepted.toString()}; synchronized: ${synced.toString()}`
   }

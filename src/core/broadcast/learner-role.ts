@@ -36,7 +36,7 @@ export class LearnerRole {
   private readonly isObserver: boolean
   private isStartingOver: boolean
   /** Whether this role's TRUNC has failed. */
-  private isUncut = false
+  private hasTruncateFailed = false
   private truncateTo: Zxid = 0n
   private snapshotZxid: Zxid = -1n
   /** The configuration in NEWLEADER, which UPTODATE activates. */
@@ -130,7 +130,7 @@ export class LearnerRole {
   }
 
   startOver(): void {
-    this.isUncut = true
+    this.hasTruncateFailed = true
   }
 
   /** BROADCAST-42 */
@@ -172,7 +172,7 @@ export class LearnerRole {
   }
 
   keepCommit(): void {
-    this.kept.committed++
+    this.kept.committedCount++
   }
 
   /** Commits the oldest proposal that is kept. */
@@ -191,7 +191,7 @@ export class LearnerRole {
   }
 
   hasCommitted(event: On<'NEWLEADER'>): boolean {
-    return this.isOfEpoch(event) && !this.isObserver && this.kept.committed > 0
+    return this.isOfEpoch(event) && !this.isObserver && this.kept.committedCount > 0
   }
 
   /** BROADCAST-102 */
@@ -200,7 +200,7 @@ export class LearnerRole {
     if (this.config === '') return
     this.effects.push({ type: 'CONFIGURED', text: this.config })
     // RECONFIGURATION-40: the configuration's proposal has arrived without a commit. Apache's leaders send UPTODATE all the same.
-    const proposed = this.kept.list().slice(this.kept.committed)
+    const proposed = this.kept.list().slice(this.kept.committedCount)
     if (proposed.some((each) => readConfiguration(each) === this.config)) this.config = ''
   }
 
@@ -215,12 +215,12 @@ export class LearnerRole {
 
   /** BROADCAST-46 */
   logCommitted(): void {
-    for (const transaction of this.kept.list(this.kept.committed))
+    for (const transaction of this.kept.list(this.kept.committedCount))
       this.effects.push({ type: 'APPEND', transaction })
   }
 
   isCommittedLogged({ zxid }: On<'LOGGED'>): boolean {
-    const last = this.kept.list(this.kept.committed).at(-1)
+    const last = this.kept.list(this.kept.committedCount).at(-1)
     return last !== undefined && zxid >= last.header.zxid
   }
 
@@ -244,7 +244,7 @@ export class LearnerRole {
 
   /** Whether the configurations that UPTODATE activates give this server another role, or its leader no vote. */
   isMisplaced(): boolean {
-    const committed = this.kept.list(this.kept.committed).map(readConfiguration)
+    const committed = this.kept.list(this.kept.committedCount).map(readConfiguration)
     const config = [this.config || undefined, ...committed].findLast((each) => each !== undefined)
     return config !== undefined && this.wouldMove(config)
   }
@@ -253,7 +253,7 @@ export class LearnerRole {
   takeKept(): void {
     // BROADCAST-103: a reconfiguration that was proposed since NEWLEADER stays pending.
     if (this.config !== '') this.effects.push({ type: 'ACTIVATED', text: this.config })
-    for (const transaction of this.kept.list(this.isObserver ? this.kept.committed : undefined))
+    for (const transaction of this.kept.list(this.isObserver ? this.kept.committedCount : undefined))
       this.log(transaction)
     for (const transaction of this.kept.takeCommitted()) {
       this.activateFrom(transaction)
@@ -348,7 +348,7 @@ export class LearnerRole {
       acceptedEpoch,
       truncateTo,
       kept,
-      silent: (clock.count - heardAt) / 2,
+      silentTicks: (clock.count - heardAt) / 2,
       state: this.stateName(),
     })
     if (event.type !== 'CLOSED') this.effects.push({ type: 'CLOSE', why: this.whyLeft })
@@ -360,7 +360,7 @@ export class LearnerRole {
 
   /** BROADCAST-64. A learner starts over only once (BROADCAST-41). */
   leaveFromDisk(): void {
-    this.isStartingOver = this.isUncut
+    this.isStartingOver = this.hasTruncateFailed
     this.leave('fromDisk')
   }
 
@@ -410,20 +410,20 @@ export class LearnerRole {
 }
 
 /** The learner's state when it left its role. */
-interface Left {
+interface LastState {
   /** The leader's epoch; 0 before LEADERINFO. */
   readonly epoch: number
   readonly acceptedEpoch: number
   readonly truncateTo: Zxid
   readonly kept: Pick<KeptProposals, 'nextCommit' | 'lastZxid'>
   /** Ticks since the leader's last message. */
-  readonly silent: number
+  readonly silentTicks: number
   readonly state: string
 }
 
 /** Why a learner left its leader, for the log. */
-function explainLeaving(event: LearnerEvent, left: Left): string {
-  const { epoch, acceptedEpoch, truncateTo, silent, state } = left
+function explainLeaving(event: LearnerEvent, last: LastState): string {
+  const { epoch, acceptedEpoch, truncateTo, silentTicks, state } = last
   switch (event.type) {
     case 'CLOSED':
       return 'the connection to the leader closed'
@@ -431,18 +431,18 @@ function explainLeaving(event: LearnerEvent, left: Left): string {
     case 'LOG_FAILED':
       return event.why
     case 'HALF_TICK':
-      return `no message from the leader for ${silent} ticks`
+      return `no message from the leader for ${silentTicks} ticks`
     case 'TRUNCATED':
       return `can't truncate the log to ${formatHex(truncateTo)}, as the leader requests: synchronizing again as an empty server`
     default:
       return epoch === 0 && event.type === 'LEADERINFO'
         ? `the leader proposes epoch ${event.epoch} with protocol version 0x${event.protocolVersion.toString(16)}; ` +
             `expected epoch ${acceptedEpoch} or later, and version 0x${protocolVersion.toString(16)} or later`
-        : `unexpected ${describe(event)} from the leader in ${state}: ${expected(left)}`
+        : `unexpected ${describe(event)} from the leader in ${state}: ${expected(last)}`
   }
 }
 
-function expected({ kept, epoch }: Left): string {
+function expected({ kept, epoch }: LastState): string {
   const { nextCommit, lastZxid } = kept
   const due = nextCommit === undefined ? 'no commit is due' : `the next commit is ${formatHex(nextCommit)}`
   return `the last proposal was ${formatHex(lastZxid)}, ${due}, the epoch is ${epoch}`

@@ -2,7 +2,7 @@
 import { type LearnerHandler, stages } from './learner-handler.js'
 
 /** Observers without a number call themselves so; there may be several. */
-const unnumbered = 2n ** 63n - 1n
+const anonymousObserverSid = 2n ** 63n - 1n
 
 export class Learners {
   private readonly byId = new Map<number, LearnerHandler>()
@@ -26,12 +26,14 @@ export class Learners {
 
   /** Another connection of the same server. */
   earlier({ id, sid }: LearnerHandler): LearnerHandler | undefined {
-    return sid === unnumbered ? undefined : this.all().find((other) => other.sid === sid && other.id !== id)
+    return sid === anonymousObserverSid
+      ? undefined
+      : this.all().find((other) => other.sid === sid && other.id !== id)
   }
 
   remove({ id }: LearnerHandler): void {
     this.byId.delete(id)
-    this.sort()
+    this.updateLists()
   }
 
   /**
@@ -44,7 +46,7 @@ export class Learners {
   }
 
   /** To be called after a learner begins its synchronization. */
-  sort(): void {
+  updateLists(): void {
     const forwarded = this.all().filter(({ isForwarded }) => isForwarded)
     this.followers = forwarded.filter(({ isFollower }) => isFollower)
     this.observers = forwarded.filter(({ isFollower }) => !isFollower)

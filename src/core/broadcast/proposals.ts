@@ -63,8 +63,8 @@ export class Proposals {
   /** The proposals after a zxid, oldest first. */
   after(zxid: Zxid): readonly Transaction[] {
     const later: Transaction[] = []
-    for (let place = 0; place < this.outstanding.length; place++) {
-      const transaction = this.outstanding.at(place)
+    for (let index = 0; index < this.outstanding.length; index++) {
+      const transaction = this.outstanding.at(index)
       if (transaction !== undefined && transaction.header.zxid > zxid) later.push(transaction)
     }
     return later

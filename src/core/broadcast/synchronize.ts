@@ -14,7 +14,7 @@ export interface OlderLog {
 }
 
 /** The data from which a leader synchronizes learners. */
-interface Supply {
+interface LeaderHistory {
   readonly lastProcessed: Zxid
   readonly committedLog: CommittedLog
   /** Every learner is sent a snapshot. */
@@ -32,50 +32,57 @@ export interface LogChoice {
   readonly upTo: Zxid
 }
 
-/** Chooses how to synchronize a learner whose last zxid is `peer`. */
-export function choose(supply: Supply, peer: Zxid): Choice {
-  const choice = chooseByZxid(supply, peer)
+/** Chooses how to synchronize a learner whose last zxid is `peerZxid`. */
+export function choose(leader: LeaderHistory, peerZxid: Zxid): Choice {
+  const choice = chooseByZxid(leader, peerZxid)
   // BROADCAST-34: a log that was written under other limits may have a transaction that no learner would read.
   const fits =
-    choice.type === 'SNAP' || choice.transactions.every((each) => supply.host.fitsPacket?.(each) !== false)
-  return fits ? choice : { type: 'SNAP', upTo: supply.lastProcessed }
+    choice.type === 'SNAP' || choice.transactions.every((each) => leader.host.fitsPacket?.(each) !== false)
+  return fits ? choice : { type: 'SNAP', upTo: leader.lastProcessed }
 }
 
-function chooseByZxid(supply: Supply, peer: Zxid): Choice {
-  const { lastProcessed, committedLog, forceSnapSync } = supply
+function chooseByZxid(leader: LeaderHistory, peerZxid: Zxid): Choice {
+  const { lastProcessed, committedLog, forceSnapSync } = leader
   const { min, max } = committedLog.bounds(lastProcessed)
   const snap: Choice = { type: 'SNAP', upTo: lastProcessed }
   if (forceSnapSync) return snap
   // BROADCAST-31
-  if (peer === lastProcessed) return { type: 'DIFF', zxid: peer, transactions: [], upTo: peer }
+  if (peerZxid === lastProcessed) return { type: 'DIFF', zxid: peerZxid, transactions: [], upTo: peerZxid }
   // BROADCAST-32; a learner at the beginning of an epoch has nothing to truncate (BROADCAST-35).
-  if (peer > max && counterOf(peer) !== 0n) return { type: 'TRUNC', zxid: max, transactions: [], upTo: max }
+  if (peerZxid > max && counterOf(peerZxid) !== 0n)
+    return { type: 'TRUNC', zxid: max, transactions: [], upTo: max }
   const log = committedLog.toArray()
-  if (peer >= min && peer <= max) return fromLog(log, peer, max) ?? snap // BROADCAST-33
+  if (peerZxid >= min && peerZxid <= max) return fromLog(log, peerZxid, max) ?? snap // BROADCAST-33
   // BROADCAST-34
-  return (peer < min ? fromDisk(supply, log, peer, max) : undefined) ?? snap
+  return (peerZxid < min ? fromDisk(leader, log, peerZxid, max) : undefined) ?? snap
 }
 
 /** The log on disk, as if it were the beginning of the committed log. */
-function fromDisk({ host }: Supply, log: readonly Transaction[], peer: Zxid, max: Zxid): Choice | undefined {
+function fromDisk(
+  { host }: LeaderHistory,
+  log: readonly Transaction[],
+  peerZxid: Zxid,
+  max: Zxid,
+): Choice | undefined {
   const [first] = log
   if (first === undefined) return undefined
-  const older = host.logFrom?.(peer, first.header.zxid) ?? []
+  const older = host.logFrom?.(peerZxid, first.header.zxid) ?? []
   const [from, last] = [older[0]?.header.zxid, older.at(-1)?.header.zxid]
-  if (from === undefined || last === undefined || from > peer) return undefined
-  return follows(first.header.zxid, last) ? fromLog([...older, ...log], peer, max) : undefined
+  if (from === undefined || last === undefined || from > peerZxid) return undefined
+  return follows(first.header.zxid, last) ? fromLog([...older, ...log], peerZxid, max) : undefined
 }
 
 /** The transactions after the learner's last: preceded by DIFF, or by TRUNC to the last common one. */
-function fromLog(log: readonly Transaction[], peer: Zxid, max: Zxid): Choice | undefined {
-  const place = log.findIndex(({ header }) => header.zxid > peer)
-  const transactions = place === -1 ? [] : log.slice(place)
-  const before = (place === -1 ? log.at(-1) : log[place - 1])?.header.zxid
-  const upTo = transactions.at(-1)?.header.zxid ?? peer
+function fromLog(log: readonly Transaction[], peerZxid: Zxid, max: Zxid): Choice | undefined {
+  const firstMissingIndex = log.findIndex(({ header }) => header.zxid > peerZxid)
+  const transactions = firstMissingIndex === -1 ? [] : log.slice(firstMissingIndex)
+  const before = (firstMissingIndex === -1 ? log.at(-1) : log[firstMissingIndex - 1])?.header.zxid
+  const upTo = transactions.at(-1)?.header.zxid ?? peerZxid
   // BROADCAST-35
-  if (before === peer || counterOf(peer) === 0n) return { type: 'DIFF', zxid: max, transactions, upTo }
+  if (before === peerZxid || counterOf(peerZxid) === 0n)
+    return { type: 'DIFF', zxid: max, transactions, upTo }
   const next = transactions[0]?.header.zxid
   // A log can be cut within an epoch only.
-  if (before === undefined || next === undefined || epochOf(next) !== epochOf(peer)) return undefined
+  if (before === undefined || next === undefined || epochOf(next) !== epochOf(peerZxid)) return undefined
   return { type: 'TRUNC', zxid: before, transactions, upTo }
 }

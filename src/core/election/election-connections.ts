@@ -23,7 +23,7 @@ import {
 } from '../wire/peer/initial-message.js'
 import { type Notification, notificationBytes, readNotification } from '../wire/peer/notification.js'
 import { ElectionPeer } from './election-peer.js'
-import { seenFrom, without, namedBy } from './known-addresses.js'
+import { seenFrom, without, withConfiguredNames } from './known-addresses.js'
 
 /** The first byte of a server's first message: of a sid, of the largest one, or of a version (ELECTION-71). */
 const initialBytes = [0, 0x7f, 0xff]
@@ -58,12 +58,12 @@ export class ElectionConnections {
   /** Observers without a number are called by numbers below 0 (ELECTION-71). */
   private nextUnnumbered = -1n
   /** This server's initial message. */
-  private greeting: Buffer
+  private initialMessage: Buffer
   private known: KnownPeers
 
   /** @throws RangeError if its addresses don't fit into the initial message */
   constructor(private readonly options: ConnectionsOptions) {
-    this.greeting = initialMessageBytes(options)
+    this.initialMessage = initialMessageBytes(options)
     this.known = options.peers
   }
 
@@ -83,12 +83,12 @@ export class ElectionConnections {
 
   /** This server has moved to other addresses. */
   announce(addresses: readonly HostPort[]): void {
-    this.greeting = initialMessageBytes({ ...this.options, addresses })
+    this.initialMessage = initialMessageBytes({ ...this.options, addresses })
     this.connectAll()
   }
 
   /** The configuration has changed: connects to servers that joined or moved, and drops those that left. */
-  follow(peers: KnownPeers): void {
+  updatePeers(peers: KnownPeers): void {
     const before = this.known
     this.known = peers
     for (const [sid, peer] of this.peers) {
@@ -176,9 +176,9 @@ export class ElectionConnections {
       const listen = (made: Link) => this.listenTo(made, to, false)
       const link = await reachPeer(network, addresses, connectTimeout, listen)
       if (isStale()) return link.close()
-      link.send(this.greeting)
+      link.send(this.initialMessage)
       // ELECTION-70: the larger sid connects back after it has read the initial message.
-      if (sid < to) this.endGreeted(link)
+      if (sid < to) this.endAfterInitialMessage(link)
       else peer.use(link)
       this.connectSucceeded(to, peer)
     } catch (error) {
@@ -206,7 +206,7 @@ export class ElectionConnections {
   }
 
   /** The other side closes the connection once it has read the initial message. */
-  private endGreeted(link: Link): void {
+  private endAfterInitialMessage(link: Link): void {
     this.unused.add(link)
     link.end()
   }
@@ -259,9 +259,9 @@ export class ElectionConnections {
   private identify(link: Link, { sid: from, addresses }: InitialMessage): bigint | undefined {
     const { sid, logger } = this.options
     if (from === unnumberedObserver) {
-      const called = this.nextUnnumbered--
-      this.peerOf(called).use(link)
-      return called
+      const assignedSid = this.nextUnnumbered--
+      this.peerOf(assignedSid).use(link)
+      return assignedSid
     }
     if (from === sid) {
       this.refuse(link, `it has this server's myid, ${sid}`)
@@ -370,7 +370,7 @@ export async function reachPeer(
   timeout: number,
   listen: (link: Link) => LinkListener,
 ): Promise<Link> {
-  const others = without(announced, configured).map((address) => namedBy(configured, address))
+  const others = without(announced, configured).map((address) => withConfiguredNames(configured, address))
   if (others.length > 0) {
     const connectTimeoutMs = timeout > 0 ? Math.min(timeout, announcedTimeout) : announcedTimeout
     try {

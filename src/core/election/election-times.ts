@@ -1,14 +1,14 @@
 /** When an election's wait ends (ELECTION-44), and when its vote is sent again (ELECTION-35). The caller passes the time. */
 
 /** ELECTION-44: milliseconds. */
-export const wait = 200
+export const finalizeWaitMs = 200
 /** ELECTION-35: milliseconds at first, and at most. */
 export interface RepetitionIntervals {
   readonly first: number
   readonly longest: number
 }
 
-const usual: RepetitionIntervals = { first: 200, longest: 60_000 }
+const defaultIntervals: RepetitionIntervals = { first: 200, longest: 60_000 }
 
 export class ElectionTimes {
   /** Milliseconds of a monotonic clock. */
@@ -18,7 +18,7 @@ export class ElectionTimes {
   /** The interval until the next repetition. */
   private interval: number
 
-  constructor(private readonly intervals = usual) {
+  constructor(private readonly intervals = defaultIntervals) {
     this.interval = intervals.first
   }
 
@@ -42,7 +42,7 @@ export class ElectionTimes {
   }
 
   restartWait(): void {
-    this.settlesAt = this.now + wait
+    this.settlesAt = this.now + finalizeWaitMs
   }
 
   get isWaitOver(): boolean {

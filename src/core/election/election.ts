@@ -8,7 +8,7 @@ import type { ElectionEvent } from './election-event.js'
 import { electionMachine } from './election-machine.js'
 import type { ElectionOptions } from './election-options.js'
 import type { ElectionEffect, ElectionInput } from './election-steps.js'
-import { type RepetitionIntervals, ElectionTimes, wait } from './election-times.js'
+import { type RepetitionIntervals, ElectionTimes, finalizeWaitMs } from './election-times.js'
 import type { Vote } from './vote.js'
 import { Voting } from './voting.js'
 
@@ -20,7 +20,7 @@ const decided = machine.stateOf('looking.decided')
 const leading = machine.stateOf('leading')
 
 export class Election {
-  private at = machine.initial
+  private stateNumber = machine.initial
   private readonly times: ElectionTimes
   private readonly voting: Voting
   /** When a connection to a server failed (ELECTION-49). */
@@ -39,7 +39,7 @@ export class Election {
 
   /** The state's path, such as `looking.settling`. */
   get state(): string {
-    return machine.stateName(this.at)
+    return machine.stateName(this.stateNumber)
   }
 
   /** While looking, the proposal; afterwards, the vote for the elected leader. */
@@ -62,7 +62,7 @@ export class Election {
     this.times.now = now
     switch (input.type) {
       case 'LOOK':
-        this.take(input)
+        this.transition(input)
         this.settleEarly()
         break
       case 'HEARD':
@@ -74,10 +74,10 @@ export class Election {
         break
       case 'ESTABLISHED':
         this.voting.supporters.clear()
-        this.take(input)
+        this.transition(input)
         break
       case 'NAMED':
-        this.take(input)
+        this.transition(input)
         break
       case 'RESTART':
         this.restart()
@@ -94,7 +94,10 @@ export class Election {
     // ELECTION-62: notifications from servers without a vote don't restart the interval.
     if (voting.options.voters.has(from)) this.times.postponeResend()
     this.unreachableAt.delete(from)
-    this.take({ type: 'NOTIFICATION', heard: { from, state, vote: { leader, zxid, peerEpoch }, round } })
+    this.transition({
+      type: 'NOTIFICATION',
+      heard: { from, state, vote: { leader, zxid, peerEpoch }, round },
+    })
     if (state === 'LOOKING' && round === this.round) voting.voted.add(from)
     this.settleEarly()
     if (state === 'LOOKING' && round >= this.round && leader !== voting.options.sid) this.loseSupporter(from)
@@ -102,27 +105,28 @@ export class Election {
 
   private restart(): void {
     if (!this.state.startsWith('looking')) return
-    this.at = machine.initial
+    this.stateNumber = machine.initial
     this.voting.abandonRound()
-    this.take({ type: 'LOOK', history: this.voting.own })
+    this.transition({ type: 'LOOK', history: this.voting.history })
     this.settleEarly()
   }
 
   private tick(): void {
     const { times } = this
-    if (this.at === settling && times.isWaitOver) this.take({ type: 'SETTLE' })
-    if (this.at !== collecting || !times.isResendDue) return
+    if (this.stateNumber === settling && times.isWaitOver) this.transition({ type: 'SETTLE' })
+    if (this.stateNumber !== collecting || !times.isResendDue) return
     times.lengthenInterval()
     this.effects.push({ type: 'CONNECT_ALL' })
-    this.take({ type: 'RESEND' })
+    this.transition({ type: 'RESEND' })
   }
 
-  private take(event: ElectionEvent): void {
-    const { voting, at: before } = this
-    this.at = machine.step(before, voting, event)
-    if (this.at === counting) this.at = machine.step(this.at, voting, { type: 'COUNT' })
-    const hasDecided = this.at === decided
-    if (hasDecided) this.at = machine.step(this.at, voting, { type: 'DECIDE' })
+  private transition(event: ElectionEvent): void {
+    const { voting, stateNumber: before } = this
+    this.stateNumber = machine.step(before, voting, event)
+    if (this.stateNumber === counting)
+      this.stateNumber = machine.step(this.stateNumber, voting, { type: 'COUNT' })
+    const hasDecided = this.stateNumber === decided
+    if (hasDecided) this.stateNumber = machine.step(this.stateNumber, voting, { type: 'DECIDE' })
     const { state: after, vote, round } = this
     this.effects.push({ type: 'STEPPED', event, before: machine.stateName(before), after, vote, round })
     if (hasDecided) this.effects.push({ type: 'DECIDED', leader: vote!.leader })
@@ -131,17 +135,17 @@ export class Election {
   /** ELECTION-49: ends the wait if no better vote can arrive. A server that was unreachable longer ago may be back. */
   private settleEarly(): void {
     const { options, voted } = this.voting
-    if (this.at !== settling || options.isObserver) return
+    if (this.stateNumber !== settling || options.isObserver) return
     for (const voter of options.voters) {
       if (voter === options.sid || voted.has(voter)) continue
-      if (this.times.now - (this.unreachableAt.get(voter) ?? -Infinity) >= wait) return
+      if (this.times.now - (this.unreachableAt.get(voter) ?? -Infinity) >= finalizeWaitMs) return
     }
-    this.take({ type: 'SETTLE' })
+    this.transition({ type: 'SETTLE' })
   }
 
   private loseSupporter(sid: bigint): void {
     const { supporters, options } = this.voting
-    if (this.at !== leading || !supporters.delete(sid)) return
+    if (this.stateNumber !== leading || !supporters.delete(sid)) return
     if (!options.isQuorum(supporters)) this.effects.push({ type: 'DESERTED' })
   }
 }

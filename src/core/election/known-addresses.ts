@@ -2,33 +2,36 @@
 import type { Link, PeerAddress } from '../../base/platform/peer-network.js'
 
 /** The announced addresses that are not known. */
-export function without(told: readonly PeerAddress[], known: readonly PeerAddress[]): readonly PeerAddress[] {
-  return told.filter(({ host, port }) => !known.some((other) => other.host === host && other.port === port))
+export function without(
+  listed: readonly PeerAddress[],
+  known: readonly PeerAddress[],
+): readonly PeerAddress[] {
+  return listed.filter(({ host, port }) => !known.some((other) => other.host === host && other.port === port))
 }
 
-const ownMachine = /^(0\.0\.0\.0|127\..*|localhost|::1?|(0:){7}[01])$/i
+const localHostPattern = /^(0\.0\.0\.0|127\..*|localhost|::1?|(0:){7}[01])$/i
 
 /** Translates an announced loopback address to the machine from which the server has connected. */
 export function seenFrom({ peer }: Link, { host, port }: PeerAddress): PeerAddress {
   const [, from] = /^(?:::ffff:)?(.+):\d+$/i.exec(peer) ?? []
-  if (from === undefined || host === null || !ownMachine.test(host)) return { host, port }
+  if (from === undefined || host === null || !localHostPattern.test(host)) return { host, port }
   return { host: from, port, names: [host, from] }
 }
 
 /** The addresses of one line `server.N`. The server authenticates by one name at all of them: by the last one, as in Apache. */
-export function ofOneLine(line: readonly PeerAddress[]): readonly PeerAddress[] {
+export function withSharedNames(line: readonly PeerAddress[]): readonly PeerAddress[] {
   const names = [...new Set(line.flatMap(({ host }) => host ?? []))].reverse()
   return line.map((address) => ({ ...address, names }))
 }
 
-const number = /^[\d.]+$|:/
+const ipLiteralPattern = /^[\d.]+$|:/
 
 /** An announced address with the names that its server has in this one's configuration. Only another name counts more. */
-export function namedBy(configured: readonly PeerAddress[], announced: PeerAddress): PeerAddress {
+export function withConfiguredNames(configured: readonly PeerAddress[], announced: PeerAddress): PeerAddress {
   const known = configured.flatMap(namesOf)
-  const told = namesOf(announced)
-  const isNewName = announced.names === undefined && !told.some((name) => number.test(name))
-  return { ...announced, names: [...new Set(isNewName ? [...told, ...known] : [...known, ...told])] }
+  const listed = namesOf(announced)
+  const isNewName = announced.names === undefined && !listed.some((name) => ipLiteralPattern.test(name))
+  return { ...announced, names: [...new Set(isNewName ? [...listed, ...known] : [...known, ...listed])] }
 }
 
 /** The names under which the server at an address authenticates (AUTHENTICATION-68). */

@@ -2,16 +2,17 @@
 import type { SentNotification } from './election-steps.js'
 
 /** Milliseconds in which a notification is not repeated. */
-const shortest = 20
+const minIntervalMs = 20
 
-export class Repeated {
+export class RepeatFilter {
   /** The last notification to each server, and when it was sent. */
   private readonly last = new Map<bigint, { readonly notification: SentNotification; readonly at: number }>()
 
   /** Whether a notification repeats the last one; remembers it otherwise. @param now milliseconds of a monotonic clock */
-  is(to: bigint, notification: SentNotification, now: number): boolean {
+  isRepeat(to: bigint, notification: SentNotification, now: number): boolean {
     const last = this.last.get(to)
-    if (last !== undefined && now - last.at < shortest && isSame(last.notification, notification)) return true
+    if (last !== undefined && now - last.at < minIntervalMs && isSame(last.notification, notification))
+      return true
     this.last.set(to, { notification, at: now })
     return false
   }

@@ -19,7 +19,7 @@ export const nobody = -(1n << 63n)
 export const unknownZxid = -1n
 
 /** Whether a vote is more than another: by peer epoch, then zxid, then sid (ELECTION-13). */
-export function isMore(vote: Vote, than: Vote): boolean {
+export function isGreater(vote: Vote, than: Vote): boolean {
   if (vote.peerEpoch !== than.peerEpoch) return vote.peerEpoch > than.peerEpoch
   if (vote.zxid !== than.zxid) return vote.zxid > than.zxid
   return vote.leader > than.leader

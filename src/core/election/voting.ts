@@ -5,7 +5,7 @@ import type { ElectionOptions } from './election-options.js'
 import type { SentNotification } from './election-steps.js'
 import type { ElectionTimes } from './election-times.js'
 import { isSettled, Tally } from './tally.js'
-import { type History, isMore, isSameVote, nobody, observersVote, unknownZxid, type Vote } from './vote.js'
+import { type History, isGreater, isSameVote, nobody, observersVote, unknownZxid, type Vote } from './vote.js'
 
 type Notified = Extract<ElectionEvent, { readonly type: 'NOTIFICATION' }>
 
@@ -15,13 +15,13 @@ export class Voting {
   /** While looking, the proposal; afterwards, the vote for the elected leader. */
   vote: Vote | undefined
   /** The server's history when the round began. */
-  own: History = { zxid: 0n, peerEpoch: 0n }
+  history: History = { zxid: 0n, peerEpoch: 0n }
   /** The voters that still support this server, until its epoch is established. */
   readonly supporters = new Set<bigint>()
   /** The voters that sent a vote of this round (ELECTION-49). */
   readonly voted = new Set<bigint>()
   /** The vote for the previous leader (ELECTION-62). */
-  private last: Vote | undefined
+  private previousVote: Vote | undefined
   private readonly tally = new Tally()
 
   constructor(
@@ -32,7 +32,7 @@ export class Voting {
 
   /** The round is over without a leader. */
   abandonRound(): void {
-    this.vote = this.last
+    this.vote = this.previousVote
   }
 
   // --- guards ---
@@ -55,7 +55,7 @@ export class Voting {
   /** ELECTION-32 */
   isIgnored({ heard: { state, vote } }: Notified): boolean {
     if (state === 'OBSERVING' || !this.options.voters.has(vote.leader)) return true
-    return state === 'LOOKING' && (this.own.zxid === unknownZxid || vote.zxid === unknownZxid)
+    return state === 'LOOKING' && (this.history.zxid === unknownZxid || vote.zxid === unknownZxid)
   }
 
   /** ELECTION-34 */
@@ -99,7 +99,7 @@ export class Voting {
    * itself (ELECTION-60).
    */
   hasQuorum(): boolean {
-    return this.own.zxid !== unknownZxid && this.options.isQuorum(this.supportersOfProposal())
+    return this.history.zxid !== unknownZxid && this.options.isQuorum(this.supportersOfProposal())
   }
 
   /** ELECTION-47 */
@@ -116,10 +116,10 @@ export class Voting {
 
   /** ELECTION-23 */
   beginRound({ history }: { readonly history: History }): void {
-    const first = this.first(history)
-    this.last = this.options.hasObservers ? (this.vote ?? first) : undefined
+    const first = this.initialVote(history)
+    this.previousVote = this.options.hasObservers ? (this.vote ?? first) : undefined
     this.round++
-    this.own = history
+    this.history = history
     this.vote = first
     this.tally.clear()
     this.voted.clear()
@@ -153,7 +153,7 @@ export class Voting {
 
   /** ELECTION-34: drops the votes of the earlier round, and takes the better of the received and its own first vote. */
   joinRound({ heard }: Notified): void {
-    const first = this.first(this.own)
+    const first = this.initialVote(this.history)
     this.round = heard.round
     this.vote = this.isBetter(heard.vote, first) ? heard.vote : first
     this.tally.clearRound()
@@ -180,7 +180,7 @@ export class Voting {
 
   /** ELECTION-62: a looking server answers an observer with the vote for its previous leader. */
   answerNonVoter({ heard }: Notified): void {
-    this.send(heard.from, this.notification('LOOKING', this.last ?? this.first(this.own)))
+    this.send(heard.from, this.notification('LOOKING', this.previousVote ?? this.initialVote(this.history)))
   }
 
   /** ELECTION-51, ELECTION-55 */
@@ -223,7 +223,7 @@ export class Voting {
 
   /** RECONFIGURATION-32: every voter follows the named leader, as far as this server knows (ELECTION-48). */
   voteForNamed({ leader }: { readonly leader: bigint }): void {
-    const { zxid, peerEpoch } = this.vote ?? this.own
+    const { zxid, peerEpoch } = this.vote ?? this.history
     this.vote = { leader, zxid, peerEpoch }
     this.supporters.clear()
     for (const voter of this.options.voters) this.supporters.add(voter)
@@ -236,7 +236,7 @@ export class Voting {
   }
 
   private endRound(): void {
-    this.last = undefined
+    this.previousVote = undefined
     this.tally.clear()
   }
 
@@ -247,7 +247,7 @@ export class Voting {
   }
 
   /** ELECTION-20, ELECTION-21, ELECTION-26 */
-  private first({ zxid, peerEpoch }: History): Vote {
+  private initialVote({ zxid, peerEpoch }: History): Vote {
     const { sid, isObserver, isJoining } = this.options
     return isObserver ? observersVote : { leader: isJoining ? nobody : sid, zxid, peerEpoch }
   }
@@ -262,7 +262,7 @@ export class Voting {
     if (!options.canLead(vote.leader)) return false
     const isActive = options.isActive(vote.leader)
     const isSameHistory = vote.peerEpoch === than.peerEpoch && vote.zxid === than.zxid
-    return isSameHistory && isActive !== options.isActive(than.leader) ? isActive : isMore(vote, than)
+    return isSameHistory && isActive !== options.isActive(than.leader) ? isActive : isGreater(vote, than)
   }
 
   /** ELECTION-53: this server leads if a claim for it is of its own round. Undefined for claims for others. */

@@ -7,9 +7,9 @@ import type { SessionId } from '../../../spec/vocabulary/index.js'
 /** The owner of every container (SESSION-13). */
 const containerOwner = -(1n << 63n)
 /** The bits below the server's number. */
-const low = (1n << 56n) - 1n
+const counterMask = (1n << 56n) - 1n
 /** Milliseconds, each with 65,536 ids: more than a server uses between two starts. */
-const anEarlierStart = 1000n
+const skipMs = 1000n
 
 export class SessionIds {
   private readonly sid: bigint
@@ -38,12 +38,12 @@ export class SessionIds {
    * was set back, and unknown ones may follow it.
    */
   continueAfter(id: SessionId): void {
-    if (!this.isOwn(id) || (id & low) < (this.next & low)) return
-    this.next = this.firstAt(((id & low) >> 16n) + anEarlierStart)
+    if (!this.isOwn(id) || (id & counterMask) < (this.next & counterMask)) return
+    this.next = this.firstAt(((id & counterMask) >> 16n) + skipMs)
   }
 
   /** SESSION-12: the five bytes below the server's number are the clock's. */
   private firstAt(milliseconds: bigint): SessionId {
-    return BigInt.asIntN(64, (this.sid << 56n) | ((milliseconds << 16n) & low))
+    return BigInt.asIntN(64, (this.sid << 56n) | ((milliseconds << 16n) & counterMask))
   }
 }

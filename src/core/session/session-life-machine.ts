@@ -1,4 +1,4 @@
-/** The state machine of a session: opening, open, closing, ended (SESSION-10, SESSION-31 to SESSION-33). */
+/** The state machine of a session: opening, attachedOrDetached, closing, ended (SESSION-10, SESSION-31 to SESSION-33). */
 import { setup } from 'xstate'
 import { methodsOf } from '../machine/methods-of.js'
 
@@ -18,7 +18,7 @@ export type LifeEvent =
   | { type: 'CREATED' }
   | { type: 'OVERDUE' }
   | { type: 'CLOSE' }
-  | { type: 'REMOVE' }
+  | { type: 'ENDED' }
 
 export const sessionLifeMachine = setup({
   types: { context: {} as LifeContext, events: {} as LifeEvent },
@@ -31,32 +31,32 @@ export const sessionLifeMachine = setup({
     // The session has an id, but its creation is not committed: no client can use it.
     opening: {
       on: {
-        ADMIT: { target: 'admitted', meta: { rule: 'SESSION-98' } },
-        CREATED: { target: 'open', meta: { rule: 'SESSION-10' } },
+        ADMIT: { target: 'openingOrBecomingGlobal', meta: { rule: 'SESSION-98' } },
+        CREATED: { target: 'attachedOrDetached', meta: { rule: 'SESSION-10' } },
         OVERDUE: { actions: 'reschedule', meta: { rule: 'SESSION-10' } },
       },
     },
     // The creation isn't committed either, but the client may have it already, as a local session.
-    admitted: {
+    openingOrBecomingGlobal: {
       on: {
-        CREATED: { target: 'open', meta: { rule: 'SESSION-10' } },
+        CREATED: { target: 'attachedOrDetached', meta: { rule: 'SESSION-10' } },
         TOUCH: { actions: 'reschedule', meta: { rule: ['SESSION-25', 'SESSION-98'] } },
         OVERDUE: { actions: 'reschedule', meta: { rule: 'SESSION-10' } },
         CLOSE: { target: 'closing', meta: { rule: 'SESSION-60' } },
       },
     },
-    open: {
+    attachedOrDetached: {
       on: {
         TOUCH: { actions: 'reschedule', meta: { rule: 'SESSION-25' } },
         OVERDUE: { target: 'closing', actions: 'report', meta: { rule: 'SESSION-32' } },
         CLOSE: { target: 'closing', meta: { rule: 'SESSION-60' } },
-        REMOVE: { target: 'ended', actions: 'unschedule', meta: { rule: 'SESSION-33' } },
+        ENDED: { target: 'ended', actions: 'unschedule', meta: { rule: 'SESSION-33' } },
       },
     },
     // The session's end is decided, and can't be revoked.
     closing: {
       on: {
-        REMOVE: { target: 'ended', actions: 'unschedule', meta: { rule: ['SESSION-33', 'SESSION-61'] } },
+        ENDED: { target: 'ended', actions: 'unschedule', meta: { rule: ['SESSION-33', 'SESSION-61'] } },
       },
     },
     ended: { type: 'final' },

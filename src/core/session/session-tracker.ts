@@ -5,20 +5,20 @@ import type { SessionIds } from './session-ids.js'
 import { type LifeContext, type LifeEvent, sessionLifeMachine } from './session-life-machine.js'
 
 const life = compile(sessionLifeMachine)
-const admitted = life.stateOf('admitted')
-const open = life.stateOf('open')
+const openingOrBecomingGlobal = life.stateOf('openingOrBecomingGlobal')
+const attachedOrDetached = life.stateOf('attachedOrDetached')
 
 const ADMIT: LifeEvent = { type: 'ADMIT' }
 const CREATED: LifeEvent = { type: 'CREATED' }
 const TOUCH: LifeEvent = { type: 'TOUCH' }
 const OVERDUE: LifeEvent = { type: 'OVERDUE' }
 const CLOSE: LifeEvent = { type: 'CLOSE' }
-const REMOVE: LifeEvent = { type: 'REMOVE' }
+const ENDED: LifeEvent = { type: 'ENDED' }
 
 interface Session {
   readonly id: SessionId
   /** The timeout at its creation, for snapshots; undefined until the creation is committed. */
-  created: number | undefined
+  createdTimeout: number | undefined
   /** The end of the tick in which it expires. */
   due: number
   /** Where its life is; a state of the machine. */
@@ -30,13 +30,13 @@ interface Session {
 /** Tracks sessions and their expiry. All times are milliseconds. */
 export class SessionTracker implements LifeContext {
   private readonly sessions = new Map<SessionId, Session>()
-  private readonly sets = new Map<number, Set<Session>>()
+  private readonly buckets = new Map<number, Set<Session>>()
   /** The session that takes a step, and its next expiry time, for the machine's actions. */
   private current!: Session
   private nextDue = 0
-  private reported: SessionId[] = []
+  private expired: SessionId[] = []
   /** Active sessions with their timeouts since the last report; undefined on a server that doesn't report them. */
-  private heard: Map<SessionId, number> | undefined
+  private touched: Map<SessionId, number> | undefined
   /** SESSION-56: the servers whose reports are delayed, each with the time up to which their clients' activity is known. */
   delayedReports: ReadonlyMap<bigint, number> = new Map()
 
@@ -54,7 +54,7 @@ export class SessionTracker implements LifeContext {
   /** A new id for a client's session. The session exists once {@link add} is called. */
   create(timeout: number, now: number): SessionId {
     const id = this.ids.generate()
-    this.enter(id, timeout, now)
+    this.register(id, timeout, now)
     return id
   }
 
@@ -74,14 +74,14 @@ export class SessionTracker implements LifeContext {
 
   /** A session whose id exists already: another server's, or a local one. It exists once {@link add} is called. */
   admit(id: SessionId, timeout: number, now: number): void {
-    if (!this.sessions.has(id)) this.step(this.enter(id, timeout, now), ADMIT)
+    if (!this.sessions.has(id)) this.step(this.register(id, timeout, now), ADMIT)
   }
 
   /** SESSION-96: makes a local session global. @returns its timeout; undefined if it isn't local */
   makeGlobal(id: SessionId, now: number): number | undefined {
     const { local } = this
     if (local?.isOpen(id) !== true) return undefined
-    const timeout = local.sessions.get(id)!.created!
+    const timeout = local.sessions.get(id)!.createdTimeout!
     local.remove(id)
     this.admit(id, timeout, now)
     return timeout
@@ -94,14 +94,14 @@ export class SessionTracker implements LifeContext {
 
   /** SESSION-10, SESSION-70: a session whose creation is committed or recovered. */
   add(id: SessionId, timeout: number, now: number): void {
-    const session = this.sessions.get(id) ?? this.enter(id, timeout, now)
-    session.created = timeout
+    const session = this.sessions.get(id) ?? this.register(id, timeout, now)
+    session.createdTimeout = timeout
     this.step(session, CREATED)
   }
 
   remove(id: SessionId): void {
     const session = this.sessions.get(id)
-    if (session !== undefined) this.step(session, REMOVE)
+    if (session !== undefined) this.step(session, ENDED)
   }
 
   has(id: SessionId): boolean {
@@ -121,19 +121,19 @@ export class SessionTracker implements LifeContext {
   }
 
   /** SESSION-51: whether a session may send a request through a server: an {@link ErrorCode}. */
-  check(id: SessionId, through: bigint): number {
+  check(id: SessionId, viaSid: bigint): number {
     const session = this.sessions.get(id)
-    if (session === undefined) return this.isLocal(id, through) ? ErrorCode.Ok : ErrorCode.SessionExpired
+    if (session === undefined) return this.isLocal(id, viaSid) ? ErrorCode.Ok : ErrorCode.SessionExpired
     if (!isAlive(session)) return ErrorCode.SessionExpired
-    const { owner = through } = session
-    return owner === through ? ErrorCode.Ok : ErrorCode.SessionMoved
+    const { owner = viaSid } = session
+    return owner === viaSid ? ErrorCode.Ok : ErrorCode.SessionMoved
   }
 
   /** Records activity of a session's client. Returns false if the session doesn't exist or is closing. */
   touch(id: SessionId, timeout: number, now: number): boolean {
     const session = this.sessions.get(id)
     if (session === undefined) return this.local?.touch(id, timeout, now) ?? false // SESSION-91
-    this.heard?.set(id, timeout)
+    this.touched?.set(id, timeout)
     const due = this.endOfTick(now + timeout) // SESSION-26
     // Most requests arrive in the same tick as the previous one.
     if (due !== session.due) {
@@ -144,10 +144,10 @@ export class SessionTracker implements LifeContext {
   }
 
   /** BROADCAST-59: the sessions that were active since the last call, with their timeouts, for the leader. */
-  takeHeard(): ReadonlyMap<SessionId, number> {
-    const heard = this.heard ?? new Map<SessionId, number>()
-    this.heard = new Map()
-    return heard
+  takeTouched(): ReadonlyMap<SessionId, number> {
+    const touched = this.touched ?? new Map<SessionId, number>()
+    this.touched = new Map()
+    return touched
   }
 
   /** A session's end is decided. */
@@ -158,12 +158,12 @@ export class SessionTracker implements LifeContext {
 
   /** The sessions that have expired. Each is returned once, and is closing from then on. */
   overdue(now: number): SessionId[] {
-    this.reported = []
+    this.expired = []
     const unreported: Session[] = []
-    for (const [due, set] of this.sets) {
+    for (const [due, bucket] of this.buckets) {
       if (due > now) continue
-      this.sets.delete(due)
-      for (const session of set) {
+      this.buckets.delete(due)
+      for (const session of bucket) {
         if (due > (this.delayedReports.get(session.owner ?? -1n) ?? now)) {
           unreported.push(session)
           continue
@@ -173,21 +173,21 @@ export class SessionTracker implements LifeContext {
       }
     }
     for (const session of unreported) this.schedule(session)
-    return this.reported
+    return this.expired
   }
 
   /** SESSION-43: all sessions with the timeout of their creation, for a snapshot. */
   entries(): [SessionId, number][] {
     const entries: [SessionId, number][] = []
-    for (const { id, created } of this.sessions.values())
-      if (created !== undefined) entries.push([id, created])
+    for (const { id, createdTimeout } of this.sessions.values())
+      if (createdTimeout !== undefined) entries.push([id, createdTimeout])
     return entries
   }
 
   /** Sessions by when they are due, earliest first. */
   byExpiry(): [number, SessionId[]][] {
-    return [...this.sets]
-      .map(([due, set]): [number, SessionId[]] => [due, [...set].map(({ id }) => id)])
+    return [...this.buckets]
+      .map(([due, bucket]): [number, SessionId[]] => [due, [...bucket].map(({ id }) => id)])
       .sort(([a], [b]) => a - b)
   }
 
@@ -201,19 +201,19 @@ export class SessionTracker implements LifeContext {
   /** For {@link sessionLifeMachine}. */
   unschedule(): void {
     const { due } = this.current
-    const set = this.sets.get(due)
-    set?.delete(this.current)
-    if (set?.size === 0) this.sets.delete(due)
+    const bucket = this.buckets.get(due)
+    bucket?.delete(this.current)
+    if (bucket?.size === 0) this.buckets.delete(due)
   }
 
   /** For {@link sessionLifeMachine}. */
   report(): void {
-    this.reported.push(this.current.id)
+    this.expired.push(this.current.id)
   }
 
   /** SESSION-95: whether an unknown session may be local to another server. This server only knows its own. */
-  private isLocal(id: SessionId, through: bigint): boolean {
-    if (this.local === undefined || BigInt.asUintN(64, id) >> 56n !== through) return false
+  private isLocal(id: SessionId, viaSid: bigint): boolean {
+    if (this.local === undefined || BigInt.asUintN(64, id) >> 56n !== viaSid) return false
     return !this.ids.isOwn(id) || this.local.isOpen(id)
   }
 
@@ -223,11 +223,11 @@ export class SessionTracker implements LifeContext {
     if (life.isFinal(session.state)) this.sessions.delete(session.id)
   }
 
-  private enter(id: SessionId, timeout: number, now: number): Session {
+  private register(id: SessionId, timeout: number, now: number): Session {
     this.ids.continueAfter(id)
     const session: Session = {
       id,
-      created: undefined,
+      createdTimeout: undefined,
       due: this.endOfTick(now + timeout),
       state: life.initial,
       owner: undefined,
@@ -238,9 +238,9 @@ export class SessionTracker implements LifeContext {
   }
 
   private schedule(session: Session): void {
-    let set = this.sets.get(session.due)
-    if (set === undefined) this.sets.set(session.due, (set = new Set()))
-    set.add(session)
+    let bucket = this.buckets.get(session.due)
+    if (bucket === undefined) this.buckets.set(session.due, (bucket = new Set()))
+    bucket.add(session)
   }
 
   private endOfTick(time: number): number {
@@ -251,5 +251,5 @@ export class SessionTracker implements LifeContext {
 
 /** Whether a client can use a session: it exists, or its client has it already (SESSION-98), and it isn't closing. */
 function isAlive({ state }: Session): boolean {
-  return state === open || state === admitted
+  return state === attachedOrDetached || state === openingOrBecomingGlobal
 }

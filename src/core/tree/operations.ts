@@ -13,7 +13,7 @@ import {
   type Zxid,
 } from '../../../spec/vocabulary/index.js'
 import type { Access } from '../acl/access.js'
-import type { Question } from '../acl/permission-check.js'
+import type { AccessRequest } from '../acl/permission-check.js'
 import type { DataTree } from './data-tree.js'
 import { successor, type ExpectedZnode, type OutstandingChanges } from './outstanding.js'
 import { containerOwner, isValidTtl, kindOf, ownerOfTtl } from './ephemeral-owner.js'
@@ -285,7 +285,7 @@ export class Operations {
   }
 
   // ACL-61: the ACL that the znode will have after all earlier writes.
-  private permit(question: Question, by: Requester): void {
+  private permit(question: AccessRequest, by: Requester): void {
     if (!this.access.permits(question, by.identities)) refuse(ErrorCode.NoAuth)
   }
 

@@ -13,8 +13,8 @@ export class JointIndex<Key, Value extends string | number> {
   constructor(private readonly indexes: readonly Index<Key, Value>[]) {}
 
   countKeys(): number {
-    const { largest, further } = this.split()
-    return largest.size + further.length
+    const { largest, extra } = this.split()
+    return largest.size + extra.length
   }
 
   countValues(): number {
@@ -28,28 +28,28 @@ export class JointIndex<Key, Value extends string | number> {
     visit: (key: Key, count: number) => void,
     isWanted: (count: number) => boolean = () => true,
   ): void {
-    const { largest, others, shared, further } = this.split()
+    const { largest, others, shared, extra } = this.split()
     const isShared = (key: Key): boolean => others.some((index) => index.has(key))
     for (const [key, values] of largest) {
       const count = countOf(values)
       if (isWanted(count) && !isShared(key)) visit(key, count)
     }
-    for (const key of shared.concat(further)) visit(key, this.countAt(key))
+    for (const key of shared.concat(extra)) visit(key, this.countAt(key))
   }
 
   /** Lists the keys of one moment, each with the values that it has when its turn comes. */
   *entries(): Generator<[Key, Value[]]> {
-    const { largest, further } = this.split()
-    for (const keys of [[...largest.keys()], further])
+    const { largest, extra } = this.split()
+    for (const keys of [[...largest.keys()], extra])
       for (const key of keys) {
         const sets = this.setsAt(key)
-        if (sets.length > 0) yield [key, valuesOf(sets[0]).concat(listFurther(sets))]
+        if (sets.length > 0) yield [key, valuesOf(sets[0]).concat(listExtra(sets))]
       }
   }
 
   private countAt(key: Key): number {
     const sets = this.setsAt(key)
-    return countOf(sets[0]) + listFurther(sets).length
+    return countOf(sets[0]) + listExtra(sets).length
   }
 
   /** The largest set comes first. */
@@ -63,23 +63,22 @@ export class JointIndex<Key, Value extends string | number> {
     const sorted = this.indexes.toSorted((a, b) => b.size - a.size)
     const largest = sorted[0]!
     const others = sorted.slice(1).filter(({ size }) => size > 0)
-    const [shared, further]: [Key[], Key[]] = [[], []]
+    const [shared, extra]: [Key[], Key[]] = [[], []]
     for (const [at, index] of others.entries()) {
       const earlier = others.slice(0, at)
       for (const key of index.keys())
-        if (!earlier.some((other) => other.has(key))) (largest.has(key) ? shared : further).push(key)
+        if (!earlier.some((other) => other.has(key))) (largest.has(key) ? shared : extra).push(key)
     }
-    return { largest, others, shared, further }
+    return { largest, others, shared, extra }
   }
 }
 
 /** The values that the first set lacks, each once. */
-function listFurther<Value extends string | number>(sets: readonly SmallSet<Value>[]): Value[] {
-  const further: Value[] = []
+function listExtra<Value extends string | number>(sets: readonly SmallSet<Value>[]): Value[] {
+  const extra: Value[] = []
   for (let at = 1; at < sets.length; at++) {
     const larger = sets.slice(0, at)
-    for (const value of valuesOf(sets[at]))
-      if (!larger.some((set) => hasValue(set, value))) further.push(value)
+    for (const value of valuesOf(sets[at])) if (!larger.some((set) => hasValue(set, value))) extra.push(value)
   }
-  return further
+  return extra
 }

@@ -1,7 +1,7 @@
 /** One table of watches: the watchers of each path, and the paths of each watcher. All its watches have the same mode. */
 import { TextMap } from '../../base/collections/text-map.js'
 import { compile, type StateNumber } from '../machine/compile.js'
-import { anyOf, asKnown, hasValue, type SmallSet, valuesOf, withoutValue, withValue } from './small-set.js'
+import { anyOf, intern, hasValue, type SmallSet, valuesOf, withoutValue, withValue } from './small-set.js'
 import { type WatchContext, type WatchEvent, watchMachine } from './watch-machine.js'
 
 /** A connection's number. */
@@ -23,7 +23,7 @@ export class PathTable implements WatchContext {
   /** How many watched paths have each length. */
   private readonly lengths = new Map<number, number>()
   /** The state of each watch that is there: the one to which setting a watch leads. */
-  private present = absent
+  private presentState = absent
   private readonly setting: WatchEvent
   /** The watch that takes a step, and the watchers to notify, for the machine's actions. */
   private path = ''
@@ -48,40 +48,45 @@ export class PathTable implements WatchContext {
   }
 
   set(path: string, watcher: Watcher): void {
-    this.present = this.step(this.has(path, watcher) ? this.present : absent, path, watcher, this.setting) // WATCHER-12
+    this.presentState = this.step(
+      this.has(path, watcher) ? this.presentState : absent,
+      path,
+      watcher,
+      this.setting,
+    ) // WATCHER-12
   }
 
   /** Removes a watch; false if there was none. */
   drop(path: string, watcher: Watcher): boolean {
     if (!this.has(path, watcher)) return false
-    this.step(this.present, path, watcher, REMOVE)
+    this.step(this.presentState, path, watcher, REMOVE)
     return true
   }
 
   forget(watcher: Watcher): void {
-    for (const path of valuesOf(this.paths.get(watcher))) this.step(this.present, path, watcher, REMOVE)
+    for (const path of valuesOf(this.paths.get(watcher))) this.step(this.presentState, path, watcher, REMOVE)
   }
 
   /** Adds the watchers that a change reaches to `found`, and removes one-shot watches (WATCHER-36, WATCHER-80). */
   trigger(path: string, change: WatchEvent, found: Set<Watcher> | undefined): Set<Watcher> | undefined {
     if (this.watchers.size === 0) return found
-    const there = this.watchers.get(path)
-    if (there === undefined) return found
+    const watchers = this.watchers.get(path)
+    if (watchers === undefined) return found
     this.found = found
-    if (typeof there === 'number') this.step(this.present, path, there, change)
-    else for (const watcher of valuesOf(there)) this.step(this.present, path, watcher, change)
+    if (typeof watchers === 'number') this.step(this.presentState, path, watchers, change)
+    else for (const watcher of valuesOf(watchers)) this.step(this.presentState, path, watcher, change)
     return this.found
   }
 
   /** For {@link watchMachine}. */
   enter(): void {
     const { path, watcher } = this
-    const there = this.watchers.get(path)
-    const other = anyOf(there)
-    if (there === undefined) this.countLength(1)
+    const watchers = this.watchers.get(path)
+    const other = anyOf(watchers)
+    if (watchers === undefined) this.countLength(1)
     // Equal paths share one string, because each request brings its own.
-    const shared = other === undefined ? path : asKnown(this.paths.get(other), path)
-    this.watchers.set(shared, withValue(there, watcher))
+    const shared = other === undefined ? path : intern(this.paths.get(other), path)
+    this.watchers.set(shared, withValue(watchers, watcher))
     this.paths.set(watcher, withValue(this.paths.get(watcher), shared))
   }
 

@@ -8,59 +8,59 @@ export type SmallSet<T extends string | number> = T | T[] | TextSet<T> | undefin
 const arrayLimit = 16
 
 /** The set with another value. May change the given one. */
-export function withValue<T extends string | number>(few: SmallSet<T>, value: T): SmallSet<T> {
-  if (few === undefined) return value
-  if (few instanceof TextSet) return few.add(value)
-  if (hasValue(few, value)) return few
-  if (!Array.isArray(few)) return [few, value]
-  if (few.length === arrayLimit) return new TextSet(few).add(value)
-  few.push(value)
-  return few
+export function withValue<T extends string | number>(set: SmallSet<T>, value: T): SmallSet<T> {
+  if (set === undefined) return value
+  if (set instanceof TextSet) return set.add(value)
+  if (hasValue(set, value)) return set
+  if (!Array.isArray(set)) return [set, value]
+  if (set.length === arrayLimit) return new TextSet(set).add(value)
+  set.push(value)
+  return set
 }
 
 /** The set without a value. May change the given one. */
-export function withoutValue<T extends string | number>(few: SmallSet<T>, value: T): SmallSet<T> {
-  if (few instanceof TextSet) {
-    few.delete(value)
-    return few.size === 0 ? undefined : few
+export function withoutValue<T extends string | number>(set: SmallSet<T>, value: T): SmallSet<T> {
+  if (set instanceof TextSet) {
+    set.delete(value)
+    return set.size === 0 ? undefined : set
   }
-  if (!Array.isArray(few)) return few === value ? undefined : few
-  const at = few.indexOf(value)
-  if (at < 0) return few
-  few[at] = few[few.length - 1]!
-  few.length--
-  return few.length === 1 ? few[0] : few
+  if (!Array.isArray(set)) return set === value ? undefined : set
+  const at = set.indexOf(value)
+  if (at < 0) return set
+  set[at] = set[set.length - 1]!
+  set.length--
+  return set.length === 1 ? set[0] : set
 }
 
 /** Whether a value is there. */
-export function hasValue<T extends string | number>(few: SmallSet<T>, value: T): boolean {
-  if (few instanceof TextSet) return few.has(value)
-  return Array.isArray(few) ? few.includes(value) : few === value
+export function hasValue<T extends string | number>(set: SmallSet<T>, value: T): boolean {
+  if (set instanceof TextSet) return set.has(value)
+  return Array.isArray(set) ? set.includes(value) : set === value
 }
 
 /** The equal string that is in the set already, if it is found cheaply; otherwise the value itself. */
-export function asKnown<T extends string | number>(few: SmallSet<T>, value: T): T {
-  if (few instanceof TextSet) return value
-  return (Array.isArray(few) ? few.find((each) => each === value) : few === value ? few : undefined) ?? value
+export function intern<T extends string | number>(set: SmallSet<T>, value: T): T {
+  if (set instanceof TextSet) return value
+  return (Array.isArray(set) ? set.find((each) => each === value) : set === value ? set : undefined) ?? value
 }
 
 /** Any one value. */
-export function anyOf<T extends string | number>(few: SmallSet<T>): T | undefined {
-  if (few instanceof TextSet) return few[Symbol.iterator]().next().value
-  return Array.isArray(few) ? few[0] : few
+export function anyOf<T extends string | number>(set: SmallSet<T>): T | undefined {
+  if (set instanceof TextSet) return set[Symbol.iterator]().next().value
+  return Array.isArray(set) ? set[0] : set
 }
 
 /** A copy of all values, in no particular order. */
-export function valuesOf<T extends string | number>(few: SmallSet<T>): T[] {
-  if (few === undefined) return []
+export function valuesOf<T extends string | number>(set: SmallSet<T>): T[] {
+  if (set === undefined) return []
   // V8 copies a Set's own iterator much faster than another iterable.
-  if (few instanceof TextSet) return [...few[Symbol.iterator]()]
-  return Array.isArray(few) ? [...few] : [few]
+  if (set instanceof TextSet) return [...set[Symbol.iterator]()]
+  return Array.isArray(set) ? [...set] : [set]
 }
 
 /** How many values there are. */
-export function countOf<T extends string | number>(few: SmallSet<T>): number {
-  if (few === undefined) return 0
-  if (few instanceof TextSet) return few.size
-  return Array.isArray(few) ? few.length : 1
+export function countOf<T extends string | number>(set: SmallSet<T>): number {
+  if (set === undefined) return 0
+  if (set instanceof TextSet) return set.size
+  return Array.isArray(set) ? set.length : 1
 }

@@ -10,7 +10,7 @@ export interface Frame {
 }
 
 /** Frames that arrived together. They share one buffer, because a buffer for each would cost ten times their size. */
-class Run implements Frame {
+class FrameBatch implements Frame {
   start = 4
 
   /** @param bytes whole frames, each with its length */
@@ -29,11 +29,11 @@ export class Backlog {
   bytes = 0
   /** The invalid input that follows the frames. It closes the connection once they are served. */
   fault: Error | undefined
-  private readonly runs = new Fifo<Run>()
+  private readonly batches = new Fifo<FrameBatch>()
 
   /** The oldest frame, which is valid until {@link shift}. */
   get first(): (Frame & { readonly arrived: number }) | undefined {
-    return this.runs.peek()
+    return this.batches.peek()
   }
 
   /** The memory of the oldest frame. */
@@ -44,15 +44,15 @@ export class Backlog {
 
   /** Keeps whole frames, each with its length. The caller must not change them. */
   push(frames: Buffer, now: number): void {
-    this.runs.push(new Run(frames, now))
+    this.batches.push(new FrameBatch(frames, now))
     this.bytes += frames.length + entryOverhead
   }
 
   shift(): void {
-    const run = this.runs.peek()!
-    run.start = run.end + 4
-    if (run.start <= run.bytes.length) return
-    this.runs.shift()
-    this.bytes -= run.bytes.length + entryOverhead
+    const batch = this.batches.peek()!
+    batch.start = batch.end + 4
+    if (batch.start <= batch.bytes.length) return
+    this.batches.shift()
+    this.bytes -= batch.bytes.length + entryOverhead
   }
 }

@@ -47,7 +47,7 @@ export class Connection<Order = unknown> implements Hosted {
   /** Whether it uses TLS. */
   isSecure = false
   /** Whether its handshake has arrived. */
-  hasGreeted = false
+  hasHandshake = false
   word = ''
   /** The error in its input, for the log. */
   fault = ''
@@ -64,7 +64,7 @@ export class Connection<Order = unknown> implements Hosted {
   /** Whether a limit closes it after the current input, without its output. */
   isEvicted = false
   /** Whether a SASL mechanism works on its client's token. */
-  isProving = false
+  isAwaitingSasl = false
   /** Whether it has closed its session: further requests are ignored. */
   isLeaving = false
   /** Requests in progress, and their weight. */
@@ -101,7 +101,7 @@ export class Connection<Order = unknown> implements Hosted {
   }
 
   /** Its client and its session, if it has one, as fields of a log line. */
-  get about(): { readonly peer: string; readonly session?: string } {
+  get logFields(): { readonly peer: string; readonly session?: string } {
     const { peer, sessionId } = this
     return sessionId === 0n ? { peer } : { peer, session: formatHex(sessionId) }
   }

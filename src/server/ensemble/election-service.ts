@@ -4,8 +4,8 @@ import type { ElectionOptions } from '../../core/election/election-options.js'
 import type { ElectionEffect, ElectionInput } from '../../core/election/election-steps.js'
 import { ElectionConnections, type KnownPeers } from '../../core/election/election-connections.js'
 import { FailedCandidate } from '../../core/election/failed-candidate.js'
-import { ofOneLine, without } from '../../core/election/known-addresses.js'
-import { Repeated } from '../../core/election/repeated-notifications.js'
+import { withSharedNames, without } from '../../core/election/known-addresses.js'
+import { RepeatFilter } from '../../core/election/repeated-notifications.js'
 import type { Cancel, Clock } from '../../base/platform/clock.js'
 import type { Logger } from '../../base/platform/logger.js'
 import type { PeerAddress, PeerNetwork } from '../../base/platform/peer-network.js'
@@ -95,7 +95,7 @@ class MemberElection implements ElectionService {
   /** Ends the looks at the clock: an election that is over waits for nothing. */
   private cancel: Cancel | undefined
   private stopWatching: Cancel | undefined
-  private readonly repeated = new Repeated()
+  private readonly repeated = new RepeatFilter()
   private readonly failed: FailedCandidate
 
   constructor(
@@ -168,7 +168,7 @@ class MemberElection implements ElectionService {
       case 'SEND': {
         const { to, notification } = effect
         trace?.notified(to, notification)
-        if (!this.repeated.is(to, notification, this.now())) connections.send(to, notification)
+        if (!this.repeated.isRepeat(to, notification, this.now())) connections.send(to, notification)
         return
       }
       case 'CONNECT_ALL':
@@ -233,7 +233,7 @@ class MemberElection implements ElectionService {
     const { connections, election } = this
     const { sid, configuration, trace } = this.options
     election.update(electionOptions(sid, configuration.active, configuration.seen))
-    connections.follow(peersOf(sid, configuration))
+    connections.updatePeers(peersOf(sid, configuration))
     this.followPort()
     const servers = serversOf(configuration)
     if (servers === this.servers) return
@@ -320,10 +320,10 @@ class MemberElection implements ElectionService {
 /** Where the other servers' election ports are. A server that moves may be at either address while that is pending. */
 function peersOf(sid: bigint, { active, seen }: Configuration): KnownPeers {
   const peers = new Map<bigint, readonly PeerAddress[]>()
-  for (const [of, { election }] of active.members) peers.set(of, ofOneLine(election))
+  for (const [of, { election }] of active.members) peers.set(of, withSharedNames(election))
   for (const [of, { election }] of seen.members) {
     const known = peers.get(of) ?? []
-    peers.set(of, [...known, ...without(ofOneLine(election), known)])
+    peers.set(of, [...known, ...without(withSharedNames(election), known)])
   }
   peers.delete(sid)
   return peers

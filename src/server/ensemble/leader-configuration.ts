@@ -1,6 +1,6 @@
 /** A leader's part in changes of the ensemble's configuration, and whether it can lead by the new one. */
 import { ErrorCode } from '../../../spec/vocabulary/index.js'
-import type { Leader } from '../../core/broadcast/leader.js'
+import type { LeaderCore } from '../../core/broadcast/leader-core.js'
 import { StorageError } from '../storage/errors.js'
 import { makeZxid } from '../../core/tree/zxid.js'
 import { configText, type EnsembleConfig, verifierOf } from '../config/ensemble-config.js'
@@ -13,7 +13,7 @@ export class LeaderConfiguration implements Reconfiguration {
   constructor(
     private readonly configuration: Configuration,
     private readonly parts: Pick<RoleParts, 'config' | 'members' | 'logger'>,
-    private readonly leader: Pick<Leader, 'upToDate'>,
+    private readonly leader: Pick<LeaderCore, 'upToDate'>,
   ) {}
 
   get standaloneEnabled(): boolean {

@@ -1,6 +1,6 @@
 /** BROADCAST-87: notices that a leader holds up its ensemble, by its slow log or its slow links. */
 import type { Zxid } from '../../../spec/vocabulary/index.js'
-import type { Leader } from '../../core/broadcast/leader.js'
+import type { LeaderCore } from '../../core/broadcast/leader-core.js'
 import { QueueAge } from '../../base/collections/queue-age.js'
 import type { RoleParts } from './role.js'
 
@@ -16,7 +16,7 @@ export class LeaderHealth {
 
   constructor(
     private readonly parts: RoleParts,
-    private readonly leader: Leader,
+    private readonly leader: LeaderCore,
   ) {}
 
   /** The reason why probes fail. */

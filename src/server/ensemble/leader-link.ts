@@ -1,7 +1,7 @@
 /** A learner's connection to its leader: packets in and out, and the snapshot between them. */
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 import type { LearnerEvent } from '../../core/broadcast/learner-event.js'
-import type { Learner } from '../../core/broadcast/learner.js'
+import type { LearnerCore } from '../../core/broadcast/learner-core.js'
 import {
   type Link,
   type LinkListener,
@@ -25,7 +25,7 @@ import type { RoleBytes } from './held-bytes.js'
 
 /** Takes what the connection reports. */
 export interface LeaderListener {
-  tell(event: LearnerEvent): void
+  step(event: LearnerEvent): void
   received(message: LeaderMessage): void
   /** Sends the replies to clients. */
   flush(): void
@@ -44,11 +44,11 @@ export class LeaderLink {
   constructor(
     private readonly parts: RoleParts,
     private readonly leader: bigint,
-    private readonly learner: Learner,
+    private readonly learner: LearnerCore,
     private readonly listener: LeaderListener,
   ) {
     this.stream = new QuorumPacketStream(parts.limits.packet)
-    this.slicer = new TimeSlicer(parts.clock, parts.limits.timeSliceMs, () => this.readOn())
+    this.slicer = new TimeSlicer(parts.clock, parts.limits.timeSliceMs, () => this.resumeReading())
   }
 
   get heldBytes(): Pick<RoleBytes, 'backlog' | 'unread'> {
@@ -72,7 +72,7 @@ export class LeaderLink {
       isOver: () => this.isOver,
       listen: (link) => this.listen(link),
       connected: (link) => {
-        if (this.isOpen) this.listener.tell({ type: 'FOLLOW' })
+        if (this.isOpen) this.listener.step({ type: 'FOLLOW' })
         else link.close()
       },
     })
@@ -102,7 +102,7 @@ export class LeaderLink {
   }
 
   /** Processes the bytes that have arrived, as far as the disk and the time allow. */
-  readOn(): void {
+  resumeReading(): void {
     this.proceed(() => {})
   }
 
@@ -133,7 +133,7 @@ export class LeaderLink {
       // An invalid message closes the connection. An internal error may have left a change half done.
       if (!(error instanceof MarshallingError)) return this.parts.fail(error)
       this.close(error.message)
-      this.listener.tell({ type: 'CLOSED' })
+      this.listener.step({ type: 'CLOSED' })
     }
     this.listener.flush()
     // Pausing makes the leader wait for this server's disk.
@@ -148,15 +148,15 @@ export class LeaderLink {
       received: (bytes) => {
         this.hasReceived = true
         this.stream.push(bytes)
-        this.readOn()
+        this.resumeReading()
       },
       drained: () => {},
       ended: (why) => {
         this.link = undefined
         if (why !== undefined)
           this.parts.logger.info({}, `connection to server ${this.leader} failed: ${why}`)
-        this.readOn()
-        this.listener.tell({ type: 'CLOSED' })
+        this.resumeReading()
+        this.listener.step({ type: 'CLOSED' })
         this.listener.flush()
       },
     }
@@ -203,7 +203,7 @@ export class LeaderLink {
     this.stream.push(rest)
     this.intake = undefined
     this.parts.data.takeSnapshot(intake)
-    this.listener.tell({ type: 'SNAPSHOT_RECEIVED' })
+    this.listener.step({ type: 'SNAPSHOT_RECEIVED' })
     return true
   }
 }

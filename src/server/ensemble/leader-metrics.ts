@@ -1,5 +1,5 @@
 /** What a leader measures: its learners, the sizes of its proposals, and how soon servers acknowledge them. */
-import type { Leader } from '../../core/broadcast/leader.js'
+import type { LeaderCore } from '../../core/broadcast/leader-core.js'
 import type { Choice } from '../../core/broadcast/synchronize.js'
 import type { Transaction } from '../../core/tree/txn.js'
 import { AckSample } from '../metrics/ack-sample.js'
@@ -47,7 +47,7 @@ export class LeaderMetrics {
     withoutVote,
     observers,
     pendingSyncs,
-  }: Leader['census']): readonly Family[] {
+  }: LeaderCore['census']): readonly Family[] {
     const { last, min, max } = this.proposalSizes
     return [
       gauge('learners', learners, 'Connected servers'),

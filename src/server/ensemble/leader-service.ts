@@ -1,7 +1,7 @@
 /** Runs the leader core (`src/core/broadcast`) on learners' connections, the disk and the clients. */
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 import { EffectLoop } from '../../core/broadcast/effect-loop.js'
-import { Leader } from '../../core/broadcast/leader.js'
+import { LeaderCore } from '../../core/broadcast/leader-core.js'
 import type { LeaderEvent } from '../../core/broadcast/leader-event.js'
 import type { LeaderEffect } from '../../core/broadcast/leader-effects.js'
 import type { LeaderOptions } from '../../core/broadcast/hosted/leader-host.js'
@@ -32,7 +32,7 @@ type Effect<Type extends LeaderEffect['type']> = Extract<LeaderEffect, { readonl
 
 export class LeaderService implements Role {
   readonly name = 'leading'
-  readonly leader: Leader
+  readonly leader: LeaderCore
   core: ServerCore | undefined
   private replication: LeaderReplication | undefined
   private ports: readonly PeerPort[] = []
@@ -78,7 +78,7 @@ export class LeaderService implements Role {
       backlogLimit: limits.learnerBacklog,
       stallTimeout: limits.stallMs,
     }
-    this.leader = new Leader(options, {
+    this.leader = new LeaderCore(options, {
       logFrom: (zxid, before) => data.logFrom(zxid, before),
       sizeOf: weigh,
       fitsPacket: ({ txn }) => envelopeSize + txnSize(txn) <= limits.transaction,
@@ -209,7 +209,7 @@ export class LeaderService implements Role {
         if (this.isOver) return
         try {
           this.core!.replicate(() => this.betweenSteps(work))
-          this.links.readOn()
+          this.links.resumeReading()
           this.flush()
         } catch (error) {
           this.parts.fail(error)

@@ -1,6 +1,6 @@
 /** BROADCAST-69: how far a serving learner is behind in time, on one connection. */
 import type { Zxid } from '../../../spec/vocabulary/index.js'
-import type { ConnectedLearner, Leader } from '../../core/broadcast/leader.js'
+import type { ConnectedLearner, LeaderCore } from '../../core/broadcast/leader-core.js'
 import { QueueAge } from '../../base/collections/queue-age.js'
 
 export class LearnerLag {
@@ -25,7 +25,12 @@ export class LearnerLag {
   }
 
   /** @returns the bytes that it has read since the last sample */
-  sample(passedMs: number, unsent: number, { isFollower, logged }: ConnectedLearner, leader: Leader): number {
+  sample(
+    passedMs: number,
+    unsent: number,
+    { isFollower, logged }: ConnectedLearner,
+    leader: LeaderCore,
+  ): number {
     const before = this.read
     const since = (this.synchronized ??= leader.lastProposed)
     this.read = this.sent - unsent

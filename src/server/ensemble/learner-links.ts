@@ -1,7 +1,7 @@
 /** The connections of a leader's learners: packets in and out, and snapshots. */
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 import type { EffectLoop } from '../../core/broadcast/effect-loop.js'
-import type { Leader } from '../../core/broadcast/leader.js'
+import type { LeaderCore } from '../../core/broadcast/leader-core.js'
 import type { LeaderEffect } from '../../core/broadcast/leader-effects.js'
 import { nextTurn } from '../../base/platform/clock.js'
 import type { Link, LinkListener } from '../../base/platform/peer-network.js'
@@ -57,7 +57,7 @@ export class LearnerLinks {
 
   constructor(
     private readonly parts: RoleParts,
-    private readonly leader: Leader,
+    private readonly leader: LeaderCore,
     private readonly loop: EffectLoop<LeaderEffect>,
     private readonly acks: AckSample,
     private readonly host: LinksHost,
@@ -94,11 +94,11 @@ export class LearnerLinks {
       brake.tick()
       resumeSnapshot?.()
     }
-    this.readOn()
+    this.resumeReading()
   }
 
   /** Reads the paused connections again, as far as their requests have room. */
-  readOn(): void {
+  resumeReading(): void {
     for (const { isPaused, brake, slicer } of this.links.values())
       if (!brake.isOn() && isPaused) slicer.request()
   }

@@ -1,7 +1,7 @@
 /** Runs the learner core (`src/core/broadcast`) on the connection to the leader, the disk and the clients. */
 import type { SessionId, Zxid } from '../../../spec/vocabulary/index.js'
 import { EffectLoop } from '../../core/broadcast/effect-loop.js'
-import { Learner } from '../../core/broadcast/learner.js'
+import { LearnerCore } from '../../core/broadcast/learner-core.js'
 import type { Forwarded, LearnerEvent } from '../../core/broadcast/learner-event.js'
 import type { LearnerEffect } from '../../core/broadcast/learner-effects.js'
 import type { LearnerLeaving } from '../../core/broadcast/leaving.js'
@@ -20,15 +20,15 @@ const pingOverdueTicks = 0.75
 export class LearnerService implements Role, LeaderListener {
   readonly name: 'following' | 'observing'
   core: ServerCore | undefined
-  private readonly learner: Learner
+  private readonly learner: LearnerCore
   private readonly replication = new LearnerReplication((request) => this.forward(request))
   private readonly link: LeaderLink
-  private readonly loop = new EffectLoop<LearnerEffect>((effect) => this.do(effect))
+  private readonly loop = new EffectLoop<LearnerEffect>((effect) => this.execute(effect))
   private readonly began: number
   /** When it reports its clients' activity, if no PING has asked for it by then (`Clock.elapsed`). */
   private reportDue = Infinity
   /** ENSEMBLE-60: why the role ends once its clients' writes are answered. */
-  private retiring: string | undefined
+  private retireReason: string | undefined
 
   constructor(
     private readonly parts: RoleParts,
@@ -55,7 +55,7 @@ export class LearnerService implements Role, LeaderListener {
       syncLimit: config.syncLimit,
       configVersion: parts.configuration.version,
     }
-    this.learner = new Learner(own, (text, nextLeader) => this.isMovedBy(text, nextLeader))
+    this.learner = new LearnerCore(own, (text, nextLeader) => this.isMovedBy(text, nextLeader))
     this.link = new LeaderLink(parts, leader, this.learner, this)
   }
 
@@ -85,31 +85,31 @@ export class LearnerService implements Role, LeaderListener {
       if (this.parts.data.directory.isSnapshotBehind) this.learner.progress()
       if (this.parts.data.directory.congestion !== undefined)
         this.parts.metrics.diskWaits.value += Math.round(passedMs)
-      this.link.readOn()
+      this.link.resumeReading()
     }
     if (this.link.isOpen) this.loop.run(() => this.learner.tick(now))
     this.flush()
   }
 
   logged(zxid: Zxid): void {
-    this.link.proceed(() => this.tell({ type: 'LOGGED', zxid }))
+    this.link.proceed(() => this.step({ type: 'LOGGED', zxid }))
   }
 
   logFailed(why: string): void {
-    this.tell({ type: 'LOG_FAILED', why })
+    this.step({ type: 'LOG_FAILED', why })
   }
 
   retire(why: string): void {
-    this.retiring = why
+    this.retireReason = why
     this.flush()
   }
 
   giveUp(why: string): void {
-    if (this.link.isOpen) this.tell({ type: 'GIVE_UP', why })
+    if (this.link.isOpen) this.step({ type: 'GIVE_UP', why })
     else this.leaveUnconnected(why)
   }
 
-  tell(event: LearnerEvent): void {
+  step(event: LearnerEvent): void {
     this.loop.run(() => this.learner.step(event))
   }
 
@@ -117,7 +117,7 @@ export class LearnerService implements Role, LeaderListener {
     this.loop.run(() => this.learner.received(message))
   }
 
-  private do(effect: LearnerEffect): void {
+  private execute(effect: LearnerEffect): void {
     const { link, parts, replication } = this
     const { data, configuration } = parts
     switch (effect.type) {
@@ -163,7 +163,7 @@ export class LearnerService implements Role, LeaderListener {
   }
 
   private forward(request: Forwarded): void {
-    if (this.learner.isServing) this.tell({ type: 'FORWARD', request })
+    if (this.learner.isServing) this.step({ type: 'FORWARD', request })
   }
 
   private append(transaction: Transaction): void {
@@ -217,7 +217,7 @@ export class LearnerService implements Role, LeaderListener {
   }
 
   private takeTouched(): readonly TouchedSession[] {
-    const heard = this.core?.context.parts.sessions.takeHeard() ?? new Map<SessionId, number>()
+    const heard = this.core?.context.parts.sessions.takeTouched() ?? new Map<SessionId, number>()
     return [...heard].map(([sessionId, timeout]) => ({ sessionId, timeout }))
   }
 
@@ -241,14 +241,14 @@ export class LearnerService implements Role, LeaderListener {
   /** Reports a write once it is durable. */
   private durably<T>(write: Promise<T>, report: LearnerEvent | ((result: T) => LearnerEvent)): void {
     const written = (result: T): void =>
-      this.link.proceed(() => this.tell(typeof report === 'function' ? report(result) : report))
+      this.link.proceed(() => this.step(typeof report === 'function' ? report(result) : report))
     const failed = (error: unknown): void => this.logFailed(String(error))
     this.parts.data.busy(write.then(written, failed))
   }
 
   flush(): void {
     this.core?.flush()
-    if (this.retiring !== undefined && !this.link.isOver && this.core?.isIdle !== false)
-      this.giveUp(this.retiring)
+    if (this.retireReason !== undefined && !this.link.isOver && this.core?.isIdle !== false)
+      this.giveUp(this.retireReason)
   }
 }

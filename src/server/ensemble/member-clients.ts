@@ -135,7 +135,7 @@ export class MemberClients implements ClientPorts {
       config,
       sid,
       tree,
-      found,
+      recoveredSessions: found,
       ids,
       begins,
       hasLocalSessions: config.localSessionsEnabled || isReadOnly, // SESSION-93, SERVICE-83: as long as this role

@@ -1,7 +1,7 @@
 /** What a member's roles need from the ensemble's configuration. */
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 import type { Quorums } from '../../core/broadcast/quorums.js'
-import { ofOneLine } from '../../core/election/known-addresses.js'
+import { withSharedNames } from '../../core/election/known-addresses.js'
 import type { QuorumVerifier } from '../../core/quorum/quorum-verifier.js'
 import { configText, type EnsembleConfig, verifierOf } from '../config/ensemble-config.js'
 import { memberText } from '../config/members.js'
@@ -31,7 +31,7 @@ export function currentMembership(sid: bigint, configuration: Configuration): Me
     },
     quorumAddressesOf: (of) => {
       const { active, seen } = configuration
-      return ofOneLine((active.members.get(of) ?? seen.members.get(of))?.quorum ?? [])
+      return withSharedNames((active.members.get(of) ?? seen.members.get(of))?.quorum ?? [])
     },
   }
 }

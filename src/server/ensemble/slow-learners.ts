@@ -5,7 +5,7 @@
  * waits for it, and it is dropped at its limit of memory. Both belong to its sid, so a new connection gains it nothing.
  */
 import type { Link } from '../../base/platform/peer-network.js'
-import type { ConnectedLearner, Leader } from '../../core/broadcast/leader.js'
+import type { ConnectedLearner, LeaderCore } from '../../core/broadcast/leader-core.js'
 import type { SnapshotMemory } from '../storage/snapshot/snapshot-memory.js'
 import type { LearnerLag } from './learner-lag.js'
 import type { RequestBrake } from './request-brake.js'
@@ -29,7 +29,7 @@ export class SlowLearners {
 
   constructor(
     private readonly parts: RoleParts,
-    private readonly leader: Leader,
+    private readonly leader: LeaderCore,
     private readonly learners: ReadonlyMap<number, WatchedLearner>,
     private readonly drop: (id: number, why: string) => void,
   ) {}

@@ -30,7 +30,7 @@ export class Admission {
   /** Whether a connection at the head of a queue may be admitted now. */
   hasCapacity(connection: Client, cause: Cause): boolean {
     const { limits } = this
-    const { outlet, throttle } = this.context
+    const { output, throttle } = this.context
     switch (cause) {
       case 'throttle':
         return !throttle.isFull && !throttle.hasTooMany
@@ -41,9 +41,9 @@ export class Admission {
       case 'listings':
         return this.words.size < limits.listings
       case 'replies':
-        return outlet.bytes < limits.replies
+        return output.bytes < limits.replies
       case 'hugeReply':
-        return outlet.hugeBytes === 0
+        return output.hugeBytes === 0
       default:
         return cause === 'timeSlice'
     }
@@ -52,7 +52,7 @@ export class Admission {
   /** @returns the weight with which the request is admitted, or what it waits for */
   admit(connection: Client, type: number, frame: Frame): number | Cause {
     if (connection.isAwaitingHandshake) return 0
-    if (!connection.isConnected || connection.isProving) return 'commit' // SESSION-17, WIRE-24, AUTHENTICATION-22
+    if (!connection.isConnected || connection.isAwaitingSasl) return 'commit' // SESSION-17, WIRE-24, AUTHENTICATION-22
     this.notifications.catchUp(connection, true)
     if (connection.queue !== undefined) return 'client' // WIRE-81
     const { throttle } = this.context
@@ -90,8 +90,8 @@ export class Admission {
   /** WIRE-92: a request that stays in memory. A few short ones of each connection have memory of their own, so neither kind starves the other. */
   private admitKept(connection: Client, weight: number): number | Cause {
     const { requests } = this.limits
-    const { bytes, heavyBytes, light } = this.context.throttle
-    const isLight = connection.outstandingBytes + weight <= light
+    const { bytes, heavyBytes, maxLightBytes } = this.context.throttle
+    const isLight = connection.outstandingBytes + weight <= maxLightBytes
     if (isLight && bytes + weight <= requests + Math.min(heavyBytes, requests)) return weight
     return this.mustWait(connection, 'requests') ? 'requests' : weight
   }

@@ -54,7 +54,7 @@ export class FlowControl implements FlowHost {
     if (hasServed) connection.flow.frameMs = 0
     if (hasServed && !connection.gate.isOpen) connection.flow.heard()
     const hasMemory = this.input.mayRead(connection, hasServed)
-    connection.gate.set(hasMemory && !connection.isOpening && !connection.isProving)
+    connection.gate.set(hasMemory && !connection.isOpening && !connection.isAwaitingSasl)
     if (!hasMemory && connection.backlog === undefined) this.setWait(connection, 'input')
     else if (connection.awaits === 'input') this.setWait(connection, undefined)
   }
@@ -194,10 +194,10 @@ export class FlowControl implements FlowHost {
   }
 
   logCause({ connection }: FlowEvent): void {
-    const { about, awaits: cause, flow } = connection
+    const { logFields, awaits: cause, flow } = connection
     flow.wait!.isLogged = true
     const message = `connection has waited ${this.waitedMs(connection)} ms for ${describe(cause!)}`
-    this.context.note(`waits for ${cause}`, { ...about, cause }, message)
+    this.context.info(`waits for ${cause}`, { ...logFields, cause }, message)
   }
 
   recordWait({ connection }: FlowEvent): void {
@@ -234,7 +234,7 @@ export class FlowControl implements FlowHost {
 
   private evict(connection: Client, limit: keyof Limits, why: string): void {
     this.context.evict(connection, limit, why)
-    this.context.outlet.drop(connection)
+    this.context.output.drop(connection)
     this.forget(connection)
   }
 
@@ -244,7 +244,7 @@ export class FlowControl implements FlowHost {
     if (word !== '') return othersAwait('listings') ? 'listings' : undefined
     if (othersAwait('hugeReply') && queue?.hasHugeReply === true) return 'hugeReply'
     const isOutputAwaited = othersAwait('replies') || this.notifications.isBlocked
-    if (isOutputAwaited && unsent > 0 && this.context.outlet.bytes > this.limits.replies / 2) return 'replies'
+    if (isOutputAwaited && unsent > 0 && this.context.output.bytes > this.limits.replies / 2) return 'replies'
     return flow.inputBytes > 0 && this.input.isNeededBy('any') ? 'input' : undefined
   }
 
@@ -257,7 +257,7 @@ function findCause(connection: Client): Cause | undefined {
   if (connection.backlog !== undefined || connection.isQueued) return connection.awaits
   if (connection.isBlocked || connection.queue !== undefined || connection.flow.inputBytes > 0)
     return 'client'
-  const isInProgress = connection.outstanding > 0 || connection.isOpening || connection.isProving
+  const isInProgress = connection.outstanding > 0 || connection.isOpening || connection.isAwaitingSasl
   return isInProgress && !connection.isOver ? 'commit' : undefined
 }
 

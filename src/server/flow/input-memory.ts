@@ -44,8 +44,8 @@ export class InputMemory {
     this.hasChanged = false
     let free = this.limits.input - this.bytes
     for (const connection of this.queue) {
-      if (lacks(connection) > free || this.overtakes(connection)) continue
-      free -= lacks(connection)
+      if (missingBytes(connection) > free || this.overtakes(connection)) continue
+      free -= missingBytes(connection)
       yield connection
     }
   }
@@ -55,8 +55,8 @@ export class InputMemory {
     this.demand = { any: 0, fast: 0 }
     for (const connection of this.queue) {
       if (connection.flow.idleMs < this.limits.stallMs / 2) continue
-      this.demand.any += lacks(connection)
-      if (!this.isSlow(connection)) this.demand.fast += lacks(connection)
+      this.demand.any += missingBytes(connection)
+      if (!this.isSlow(connection)) this.demand.fast += missingBytes(connection)
     }
   }
 
@@ -83,4 +83,4 @@ export class InputMemory {
   }
 }
 
-const lacks = ({ flow, splitter }: Client): number => splitter!.announced - flow.inputBytes
+const missingBytes = ({ flow, splitter }: Client): number => splitter!.announced - flow.inputBytes

@@ -21,25 +21,25 @@ export class Throttle {
   /** Requests in progress, and their weight. */
   outstanding = 0
   bytes = 0
-  /** The part of that weight whose connections have more than `light` in progress. */
+  /** The part of that weight whose connections have more than `maxLightBytes` in progress. */
   heavyBytes = 0
-  readonly light: number
+  readonly maxLightBytes: number
   private largeBytes = 0
-  private readonly large: number
-  private readonly strict: number
+  private readonly largeThreshold: number
+  private readonly maxRequests: number
 
   constructor(
     private readonly config: ServerConfig,
     limits: Limits,
   ) {
-    this.light = entryOverhead + limits.connectionInput
-    this.large = config.largeRequestThreshold < 0 ? Infinity : config.largeRequestThreshold
-    this.strict = config.requestThrottleMaxRequests === 0 ? Infinity : config.requestThrottleMaxRequests
+    this.maxLightBytes = entryOverhead + limits.connectionInput
+    this.largeThreshold = config.largeRequestThreshold < 0 ? Infinity : config.largeRequestThreshold
+    this.maxRequests = config.requestThrottleMaxRequests === 0 ? Infinity : config.requestThrottleMaxRequests
   }
 
   /** Whether the requests of every connection wait. */
   get isFull(): boolean {
-    return this.outstanding >= this.strict
+    return this.outstanding >= this.maxRequests
   }
 
   /** Whether connections wait that have requests in progress. */
@@ -60,16 +60,16 @@ export class Throttle {
 
   /** WIRE-82: whether a request would exceed the bytes for large ones. */
   isTooLarge(size: number): boolean {
-    return size > this.large && this.largeBytes + size > this.config.largeRequestMaxBytes
+    return size > this.largeThreshold && this.largeBytes + size > this.config.largeRequestMaxBytes
   }
 
   private count({ connection, size, weight }: Counted, sign: 1 | -1): void {
     connection.outstanding += sign
-    if (connection.outstandingBytes > this.light) this.heavyBytes -= connection.outstandingBytes
+    if (connection.outstandingBytes > this.maxLightBytes) this.heavyBytes -= connection.outstandingBytes
     connection.outstandingBytes += sign * weight
-    if (connection.outstandingBytes > this.light) this.heavyBytes += connection.outstandingBytes
+    if (connection.outstandingBytes > this.maxLightBytes) this.heavyBytes += connection.outstandingBytes
     this.outstanding += sign
     this.bytes += sign * weight
-    if (size > this.large) this.largeBytes += sign * size
+    if (size > this.largeThreshold) this.largeBytes += sign * size
   }
 }

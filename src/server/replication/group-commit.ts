@@ -9,7 +9,7 @@ import type { Cancel, Clock } from '../../base/platform/clock.js'
 import type { Batching } from './proposal-window.js'
 
 /** Milliseconds below which a sync is too short to wait for anything. */
-const fastSyncMs = 0.4
+const fastFsyncMs = 0.4
 /** Batching needs this share of prompt writes. */
 const minPromptShare = 0.75
 /** The weight of one write in that share. */
@@ -32,11 +32,11 @@ interface Writer {
 }
 
 /** The usual duration of a sync: a running median, which one stall hardly moves. */
-export class SyncTime {
-  ms = fastSyncMs / 2
+export class FsyncTime {
+  ms = fastFsyncMs / 2
 
   add(ms: number): void {
-    this.ms = Math.max(fastSyncMs / 2, this.ms / 1.1, Math.min(ms, this.ms * 1.1))
+    this.ms = Math.max(fastFsyncMs / 2, this.ms / 1.1, Math.min(ms, this.ms * 1.1))
   }
 }
 
@@ -48,7 +48,7 @@ export class GroupCommit implements Batching {
   private readonly expected = new Set<SessionId>()
   private promptShare = 0
   /** The syncs that recent groups have saved. */
-  private saved = credit.first
+  private savedFsyncs = credit.first
   private releasedAt: number | undefined
   private pausedUntil = 0
   /** The number of entries at the head of the queue whose group is complete. */
@@ -57,7 +57,7 @@ export class GroupCommit implements Batching {
 
   constructor(
     private readonly clock: Pick<Clock, 'elapsed' | 'every'>,
-    private readonly sync: SyncTime,
+    private readonly fsync: FsyncTime,
   ) {}
 
   /** Whether writes are proposed in groups, one group at a time. A lone client has nobody to wait for. */
@@ -103,13 +103,13 @@ export class GroupCommit implements Batching {
   /** A group is proposed. Without batching each client has a turn every two syncs, so slower groups are a loss. */
   released(): void {
     const now = this.clock.elapsed()
-    const syncs = this.releasedAt === undefined ? 2 : (now - this.releasedAt) / this.sync.ms
+    const fsyncs = this.releasedAt === undefined ? 2 : (now - this.releasedAt) / this.fsync.ms
     this.releasedAt = now
-    this.saved = Math.min(this.saved + Math.max(2 - syncs, -credit.stall), credit.max)
-    if (this.saved >= 0) return
-    this.pausedUntil = now + credit.pause * this.sync.ms
+    this.savedFsyncs = Math.min(this.savedFsyncs + Math.max(2 - fsyncs, -credit.stall), credit.max)
+    if (this.savedFsyncs >= 0) return
+    this.pausedUntil = now + credit.pause * this.fsync.ms
     this.promptShare = 0
-    this.saved = credit.first
+    this.savedFsyncs = credit.first
     this.releasedAt = undefined
   }
 
@@ -121,15 +121,15 @@ export class GroupCommit implements Batching {
     const now = this.clock.elapsed()
     if (!writer.isWaiting || !this.isBoundByDisk(now - writer.since)) return
     // Before batching begins, groups are half as large. And writes at even intervals can't all fall into half a sync.
-    const syncs = this.promptShare >= minPromptShare ? 1 : 0.5
-    this.deadlines.set(sessionId, now + syncs * this.sync.ms)
+    const fsyncs = this.promptShare >= minPromptShare ? 1 : 0.5
+    this.deadlines.set(sessionId, now + fsyncs * this.fsync.ms)
     if (writer.isPrompt) this.expected.add(sessionId)
   }
 
   /** A quicker write didn't need this disk. A slower one waited for the network or the processor, where writes should overlap. */
   private isBoundByDisk(latency: number): boolean {
-    const { ms } = this.sync
-    return ms >= fastSyncMs && latency >= ms / 2 && latency <= 3 * ms
+    const { ms } = this.fsync
+    return ms >= fastFsyncMs && latency >= ms / 2 && latency <= 3 * ms
   }
 
   /** Whether the next group still waits for a client. */

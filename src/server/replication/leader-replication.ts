@@ -137,7 +137,7 @@ export class LeaderReplication extends OrderingReplication implements Replicatio
     })
   }
 
-  protected enter(origin: Origin, build: Build): Transaction | undefined {
+  protected proposeNext(origin: Origin, build: Build): Transaction | undefined {
     let transaction: Transaction | undefined
     this.leader.propose((zxid) => {
       transaction = build(zxid)
@@ -163,7 +163,7 @@ export class LeaderReplication extends OrderingReplication implements Replicatio
 
   /** BROADCAST-50: only the error waits for the request's turn. */
   private refuse(from: bigint, sessionId: SessionId, xid: number, limit: number): void {
-    this.parts.complain?.(
+    this.parts.warn?.(
       'many-forwarded',
       { session: formatHex(sessionId), learner: String(from) },
       `write refused: more than ${limit} bytes of requests from server ${from} wait for a zxid`,

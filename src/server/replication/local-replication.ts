@@ -54,7 +54,7 @@ export class LocalReplication extends OrderingReplication implements Replication
     return final
   }
 
-  protected enter(origin: Origin, build: Build): Transaction {
+  protected proposeNext(origin: Origin, build: Build): Transaction {
     return this.log(build(++this.proposed), origin)
   }
 

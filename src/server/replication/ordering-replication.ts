@@ -52,7 +52,7 @@ export abstract class OrderingReplication {
   }
 
   /** Builds a transaction with the next zxid, and begins to make it final. @returns undefined if there is no next zxid */
-  protected abstract enter(origin: Origin, build: Build): Transaction | undefined
+  protected abstract proposeNext(origin: Origin, build: Build): Transaction | undefined
 
   protected offer(entry: Entry): void {
     this.window.offer(entry)
@@ -66,7 +66,7 @@ export abstract class OrderingReplication {
   /** Proposes a write whose turn has come. @returns as {@link Entry.take} */
   protected order(origin: Origin, build: Build): number {
     const { changes } = this
-    const transaction = this.enter(origin, build)
+    const transaction = this.proposeNext(origin, build)
     return transaction === undefined ? 0 : this.count(transaction, changes)
   }
 

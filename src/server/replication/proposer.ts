@@ -24,13 +24,13 @@ export interface ProposerParts {
   /** This server's own. */
   readonly sid: bigint
   /** Logs a refusal, unless there were many of its kind. */
-  readonly complain?: (kind: string, fields: Readonly<Record<string, unknown>>, message: string) => void
+  readonly warn?: (kind: string, fields: Readonly<Record<string, unknown>>, message: string) => void
 }
 
 export class Proposer {
   constructor(private readonly parts: ProposerParts) {}
 
-  /** Checks the session of a write that has arrived. @param through the server of its client */
+  /** Checks the session of a write that has arrived. @param viaSid the server of its client */
   admit(
     {
       sessionId,
@@ -38,10 +38,10 @@ export class Proposer {
       identities,
       localErr = ErrorCode.SessionExpired,
     }: Pick<Write, 'sessionId' | 'type' | 'identities' | 'localErr'>,
-    through = this.parts.sid,
+    viaSid = this.parts.sid,
   ): Requester {
     const { sessions } = this.parts
-    const sessionErr = sessions.check(sessionId, through) // SERVICE-58, SESSION-35, SESSION-51
+    const sessionErr = sessions.check(sessionId, viaSid) // SERVICE-58, SESSION-35, SESSION-51
     const isGlobal = sessions.local === undefined || sessions.has(sessionId)
     const ownerErr = isGlobal ? undefined : localErr // SESSION-97, SESSION-99
     if (type === OpCode.closeSession) this.parts.sessions.close(sessionId) // SESSION-60
@@ -50,7 +50,7 @@ export class Proposer {
 
   /** SERVICE-20, SERVICE-23: a write gets its zxid when it is proposed, even if it fails. */
   write({ sessionId, xid, request, malformed }: Write, by: Requester, zxid: Zxid): Transaction {
-    const refusal = request === undefined ? malformed!.err : this.refusalOf(request)
+    const refusal = request === undefined ? malformed!.err : this.findRefusal(request)
     if (refusal !== undefined) return this.error(sessionId, xid, refusal, zxid)
     const place = this.place(zxid, xid)
     if (request?.op === 'reconfig') return this.reconfig(request, by, place)
@@ -78,7 +78,7 @@ export class Proposer {
     const { preparer } = this.parts.state
     const transaction = preparer.prepare(request, by, place)
     if (transaction.txn === tooLongTxn)
-      this.parts.complain?.(
+      this.parts.warn?.(
         'long-transaction',
         { session: formatHex(by.sessionId), identities: by.identities.length },
         `${request.op} refused: its transaction would exceed ${preparer.options.transactionBytes} bytes (derived from jute.maxbuffer)`,
@@ -88,7 +88,7 @@ export class Proposer {
 
   /** Requests that clients may not send. */
   // SERVICE-36, TREE-88, WIRE-56
-  private refusalOf(request: Request): number | undefined {
+  private findRefusal(request: Request): number | undefined {
     switch (request.op) {
       case 'deleteContainer':
         return ErrorCode.BadArguments

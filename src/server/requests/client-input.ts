@@ -22,8 +22,8 @@ import type { RequestDispatch } from './request-dispatch.js'
 import { readsList } from './request-kinds.js'
 
 /** Short requests that are served between two looks at the clock, and the bytes up to which a request is short. */
-const stride = 32
-const shortFrame = 1024
+const requestsPerClockCheck = 32
+const maxShortFrameBytes = 1024
 
 export class ClientInput {
   private readonly parts: ServerParts
@@ -32,10 +32,10 @@ export class ClientInput {
   private work = 0
   private isTouched = false
   /** The work at which the clock is read next. */
-  private nextLook = 0
+  private nextClockCheck = 0
   private isRationed = false
   /** Whether the last request has left nothing that could delay a read. */
-  private isUnobstructed = false
+  private maySkipAdmission = false
 
   constructor(
     private readonly context: ServerContext,
@@ -73,7 +73,7 @@ export class ClientInput {
     if (connection.isAwaitingHandshake) connection.heardAt = this.context.now() // WIRE-19
     connection.flow.heard()
     this.slicer.begin()
-    const rest = connection.splitter === undefined ? this.greet(connection, bytes) : bytes
+    const rest = connection.splitter === undefined ? this.detectProtocol(connection, bytes) : bytes
     if (rest !== undefined) this.feed(connection, rest)
     this.slicer.end()
   }
@@ -101,7 +101,7 @@ export class ClientInput {
   }
 
   /** Decides by the first four bytes between a four-letter word and frames. @returns the bytes of frames */
-  private greet(connection: Client, bytes: Buffer): Buffer | undefined {
+  private detectProtocol(connection: Client, bytes: Buffer): Buffer | undefined {
     const head = connection.head === undefined ? bytes : Buffer.concat([connection.head, bytes])
     connection.head = head
     if (head.length < 4) return undefined
@@ -135,7 +135,7 @@ export class ClientInput {
       while (this.takesRequests(connection) && splitter.next()) {
         if (this.serveHot(connection, splitter.bytes, splitter.start, splitter.end)) continue
         if (connection.backlog === undefined && this.serve(connection, splitter, this.context.now())) continue
-        this.keepRest(connection, bytes)
+        this.moveToBacklog(connection, bytes)
         break
       }
       // WIRE-86: pings can't pass a long frame, and a pause of the server has held up the rest of it.
@@ -150,7 +150,7 @@ export class ClientInput {
   }
 
   /** Moves the splitter's frame and all that follow it to the backlog. Their arrival keeps the session alive (WIRE-86). */
-  private keepRest(connection: Client, chunk: Buffer): void {
+  private moveToBacklog(connection: Client, chunk: Buffer): void {
     const splitter = connection.splitter!
     const backlog = (connection.backlog ??= new Backlog())
     const now = this.context.now()
@@ -195,9 +195,9 @@ export class ClientInput {
   /** @param isRationed WIRE-85: then only a few short requests are served, so that quiet clients don't wait */
   private beginServing(isRationed: boolean): void {
     this.work = 0
-    this.nextLook = stride
+    this.nextClockCheck = requestsPerClockCheck
     this.isRationed = isRationed
-    this.isTouched = this.isUnobstructed = false
+    this.isTouched = this.maySkipAdmission = false
   }
 
   private endServing(connection: Client): void {
@@ -211,8 +211,10 @@ export class ClientInput {
 
   /** The most frequent reads change nothing that admission looks at, except the output. So a row of them is admitted once. */
   private serveHot(connection: Client, bytes: Buffer, start: number, end: number): boolean {
-    if (!this.isUnobstructed || connection.queue !== undefined || this.work >= this.nextLook) return false
-    if (end - start < 8 || end - start > shortFrame || !isHot(bytes.readInt32BE(start + 4))) return false
+    if (!this.maySkipAdmission || connection.queue !== undefined || this.work >= this.nextClockCheck)
+      return false
+    if (end - start < 8 || end - start > maxShortFrameBytes || !isHot(bytes.readInt32BE(start + 4)))
+      return false
     if (this.context.throttle.isTooLarge(end - start)) return false
     this.work++
     this.context.received(connection)
@@ -224,9 +226,10 @@ export class ClientInput {
   private serve(connection: Client, frame: Frame, arrived: number): boolean {
     const { bytes, start, end } = frame
     const type = typeOf(frame)
-    this.isUnobstructed = false
-    const isLong = end - start > shortFrame || readsList(type) || this.notifications.isFarBehind(connection)
-    const work = isLong ? stride + 1 : 1
+    this.maySkipAdmission = false
+    const isLong =
+      end - start > maxShortFrameBytes || readsList(type) || this.notifications.isFarBehind(connection)
+    const work = isLong ? requestsPerClockCheck + 1 : 1
     const weight = this.hasTimeFor(work) ? this.admission.admit(connection, type, frame) : 'timeSlice'
     if (typeof weight !== 'number') return this.wait(connection, weight)
     // A ping behind a slow write doesn't end the wait for that write.
@@ -240,14 +243,14 @@ export class ClientInput {
     this.checkLimits(connection, end - start)
     if (connection.isConnected) this.requests.dispatch(connection, bytes, start, end, weight)
     else this.clientSessions.connect(connection, bytes, start, end)
-    this.isUnobstructed = this.isTouched && isHot(type) && this.admission.admitsAnyRead(connection)
+    this.maySkipAdmission = this.isTouched && isHot(type) && this.admission.admitsAnyRead(connection)
     return true
   }
 
   private hasTimeFor(work: number): boolean {
-    if (this.isRationed) return this.work + work <= stride
-    if (this.work < this.nextLook) return true
-    this.nextLook = this.work + stride
+    if (this.isRationed) return this.work + work <= requestsPerClockCheck
+    if (this.work < this.nextClockCheck) return true
+    this.nextClockCheck = this.work + requestsPerClockCheck
     return this.slicer.hasTime()
   }
 
@@ -306,7 +309,7 @@ export class ClientInput {
     const fault = error instanceof Error ? error.message : String(error)
     this.close(
       connection,
-      connection.hasGreeted ? fault : `its first frame is no client's greeting: ${fault}`,
+      connection.hasHandshake ? fault : `its first frame is no client's greeting: ${fault}`,
     )
   }
 

@@ -45,7 +45,7 @@ export class ClientSessions implements ConnectionHost<Client> {
     const request = readConnectRequest(new JuteReader(bytes, start, end))
     const { min, max } = sessionTimeouts(this.context.config)
     connection.request = request
-    connection.hasGreeted = true
+    connection.hasHandshake = true
     this.context.metrics.greeted.value++
     connection.timeout = Math.min(Math.max(request.timeOut, min), max) // SESSION-20, SESSION-82
     connection.sessionId = request.sessionId
@@ -65,17 +65,20 @@ export class ClientSessions implements ConnectionHost<Client> {
     throw new ThrottleError('too many sessions are opened at once (connection_throttle_tokens)')
   }
 
-  /** SESSION-33, SERVICE-56: proposes the end of an expired session. */
-  expire(id: SessionId): void {
-    this.countExpired(id)
-    this.context.trace?.giveUp(id)
-    this.parts.replication.proposeOwn({ cause: 'expire' }, { op: 'closeSession' }, id)
-  }
-
-  /** SESSION-94: a local session is overdue, and ends. */
-  expireLocal(id: SessionId): void {
-    this.countExpired(id)
-    this.endLocal(id)
+  /** Expires the sessions whose timeout has passed. A global session ends when its `closeSession` is committed (SESSION-33, SERVICE-56). */
+  expireOverdue(now: number): void {
+    const { replication, sessions } = this.parts
+    for (const id of sessions.local?.overdue(now) ?? []) {
+      this.countExpired(id)
+      this.endLocal(id)
+    }
+    // SERVICE-85: only the leader hears of all clients. Any other server would expire sessions that are active elsewhere.
+    if (!replication.leads) return
+    for (const id of sessions.overdue(now)) {
+      this.countExpired(id)
+      this.context.trace?.giveUp(id)
+      replication.proposeOwn({ cause: 'expire' }, { op: 'closeSession' }, id)
+    }
   }
 
   /** SESSION-94: a local session ends without a transaction. */
@@ -154,9 +157,9 @@ export class ClientSessions implements ConnectionHost<Client> {
   closeEarlierConnection(connection: Client): void {
     const earlier = this.attachments.get(connection.sessionId)?.connection
     if (earlier === undefined) return
-    this.context.note(
+    this.context.info(
       'replaced',
-      earlier.about,
+      earlier.logFields,
       `connection closed: its session has a new one from ${connection.peer}`,
     )
     earlier.step({ type: 'END' }) // SESSION-44, SESSION-80, SERVICE-53
@@ -169,15 +172,15 @@ export class ClientSessions implements ConnectionHost<Client> {
 
   rejectSession(connection: Client): void {
     const why = isPasswordRight(connection.request!) ? 'it has expired or was closed' : 'wrong password'
-    this.context.complain('no-session', connection.about, `session refused: ${why}; connection closed`)
+    this.context.warn('no-session', connection.logFields, `session refused: ${why}; connection closed`)
     connection.sessionId = 0n
     this.respond(connection, 0, 0n, noPassword) // SESSION-42, SERVICE-52, WIRE-25
   }
 
   rejectWithoutQuorum(connection: Client): void {
-    this.context.complain(
+    this.context.warn(
       'for-quorum',
-      connection.about,
+      connection.logFields,
       'session refused: there is no leader, and the client accepts no read-only server; connection closed',
     )
     connection.sessionId = 0n
@@ -185,9 +188,9 @@ export class ClientSessions implements ConnectionHost<Client> {
 
   rejectAhead(connection: Client): void {
     const { lastZxidSeen } = connection.request!
-    this.context.complain(
+    this.context.warn(
       'ahead',
-      { ...connection.about, seen: formatHex(lastZxidSeen), last: formatHex(this.parts.state.lastZxid) },
+      { ...connection.logFields, seen: formatHex(lastZxidSeen), last: formatHex(this.parts.state.lastZxid) },
       'session refused: the client has seen a later zxid than this server; connection closed',
     )
     connection.sessionId = 0n
@@ -199,13 +202,13 @@ export class ClientSessions implements ConnectionHost<Client> {
 
   reportBadInput(connection: Client): void {
     // Scans of the port must not hide the faults of clients.
-    const kind = connection.hasGreeted ? 'bad-input' : kindOf(connection.fault)
-    this.context.complain(kind, connection.about, `connection closed: ${connection.fault}`)
+    const kind = connection.hasHandshake ? 'bad-input' : kindOf(connection.fault)
+    this.context.warn(kind, connection.logFields, `connection closed: ${connection.fault}`)
   }
 
   reportLate(connection: Client): void {
     this.context.metrics.late.value++
-    this.context.complain('late', { peer: connection.peer }, 'connection closed: no handshake came in time')
+    this.context.warn('late', { peer: connection.peer }, 'connection closed: no handshake came in time')
   }
 
   end(connection: Client): void {
@@ -232,9 +235,9 @@ export class ClientSessions implements ConnectionHost<Client> {
 
   private countExpired(id: SessionId): void {
     const connection = this.connectionOf(id)
-    this.context.note(
+    this.context.info(
       'expired',
-      connection === undefined ? { session: formatHex(id) } : connection.about,
+      connection === undefined ? { session: formatHex(id) } : connection.logFields,
       connection === undefined
         ? 'session expired: its client has not reconnected in time'
         : `session expired: nothing from its client for ${connection.timeout} ms; connection closed`,
@@ -253,9 +256,9 @@ export class ClientSessions implements ConnectionHost<Client> {
     const isOld = connection.request!.readOnly === undefined // WIRE-22
     const { isReadOnly: readOnly = false } = this.parts // SESSION-18
     const response = { protocolVersion: 0, timeOut, sessionId, passwd, ...(isOld ? {} : { readOnly }) }
-    const out = this.context.outlet.of(connection)
+    const out = this.context.output.of(connection)
     writeConnectResponse(out, response)
-    this.context.outlet.wrote(connection, out.length)
+    this.context.output.wrote(connection, out.length)
     this.context.trace?.connected(connection, response)
     connection.request = undefined
     this.context.sent(connection)

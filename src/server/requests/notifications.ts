@@ -5,6 +5,7 @@
 import { type Acl, type Notification, type WatcherEvent, type Zxid } from '../../../spec/vocabulary/index.js'
 import { Fifo } from '../../base/collections/fifo.js'
 import type { OnChange } from '../../core/tree/data-tree.js'
+import { eventOf } from '../../core/watcher/watch-requests.js'
 import type { WatchTable } from '../../core/watcher/watchers-by-path.js'
 import { JuteWriter, writeNotification } from '../../core/wire/index.js'
 import type { ConnectionNumber } from '../effects.js'
@@ -12,7 +13,6 @@ import { entryOverhead } from '../limits.js'
 import type { WriteMeter } from '../metrics/write-meter.js'
 import type { Client } from '../pipeline/session-order.js'
 import type { ServerContext } from '../server-context.js'
-import { eventOf } from './watch-requests.js'
 
 /** A notification, encoded once for all of its watchers. */
 interface Encoded {
@@ -30,14 +30,14 @@ interface Change {
 }
 
 /** Watchers that are notified between two looks at the clock. */
-const stride = 32
+const watchersPerClockCheck = 32
 
 export class Notifications {
   /** The memory of the waiting changes. */
   bytes = 0
   private readonly changes = new Fifo<Change>()
   /** Changes that have left the queue. So this is the number of the oldest one in it. */
-  private done = 0
+  private dequeuedCount = 0
   /** The watchers of the oldest change that are still to be notified. */
   private watchers: Iterator<ConnectionNumber, undefined> | undefined
   private sentAtOnce = 0
@@ -89,14 +89,18 @@ export class Notifications {
 
   /** Works off waiting changes for a time slice. */
   fanOut(hasTime: () => boolean): void {
-    do for (let step = 0; step < stride && this.needsTimeSlice; step++) this.notifyNext()
+    do for (let step = 0; step < watchersPerClockCheck && this.needsTimeSlice; step++) this.notifyNext()
     while (this.needsTimeSlice && hasTime())
   }
 
   /** Whether {@link catchUp} may be much work. */
   isFarBehind({ id, notifiedUpTo }: Client): boolean {
     const { length } = this.changes
-    return length > stride && this.done + length - notifiedUpTo > stride && this.watches.hasLasting(id)
+    return (
+      length > watchersPerClockCheck &&
+      this.dequeuedCount + length - notifiedUpTo > watchersPerClockCheck &&
+      this.watches.hasLasting(id)
+    )
   }
 
   /**
@@ -104,22 +108,22 @@ export class Notifications {
    * @param mayStop stops once output waits for the client, so that the other changes stay shared
    */
   catchUp(connection: Client, mayStop = false): void {
-    const { changes, done, watches } = this
+    const { changes, dequeuedCount, watches } = this
     if (changes.length === 0 || !this.connections.has(connection.id)) return
     const { id } = connection
     const hasLasting = watches.hasLasting(id)
-    for (let at = Math.max(0, connection.notifiedUpTo - done); at < changes.length; at++) {
+    for (let at = Math.max(0, connection.notifiedUpTo - dequeuedCount); at < changes.length; at++) {
       if (mayStop && connection.queue !== undefined) return
       const { encoded, oneShot } = changes.at(at)!
       const { type, path } = encoded.notification.event
-      connection.notifiedUpTo = done + at + 1
+      connection.notifiedUpTo = dequeuedCount + at + 1
       if (oneShot?.has(id) === true || (hasLasting && watches.countLasting(type, path, id) > 0))
         this.send(connection, encoded, true)
     }
   }
 
   private get hasCapacity(): boolean {
-    return this.context.outlet.bytes < this.context.parts.limits.notifications
+    return this.context.output.bytes < this.context.parts.limits.notifications
   }
 
   /** WIRE-84: in a full queue, a change pushes out as much of earlier transactions as it adds. */
@@ -138,13 +142,13 @@ export class Notifications {
       this.changes.shift()
       this.bytes -= change.bytes
       this.watchers = undefined
-      this.done++
+      this.dequeuedCount++
       return
     }
     const connection = this.connections.get(id)
     // A connection that has changed its watches since the change has caught up first.
-    if (connection === undefined || connection.notifiedUpTo > this.done) return
-    connection.notifiedUpTo = this.done + 1
+    if (connection === undefined || connection.notifiedUpTo > this.dequeuedCount) return
+    connection.notifiedUpTo = this.dequeuedCount + 1
     this.send(connection, change.encoded, false)
   }
 
@@ -171,8 +175,8 @@ export class Notifications {
     const { context } = this
     const { access } = context.parts.state
     if (acl !== undefined && !access.permits({ op: 'read', znode: acl }, connection.identities)) return
-    context.outlet.of(connection).raw(frame)
-    context.outlet.wrote(connection, frame.length, isUrgent)
+    context.output.of(connection).raw(frame)
+    context.output.wrote(connection, frame.length, isUrgent)
     if (connection.queue !== undefined) connection.queue.eventBytes += frame.length
     context.metrics.watchBytes.value += frame.length
     context.trace?.notification(connection, notification)

@@ -28,7 +28,7 @@ export class OutputBuffers {
   private readonly spare: OutputWriter[] = []
   private readonly account: OutputAccount
   /** Bytes in the connections' writers. */
-  private gathered = 0
+  private writerBytes = 0
 
   constructor(
     private readonly transport: Transport,
@@ -40,7 +40,7 @@ export class OutputBuffers {
 
   /** Output that the transport doesn't have yet. */
   get bytes(): number {
-    return this.gathered + this.account.bytes
+    return this.writerBytes + this.account.bytes
   }
 
   /** The one huge reply beside these bytes; 0 without one. */
@@ -65,7 +65,7 @@ export class OutputBuffers {
   /** A frame is complete. @param isUrgent whether it leaves after this input, and not in a later time slice */
   wrote(connection: Client, bytes: number, isUrgent = true): void {
     const { length } = connection.output!
-    this.gathered += bytes
+    this.writerBytes += bytes
     if (connection.isEvicted) return this.drop(connection)
     if (!isUrgent) this.later.add(connection)
     else if (!connection.isDirty) {
@@ -73,7 +73,7 @@ export class OutputBuffers {
       this.dirty.push(connection)
     }
     if (2 * length < this.limits.outputChunk && this.bytes <= this.limits.output) return
-    if (!this.sendWhole(connection)) this.enqueue(connection)
+    if (!this.sendDirectly(connection)) this.enqueue(connection)
     if (this.bytes > this.limits.output) this.evictLargest()
   }
 
@@ -132,7 +132,7 @@ export class OutputBuffers {
 
   private send(connection: Client): void {
     if (connection.isBlocked) return
-    if (connection.output !== undefined && !this.sendWhole(connection)) this.enqueue(connection)
+    if (connection.output !== undefined && !this.sendDirectly(connection)) this.enqueue(connection)
     const { queue } = connection
     if (queue === undefined) return
     const rest = Math.max(0, queue.length - this.limits.connectionOutput)
@@ -141,7 +141,7 @@ export class OutputBuffers {
       const chunk = this.spare.pop() ?? new OutputWriter(this.limits.outputChunk)
       chunk.copiesUpTo = Infinity
       queue.takeChunk(chunk, this.limits.outputChunk)
-      this.hand(connection, chunk, !isAtFrame)
+      this.writeToTransport(connection, chunk, !isAtFrame)
     }
     if (connection.isBlocked) return
     if (queue.length > 0) return void this.later.add(connection)
@@ -150,15 +150,15 @@ export class OutputBuffers {
   }
 
   /** Sends the gathered output, if it is one chunk and nothing is before it. */
-  private sendWhole(connection: Client): boolean {
+  private sendDirectly(connection: Client): boolean {
     const { length, position } = connection.output!
     if (connection.queue !== undefined || length !== position || length > this.limits.outputChunk)
       return false
-    this.hand(connection, this.takeWriter(connection)!)
+    this.writeToTransport(connection, this.takeWriter(connection)!)
     return true
   }
 
-  private hand(connection: Client, out: OutputWriter, isContinuation = false): void {
+  private writeToTransport(connection: Client, out: OutputWriter, isContinuation = false): void {
     // Each short write that a transport keeps would keep a whole writer alive.
     const isCopied = connection.isOutputKept && 2 * out.position < out.memory.byteLength
     const taken = this.transport.send(connection.id, isCopied ? out.take() : out.view(), isContinuation)
@@ -197,7 +197,7 @@ export class OutputBuffers {
   private takeWriter(connection: Client): OutputWriter | undefined {
     const out = connection.output
     connection.output = undefined
-    this.gathered -= out?.length ?? 0
+    this.writerBytes -= out?.length ?? 0
     return out
   }
 

@@ -31,7 +31,7 @@ export class Replies {
   answerHot(connection: Client, xid: number, type: number, reader: JuteReader): void {
     const { context } = this
     const { state } = context.parts
-    const out = context.outlet.of(connection)
+    const out = context.output.of(connection)
     const before = out.length
     const path = answerHot(state, type, xid, connection.identities, connection.id, reader, out)
     const bytes = out.length - before
@@ -87,7 +87,7 @@ export class Replies {
   private closeMoved(pending: Pending): void {
     const { connection } = pending
     this.context.throttle.finish(pending)
-    this.context.note('moved', connection.about, 'connection closed: its session moved to another server')
+    this.context.info('moved', connection.logFields, 'connection closed: its session moved to another server')
     connection.step({ type: 'END' })
   }
 
@@ -96,7 +96,7 @@ export class Replies {
     const { connection } = pending
     context.throttle.finish(pending)
     if (connection.isOver) return
-    const out = context.outlet.of(connection)
+    const out = context.output.of(connection)
     const before = out.length
     writeReply(out, reply, pending.type)
     const bytes = out.length - before
@@ -135,7 +135,7 @@ export class Replies {
   ): void {
     const { stats, metrics } = this.context
     const now = this.context.now()
-    this.context.outlet.wrote(connection, bytes)
+    this.context.output.wrote(connection, bytes)
     connection.flow.idleMs = 0
     metrics.responseBytes.value += bytes
     stats.responseSizes.add(bytes - 4)

@@ -57,7 +57,7 @@ export class RequestDispatch {
     switch (kind) {
       case Kind.read: {
         if (isHot(type) && order.isClear && this.context.trace === undefined) {
-          return this.takeHot(connection, xid, type)
+          return this.answerHot(connection, xid, type)
         }
         const pending = this.pending(connection, xid, type, end - start, weight)
         if (pending.isSync && !this.parts.replication.sync(pending)) order.replicate(pending)
@@ -74,12 +74,12 @@ export class RequestDispatch {
       case Kind.auth:
         return this.authenticate(connection, xid)
       case Kind.sasl:
-        return this.exchange(connection, xid)
+        return this.dispatchSasl(connection, xid)
       default:
         this.context.trace?.request(connection, xid, type, undefined)
-        this.context.complain(
+        this.context.warn(
           'unknown',
-          { ...connection.about, type },
+          { ...connection.logFields, type },
           `request of unknown type ${type}; connection closed`,
         )
         this.replies.answer(this.ready(connection, type, { xid, zxid: -1n, err: ErrorCode.Unimplemented })) // SERVICE-34, WIRE-41
@@ -91,7 +91,7 @@ export class RequestDispatch {
     const { replication, sessions } = this.parts
     pending.order.replicate(pending)
     if (sessions.local !== undefined && asksForEphemeral(pending.request))
-      letOwn(pending, this.parts, this.context.now())
+      upgradeLocalSession(pending, this.parts, this.context.now())
     replication.propose(pending)
   }
 
@@ -104,9 +104,9 @@ export class RequestDispatch {
   /** WIRE-58: the client has not authenticated as this server requires. */
   private rejectUnauthenticated(connection: Client, xid: number, type: number): void {
     this.context.trace?.request(connection, xid, type, undefined)
-    this.context.complain(
+    this.context.warn(
       'unproved',
-      connection.about,
+      connection.logFields,
       `client has not authenticated by ${this.enforced!.join(' or ')}, which this server demands; connection closed`,
     )
     const err = ErrorCode.SessionClosedRequireSaslAuth
@@ -139,7 +139,7 @@ export class RequestDispatch {
   }
 
   /** Answers one of the most frequent reads at once, with no request before it in its session. */
-  private takeHot(connection: Client, xid: number, type: number): void {
+  private answerHot(connection: Client, xid: number, type: number): void {
     try {
       this.replies.answerHot(connection, xid, type, this.reader)
     } catch (error) {
@@ -187,9 +187,9 @@ export class RequestDispatch {
   }
 
   private logMalformed(connection: Client, type: number, error: MarshallingError): void {
-    this.context.complain(
+    this.context.warn(
       'malformed',
-      connection.about,
+      connection.logFields,
       `malformed ${requestNames.get(type)!} request: ${error.message}`,
     )
   }
@@ -216,7 +216,7 @@ export class RequestDispatch {
     })
   }
 
-  private exchange(connection: Client, xid: number): void {
+  private dispatchSasl(connection: Client, xid: number): void {
     const request = readRequest('sasl', this.reader)
     if (request.op !== 'sasl') return
     if (request.token === null) throw this.reader.error('a token', 'null') // WIRE-43
@@ -242,9 +242,9 @@ export class RequestDispatch {
     this.replies.answer(pending)
     if (isProved) return
     this.context.stats.authFailed++
-    this.context.complain(
+    this.context.warn(
       'auth',
-      { ...connection.about, scheme },
+      { ...connection.logFields, scheme },
       `authentication failed (scheme ${scheme}); connection closed`,
     )
     connection.step({ type: 'FINISH' })
@@ -252,9 +252,9 @@ export class RequestDispatch {
 
   /** ACL-35: AuthFailed would end the client, which should try another server. */
   private rejectOtherEnsemble(connection: Client): void {
-    this.context.complain(
+    this.context.warn(
       'auth',
-      connection.about,
+      connection.logFields,
       'the client expects another ensemble than ensembleAuthName; connection closed',
     )
     connection.step({ type: 'FINISH' })
@@ -265,7 +265,7 @@ export class RequestDispatch {
  * Lets a local session create an ephemeral znode, or prevents it.
  * The session becomes global first (SESSION-96), or its write gets an error (SESSION-97).
  */
-function letOwn(
+function upgradeLocalSession(
   pending: Pending,
   { config, replication, sessions }: Pick<ServerParts, 'config' | 'replication' | 'sessions'>,
   now: number,

@@ -40,7 +40,7 @@ export class SaslRequests {
       return fail(error)
     }
     if (!(step instanceof Promise)) return proceed(step)
-    connection.isProving = true // AUTHENTICATION-22
+    connection.isAwaitingSasl = true // AUTHENTICATION-22
     void step.then(
       (found) => this.settled(connection, () => proceed(found)),
       (error: unknown) => this.settled(connection, () => fail(error)),
@@ -68,7 +68,7 @@ export class SaslRequests {
     const isKept = config.allowSaslFailedClients && !this.demandsSasl
     const why = error instanceof SaslError ? error.message : 'the mechanism failed'
     const end = isKept ? 'it continues without, as allowSaslFailedClients says' : 'connection closed'
-    this.context.complain('sasl', connection.about, `authentication by SASL failed: ${why}; ${end}`) // AUTHENTICATION-43
+    this.context.warn('sasl', connection.logFields, `authentication by SASL failed: ${why}; ${end}`) // AUTHENTICATION-43
     if (isKept) return this.answer(connection, xid, null) // AUTHENTICATION-41
     // AUTHENTICATION-40, AUTHENTICATION-42
     const err = this.demandsSasl ? ErrorCode.SessionClosedRequireSaslAuth : ErrorCode.AuthFailed

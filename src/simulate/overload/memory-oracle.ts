@@ -38,11 +38,11 @@ export class MemoryOracle {
     atMost(sid, 'input', input, limits.input)
     atMost(sid, 'requests', context.throttle.bytes, 2 * limits.requests + request)
     atMost(sid, 'changes', notifications.bytes, limits.changes + 2 * heaviest)
-    atMost(sid, 'output', context.outlet.bytes, limits.output)
+    atMost(sid, 'output', context.output.bytes, limits.output)
     atMost(
       sid,
       'one huge reply',
-      context.outlet.hugeBytes,
+      context.output.hugeBytes,
       state.tree.approximateDataSize + 10 * limits.frame,
     )
   }

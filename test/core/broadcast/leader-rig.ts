@@ -2,7 +2,7 @@
 import type { Disk, Ensemble, LeaderPacket } from '../../../spec/broadcast/broadcast-types.js'
 import type { LeaderContext, LeaderEvent } from '../../../spec/broadcast/leader-context.js'
 import { majority } from './majority.js'
-import { HostedLeader as Leader } from '../../../src/core/broadcast/hosted/hosted-leader.js'
+import { Leader } from '../../../src/core/broadcast/hosted/hosted-leader.js'
 import type { LeaderHost, LeaderOptions } from '../../../src/core/broadcast/hosted/leader-host.js'
 import { makeZxid } from '../../../src/core/tree/zxid.js'
 import type { LeaderMessage, LearnerMessage } from '../../../src/core/wire/peer/quorum-message.js'

@@ -3,7 +3,7 @@
 import test from 'ava'
 import { OpCode } from '../../../spec/vocabulary/index.js'
 import { CommittedLog } from '../../../src/core/broadcast/committed-log.js'
-import { Leader } from '../../../src/core/broadcast/leader.js'
+import { LeaderCore } from '../../../src/core/broadcast/leader-core.js'
 import type { LeaderEffect } from '../../../src/core/broadcast/leader-effects.js'
 import type { LeaderQueries } from '../../../src/core/broadcast/hosted/leader-host.js'
 import type { Transaction } from '../../../src/core/tree/txn.js'
@@ -22,20 +22,20 @@ const [first, second] = [1n, 2n].map((counter) => transaction(makeZxid(1, counte
 ]
 const propose = (proposed: Transaction) => ({ type: 'PROPOSE', build: () => proposed }) as const
 
-function created(queries?: LeaderQueries): Leader {
+function created(queries?: LeaderQueries): LeaderCore {
   const [quorums, committedLog] = [majority([1, 2, 3]), new CommittedLog()]
   const disk = { acceptedEpoch: 0, currentEpoch: 0, lastZxid: 0n }
-  return new Leader({ ...limits, ...disk, sid: 1n, quorums, committedLog }, queries)
+  return new LeaderCore({ ...limits, ...disk, sid: 1n, quorums, committedLog }, queries)
 }
 
-function elected(queries?: LeaderQueries): Leader {
+function elected(queries?: LeaderQueries): LeaderCore {
   const leader = created(queries)
   leader.step({ type: 'LEAD' })
   leader.connected(2)
   return leader
 }
 
-function established(queries?: LeaderQueries): Leader {
+function established(queries?: LeaderQueries): LeaderCore {
   const leader = elected(queries)
   leader.received(2, info(2, 0))
   leader.step({ type: 'ACCEPTED_EPOCH_WRITTEN' })

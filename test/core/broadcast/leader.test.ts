@@ -3,7 +3,7 @@
 import test from 'ava'
 import { emptyDisk as nothing } from '../../../spec/broadcast/store.js'
 import { OpCode } from '../../../spec/vocabulary/index.js'
-import { HostedLeader as Leader } from '../../../src/core/broadcast/hosted/hosted-leader.js'
+import { Leader } from '../../../src/core/broadcast/hosted/hosted-leader.js'
 import type { Quorums } from '../../../src/core/broadcast/quorums.js'
 import type { Transaction } from '../../../src/core/tree/txn.js'
 import { makeZxid } from '../../../src/core/tree/zxid.js'

@@ -1,7 +1,7 @@
 /** A learner under test: its host records all calls, and translates the spec's events. */
 import type { Disk, Ensemble } from '../../../spec/broadcast/broadcast-types.js'
 import type { FollowerEvent } from '../../../spec/broadcast/follower-actions.js'
-import { HostedLearner as Learner } from '../../../src/core/broadcast/hosted/hosted-learner.js'
+import { Learner } from '../../../src/core/broadcast/hosted/hosted-learner.js'
 import type { LearnerHost, LearnerOptions } from '../../../src/core/broadcast/hosted/learner-host.js'
 import type { LearnerLeaving } from '../../../src/core/broadcast/leaving.js'
 import type { LeaderMessage, LearnerMessage } from '../../../src/core/wire/peer/quorum-message.js'

@@ -1,6 +1,6 @@
 /** A server of the simulated ensemble: its disk, memory and role. */
-import { HostedLeader as Leader } from '../../../src/core/broadcast/hosted/hosted-leader.js'
-import { HostedLearner as Learner } from '../../../src/core/broadcast/hosted/hosted-learner.js'
+import { Leader } from '../../../src/core/broadcast/hosted/hosted-leader.js'
+import { Learner } from '../../../src/core/broadcast/hosted/hosted-learner.js'
 import type { LearnerMessage, LeaderMessage } from '../../../src/core/wire/peer/quorum-message.js'
 import type { DatabaseAfter } from '../../../src/core/broadcast/leaving.js'
 import type { Transaction } from '../../../src/core/tree/txn.js'

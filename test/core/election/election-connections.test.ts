@@ -305,7 +305,7 @@ test('a changed configuration: servers that joined or moved are connected to, an
   await all.servers.get(2n)!.close()
   await all.start(2n, { host: 'a', port: 22 })
   t.deepEqual(await all.rest(), ["3 can't reach 2"])
-  three.follow(
+  three.updatePeers(
     new Map([
       [2n, [{ host: 'a', port: 22 }]],
       [4n, [addressOf(4n)]],

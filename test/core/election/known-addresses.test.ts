@@ -1,6 +1,6 @@
 // runner: computes
 import test from 'ava'
-import { ofOneLine, seenFrom } from '../../../src/core/election/known-addresses.js'
+import { withSharedNames, seenFrom } from '../../../src/core/election/known-addresses.js'
 import { reachPeer } from '../../../src/core/election/election-connections.js'
 import { ignoreEvents } from '../../../src/base/platform/connect-first.js'
 import type { Link, PeerAddress, PeerNetwork } from '../../../src/base/platform/peer-network.js'
@@ -17,7 +17,7 @@ async function dialled(announced: readonly PeerAddress[], line: readonly PeerAdd
       return Promise.reject(new Error('nobody listens'))
     },
   }
-  const addresses = { announced, configured: ofOneLine(line) }
+  const addresses = { announced, configured: withSharedNames(line) }
   await reachPeer(network, addresses, 1, () => ignoreEvents).catch(() => {})
   return all
 }

@@ -4,7 +4,7 @@ import test from 'ava'
 import fc from 'fast-check'
 import {
   anyOf,
-  asKnown,
+  intern,
   countOf,
   type SmallSet,
   hasValue,
@@ -47,6 +47,6 @@ test('a list of the values does not change later', (t) => {
 
 test('an equal value is returned as it is stored, or as it was given', (t) => {
   const few = withValue<string>('/a', '/b')
-  t.deepEqual([asKnown(few, '/b'), asKnown(few, '/c'), asKnown<string>('/a', '/a')], ['/b', '/c', '/a'])
-  t.is(asKnown<string>('/a', '/c'), '/c')
+  t.deepEqual([intern(few, '/b'), intern(few, '/c'), intern<string>('/a', '/a')], ['/b', '/c', '/a'])
+  t.is(intern<string>('/a', '/c'), '/c')
 })

@@ -1,11 +1,11 @@
 /** Each question to the server's permission machine, with each kind of ACL, client and setting. */
 import { type Acl, type Id, openAcl, Perms } from '../../../spec/vocabulary/index.js'
 import { Access } from '../../../src/core/acl/access.js'
-import type { PermissionOptions, Question } from '../../../src/core/acl/permission-check.js'
+import type { PermissionOptions, AccessRequest } from '../../../src/core/acl/permission-check.js'
 import { permissionBits } from './samples.js'
 
 interface Situation {
-  readonly question: Required<Question>
+  readonly question: Required<AccessRequest>
   readonly identities: readonly Id[]
   readonly options: Required<PermissionOptions>
 }
@@ -42,5 +42,5 @@ export const askServer = ({
   question,
   identities,
   options,
-}: Omit<Situation, 'question'> & { readonly question: Question }): boolean =>
+}: Omit<Situation, 'question'> & { readonly question: AccessRequest }): boolean =>
   new Access({ ...options, x509: false }).permits(question, identities)

@@ -96,7 +96,7 @@ class RealPort {
       case 'announce':
         return connections.announce([addressOf(command.port)])
       case 'follow':
-        return connections.follow(toKnown(command.peers))
+        return connections.updatePeers(toKnown(command.peers))
       case 'tick':
         return connections.tick((this.now += command.ms))
       case 'dial':

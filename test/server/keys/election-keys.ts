@@ -1,5 +1,5 @@
 /** Keys for elections, and for the leader's learners. */
-import { HostedLeader as Leader } from '../../../src/core/broadcast/hosted/hosted-leader.js'
+import { Leader } from '../../../src/core/broadcast/hosted/hosted-leader.js'
 import { CommittedLog } from '../../../src/core/broadcast/committed-log.js'
 import type { LeaderHost } from '../../../src/core/broadcast/hosted/leader-host.js'
 import type { Clock } from '../../../src/base/platform/clock.js'

@@ -126,9 +126,9 @@ export const aclMutants: readonly Mutant[] = [
   {
     id: 'address-block-reversed',
     file: 'src/core/acl/address-blocks.ts',
-    find: '(number ^ block.address[at]) >> countIgnored(address, at, block.bits) === 0',
+    find: '(group ^ block.address[at]) >> countIgnored(address, at, block.bits) === 0',
     replace:
-      '(((number ^ block.address[at]) << countIgnored(address, at, block.bits)) & (2 ** widthOf(address) - 1)) === 0',
+      '(((group ^ block.address[at]) << countIgnored(address, at, block.bits)) & (2 ** bitsPerGroup(address) - 1)) === 0',
     rules: ['ACL-24'],
   },
   {

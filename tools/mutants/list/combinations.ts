@@ -13,8 +13,8 @@ const listed: readonly CombinationMutant[] = [
   {
     id: 'observer-drops-create2',
     file: learner,
-    find: "this.tell({ type: 'FORWARD', request });",
-    replace: "if (this.name !== 'observing' || request.op !== 15) this.tell({ type: 'FORWARD', request });",
+    find: "this.step({ type: 'FORWARD', request });",
+    replace: "if (this.name !== 'observing' || request.op !== 15) this.step({ type: 'FORWARD', request });",
     rules: ['SERVICE-12'],
     servers: 3,
     pair: ['operation=create2', 'route=observer'],

@@ -150,8 +150,8 @@ export const electionMutants: readonly Mutant[] = [
     [
       'settles-before-all-have-voted',
       'election',
-      'if (this.at !== settling || options.isObserver)\n            return;',
-      "if (this.at !== settling || options.isObserver)\n            return;\n        if (voted.size > 0)\n            return void this.take({ type: 'SETTLE' });",
+      'if (this.stateNumber !== settling || options.isObserver)\n            return;',
+      "if (this.stateNumber !== settling || options.isObserver)\n            return;\n        if (voted.size > 0)\n            return void this.transition({ type: 'SETTLE' });",
       'ELECTION-49',
     ],
     [

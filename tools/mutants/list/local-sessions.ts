@@ -31,7 +31,7 @@ export const localSessionMutants: readonly Mutant[] = [
   {
     id: 'any-unknown-session-writes',
     file: 'src/core/session/session-tracker.ts',
-    find: '|| BigInt.asUintN(64, id) >> 56n !== through',
+    find: '|| BigInt.asUintN(64, id) >> 56n !== viaSid',
     replace: '',
     rules: ['SESSION-95'],
     tests,
@@ -47,8 +47,8 @@ export const localSessionMutants: readonly Mutant[] = [
   {
     id: 'request-before-its-session-is-global',
     file: 'src/server/requests/request-dispatch.ts',
-    find: 'letOwn(pending, this.parts, this.context.now());',
-    replace: 'queueMicrotask(() => letOwn(pending, this.parts, this.context.now()));',
+    find: 'upgradeLocalSession(pending, this.parts, this.context.now());',
+    replace: 'queueMicrotask(() => upgradeLocalSession(pending, this.parts, this.context.now()));',
     rules: ['SESSION-96'],
     tests,
   },
@@ -71,8 +71,8 @@ export const localSessionMutants: readonly Mutant[] = [
   {
     id: 'session-dead-until-it-is-global',
     file: 'src/core/session/session-tracker.ts',
-    find: 'return state === open || state === admitted;',
-    replace: 'return state === open;',
+    find: 'return state === attachedOrDetached || state === openingOrBecomingGlobal;',
+    replace: 'return state === attachedOrDetached;',
     rules: ['SESSION-98'],
     tests,
   },

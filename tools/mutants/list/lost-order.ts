@@ -53,9 +53,9 @@ export const lostOrderMutants: readonly Mutant[] = [
   {
     id: 'leader-logs-again-at-the-commit',
     file: 'src/core/broadcast/commits.ts',
-    find: "this.want({ type: 'COMMIT', transaction });",
+    find: "this.emit({ type: 'COMMIT', transaction });",
     replace:
-      "this.want({ type: 'APPEND', transaction });\n        this.want({ type: 'COMMIT', transaction });",
+      "this.emit({ type: 'APPEND', transaction });\n        this.emit({ type: 'COMMIT', transaction });",
     rules: ['SERVICE-20'],
     tests,
   },
@@ -94,9 +94,9 @@ export const lostOrderMutants: readonly Mutant[] = [
   {
     id: 'diff-applied-before-it-is-logged-too',
     file: 'src/core/broadcast/learner-role.ts',
-    find: "of this.kept.list(this.kept.committed))\n            this.effects.push({ type: 'APPEND', transaction }",
+    find: "of this.kept.list(this.kept.committedCount))\n            this.effects.push({ type: 'APPEND', transaction }",
     replace:
-      "of this.kept.list(this.kept.committed))\n            this.effects.push({ type: 'APPEND', transaction }, { type: 'COMMIT', transaction }",
+      "of this.kept.list(this.kept.committedCount))\n            this.effects.push({ type: 'APPEND', transaction }, { type: 'COMMIT', transaction }",
     rules: ['BROADCAST-44', 'SERVICE-41'],
     tests,
   },
@@ -105,7 +105,7 @@ export const lostOrderMutants: readonly Mutant[] = [
     file: 'src/server/ensemble/learner-service.ts',
     find: "return this.durably(data.installSnapshot(), { type: 'SNAPSHOT_WRITTEN' });",
     replace:
-      "this.durably(data.installSnapshot(), { type: 'SNAPSHOT_WRITTEN' });\n                return this.tell({ type: 'SNAPSHOT_WRITTEN' });",
+      "this.durably(data.installSnapshot(), { type: 'SNAPSHOT_WRITTEN' });\n                return this.step({ type: 'SNAPSHOT_WRITTEN' });",
     rules: ['BROADCAST-45'],
     tests,
   },

@@ -76,7 +76,7 @@ const mistakes: readonly OverloadMutant[] = [
   {
     id: 'committed-log-counted-in-items',
     file: 'src/core/broadcast/committed-log.ts',
-    find: 'this.weight > this.limitBytes',
+    find: 'this.totalBytes > this.limitBytes',
     replace: 'false',
     rules: ['WIRE-84'],
     schedule: schedule(seeds.usual, abusive('longWrites', 4)),

@@ -40,8 +40,8 @@ export const peerMutants: readonly PeerMutant[] = [
     // ZOOKEEPER-2418
     id: 'diff-across-a-gap',
     file: 'src/core/broadcast/synchronize.ts',
-    find: '(peer < min ? fromDisk(supply, log, peer, max) : undefined) ?? snap',
-    replace: "peer === 0n ? snap : { type: 'DIFF', zxid: max, transactions: log, upTo: max }",
+    find: '(peerZxid < min ? fromDisk(leader, log, peerZxid, max) : undefined) ?? snap',
+    replace: "peerZxid === 0n ? snap : { type: 'DIFF', zxid: max, transactions: log, upTo: max }",
     rules: ['BROADCAST-34'],
     only: 'crosses the gap',
   },

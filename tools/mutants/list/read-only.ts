@@ -39,9 +39,9 @@ export const readOnlyMutants: readonly Mutant[] = [
   },
   {
     id: 'own-sessions-never-expire',
-    file: 'src/server/core.ts',
-    find: 'for (const id of sessions.local?.overdue(now) ?? [])\n            this.clientSessions.expireLocal(id);',
-    replace: '',
+    file: 'src/server/requests/client-sessions.ts',
+    find: 'sessions.local?.overdue(now) ?? []',
+    replace: '[]',
     rules: ['SERVICE-84'],
     tests: scenario,
   },

@@ -131,7 +131,7 @@ const own: readonly Omit<Mutant, 'tests'>[] = [
     file: 'src/core/broadcast/learner-role.ts',
     find: 'commitLogged() {',
     replace:
-      "commitLogged() {\n        for (const { header } of this.kept.list(this.kept.committed)) this.send({ type: 'ACK', zxid: header.zxid });",
+      "commitLogged() {\n        for (const { header } of this.kept.list(this.kept.committedCount)) this.send({ type: 'ACK', zxid: header.zxid });",
     rules: ['BROADCAST-38', 'BROADCAST-47'],
   },
   {

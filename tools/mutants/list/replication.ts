@@ -46,9 +46,9 @@ export const replicationMutants: readonly Mutant[] = [
   },
   {
     id: 'learner-ends-sessions',
-    file: 'src/server/core.ts',
-    find: 'if (replication.leads)\n            for (const id of sessions.overdue(now))',
-    replace: 'for (const id of sessions.overdue(now))',
+    file: 'src/server/requests/client-sessions.ts',
+    find: 'if (!replication.leads)',
+    replace: 'if (false)',
     rules: ['SESSION-33'],
     tests,
   },
@@ -87,7 +87,7 @@ export const replicationMutants: readonly Mutant[] = [
   {
     id: 'leader-applies-what-it-has-not-logged',
     file: 'src/core/broadcast/commits.ts',
-    find: "this.want({ type: 'APPEND', transaction });",
+    find: "this.emit({ type: 'APPEND', transaction });",
     replace: '',
     rules: ['SERVICE-26'],
     tests: ['dist/test/simulate/ensembles.test.js'],

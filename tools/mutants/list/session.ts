@@ -23,8 +23,8 @@ export const sessionMutants: readonly Mutant[] = [
   {
     id: 'each-role-begins-its-ids-anew',
     file: 'src/server/ensemble/member-clients.ts',
-    find: 'found,\n            ids,',
-    replace: 'found,\n            ids: new ids.constructor(Number(sid), begins),',
+    find: 'recoveredSessions: found,\n            ids,',
+    replace: 'recoveredSessions: found,\n            ids: new ids.constructor(Number(sid), begins),',
     rules: ['SESSION-11', 'SESSION-12'],
     tests: ['dist/test/server/ensemble/ensemble-server.test.js'],
     unseen: 'it takes a machine whose clock is set back, and clients can’t do that',
@@ -165,7 +165,7 @@ export const sessionMutants: readonly Mutant[] = [
   {
     id: 'closing-session-writes',
     file: 'src/server/replication/proposer.ts',
-    find: 'sessions.check(sessionId, through)',
+    find: 'sessions.check(sessionId, viaSid)',
     replace: 'ErrorCode.Ok',
     rules: ['SESSION-35', 'SERVICE-58'],
     // A lone server checks a write as it comes: only one that another server forwarded can find its session closing.
@@ -174,7 +174,7 @@ export const sessionMutants: readonly Mutant[] = [
   {
     id: 'moved-session-writes',
     file: 'src/core/session/session-tracker.ts',
-    find: 'return owner === through ? ErrorCode.Ok : ErrorCode.SessionMoved;',
+    find: 'return owner === viaSid ? ErrorCode.Ok : ErrorCode.SessionMoved;',
     replace: 'return ErrorCode.Ok;',
     rules: ['SESSION-51'],
     tests: ['dist/test/core/session/session-tracker.test.js'],

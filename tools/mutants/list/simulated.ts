@@ -83,7 +83,7 @@ const own: readonly Omit<Mutant, 'tests'>[] = [
   {
     id: 'snapshot-for-who-lacks-little',
     file: 'src/core/broadcast/synchronize.ts',
-    find: 'return fromLog(log, peer, max) ?? snap;',
+    find: 'return fromLog(log, peerZxid, max) ?? snap;',
     replace: 'return snap;',
     rules: ['BROADCAST-33'],
   },
@@ -153,7 +153,7 @@ const own: readonly Omit<Mutant, 'tests'>[] = [
   {
     id: 'gone-follower-still-counted',
     file: 'src/core/broadcast/learners.ts',
-    find: 'this.byId.delete(id);\n        this.sort();',
+    find: 'this.byId.delete(id);\n        this.updateLists();',
     replace: 'this.byId.delete(id);',
     rules: ['BROADCAST-61'],
   },

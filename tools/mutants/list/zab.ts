@@ -31,7 +31,7 @@ export const zabMutants: readonly Mutant[] = [
   {
     id: 'newleader-acked-without-its-history',
     file: 'src/core/broadcast/learner-role.ts',
-    find: 'return this.isOfEpoch(event) && !this.isObserver && this.kept.committed > 0;',
+    find: 'return this.isOfEpoch(event) && !this.isObserver && this.kept.committedCount > 0;',
     replace: 'return false;',
     rules: ['BROADCAST-46'],
     tests,
@@ -150,7 +150,7 @@ export const zabMutants: readonly Mutant[] = [
   },
   {
     id: 'acks-inherited-by-the-next-connection',
-    file: 'src/core/broadcast/leader.ts',
+    file: 'src/core/broadcast/leader-core.ts',
     find: 'if (earlier !== undefined)\n',
     replace: 'learner.acknowledged = earlier?.acknowledged ?? 0n;\n        if (earlier !== undefined)\n',
     rules: ['BROADCAST-61'],
@@ -192,8 +192,8 @@ export const zabMutants: readonly Mutant[] = [
   {
     id: 'own-ack-before-log',
     file: 'src/core/broadcast/commits.ts',
-    find: "this.want({ type: 'APPEND', transaction });",
-    replace: "this.want({ type: 'APPEND', transaction });\n        this.proposals.ackOwn(zxid);",
+    find: "this.emit({ type: 'APPEND', transaction });",
+    replace: "this.emit({ type: 'APPEND', transaction });\n        this.proposals.ackOwn(zxid);",
     rules: ['BROADCAST-53'],
     tests,
   },
@@ -240,7 +240,7 @@ export const zabMutants: readonly Mutant[] = [
   {
     id: 'log-cut-across-epochs',
     file: 'src/core/broadcast/synchronize.ts',
-    find: '|| epochOf(next) !== epochOf(peer)',
+    find: '|| epochOf(next) !== epochOf(peerZxid)',
     replace: '',
     rules: ['BROADCAST-33'],
     tests,
@@ -248,8 +248,8 @@ export const zabMutants: readonly Mutant[] = [
   {
     id: 'beginning-of-an-epoch-cut',
     file: 'src/core/broadcast/synchronize.ts',
-    find: 'peer > max && counterOf(peer) !== 0n',
-    replace: 'peer > max',
+    find: 'peerZxid > max && counterOf(peerZxid) !== 0n',
+    replace: 'peerZxid > max',
     rules: ['BROADCAST-35'],
     tests,
   },
@@ -272,8 +272,8 @@ export const zabMutants: readonly Mutant[] = [
   {
     id: 'leader-without-a-quorum-goes-on',
     file: 'src/core/broadcast/leader-role.ts',
-    find: 'if (!quorums.isQuorum(new Set(this.heard)) || !proposals.canCommitWith(learners.acknowledging(sid)))',
-    replace: 'if (this.heard.length === 0)',
+    find: 'if (!quorums.isQuorum(new Set(this.presentVoters)) ||\n            !proposals.canCommitWith(learners.acknowledging(sid)))',
+    replace: 'if (this.presentVoters.length === 0)',
     rules: ['BROADCAST-62'],
     tests,
   },

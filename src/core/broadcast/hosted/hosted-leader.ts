@@ -4,13 +4,13 @@ import type { Transaction } from '../../tree/txn.js'
 import type { LearnerMessage } from '../../wire/peer/quorum-message.js'
 import { HostedRole } from './hosted-role.js'
 import { Fifo } from '../../../base/collections/fifo.js'
-import { type Census, type ConnectedLearner, Leader } from '../leader.js'
+import { type Census, type ConnectedLearner, LeaderCore } from '../leader-core.js'
 import type { LeaderEvent } from '../leader-event.js'
 import type { LeaderEffect, Received } from '../leader-effects.js'
 import type { LeaderHost, LeaderOptions } from './leader-host.js'
 
-export class HostedLeader extends HostedRole<LeaderEffect> {
-  private readonly leader: Leader
+export class Leader extends HostedRole<LeaderEffect> {
+  private readonly leader: LeaderCore
   /** Callbacks that wait for the commit of earlier proposals. */
   private readonly answers = new Fifo<() => void>()
 
@@ -20,7 +20,7 @@ export class HostedLeader extends HostedRole<LeaderEffect> {
     options: LeaderOptions,
   ) {
     super(host)
-    this.leader = new Leader(options, {
+    this.leader = new LeaderCore(options, {
       logFrom: (zxid, before) => host.logFrom?.(zxid, before) ?? [],
       sizeOf: (transaction) => host.sizeOf?.(transaction) ?? 0,
       get isTraced() {

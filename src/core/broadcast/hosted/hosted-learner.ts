@@ -9,10 +9,10 @@ import type { LearnerEffect } from '../learner-effects.js'
 import type { LearnerHost, LearnerOptions } from './learner-host.js'
 import type { Truncated } from '../truncated.js'
 import type { Forwarded, LearnerEvent } from '../learner-event.js'
-import { Learner } from '../learner.js'
+import { LearnerCore } from '../learner-core.js'
 
-export class HostedLearner extends HostedRole<LearnerEffect> {
-  private readonly learner: Learner
+export class Learner extends HostedRole<LearnerEffect> {
+  private readonly learner: LearnerCore
   /** Messages that wait for the disk. */
   private readonly inbox = new Fifo<LeaderMessage>()
 
@@ -21,7 +21,7 @@ export class HostedLearner extends HostedRole<LearnerEffect> {
     options: LearnerOptions,
   ) {
     super(host)
-    this.learner = new Learner(options, (...asked) => host.isMovedBy?.(...asked) === true)
+    this.learner = new LearnerCore(options, (...asked) => host.isMovedBy?.(...asked) === true)
   }
 
   /** The state's path, such as `synchronization.receiving`. */
@@ -91,14 +91,14 @@ export class HostedLearner extends HostedRole<LearnerEffect> {
 
   private run(step: () => readonly LearnerEffect[]): void {
     this.loop.run(step)
-    this.loop.run(() => this.readOn())
+    this.loop.run(() => this.drainInbox())
   }
 
   /** Takes the oldest message that waits, and then the others, while the learner reads. */
-  private readOn(): readonly LearnerEffect[] {
+  private drainInbox(): readonly LearnerEffect[] {
     const { learner, inbox } = this
     if (!learner.isReading || inbox.length === 0 || learner.hasLeft) return []
-    this.loop.run(() => this.readOn())
+    this.loop.run(() => this.drainInbox())
     return learner.step(inbox.shift()!)
   }
 

@@ -48,11 +48,11 @@ export class LogWriter {
   private appended: Zxid = 0n
   private written: Zxid = 0n
   private isScheduled = false
-  private isSyncing = false
+  private isFsyncing = false
   private isFailed = false
   /** Files that get no more records, and are not synced yet. */
   private readonly retired: WriteFile[] = []
-  private idle: (() => void)[] = []
+  private idleWaiters: (() => void)[] = []
   /** Records since the last roll. */
   count = 0
   /** Records since the last sync began. */
@@ -60,7 +60,7 @@ export class LogWriter {
   /** Bytes of the records that are not durable. Each counts with a fixed weight too, for the work that its sync sets off. */
   unlogged = 0
   /** The part of them that the current sync covers. */
-  private covered = 0
+  private fsyncingBytes = 0
 
   constructor(private readonly options: LogWriterOptions) {}
 
@@ -80,7 +80,7 @@ export class LogWriter {
     this.count++
     this.unsynced++
     this.unlogged += size + transactionWeight
-    if (!this.isScheduled && !this.isSyncing) this.schedule()
+    if (!this.isScheduled && !this.isFsyncing) this.schedule()
     return size
   }
 
@@ -96,8 +96,8 @@ export class LogWriter {
 
   /** Makes everything durable and closes the file. */
   async close(): Promise<void> {
-    while (!this.isFailed && (this.isScheduled || this.isSyncing || this.writer.position > 0)) {
-      await new Promise<void>((resolve) => this.idle.push(resolve))
+    while (!this.isFailed && (this.isScheduled || this.isFsyncing || this.writer.position > 0)) {
+      await new Promise<void>((resolve) => this.idleWaiters.push(resolve))
     }
     this.trimPreallocated()
     this.abandon()
@@ -119,7 +119,7 @@ export class LogWriter {
   private readonly commit = (): void => {
     this.isScheduled = false
     if (this.isFailed) return
-    this.isSyncing = true
+    this.isFsyncing = true
     // A new file must not be durable before the old one, or a crash would leave a gap.
     const old = this.retired[0]
     if (old !== undefined) {
@@ -133,7 +133,7 @@ export class LogWriter {
     if (this.writer.position > 0) this.write()
     if (this.isFailed) return
     const upTo = this.appended
-    this.covered = this.unlogged
+    this.fsyncingBytes = this.unlogged
     if (this.file === undefined) this.done(upTo)
     else this.fsync(this.file, () => this.done(upTo))
   }
@@ -163,8 +163,8 @@ export class LogWriter {
 
   private done(upTo: Zxid): void {
     mustBeWithin(upTo, this.written, 'only what was written is durable')
-    this.unlogged -= this.covered
-    this.isSyncing = false
+    this.unlogged -= this.fsyncingBytes
+    this.isFsyncing = false
     this.options.onDurable(upTo)
     if (this.isFailed) return
     const { sizeLimit } = this.options
@@ -173,7 +173,7 @@ export class LogWriter {
     if (this.writer.position > 0 || this.retired.length > 0) {
       if (!this.isScheduled) this.schedule()
     } else {
-      for (const resolve of this.idle.splice(0)) resolve()
+      for (const resolve of this.idleWaiters.splice(0)) resolve()
     }
   }
 
@@ -233,7 +233,7 @@ export class LogWriter {
   private fail(done: string, error: unknown): void {
     if (this.isFailed) return
     this.isFailed = true
-    for (const resolve of this.idle.splice(0)) resolve()
+    for (const resolve of this.idleWaiters.splice(0)) resolve()
     this.options.onFailure(
       new StorageError(
         this.path,

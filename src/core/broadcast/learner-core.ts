@@ -16,7 +16,7 @@ const machine = compile(learnerMachine)
 const broadcast = machine.stateOf('broadcast')
 const receivingSnapshot = machine.stateOf('synchronization.receivingSnapshot')
 /** States in which a durable effect is under way, or the tree is incomplete. */
-const busy = new Set([
+const busyStates = new Set([
   receivingSnapshot,
   ...[
     'discovery.acceptingEpoch',
@@ -26,10 +26,10 @@ const busy = new Set([
     'synchronization.writingEpoch',
   ].map((name) => machine.stateOf(name)),
 ])
-const nothing: readonly LearnerEffect[] = []
+const noEffects: readonly LearnerEffect[] = []
 
-export class Learner {
-  private at = machine.initial
+export class LearnerCore {
+  private stateNumber = machine.initial
   private readonly clock: HalfTicks
   private readonly role: LearnerRole
 
@@ -40,17 +40,17 @@ export class Learner {
 
   /** The state's path, such as `synchronization.receiving`. */
   get state(): string {
-    return machine.stateName(this.at)
+    return machine.stateName(this.stateNumber)
   }
 
   /** Whether it can take a message: otherwise it waits for the disk, or for a snapshot. */
   get isReading(): boolean {
-    return !busy.has(this.at)
+    return !busyStates.has(this.stateNumber)
   }
 
   /** Whether clients are served. */
   get isServing(): boolean {
-    return this.at === broadcast
+    return this.stateNumber === broadcast
   }
 
   /** Roughly the memory of the transactions that it has not applied. Each call weighs them all. */
@@ -59,7 +59,7 @@ export class Learner {
   }
 
   get hasLeft(): boolean {
-    return machine.isFinal(this.at)
+    return machine.isFinal(this.stateNumber)
   }
 
   /** A message has arrived. Call it only while the learner is reading. */
@@ -76,17 +76,17 @@ export class Learner {
 
   /** Call it several times in half a tick. @param now milliseconds of a monotonic clock */
   tick(now: number): readonly LearnerEffect[] {
-    if (this.hasLeft || !this.clock.passed(now)) return nothing
+    if (this.hasLeft || !this.clock.passed(now)) return noEffects
     // A learner that waits for its disk doesn't read. While it receives a snapshot, silence is the leader's.
-    if (busy.has(this.at) && this.at !== receivingSnapshot) this.progress()
+    if (busyStates.has(this.stateNumber) && this.stateNumber !== receivingSnapshot) this.progress()
     return this.step({ type: 'HALF_TICK' })
   }
 
   step(event: LearnerEvent): readonly LearnerEffect[] {
-    const before = this.at
-    if (machine.isFinal(before)) return nothing
+    const before = this.stateNumber
+    if (machine.isFinal(before)) return noEffects
     const effects = (this.role.effects = [] as LearnerEffect[])
-    this.at = machine.step(before, this.role, event)
+    this.stateNumber = machine.step(before, this.role, event)
     effects.push({ type: 'STEPPED', event, before: machine.stateName(before), after: this.state })
     return effects
   }

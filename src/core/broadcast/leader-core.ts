@@ -18,7 +18,7 @@ import { lastEpoch } from '../tree/zxid.js'
 
 const machine = compile(leaderMachine)
 const broadcast = machine.stateOf('broadcast')
-const nothing: readonly LeaderEffect[] = []
+const noEffects: readonly LeaderEffect[] = []
 
 /** A leader's learners, counted. */
 export interface Census {
@@ -44,10 +44,10 @@ export interface ConnectedLearner {
   readonly logged: Zxid
 }
 
-export class Leader {
-  private at = machine.initial
+export class LeaderCore {
+  private stateNumber = machine.initial
   /** ENSEMBLE-61: why it takes no more writes, and leaves once the outstanding ones are committed. */
-  private retiring: string | undefined
+  private retireReason: string | undefined
   private readonly clock: HalfTicks
   private readonly role: LeaderRole
   private readonly lag: LagWatch<LearnerHandler>
@@ -66,16 +66,16 @@ export class Leader {
 
   /** The state's path, such as `discovery.awaitingLearners`. */
   get state(): string {
-    return machine.stateName(this.at)
+    return machine.stateName(this.stateNumber)
   }
 
   get hasLeft(): boolean {
-    return machine.isFinal(this.at)
+    return machine.isFinal(this.stateNumber)
   }
 
   /** Whether it is in sync with a quorum, and accepts writes. */
   get isEstablished(): boolean {
-    return this.at === broadcast
+    return this.stateNumber === broadcast
   }
 
   /** The epoch that it proposes; fixed once a quorum is connected. */
@@ -131,21 +131,21 @@ export class Leader {
     const learner = new LearnerHandler(id, this.role)
     learner.heardAt = this.clock.count
     this.role.learners.add(learner)
-    return nothing
+    return noEffects
   }
 
   received(id: number, message: LearnerMessage): readonly LeaderEffect[] {
-    return this.ofLearner(id, (learner) => {
+    return this.withLearner(id, (learner) => {
       learner.heardAt = this.clock.count
       if (message.type === 'ACK') learner.logged = message.zxid
       const isInfo = message.type === 'FOLLOWERINFO' || message.type === 'OBSERVERINFO'
       if (!isInfo || this.admit(learner, message))
-        this.take({ type: message.type, learner, message } as LeaderEvent)
+        this.transition({ type: message.type, learner, message } as LeaderEvent)
     })
   }
 
   disconnected(id: number): readonly LeaderEffect[] {
-    return this.ofLearner(id, (learner) => this.take({ type: 'CLOSED', learner }))
+    return this.withLearner(id, (learner) => this.transition({ type: 'CLOSED', learner }))
   }
 
   /** A snapshot's bytes go out: the learner reads. */
@@ -156,12 +156,12 @@ export class Leader {
 
   /** Reports that the snapshot is sent, so later messages can follow. */
   snapshotSent(id: number): readonly LeaderEffect[] {
-    return this.ofLearner(id, (learner) => this.take({ type: 'SNAPSHOT_SENT', learner }))
+    return this.withLearner(id, (learner) => this.transition({ type: 'SNAPSHOT_SENT', learner }))
   }
 
   /** How many bytes wait for a learner, a snapshot's stream left out (BROADCAST-69). Whenever there are more. */
   backlog(id: number, bytes: number): readonly LeaderEffect[] {
-    return this.ofLearner(id, (learner) => this.role.checkBacklog(learner, bytes))
+    return this.withLearner(id, (learner) => this.role.checkBacklog(learner, bytes))
   }
 
   /** BROADCAST-69: whether writes should wait for a learner, because it is alive and more than `limit` bytes behind. */
@@ -177,7 +177,7 @@ export class Leader {
 
   /** BROADCAST-69: closes the connection of a learner that the host finds too slow. */
   drop(id: number, why: string): readonly LeaderEffect[] {
-    return this.ofLearner(id, (learner) => this.role.drop(learner, why))
+    return this.withLearner(id, (learner) => this.role.drop(learner, why))
   }
 
   /** Bytes that are held back until the end of a learner's snapshot, or until its UPTODATE. */
@@ -196,7 +196,7 @@ export class Leader {
 
   /** Call it several times in half a tick. @param now milliseconds of a monotonic clock */
   tick(now: number): readonly LeaderEffect[] {
-    if (this.hasLeft || !this.clock.passed(now)) return nothing
+    if (this.hasLeft || !this.clock.passed(now)) return noEffects
     this.role.dropSilent()
     const serving = this.role.learners.all().filter(({ stage }) => stage === stages.uptodate)
     this.lag.halfTick(this.clock.count, this.lastProposed, serving)
@@ -205,21 +205,21 @@ export class Leader {
 
   /** ENSEMBLE-61: takes no more writes, and stops leading once the outstanding ones are committed. */
   retire(why: string): readonly LeaderEffect[] {
-    this.retiring ??= why
+    this.retireReason ??= why
     this.leaveIfDue()
     return this.takeEffects()
   }
 
   /** Handles an event that doesn't come from a learner's connection. */
   step(event: LeaderEvent): readonly LeaderEffect[] {
-    if (event.type !== 'PROPOSE' || this.retiring === undefined) this.take(event)
+    if (event.type !== 'PROPOSE' || this.retireReason === undefined) this.transition(event)
     return this.takeEffects()
   }
 
   /** Returns the effects so far, for a server that can't wait for the end of the step. */
   takeEffects(): readonly LeaderEffect[] {
     const { effects } = this.role
-    if (effects.length === 0) return nothing
+    if (effects.length === 0) return noEffects
     this.role.effects = []
     return effects
   }
@@ -246,17 +246,17 @@ export class Leader {
     return true
   }
 
-  private ofLearner(id: number, turn: (learner: LearnerHandler) => void): readonly LeaderEffect[] {
+  private withLearner(id: number, handle: (learner: LearnerHandler) => void): readonly LeaderEffect[] {
     const learner = this.role.learners.get(id)
-    if (learner === undefined || this.hasLeft) return nothing
-    turn(learner)
+    if (learner === undefined || this.hasLeft) return noEffects
+    handle(learner)
     return this.takeEffects()
   }
 
-  private take(event: LeaderEvent): void {
-    const before = this.at
+  private transition(event: LeaderEvent): void {
+    const before = this.stateNumber
     if (machine.isFinal(before)) return
-    this.at = machine.step(before, this.role, event)
+    this.stateNumber = machine.step(before, this.role, event)
     if (this.queries.isTraced === true)
       this.role.effects.push({ type: 'STEPPED', event, before: machine.stateName(before), after: this.state })
     this.leaveIfDue()
@@ -266,11 +266,11 @@ export class Leader {
     const { commits } = this.role
     // RECONFIGURATION-31
     if (commits.nextLeader !== undefined)
-      this.take({
+      this.transition({
         type: 'GIVE_UP',
         why: `the new configuration makes server ${commits.nextLeader} the leader`,
       })
-    else if (this.retiring !== undefined && (commits.isIdle || !this.isEstablished))
-      this.take({ type: 'GIVE_UP', why: this.retiring })
+    else if (this.retireReason !== undefined && (commits.isIdle || !this.isEstablished))
+      this.transition({ type: 'GIVE_UP', why: this.retireReason })
   }
 }

@@ -7,55 +7,55 @@ import {
   WatcherType,
   type WatcherEvent,
   type WatchesToSet,
+  type Zxid,
 } from '../../../spec/vocabulary/index.js'
-import type { DataTree } from '../../core/tree/data-tree.js'
-import type { Table, WatchTable } from '../../core/watcher/watchers-by-path.js'
-import type { ConnectionNumber } from '../effects.js'
-import { done, type Outcome } from './outcome.js'
+import type { Watcher } from './path-table.js'
+import type { Table, WatchTable } from './watchers-by-path.js'
+
+/** The part of the tree that `setWatches` reads: the zxids of each znode's last change of data and of children. */
+interface WatchedTree {
+  get(path: string): { readonly mzxid: Zxid; readonly pzxid: Zxid } | undefined
+}
 
 export class WatchRequests {
   constructor(
-    private readonly tree: DataTree,
+    private readonly tree: WatchedTree,
     private readonly watches: WatchTable,
     /** WATCHER-53 */
     private readonly findsAnyWatch: boolean,
   ) {}
 
   /** WATCHER-20, WATCHER-22, WATCHER-23: the watch that a read sets. */
-  set(
-    op: 'exists' | 'getData' | 'getChildren' | 'getChildren2',
-    path: string,
-    connection: ConnectionNumber,
-  ): void {
+  set(op: 'exists' | 'getData' | 'getChildren' | 'getChildren2', path: string, connection: Watcher): void {
     this.watches.add(op === 'exists' || op === 'getData' ? 'data' : 'child', path, connection)
   }
 
-  addWatch(path: string, mode: number, connection: ConnectionNumber): Outcome {
+  addWatch(path: string, mode: number, connection: Watcher): ErrorCode {
     const table = tableByMode.get(mode)
-    if (table === undefined) return { err: ErrorCode.MarshallingError } // WATCHER-26
+    if (table === undefined) return ErrorCode.MarshallingError // WATCHER-26
     this.watches.add(table, path, connection) // WATCHER-25
-    return done.addWatch
+    return ErrorCode.Ok
   }
 
   // WATCHER-50, WATCHER-52
-  checkWatches(path: string, type: number, connection: ConnectionNumber): Outcome {
+  checkWatches(path: string, type: number, connection: Watcher): ErrorCode {
     const tables = tablesByType.get(type)
-    if (tables === undefined) return { err: ErrorCode.MarshallingError }
+    if (tables === undefined) return ErrorCode.MarshallingError
     const isFound = this.isLenient(type)
       ? tables.some((table) => this.watches.isWatched(table, path)) ||
         this.watches.hasHalf(halfOf(type), path)
       : tables.some((table) => this.watches.isWatched(table, path, connection))
-    return isFound ? done.checkWatches : { err: ErrorCode.NoWatcher }
+    return isFound ? ErrorCode.Ok : ErrorCode.NoWatcher
   }
 
   // WATCHER-50, WATCHER-51, WATCHER-54
-  removeWatches(path: string, type: number, connection: ConnectionNumber): Outcome {
+  removeWatches(path: string, type: number, connection: Watcher): ErrorCode {
     const tables = tablesByType.get(type)
-    if (tables === undefined) return { err: ErrorCode.MarshallingError }
+    if (tables === undefined) return ErrorCode.MarshallingError
     const removed = tables.filter((table) => this.watches.remove(table, path, connection))
-    const isFound =
+    const isRemoved =
       removed.length > 0 || (this.isLenient(type) && this.watches.removeHalf(halfOf(type), path, connection))
-    return isFound ? done.removeWatches : { err: ErrorCode.NoWatcher }
+    return isRemoved ? ErrorCode.Ok : ErrorCode.NoWatcher
   }
 
   /** WATCHER-53: the types that 3.8 knows succeed wherever they do there. */
@@ -69,7 +69,7 @@ export class WatchRequests {
       readonly persistentWatches?: readonly string[]
       readonly persistentRecursiveWatches?: readonly string[]
     },
-    connection: ConnectionNumber,
+    connection: Watcher,
     send: (event: WatcherEvent) => void,
   ): void {
     const { relativeZxid, dataWatches, existWatches, childWatches } = request
