@@ -1,5 +1,6 @@
 /** Serves the requests by which a client proves who it is, and refuses others until it has. Rules SERVICE-13, 35, 37 and WIRE-58. */
 import { ErrorCode, type Id, type Reply, type Request } from '../vocabulary/index.js'
+import { adding } from '../acl/acl-model.js'
 import { namesEnsemble } from '../acl/identities.js'
 import { answerToken } from '../authentication/answer-token.js'
 import { hangUp, say, take } from './take-request.js'
@@ -37,7 +38,7 @@ export function serveSasl(service: Service, event: On<'serve'>, submodels: Submo
   const reply = { xid: waiting.xid, zxid: 0n, err }
   const rules = ['SERVICE-35', rule]
   if (closes) return hangUp(say(rest, from, reply, rules), from, submodels)
-  const joined = withIdentities(rest, from.id, [...from.identities, ...proved])
+  const joined = withIdentities(rest, from.id, proved.reduce(adding, from.identities))
   return say(joined, from, { ...reply, result: { op: 'sasl', token } }, rules)
 }
 
