@@ -135,7 +135,7 @@ export const permissionMachine = setup({
     onTheParent: {
       description: "only the parent's ACL counts, not that of the znode itself",
       always: {
-        target: 'firstCheck',
+        target: 'checkingEnforcement',
         description: "with the parent's ACL",
         meta: { rule: 'ACL-10', way: 'normal', brief: 'its ACL' },
       },
@@ -143,12 +143,12 @@ export const permissionMachine = setup({
     onTheZnode: {
       description: "only the znode's own ACL counts: nothing is inherited",
       always: {
-        target: 'firstCheck',
+        target: 'checkingEnforcement',
         description: "with the znode's ACL",
         meta: { rule: 'ACL-10', way: 'normal', brief: 'its ACL' },
       },
     },
-    firstCheck: {
+    checkingEnforcement: {
       description: 'is the ACL enforced?',
       always: [
         {
@@ -163,10 +163,10 @@ export const permissionMachine = setup({
           description: 'no: the ACL is empty, which no request can set',
           meta: { rule: 'ACL-21' },
         },
-        { target: 'secondCheck', description: 'yes', meta: { rule: 'ACL-21', way: 'normal' } },
+        { target: 'checkingSuperUser', description: 'yes', meta: { rule: 'ACL-21', way: 'normal' } },
       ],
     },
-    secondCheck: {
+    checkingSuperUser: {
       description: 'is the client a super user?',
       always: [
         {
@@ -175,10 +175,14 @@ export const permissionMachine = setup({
           description: 'yes: super may do everything',
           meta: { rule: 'ACL-22', brief: 'yes' },
         },
-        { target: 'thirdCheck', description: 'no', meta: { rule: 'ACL-22', way: 'normal', brief: 'no' } },
+        {
+          target: 'checkingEntries',
+          description: 'no',
+          meta: { rule: 'ACL-22', way: 'normal', brief: 'no' },
+        },
       ],
     },
-    thirdCheck: {
+    checkingEntries: {
       description:
         "does an entry grant the permission to world:anyone, or to one of the connection's identities?",
       always: [

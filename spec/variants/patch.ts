@@ -3,6 +3,7 @@
  * that exist.
  */
 import { createMachine, type AnyStateMachine, type AnyStateNode } from 'xstate'
+import { acceptEarlierStates } from './earlier-names.js'
 import type { MachineAddition, MachinePatch, StateAddition, StatePatch } from './state-patch.js'
 import { type Change, VariantError } from './variant.js'
 
@@ -33,10 +34,10 @@ const transitionKeys = 'target guard actions reenter description meta'.split(' '
 export function patch<Machine extends AnyStateMachine = never, Brought extends string = never>(
   change: [Machine] extends [never] ? StatePatch : MachinePatch<Machine, Brought>,
 ): Change {
-  return (machine) => {
+  return acceptEarlierStates((machine) => {
     const config = patchedState(machine, '', machine.config, change as Fields)
     return remade(machine, withoutOrphans(machine.root, config, config))
-  }
+  })
 }
 
 /**
@@ -61,7 +62,9 @@ export function add<
   Brought extends string = never,
   Sent extends string = never,
 >(addition: [Machine] extends [never] ? StateAddition : MachineAddition<Machine, Brought, Sent>): Change {
-  return (machine) => remade(machine, extendedState(machine, '', machine.config, addition as Fields))
+  return acceptEarlierStates((machine) =>
+    remade(machine, extendedState(machine, '', machine.config, addition as Fields)),
+  )
 }
 
 function patchedState(machine: AnyStateMachine, path: string, config: Fields, change: Fields): Fields {

@@ -2,6 +2,7 @@
 import type { AnyStateMachine, EventFrom, StateSchemaFrom } from 'xstate'
 import type { Taking } from '../notation/named.js'
 import type { Asks } from '../recipes/request.js'
+import type { EarlierState } from './earlier-names.js'
 
 /** A guard or an action, by name or with parameters. */
 export type Named<Name extends string = string> =
@@ -74,7 +75,12 @@ export type MachinePatch<Machine extends AnyStateMachine, Brought extends string
 type NodePatch<Node, Transitions> = Omit<StatePatch, 'states' | 'on'> & {
   readonly on?: Transitions
   readonly states?: Node extends { readonly states: infer States }
-    ? { readonly [Name in keyof States]?: NodePatch<States[Name], Transitions> | null }
+    ? {
+        readonly [Name in keyof States as Name | EarlierState<Name>]?: NodePatch<
+          States[Name],
+          Transitions
+        > | null
+      }
     : never
 }
 

@@ -5,6 +5,7 @@
 import type { AnyStateMachine } from 'xstate'
 import type { ProtocolChange } from '../proof/protocol.js'
 import type { QuorumRules } from '../quorum/quorum.js'
+import { acceptEarlierActions, acceptEarlierStates } from './earlier-names.js'
 import type { VariantBounds } from './model-bounds.js'
 import type { NewRequests, Samples } from './new-requests.js'
 import type { OwnGoal } from './own-goals.js'
@@ -140,20 +141,7 @@ export function varied<Machine extends AnyStateMachine>(
   variant: Variant | undefined,
 ): Machine {
   const change = variant?.machines[machine.id]
+  if (change === undefined) return machine
   // A change keeps the types of context, events and input.
-  return change === undefined ? machine : (withEarlierNames(machine, change(machine)) as Machine)
-}
-
-/** Today's names of actions, by machine and earlier name. */
-const renamedActions: Readonly<Record<string, Readonly<Record<string, string>>>> = {
-  tree: { look: 'keepRequest' },
-}
-
-/** A variant that replaces an action by its earlier name replaces today's. */
-function withEarlierNames(spec: AnyStateMachine, changed: AnyStateMachine): AnyStateMachine {
-  const { actions } = changed.implementations
-  const replaced = Object.entries(renamedActions[spec.id] ?? {})
-    .filter(([earlier]) => earlier in actions && actions[earlier] !== spec.implementations.actions[earlier])
-    .map(([earlier, today]) => [today, actions[earlier]] as const)
-  return replaced.length === 0 ? changed : changed.provide({ actions: Object.fromEntries(replaced) })
+  return acceptEarlierActions(machine, acceptEarlierStates(change)(machine)) as Machine
 }

@@ -69,7 +69,11 @@ for (const [address, id, reason] of [
     'watchLife/oneTimeWatch/CHANGE/4',
     'This condition is false: the watch is a child watch.',
   ],
-  ['permission', 'permission/secondCheck/always/1', 'This condition is false: the client is a super user.'],
+  [
+    'permission',
+    'permission/checkingSuperUser/always/1',
+    'This condition is false: the client is a super user.',
+  ],
   ['election', 'election//CRASH/1', 'The server is not running.'],
   [
     'leader-and-follower&start=serving',

@@ -31,29 +31,29 @@ export const permissionMachine = setup({
       },
     },
     onTheParent: {
-      on: { NEXT: { target: 'firstCheck', actions: 'useParentAcl', meta: { rule: 'ACL-10' } } },
+      on: { NEXT: { target: 'checkingEnforcement', actions: 'useParentAcl', meta: { rule: 'ACL-10' } } },
     },
     onTheZnode: {
-      on: { NEXT: { target: 'firstCheck', actions: 'useZnodeAcl', meta: { rule: 'ACL-10' } } },
+      on: { NEXT: { target: 'checkingEnforcement', actions: 'useZnodeAcl', meta: { rule: 'ACL-10' } } },
     },
-    firstCheck: {
+    checkingEnforcement: {
       on: {
         NEXT: [
           { guard: 'aclIsSkipped', target: 'permitted', meta: { rule: 'ACL-20' } },
           { guard: 'listIsEmpty', target: 'permitted', meta: { rule: 'ACL-21' } },
-          { target: 'secondCheck', meta: { rule: 'ACL-21' } },
+          { target: 'checkingSuperUser', meta: { rule: 'ACL-21' } },
         ],
       },
     },
-    secondCheck: {
+    checkingSuperUser: {
       on: {
         NEXT: [
           { guard: 'clientIsSuper', target: 'permitted', meta: { rule: 'ACL-22' } },
-          { target: 'thirdCheck', meta: { rule: 'ACL-22' } },
+          { target: 'checkingEntries', meta: { rule: 'ACL-22' } },
         ],
       },
     },
-    thirdCheck: {
+    checkingEntries: {
       on: {
         NEXT: [
           { guard: 'someEntryPermits', target: 'permitted', meta: { rule: ['ACL-23', 'ACL-24'] } },

@@ -201,14 +201,14 @@ const permission: Lane = {
     request: { caption: 'needs a permission', wide: [16, 164, 140, 90], narrow: [2, 2, 436, 52] },
     onTheParent: { wide: [176, 40, 170, 64], narrow: [2, 140, 200, 38] },
     onTheZnode: { caption: 'never inherited', wide: [176, 314, 170, 64], narrow: [238, 140, 200, 38] },
-    secondCheck: {
-      includes: ['firstCheck'],
+    checkingSuperUser: {
+      includes: ['checkingEnforcement'],
       title: 'exempt?',
       caption: 'a super user, or skipACL',
       wide: [370, 164, 180, 90],
       narrow: [2, 222, 436, 54],
     },
-    thirdCheck: {
+    checkingEntries: {
       title: 'granted?',
       caption: 'by an entry for this client, or for anyone',
       wide: [660, 164, 220, 90],
@@ -220,12 +220,21 @@ const permission: Lane = {
   routes: {
     'request → onTheParent': { wide: [92, 42, 150, [50, 72]], narrow: [106, 95, 150, [30, 95]] },
     'request → onTheZnode': { wide: [92, 388, 150, [50, 346]], narrow: [342, 95, 150, [266, 95]] },
-    'onTheParent → secondCheck': { wide: [388, 54, 100, [420, 72]], narrow: [72, 199, 100, [30, 199]] },
-    'onTheZnode → secondCheck': { wide: [388, 364, 100, [420, 346]], narrow: [308, 199, 100, [266, 199]] },
-    'secondCheck → permitted': { wide: [524, 136, 100, [500, 72]], narrow: [56, 297, 100, [30, 297]] },
-    'secondCheck → thirdCheck': { wide: [600, 191, 100, [600, 209]], narrow: [292, 297, 100, [266, 297]] },
-    'thirdCheck → permitted': { wide: [798, 138, 100, [770, 138]], narrow: [194, 395, 100, [166, 395]] },
-    'thirdCheck → NoAuth, error': { wide: [794, 280, 100, [770, 280]], narrow: [360, 395, 100, [338, 395]] },
+    'onTheParent → checkingSuperUser': { wide: [388, 54, 100, [420, 72]], narrow: [72, 199, 100, [30, 199]] },
+    'onTheZnode → checkingSuperUser': {
+      wide: [388, 364, 100, [420, 346]],
+      narrow: [308, 199, 100, [266, 199]],
+    },
+    'checkingSuperUser → permitted': { wide: [524, 136, 100, [500, 72]], narrow: [56, 297, 100, [30, 297]] },
+    'checkingSuperUser → checkingEntries': {
+      wide: [600, 191, 100, [600, 209]],
+      narrow: [292, 297, 100, [266, 297]],
+    },
+    'checkingEntries → permitted': { wide: [798, 138, 100, [770, 138]], narrow: [194, 395, 100, [166, 395]] },
+    'checkingEntries → NoAuth, error': {
+      wide: [794, 280, 100, [770, 280]],
+      narrow: [360, 395, 100, [338, 395]],
+    },
   },
 }
 
