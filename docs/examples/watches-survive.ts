@@ -2,7 +2,7 @@
  * Watches that survive their connection, so that clients need not set them again. A client then misses the changes that happened
  * while it was disconnected. `replaces` names the two rules that the change means to break.
  */
-import type { watchesMachine } from 'zoospec/spec/watcher/watches-machine'
+import type { watchTablesMachine } from 'zoospec/spec/watcher/watch-tables-machine'
 import { defineVariant, patch } from 'zoospec/variant'
 
 export const variant = defineVariant({
@@ -11,7 +11,7 @@ export const variant = defineVariant({
   forbidden: ['WATCHER-70'],
   bounds: { model: 'watcher', connections: 1, paths: 1 },
   machines: {
-    watches: patch<typeof watchesMachine>({ states: { watching: { on: { CONNECTION_LOST: null } } } }),
+    watches: patch<typeof watchTablesMachine>({ states: { watching: { on: { CONNECTION_LOST: null } } } }),
   },
   replaces: ['WATCHER-70', 'WATCHER-81'],
 })

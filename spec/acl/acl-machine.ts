@@ -197,15 +197,16 @@ const decisions = {
     },
   ],
 } as const
-type Line = (typeof decisions)[AclEvent['type']][number]
+type Branch = (typeof decisions)[AclEvent['type']][number]
 
 export type Decide = (client: Client, event: AclEvent) => string
 
 /** The state in which the machine answers. */
-export function decide(client: Client, event: AclEvent): Line['target'] {
-  if (client.settings.decide !== undefined) return client.settings.decide(client, event) as Line['target']
-  const lines: readonly Line[] = decisions[event.type]
-  return lines.find((line) => !('guard' in line) || guards[line.guard]({ context: client, event }))!.target
+export function decide(client: Client, event: AclEvent): Branch['target'] {
+  if (client.settings.decide !== undefined) return client.settings.decide(client, event) as Branch['target']
+  const branches: readonly Branch[] = decisions[event.type]
+  return branches.find((branch) => !('guard' in branch) || guards[branch.guard]({ context: client, event }))!
+    .target
 }
 
 export const aclMachine = setup({

@@ -2,34 +2,34 @@
 
 /** Whether an `ip` id is valid in an ACL. */
 export function isBlock(text: string, takesIpv6: boolean): boolean {
-  return (takesIpv6 || !text.includes(':')) && blockOf(text) !== undefined
+  return (takesIpv6 || !text.includes(':')) && parseBlock(text) !== undefined
 }
 
 /** Whether an address is in a block of the same kind. */
 export function isInBlock(address: string, block: string): boolean {
-  const bits = bitsOf(address)
-  const found = blockOf(block)
-  return bits !== undefined && found?.length === bits.length && bits.startsWith(found.first)
+  const bits = parseAddress(address)
+  const found = parseBlock(block)
+  return bits !== undefined && found?.length === bits.length && bits.startsWith(found.prefix)
 }
 
-function blockOf(text: string): { readonly length: number; readonly first: string } | undefined {
+function parseBlock(text: string): { readonly length: number; readonly prefix: string } | undefined {
   const slash = text.indexOf('/')
-  const bits = bitsOf(slash === -1 ? text : text.slice(0, slash))
+  const bits = parseAddress(slash === -1 ? text : text.slice(0, slash))
   if (bits === undefined) return undefined
   const count = slash === -1 ? String(bits.length) : text.slice(slash + 1)
   if (!isNumber(count, bits.length)) return undefined
-  return { length: bits.length, first: bits.slice(0, Number(count)) }
+  return { length: bits.length, prefix: bits.slice(0, Number(count)) }
 }
 
-function bitsOf(text: string): string | undefined {
-  if (text.includes(':')) return bitsOfIpv6(text)
+function parseAddress(text: string): string | undefined {
+  if (text.includes(':')) return parseIpv6(text)
   const parts = text.split('.')
   const isAddress = parts.length === 4 && parts.every((part) => isNumber(part, 255))
   return isAddress ? parts.map((part) => binary(Number(part), 8)).join('') : undefined
 }
 
 /** Eight 16-bit numbers in hexadecimal; `::` replaces one or more zeros. */
-function bitsOfIpv6(text: string): string | undefined {
+function parseIpv6(text: string): string | undefined {
   const halves = text.split('::').map((half) => (half === '' ? [] : half.split(':')))
   const given = halves.flat()
   const missing = 8 - given.length

@@ -148,10 +148,10 @@ export function answersNetwork(
 
 /** The invariants of an ensemble, of servers that also have clients. */
 function invariantsOf(of: ReturnType<typeof ensembleNetwork>['invariants']) {
-  const judged = ofAnswers.map(({ rule }) => rule)
+  const ownRules = ofAnswers.map(({ rule }) => rule)
   return {
     ...of,
     ...ofTheirServers<AnsweringServer>(of),
-    world: [...of.world.filter(({ rule }) => !judged.includes(rule)), ...ofAnswers],
+    world: [...of.world.filter(({ rule }) => !ownRules.includes(rule)), ...ofAnswers],
   }
 }

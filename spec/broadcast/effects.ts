@@ -11,17 +11,17 @@ export function send<C extends Effects>(context: C, to: Sid, packet: Packet): C 
 
 /** The context with one more closed connection. Earlier packets arrive before its end, or are lost with it (ENSEMBLE-51). */
 export function close<C extends Effects>(context: C, peer: Sid): C {
-  return { ...context, sends: endingWith(context.sends, [peer]), closes: [...context.closes, peer] }
+  return { ...context, sends: markLast(context.sends, [peer]), closes: [...context.closes, peer] }
 }
 
 /** The effects of two steps that happen as one. */
 export const followedBy = (first: Effects, next: Effects): Effects => ({
-  sends: [...endingWith(first.sends, next.closes), ...next.sends],
+  sends: [...markLast(first.sends, next.closes), ...next.sends],
   closes: [...first.closes, ...next.closes],
   notes: [...first.notes, ...next.notes],
 })
 
-function endingWith(sends: readonly Send[], closed: readonly Sid[]): readonly Send[] {
+function markLast(sends: readonly Send[], closed: readonly Sid[]): readonly Send[] {
   if (!sends.some(({ to }) => closed.includes(to))) return sends
   return sends.map((sent) => (closed.includes(sent.to) ? { ...sent, isLast: true } : sent))
 }

@@ -169,10 +169,10 @@ export const isForwarded = ({ stage }: Learner): boolean =>
 export function forward(
   leader: LeaderContext,
   packet: LeaderPacket,
-  isMeant: (learner: Learner) => boolean,
+  isRecipient: (learner: Learner) => boolean,
 ): LeaderContext {
   return leader.learners
-    .filter(isMeant)
+    .filter(isRecipient)
     .reduce(
       (sending, { sid, stage, queue, isHeld }) =>
         stage === 'synchronizing' || isHeld === true

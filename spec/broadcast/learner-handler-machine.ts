@@ -102,9 +102,9 @@ export type Stage = keyof typeof config.states
 /** The first stage of every connection. */
 export const firstStage: Stage = config.initial
 
-type Turns = Readonly<Partial<Record<LearnerHandlerEvent['type'], { readonly target: Stage }>>>
-const turns = new Map<Stage, Turns>(
-  Object.entries(config.states).map(([stage, state]): [Stage, Turns] => [
+type Transitions = Readonly<Partial<Record<LearnerHandlerEvent['type'], { readonly target: Stage }>>>
+const transitions = new Map<Stage, Transitions>(
+  Object.entries(config.states).map(([stage, state]): [Stage, Transitions] => [
     stage as Stage,
     'on' in state ? state.on : {},
   ]),
@@ -112,7 +112,7 @@ const turns = new Map<Stage, Turns>(
 
 /** The stage after an event. Throws if the machine has no such transition. */
 export function stageAfter(stage: Stage, event: LearnerHandlerEvent['type']): Stage {
-  const turn = turns.get(stage)?.[event]
-  if (turn === undefined) throw new Error(`a learner that is ${stage} takes no ${event}`)
-  return turn.target
+  const transition = transitions.get(stage)?.[event]
+  if (transition === undefined) throw new Error(`a learner that is ${stage} takes no ${event}`)
+  return transition.target
 }

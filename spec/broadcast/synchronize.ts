@@ -28,7 +28,7 @@ export function choose(database: Database, peer: Zxid, { forceSnapSync }: Ensemb
 /** The committed proposals after the learner's last one, each with its commit; before them DIFF, or TRUNC to the last common zxid. */
 function fromCommittedLog(log: readonly Txn[], peer: Zxid, max: Zxid): Choice | null {
   const later = log.filter(({ zxid }) => zxid > peer)
-  const first = opening(log, peer, max)
+  const first = firstPacket(log, peer, max)
   if (first === null) return null
   const proposals = later.flatMap((txn): readonly LeaderPacket[] => [
     { type: 'PROPOSAL', txn },
@@ -37,7 +37,7 @@ function fromCommittedLog(log: readonly Txn[], peer: Zxid, max: Zxid): Choice | 
   return { packets: [first, ...proposals], upTo: later.at(-1)?.zxid ?? peer }
 }
 
-function opening(log: readonly Txn[], peer: Zxid, max: Zxid): LeaderPacket | null {
+function firstPacket(log: readonly Txn[], peer: Zxid, max: Zxid): LeaderPacket | null {
   const isKnown = log.some(({ zxid }) => zxid === peer)
   // BROADCAST-35
   if (isKnown || counterOf(peer) === 0) return { type: 'DIFF', zxid: max }

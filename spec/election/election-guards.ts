@@ -73,7 +73,7 @@ export function hasQuorum(context: ElectionContext): boolean {
 /** ELECTION-52 */
 export function isDecidedInRound(context: ElectionContext, notification: Notified): boolean {
   return (
-    isOfOthers(notification) &&
+    leadsOrFollows(notification) &&
     notification.round === context.round &&
     isEnough(context, supportersInRound(context, notification)) &&
     leads(context, context.received, notification)
@@ -83,7 +83,7 @@ export function isDecidedInRound(context: ElectionContext, notification: Notifie
 /** ELECTION-54, RECONFIGURATION-44 */
 export function isDecidedOutside(context: ElectionContext, notification: Notified): boolean {
   return (
-    isOfOthers(notification) &&
+    leadsOrFollows(notification) &&
     isEnoughToJoin(context, supportersOutside(context, notification)) &&
     leads(context, context.established, notification)
   )
@@ -91,7 +91,7 @@ export function isDecidedOutside(context: ElectionContext, notification: Notifie
 
 /** ELECTION-50 */
 export function isFromDecided(_: ElectionContext, notification: Notified): boolean {
-  return isOfOthers(notification)
+  return leadsOrFollows(notification)
 }
 
 /** ELECTION-47 */
@@ -104,7 +104,7 @@ export function isVoter({ server }: ElectionContext): boolean {
   return server.isVoter
 }
 
-function isOfOthers({ state }: Notification): boolean {
+function leadsOrFollows({ state }: Notification): boolean {
   return state === 'following' || state === 'leading'
 }
 

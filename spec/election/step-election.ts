@@ -41,8 +41,8 @@ export function stepOf(machine: ElectionMachine): StepElection {
     if (taken === undefined) return null
     const rules = rulesIn(taken)
     let at = snapshot
-    for (const [turn, [next]] of getMicrosteps(machine, snapshot, event).entries()) {
-      if (turn > 0) rules.push(...rulesOfAlways(machine, at, event))
+    for (const [index, [next]] of getMicrosteps(machine, snapshot, event).entries()) {
+      if (index > 0) rules.push(...rulesOfAlways(machine, at, event))
       at = next
     }
     const { outbox, ...after } = at.context

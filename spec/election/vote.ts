@@ -37,9 +37,9 @@ export function compareVotes(one: Vote, other: Vote): number {
  */
 export function isBetter({ ensemble }: Server, vote: Vote, than: Vote, order = compareVotes): boolean {
   if (!canLead(ensemble, vote.leader)) return false
-  const [isOld, isOldToo] = [vote, than].map(({ leader }) => isActive({ sid: leader, ensemble }))
+  const [isVoteActive, isOtherActive] = [vote, than].map(({ leader }) => isActive({ sid: leader, ensemble }))
   const isSameHistory = vote.peerEpoch === than.peerEpoch && vote.zxid === than.zxid
-  return isSameHistory && isOld !== isOldToo ? isOld === true : order(vote, than) > 0
+  return isSameHistory && isVoteActive !== isOtherActive ? isVoteActive === true : order(vote, than) > 0
 }
 
 /** Whether two votes are for the same leader with the same history. */

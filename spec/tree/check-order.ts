@@ -87,9 +87,9 @@ export const checkOrder = {
 export type Checked = keyof typeof checkOrder
 
 /** Why a request is refused; undefined if it passes all its checks. */
-export type Judge = (kind: Checked, asked: Asked) => Refusal | undefined
+export type Validator = (kind: Checked, asked: Asked) => Refusal | undefined
 
-export const judge: Judge = (kind, asked) => {
+export const findRefusal: Validator = (kind, asked) => {
   for (const must of Object.values<Must>(checkOrder[kind])) {
     if (checks[must.check](asked)) continue
     const { err, rule } = must.first !== undefined && checks[must.first.check](asked) ? must.first : must
@@ -97,3 +97,9 @@ export const judge: Judge = (kind, asked) => {
   }
   return undefined
 }
+
+/** @deprecated Use {@link Validator}. */
+export type Judge = Validator
+
+/** @deprecated Use {@link findRefusal}. */
+export const judge = findRefusal

@@ -2,7 +2,7 @@
 import { fixup, permits } from '../acl/acl-model.js'
 import { CreateMode, ErrorCode, Perms, type AskedAcl, type Request } from '../vocabulary/index.js'
 import { createdPath, hasTtlMode } from './creation-modes.js'
-import { longestTtl, sessionOf } from './owners.js'
+import { maxTtl, sessionOf } from './owners.js'
 import { isPath, parentOf, specialPaths } from './paths.js'
 import { exceedsQuota } from './quota.js'
 import { at, childrenOf } from './stat.js'
@@ -81,7 +81,7 @@ export const typeIsEnabled: Check = (asked) =>
   !hasTtlMode(fields(asked).flags) || asked.settings.extendedTypes
 export const ttlFitsMode: Check = (asked) => {
   const { flags, ttl } = fields(asked)
-  return hasTtlMode(flags) ? ttl !== undefined && ttl >= 1n && ttl <= longestTtl : ttl === undefined
+  return hasTtlMode(flags) ? ttl !== undefined && ttl >= 1n && ttl <= maxTtl : ttl === undefined
 }
 export const pathHasParent: Check = (asked) => hasSlashAndNoNul(fields(asked))
 export const pathIsDeletable: Check = (asked) =>

@@ -7,7 +7,7 @@ import {
   type Request,
   type Result,
 } from '../vocabulary/index.js'
-import { judge, type Judge } from './check-order.js'
+import { findRefusal, type Validator } from './check-order.js'
 import { hasTtlMode } from './creation-modes.js'
 import type { At, Evaluation, Requester, Settings, Tree, ZnodeChange } from './tree-types.js'
 import { write } from './writes.js'
@@ -58,7 +58,7 @@ export function multi(
   by: Requester,
   at: At,
   settings: Settings,
-  refused: Judge = judge,
+  refused: Validator = findRefusal,
 ): Evaluation {
   return multiBy((now, part) => write(now, part, by, at, settings, tree, refused), request, tree, settings)
 }

@@ -6,7 +6,9 @@ import type { Settings } from './tree-types.js'
 export const containerOwner = -(1n << 63n)
 
 /** The longest TTL, in milliseconds: 40 bits. */
-export const longestTtl = (1n << 40n) - 1n
+export const maxTtl = (1n << 40n) - 1n
+/** @deprecated Use {@link maxTtl}. */
+export const longestTtl = maxTtl
 
 const ttlOwner = -(1n << 56n)
 
@@ -16,7 +18,7 @@ export const ownerOfTtl = (ttl: bigint): bigint => ttlOwner | ttl
 /** The TTL of an owner, in milliseconds; undefined if it has none. */
 export function ttlOf(owner: bigint, settings: Pick<Settings, 'extendedTypes'>): bigint | undefined {
   if (!settings.extendedTypes) return undefined
-  return owner >= ttlOwner && owner <= (ttlOwner | longestTtl) ? owner & longestTtl : undefined
+  return owner >= ttlOwner && owner <= (ttlOwner | maxTtl) ? owner & maxTtl : undefined
 }
 
 /** The session that owns a znode; undefined when none does. */

@@ -1,7 +1,7 @@
 /** The answers of reads that pass their checks (`check-order.ts`): TREE-70 to TREE-78. Nothing changes. */
 import { ErrorCode, Perms, type MultiResult, type Request, type Result } from '../vocabulary/index.js'
 import { masked, permits } from '../acl/acl-model.js'
-import { judge, type Judge } from './check-order.js'
+import { findRefusal, type Validator } from './check-order.js'
 import { sessionOf } from './owners.js'
 import { at, childrenOf, statOf } from './stat.js'
 import type { Evaluation, Requester, Settings, Tree } from './tree-types.js'
@@ -28,7 +28,7 @@ export function read(
   request: Read,
   by: Requester,
   settings: Settings,
-  refused: Judge = judge,
+  refused: Validator = findRefusal,
 ): Evaluation {
   const found = (result: Result, rule: string): Evaluation => ({
     tree,

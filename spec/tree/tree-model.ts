@@ -4,7 +4,7 @@ import { multi } from './multi.js'
 import { containerOwner, sessionOf, ttlOf } from './owners.js'
 import { parentOf } from './paths.js'
 import { read, type Read } from './reads.js'
-import { judge, type Judge } from './check-order.js'
+import { findRefusal, type Validator } from './check-order.js'
 import type { At, Evaluate, Evaluation, Settings, Tree, Znode, ZnodeChange } from './tree-types.js'
 import { deleted, write } from './writes.js'
 import { countBelow } from './znode-map.js'
@@ -36,11 +36,11 @@ export function emptyTree(): Tree {
 
 /** Evaluates a request at its place in the order. The caller handles requests that don't concern the tree. */
 export const evaluate: Evaluate = (tree, request, by, at, settings) =>
-  evaluateBy(judge, tree, request, by, at, settings)
+  evaluateBy(findRefusal, tree, request, by, at, settings)
 
 /** The same with another decision of which requests are refused. */
 export function evaluateBy(
-  refused: Judge,
+  refused: Validator,
   ...[tree, request, by, at, settings]: Parameters<Evaluate>
 ): Evaluation {
   switch (request.op) {

@@ -9,7 +9,7 @@ import {
   type Request,
 } from '../vocabulary/index.js'
 import { fixup } from '../acl/acl-model.js'
-import { judge, type Judge } from './check-order.js'
+import { findRefusal, type Validator } from './check-order.js'
 import { createdPath } from './creation-modes.js'
 import { containerOwner, ownerOfTtl } from './owners.js'
 import { parentOf } from './paths.js'
@@ -37,7 +37,7 @@ export function write(
   at: At,
   settings: Settings,
   counted: Tree,
-  refused: Judge = judge,
+  refused: Validator = findRefusal,
 ): Evaluation {
   if (request.op === 'deleteContainer')
     return { tree, err: ErrorCode.BadArguments, changes: [], rule: 'TREE-88' }

@@ -65,7 +65,7 @@ export interface ModelStates extends Readonly<Record<RecipeName, [world: RecipeW
  * The models that can have invariants of a variant.
  * @internal `zoospec/variant` exports only the types of this file.
  */
-export const judgedModels = [
+export const modelsWithInvariants = [
   'ensemble',
   'composed',
   'answers',
@@ -85,3 +85,9 @@ export const judgedModels = [
 export type OwnInvariant = {
   [Model in keyof ModelStates]: Invariant<ModelStates[Model]> & { readonly model: Model }
 }[keyof ModelStates]
+
+/**
+ * @deprecated Use `modelsWithInvariants`.
+ * @internal
+ */
+export const judgedModels = modelsWithInvariants

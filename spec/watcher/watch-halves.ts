@@ -5,15 +5,16 @@ import { type ConnectionId, type Modes, modesOf, type Watches, withModes } from 
 
 export type Half = 'data' | 'child'
 
-const lasting = ['persistent', 'recursive'] as const
-type Lasting = (typeof lasting)[number]
+const persistentTables = ['persistent', 'recursive'] as const
+type PersistentTable = (typeof persistentTables)[number]
 
 interface HalvedWatches extends Watches {
   /** The remaining half of each watch that has only one. */
   readonly halves?: ReadonlyMap<string, Half>
 }
 
-const keyOf = (table: Lasting, path: string, connection: ConnectionId) => `${table} ${connection} ${path}`
+const keyOf = (table: PersistentTable, path: string, connection: ConnectionId) =>
+  `${table} ${connection} ${path}`
 
 /** Whether a table's watches react to a kind of change (WATCHER-30 to WATCHER-33). */
 export const waitsFor = (table: Half, change: Pick<Change, 'type'>): boolean =>
@@ -22,7 +23,7 @@ export const waitsFor = (table: Half, change: Pick<Change, 'type'>): boolean =>
 /** A watch's only half; undefined if it has both. */
 export const halfOf = (
   { halves }: HalvedWatches,
-  table: Lasting,
+  table: PersistentTable,
   path: string,
   connection: ConnectionId,
 ): Half | undefined => halves?.get(keyOf(table, path, connection))
@@ -35,7 +36,7 @@ function withHalf(watches: HalvedWatches, key: string, half: Half | undefined): 
 /** Removes a half of a connection's watches on a path. Returns the same object if none has that half. */
 export function removeHalf(watches: Watches, path: string, connection: ConnectionId, half: Half): Watches {
   let next = watches
-  for (const table of lasting) {
+  for (const table of persistentTables) {
     const modes = modesOf(next, path, connection)
     if (modes[table] === undefined) continue
     if (halfOf(next, table, path, connection) === half)
@@ -50,11 +51,11 @@ export function resetHalves(
   watches: Watches,
   path: string,
   connection: ConnectionId,
-  setAgain?: Lasting,
+  setAgain?: PersistentTable,
 ): Watches {
   if (!('halves' in watches)) return watches
   const modes = modesOf(watches, path, connection)
-  return lasting
+  return persistentTables
     .filter((table) => table === setAgain || modes[table] === undefined)
     .reduce<Watches>((next, table) => withHalf(next, keyOf(table, path, connection), undefined), watches)
 }
@@ -68,7 +69,7 @@ export function splitModes(
 ): { readonly reached: Modes; readonly skipped: Partial<Modes> } {
   const reached = { ...modesOf(watches, path, connection) }
   const skipped: Partial<typeof reached> = {}
-  for (const table of lasting) {
+  for (const table of persistentTables) {
     const half = halfOf(watches, table, path, connection)
     if (half === undefined || waitsFor(half, change)) continue
     skipped[table] = reached[table]!

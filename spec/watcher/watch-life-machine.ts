@@ -1,5 +1,5 @@
 /**
- * The life of one watch as its owner sees it, over all connections of the session: the server's tables (`watcher-machine.ts`)
+ * The life of one watch as its owner sees it, over all connections of the session: the server's tables (`watch-tables-38-machine.ts`)
  * together with a client that sets its watches again (WATCHER-60). A model test compares every transition with the server.
  */
 import { setup } from 'xstate'
@@ -69,7 +69,7 @@ const removed = {
   target: 'removed',
   description: 'the client removes the watch, or closes its session',
 } as const
-const ownEnd = {
+const endedByClient = {
   REMOVE_WATCHES: { ...removed, meta: { rule: 'WATCHER-51' } },
   CLOSE: { ...removed, meta: { rule: ['WATCHER-70', 'WATCHER-71'] } },
 } as const
@@ -207,7 +207,7 @@ export const watchLifeMachine = setup({
           description: 'the connection breaks',
           meta: { rule: 'WATCHER-70', way: 'error', brief: 'the connection breaks' },
         },
-        ...ownEnd,
+        ...endedByClient,
       },
     },
     disconnected: {
@@ -284,7 +284,7 @@ export const watchLifeMachine = setup({
           description: 'the connection breaks',
           meta: { rule: 'WATCHER-70', way: 'error' },
         },
-        ...ownEnd,
+        ...endedByClient,
       },
     },
     persistentDisconnected: {

@@ -1,6 +1,6 @@
 /**
  * Apache 3.8: one connection's watches on one path, as transitions of its one mode in each of two tables (WATCHER-12).
- * `watches-machine.ts` has the rules of today.
+ * `watch-tables-machine.ts` has the rules of today.
  */
 import type { notifications } from './watch-events.js'
 import { type Changed, effectIn, eventName, type On, type Transition, missedChange } from './watch-events.js'

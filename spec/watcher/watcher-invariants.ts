@@ -48,8 +48,8 @@ export const firingInvariants: readonly FiringInvariant[] = [
   statement(
     'WATCHER-35',
     'one event is told to one connection once',
-    (_before, _change, _after, told) =>
-      new Set(told.map(({ connection }) => connection)).size === told.length,
+    (_before, _change, _after, notified) =>
+      new Set(notified.map(({ connection }) => connection)).size === notified.length,
   ),
   statement('WATCHER-11', 'persistent watches stay', (before, _change, after) =>
     tableNames.every((table) =>
@@ -64,8 +64,8 @@ export const firingInvariants: readonly FiringInvariant[] = [
   statement(
     'WATCHER-34',
     'a recursive watch alone never hears that children changed',
-    (before, _change, _after, told) =>
-      told.every(({ connection, event }) => {
+    (before, _change, _after, notified) =>
+      notified.every(({ connection, event }) => {
         if (event.type !== EventType.NodeChildrenChanged) return true
         return [before.child, tableIn(before, 'persistent')].some((table) => {
           const mode = modeIn(table, event.path, connection)
@@ -75,7 +75,7 @@ export const firingInvariants: readonly FiringInvariant[] = [
   ),
 ]
 
-const toldAs: Readonly<Record<Change['type'], EventType>> = {
+const eventTypes: Readonly<Record<Change['type'], EventType>> = {
   created: EventType.NodeCreated,
   deleted: EventType.NodeDeleted,
   dataChanged: EventType.NodeDataChanged,
@@ -83,9 +83,12 @@ const toldAs: Readonly<Record<Change['type'], EventType>> = {
 }
 
 export const returnInvariants: readonly ReturnInvariant[] = [
-  statement('WATCHER-83', 'a client that reconnects is notified of the changes it missed', (missed, told) =>
-    missed.every(({ type, path }) =>
-      told.some(({ event }) => event.type === toldAs[type] && event.path === path),
-    ),
+  statement(
+    'WATCHER-83',
+    'a client that reconnects is notified of the changes it missed',
+    (missed, notified) =>
+      missed.every(({ type, path }) =>
+        notified.some(({ event }) => event.type === eventTypes[type] && event.path === path),
+      ),
   ),
 ]

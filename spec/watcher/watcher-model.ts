@@ -32,7 +32,7 @@ import {
 import type { EffectOf, WatcherEvents } from './watch-events.js'
 import { removeHalf, resetHalves, splitModes } from './watch-halves.js'
 import { effectOf } from './watch-transitions.js'
-import { watchesEffect } from './watches-machine.js'
+import { watchesEffect } from './watch-tables-machine.js'
 
 export { modeIn, noWatches } from './watch-tables.js'
 export type { ConnectionId, Mode, Watches, WatchTable } from './watch-tables.js'
@@ -67,7 +67,7 @@ export const effectFor = ({ keepsWatchesByMode }: WatchSettings = {}): EffectOf 
   keepsWatchesByMode === true ? watchesEffect : effectOf
 
 /** An event for one connection's watches on one path. */
-function happen(
+function applyEvent(
   watches: Watches,
   connection: ConnectionId,
   path: string,
@@ -76,14 +76,19 @@ function happen(
 ): Watched {
   const { modes, tells, rules } = effect(modesOf(watches, path, connection), event)
   return {
-    watches: resetHalves(withModes(watches, path, connection, modes), path, connection, lastingSetBy(event)),
+    watches: resetHalves(
+      withModes(watches, path, connection, modes),
+      path,
+      connection,
+      persistentTableSetBy(event),
+    ),
     notifications: tells.map((type) => ({ connection, event: eventOf(type, path) })),
     err: ErrorCode.Ok,
     rule: rules[0] ?? 'WATCHER-20',
   }
 }
 
-function lastingSetBy(event: WatcherEvents): 'persistent' | 'recursive' | undefined {
+function persistentTableSetBy(event: WatcherEvents): 'persistent' | 'recursive' | undefined {
   if (event.type === 'ADD_WATCH') return event.mode === AddWatchMode.persistent ? 'persistent' : 'recursive'
   if (event.type === 'SET_PERSISTENT') return 'persistent'
   return event.type === 'SET_RECURSIVE' ? 'recursive' : undefined
@@ -105,7 +110,7 @@ export const register = (
   effect = effectOf,
 ): Watched =>
   watch
-    ? happen(watches, connection, path, { type: reads[op], err }, effect)
+    ? applyEvent(watches, connection, path, { type: reads[op], err }, effect)
     : unchanged(watches, 'WATCHER-20')
 
 /** `addWatch`: whether or not the node exists (WATCHER-25, WATCHER-26). */
@@ -117,7 +122,7 @@ export const addWatch = (
   effect = effectOf,
 ): Watched =>
   isOneOf(AddWatchMode, mode)
-    ? happen(watches, connection, path, { type: 'ADD_WATCH', mode }, effect)
+    ? applyEvent(watches, connection, path, { type: 'ADD_WATCH', mode }, effect)
     : refused(watches, ErrorCode.MarshallingError, 'WATCHER-26')
 
 const changes = {
@@ -135,18 +140,19 @@ export function fire(watches: Watches, { type, path }: Change, effect = effectOf
   let next = watches
   let rule: string | undefined
   // WATCHER-35: a connection is notified once, however many of its watches the event reaches.
-  const told = new Map<string, Fired>()
+  const notified = new Map<string, Fired>()
   for (const at of withAncestors(path)) {
     const event = { type: changes[type], at: at === path ? 'here' : 'below' } as const
     for (const connection of watchersOf(watches, at)) {
       const { reached, skipped } = splitModes(next, at, connection, { type })
       const { modes, tells, rules } = effect(reached, event)
       next = withModes(next, at, connection, { ...modes, ...skipped })
-      for (const each of tells) told.set(`${connection} ${each}`, { connection, event: eventOf(each, path) })
+      for (const each of tells)
+        notified.set(`${connection} ${each}`, { connection, event: eventOf(each, path) })
       if (tells.length > 0) rule ??= rules[0]
     }
   }
-  const notifications = [...told.values()].sort((a, b) => a.connection - b.connection)
+  const notifications = [...notified.values()].sort((a, b) => a.connection - b.connection)
   return { watches: next, notifications, err: ErrorCode.Ok, rule: rule ?? 'WATCHER-34' }
 }
 
@@ -200,7 +206,7 @@ export function removeWatches(
 ): Watched {
   if (!isOneOf(keepsWatchesByMode === true ? WatcherType : typesOf38, type))
     return refused(watches, ErrorCode.MarshallingError, 'WATCHER-50')
-  const after = happen(watches, connection, path, { type: 'REMOVE_WATCHES', kind: type }, effect)
+  const after = applyEvent(watches, connection, path, { type: 'REMOVE_WATCHES', kind: type }, effect)
   if (after.watches !== watches) return after
   const halved =
     findsAnyWatch === true && typesOf38.includes(type)
@@ -240,7 +246,7 @@ export function setWatches(
   const notifications: Fired[] = []
   for (const [type, paths] of lists) {
     for (const path of paths) {
-      const after = happen(next, connection, path, { type, relativeZxid, node: zxidsOf(path) }, effect)
+      const after = applyEvent(next, connection, path, { type, relativeZxid, node: zxidsOf(path) }, effect)
       next = after.watches
       notifications.push(...after.notifications)
     }
@@ -252,7 +258,7 @@ export function setWatches(
 export function forget(watches: Watches, connection: ConnectionId, effect = effectOf): Watches {
   let next = watches
   for (const path of new Set(tableNames.flatMap((name) => [...tableIn(watches, name).keys()])))
-    next = happen(next, connection, path, { type: 'CONNECTION_LOST' }, effect).watches
+    next = applyEvent(next, connection, path, { type: 'CONNECTION_LOST' }, effect).watches
   return next
 }
 

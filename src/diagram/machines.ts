@@ -31,8 +31,8 @@ import { valueMachine } from '../../spec/recipes/value/value-machine.js'
 import { sessionMachine } from '../../spec/session/session-machine.js'
 import { treeMachine } from '../../spec/tree/tree-machine.js'
 import { watchLifeMachine } from '../../spec/watcher/watch-life-machine.js'
-import { watchesMachine } from '../../spec/watcher/watches-machine.js'
-import { watcherMachine } from '../../spec/watcher/watcher-machine.js'
+import { watchTablesMachine } from '../../spec/watcher/watch-tables-machine.js'
+import { watchTables38Machine } from '../../spec/watcher/watch-tables-38-machine.js'
 import { tlsMachine } from '../../spec/tls/tls-machine.js'
 import { wireMachine } from '../../spec/wire/wire-machine.js'
 import { leaderMachine as leaderMachineHere } from '../core/broadcast/leader-machine.js'
@@ -41,7 +41,7 @@ import { learnerMachine } from '../core/broadcast/learner-machine.js'
 import { permissionMachine as permissionMachineHere } from '../core/acl/permission-machine.js'
 import { credentialsMachine } from '../core/acl/credentials-machine.js'
 import { sessionLifeMachine } from '../core/session/session-life-machine.js'
-import { watchMachine } from '../core/watcher/watch-machine.js'
+import { watchEntryMachine } from '../core/watcher/watch-entry-machine.js'
 import { electionMachine as electionMachineHere } from '../core/election/election-machine.js'
 import { clientConnectionMachine } from '../client/session/connection-machine.js'
 import { connectionMachine } from '../server/connection/connection-machine.js'
@@ -83,8 +83,8 @@ export const machines: readonly RegisteredMachine[] = [
   machineOf('spec/session/session-machine.ts', sessionMachine),
   machineOf('spec/session/local-session-machine.ts', localSessionMachine),
   machineOf('spec/watcher/watch-life-machine.ts', watchLifeMachine),
-  machineOf('spec/watcher/watches-machine.ts', watchesMachine),
-  machineOf('spec/watcher/watcher-machine.ts', watcherMachine),
+  machineOf('spec/watcher/watch-tables-machine.ts', watchTablesMachine),
+  machineOf('spec/watcher/watch-tables-38-machine.ts', watchTables38Machine),
   machineOf('spec/wire/wire-machine.ts', wireMachine),
   machineOf('spec/tls/tls-machine.ts', tlsMachine),
   machineOf('spec/service/service-machine.ts', serviceMachine),
@@ -114,7 +114,7 @@ export const machines: readonly RegisteredMachine[] = [
   machineOf('src/core/acl/permission-machine.ts', permissionMachineHere),
   machineOf('src/core/acl/credentials-machine.ts', credentialsMachine),
   machineOf('src/core/session/session-life-machine.ts', sessionLifeMachine),
-  machineOf('src/core/watcher/watch-machine.ts', watchMachine),
+  machineOf('src/core/watcher/watch-entry-machine.ts', watchEntryMachine),
   machineOf('src/server/life/life-machine.ts', lifeMachine),
   machineOf('src/server/connection/connection-machine.ts', connectionMachine),
   machineOf('src/server/flow/flow-machine.ts', flowMachine),

@@ -66,7 +66,7 @@ const options = {
 }`
 
 const watches = `
-import { watchesMachine as machine } from 'zoospec/spec/watcher/watches-machine'
+import { watchTablesMachine as machine } from 'zoospec/spec/watcher/watch-tables-machine'
 const setAgain = (relativeZxid) => ({ type: 'SET_DATA', relativeZxid, node: { mzxid: 2n, pzxid: 1n } })
 const options = { events: [setAgain(2n), setAgain(1n), { type: 'ADD_WATCH', mode: 0 }, { type: 'CONNECTION_LOST' }] }`
 

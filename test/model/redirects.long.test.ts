@@ -17,7 +17,7 @@ import { electionMachine } from '../../src/core/election/election-machine.js'
 import { SessionIds } from '../../src/core/session/session-ids.js'
 import { sessionLifeMachine } from '../../src/core/session/session-life-machine.js'
 import { SessionTracker } from '../../src/core/session/session-tracker.js'
-import { watchMachine } from '../../src/core/watcher/watch-machine.js'
+import { watchEntryMachine } from '../../src/core/watcher/watch-entry-machine.js'
 import { proofSequences } from './acl/programs.js'
 import { askServer, situations } from './acl/situations.js'
 import { withTls } from './acl/samples.js'
@@ -94,7 +94,7 @@ test.serial('watcher: a redirect changes notifications or replies', async (t) =>
   const probes = [...watcherPaths()].map(({ approach, rest }) =>
     probeService([connect('a'), connect('b'), ...approach, ...rest]),
   )
-  t.deepEqual(await findUnnoticed([watchMachine], probes), [])
+  t.deepEqual(await findUnnoticed([watchEntryMachine], probes), [])
 })
 
 test.serial('ACL: a redirect changes a decision', async (t) => {

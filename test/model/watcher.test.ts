@@ -8,9 +8,9 @@ import fc from 'fast-check'
 import { defaultSettings, releaseSettings } from '../../spec/tree/default-settings.js'
 import { type Half, halfOf } from '../../spec/watcher/watch-halves.js'
 import { modesOf, setIn, tableIn, type TableName } from '../../spec/watcher/watch-tables.js'
-import { watchesMachine } from '../../spec/watcher/watches-machine.js'
+import { watchTablesMachine } from '../../spec/watcher/watch-tables-machine.js'
 import type { Watches } from '../../spec/watcher/watcher-model.js'
-import { watchMachine } from '../../src/core/watcher/watch-machine.js'
+import { watchEntryMachine } from '../../src/core/watcher/watch-entry-machine.js'
 import { runs } from '../support/runs.js'
 import { type Action, connect, Lockstep } from './support/lockstep.js'
 import { TransitionCoverage } from './support/transition-coverage.js'
@@ -31,7 +31,7 @@ test.serial(
         play(pair, rest)
       }
     })
-    t.deepEqual(coverage.missed(watchesMachine, watchMachine), [])
+    t.deepEqual(coverage.missed(watchTablesMachine, watchEntryMachine), [])
   },
 )
 

@@ -43,7 +43,7 @@ export class EnsembleMember {
   readonly confirmed = new Set<SessionId>()
   /** The leader's messages that wait while the server lags. */
   inbox: (() => void)[] | undefined
-  private readonly orders = new Map<SessionId, Unanswered[]>()
+  private readonly queues = new Map<SessionId, Unanswered[]>()
   /** The last id that this process gave out, and the last one that any process gave out. */
   private lastId: SessionId | undefined
   private earlierId = 0n
@@ -109,13 +109,13 @@ export class EnsembleMember {
   /** SERVICE-11: the requests of a session are answered in order, also across its connections. */
   take(request: Unanswered): void {
     const { session } = request.connection
-    this.orders.set(session, [...(this.orders.get(session) ?? []), request])
+    this.queues.set(session, [...(this.queues.get(session) ?? []), request])
     this.answerReads(session)
   }
 
   /** The transaction of a session's oldest write is applied. */
   answerWrite(session: SessionId, err: number): void {
-    const write = this.orders.get(session)!.shift()!
+    const write = this.queues.get(session)!.shift()!
     if (err === ErrorCode.SessionMoved) this.close(write.connection) // SESSION-52
     this.reply({ ...write, err })
     this.answerReads(session)
@@ -124,7 +124,7 @@ export class EnsembleMember {
   /** Its role ends, and with it all connections (ANSWERS-14). */
   leave(how: 'keepsRunning' | 'crashes' | 'losesDisk'): void {
     for (const connection of [...this.attached.values()]) this.close(connection)
-    for (const each of [this.orders, this.heard, this.confirmed]) each.clear()
+    for (const each of [this.queues, this.heard, this.confirmed]) each.clear()
     this.inbox = undefined
     this.mode = 'down'
     if (how !== 'keepsRunning') this.lastId = undefined
@@ -132,8 +132,8 @@ export class EnsembleMember {
   }
 
   private answerReads(session: SessionId): void {
-    const order = this.orders.get(session)!
-    while (order[0]?.isWrite === false) this.reply(order.shift()!)
+    const queue = this.queues.get(session)!
+    while (queue[0]?.isWrite === false) this.reply(queue.shift()!)
   }
 
   private reply({ connection, xid, err = ErrorCode.Ok, afterwards }: Unanswered): void {

@@ -44,7 +44,7 @@ export class SessionEnsemble extends SessionRequests {
     } else if (step.type === 'send') {
       for (const request of step.requests) this.request(this.connections.get(step.connection)!, request)
     } else if (step.type === 'tick') this.tick(ordered)
-    else this.suffer(step.type === 'elect' ? { ...step, server: leader } : step, ordered)
+    else this.injectFault(step.type === 'elect' ? { ...step, server: leader } : step, ordered)
     this.log.commit()
   }
 
@@ -54,7 +54,7 @@ export class SessionEnsemble extends SessionRequests {
     return confirmed.has(session) && !data.sessions.has(session)
   }
 
-  private suffer(fault: Fault, ordered: readonly SessionId[]): void {
+  private injectFault(fault: Fault, ordered: readonly SessionId[]): void {
     switch (fault.type) {
       case 'hold':
       case 'commit':

@@ -181,7 +181,7 @@ export class LeaseStepper {
       case 'orderWrite':
       case 'failExpired':
       case 'failMoved':
-        if (action === 'orderWrite') this.judgeWrite(sid, from)
+        if (action === 'orderWrite') this.validateWrite(sid, from)
         return isCurrent
           ? this.order(sid, packet(action === 'orderWrite' ? 'ANSWER' : 'ERROR', true))
           : undefined
@@ -189,7 +189,7 @@ export class LeaseStepper {
   }
 
   /** SESSION-51 */
-  private judgeWrite(leader: Sid, from: Sid): void {
+  private validateWrite(leader: Sid, from: Sid): void {
     if (!isAlive(this.server(leader))) this.set({ misjudged: 'write after the end' })
     else if ((healthyServer(this.world) ?? from) !== from) this.set({ misjudged: 'stray write' })
   }

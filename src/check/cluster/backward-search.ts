@@ -3,7 +3,7 @@
  * process; a process also hears which of the others' states are marked, if it has steps to them. It begins when every state was
  * explored.
  */
-import { type Aim, atStandstill, onItsWay } from '../engine/edge-log.js'
+import { type Aim, atStandstill, reachesGoal } from '../engine/edge-log.js'
 import type { Fingerprint } from '../engine/explorer.js'
 import { noParent } from '../engine/visited.js'
 import { Pool } from '../values/int-tables.js'
@@ -28,7 +28,7 @@ export function shallowerOf(one: Lost | null, other: Lost | null): Lost | null {
 const questionWidth = 3
 const questionsInMessage = 1 << 14
 
-/** States here whose marks another process waits for: pairs of the place here and the number there. */
+/** States here whose marks another process waits for: pairs of the index here and the number there. */
 interface Waiting {
   readonly process: number
   readonly pairs: Int32Array
@@ -87,7 +87,7 @@ export class BackwardSearch {
 
   /** Takes the numbers of states that other processes have marked. */
   arrive(numbers: Int32Array): void {
-    for (const number of numbers) this.markedElsewhere[number] = onItsWay
+    for (const number of numbers) this.markedElsewhere[number] = reachesGoal
   }
 
   /** The shallowest state without a way to the goal, and the shallowest of those without a next step. */
@@ -97,15 +97,15 @@ export class BackwardSearch {
     part.explorer.edges.reach(marked, 'standstill', this.markedElsewhere)
     let first: Lost | null = null
     let standstill: Lost | null = null
-    for (let place = 0; place < marked.length; place++) {
-      if (!visited.taken(place) || marked[place] === onItsWay) continue
-      const parent = visited.parent(place)
+    for (let index = 0; index < marked.length; index++) {
+      if (!visited.isOccupied(index) || marked[index] === reachesGoal) continue
+      const parent = visited.parent(index)
       // With a hopeless parent, it isn't among the shallowest.
-      const mayBeFirst = parent <= noParent || marked[parent] === onItsWay
-      if (!mayBeFirst && marked[place] !== atStandstill) continue
-      const state = { low: visited.low(place), high: visited.high(place), depth: part.depthOf(place) }
+      const mayBeFirst = parent <= noParent || marked[parent] === reachesGoal
+      if (!mayBeFirst && marked[index] !== atStandstill) continue
+      const state = { low: visited.low(index), high: visited.high(index), depth: part.depthOf(index) }
       if (mayBeFirst) first = shallowerOf(first, state)
-      if (marked[place] === atStandstill) standstill = shallowerOf(standstill, state)
+      if (marked[index] === atStandstill) standstill = shallowerOf(standstill, state)
     }
     return { first, standstill }
   }
@@ -116,7 +116,7 @@ export class BackwardSearch {
     const numbers: number[] = []
     let kept = 0
     for (let at = 0; at < length; at += 2) {
-      if (this.marked[pairs[at]!] === onItsWay) {
+      if (this.marked[pairs[at]!] === reachesGoal) {
         numbers.push(pairs[at + 1]!)
         continue
       }

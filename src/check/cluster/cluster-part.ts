@@ -5,7 +5,7 @@
 import type { Covered } from '../coverage/coverage.js'
 import {
   Explorer,
-  type Elsewhere,
+  type RemoteStates,
   type Fingerprint,
   fingerprintOf,
   type Report,
@@ -16,7 +16,7 @@ import { BatchUnpacker, BatchPacker } from '../engine/state-batch.js'
 import { noParent, Visited } from '../engine/visited.js'
 import type { Space } from '../model/space.js'
 import { IntLog } from '../values/int-log.js'
-import type { Identity, Saved, Standing } from '../engine/checkpoint-format.js'
+import type { Identity, Saved, RunTotals } from '../engine/checkpoint-format.js'
 import { labelWidth, Outbox, ownerOf, type Parcel } from './parcel.js'
 
 export interface PartOptions {
@@ -45,10 +45,10 @@ export interface Trail {
 }
 
 const initialCapacity = 100_000
-/** The most places of the own table. Greater numbers are states of other processes. */
+/** The maximum capacity of the own table. Greater numbers are states of other processes. */
 const maxPlaces = 2 ** 30
 
-export class ClusterPart implements Elsewhere {
+export class ClusterPart implements RemoteStates {
   readonly explorer: Explorer
   visited: Visited
   /** Parents in other tables: the halves of the fingerprint, and the depth. */
@@ -143,7 +143,7 @@ export class ClusterPart implements Elsewhere {
     const rows = this.unpackers[from]!.unpack(batch)
     const { slots } = this.space
     const count = labels.length / labelWidth
-    while (this.distinct + count >= this.visited.freeCapacity) if (!this.grow()) return false
+    while (this.distinct + count >= this.visited.growthThreshold) if (!this.grow()) return false
     for (let state = 0; state < count; state++) {
       const at = state * labelWidth
       const row = rows.subarray(state * slots, (state + 1) * slots)
@@ -166,19 +166,19 @@ export class ClusterPart implements Elsewhere {
   /** The way back from a state, as far as this process knows it; null if the state is not its own. */
   trail({ low, high }: Fingerprint): Trail | null {
     const steps: Fingerprint[] = []
-    let place = this.visited.find(low, high)
-    if (place < 0) return null
-    for (; place > noParent; place = this.visited.parent(place))
-      steps.push({ low: this.visited.low(place), high: this.visited.high(place) })
-    if (place === noParent) return { steps, next: null }
-    const record = noParent - 1 - place
+    let index = this.visited.find(low, high)
+    if (index < 0) return null
+    for (; index > noParent; index = this.visited.parent(index))
+      steps.push({ low: this.visited.low(index), high: this.visited.high(index) })
+    if (index === noParent) return { steps, next: null }
+    const record = noParent - 1 - index
     return { steps, next: { low: this.parents.get(record, 0), high: this.parents.get(record, 1) } }
   }
 
-  /** Steps from an initial state to the one at a place. */
-  depthOf(place: number): number {
+  /** Steps from an initial state to the one at an index. */
+  depthOf(index: number): number {
     let depth = 0
-    for (let at = this.visited.parent(place); ; at = this.visited.parent(at)) {
+    for (let at = this.visited.parent(index); ; at = this.visited.parent(at)) {
       if (at === noParent) return depth
       if (at < noParent) return depth + 1 + this.parents.get(noParent - 1 - at, 2)
       depth++
@@ -196,8 +196,7 @@ export class ClusterPart implements Elsewhere {
 }
 
 const free = -1
-/** The part of the places that may be taken before the table grows. */
-const fullness = 0.75
+const maxLoadFactor = 0.75
 
 /**
  * The states of other processes to which this one has found steps: fingerprints and owners, numbered from 0. Each is sent to its
@@ -207,7 +206,7 @@ class StatesElsewhere {
   /** Records of a fingerprint's halves and the owner. */
   readonly records = new IntLog()
   /** The states' numbers, by open addressing. */
-  private places = new Int32Array(1 << 16).fill(free)
+  private buckets = new Int32Array(1 << 16).fill(free)
 
   get length(): number {
     return this.records.length
@@ -215,12 +214,12 @@ class StatesElsewhere {
 
   /** The number of a known state, or the complement (`~number`) of a new one's. */
   add(low: number, high: number, owner: number): number {
-    if (this.length >= this.places.length * fullness) this.grow()
-    const { places, records } = this
-    const mask = places.length - 1
+    if (this.length >= this.buckets.length * maxLoadFactor) this.grow()
+    const { buckets, records } = this
+    const mask = buckets.length - 1
     for (let at = placeOf(low, high) & mask; ; at = (at + 1) & mask) {
-      const number = places[at]!
-      if (number === free) return ~(places[at] = records.push(low, high, owner))
+      const number = buckets[at]!
+      if (number === free) return ~(buckets[at] = records.push(low, high, owner))
       if (records.get(number, 0) === low && records.get(number, 1) === high) return number
     }
   }
@@ -232,14 +231,14 @@ class StatesElsewhere {
 
   private grow(): void {
     const { records } = this
-    const places = new Int32Array(this.places.length * 2).fill(free)
-    const mask = places.length - 1
+    const buckets = new Int32Array(this.buckets.length * 2).fill(free)
+    const mask = buckets.length - 1
     for (let number = 0; number < this.length; number++) {
       let at = placeOf(records.get(number, 0), records.get(number, 1)) & mask
-      while (places[at] !== free) at = (at + 1) & mask
-      places[at] = number
+      while (buckets[at] !== free) at = (at + 1) & mask
+      buckets[at] = number
     }
-    this.places = places
+    this.buckets = buckets
   }
 }
 
@@ -247,7 +246,7 @@ const placeOf = (low: number, high: number): number => low ^ (high << 5)
 
 // A process's part of a run as a checkpoint, between two levels.
 
-export function savedPart(part: ClusterPart, identity: Identity, standing: Standing): Saved {
+export function savedPart(part: ClusterPart, identity: Identity, standing: RunTotals): Saved {
   const { explorer, space, visited, parents, elsewhere } = part
   return {
     identity,

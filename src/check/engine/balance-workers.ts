@@ -3,7 +3,7 @@ import type { PoolWorker } from './worker.js'
 
 /** Less than this many states more than the mean are not worth the trip, nor is less than this part of the mean. */
 const minSurplus = 500
-const minPart = 0.02
+const minSurplusRatio = 0.02
 
 /** States that change their worker. */
 interface Transfer {
@@ -18,7 +18,7 @@ export async function balanceWorkers(
   sizes: readonly number[],
 ): Promise<PoolWorker[]> {
   const after = [...sizes]
-  for (const { from, to, count } of transfersOf(sizes)) {
+  for (const { from, to, count } of planTransfers(sizes)) {
     const batch = await workers[from]!.give(count, to)
     await workers[to]!.receive(batch, from)
     after[from]! -= count
@@ -28,11 +28,11 @@ export async function balanceWorkers(
 }
 
 /** The transfers that make sizes about equal: each from one above the mean to one below. */
-export function transfersOf(sizes: readonly number[]): Transfer[] {
+export function planTransfers(sizes: readonly number[]): Transfer[] {
   const mean = sizes.reduce((sum, size) => sum + size, 0) / sizes.length
   const surplus = sizes.map((size) => Math.round(size - mean))
-  const worth = Math.max(minSurplus, mean * minPart)
-  if (Math.max(...surplus) < worth) return []
+  const threshold = Math.max(minSurplus, mean * minSurplusRatio)
+  if (Math.max(...surplus) < threshold) return []
   const found: Transfer[] = []
   for (;;) {
     const from = surplus.indexOf(Math.max(...surplus))

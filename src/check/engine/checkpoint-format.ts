@@ -25,7 +25,7 @@ export interface Identity {
 }
 
 /** Counters and findings of a run. */
-export interface Standing {
+export interface RunTotals {
   readonly generated: number
   readonly distinct: number
   readonly seconds: number
@@ -37,7 +37,7 @@ export interface Standing {
 /** The state of a run between two levels or pauses. */
 export interface Saved {
   readonly identity: Identity
-  readonly standing: Standing
+  readonly standing: RunTotals
   readonly visited: Visited
   /** States of the level that still wait, and states of the next. */
   readonly waiting: readonly StateBatch[]
@@ -56,7 +56,7 @@ export interface Manifest {
   readonly format: typeof format
   readonly generation: number
   readonly identity: Identity
-  readonly standing: Standing
+  readonly standing: RunTotals
   readonly tableBytes: number
   readonly waiting: number
   readonly found: number

@@ -28,7 +28,7 @@ const names = new Map(Object.entries(marks).map(([name, word]) => [word as numbe
 export type Aim = 'goal' | 'last try' | 'standstill'
 
 /** Marks of {@link EdgeLog.reach}: a state with a path to the goal; one without a next step. */
-export const onItsWay = 1
+export const reachesGoal = 1
 export const atStandstill = 2
 
 const none = new Uint8Array(0)
@@ -39,21 +39,21 @@ export class EdgeLog {
   private length = 0
   private from = -1
   /** All edges before it belong to marked states. */
-  private settled = 0
+  private start = 0
 
-  /** @param elsewhere a successor from this number on is a state of another process */
-  constructor(private readonly elsewhere = firstMark) {}
+  /** @param firstRemote a successor from this number on is a state of another process */
+  constructor(private readonly firstRemote = firstMark) {}
 
   /** Begins the edges that leave a place. */
-  begin(place: number, mark: Mark | null): void {
-    this.from = place
-    this.push(~place)
+  begin(index: number, mark: Mark | null): void {
+    this.from = index
+    this.push(~index)
     if (mark !== null) this.push(marks[mark])
   }
 
   /** Adds an edge from the current place. One that leads back to it is ignored. */
-  add(place: number): void {
-    if (place !== this.from) this.push(place)
+  add(index: number): void {
+    if (index !== this.from) this.push(index)
   }
 
   /** Updates the places after the table has grown. */
@@ -62,7 +62,7 @@ export class EdgeLog {
       for (let at = 0; at < words.length; at++) {
         const word = words[at]!
         if (word < 0) words[at] = ~moved[~word]!
-        else if (word < this.elsewhere) words[at] = moved[word]!
+        else if (word < this.firstRemote) words[at] = moved[word]!
       }
   }
 
@@ -79,22 +79,22 @@ export class EdgeLog {
   }
 
   /** Calls back for each state, and for each of its edges. */
-  visit(state: (place: number, mark: Mark | null) => void, edge: (from: number, to: number) => void): void {
+  visit(state: (index: number, mark: Mark | null) => void, edge: (from: number, to: number) => void): void {
     let from = -1
-    let isTold = true
+    let isReported = true
     for (const words of this.words())
       for (const word of words) {
         if (word >= firstMark) {
           state(from, names.get(word)!)
-          isTold = true
+          isReported = true
           continue
         }
-        if (!isTold) state(from, null)
-        isTold = word >= 0
+        if (!isReported) state(from, null)
+        isReported = word >= 0
         if (word >= 0) edge(from, word)
         else from = ~word
       }
-    if (!isTold) state(from, null)
+    if (!isReported) state(from, null)
   }
 
   /** Whether some state has served all requests. Call it before {@link reach}, which removes edges. */
@@ -105,38 +105,39 @@ export class EdgeLog {
   /**
    * Marks the places with a step to a marked one, the latest first. @returns how many were marked. To be repeated until
    * it returns 0. It removes the edges of marked places, so each round is shorter, and the log can't be used for
-   * anything else afterwards. @param markedElsewhere marks of other processes' states, by number
+   * anything else afterwards. @param remoteMarks marks of other processes' states, by number
    */
-  reach(marked: Uint8Array, aim: Aim, markedElsewhere: Uint8Array = none): number {
-    const { elsewhere } = this
+  reach(marked: Uint8Array, aim: Aim, remoteMarks: Uint8Array = none): number {
+    const { firstRemote } = this
     let found = 0
-    let kept = this.length
-    let behind = kept
-    let leads = false
-    let isLeft = false
+    let keptFrom = this.length
+    let recordEnd = keptFrom
+    let hasMarkedSuccessor = false
+    let hasSuccessor = false
     let mark = 0
-    for (let at = this.length - 1; at >= this.settled; at--) {
+    for (let at = this.length - 1; at >= this.start; at--) {
       const word = this.chunks[at >> chunkBits]![at & (wordsInChunk - 1)]!
-      kept--
-      this.chunks[kept >> chunkBits]![kept & (wordsInChunk - 1)] = word
+      keptFrom--
+      this.chunks[keptFrom >> chunkBits]![keptFrom & (wordsInChunk - 1)] = word
       if (word >= firstMark) mark = word
       else if (word >= 0) {
-        isLeft = true
-        leads ||= (word < elsewhere ? marked[word] : markedElsewhere[word - elsewhere]) === onItsWay
+        hasSuccessor = true
+        hasMarkedSuccessor ||=
+          (word < firstRemote ? marked[word] : remoteMarks[word - firstRemote]) === reachesGoal
       } else {
-        const finds = aim === 'standstill' ? !isLeft : isWay(aim, mark, leads)
-        if (marked[~word] === 0 && finds) {
-          marked[~word] = aim === 'standstill' ? atStandstill : onItsWay
+        const isMatch = aim === 'standstill' ? !hasSuccessor : meetsAim(aim, mark, hasMarkedSuccessor)
+        if (marked[~word] === 0 && isMatch) {
+          marked[~word] = aim === 'standstill' ? atStandstill : reachesGoal
           found++
         }
-        if (marked[~word] === onItsWay) kept = behind
-        behind = kept
-        leads = false
-        isLeft = false
+        if (marked[~word] === reachesGoal) keptFrom = recordEnd
+        recordEnd = keptFrom
+        hasMarkedSuccessor = false
+        hasSuccessor = false
         mark = 0
       }
     }
-    this.settled = kept
+    this.start = keptFrom
     return found
   }
 
@@ -148,8 +149,8 @@ export class EdgeLog {
   }
 }
 
-function isWay(aim: Exclude<Aim, 'standstill'>, mark: number, leads: boolean): boolean {
+function meetsAim(aim: Exclude<Aim, 'standstill'>, mark: number, hasMarkedSuccessor: boolean): boolean {
   return aim === 'goal'
-    ? mark === goalMark || mark === doneMark || leads
-    : mark === overMark || (mark === lastTryMark && leads)
+    ? mark === goalMark || mark === doneMark || hasMarkedSuccessor
+    : mark === overMark || (mark === lastTryMark && hasMarkedSuccessor)
 }

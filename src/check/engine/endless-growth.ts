@@ -15,15 +15,15 @@ const repeats = 10
 const samples = 500
 
 /** The path to a variable that grows without end, if the path to a deep state shows one. */
-export function endlessGrowth({ space, visited, narrow, request }: Explored): Counterexample | null {
+export function endlessGrowth({ space, visited, fingerprintMask, request }: Explored): Counterexample | null {
   let [farthest, depth] = [-1, 0]
   const stride = Math.max(1, Math.floor(visited.capacity / samples))
-  for (let place = 0; place < visited.capacity; place += stride) {
-    const steps = visited.taken(place) ? depthOf(visited, place) : 0
-    if (steps > depth) [farthest, depth] = [place, steps]
+  for (let index = 0; index < visited.capacity; index += stride) {
+    const steps = visited.isOccupied(index) ? depthOf(visited, index) : 0
+    if (steps > depth) [farthest, depth] = [index, steps]
   }
   if (farthest === -1) return null
-  return growthOnPath(space, request, pathTo(space, visited, farthest, narrow))
+  return growthOnPath(space, request, pathTo(space, visited, farthest, fingerprintMask))
 }
 
 /** The part of a path that shows a variable that grows without end. */
@@ -62,7 +62,7 @@ function growthAlong(model: AnyModel, states: readonly unknown[]): Growth | null
     const times = growthUpTo(states, end)
     if (times.length < repeats) continue
     const shown = times.slice(0, repeats)
-    const last = shown.slice(-4).map(({ value }) => tell(value))
+    const last = shown.slice(-4).map(({ value }) => formatValue(value))
     const found = `${nameOf(shown[0]!.path, model.processes)} grows without end: ${last.join(', ')}, while everything else repeats; give it a bound`
     return {
       violation: { kind: 'error', rule: 'exception', name: 'no variable may grow without end', found },
@@ -121,5 +121,5 @@ function nameOf(path: string, processes: readonly string[]): string {
   return [kind, first, ...rest].filter((name) => name !== '').join('.')
 }
 
-const tell = (value: unknown): string =>
+const formatValue = (value: unknown): string =>
   Array.isArray(value) ? `${value.length} items` : JSON.stringify(value)

@@ -1,7 +1,7 @@
 /** Turns violations into counterexamples: shortest paths, described by the plain model. */
 import type { Counterexample, ModelRequest, Violation } from '../model/counterexample.js'
 import type { Finding } from '../model/findings.js'
-import { firstPlace, goalViolation, unreachableStates, neverServed } from './goal-reachability.js'
+import { initialIndex, goalViolation, unreachableStates, neverServed } from './goal-reachability.js'
 import { loopFrom } from './loop-from.js'
 import { type RebuiltPath, pathTo } from './path-to-state.js'
 import { confirmed, notReplayed } from '../replay/confirmed.js'
@@ -13,14 +13,14 @@ import type { PoolWorker } from './worker.js'
 export interface Explored {
   readonly space: Space
   readonly visited: Visited
-  readonly narrow: number
+  readonly fingerprintMask: number
   readonly request: ModelRequest
 }
 
 /** The counterexample of a finding. */
 export function explain(explored: Explored, { low, high, violation }: Finding): Counterexample {
-  const place = explored.visited.find(low, high)
-  return counterexampleTo(explored, place, () => violation)
+  const index = explored.visited.find(low, high)
+  return counterexampleTo(explored, index, () => violation)
 }
 
 /**
@@ -38,7 +38,7 @@ export async function findUnreachableGoal(
   // If the model can name what is missing, a state without a next step shows it best.
   const lost = await unreachableStates(visited, workers, space.plain.goal?.lacks !== undefined)
   if (lost === null && isDone) return null
-  const start = firstPlace(visited)
+  const start = initialIndex(visited)
   if (lost === null || (!isDone && lost.first === start))
     return counterexampleTo(explored, start, () => neverServed(space.plain))
   const violationOf = (end: Int32Array) => goalViolation(space.plain, space.decode(end))
@@ -48,21 +48,27 @@ export async function findUnreachableGoal(
 }
 
 function counterexampleTo(
-  { space, visited, narrow, request }: Explored,
-  place: number,
+  { space, visited, fingerprintMask, request }: Explored,
+  index: number,
   violationOf: (end: Int32Array) => Violation,
-  goOn?: typeof loopFrom,
+  findLoop?: typeof loopFrom,
 ): Counterexample {
-  return counterexampleAlong(space, request, pathTo(space, visited, place, narrow), violationOf, goOn)
+  return counterexampleAlong(
+    space,
+    request,
+    pathTo(space, visited, index, fingerprintMask),
+    violationOf,
+    findLoop,
+  )
 }
 
-/** The counterexample of a path. @param goOn finds a loop after it */
+/** The counterexample of a path. @param findLoop finds a loop after it */
 export function counterexampleAlong(
   space: Space,
   request: ModelRequest,
   { start, end, codes }: RebuiltPath,
   violationOf: (end: Int32Array) => Violation,
-  goOn: typeof loopFrom = () => null,
+  findLoop: typeof loopFrom = () => null,
 ): Counterexample {
   const actions = codes.map((code) => space.action(code))
   const first = space.decode(start)
@@ -70,9 +76,9 @@ export function counterexampleAlong(
     const lost = notReplayed(violationOf(start), 'no step leads on to the state in which it was found')
     return confirmed(space.plain, request, first, actions, lost)
   }
-  const loop = goOn(space.plain, space.decode(end))
+  const loop = findLoop(space.plain, space.decode(end))
   const all = [...actions, ...(loop?.into ?? []), ...(loop?.around ?? [])]
   const counterexample = confirmed(space.plain, request, first, all, violationOf(end))
-  const isWhole = loop !== null && counterexample.steps.length === all.length
-  return isWhole ? { ...counterexample, loop: all.length - loop.around.length + 1 } : counterexample
+  const showsLoop = loop !== null && counterexample.steps.length === all.length
+  return showsLoop ? { ...counterexample, loop: all.length - loop.around.length + 1 } : counterexample
 }

@@ -30,7 +30,7 @@ export interface AloneResult {
   readonly found: Counterexample | null
 }
 
-const turn = 100
+const timeSliceMs = 100
 
 export async function exploreAlone(
   space: Space,
@@ -47,9 +47,9 @@ export async function exploreAlone(
     visited = grown.visited
     explorer.regrow(visited, grown.moved)
   }
-  const explored = () => ({ space, visited, narrow: -1, request })
-  const end = (found: Counterexample | null, isWhole: boolean): AloneResult => {
-    const verdict = verdictOf(found === null ? [] : [found], isWhole, space.coverage())
+  const explored = () => ({ space, visited, fingerprintMask: -1, request })
+  const end = (found: Counterexample | null, isExhausted: boolean): AloneResult => {
+    const verdict = verdictOf(found === null ? [] : [found], isExhausted, space.coverage())
     return { ...counts(), verdict, found }
   }
   const endAt = (finding: Finding) => end(explain(explored(), finding), false)
@@ -57,7 +57,7 @@ export async function exploreAlone(
   if (report.findings[0] !== undefined) return endAt(report.findings[0])
   for (let waiting = explorer.advance(); waiting > 0; waiting = explorer.advance(), depth++) {
     do {
-      report = explorer.explore(turn)
+      report = explorer.explore(timeSliceMs)
       onProgress(counts())
       if (report.findings[0] !== undefined) return endAt(report.findings[0])
       if (report.status === 'limit') return end(null, false)

@@ -37,7 +37,7 @@ export interface Report {
 }
 
 /** States expanded between two looks at the flags and the clock. */
-const slice = 128
+const batchSize = 128
 /** States that it takes to spare some for another thread. */
 const minToShare = 1000
 
@@ -52,7 +52,7 @@ export interface Thread {
 }
 
 /** The states that other processes keep in tables of their own. */
-export interface Elsewhere {
+export interface RemoteStates {
   /** The process that owns `next` of the space; null if it is this one. */
   ownerOfNext(): number | null
   /** The least number of a state that another process owns; own places are below. */
@@ -70,7 +70,7 @@ export class Explorer {
   private successors = 0
   private readonly findings: Finding[] = []
   private readonly broken = new Set<string>()
-  private readonly narrow: number
+  private readonly fingerprintMask: number
   private readonly hasGoal: boolean
   private readonly generatedAt: number
   private readonly distinctAt: number
@@ -84,16 +84,16 @@ export class Explorer {
     private visited: Visited,
     private readonly options: ExplorerOptions,
     private readonly shared: SharedCounters,
-    number: number,
+    threadNumber: number,
     private readonly thread: Thread,
-    private readonly elsewhere: Elsewhere | null = null,
+    private readonly remote: RemoteStates | null = null,
   ) {
-    this.edges = new EdgeLog(elsewhere?.first)
+    this.edges = new EdgeLog(remote?.first)
     this.waiting = new StateQueue(space.slots)
     this.found = new StateQueue(space.slots)
-    this.generatedAt = counterAt(number, 0)
-    this.distinctAt = counterAt(number, 1)
-    this.narrow = narrowing(options.fingerprintBits)
+    this.generatedAt = counterAt(threadNumber, 0)
+    this.distinctAt = counterAt(threadNumber, 1)
+    this.fingerprintMask = maskOfBits(options.fingerprintBits)
     this.hasGoal = space.plain.goal !== undefined
     this.insert = this.inserter()
   }
@@ -101,12 +101,12 @@ export class Explorer {
   /** Finds the initial states, which form the first level. To be repeated if the table had to grow. */
   seed(): Report {
     this.parent = noParent
-    this.allot()
+    this.resetQuota()
     this.successors = 0
     try {
       this.space.initial(this.take)
     } catch (error) {
-      this.caught(error, 1, 1)
+      this.handleError(error, 1, 1)
     }
     return this.report(this.overflowed ? 'full' : 'done')
   }
@@ -117,13 +117,13 @@ export class Explorer {
     while (this.waiting.length > 0) {
       const status = this.mustReturn(deadline)
       if (status !== null) return this.report(status)
-      this.allot()
-      for (let left = slice; left > 0 && this.waiting.length > 0 && !this.overflowed; left--)
+      this.resetQuota()
+      for (let left = batchSize; left > 0 && this.waiting.length > 0 && !this.overflowed; left--)
         this.waiting.shift(this.expand)
       if (this.overflowed) return this.report('full')
       if (this.broken.size >= this.options.maxViolations) stopAll(this.shared)
     }
-    if (threads(this.shared) > 1) Atomics.store(this.shared.hungry, 0, 1)
+    if (threads(this.shared) > 1) Atomics.store(this.shared.needsWork, 0, 1)
     return this.report('done')
   }
 
@@ -176,14 +176,14 @@ export class Explorer {
     if (this.shared.stop[0] !== 0) return 'stopped'
     const distinct = total(this.shared, 1)
     if (distinct >= this.options.maxStates) return 'limit'
-    if (distinct >= this.visited.freeCapacity) return 'full'
+    if (distinct >= this.visited.growthThreshold) return 'full'
     if (this.thread.heapIsFull()) return 'heap'
-    if (this.shared.hungry[0] !== 0 && this.waiting.length >= minToShare) return 'surplus'
+    if (this.shared.needsWork[0] !== 0 && this.waiting.length >= minToShare) return 'surplus'
     return this.thread.now() > deadline ? 'paused' : null
   }
 
   /** Gives each thread its share of the free places, so that the table never fills up. */
-  private allot(): void {
+  private resetQuota(): void {
     const free = this.visited.limit - total(this.shared, 1)
     this.quota = Math.max(0, Math.floor(free / threads(this.shared)))
     this.overflowed = false
@@ -192,15 +192,15 @@ export class Explorer {
   private readonly expand = (rows: Int32Array, offset: number): void => {
     const { space } = this
     space.load(rows, offset)
-    const low = space.low & this.narrow || 1
-    const high = space.high & this.narrow || 1
+    const low = space.low & this.fingerprintMask || 1
+    const high = space.high & this.fingerprintMask || 1
     this.parent = this.visited.find(low, high)
-    this.shared.places[this.generatedAt] = this.parent
+    this.shared.expanding[this.generatedAt] = this.parent
     this.successors = 0
     try {
       this.expandLoaded(low, high)
     } catch (error) {
-      this.caught(error, low, high)
+      this.handleError(error, low, high)
     }
     if (this.overflowed) this.waiting.push(space.current)
   }
@@ -221,7 +221,7 @@ export class Explorer {
   }
 
   /** An exception of the model is a violation. If the table is full, the state is expanded again later. */
-  private caught(error: unknown, low: number, high: number): void {
+  private handleError(error: unknown, low: number, high: number): void {
     if (error !== tableIsFull) return this.note(low, high, thrown(error))
     this.overflowed = true
     this.shared.counts[this.generatedAt]! -= this.successors
@@ -230,17 +230,16 @@ export class Explorer {
   private readonly take = (): void => {
     const { space } = this
     if (this.quota <= 0) throw tableIsFull
-    const low = space.low & this.narrow || 1
-    const high = space.high & this.narrow || 1
-    const owner = this.elsewhere === null ? null : this.elsewhere.ownerOfNext()
+    const low = space.low & this.fingerprintMask || 1
+    const high = space.high & this.fingerprintMask || 1
+    const owner = this.remote === null ? null : this.remote.ownerOfNext()
     // Every process finds the initial states itself.
     if (owner !== null && this.parent === noParent) return
     this.successors++
     this.shared.counts[this.generatedAt]!++
-    const place =
-      owner === null ? this.insert(low, high) : this.elsewhere!.take(owner, this.parent, low, high)
-    if (this.hasGoal && !space.fault && this.parent !== noParent) this.edges.add(place < 0 ? ~place : place)
-    if (place >= 0) return
+    const index = owner === null ? this.insert(low, high) : this.remote!.take(owner, this.parent, low, high)
+    if (this.hasGoal && !space.fault && this.parent !== noParent) this.edges.add(index < 0 ? ~index : index)
+    if (index >= 0) return
     this.quota--
     this.shared.counts[this.distinctAt]!++
     this.found.push(space.next)
@@ -268,7 +267,7 @@ export class Explorer {
 
   private report(status: Status): Report {
     const findings = this.findings.splice(0)
-    this.shared.places[this.generatedAt] = idle
+    this.shared.expanding[this.generatedAt] = idle
     return { status, waiting: this.waiting.length, found: this.found.length, findings }
   }
 }
@@ -280,11 +279,11 @@ export interface Fingerprint {
 }
 
 /** The mask of the bits that count. */
-export function narrowing(bits: number): number {
+export function maskOfBits(bits: number): number {
   return bits >= 32 ? -1 : 2 ** bits - 1
 }
 
 /** The fingerprint that the table holds of what a space has just loaded or emitted. Halves are never 0. */
-export function fingerprintOf(space: Space, narrow: number): Fingerprint {
-  return { low: space.low & narrow || 1, high: space.high & narrow || 1 }
+export function fingerprintOf(space: Space, fingerprintMask: number): Fingerprint {
+  return { low: space.low & fingerprintMask || 1, high: space.high & fingerprintMask || 1 }
 }

@@ -4,7 +4,7 @@
  */
 import { tellState } from '../model/findings.js'
 import type { Violation } from '../model/counterexample.js'
-import { type Aim, atStandstill, onItsWay } from './edge-log.js'
+import { type Aim, atStandstill, reachesGoal } from './edge-log.js'
 import { depthOf } from './path-to-state.js'
 import { sharedMemory } from './shared-counters.js'
 import type { AnyModel } from '../model/space.js'
@@ -33,41 +33,42 @@ export async function unreachableStates(
       const marked = await Promise.all(workers.map((worker) => worker.reach(marks, aim)))
       found = marked.reduce((sum, each) => sum + each, 0)
     }
-  const first = shallowest(visited, marks)
+  const first = findShallowestUnmarked(visited, marks)
   if (first === -1) return null
   if (!withStandstill) return { first, standstill: -1 }
   await Promise.all(workers.map((worker) => worker.reach(marks, 'standstill')))
-  return { first, standstill: findShallowest(visited, (place) => marks[place] === atStandstill) }
+  return { first, standstill: findShallowest(visited, (index) => marks[index] === atStandstill) }
 }
 
 /** The shallowest state that is not marked; of several, always the same. */
-function shallowest(visited: Visited, hopeful: Uint8Array): number {
-  return findShallowest(visited, (place) => {
-    if (hopeful[place] === onItsWay) return false
-    const parent = visited.parent(place)
+function findShallowestUnmarked(visited: Visited, marks: Uint8Array): number {
+  return findShallowest(visited, (index) => {
+    if (marks[index] === reachesGoal) return false
+    const parent = visited.parent(index)
     // With a hopeless parent, it isn't among the shallowest.
-    return parent === noParent || hopeful[parent] === onItsWay
+    return parent === noParent || marks[parent] === reachesGoal
   })
 }
 
-function findShallowest(visited: Visited, isMeant: (place: number) => boolean): number {
+function findShallowest(visited: Visited, matches: (index: number) => boolean): number {
   let [best, bestDepth] = [-1, Infinity]
-  for (let place = 0; place < visited.capacity; place++) {
-    if (!visited.taken(place) || !isMeant(place)) continue
-    const depth = depthOf(visited, place)
-    if (depth < bestDepth || (depth === bestDepth && isBefore(visited, place, best)))
-      [best, bestDepth] = [place, depth]
+  for (let index = 0; index < visited.capacity; index++) {
+    if (!visited.isOccupied(index) || !matches(index)) continue
+    const depth = depthOf(visited, index)
+    if (depth < bestDepth || (depth === bestDepth && isBefore(visited, index, best)))
+      [best, bestDepth] = [index, depth]
   }
   return best
 }
 
 /** An order of states that does not depend on how large the table is: so a run shows the same one of several again. */
-const isBefore = (visited: Visited, place: number, other: number): boolean =>
-  visited.high(place) < visited.high(other) ||
-  (visited.high(place) === visited.high(other) && visited.low(place) < visited.low(other))
+const isBefore = (visited: Visited, index: number, other: number): boolean =>
+  visited.high(index) < visited.high(other) ||
+  (visited.high(index) === visited.high(other) && visited.low(index) < visited.low(other))
 
 /** The place of an initial state. */
-export const firstPlace = (visited: Visited): number => shallowest(visited, new Uint8Array(visited.capacity))
+export const initialIndex = (visited: Visited): number =>
+  findShallowestUnmarked(visited, new Uint8Array(visited.capacity))
 
 /** The violation for a model that never serves all requests. */
 export function neverServed({ goal }: AnyModel): Violation {

@@ -33,7 +33,7 @@ function dropSteps(trial: Trial, broken: BrokenPath): BrokenPath {
 /** Tries to drop each group of this many steps, from the end. */
 function dropChunks(trial: Trial, broken: BrokenPath, size: number): BrokenPath {
   let best = broken
-  for (let from = best.codes.length - size; from > -size && !trial.tired(); from -= size) {
+  for (let from = best.codes.length - size; from > -size && !trial.isOverBudget(); from -= size) {
     const kept = best.codes.filter((_, at) => at < from || at >= from + size)
     const shorter = kept.length < best.codes.length ? trial.run(kept) : null
     if (shorter !== null) best = shorter
@@ -59,10 +59,10 @@ class Trial {
   ) {
     this.key = keyOf(broken.violation)
     this.row = new Int32Array(space.slots)
-    this.atStart = this.same(broken.start)
+    this.atStart = this.sameViolationIn(broken.start)
   }
 
-  tired(): boolean {
+  isOverBudget(): boolean {
     return this.expanded > maxExpandedStates
   }
 
@@ -90,13 +90,13 @@ class Trial {
     try {
       space.expand(this.onSuccessor)
     } catch (error) {
-      this.found = this.ifSame([thrown(error)])
+      this.found = this.findSameViolation([thrown(error)])
       return false
     }
     if (this.taken) return true
-    if (space.refused) this.found = this.same(space.current)
+    if (space.refused) this.found = this.sameViolationIn(space.current)
     else if (this.successors === 0 && !space.mayEnd())
-      this.found = this.ifSame([deadlock(space.plain, space.decode(space.current))])
+      this.found = this.findSameViolation([deadlock(space.plain, space.decode(space.current))])
     return false
   }
 
@@ -106,20 +106,20 @@ class Trial {
     if (this.taken || space.code() !== this.wanted) return
     this.taken = true
     this.row.set(space.next)
-    if (space.broken()) this.found = this.same(space.next)
+    if (space.broken()) this.found = this.sameViolationIn(space.next)
   }
 
-  private same(row: Int32Array): Violation | null {
-    return this.ifSame(brokenIn(this.space.plain, this.space.decode(row)))
+  private sameViolationIn(row: Int32Array): Violation | null {
+    return this.findSameViolation(brokenIn(this.space.plain, this.space.decode(row)))
   }
 
-  private ifSame(violations: readonly Violation[]): Violation | null {
+  private findSameViolation(violations: readonly Violation[]): Violation | null {
     return violations.find((violation) => keyOf(violation) === this.key) ?? null
   }
 }
 
 /** States that the search may keep. */
-const breadth = 50_000
+const maxKeptStates = 50_000
 
 /** A state that was found: the one it was found from, and by which step. */
 interface Reached {
@@ -139,7 +139,7 @@ function shortest(
   breaks: (codes: readonly number[]) => boolean,
 ): readonly number[] | null {
   const allowed = new Set(codes)
-  const visited = Visited.make(breadth, false)
+  const visited = Visited.make(maxKeptStates, false)
   const reached: Reached[] = [{ row: start, from: null, code: -1 }]
   space.load(start, 0)
   visited.insert(space.low || 1, space.high || 1, noParent)
@@ -171,7 +171,8 @@ function expand(
       const code = space.code()
       if (!allowed.has(code)) return
       if (space.broken()) suspects.push([code])
-      if (reached.length >= breadth || visited.insert(space.low || 1, space.high || 1, noParent) >= 0) return
+      if (reached.length >= maxKeptStates || visited.insert(space.low || 1, space.high || 1, noParent) >= 0)
+        return
       reached.push({ row: space.next.slice(), from, code })
     })
   } catch {

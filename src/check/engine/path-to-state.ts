@@ -13,20 +13,24 @@ export interface RebuiltPath extends Path {
  * A shortest path to the state at a place. It ends early if no step leads to the next state: fingerprints collided, or
  * a step has different outcomes.
  */
-export function pathTo(space: Space, visited: Visited, place: number, narrow: number): RebuiltPath {
-  const steps = chain(visited, place).map((at) => ({ low: visited.low(at), high: visited.high(at) }))
-  return pathThrough(space, steps, narrow)
+export function pathTo(space: Space, visited: Visited, index: number, fingerprintMask: number): RebuiltPath {
+  const steps = chain(visited, index).map((at) => ({ low: visited.low(at), high: visited.high(at) }))
+  return pathThrough(space, steps, fingerprintMask)
 }
 
 /** A path through states of which only the fingerprints are known, from an initial one on. */
-export function pathThrough(space: Space, steps: readonly Fingerprint[], narrow: number): RebuiltPath {
+export function pathThrough(
+  space: Space,
+  steps: readonly Fingerprint[],
+  fingerprintMask: number,
+): RebuiltPath {
   const [first, ...others] = steps
-  const start = first === undefined ? null : matchInitial(space, first, narrow)
+  const start = first === undefined ? null : matchInitial(space, first, fingerprintMask)
   if (start === null) return { start: firstOf(space), end: null, codes: [] }
   const codes: number[] = []
   let row = start
   for (const next of others) {
-    const found = matchStep(space, row, next, narrow)
+    const found = matchStep(space, row, next, fingerprintMask)
     if (found === null) return { start, end: null, codes }
     row = found.row
     codes.push(found.code)
@@ -35,22 +39,22 @@ export function pathThrough(space: Space, steps: readonly Fingerprint[], narrow:
 }
 
 /** Steps from an initial state to a place. */
-export function depthOf(visited: Visited, place: number): number {
+export function depthOf(visited: Visited, index: number): number {
   let depth = 0
-  for (let at = visited.parent(place); at !== noParent; at = visited.parent(at)) depth++
+  for (let at = visited.parent(index); at !== noParent; at = visited.parent(at)) depth++
   return depth
 }
 
-function chain(visited: Visited, place: number): number[] {
-  const places = []
-  for (let at = place; at !== noParent; at = visited.parent(at)) places.push(at)
-  return places.reverse()
+function chain(visited: Visited, index: number): number[] {
+  const indexes = []
+  for (let at = index; at !== noParent; at = visited.parent(at)) indexes.push(at)
+  return indexes.reverse()
 }
 
-function matchInitial(space: Space, state: Fingerprint, narrow: number): Int32Array | null {
+function matchInitial(space: Space, state: Fingerprint, fingerprintMask: number): Int32Array | null {
   let row: Int32Array | null = null
   space.initial(() => {
-    if (row === null && matches(space, state, narrow)) row = space.next.slice()
+    if (row === null && matches(space, state, fingerprintMask)) row = space.next.slice()
   })
   return row
 }
@@ -68,11 +72,11 @@ interface Found {
   readonly code: number
 }
 
-function matchStep(space: Space, row: Int32Array, state: Fingerprint, narrow: number): Found | null {
+function matchStep(space: Space, row: Int32Array, state: Fingerprint, fingerprintMask: number): Found | null {
   let found: Found | null = null
   space.load(row, 0)
   const onSuccessor = () => {
-    if (found === null && matches(space, state, narrow))
+    if (found === null && matches(space, state, fingerprintMask))
       found = { row: space.next.slice(), code: space.code() }
   }
   // Once is enough, but for a variant whose guard rolls dice: that is what is being reported then.
@@ -86,7 +90,7 @@ function matchStep(space: Space, row: Int32Array, state: Fingerprint, narrow: nu
   return found
 }
 
-function matches(space: Space, state: Fingerprint, narrow: number): boolean {
-  const { low, high } = fingerprintOf(space, narrow)
+function matches(space: Space, state: Fingerprint, fingerprintMask: number): boolean {
+  const { low, high } = fingerprintOf(space, fingerprintMask)
   return low === state.low && high === state.high
 }

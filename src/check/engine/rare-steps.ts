@@ -15,10 +15,10 @@ import { formatTransition } from '../coverage/format-transition.js'
 import type { Space } from '../model/space.js'
 
 /** A walk leaves a way up to so many steps before its end. */
-const maxEarlier = 10
+const maxDroppedSteps = 10
 
 /** The kinds of faults so far, with what is known of each step after them, by its number. */
-interface Company {
+interface FaultGroup {
   readonly faults: readonly string[]
   readonly weights: number[]
   readonly walked: { taken: number; way?: string }[]
@@ -26,14 +26,14 @@ interface Company {
 
 export class RareSteps {
   private readonly transitions: readonly string[]
-  private readonly ways: readonly (readonly number[])[]
-  private readonly companies = new Map<string, Company>()
-  private company = this.after([])
+  private readonly rarePaths: readonly (readonly number[])[]
+  private readonly groups = new Map<string, FaultGroup>()
+  private group = this.groupFor([])
   /** The places of the steps so far, and of those that the walk repeats. */
-  private places: number[] = []
+  private positions: number[] = []
   private way: readonly number[] = []
   private chosen: readonly number[] = []
-  private chosenPlace = 0
+  private chosenPosition = 0
   private chosenFault: string | undefined
 
   /** @param earlier what earlier runs took; without any, all steps are alike */
@@ -42,80 +42,80 @@ export class RareSteps {
     private readonly earlier: WalkedSteps,
   ) {
     this.transitions = space.coverage().transitions.map(formatTransition)
-    this.ways = Object.values(earlier).flatMap(({ way }) =>
+    this.rarePaths = Object.values(earlier).flatMap(({ way }) =>
       way === undefined ? [] : [way.split(' ').map(Number)],
     )
   }
 
   /** A walk begins. */
   begin(random: Random): void {
-    this.company = this.after([])
-    this.places = []
+    this.group = this.groupFor([])
+    this.positions = []
     this.way = []
-    if (this.ways.length === 0 || random.below(4) === 0) return
-    const way = this.ways[random.below(this.ways.length)]!
-    this.way = way.slice(0, Math.max(0, way.length - random.below(maxEarlier)))
+    if (this.rarePaths.length === 0 || random.below(4) === 0) return
+    const way = this.rarePaths[random.below(this.rarePaths.length)]!
+    this.way = way.slice(0, Math.max(0, way.length - random.below(maxDroppedSteps)))
   }
 
   /** The place of the step that the walk repeats; undefined if it is free. */
-  due(): number | undefined {
-    return this.way[this.places.length]
+  positionToReplay(): number | undefined {
+    return this.way[this.positions.length]
   }
 
   /** How much the step that the space emits is preferred. */
   weight(): number {
     let weight = 0
-    for (const number of this.numbers()) weight = Math.max(weight, this.weightOf(number))
+    for (const number of this.transitionNumbers()) weight = Math.max(weight, this.weightOf(number))
     return weight
   }
 
   /** The step that the space emits is the walk's choice, unless a later one is. */
-  choose(place: number): void {
+  choose(position: number): void {
     const { space } = this
-    this.chosen = this.numbers()
-    this.chosenPlace = place
+    this.chosen = this.transitionNumbers()
+    this.chosenPosition = position
     this.chosenFault = space.fault ? space.kinds[space.kind] : undefined
   }
 
   /** The walk takes its choice. */
   take(): void {
-    this.places.push(this.chosenPlace)
+    this.positions.push(this.chosenPosition)
     for (const number of this.chosen) {
-      const walked = (this.company.walked[number] ??= { taken: 0 })
-      if (++walked.taken <= maxRare) walked.way = shorterWay(walked.way, this.places.join(' '))!
+      const walked = (this.group.walked[number] ??= { taken: 0 })
+      if (++walked.taken <= maxRare) walked.way = shorterWay(walked.way, this.positions.join(' '))!
     }
-    const { faults } = this.company
+    const { faults } = this.group
     if (this.chosenFault !== undefined && !faults.includes(this.chosenFault))
-      this.company = this.after([...faults, this.chosenFault].sort())
+      this.group = this.groupFor([...faults, this.chosenFault].sort())
   }
 
   walked(): WalkedSteps {
     const steps: Record<string, WalkedStep> = {}
-    for (const company of this.companies.values())
-      company.walked.forEach((walked, number) => (steps[this.nameOf(number, company)] = walked))
+    for (const group of this.groups.values())
+      group.walked.forEach((walked, number) => (steps[this.nameOf(number, group)] = walked))
     return addWalked([steps])
   }
 
   /** The numbers of a step's transitions, or of its kind if it has none. */
-  private numbers(): readonly number[] {
+  private transitionNumbers(): readonly number[] {
     const taken = this.space.taken().filter((number) => number !== differenceMark)
     return taken.length > 0 ? taken : [this.transitions.length + this.space.kind]
   }
 
   private weightOf(number: number): number {
-    const { weights } = this.company
-    return (weights[number] ??= 1 / (1 + (this.earlier[this.nameOf(number, this.company)]?.taken ?? 0)))
+    const { weights } = this.group
+    return (weights[number] ??= 1 / (1 + (this.earlier[this.nameOf(number, this.group)]?.taken ?? 0)))
   }
 
-  private nameOf(number: number, { faults }: Company): string {
+  private nameOf(number: number, { faults }: FaultGroup): string {
     const name = this.transitions[number] ?? this.space.kinds[number - this.transitions.length]!
     return faults.length === 0 ? name : `${name} after ${faults.join(', ')}`
   }
 
-  private after(faults: readonly string[]): Company {
+  private groupFor(faults: readonly string[]): FaultGroup {
     const key = faults.join()
-    const known = this.companies.get(key) ?? { faults, weights: [], walked: [] }
-    this.companies.set(key, known)
+    const known = this.groups.get(key) ?? { faults, weights: [], walked: [] }
+    this.groups.set(key, known)
     return known
   }
 }

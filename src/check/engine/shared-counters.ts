@@ -5,11 +5,11 @@ export interface SharedCounters {
   /** The stop flag: not 0 if every thread must stop. */
   readonly stop: Int32Array
   /** Not 0 if a thread has no states left to expand. */
-  readonly hungry: Int32Array
+  readonly needsWork: Int32Array
   /** Counters, at {@link counterAt}. Each has one writer. */
   readonly counts: Float64Array
   /** At {@link counterAt} 0: the place of the state that a thread expands, or {@link idle}. */
-  readonly places: Int32Array
+  readonly expanding: Int32Array
 }
 
 /** The value for a thread that expands nothing. */
@@ -19,7 +19,7 @@ export const idle = -1
 export type Counter = 0 | 1
 
 /** Counters of different threads lie apart, so that no two processors fight for a cache line. */
-const apart = 16
+const stride = 16
 
 /** Memory for several threads. In a browser page without it, there is only one thread. */
 export const sharedMemory = (bytes: number): ArrayBufferLike =>
@@ -32,27 +32,27 @@ export const isShared = (buffer: ArrayBufferLike): boolean =>
 export function makeSharedCounters(threads: number): SharedCounters {
   return {
     stop: new Int32Array(sharedMemory(4)),
-    hungry: new Int32Array(sharedMemory(4)),
-    counts: new Float64Array(sharedMemory(8 * apart * threads)),
-    places: new Int32Array(sharedMemory(4 * apart * threads)).fill(idle),
+    needsWork: new Int32Array(sharedMemory(4)),
+    counts: new Float64Array(sharedMemory(8 * stride * threads)),
+    expanding: new Int32Array(sharedMemory(4 * stride * threads)).fill(idle),
   }
 }
 
 /** The index of a thread's counter. */
 export function counterAt(thread: number, counter: Counter): number {
-  return thread * apart + counter
+  return thread * stride + counter
 }
 
 /** The sum of a counter over all threads. */
 export function total({ counts }: SharedCounters, counter: Counter): number {
   let sum = 0
-  for (let at: number = counter; at < counts.length; at += apart) sum += counts[at]!
+  for (let at: number = counter; at < counts.length; at += stride) sum += counts[at]!
   return sum
 }
 
 /** How many threads share it. */
 export function threads({ counts }: SharedCounters): number {
-  return counts.length / apart
+  return counts.length / stride
 }
 
 /** Tells all threads to stop. */

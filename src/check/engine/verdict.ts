@@ -11,14 +11,14 @@ import type { Counterexample } from '../model/counterexample.js'
  */
 export type Verdict = 'holds' | 'not exercised' | 'found nothing' | 'violated' | 'failed' | 'unfinished'
 
-/** The verdict of an exploration. @param isWhole whether every state was expanded */
+/** The verdict of an exploration. @param isExhausted whether every state was expanded */
 export function verdictOf(
   violations: readonly Counterexample[],
-  isWhole: boolean,
+  isExhausted: boolean,
   covered: Covered = { transitions: [] },
 ): Exclude<Verdict, 'found nothing'> {
   if (violations.length > 0) return ofViolations(violations)
-  if (!isWhole) return 'unfinished'
+  if (!isExhausted) return 'unfinished'
   return isExercised(covered) ? 'holds' : 'not exercised'
 }
 

@@ -4,11 +4,11 @@
  */
 import { isShared } from './shared-counters.js'
 
-const width = 3
+const wordsPerEntry = 3
 /** The parent of an initial state. Lower numbers are parents in tables of other processes. */
 export const noParent = -1
 /** The part of the places that may be taken before the table grows. */
-const fullness = 0.75
+const maxLoadFactor = 0.75
 
 /** A table that has grown, and where each place of the old one is in it. */
 interface Grown {
@@ -25,14 +25,14 @@ export class Visited {
   /** Wraps a buffer that {@link Visited.make} made, here or in another thread. */
   constructor(readonly buffer: ArrayBufferLike) {
     this.words = new Int32Array(buffer)
-    this.capacity = this.words.length / width
+    this.capacity = this.words.length / wordsPerEntry
     this.mask = this.capacity - 1
   }
 
   /** An empty table for at least this many states. Throws a RangeError without memory. */
   static make(states: number, shared: boolean): Visited {
-    const capacity = 2 ** Math.ceil(Math.log2(Math.max(16, states / fullness)))
-    const bytes = capacity * width * 4
+    const capacity = 2 ** Math.ceil(Math.log2(Math.max(16, states / maxLoadFactor)))
+    const bytes = capacity * wordsPerEntry * 4
     return new Visited(shared ? new SharedArrayBuffer(bytes) : new ArrayBuffer(bytes))
   }
 
@@ -42,8 +42,8 @@ export class Visited {
   }
 
   /** How many states it takes before it must grow. */
-  get freeCapacity(): number {
-    return Math.floor(this.capacity * fullness)
+  get growthThreshold(): number {
+    return Math.floor(this.capacity * maxLoadFactor)
   }
 
   /** How many states it takes at most: an insertion into a full table would never end. */
@@ -55,7 +55,7 @@ export class Visited {
   insert(low: number, high: number, parent: number): number {
     const { words, mask } = this
     for (let at = (low ^ (high << 7)) & mask; ; at = (at + 1) & mask) {
-      const base = at * width
+      const base = at * wordsPerEntry
       const seen = words[base]!
       if (seen === 0) {
         words[base] = low
@@ -74,7 +74,7 @@ export class Visited {
   insertShared(low: number, high: number, parent: number): number {
     const { words, mask } = this
     for (let at = (low ^ (high << 7)) & mask; ; at = (at + 1) & mask) {
-      const base = at * width
+      const base = at * wordsPerEntry
       let seen = words[base]!
       if (seen === 0) seen = Atomics.compareExchange(words, base, 0, low)
       if (seen === 0) {
@@ -93,43 +93,43 @@ export class Visited {
   find(low: number, high: number): number {
     const { words, mask } = this
     for (let at = (low ^ (high << 7)) & mask; ; at = (at + 1) & mask) {
-      const base = at * width
+      const base = at * wordsPerEntry
       if (words[base] === 0) return -1
       if (words[base] === low && words[base + 1] === high) return at
     }
   }
 
   /** The parent of the state at a place, or {@link noParent}. */
-  parent(place: number): number {
-    return this.words[place * width + 2]!
+  parent(index: number): number {
+    return this.words[index * wordsPerEntry + 2]!
   }
 
-  low(place: number): number {
-    return this.words[place * width]!
+  low(index: number): number {
+    return this.words[index * wordsPerEntry]!
   }
 
-  high(place: number): number {
-    return this.words[place * width + 1]!
+  high(index: number): number {
+    return this.words[index * wordsPerEntry + 1]!
   }
 
   /** Whether a state is kept at a place. */
-  taken(place: number): boolean {
-    return this.words[place * width] !== 0
+  isOccupied(index: number): boolean {
+    return this.words[index * wordsPerEntry] !== 0
   }
 
   /** A table twice as large with the same states. No thread may insert meanwhile. Throws a RangeError without memory. */
   grow(): Grown {
     const shared = isShared(this.buffer)
-    const visited = Visited.make(this.capacity * 2 * fullness, shared)
+    const visited = Visited.make(this.capacity * 2 * maxLoadFactor, shared)
     const moved = shared
       ? new Int32Array(new SharedArrayBuffer(this.capacity * 4))
       : new Int32Array(this.capacity)
-    for (let place = 0; place < this.capacity; place++)
-      if (this.taken(place)) moved[place] = ~visited.insert(this.low(place), this.high(place), noParent)
-    for (let place = 0; place < this.capacity; place++) {
-      const parent = this.parent(place)
-      if (this.taken(place) && parent !== noParent)
-        visited.words[moved[place]! * width + 2] = parent < noParent ? parent : moved[parent]!
+    for (let index = 0; index < this.capacity; index++)
+      if (this.isOccupied(index)) moved[index] = ~visited.insert(this.low(index), this.high(index), noParent)
+    for (let index = 0; index < this.capacity; index++) {
+      const parent = this.parent(index)
+      if (this.isOccupied(index) && parent !== noParent)
+        visited.words[moved[index]! * wordsPerEntry + 2] = parent < noParent ? parent : moved[parent]!
     }
     return { visited, moved }
   }

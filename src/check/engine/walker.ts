@@ -34,9 +34,9 @@ export class Walker {
   private readonly chosen: Int32Array
   private chosenCode = -1
   private started = false
-  private total = 0
-  private seen = 0
-  private anyOf = 0
+  private totalWeight = 0
+  private successors = 0
+  private zeroWeightCount = 0
   private brokenCode = -1
   private violation: Violation | null = null
 
@@ -102,17 +102,17 @@ export class Walker {
     }
     if (this.violation !== null) codes.push(this.brokenCode)
     else if (space.refused) this.violation = brokenIn(space.plain, space.decode(space.current))[0] ?? null
-    else if (this.seen === 0 && !space.mayEnd())
+    else if (this.successors === 0 && !space.mayEnd())
       this.violation = deadlock(space.plain, space.decode(space.current))
-    else if (this.seen > 0) {
+    else if (this.successors > 0) {
       codes.push(this.chosenCode)
       this.rare?.take()
     }
-    return this.seen === 0
+    return this.successors === 0
   }
 
   private reset(): void {
-    this.total = this.seen = this.anyOf = 0
+    this.totalWeight = this.successors = this.zeroWeightCount = 0
     this.violation = null
   }
 
@@ -121,11 +121,11 @@ export class Walker {
     if (this.violation !== null) return
     const { space } = this
     this.generated++
-    this.seen++
+    this.successors++
     if (this.picks()) {
       for (let slot = 0; slot < space.slots; slot++) this.chosen[slot] = space.next[slot]!
       if (this.started) this.chosenCode = space.code()
-      if (this.started) this.rare?.choose(this.seen - 1)
+      if (this.started) this.rare?.choose(this.successors - 1)
     }
     if (!space.broken()) return
     this.violation = brokenIn(space.plain, space.decode(space.next))[0] ?? null
@@ -134,12 +134,12 @@ export class Walker {
   }
 
   private picks(): boolean {
-    const due = this.started ? this.rare?.due() : undefined
-    if (due !== undefined && this.seen > due) return this.seen === due + 1
+    const replayed = this.started ? this.rare?.positionToReplay() : undefined
+    if (replayed !== undefined && this.successors > replayed) return this.successors === replayed + 1
     const weight = this.started ? this.weight() : 1
-    this.total += weight
-    if (weight > 0) return this.random.part() * this.total < weight
-    return this.total === 0 && this.random.part() * ++this.anyOf < 1
+    this.totalWeight += weight
+    if (weight > 0) return this.random.part() * this.totalWeight < weight
+    return this.totalWeight === 0 && this.random.part() * ++this.zeroWeightCount < 1
   }
 
   private weight(): number {

@@ -25,10 +25,10 @@ export class ExplorerWorker {
     table: ArrayBufferLike,
     options: ExplorerOptions,
     shared: SharedCounters,
-    number: number,
+    threadNumber: number,
     thread: Thread,
   ) {
-    this.explorer = new Explorer(space, new Visited(table), options, shared, number, thread)
+    this.explorer = new Explorer(space, new Visited(table), options, shared, threadNumber, thread)
   }
 
   /** Finds the initial states. */

@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import type { Worker } from 'node:worker_threads'
 import type { ModelRequest } from '../model/counterexample.js'
 import { sourceOf } from './requested-space.js'
-import { type ThreadWalks, usualDepth, type WalkOrder } from './walk-space.js'
+import { type ThreadWalks, usualDepth, type WalkRequest } from './walk-space.js'
 import { startThread } from './worker-pool.js'
 
 const heapMegabytes = 1500
@@ -37,7 +37,7 @@ export async function* boundedWalks(
   }
 }
 
-async function walkInThread(order: WalkOrder, signal: AbortSignal): Promise<ThreadWalks | undefined> {
+async function walkInThread(order: WalkRequest, signal: AbortSignal): Promise<ThreadWalks | undefined> {
   const thread = idleThreads.pop() ?? startThread({ task: 'walk each' }, heapMegabytes)
   const late = new AbortController()
   const timer = setTimeout(() => late.abort(), timeoutMs)

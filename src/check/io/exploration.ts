@@ -5,7 +5,7 @@ import type { PoolWorker } from '../engine/worker.js'
 import type { Counterexample } from '../model/counterexample.js'
 import { writeCheckpoint } from './checkpoint-files.js'
 import type { Identity, Saved } from '../engine/checkpoint-format.js'
-import { type ExplorerOptions, type Report, narrowing } from '../engine/explorer.js'
+import { type ExplorerOptions, type Report, maskOfBits } from '../engine/explorer.js'
 import { explain, type Explored, findUnreachableGoal } from '../engine/explain-findings.js'
 import { type Finding, isOutOfMemory, keyOf } from '../model/findings.js'
 import type { LateWorkers } from './late-workers.js'
@@ -173,7 +173,7 @@ export class Exploration {
   private async level(): Promise<void> {
     let busy = [...this.workers]
     while (busy.length > 0) {
-      this.shared.hungry[0] = 0
+      this.shared.needsWork[0] = 0
       const reports = await Promise.all(busy.map((worker) => this.explore(worker)))
       for (const report of reports) this.keep(report)
       if (reports.some(({ status }) => status === 'full') && !(await this.grow())) return
@@ -328,7 +328,7 @@ export class Exploration {
 
   private explored(): Explored {
     const { space, visited, settings, options } = this
-    return { space, visited, narrow: narrowing(settings.fingerprintBits), request: options.request }
+    return { space, visited, fingerprintMask: maskOfBits(settings.fingerprintBits), request: options.request }
   }
 }
 

@@ -21,22 +21,22 @@ const maxWait = 16
  * @param callTimeout the time limit in milliseconds for a thread's progress, and for a function
  */
 export function watchThreads(
-  { places, counts }: SharedCounters,
+  { expanding, counts }: SharedCounters,
   explored: () => Explored,
   onStuck: (found: Counterexample) => void,
   callTimeout = 5000,
 ): () => void {
-  const since = Array.from(places, () => ({ place: idle, count: 0, at: 0, wait: callTimeout }))
+  const since = Array.from(expanding, () => ({ index: idle, count: 0, at: 0, wait: callTimeout }))
   const poll = (): void => {
     const now = performance.now()
     for (const [at, thread] of since.entries()) {
-      const [place, count] = [places[at]!, counts[at]!]
-      if (place === idle || place !== thread.place || count !== thread.count) {
-        Object.assign(thread, { place, count, at: now })
+      const [index, count] = [expanding[at]!, counts[at]!]
+      if (index === idle || index !== thread.index || count !== thread.count) {
+        Object.assign(thread, { place: index, count, at: now })
         continue
       }
       if (now - thread.at < thread.wait) continue
-      const found = neverReturning(explored(), place, callTimeout, thread.wait >= maxWait * callTimeout)
+      const found = neverReturning(explored(), index, callTimeout, thread.wait >= maxWait * callTimeout)
       if (found !== null) return onStuck(found)
       // It was only slow.
       thread.wait *= 4
@@ -47,17 +47,17 @@ export function watchThreads(
 }
 
 /**
- * The function that never returns for the state at a place; null if all do, or may.
+ * The function that never returns for the state at an index of the visited table; null if all do, or may.
  * @param mayBlock whether one counts that has used no processor meanwhile
  */
 function neverReturning(
-  { space, visited, narrow, request }: Explored,
-  place: number,
+  { space, visited, fingerprintMask, request }: Explored,
+  index: number,
   callTimeout: number,
   mayBlock: boolean,
 ): Counterexample | null {
   const { plain } = space
-  const { start, end, codes } = pathTo(space, visited, place, narrow)
+  const { start, end, codes } = pathTo(space, visited, index, fingerprintMask)
   if (end === null) return null
   const state = space.decode(end)
   let asked: string | null = null

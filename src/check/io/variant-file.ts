@@ -3,7 +3,7 @@ import { StateMachine, type AnyStateMachine } from 'xstate'
 import { changedProtocol } from '../../../spec/proof/protocol.js'
 import { zab } from '../../../spec/proof/zab-lemmas.js'
 import { type Change, type Variant, VariantError } from '../../../spec/variants/variant.js'
-import { judgedModels } from '../../../spec/variants/own-invariants.js'
+import { modelsWithInvariants } from '../../../spec/variants/own-invariants.js'
 import { isFields } from '../values/canonical.js'
 import { rules } from '../../base/io/read-rules.js'
 import { didYouMean, InputError } from '../model/input-error.js'
@@ -153,7 +153,7 @@ function checkName(
   { model, rule, name }: Record<string, unknown>,
   at: string,
   wrong: Wrong,
-  models: readonly string[] = judgedModels,
+  models: readonly string[] = modelsWithInvariants,
 ): void {
   if (!models.some((each) => each === model)) wrong(`${at}.model`, `one of ${models.join(', ')}`, model)
   if (typeof rule !== 'string' || rule === '')

@@ -109,7 +109,7 @@ export interface WalkStart {
 type PlainWalkOptions = Omit<WalkOptions, 'signal' | 'progress'>
 
 /** The next walks of a thread that walks through one space after the other. */
-export type WalkOrder = Pick<WalkStart, 'source' | 'options'>
+export type WalkRequest = Pick<WalkStart, 'source' | 'options'>
 
 /** Takes walks until they are done, enough is met, or the signal says so. What the model throws is a violation. */
 export async function walk(given: Space | SpaceSource, options: WalkOptions): Promise<WalkResult> {

@@ -16,46 +16,46 @@ export interface PoolWorkerStart {
 }
 
 /** A question to a worker in another thread, and its answer. */
-export type Question = { readonly ask: keyof ExplorerWorker; readonly with: readonly unknown[] }
+export type WorkerCall = { readonly ask: keyof ExplorerWorker; readonly args: readonly unknown[] }
 /** What an exploring thread is sent: a question, the next run, or that its run is over. */
-export type Order = Question | { readonly begin: PoolWorkerStart | null }
-export type Answer = { readonly value: unknown } | { readonly error: PlainError }
+export type ThreadMessage = WorkerCall | { readonly begin: PoolWorkerStart | null }
+export type CallResult = { readonly value: unknown } | { readonly error: PlainError }
 type PlainError = Required<Pick<Error, 'name' | 'message' | 'stack'>>
 
 /** Milliseconds that the explorer of this thread runs before it lets signals and timers in. */
-const turn = 25
+const timeSliceMs = 25
 
-export function answerOf(worker: ExplorerWorker, question: Question): unknown {
-  return Reflect.apply(worker[question.ask], worker, question.with)
+export function invoke(worker: ExplorerWorker, call: WorkerCall): unknown {
+  return Reflect.apply(worker[call.ask], worker, call.args)
 }
 
 /** A worker that turns each call into a question. */
-function poolWorker(ask: (question: Question) => Promise<unknown>, end: () => Promise<void>): PoolWorker {
+function poolWorker(ask: (call: WorkerCall) => Promise<unknown>, end: () => Promise<void>): PoolWorker {
   const names = Object.getOwnPropertyNames(ExplorerWorker.prototype).filter(
     (name) => name !== 'constructor',
-  ) as Question['ask'][]
-  const calls = names.map((name) => [name, (...args: unknown[]) => ask({ ask: name, with: args })])
+  ) as WorkerCall['ask'][]
+  const calls = names.map((name) => [name, (...args: unknown[]) => ask({ ask: name, args: args })])
   return { ...Object.fromEntries(calls), end }
 }
 
 /** The worker in this thread. It begins after a moment, so that the others are asked at the same time. */
 export function localWorker(worker: ExplorerWorker): PoolWorker {
-  let turnEnds = performance.now() + turn
-  const soon = <T>(answer: () => T | Promise<T>): Promise<T> => Promise.resolve().then(answer)
+  let sliceEnds = performance.now() + timeSliceMs
+  const soon = <T>(result: () => T | Promise<T>): Promise<T> => Promise.resolve().then(result)
   async function explore(milliseconds: number): Promise<Report> {
     const deadline = performance.now() + milliseconds
     const findings: Report['findings'][number][] = []
     for (;;) {
-      const report = worker.explore(turn)
+      const report = worker.explore(timeSliceMs)
       findings.push(...report.findings)
-      if (performance.now() > turnEnds) {
+      if (performance.now() > sliceEnds) {
         await new Promise<void>((resolve) => setImmediate(resolve))
-        turnEnds = performance.now() + turn
+        sliceEnds = performance.now() + timeSliceMs
       }
       if (report.status !== 'paused' || performance.now() > deadline) return { ...report, findings }
     }
   }
-  const ask = (question: Question) => soon(() => answerOf(worker, question))
+  const ask = (call: WorkerCall) => soon(() => invoke(worker, call))
   return { ...poolWorker(ask, async () => {}), explore: (milliseconds) => soon(() => explore(milliseconds)) }
 }
 
@@ -71,7 +71,7 @@ export function threadWorker(start: PoolWorkerStart): PoolWorker {
   thread.begin(start)
   const began = performance.now()
   let isEnded = false
-  const ask = (question: Question) => (isEnded ? Promise.reject(endedError()) : thread.ask(question))
+  const ask = (call: WorkerCall) => (isEnded ? Promise.reject(endedError()) : thread.ask(call))
   return poolWorker(ask, async () => {
     if (isEnded) return
     isEnded = true
@@ -108,13 +108,13 @@ class ExplorerThread {
   private isSpent = false
 
   constructor() {
-    this.thread.on('message', (answer: Answer) => {
+    this.thread.on('message', (result: CallResult) => {
       // An answer may arrive after the thread's uncaught error, which has rejected its question.
       if (this.dead !== null) return
       const { resolve, reject } = this.waiting.shift()!
-      this.isSpent ||= 'error' in answer || (answer.value as Report | undefined)?.status === 'heap'
-      if ('value' in answer) resolve(answer.value)
-      else reject(errorOf(answer.error))
+      this.isSpent ||= 'error' in result || (result.value as Report | undefined)?.status === 'heap'
+      if ('value' in result) resolve(result.value)
+      else reject(errorOf(result.error))
     })
     this.thread.on('error', (error: Error & { readonly code?: string }) => {
       const isFull = error.code === 'ERR_WORKER_OUT_OF_MEMORY'
@@ -129,20 +129,20 @@ class ExplorerThread {
 
   begin(start: PoolWorkerStart): void {
     this.thread.ref()
-    this.thread.postMessage({ begin: start } satisfies Order)
+    this.thread.postMessage({ begin: start } satisfies ThreadMessage)
   }
 
-  ask(question: Question): Promise<unknown> {
+  ask(call: WorkerCall): Promise<unknown> {
     if (this.dead !== null) return Promise.reject(this.dead)
     return new Promise((resolve, reject) => {
       this.waiting.push({ resolve, reject })
-      this.thread.postMessage(question)
+      this.thread.postMessage(call)
     })
   }
 
   /** Drops the states of its run, and lets the process end. */
   rest(): void {
-    this.thread.postMessage({ begin: null } satisfies Order)
+    this.thread.postMessage({ begin: null } satisfies ThreadMessage)
     this.thread.unref()
   }
 

@@ -2,12 +2,12 @@
 import { Console } from 'node:console'
 import { on } from 'node:events'
 import { type MessagePort, parentPort, workerData } from 'node:worker_threads'
-import { type Answer, answerOf, type Order, type PoolWorkerStart } from './worker-pool.js'
+import { type CallResult, invoke, type ThreadMessage, type PoolWorkerStart } from './worker-pool.js'
 import { thisThread } from './memory.js'
 import { makeSpace } from './make-space.js'
 import { makeSharedCounters } from '../engine/shared-counters.js'
 import { ExplorerWorker } from '../engine/worker.js'
-import { takeWalks, type WalkOrder, type WalkStart } from './walk-space.js'
+import { takeWalks, type WalkRequest, type WalkStart } from './walk-space.js'
 
 if (parentPort !== null) await main(parentPort, workerData as Start)
 
@@ -16,33 +16,33 @@ type Start = { readonly task: 'explore' } | { readonly task: 'walk each' } | Wal
 async function main(port: MessagePort, start: Start): Promise<void> {
   // What a user's file logs must not land in the result.
   globalThis.console = new Console(process.stderr)
-  if (start.task === 'explore') return answerOrders(port)
+  if (start.task === 'explore') return serveCalls(port)
   if (start.task === 'walk each') return walkEach(port)
   const space = await makeSpace(start.source)
   port.postMessage(await takeWalks(space, start))
 }
 
 async function walkEach(port: MessagePort): Promise<void> {
-  for await (const [{ source, options }] of on(port, 'message') as AsyncIterable<[WalkOrder]>) {
+  for await (const [{ source, options }] of on(port, 'message') as AsyncIterable<[WalkRequest]>) {
     const walks = { options, shared: makeSharedCounters(1), first: 0, stride: 1, thread: 0 }
     port.postMessage(await takeWalks(await makeSpace(source), walks))
   }
 }
 
 /** Explores one run after the other. */
-function answerOrders(port: MessagePort): void {
+function serveCalls(port: MessagePort): void {
   let making: Promise<ExplorerWorker> | undefined
-  port.on('message', (order: Order) => {
-    if ('begin' in order) {
-      making = order.begin === null ? undefined : workerFor(order.begin)
+  port.on('message', (message: ThreadMessage) => {
+    if ('begin' in message) {
+      making = message.begin === null ? undefined : workerFor(message.begin)
       // A failure is the answer to the first question.
       making?.catch(() => {})
       return
     }
     void making!
-      .then((worker): Answer => ({ value: answerOf(worker, order) }))
-      .catch((error: unknown): Answer => ({ error: plainError(error) }))
-      .then((answer) => port.postMessage(answer))
+      .then((worker): CallResult => ({ value: invoke(worker, message) }))
+      .catch((error: unknown): CallResult => ({ error: plainError(error) }))
+      .then((result) => port.postMessage(result))
   })
 }
 

@@ -2,12 +2,12 @@
 import { TextMap } from '../../base/collections/text-map.js'
 import { compile, type StateNumber } from '../machine/compile.js'
 import { anyOf, intern, hasValue, type SmallSet, valuesOf, withoutValue, withValue } from './small-set.js'
-import { type WatchContext, type WatchEvent, watchMachine } from './watch-machine.js'
+import { type WatchContext, type WatchEvent, watchEntryMachine } from './watch-entry-machine.js'
 
 /** A connection's number. */
 export type Watcher = number
 
-const watch = compile(watchMachine)
+const watch = compile(watchEntryMachine)
 const absent = watch.stateOf('absent')
 
 const setting = {
@@ -78,7 +78,7 @@ export class PathTable implements WatchContext {
     return this.found
   }
 
-  /** For {@link watchMachine}. */
+  /** For {@link watchEntryMachine}. */
   enter(): void {
     const { path, watcher } = this
     const watchers = this.watchers.get(path)
@@ -90,7 +90,7 @@ export class PathTable implements WatchContext {
     this.paths.set(watcher, withValue(this.paths.get(watcher), shared))
   }
 
-  /** For {@link watchMachine}. */
+  /** For {@link watchEntryMachine}. */
   leave(): void {
     const { path, watcher } = this
     const paths = withoutValue(this.paths.get(watcher), path)
@@ -105,7 +105,7 @@ export class PathTable implements WatchContext {
     }
   }
 
-  /** For {@link watchMachine}. */
+  /** For {@link watchEntryMachine}. */
   hit(): void {
     this.found ??= new Set()
     this.found.add(this.watcher) // WATCHER-35

@@ -4,7 +4,7 @@ import { JointIndex } from './joint-index.js'
 import { type Half, LastingTable } from './lasting-table.js'
 import { PathTable, type Watcher } from './path-table.js'
 import { countOf } from './small-set.js'
-import type { WatchEvent } from './watch-machine.js'
+import type { WatchEvent } from './watch-entry-machine.js'
 
 export type Table = 'data' | 'child' | 'persistent' | 'recursive'
 

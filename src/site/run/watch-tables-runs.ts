@@ -2,8 +2,8 @@
 import type { AnyStateMachine } from 'xstate'
 import { ErrorCode, WatcherType } from '../../../spec/vocabulary/index.js'
 import type { WatcherEvents } from '../../../spec/watcher/watch-events.js'
-import { watcherMachine } from '../../../spec/watcher/watcher-machine.js'
-import { watchesMachine } from '../../../spec/watcher/watches-machine.js'
+import { watchTables38Machine } from '../../../spec/watcher/watch-tables-38-machine.js'
+import { watchTablesMachine } from '../../../spec/watcher/watch-tables-machine.js'
 import { activeStates } from './moves.js'
 import { type Explanation, goal, type Move, type Offer, type Runnable, situation } from './runnable.js'
 import {
@@ -124,5 +124,5 @@ const tablesRun = (machine: AnyStateMachine): Runnable<WatchedTree> => ({
   explain,
 })
 
-export const watchesRun = tablesRun(watchesMachine)
-export const watcherRun = tablesRun(watcherMachine)
+export const watchesRun = tablesRun(watchTablesMachine)
+export const watcherRun = tablesRun(watchTables38Machine)

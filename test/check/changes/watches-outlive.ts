@@ -1,6 +1,6 @@
 /** Watches survive the end of their connection. */
 import { defineVariant, patch } from '../../../spec/variants/index.js'
-import type { watcherMachine } from '../../../spec/watcher/watcher-machine.js'
+import type { watchTables38Machine } from '../../../spec/watcher/watch-tables-38-machine.js'
 
 export const variant = defineVariant({
   id: 'watches-outlive',
@@ -8,6 +8,6 @@ export const variant = defineVariant({
   forbidden: [],
   bounds: {},
   machines: {
-    watcher: patch<typeof watcherMachine>({ states: { watching: { on: { CONNECTION_LOST: null } } } }),
+    watcher: patch<typeof watchTables38Machine>({ states: { watching: { on: { CONNECTION_LOST: null } } } }),
   },
 })

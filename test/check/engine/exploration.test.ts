@@ -2,7 +2,7 @@
 // runner: computes
 import test from 'ava'
 import { links, type LinksBounds } from '../../../tools/bench/links.js'
-import { transfersOf } from '../../../src/check/engine/balance-workers.js'
+import { planTransfers } from '../../../src/check/engine/balance-workers.js'
 import { Explorer } from '../../../src/check/engine/explorer.js'
 import { makeSharedCounters } from '../../../src/check/engine/shared-counters.js'
 import { Visited } from '../../../src/check/engine/visited.js'
@@ -119,12 +119,12 @@ test('a run for which the table cannot grow says so', async (t) => {
 })
 
 test('those with most give to those with least', (t) => {
-  t.deepEqual(transfersOf([9000, 1000, 2000]), [
+  t.deepEqual(planTransfers([9000, 1000, 2000]), [
     { from: 0, to: 1, count: 3000 },
     { from: 0, to: 2, count: 2000 },
   ])
-  t.deepEqual(transfersOf([100, 0]), [])
-  t.deepEqual(transfersOf([5000]), [])
+  t.deepEqual(planTransfers([100, 0]), [])
+  t.deepEqual(planTransfers([5000]), [])
 })
 
 test('a worker with many states offers some while another has none', (t) => {

@@ -120,7 +120,7 @@ test('the table tells new fingerprints from those it holds, through growth', (t)
           t.is(place < 0, !expected.has(`${low} ${high}`))
           expected.add(`${low} ${high}`)
           t.true(visited.find(low, high) >= 0)
-          if (expected.size >= visited.freeCapacity) visited = visited.grow().visited
+          if (expected.size >= visited.growthThreshold) visited = visited.grow().visited
         }
         for (const [a, b] of pairs) {
           const place = visited.find(a || 1, b || 1)

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import { recipeNames } from '../../../spec/recipes/recipe.js'
 import type { RecipeWorld } from '../../../spec/recipes/recipe-world.js'
-import { judgedModels, type OwnInvariant } from '../../../spec/variants/own-invariants.js'
+import { modelsWithInvariants, type OwnInvariant } from '../../../spec/variants/own-invariants.js'
 import type { Variant } from '../../../spec/variants/variant.js'
 import { networkWithChecks } from '../../../src/check/systems/variant-checks.js'
 import { ensemble } from '../../../src/check/systems/ensemble-system.js'
@@ -99,7 +99,7 @@ for (const system of systems) {
   test(`${name}: a variant's own invariants see its states`, async (t) => {
     t.deepEqual(
       soon.map(({ model }) => model),
-      [...judgedModels],
+      [...modelsWithInvariants],
     )
     const usual = defaultsOf(system)
     const due =

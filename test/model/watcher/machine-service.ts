@@ -5,7 +5,7 @@ import { standardSubmodels } from '../../../spec/service/standard-service.js'
 import type { Submodels } from '../../../spec/service/submodels.js'
 import { type Modes, noModes } from '../../../spec/watcher/watch-tables.js'
 import { type Effect, type EffectOf, notifications } from '../../../spec/watcher/watch-events.js'
-import { watchesMachine } from '../../../spec/watcher/watches-machine.js'
+import { watchTablesMachine } from '../../../spec/watcher/watch-tables-machine.js'
 import { fire, forget, watch, type Watches } from '../../../spec/watcher/watcher-model.js'
 import type { TransitionCoverage } from '../support/transition-coverage.js'
 
@@ -30,12 +30,12 @@ function machineEffect(coverage: TransitionCoverage): EffectOf {
     )
     const earlier = known.get(key)
     if (earlier !== undefined) return earlier
-    const before = watchesMachine.resolveState({
+    const before = watchTablesMachine.resolveState({
       value: { watching: { persistent: 'none', recursive: 'none', ...modes } },
       context: {},
     })
-    for (const taken of watchesMachine.getTransitionData(before, event)) coverage.add(taken)
-    const [{ value }, actions] = transition(watchesMachine, before, event)
+    for (const taken of watchTablesMachine.getTransitionData(before, event)) coverage.add(taken)
+    const [{ value }, actions] = transition(watchTablesMachine, before, event)
     const effect = {
       modes: value === 'ended' ? noModes : (value.watching as Modes),
       tells: [...new Set(actions.map(({ type }) => notifications[type as keyof typeof notifications]))],

@@ -5,7 +5,7 @@
 import { getShortestPaths } from 'xstate/graph'
 import { AddWatchMode, ErrorCode, WatcherType } from '../../../spec/vocabulary/index.js'
 import type { Modes } from '../../../spec/watcher/watch-tables.js'
-import { type WatcherEvents, watchesMachine } from '../../../spec/watcher/watches-machine.js'
+import { type WatcherEvents, watchTablesMachine } from '../../../spec/watcher/watch-tables-machine.js'
 import { type Action, disconnect, send } from '../support/lockstep.js'
 
 interface WatcherPath {
@@ -99,7 +99,7 @@ const connectionLost: Caused = { type: 'CONNECTION_LOST', actions: [disconnect('
 export function watcherPaths(): readonly WatcherPath[] {
   return [true, false].flatMap((isPresent) => {
     const events = requests(isPresent)
-    return getShortestPaths(watchesMachine, {
+    return getShortestPaths(watchTablesMachine, {
       events,
       serializeEvent: (event) => String(events.indexOf(event as Caused)),
     }).flatMap(({ state, steps }) => {

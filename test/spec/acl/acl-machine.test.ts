@@ -56,8 +56,8 @@ test('ACL-20 to ACL-44: each line decides an example, in the machine and in the 
     t.is(decide(client, event), answer as ReturnType<typeof decide>)
     return taken
   })
-  const lines = [...aclMachine.states.asked!.transitions.values()].flat()
-  t.is(new Set(decided).size, lines.length)
+  const branches = [...aclMachine.states.asked!.transitions.values()].flat()
+  t.is(new Set(decided).size, branches.length)
 })
 
 test('ACL-44, ACL-45: the first invalid entry decides the error, and auth stands for the users of the client', (t) => {

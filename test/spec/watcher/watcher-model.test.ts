@@ -29,7 +29,7 @@ const look = (
   path: string,
   err: number = Ok,
 ): Watches => register(watches, 1, { op, path, watch: true }, err).watches
-const told = ({ notifications }: Pick<Watched, 'notifications'>) =>
+const notified = ({ notifications }: Pick<Watched, 'notifications'>) =>
   notifications.map(({ connection, event }) => [connection, event.type, event.path])
 const happens = (watches: Watches, type: Change['type'], path: string) => fire(watches, { type, path })
 
@@ -39,7 +39,7 @@ test('WATCHER-20: a read without the flag sets no watch', (t) => {
 
 test('WATCHER-21: exists waits for a node that is not there, in the data table', (t) => {
   const watches = look(noWatches, 'exists', '/a', NoNode)
-  t.deepEqual(told(happens(watches, 'created', '/a')), [[1, EventType.NodeCreated, '/a']])
+  t.deepEqual(notified(happens(watches, 'created', '/a')), [[1, EventType.NodeCreated, '/a']])
   t.is(look(noWatches, 'exists', '/a', ErrorCode.BadArguments), noWatches)
 })
 
@@ -76,25 +76,25 @@ test('WATCHER-26: addWatch in a mode that does not exist', (t) => {
 })
 
 test('WATCHER-32: a deletion fires the data table and the child table', (t) => {
-  t.deepEqual(told(happens(look(noWatches, 'getChildren', '/a'), 'deleted', '/a')), [
+  t.deepEqual(notified(happens(look(noWatches, 'getChildren', '/a'), 'deleted', '/a')), [
     [1, EventType.NodeDeleted, '/a'],
   ])
-  t.deepEqual(told(happens(look(noWatches, 'getData', '/a'), 'deleted', '/a')), [
+  t.deepEqual(notified(happens(look(noWatches, 'getData', '/a'), 'deleted', '/a')), [
     [1, EventType.NodeDeleted, '/a'],
   ])
 })
 
 test('WATCHER-33: a change of data is nothing to the child table, and of children nothing to the data table', (t) => {
-  t.deepEqual(told(happens(look(noWatches, 'getChildren', '/a'), 'dataChanged', '/a')), [])
-  t.deepEqual(told(happens(look(noWatches, 'getData', '/a'), 'childrenChanged', '/a')), [])
+  t.deepEqual(notified(happens(look(noWatches, 'getChildren', '/a'), 'dataChanged', '/a')), [])
+  t.deepEqual(notified(happens(look(noWatches, 'getData', '/a'), 'childrenChanged', '/a')), [])
 })
 
 test('WATCHER-34: a recursive watch hears of everything below, and not that children changed', (t) => {
   const { watches } = addWatch(noWatches, 1, '/a', 1)
-  t.deepEqual(told(happens(watches, 'created', '/a/b/c')), [[1, EventType.NodeCreated, '/a/b/c']])
-  t.deepEqual(told(happens(watches, 'childrenChanged', '/a')), [])
-  t.deepEqual(told(happens(watches, 'created', '/ab')), [])
-  t.deepEqual(told(happens(addWatch(noWatches, 1, '/', 1).watches, 'deleted', '/x/y')), [
+  t.deepEqual(notified(happens(watches, 'created', '/a/b/c')), [[1, EventType.NodeCreated, '/a/b/c']])
+  t.deepEqual(notified(happens(watches, 'childrenChanged', '/a')), [])
+  t.deepEqual(notified(happens(watches, 'created', '/ab')), [])
+  t.deepEqual(notified(happens(addWatch(noWatches, 1, '/', 1).watches, 'deleted', '/x/y')), [
     [1, EventType.NodeDeleted, '/x/y'],
   ])
 })
@@ -102,16 +102,16 @@ test('WATCHER-34: a recursive watch hears of everything below, and not that chil
 test('WATCHER-35: one event notifies a connection once, and uses up both its watches', (t) => {
   const watches = look(look(noWatches, 'getData', '/a'), 'getChildren', '/a')
   const after = happens(watches, 'deleted', '/a')
-  t.deepEqual(told(after), [[1, EventType.NodeDeleted, '/a']])
+  t.deepEqual(notified(after), [[1, EventType.NodeDeleted, '/a']])
   t.is(countOf(after.watches, 1), 0)
 })
 
 test('WATCHER-36: a standard watch is used up though a recursive one above it told its connection too', (t) => {
   const watches = look(addWatch(noWatches, 1, '/a', 1).watches, 'getData', '/a/b')
   const after = happens(watches, 'dataChanged', '/a/b')
-  t.is(told(after).length, 1)
+  t.is(notified(after).length, 1)
   t.is(modeIn(after.watches.data, '/a/b', 1), undefined)
-  t.is(told(happens(after.watches, 'dataChanged', '/a/b')).length, 1)
+  t.is(notified(happens(after.watches, 'dataChanged', '/a/b')).length, 1)
 })
 
 test('WATCHER-51: removing names tables; the other half of a persistent watch works on', (t) => {
@@ -119,7 +119,7 @@ test('WATCHER-51: removing names tables; the other half of a persistent watch wo
   const half = removeWatches(watches, 1, '/a', 2)
   t.is(half.err, Ok)
   t.is(removeWatches(half.watches, 1, '/a', 2).err, NoWatcher)
-  t.deepEqual(told(happens(half.watches, 'childrenChanged', '/a')), [
+  t.deepEqual(notified(happens(half.watches, 'childrenChanged', '/a')), [
     [1, EventType.NodeChildrenChanged, '/a'],
   ])
   t.is(removeWatches(half.watches, 1, '/a', 3).err, Ok)
@@ -152,7 +152,7 @@ test('WATCHER-60, WATCHER-62, WATCHER-63: setWatches tells what was missed in th
     },
     (path) => nodes.get(path),
   )
-  t.deepEqual(told(after), [
+  t.deepEqual(notified(after), [
     [1, EventType.NodeDataChanged, '/new'],
     [1, EventType.NodeDeleted, '/gone'],
     [1, EventType.NodeCreated, '/old'],
@@ -171,8 +171,8 @@ test('WATCHER-61: a node as new as the client has seen is not news', (t) => {
       { relativeZxid: 5n, dataWatches: ['/a'], existWatches: [], childWatches: [] },
       () => ({ mzxid, pzxid: 0n }),
     )
-  t.deepEqual(told(at(5n)), [])
-  t.deepEqual(told(at(6n)), [[1, EventType.NodeDataChanged, '/a']])
+  t.deepEqual(notified(at(5n)), [])
+  t.deepEqual(notified(at(6n)), [[1, EventType.NodeDataChanged, '/a']])
 })
 
 test('WATCHER-64: persistent watches come back, and what they missed is not told', (t) => {
@@ -189,7 +189,7 @@ test('WATCHER-64: persistent watches come back, and what they missed is not told
     },
     () => ({ mzxid: 9n, pzxid: 9n }),
   )
-  t.deepEqual(told(after), [])
+  t.deepEqual(notified(after), [])
   t.is(modeIn(after.watches.child, '/p', 1), 'persistent')
   t.is(modeIn(after.watches.data, '/r', 1), 'persistentRecursive')
 })

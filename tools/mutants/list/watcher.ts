@@ -4,14 +4,14 @@ import type { Mutant } from '../mutant.js'
 export const watcherMutants: readonly Mutant[] = [
   {
     id: 'watch-fires-twice',
-    file: 'src/core/watcher/watch-machine.ts',
+    file: 'src/core/watcher/watch-entry-machine.ts',
     find: "on: {\n                CHANGED: { target: 'absent', actions: 'hit',",
     replace: "on: {\n                CHANGED: { actions: 'hit',",
     rules: ['WATCHER-36', 'WATCHER-80', 'SERVICE-47'],
   },
   {
     id: 'persistent-watch-used-up',
-    file: 'src/core/watcher/watch-machine.ts',
+    file: 'src/core/watcher/watch-entry-machine.ts',
     find: "CHANGED: { actions: 'hit', meta: { rule: 'WATCHER-34' } },\n                CHILDREN_CHANGED:",
     replace:
       "CHANGED: { target: 'absent', actions: 'hit', meta: { rule: 'WATCHER-34' } },\n                CHILDREN_CHANGED:",

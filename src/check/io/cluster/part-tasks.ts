@@ -4,7 +4,7 @@ import { BackwardSearch, type Ints } from '../../cluster/backward-search.js'
 import type { ClusterMessage, Mailboxes, Task, TaskResult } from '../../cluster/cluster-messages.js'
 import { ClusterPart, type PartOptions, restoredPart, savedPart } from '../../cluster/cluster-part.js'
 import { type Covered, coveredByAll } from '../../coverage/coverage.js'
-import { CheckpointError, type Identity, type Saved, type Standing } from '../../engine/checkpoint-format.js'
+import { CheckpointError, type Identity, type Saved, type RunTotals } from '../../engine/checkpoint-format.js'
 import type { Report } from '../../engine/explorer.js'
 import { InputError } from '../../model/input-error.js'
 import type { Space } from '../../model/space.js'
@@ -69,7 +69,7 @@ export class PartTasks {
     private readonly options: ProcessOptions,
     private readonly levels: number[],
     /** The totals of the attempt that this one continues. */
-    private readonly before: Pick<Standing, 'seconds' | 'covered'>,
+    private readonly before: Pick<RunTotals, 'seconds' | 'covered'>,
   ) {}
 
   /** @param depth that of the checkpoint to continue from */

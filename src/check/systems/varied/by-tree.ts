@@ -1,5 +1,5 @@
 /** Evaluates requests by a variant's machine `tree`: its guards decide, and the request takes effect as its actions leave it. */
-import { judge } from '../../../../spec/tree/check-order.js'
+import { findRefusal } from '../../../../spec/tree/check-order.js'
 import type { Case } from '../../../../spec/tree/checks.js'
 import { multiBy } from '../../../../spec/tree/multi.js'
 import { multiReadBy } from '../../../../spec/tree/reads.js'
@@ -81,7 +81,7 @@ export function evaluateByMachines(
   const sides: Evaluators = {
     variant: (tree, request, by, at, settings) =>
       evaluate({ tree, request, by, at, settings, ...permission }),
-    spec: (...args) => evaluateBy((kind, asked) => judge(kind, { ...asked, ...permission }), ...args),
+    spec: (...args) => evaluateBy((kind, asked) => findRefusal(kind, { ...asked, ...permission }), ...args),
   }
   return (tree, request, by, at, settings) => {
     const args: Parameters<Evaluate> = [tree, request, by, at, withAcl(settings)]

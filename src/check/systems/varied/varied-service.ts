@@ -7,9 +7,9 @@ import type { Submodels } from '../../../../spec/service/submodels.js'
 import { sessionMachine } from '../../../../spec/session/session-machine.js'
 import { treeMachine } from '../../../../spec/tree/tree-machine.js'
 import type { Variant } from '../../../../spec/variants/variant.js'
-import { watcherMachine } from '../../../../spec/watcher/watcher-machine.js'
+import { watchTables38Machine } from '../../../../spec/watcher/watch-tables-38-machine.js'
 import type { Watches } from '../../../../spec/watcher/watcher-model.js'
-import { watchesMachine } from '../../../../spec/watcher/watches-machine.js'
+import { watchTablesMachine } from '../../../../spec/watcher/watch-tables-machine.js'
 import { decideAlike } from '../acl/acl-differences.js'
 import { permitAlike } from '../acl/permission-differences.js'
 import { agree, openAlike } from '../session/session-differences.js'
@@ -52,7 +52,7 @@ export function variedService(variant: Variant | undefined, observers: Observers
     mayHear: (change, identities, settings) => spec.mayHear(change, identities, withAcl(settings)),
     authenticate: (scheme, auth, known, settings) =>
       spec.authenticate(scheme, auth, known, withAcl(settings)),
-    ...(changes(variant, watchesMachine, watcherMachine) && watchesByMachine(variant, observers)),
+    ...(changes(variant, watchTablesMachine, watchTables38Machine) && watchesByMachine(variant, observers)),
   }
   const submodels = submodelsWithRequests(changed, variant.requests)
   const parts = submodels as Submodels<unknown>

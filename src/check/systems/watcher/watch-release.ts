@@ -3,8 +3,8 @@ import type { AnyStateMachine } from 'xstate'
 import { type Variant, varied } from '../../../../spec/variants/variant.js'
 import type { EffectOf } from '../../../../spec/watcher/watch-events.js'
 import { effectOf } from '../../../../spec/watcher/watch-transitions.js'
-import { watcherMachine } from '../../../../spec/watcher/watcher-machine.js'
-import { watchesEffect, watchesMachine } from '../../../../spec/watcher/watches-machine.js'
+import { watchTables38Machine } from '../../../../spec/watcher/watch-tables-38-machine.js'
+import { watchesEffect, watchTablesMachine } from '../../../../spec/watcher/watch-tables-machine.js'
 import { MachineFailure } from '../../coverage/pure-steps.js'
 import { InputError } from '../../model/input-error.js'
 
@@ -20,14 +20,18 @@ export interface WatchRelease {
 export const tablesIn = (machine: AnyStateMachine) => machine.root.states['watching']!.states
 
 export function watchRelease(variant: Variant | undefined, hasTwoTables = false): WatchRelease {
-  const changesWatches = variant?.machines[watchesMachine.id] !== undefined
+  const changesWatches = variant?.machines[watchTablesMachine.id] !== undefined
   if (hasTwoTables && changesWatches)
     throw new InputError(
       '--two-tables runs the machine watcher, but the variant changes watches; leave out the flag',
     )
-  if (!hasTwoTables && variant?.machines[watcherMachine.id] === undefined)
-    return { usual: watchesMachine, machine: varied(watchesMachine, variant), expected: watchesEffect }
+  if (!hasTwoTables && variant?.machines[watchTables38Machine.id] === undefined)
+    return {
+      usual: watchTablesMachine,
+      machine: varied(watchTablesMachine, variant),
+      expected: watchesEffect,
+    }
   if (changesWatches)
     throw new MachineFailure('the machines watches and watcher describe two releases; change one of them')
-  return { usual: watcherMachine, machine: varied(watcherMachine, variant), expected: effectOf }
+  return { usual: watchTables38Machine, machine: varied(watchTables38Machine, variant), expected: effectOf }
 }

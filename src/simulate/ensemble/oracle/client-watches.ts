@@ -9,7 +9,7 @@ import {
 } from '../../../../spec/vocabulary/index.js'
 import { fire, noWatches, watch, type Watches } from '../../../../spec/watcher/watcher-model.js'
 import { tableIn, type TableName, tableNames } from '../../../../spec/watcher/watch-tables.js'
-import { watchesEffect } from '../../../../spec/watcher/watches-machine.js'
+import { watchesEffect } from '../../../../spec/watcher/watch-tables-machine.js'
 import { nameOf } from '../../../compare/traces/format-event.js'
 import { formatHex } from '../../../core/tree/zxid.js'
 import type { SpecOrder } from './spec-order.js'

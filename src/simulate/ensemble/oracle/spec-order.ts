@@ -12,7 +12,7 @@ import {
 import { passwordOf } from '../../../../spec/session/password.js'
 import type { Settings } from '../../../../spec/tree/tree-types.js'
 import { addWatch, noWatches } from '../../../../spec/watcher/watcher-model.js'
-import { watchesEffect } from '../../../../spec/watcher/watches-machine.js'
+import { watchesEffect } from '../../../../spec/watcher/watch-tables-machine.js'
 import type { ServiceEvent, ServiceOutput } from '../../../../spec/service/service-events.js'
 import { makeGlobal } from '../../../../spec/service/local-sessions.js'
 import type { Connection, Service } from '../../../../spec/service/service-state.js'

@@ -24,7 +24,7 @@ export type WatchEvent =
   /** The client removes it, or the connection has closed. */
   | { type: 'REMOVE' }
 
-export const watchMachine = setup({
+export const watchEntryMachine = setup({
   types: { context: {} as WatchContext, events: {} as WatchEvent },
   ...methodsOf<WatchContext, WatchEvent>(),
 }).createMachine({

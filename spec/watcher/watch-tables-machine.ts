@@ -16,23 +16,23 @@ import {
 
 export type { WatcherEvents } from './watch-events.js'
 
-type Tell = keyof typeof notifications
+type Notify = keyof typeof notifications
 
 /** WATCHER-36: the change uses the watch up. */
-const firesOnce = <Action extends Tell>(tell: Action, rule: string) =>
+const firesOnce = <Action extends Notify>(notify: Action, rule: string) =>
   ({
     guard: 'isHere',
     target: 'none',
-    actions: tell,
-    description: eventName(tell),
+    actions: notify,
+    description: eventName(notify),
     meta: { rule, way: 'normal' },
   }) as const
 
-const firesHere = <Action extends Tell>(tell: Action, rule: string) =>
-  ({ guard: 'isHere', actions: tell, description: eventName(tell), meta: { rule } }) as const
+const firesHere = <Action extends Notify>(notify: Action, rule: string) =>
+  ({ guard: 'isHere', actions: notify, description: eventName(notify), meta: { rule } }) as const
 
-const firesHereAndBelow = <Action extends Tell>(tell: Action) =>
-  ({ actions: tell, description: eventName(tell), meta: { rule: 'WATCHER-34' } }) as const
+const firesHereAndBelow = <Action extends Notify>(notify: Action) =>
+  ({ actions: notify, description: eventName(notify), meta: { rule: 'WATCHER-34' } }) as const
 
 const setsAgain = (rule: string) =>
   ({
@@ -190,7 +190,7 @@ export const watchTables = {
   },
 } as const
 
-export const watchesMachine = setup({
+export const watchTablesMachine = setup({
   types: { events: {} as WatcherEvents },
   guards,
   actions,
@@ -212,3 +212,6 @@ export const watchesMachine = setup({
 
 /** The machine's effect, without xstate. */
 export const watchesEffect = effectIn(watchTables)
+
+/** @deprecated Use {@link watchTablesMachine}. */
+export const watchesMachine = watchTablesMachine

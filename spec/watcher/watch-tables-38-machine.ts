@@ -1,11 +1,11 @@
-/** Apache 3.8 (WATCHER-90): the transitions of `watch-transitions.ts` as a machine. `watches-machine.ts` has the rules of 3.9. */
+/** Apache 3.8 (WATCHER-90): the transitions of `watch-transitions.ts` as a machine. `watch-tables-machine.ts` has the rules of 3.9. */
 import { setup } from 'xstate'
 import { actions, connectionLost, guards, type WatcherEvents } from './watch-events.js'
 import { tables } from './watch-transitions.js'
 
 export type { WatcherEvents } from './watch-events.js'
 
-export const watcherMachine = setup({
+export const watchTables38Machine = setup({
   types: { events: {} as WatcherEvents },
   guards,
   actions,
@@ -18,3 +18,6 @@ export const watcherMachine = setup({
     ended: { type: 'final' },
   },
 })
+
+/** @deprecated Use {@link watchTables38Machine}. */
+export const watcherMachine = watchTables38Machine
