@@ -1,7 +1,7 @@
-/** Moves waiting states from busy workers to idle ones. */
+/** Load balancing for the model checker's search: moves unexpanded states from workers with long queues to those with short ones. */
 import type { PoolWorker } from './worker.js'
 
-/** Less than this many states more than the mean are not worth the trip, nor is less than this part of the mean. */
+/** A transfer pays only if a queue exceeds the mean by this many states, and by this fraction of the mean. */
 const minSurplus = 500
 const minSurplusRatio = 0.02
 
@@ -12,7 +12,7 @@ interface Transfer {
   readonly count: number
 }
 
-/** Makes the numbers of states that wait about the same. @returns the workers that have any */
+/** Evens out the queues, whose lengths are `sizes`. Returns the workers that have states afterwards. */
 export async function balanceWorkers(
   workers: readonly PoolWorker[],
   sizes: readonly number[],

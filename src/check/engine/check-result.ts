@@ -1,22 +1,25 @@
-/** The options, progress and result of a run. */
+/**
+ * The options, progress and result of a run of the model checker. The search is breadth-first, and a level is the set of states
+ * at one depth. A variant is a user's change of the spec.
+ */
 import type { Covered } from '../coverage/coverage.js'
 import type { Counterexample, ModelRequest } from '../model/counterexample.js'
 import type { SpaceSource } from '../model/space.js'
 import type { Verdict } from './verdict.js'
 
-/** What a run is asked for. */
+/** The options of a run. Defaults are in parentheses. */
 export interface ExploreOptions {
-  /** Named in counterexamples and checkpoints. */
+  /** The model, its bounds and its variant, as counterexamples and checkpoints record them. */
   readonly request: ModelRequest
   /** Threads (1). */
   readonly workers?: number
-  /** Where other threads find the space that is explored in this one. */
+  /** The module from which worker threads build the same state space. */
   readonly source?: SpaceSource | undefined
-  /** Distinct states that one worker finds before the others join; 0 unless it is said. */
+  /** Distinct states that one worker finds before the others start (0). */
   readonly aloneUntil?: number
   /** The depth limit: states at this depth are found, but not expanded. */
   readonly maxDepth?: number | undefined
-  /** Distinct states after which the run stops, about; none by default. */
+  /** The run stops at about this many distinct states (no limit). */
   readonly maxStates?: number | undefined
   /** Different violations (rule and name) after which the run stops (1). */
   readonly maxViolations?: number
@@ -25,17 +28,17 @@ export interface ExploreOptions {
   readonly progress?: (progress: Progress) => void
   /** Seconds between two calls of `progress` (1). */
   readonly progressEvery?: number
-  /** A directory that is written after 5 seconds, then ever more seldom, every so many seconds (60) at last, and at the run's end. */
+  /** Checkpoints are written after 5 seconds, then at growing intervals of up to `every` seconds (60), and at the run's end. */
   readonly checkpoint?: { readonly directory: string; readonly every?: number }
   /** The directory of a checkpoint to continue from. */
   readonly resume?: string | undefined
-  /** States that the table takes at first (1,000,000); it doubles by itself. */
+  /** The initial capacity of the table of visited states (1,000,000). It doubles when needed. */
   readonly capacity?: number
   /** Milliseconds after which a function of the model is taken to be endless (5,000). */
   readonly callTimeout?: number
   /** Bytes that the process may take; by default most of the machine's. */
   readonly memoryLimit?: number | undefined
-  /** Bits of each half of a fingerprint that count (32). For tests of collisions. */
+  /** The bits used of each half of a state's 64-bit hash (32). Tests lower it to provoke collisions. */
   readonly fingerprintBits?: number
 }
 
@@ -51,9 +54,9 @@ export interface Progress {
   /** States generated a second, since the last call. */
   readonly ratePerSecond: number
   readonly memoryBytes: number
-  /** Distinct states still to come, guessed from how the levels grow; null while they don't grow slower. */
+  /** An estimate of the distinct states still to come; null while the levels grow. */
   readonly left: number | null
-  /** In a cluster: the part of their time that its processes wait, and the number of the one that waits least. */
+  /** In a cluster: the fraction of time that the processes are idle, and the number of the busiest one. */
   readonly cluster?: { readonly waiting: number; readonly slowest: number }
 }
 
@@ -74,7 +77,7 @@ export interface CheckResult {
   readonly seconds: number
   /** Whether every reachable state was expanded. */
   readonly exhausted: boolean
-  /** The bounds that kept it from that: `depth 20`, `1000000 states`. */
+  /** The limits that cut the search short: `depth 20`, `1000000 states`. */
   readonly bounds: readonly string[]
   /** Why the run stopped early, in words; null when it didn't. */
   readonly stopped: string | null
@@ -90,12 +93,12 @@ export interface CheckResult {
   readonly violations: readonly Counterexample[]
   /** Violations that the unchanged spec has too, by the same steps: a variant isn't blamed for them. */
   readonly inSpec?: readonly Counterexample[]
-  /** What was taken of the model's machines. */
+  /** The coverage of the machines' transitions. */
   readonly covered: Covered
   readonly cluster?: ClusterEffort
 }
 
-/** What it took to share the states of a run among processes. */
+/** The overhead of distributing a run over processes. */
 export interface ClusterEffort {
   readonly processes: number
   /** States that were sent to the process that keeps them, and the bytes that all have sent. */
@@ -111,15 +114,12 @@ export const violationsIn = ({ violations, inSpec = [] }: CheckResult): readonly
   ...inSpec,
 ]
 
-/** What to expect of collisions, as TLC reckons it: distinct * (generated - distinct) / 2^bits. */
+/** TLC's estimate of the probability of a fingerprint collision: distinct * (generated - distinct) / 2^bits. */
 export function collisionProbability(distinct: number, generated: number, bits: number): number {
   return Math.min(1, (distinct * Math.max(0, generated - distinct)) / 2 ** bits)
 }
 
-/**
- * Estimates how many states are left, from the sizes of the levels: they fall about as they rose.
- * The estimated number of states left; null while the levels grow. @param levels new states at each depth
- */
+/** Estimates the states left, assuming that the levels shrink as they grew. Returns null while they still grow. */
 export function statesLeft(levels: readonly number[]): number | null {
   const largest = Math.max(...levels)
   const now = levels.at(-1) ?? 0

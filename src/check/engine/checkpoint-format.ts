@@ -1,6 +1,7 @@
 /**
- * The format of a checkpoint: a JSON manifest that names the files of its generation, with tables as words and states as words
- * and lines. `src/check/io` reads and writes the files.
+ * The format of a checkpoint, from which the model checker resumes a breadth-first search. A JSON manifest describes the other
+ * files: the table of visited states, the edges and the queues. A word is a 32-bit integer. Each save has a new generation
+ * number in its file names, so an interrupted save leaves the previous one intact. `src/check/io` reads and writes the files.
  */
 import type { Covered } from '../coverage/coverage.js'
 import type { ModelRequest } from '../model/counterexample.js'
@@ -39,11 +40,11 @@ export interface Saved {
   readonly identity: Identity
   readonly standing: RunTotals
   readonly visited: Visited
-  /** States of the level that still wait, and states of the next. */
+  /** The unexpanded states of the current depth. `found` has those of the next. */
   readonly waiting: readonly StateBatch[]
   readonly found: readonly StateBatch[]
   readonly edges: readonly Int32Array[]
-  /** What a process of a cluster knows of others' states: parents, and those that steps lead to. */
+  /** In a cluster: the parents and successors of this process's states that other processes own. */
   readonly others?: { readonly parents: readonly Int32Array[]; readonly states: readonly Int32Array[] }
 }
 
@@ -64,10 +65,10 @@ export interface Manifest {
   readonly othersWords?: { readonly parents: readonly number[]; readonly states: readonly number[] }
 }
 
-/** 2: with the digests of files. 3: with what was covered. */
+/** The number rises with each change of the format. */
 const format = 'zoospec-checkpoint/3'
 
-/** The name for the digest of the spec and the checker. */
+/** The key in `Identity.files` for the digest of the spec and the checker. */
 const spec = 'zoospec itself'
 
 const beginAnew = 'begin anew: without --resume, or with another folder'
@@ -94,7 +95,7 @@ export function manifestOf(
   }
 }
 
-/** Reads a manifest's text. Throws a {@link CheckpointError} that names its path when it is none. */
+/** Parses a manifest. Throws a {@link CheckpointError} if it is damaged, or has another format. */
 export function readManifest(text: string, path: string): Manifest {
   const manifest = parse(text, path) as Partial<Manifest>
   if (manifest.format !== format)
@@ -132,11 +133,12 @@ export function requireSameRun(directory: string, found: Identity, expected: Ide
 export const changedFiles = (one: Digests, other: Digests): readonly string[] =>
   Object.keys({ ...one, ...other }).filter((path) => one[path] !== other[path])
 
-/** A batch's texts, a chunk a kind: a line each, after the number of their kind. */
+/** Serializes the values that a batch's states refer to: one string for each kind of value, with lines of `KIND TEXT`. */
 export function batchLines({ texts }: StateBatch): readonly string[] {
   return texts.map((ofKind, kind) => ofKind.map((text) => `${kind} ${text}\n`).join(''))
 }
 
+/** The inverse of {@link batchLines}. */
 export function batchOf(lines: string, rows: Int32Array): StateBatch {
   const texts: string[][] = []
   for (const line of lines.split('\n')) {
@@ -146,7 +148,7 @@ export function batchOf(lines: string, rows: Int32Array): StateBatch {
   return { texts: Array.from(texts, (ofKind) => ofKind ?? []), rows }
 }
 
-/** Whether a file of a checkpoint's directory is of another generation than one. */
+/** Whether a file belongs to another save than `generation`. */
 export function isOfAnotherGeneration(name: string, generation: number): boolean {
   const ours =
     /^(table|edges|parents|states|(waiting|found)-\d+|checkpoint\.json)\.(\d+)(-rows|-texts)?$/.exec(name)

@@ -1,18 +1,21 @@
 /**
- * A run's steps that are not faults, to find states that can't reach the goal: for each expanded state its place and those of
- * its successors, 4 bytes each.
+ * The edges of the state graph, for the liveness check: every state must have a path without faults to the model's goal. So
+ * steps that are faults aren't logged.
+ * The log is a sequence of 32-bit words, with one record for each expanded state: `~index, [mark], successor, successor, …`.
+ * States are indexes in the table of visited states. Only a record's first word is negative, and marks are above every index.
  */
 
 const chunkBits = 16
 const wordsInChunk = 1 << chunkBits
-/** Follows the place of a state in which the goal holds. */
+/** The goal holds in the state. */
 const goalMark = 0x7fffffff
-/** Follow the place of a state from which the goal need not be possible. */
+/** The model's bounds allow no further attempt to reach the goal, so the state is excused. */
 const overMark = goalMark - 1
+/** The bounds allow only the current attempt, so a path to an excused state is enough. */
 const lastTryMark = goalMark - 2
-/** Follows the place of a state in which the goal holds with all done. */
+/** The goal holds, and all requests of clients are served. */
 const doneMark = goalMark - 3
-/** The least of them. */
+/** The smallest mark. */
 const firstMark = doneMark
 const marks = { goal: goalMark, done: doneMark, over: overMark, 'last try': lastTryMark } as const
 
@@ -22,41 +25,41 @@ export type Mark = keyof typeof marks
 const names = new Map(Object.entries(marks).map(([name, word]) => [word as number, name as Mark]))
 
 /**
- * What {@link EdgeLog.reach} searches. `goal`: states with a path to the goal. `last try`: also states whose last
- * attempt ends within the bounds. `standstill`: of the remaining states, those without a next step.
+ * The states that {@link EdgeLog.reach} looks for. `goal`: those with a path to the goal. `last try`: those that the bounds
+ * excuse. `standstill`: of the remaining states, those without a successor.
  */
 export type Aim = 'goal' | 'last try' | 'standstill'
 
-/** Marks of {@link EdgeLog.reach}: a state with a path to the goal; one without a next step. */
+/** The results that {@link EdgeLog.reach} writes into `marked`, where 0 means undecided. An excused state gets `reachesGoal` too. */
 export const reachesGoal = 1
 export const atStandstill = 2
 
 const none = new Uint8Array(0)
 
-/** A list of edges, in chunks. A place that edges leave from is written as its complement, and so is below 0. */
+/** One thread's records, in chunks of a fixed size. */
 export class EdgeLog {
   private chunks: Int32Array[] = []
   private length = 0
   private from = -1
-  /** All edges before it belong to marked states. */
+  /** The offset of the first record that {@link reach} has not removed. */
   private start = 0
 
-  /** @param firstRemote a successor from this number on is a state of another process */
+  /** @param firstRemote in a cluster, successors from this number on are states of other processes */
   constructor(private readonly firstRemote = firstMark) {}
 
-  /** Begins the edges that leave a place. */
+  /** Begins the record of a state. */
   begin(index: number, mark: Mark | null): void {
     this.from = index
     this.push(~index)
     if (mark !== null) this.push(marks[mark])
   }
 
-  /** Adds an edge from the current place. One that leads back to it is ignored. */
+  /** Adds a successor to the current record. Self-loops are ignored. */
   add(index: number): void {
     if (index !== this.from) this.push(index)
   }
 
-  /** Updates the places after the table has grown. */
+  /** Updates the indexes after the table has grown. `moved` maps old indexes to new ones. */
   move(moved: Int32Array): void {
     for (const words of this.words())
       for (let at = 0; at < words.length; at++) {
@@ -103,9 +106,10 @@ export class EdgeLog {
   }
 
   /**
-   * Marks the places with a step to a marked one, the latest first. @returns how many were marked. To be repeated until
-   * it returns 0. It removes the edges of marked places, so each round is shorter, and the log can't be used for
-   * anything else afterwards. @param remoteMarks marks of other processes' states, by number
+   * One pass of backward reachability: marks the states that meet the aim, and returns their number. Repeat it until it returns
+   * 0. It drops the records of states that reach the goal, and compacts the others towards the end. So each pass is shorter,
+   * and the log is useless for anything else afterwards.
+   * @param remoteMarks the results for the states of other processes
    */
   reach(marked: Uint8Array, aim: Aim, remoteMarks: Uint8Array = none): number {
     const { firstRemote } = this
@@ -125,6 +129,7 @@ export class EdgeLog {
         hasMarkedSuccessor ||=
           (word < firstRemote ? marked[word] : remoteMarks[word - firstRemote]) === reachesGoal
       } else {
+        // The scan runs backwards, so this negative word completes a record.
         const isMatch = aim === 'standstill' ? !hasSuccessor : meetsAim(aim, mark, hasMarkedSuccessor)
         if (marked[~word] === 0 && isMatch) {
           marked[~word] = aim === 'standstill' ? atStandstill : reachesGoal

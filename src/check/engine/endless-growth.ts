@@ -1,6 +1,6 @@
 /**
- * Detects a variable that grows without end: states repeat along a path except for it. Such a run would never end, whatever
- * its bounds.
+ * Detects an unbounded variable in a model, such as a counter that a user has added. The model checker would never finish with
+ * one. The sign is a path on which the same state keeps recurring, except that some numbers or arrays are larger each time.
  */
 import type { Counterexample, ModelRequest, Violation } from '../model/counterexample.js'
 import type { AnyModel, Space, Path } from '../model/space.js'
@@ -8,13 +8,13 @@ import { confirmed } from '../replay/confirmed.js'
 import type { Explored } from './explain-findings.js'
 import { depthOf, pathTo } from './path-to-state.js'
 
-/** How often a state must repeat with larger variables. Bounds that limit such a variable must be smaller. */
+/** A state that recurs this often with larger variables counts as unbounded growth. */
 const repeats = 10
 
 /** States that are sampled to find a deep one. */
 const samples = 500
 
-/** The path to a variable that grows without end, if the path to a deep state shows one. */
+/** Samples the visited states, and examines the path to the deepest. Returns a counterexample if a variable keeps growing there. */
 export function endlessGrowth({ space, visited, fingerprintMask, request }: Explored): Counterexample | null {
   let [farthest, depth] = [-1, 0]
   const stride = Math.max(1, Math.floor(visited.capacity / samples))
@@ -26,7 +26,7 @@ export function endlessGrowth({ space, visited, fingerprintMask, request }: Expl
   return growthOnPath(space, request, pathTo(space, visited, farthest, fingerprintMask))
 }
 
-/** The part of a path that shows a variable that grows without end. */
+/** Replays a path, and returns the prefix that shows unbounded growth as a counterexample; null if there is none. */
 export function growthOnPath(
   space: Space,
   request: ModelRequest,
@@ -51,7 +51,7 @@ const points = 20
 
 interface Growth {
   readonly violation: Violation
-  /** Steps after which it has shown. */
+  /** The length of the prefix that shows the growth. */
   readonly steps: number
 }
 
@@ -72,7 +72,10 @@ function growthAlong(model: AnyModel, states: readonly unknown[]): Growth | null
   return null
 }
 
-/** The first variable that grows, once for each repetition of the state, with the number of steps. */
+/**
+ * Walks back from `states[end]` through the states that differ only in the same, smaller variables. Returns the first such
+ * variable at each recurrence, with its position `at` on the path.
+ */
 function growthUpTo(states: readonly unknown[], end: number): readonly (Grown & { readonly at: number })[] {
   let later = end
   let paths: string | null = null

@@ -1,4 +1,8 @@
-/** Turns violations into counterexamples: shortest paths, described by the plain model. */
+/**
+ * Turns the search's findings into counterexamples. A finding is a violation with the fingerprint (hash) of its state. The path
+ * to that state is rebuilt from the table of visited states. `confirmed` then replays it on `space.plain`, the model with
+ * unencoded states, which describes each step.
+ */
 import type { Counterexample, ModelRequest, Violation } from '../model/counterexample.js'
 import type { Finding } from '../model/findings.js'
 import { initialIndex, goalViolation, unreachableStates, neverServed } from './goal-reachability.js'
@@ -9,7 +13,7 @@ import type { Space } from '../model/space.js'
 import type { Visited } from './visited.js'
 import type { PoolWorker } from './worker.js'
 
-/** Where the paths are: the states that were visited, and how many bits of a fingerprint count. */
+/** The data of a search from which paths are rebuilt. */
 export interface Explored {
   readonly space: Space
   readonly visited: Visited
@@ -24,8 +28,8 @@ export function explain(explored: Explored, { low, high, violation }: Finding): 
 }
 
 /**
- * The counterexample for a state that can't reach the goal, or for the initial state if no state serves all requests;
- * null if there is none. The workers must have explored every state.
+ * The liveness check: every state must have a path without faults to the model's goal, and some state must have served all
+ * requests (`isDone`). Returns a counterexample, or null. The workers must have explored every state.
  */
 export async function findUnreachableGoal(
   explored: Explored,
@@ -35,7 +39,7 @@ export async function findUnreachableGoal(
   const isDone =
     space.plain.goal?.isDone === undefined ||
     (await Promise.all(workers.map((worker) => worker.isDone()))).includes(true)
-  // If the model can name what is missing, a state without a next step shows it best.
+  // If the model can describe what a state lacks for the goal, a dead end (`standstill`) is the clearest example.
   const lost = await unreachableStates(visited, workers, space.plain.goal?.lacks !== undefined)
   if (lost === null && isDone) return null
   const start = initialIndex(visited)
@@ -62,7 +66,7 @@ function counterexampleTo(
   )
 }
 
-/** The counterexample of a path. @param findLoop finds a loop after it */
+/** The counterexample of a path. For a liveness violation, `findLoop` appends a cycle that never reaches the goal. */
 export function counterexampleAlong(
   space: Space,
   request: ModelRequest,

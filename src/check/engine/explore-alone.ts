@@ -1,18 +1,21 @@
-/** Runs an exploration in one thread and without files, for the browser. */
+/**
+ * Runs the model checker's breadth-first search in one thread and without files, for the browser. It stops at the first
+ * violation. If there is none, it checks that every state can reach the model's goal.
+ */
 import type { Counterexample, ModelRequest } from '../model/counterexample.js'
 import type { Finding } from '../model/findings.js'
 import type { Space } from '../model/space.js'
 import { explain, findUnreachableGoal } from './explain-findings.js'
-import { Explorer } from './explorer.js'
-import { makeSharedCounters, total } from './shared-counters.js'
+import { Explorer, maskOfBits } from './explorer.js'
+import { distinctStates, generatedStates, makeSharedCounters, total } from './shared-counters.js'
 import { type Verdict, verdictOf } from './verdict.js'
 import { Visited } from './visited.js'
 
 interface AloneOptions {
   readonly request: ModelRequest
-  /** Distinct states after which it ends, about. */
+  /** The search stops at about this many distinct states. */
   readonly maxStates: number
-  /** Milliseconds, from whenever. */
+  /** A monotonic clock, in milliseconds. */
   now(): number
   /** Called every 100 ms or so. */
   onProgress(progress: {
@@ -41,13 +44,17 @@ export async function exploreAlone(
   const options = { fingerprintBits: 32, maxStates, maxViolations: 1 }
   const explorer = new Explorer(space, visited, options, shared, 0, { heapIsFull: () => false, now })
   let depth = 0
-  const counts = () => ({ generated: total(shared, 0), distinct: total(shared, 1), depth })
+  const counts = () => ({
+    generated: total(shared, generatedStates),
+    distinct: total(shared, distinctStates),
+    depth,
+  })
   const grow = () => {
     const grown = visited.grow()
     visited = grown.visited
     explorer.regrow(visited, grown.moved)
   }
-  const explored = () => ({ space, visited, fingerprintMask: -1, request })
+  const explored = () => ({ space, visited, fingerprintMask: maskOfBits(options.fingerprintBits), request })
   const end = (found: Counterexample | null, isExhausted: boolean): AloneResult => {
     const verdict = verdictOf(found === null ? [] : [found], isExhausted, space.coverage())
     return { ...counts(), verdict, found }

@@ -1,20 +1,33 @@
 /**
- * One thread's part of a level: expands its waiting states, and inserts new ones into the shared table. It never waits for
- * other threads; `worker-pool.ts` starts each level.
+ * One thread of the model checker's breadth-first search. It expands its share of a level (the states at one depth), checks the
+ * successors, and queues the new ones for the next level. It never waits for other threads; `io/exploration.ts` starts each
+ * level.
+ * A state is a row of integers. The `Space` loads one as `current`, and calls back with each successor in `next`. The shared
+ * table of visited states stores only a fingerprint: a 64-bit hash in the halves `low` and `high`, of which neither may be 0.
  */
 import { EdgeLog, type Mark } from './edge-log.js'
 import { brokenIn, deadlock, type Finding, keyOf, thrown } from '../model/findings.js'
 import { StateQueue } from './state-queue.js'
-import { counterAt, idle, isShared, type SharedCounters, stopAll, threads, total } from './shared-counters.js'
+import {
+  counterAt,
+  distinctStates,
+  generatedStates,
+  idle,
+  isShared,
+  type SharedCounters,
+  stopAll,
+  threads,
+  total,
+} from './shared-counters.js'
 import type { Space } from '../model/space.js'
 import { noParent, type Visited } from './visited.js'
 
 /** What all threads of a run agree on. */
 export interface ExplorerOptions {
-  /** Bits of each half of a fingerprint that count, 32 but in tests. */
+  /** The bits used of each half of a fingerprint: 32, except in tests of collisions. */
   readonly fingerprintBits: number
   readonly maxStates: number
-  /** Different violations, after which everybody stops. */
+  /** All threads stop when one has found this many different violations. */
   readonly maxViolations: number
 }
 
@@ -22,8 +35,9 @@ export interface ExplorerOptions {
 export type Queue = 'waiting' | 'found'
 
 /**
- * Why an explorer returned: the level is done, the table must grow, the time is up, it has states to spare for a thread that has none,
- * or the run was stopped.
+ * Why an explorer returned. `done`: its queue is empty. `full`: the table must grow. `paused`: its time slice is over.
+ * `surplus`: it has states for an idle thread. `stopped`: the run was stopped. `limit`: `maxStates` is reached. `heap`: memory
+ * is short.
  */
 export type Status = 'done' | 'full' | 'paused' | 'surplus' | 'stopped' | 'limit' | 'heap'
 
@@ -36,9 +50,9 @@ export interface Report {
   readonly findings: readonly Finding[]
 }
 
-/** States expanded between two looks at the flags and the clock. */
+/** The number of states expanded between two checks of the flags and the clock. */
 const batchSize = 128
-/** States that it takes to spare some for another thread. */
+/** A shorter queue isn't shared with an idle thread. */
 const minToShare = 1000
 
 /** Thrown out of a model's function when the table can take no more. */
@@ -47,17 +61,17 @@ const tableIsFull = new Error('the table is full')
 /** What an explorer needs from its thread. */
 export interface Thread {
   heapIsFull(): boolean
-  /** Milliseconds, from whenever. */
+  /** A monotonic clock, in milliseconds. */
   now(): number
 }
 
-/** The states that other processes keep in tables of their own. */
+/** In a cluster, each state belongs to one process. This is the interface to the states of the others. */
 export interface RemoteStates {
-  /** The process that owns `next` of the space; null if it is this one. */
+  /** The process that owns `space.next`; null if it is this one. */
   ownerOfNext(): number | null
-  /** The least number of a state that another process owns; own places are below. */
+  /** Remote states are numbered from here on. Indexes of the local table are smaller. */
   readonly first: number
-  /** Takes `next` of the space for its owner, and returns its number. @param parent the place of the expanded state */
+  /** Queues `space.next` for its owner, and returns its number. `parent` is the index of the expanded state. */
   take(owner: number, parent: number, low: number, high: number): number
 }
 
@@ -91,8 +105,8 @@ export class Explorer {
     this.edges = new EdgeLog(remote?.first)
     this.waiting = new StateQueue(space.slots)
     this.found = new StateQueue(space.slots)
-    this.generatedAt = counterAt(threadNumber, 0)
-    this.distinctAt = counterAt(threadNumber, 1)
+    this.generatedAt = counterAt(threadNumber, generatedStates)
+    this.distinctAt = counterAt(threadNumber, distinctStates)
     this.fingerprintMask = maskOfBits(options.fingerprintBits)
     this.hasGoal = space.plain.goal !== undefined
     this.insert = this.inserter()
@@ -127,7 +141,7 @@ export class Explorer {
     return this.report('done')
   }
 
-  /** Begins the next level; how many states wait in it. */
+  /** Begins the next level, and returns its number of states. */
   advance(): number {
     this.waiting = this.found
     this.found = new StateQueue(this.space.slots)
@@ -174,7 +188,7 @@ export class Explorer {
 
   private mustReturn(deadline: number): Status | null {
     if (this.shared.stop[0] !== 0) return 'stopped'
-    const distinct = total(this.shared, 1)
+    const distinct = total(this.shared, distinctStates)
     if (distinct >= this.options.maxStates) return 'limit'
     if (distinct >= this.visited.growthThreshold) return 'full'
     if (this.thread.heapIsFull()) return 'heap'
@@ -182,9 +196,9 @@ export class Explorer {
     return this.thread.now() > deadline ? 'paused' : null
   }
 
-  /** Gives each thread its share of the free places, so that the table never fills up. */
+  /** Limits this thread to its share of the table's free entries. An insertion into a full table would never end. */
   private resetQuota(): void {
-    const free = this.visited.limit - total(this.shared, 1)
+    const free = this.visited.limit - total(this.shared, distinctStates)
     this.quota = Math.max(0, Math.floor(free / threads(this.shared)))
     this.overflowed = false
   }
@@ -227,6 +241,7 @@ export class Explorer {
     this.shared.counts[this.generatedAt]! -= this.successors
   }
 
+  /** Handles the successor in `space.next`. If it is new, which a negative index shows, it is queued and checked. */
   private readonly take = (): void => {
     const { space } = this
     if (this.quota <= 0) throw tableIsFull
@@ -272,13 +287,13 @@ export class Explorer {
   }
 }
 
-/** What the table knows of a state. */
+/** A state's 64-bit hash, in two halves. */
 export interface Fingerprint {
   readonly low: number
   readonly high: number
 }
 
-/** The mask of the bits that count. */
+/** A mask for the lowest `bits` bits of a 32-bit integer. */
 export function maskOfBits(bits: number): number {
   return bits >= 32 ? -1 : 2 ** bits - 1
 }

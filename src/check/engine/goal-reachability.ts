@@ -1,6 +1,7 @@
 /**
- * Finds states that can't reach the goal. The workers mark every state from which steps that are not faults lead to it; the
- * others remain.
+ * The model checker's liveness check: from every state, a path without faults must lead to the model's goal, such as an
+ * established leader. The workers mark states backwards from the goal until nothing changes. Unmarked states are violations.
+ * A state is identified by its index in the table of visited states.
  */
 import { tellState } from '../model/findings.js'
 import type { Violation } from '../model/counterexample.js'
@@ -11,17 +12,18 @@ import type { AnyModel } from '../model/space.js'
 import { noParent, type Visited } from './visited.js'
 import type { PoolWorker } from './worker.js'
 
+/** The first search marks the states that reach the goal. The second excuses those that only the model's bounds keep from it. */
 const aims: readonly Aim[] = ['goal', 'last try']
 
 /** States that can't reach the goal without faults. */
 interface Unreachable {
-  /** The place of the one with the fewest steps from an initial state. */
+  /** The index of the one with the fewest steps from an initial state. */
   readonly first: number
-  /** The place of the shallowest one without a next step; -1 if there is none, or if it was not requested. */
+  /** The index of the shallowest one without a next step; -1 if there is none, or if it was not requested. */
   readonly standstill: number
 }
 
-/** Null if there is none. The workers must have explored every state. Takes a byte for each place. */
+/** Returns null if every state can reach the goal. The workers must have explored every state. */
 export async function unreachableStates(
   visited: Visited,
   workers: readonly Pick<PoolWorker, 'reach'>[],
@@ -45,7 +47,7 @@ function findShallowestUnmarked(visited: Visited, marks: Uint8Array): number {
   return findShallowest(visited, (index) => {
     if (marks[index] === reachesGoal) return false
     const parent = visited.parent(index)
-    // With a hopeless parent, it isn't among the shallowest.
+    // An unmarked parent would be shallower.
     return parent === noParent || marks[parent] === reachesGoal
   })
 }
@@ -61,12 +63,12 @@ function findShallowest(visited: Visited, matches: (index: number) => boolean): 
   return best
 }
 
-/** An order of states that does not depend on how large the table is: so a run shows the same one of several again. */
+/** Breaks ties by fingerprint. Indexes depend on the table's size, so runs would report different states. */
 const isBefore = (visited: Visited, index: number, other: number): boolean =>
   visited.high(index) < visited.high(other) ||
   (visited.high(index) === visited.high(other) && visited.low(index) < visited.low(other))
 
-/** The place of an initial state. */
+/** The index of an initial state. */
 export const initialIndex = (visited: Visited): number =>
   findShallowestUnmarked(visited, new Uint8Array(visited.capacity))
 

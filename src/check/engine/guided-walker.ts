@@ -1,6 +1,8 @@
 /**
- * A walk that always continues from a state with a rare component, and visits no state twice (count-based novelty search).
- * A guard reads only its own process, so reaching many states of processes matters more than reaching all their combinations.
+ * A search for violations in models that are too large to exhaust (count-based novelty search). A state is a row of slots, and
+ * each slot holds the number of a component: the state of one server or channel. The search always expands a state with a
+ * rarely seen component, and visits no state twice.
+ * A guard reads only its own server, so reaching many states of each server matters more than reaching all their combinations.
  */
 import { Random } from '../../base/random/random.js'
 import { differenceMark } from '../coverage/coverage.js'
@@ -12,13 +14,14 @@ import { Column, Pool, TupleTable } from '../values/int-tables.js'
 const noParent = -1
 
 /**
- * The states whose paths have the same rarest difference from the spec. Each group counts its components anew, so the walk
- * follows a new difference to its consequences.
+ * When a changed protocol is checked, some transitions behave differently from the spec. States are grouped by the rarest such
+ * transition on their path. Each group has its own counts, so the states after a new difference look novel, and are explored
+ * first.
  */
 interface Group {
-  /** The steps with this difference. */
+  /** How often the group's transition has differed from the spec. */
   steps: number
-  /** For each slot, the states with each component. */
+  /** For each slot, how often each component was seen. */
   readonly counts: readonly Column[]
 }
 
@@ -31,6 +34,7 @@ export class GuidedWalker {
   private readonly parents = new Pool()
   private readonly codes = new Pool()
   private readonly groups: Group[] = []
+  /** The group of the states whose paths don't differ from the spec. */
   private readonly asInSpec: Group
   private readonly byTransition: Group[] = []
   /** The states to expand, by the logarithm of the count of their rarest component. */
@@ -60,7 +64,7 @@ export class GuidedWalker {
     }
   }
 
-  /** @returns whether a state was left */
+  /** Removes a random state from the rarest bucket, as the next to expand. Returns false if none is left. */
   private chooseRarest(): boolean {
     const rarest = this.waiting.find(({ length }) => length > 0)
     if (rarest === undefined) return false
@@ -84,6 +88,7 @@ export class GuidedWalker {
       this.report(expanded, deadlock(space.plain, space.decode(space.current)))
   }
 
+  /** Stores, checks and queues the successor in `space.next`, unless it is known. */
   private readonly keep = (): void => {
     const { space, rows, expanded } = this
     this.generated++
@@ -101,6 +106,7 @@ export class GuidedWalker {
   private groupAfterStep(): Group {
     const before = this.groups[this.expanded]!
     const taken = this.space.taken()
+    // In the list of a step's transitions, `differenceMark` follows one that differed from the spec.
     const mark = taken.indexOf(differenceMark)
     if (mark === -1) return before
     const own = (this.byTransition[taken[mark - 1] ?? 0] ??= this.newGroup(0))

@@ -1,14 +1,14 @@
-/** Finds a loop that a state without a path to the goal can't leave, to end its counterexample. */
+/** Finds the cycle that ends a liveness counterexample (a lasso). It starts from a state that can't reach the model's goal. */
 import type { AnyModel } from '../model/space.js'
 import { canonical } from '../values/canonical.js'
 
-/** Steps to a state, and from there back to it. */
+/** `into` has the actions that lead to the cycle, and `around` those of the cycle. */
 interface Loop {
   readonly into: readonly unknown[]
   readonly around: readonly unknown[]
 }
 
-/** States that are looked at before a loop counts as too far away to be shown. */
+/** The search gives up after this many states. */
 const maxStates = 3000
 
 interface Reached {

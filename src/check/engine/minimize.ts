@@ -1,13 +1,15 @@
 /**
  * Shortens a path to a violation: drops steps while the rest still violates the same (delta debugging), then searches the
  * shortest path with the remaining steps.
+ * A path is an initial state and a list of `codes`, the numbers of its steps. A state is a row of integers. The `Space` loads
+ * one, and calls back with each successor in `next`. `space.refused` means that no transition handles a message.
  */
 import type { Violation } from '../model/counterexample.js'
 import { brokenIn, deadlock, keyOf, thrown, type BrokenPath } from '../model/findings.js'
 import type { Space } from '../model/space.js'
 import { noParent, Visited } from './visited.js'
 
-/** The most states to expand, which takes about a second. */
+/** The budget for dropping steps, which takes about a second. */
 const maxExpandedStates = 500_000
 
 /** The shortest path found with a violation of the same rule and name; its values may differ. */
@@ -42,7 +44,7 @@ function dropChunks(trial: Trial, broken: BrokenPath, size: number): BrokenPath 
   return best
 }
 
-/** Runs paths, and compares their violations. */
+/** Replays candidate paths, and checks whether they still show the original violation. */
 class Trial {
   private readonly key: string
   private expanded = 0
@@ -66,12 +68,13 @@ class Trial {
     return this.expanded > maxExpandedStates
   }
 
-  /** The allowed steps of a path, up to the first state with the same violation; null if there is none. */
+  /** Replays the steps, and skips disabled ones. Returns the path up to the same violation, or null if that doesn't occur. */
   run(codes: readonly number[]): BrokenPath | null {
     const { start } = this.broken
     this.row.set(start)
     this.found = this.atStart
     const taken: number[] = []
+    // No step has the code -1. It only expands the last state, to find a deadlock or an exception there.
     for (const code of [...codes, -1]) {
       if (this.found !== null) return { start, codes: taken, violation: this.found }
       if (this.step(code)) taken.push(code)
@@ -129,8 +132,8 @@ interface Reached {
 }
 
 /**
- * A path shorter than `codes` with the same steps in any order and number, that `breaks` accepts; null if there is none
- * among the states that the search keeps.
+ * Searches breadth-first for a shorter path for which `breaks` holds. It uses only steps of `codes`, in any order and any
+ * number of times. Returns null if it finds none.
  */
 function shortest(
   space: Space,

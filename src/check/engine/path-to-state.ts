@@ -1,4 +1,8 @@
-/** Rebuilds the path to a state: the table has the parent of each state, and the space finds the steps again. */
+/**
+ * Rebuilds the path to a visited state, for a counterexample. The table stores only each state's fingerprint (hash) and parent.
+ * So the path is replayed from an initial state, always taking the successor with the next fingerprint. A row is an encoded
+ * state, and a code is the number of a step.
+ */
 import { type Fingerprint, fingerprintOf } from './explorer.js'
 import type { Space, Path } from '../model/space.js'
 import { noParent, type Visited } from './visited.js'
@@ -10,7 +14,7 @@ export interface RebuiltPath extends Path {
 }
 
 /**
- * A shortest path to the state at a place. It ends early if no step leads to the next state: fingerprints collided, or
+ * A shortest path to the state at an index. It ends early if no step leads to the next state: fingerprints collided, or
  * a step has different outcomes.
  */
 export function pathTo(space: Space, visited: Visited, index: number, fingerprintMask: number): RebuiltPath {
@@ -38,7 +42,7 @@ export function pathThrough(
   return { start, end: row, codes }
 }
 
-/** Steps from an initial state to a place. */
+/** Steps from an initial state to the state at an index. */
 export function depthOf(visited: Visited, index: number): number {
   let depth = 0
   for (let at = visited.parent(index); at !== noParent; at = visited.parent(at)) depth++
@@ -79,7 +83,7 @@ function matchStep(space: Space, row: Int32Array, state: Fingerprint, fingerprin
     if (found === null && matches(space, state, fingerprintMask))
       found = { row: space.next.slice(), code: space.code() }
   }
-  // Once is enough, but for a variant whose guard rolls dice: that is what is being reported then.
+  // A deterministic model needs one try. A user's guard may be random, and the report of that mistake needs a path too.
   for (let tries = 0; found === null && tries < maxTries; tries++) {
     try {
       space.expand(onSuccessor)

@@ -1,6 +1,7 @@
 /**
- * Leads random walks to the steps that earlier runs took seldom. A step is a transition with the kinds of faults before it.
- * Three of four walks begin like one that took a rare step, and all choose rare steps more often.
+ * Steers the model checker's random walks towards steps that earlier runs rarely took. Steps are counted by transition, and by
+ * the kinds of faults that preceded it in the walk. All walks prefer rare steps, and three of four first replay a path to one.
+ * Such a path (`way`) is a list of positions: for each step, which of the state's successors was taken.
  */
 import type { Random } from '../../base/random/random.js'
 import {
@@ -14,10 +15,10 @@ import { differenceMark } from '../coverage/coverage.js'
 import { formatTransition } from '../coverage/format-transition.js'
 import type { Space } from '../model/space.js'
 
-/** A walk leaves a way up to so many steps before its end. */
+/** A replay stops a random number of steps before the path's end, fewer than this. */
 const maxDroppedSteps = 10
 
-/** The kinds of faults so far, with what is known of each step after them, by its number. */
+/** The statistics for one set of preceding kinds of faults. Both arrays are indexed by the transition's number. */
 interface FaultGroup {
   readonly faults: readonly string[]
   readonly weights: number[]
@@ -29,14 +30,15 @@ export class RareSteps {
   private readonly rarePaths: readonly (readonly number[])[]
   private readonly groups = new Map<string, FaultGroup>()
   private group = this.groupFor([])
-  /** The places of the steps so far, and of those that the walk repeats. */
+  /** The path of the current walk so far. */
   private positions: number[] = []
+  /** The path that the current walk replays. */
   private way: readonly number[] = []
   private chosen: readonly number[] = []
   private chosenPosition = 0
   private chosenFault: string | undefined
 
-  /** @param earlier what earlier runs took; without any, all steps are alike */
+  /** @param earlier the counts of earlier runs; without any, all steps have the same weight */
   constructor(
     private readonly space: Space,
     private readonly earlier: WalkedSteps,
@@ -47,7 +49,7 @@ export class RareSteps {
     )
   }
 
-  /** A walk begins. */
+  /** Starts a walk, and chooses the path to replay, if any. */
   begin(random: Random): void {
     this.group = this.groupFor([])
     this.positions = []
@@ -57,19 +59,19 @@ export class RareSteps {
     this.way = way.slice(0, Math.max(0, way.length - random.below(maxDroppedSteps)))
   }
 
-  /** The place of the step that the walk repeats; undefined if it is free. */
+  /** The position of the successor that the replay takes next; undefined once the replay is over. */
   positionToReplay(): number | undefined {
     return this.way[this.positions.length]
   }
 
-  /** How much the step that the space emits is preferred. */
+  /** The weight of the successor that the space is emitting: that of its rarest transition. */
   weight(): number {
     let weight = 0
     for (const number of this.transitionNumbers()) weight = Math.max(weight, this.weightOf(number))
     return weight
   }
 
-  /** The step that the space emits is the walk's choice, unless a later one is. */
+  /** Remembers the successor that the space is emitting as the walk's candidate. A later call replaces it. */
   choose(position: number): void {
     const { space } = this
     this.chosen = this.transitionNumbers()
@@ -77,7 +79,7 @@ export class RareSteps {
     this.chosenFault = space.fault ? space.kinds[space.kind] : undefined
   }
 
-  /** The walk takes its choice. */
+  /** Counts the last candidate as taken. While a step is rare, the shortest path to it is kept. */
   take(): void {
     this.positions.push(this.chosenPosition)
     for (const number of this.chosen) {
@@ -89,6 +91,7 @@ export class RareSteps {
       this.group = this.groupFor([...faults, this.chosenFault].sort())
   }
 
+  /** The counts and paths of this run, for later runs. */
   walked(): WalkedSteps {
     const steps: Record<string, WalkedStep> = {}
     for (const group of this.groups.values())

@@ -1,4 +1,4 @@
-/** Counters and flags that the threads of a run share. */
+/** Counters and flags that the model checker's threads share. */
 
 /** Memory that all threads see. */
 export interface SharedCounters {
@@ -8,15 +8,17 @@ export interface SharedCounters {
   readonly needsWork: Int32Array
   /** Counters, at {@link counterAt}. Each has one writer. */
   readonly counts: Float64Array
-  /** At {@link counterAt} 0: the place of the state that a thread expands, or {@link idle}. */
+  /** For each thread, at `counterAt(thread, 0)`: the table index of the state that it expands, or {@link idle}. */
   readonly expanding: Int32Array
 }
 
 /** The value for a thread that expands nothing. */
 export const idle = -1
 
-/** States generated, and distinct ones found. */
-export type Counter = 0 | 1
+/** Each thread has two counters. Random walks use the second for the number of walks. */
+export const generatedStates = 0
+export const distinctStates = 1
+export type Counter = typeof generatedStates | typeof distinctStates
 
 /** Counters of different threads lie apart, so that no two processors fight for a cache line. */
 const stride = 16
@@ -28,7 +30,7 @@ export const sharedMemory = (bytes: number): ArrayBufferLike =>
 export const isShared = (buffer: ArrayBufferLike): boolean =>
   typeof SharedArrayBuffer !== 'undefined' && buffer instanceof SharedArrayBuffer
 
-/** Memory for so many threads. */
+/** Allocates the counters and flags of a run. */
 export function makeSharedCounters(threads: number): SharedCounters {
   return {
     stop: new Int32Array(sharedMemory(4)),

@@ -1,6 +1,7 @@
 /**
- * States on their way to another thread or to a file. Threads number values differently, so a batch has each value's text
- * once, and rows of numbers that refer to it.
+ * Serializes the model checker's states for another thread or a file. A state is a row of slots. Each slot holds the id of an
+ * interned component, such as one server's state or a channel. Ids differ between threads. So the sender numbers the components
+ * anew for each reader, and sends each one's text only once.
  */
 import type { Components, Space } from '../model/space.js'
 import { Column } from '../values/int-tables.js'
@@ -29,7 +30,10 @@ export class BatchPacker {
   }
 }
 
-/** What a reader has of one kind of component, and the texts for its next batch. */
+/**
+ * The components of one kind that a reader was sent. `numbers` maps local ids to the reader's numbers; `texts` go into the next
+ * batch.
+ */
 interface Sent {
   readonly components: Components
   readonly numbers: Column

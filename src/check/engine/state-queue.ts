@@ -1,4 +1,7 @@
-/** A queue of states to expand: rows of ints, in chunks that are freed after use. */
+/**
+ * The model checker's queue of states to expand. A state is a row of `slots` integers. Rows are stored in chunks, which are
+ * freed after use.
+ */
 
 const rowsInChunk = 1024
 
@@ -6,6 +9,7 @@ const rowsInChunk = 1024
 export class StateQueue {
   length = 0
   private chunks: Int32Array[] = []
+  /** The number of rows of the first chunk that are already consumed. */
   private read = 0
 
   constructor(private readonly slots: number) {}
@@ -31,7 +35,7 @@ export class StateQueue {
     this.chunks.shift()
   }
 
-  /** Takes up to so many rows from the end, as one array. */
+  /** Removes up to `count` rows from the end, and returns them as one array. */
   takeLast(count: number): Int32Array {
     const taken = Math.min(count, this.length)
     const rows = this.copy(this.length - taken, taken)
@@ -41,7 +45,7 @@ export class StateQueue {
     return rows
   }
 
-  /** Copies rows, the first that waits being number 0. */
+  /** Copies `count` rows. `from` counts from the front of the queue. */
   copy(from: number, count: number): Int32Array {
     const rows = new Int32Array(count * this.slots)
     for (let row = 0; row < count; row++) {

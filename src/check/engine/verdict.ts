@@ -1,13 +1,18 @@
-/** Decides the verdict of a run, and the exit code for several. */
+/**
+ * Decides the verdict of a run of the model checker, and the exit code for several runs. A variant is a user's change of the
+ * spec's machines, and is checked in each model that uses them.
+ */
 import { type Covered, coveredByAll } from '../coverage/coverage.js'
 import { isExercised } from '../coverage/untested-parts.js'
 import type { Counterexample } from '../model/counterexample.js'
 
 /**
- * `holds`: every state within the bounds was reached, and nothing is broken. `not exercised`: the same, but no state shows a difference
- * between the variant and the spec, or a part of it is untested.
- * `found nothing`: nor did random walks meet anything, which proves nothing. `failed`: the model's
- * own functions fail. `unfinished`: nothing so far, and states are left.
+ * - `holds`: every state within the bounds was checked, without a violation.
+ * - `not exercised`: the same, but the variant never behaved differently from the spec, or a part of it never ran.
+ * - `found nothing`: random walks found no violation, which proves nothing.
+ * - `violated`: there is a counterexample.
+ * - `failed`: the model itself is faulty; for example, one of its functions throws.
+ * - `unfinished`: the run stopped early, without a violation so far.
  */
 export type Verdict = 'holds' | 'not exercised' | 'found nothing' | 'violated' | 'failed' | 'unfinished'
 
@@ -73,7 +78,7 @@ export function exitCodeOf(
   return worstOf(wrong)
 }
 
-/** A violation counts more than a failure, and that more than what is unfinished. */
+/** The most severe exit code, which is the smallest above 0. */
 export function worstOf(codes: readonly number[]): number {
   const wrong = codes.filter((code) => code > 0)
   return wrong.length === 0 ? 0 : Math.min(...wrong)

@@ -1,22 +1,24 @@
 /**
- * The visited states: fingerprint and parent, 12 bytes each, by open addressing in one buffer. Threads insert at the same time
- * without locks if the buffer is shared.
+ * The model checker's set of visited states: a hash table with linear probing, in one buffer. Threads insert without locks if
+ * the buffer is shared.
+ * An entry has three 32-bit words: the `low` and `high` half of the state's fingerprint (hash), and the index of its parent.
+ * Callers never pass a half that is 0, because 0 marks an unwritten word.
  */
 import { isShared } from './shared-counters.js'
 
 const wordsPerEntry = 3
 /** The parent of an initial state. Lower numbers are parents in tables of other processes. */
 export const noParent = -1
-/** The part of the places that may be taken before the table grows. */
+/** The fraction of the entries that may be occupied before the table grows. */
 const maxLoadFactor = 0.75
 
-/** A table that has grown, and where each place of the old one is in it. */
+/** A larger table. `moved` maps each index of the old table to the new one. */
 interface Grown {
   readonly visited: Visited
   readonly moved: Int32Array
 }
 
-/** The set of fingerprints, with parents. A place is a number below `capacity`. */
+/** A state is identified by the index of its entry, which changes when the table grows. */
 export class Visited {
   readonly words: Int32Array
   readonly capacity: number
@@ -51,7 +53,7 @@ export class Visited {
     return this.capacity - 1
   }
 
-  /** The place of a known fingerprint, or the complement (`~place`) of a new one. For one thread at a time. */
+  /** Inserts a fingerprint. Returns its index if it was known, and the negative `~index` if it is new. Not thread-safe. */
   insert(low: number, high: number, parent: number): number {
     const { words, mask } = this
     for (let at = (low ^ (high << 7)) & mask; ; at = (at + 1) & mask) {
@@ -68,8 +70,8 @@ export class Visited {
   }
 
   /**
-   * The same for several threads at once. The thread that swaps in the low half owns the place; others with the same
-   * low half wait for the high one. Only one thread gets the complement.
+   * A thread-safe {@link insert}. The thread that swaps in the low half owns the entry. Others with the same low half wait for
+   * the high one. Otherwise they would take it for another state, and insert a duplicate.
    */
   insertShared(low: number, high: number, parent: number): number {
     const { words, mask } = this
@@ -89,7 +91,7 @@ export class Visited {
     }
   }
 
-  /** The place of a fingerprint, or -1. */
+  /** The index of a fingerprint, or -1. */
   find(low: number, high: number): number {
     const { words, mask } = this
     for (let at = (low ^ (high << 7)) & mask; ; at = (at + 1) & mask) {
@@ -99,7 +101,7 @@ export class Visited {
     }
   }
 
-  /** The parent of the state at a place, or {@link noParent}. */
+  /** The parent of the state at an index, or {@link noParent}. */
   parent(index: number): number {
     return this.words[index * wordsPerEntry + 2]!
   }
@@ -112,7 +114,7 @@ export class Visited {
     return this.words[index * wordsPerEntry + 1]!
   }
 
-  /** Whether a state is kept at a place. */
+  /** Whether a state is kept at an index. */
   isOccupied(index: number): boolean {
     return this.words[index * wordsPerEntry] !== 0
   }

@@ -1,4 +1,8 @@
-/** Takes random walks in one thread, each until a violation or the maximum length. */
+/**
+ * The model checker's random walks, in one thread. Each runs until a violation or the maximum length.
+ * A state is a row of slots, one for each process (a server or client) or channel. The `Space` loads a state, and calls back
+ * with each successor in `next`. A code is the number of a step.
+ */
 import type { Violation } from '../model/counterexample.js'
 import { brokenIn, deadlock, thrown, type BrokenPath } from '../model/findings.js'
 import { hashText } from '../values/fingerprint.js'
@@ -6,7 +10,7 @@ import { Random } from '../../base/random/random.js'
 import type { Space } from '../model/space.js'
 import type { RareSteps } from './rare-steps.js'
 
-/** How much a walk prefers some kinds of steps; it avoids a quarter of the kinds. */
+/** A swarm walk draws one of these weights for each kind of step, so it avoids a quarter of the kinds. */
 const swarmWeights = [0, 1, 1, 4] as const
 
 /** The weights of faults. Faults are possible in most states, so at full weight a walk spends them all in its first steps. */
@@ -18,7 +22,7 @@ const phaseSteps = 30
 
 /**
  * Takes walks that each have their own weight of faults. Half of them prefer some kinds of steps (swarm testing), and half have
- * slow processes (as in PCT). Each of these finds mistakes that the others miss.
+ * slow processes (probabilistic concurrency testing). Each of these finds mistakes that the others miss.
  */
 export class Walker {
   /** States generated, over all walks. */
@@ -27,7 +31,7 @@ export class Walker {
   private salt = 0
   private weights: number[] = []
   private faultWeight = 1
-  /** By the first slot that a step changes, which in a network is its process. */
+  /** The weights of processes. A step belongs to the process of the first slot that it changes. */
   private slotWeights: number[] = []
   private hasSwarm = false
   private hasSlowProcesses = false
@@ -49,9 +53,9 @@ export class Walker {
     this.chosen = new Int32Array(space.slots)
   }
 
-  /** The walk with a number, which decides its steps together with the seed; null if it found no violation. */
+  /** Takes one walk, which the seed and `number` determine. Returns the path to a violation, or null. */
   walk(number: number, depth: number): BrokenPath | null {
-    // Nothing is asked twice whether it was seen.
+    // Walks keep no set of visited states, so they need no hashes.
     this.space.hasFingerprints = false
     try {
       return this.walkOn(number, depth)
@@ -89,7 +93,7 @@ export class Walker {
     return this.chosen.slice()
   }
 
-  /** Takes a step. @returns whether there was none */
+  /** Takes a step. Returns true if the state has no successor. */
   private step(codes: number[]): boolean {
     const { space } = this
     space.load(this.chosen, 0)
@@ -116,7 +120,7 @@ export class Walker {
     this.violation = null
   }
 
-  /** Picks one of the states it is shown, each with the weight of its step; any, while all weigh nothing. */
+  /** Checks the successor in `space.next`, and may make it the walk's next state. */
   private readonly consider = (): void => {
     if (this.violation !== null) return
     const { space } = this
@@ -133,6 +137,10 @@ export class Walker {
     this.chosen.set(space.next)
   }
 
+  /**
+   * Weighted reservoir sampling: whether this successor replaces the choice so far. While all weights are 0, the choice is
+   * uniform. The replay of a path to a rare step overrides it.
+   */
   private picks(): boolean {
     const replayed = this.started ? this.rare?.positionToReplay() : undefined
     if (replayed !== undefined && this.successors > replayed) return this.successors === replayed + 1
@@ -155,7 +163,7 @@ export class Walker {
     return (this.slotWeights[slot] ??= processWeights[this.random.below(processWeights.length)]!)
   }
 
-  /** By the kind's name, since its number depends on which walks this thread took before. */
+  /** The swarm weight of a kind of step. It hashes the kind's name, because its number depends on this thread's earlier walks. */
   private preference(kind: number): number {
     const known = this.weights[kind]
     if (known !== undefined) return known

@@ -1,4 +1,7 @@
-/** An explorer that exchanges states with other workers. */
+/**
+ * The methods that the model checker's coordinator calls on each thread of its breadth-first search. A worker wraps an
+ * `Explorer`, and serializes the states that move between threads. A level is the set of states at one depth.
+ */
 import type { Covered } from '../coverage/coverage.js'
 import type { Aim } from './edge-log.js'
 import { Explorer, type ExplorerOptions, type Queue, type Report, type Thread } from './explorer.js'
@@ -7,7 +10,7 @@ import type { SharedCounters } from './shared-counters.js'
 import type { Space } from '../model/space.js'
 import { Visited } from './visited.js'
 
-/** A worker of a run, in this thread or another: the functions of {@link ExplorerWorker}, with results that come later. */
+/** An asynchronous proxy for an {@link ExplorerWorker}, which may run in another thread. */
 export type PoolWorker = {
   readonly [Name in keyof ExplorerWorker]: (
     ...args: Parameters<ExplorerWorker[Name]>
@@ -46,7 +49,7 @@ export class ExplorerWorker {
     return this.explorer.advance()
   }
 
-  /** Replaces the table. @param moved the new place of each old one */
+  /** Switches to a larger table of visited states. `moved` maps old indexes to new ones. */
   regrow(table: ArrayBufferLike, moved: Int32Array): void {
     this.explorer.regrow(new Visited(table), moved)
   }
@@ -58,7 +61,7 @@ export class ExplorerWorker {
     return packer.pack(this.explorer.give(count))
   }
 
-  /** A copy of a queue, for a new reader. */
+  /** A self-contained copy of a queue, as for a checkpoint. */
   copy(which: Queue): StateBatch {
     return new BatchPacker(this.space).pack(this.explorer.copy(which))
   }
@@ -80,7 +83,7 @@ export class ExplorerWorker {
     return this.space.coverage()
   }
 
-  /** The edges it logged. */
+  /** The edges of the state graph that this worker has logged for the liveness check. */
   edges(): readonly Int32Array[] {
     return this.explorer.edges.words()
   }
@@ -95,7 +98,7 @@ export class ExplorerWorker {
     return this.explorer.edges.isDone()
   }
 
-  /** Marks places with an edge to a marked one. @returns how many */
+  /** One backward pass of the liveness check: marks states with an edge to a marked one, and returns their number. */
   reach(marked: Uint8Array, aim: Aim): number {
     return this.explorer.edges.reach(marked, aim)
   }

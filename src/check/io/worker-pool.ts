@@ -15,9 +15,9 @@ export interface PoolWorkerStart {
   readonly number: number
 }
 
-/** A question to a worker in another thread, and its answer. */
-export type WorkerCall = { readonly ask: keyof ExplorerWorker; readonly args: readonly unknown[] }
-/** What an exploring thread is sent: a question, the next run, or that its run is over. */
+/** A call of a worker's method in another thread. */
+export type WorkerCall = { readonly method: keyof ExplorerWorker; readonly args: readonly unknown[] }
+/** A message to an exploring thread: a call, the start of a run, or its end (null). */
 export type ThreadMessage = WorkerCall | { readonly begin: PoolWorkerStart | null }
 export type CallResult = { readonly value: unknown } | { readonly error: PlainError }
 type PlainError = Required<Pick<Error, 'name' | 'message' | 'stack'>>
@@ -26,15 +26,15 @@ type PlainError = Required<Pick<Error, 'name' | 'message' | 'stack'>>
 const timeSliceMs = 25
 
 export function invoke(worker: ExplorerWorker, call: WorkerCall): unknown {
-  return Reflect.apply(worker[call.ask], worker, call.args)
+  return Reflect.apply(worker[call.method], worker, call.args)
 }
 
-/** A worker that turns each call into a question. */
+/** A proxy that passes each call of a method to `ask`. */
 function poolWorker(ask: (call: WorkerCall) => Promise<unknown>, end: () => Promise<void>): PoolWorker {
   const names = Object.getOwnPropertyNames(ExplorerWorker.prototype).filter(
     (name) => name !== 'constructor',
-  ) as WorkerCall['ask'][]
-  const calls = names.map((name) => [name, (...args: unknown[]) => ask({ ask: name, args: args })])
+  ) as WorkerCall['method'][]
+  const calls = names.map((name) => [name, (...args: unknown[]) => ask({ method: name, args })])
   return { ...Object.fromEntries(calls), end }
 }
 
@@ -109,7 +109,7 @@ class ExplorerThread {
 
   constructor() {
     this.thread.on('message', (result: CallResult) => {
-      // An answer may arrive after the thread's uncaught error, which has rejected its question.
+      // A result may arrive after the thread's uncaught error, which has rejected its call.
       if (this.dead !== null) return
       const { resolve, reject } = this.waiting.shift()!
       this.isSpent ||= 'error' in result || (result.value as Report | undefined)?.status === 'heap'

@@ -35,7 +35,7 @@ function serveCalls(port: MessagePort): void {
   port.on('message', (message: ThreadMessage) => {
     if ('begin' in message) {
       making = message.begin === null ? undefined : workerFor(message.begin)
-      // A failure is the answer to the first question.
+      // A failure is reported as the result of the first call.
       making?.catch(() => {})
       return
     }
