@@ -1,6 +1,7 @@
 /**
- * The three access decisions, each with its checks in the prose's order: is a request permitted, is an ACL valid, and what does
- * an `auth` request prove. Carries ACL-20 to ACL-44. `acl-model.ts` decides by the same lists.
+ * The three decisions of access control (ACL-20 to ACL-44), each an event with an ordered list of checks. `JUDGE` checks a
+ * permission, `GIVE` validates the ACL of a create or setACL, and `PROVE` authenticates an `auth` request. The final state is
+ * the result. `acl-model.ts` evaluates the same lists through `decide`.
  */
 import { setup } from 'xstate'
 import { named } from '../notation/named.js'
@@ -16,9 +17,9 @@ import {
   userSchemesOf,
 } from './identities.js'
 
-/** A client, and the settings that matter for what it asks. */
+/** A client's identities, and the server's settings. */
 export interface Client {
-  /** `decide` takes the place of the lists below: the checker passes a variant's machine so. */
+  /** The model checker sets `decide` to run a user's changed machine instead of the lists below. */
   readonly settings: Partial<AclSettings> & { readonly decide?: Decide }
   readonly identities: readonly Id[]
 }
@@ -82,7 +83,7 @@ export const guards = {
   ),
 }
 
-/** The first line whose guard holds decides. */
+/** For each event, the first transition whose guard holds decides. */
 const decisions = {
   JUDGE: [
     {
@@ -201,7 +202,7 @@ type Branch = (typeof decisions)[AclEvent['type']][number]
 
 export type Decide = (client: Client, event: AclEvent) => string
 
-/** The state in which the machine answers. */
+/** The final state that the machine reaches on an event, computed without xstate. */
 export function decide(client: Client, event: AclEvent): Branch['target'] {
   if (client.settings.decide !== undefined) return client.settings.decide(client, event) as Branch['target']
   const branches: readonly Branch[] = decisions[event.type]

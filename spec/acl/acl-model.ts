@@ -1,4 +1,7 @@
-/** Access control as functions: the decisions of `acl-machine.ts`, and their effects. Carries ACL-10 to ACL-61. */
+/**
+ * Access control as pure functions (ACL-10 to ACL-61). `decide` asks `acl-machine.ts` for each decision: `JUDGE` checks a
+ * permission, `GIVE` validates a new ACL, and `PROVE` authenticates.
+ */
 import { ErrorCode, type Acl, type AskedAcl, type Bytes, type Id } from '../vocabulary/index.js'
 import { decide, usersOf } from './acl-machine.js'
 import { type AclSettings, digestOf, userSchemesOf } from './identities.js'
@@ -15,7 +18,10 @@ export function permits(
   return decide({ identities, settings }, { type: 'JUDGE', acl, perms }) === 'permitted'
 }
 
-/** The ACL that a znode gets for a requested one, or the error of its first invalid entry (ACL-40 to ACL-45). */
+/**
+ * Validates a requested ACL, drops duplicates, and expands `auth` entries to the client's users, like Apache's `fixupACL`.
+ * Returns the ACL to store, or the error of the first invalid entry (ACL-40 to ACL-45).
+ */
 export function fixup(
   asked: readonly AskedAcl[] | null,
   identities: readonly Id[],
@@ -51,7 +57,7 @@ export function authenticate(
   return scheme === 'digest' ? adding(proved, { scheme, id: digestOf(auth!) }) : proved
 }
 
-/** An ACL for clients without ADMIN: the digests are masked (ACL-51). */
+/** An ACL as clients without ADMIN see it (ACL-51). Digests are masked, or a reader could guess passwords offline. */
 export function masked(acl: readonly Acl[]): readonly Acl[] {
   return acl.map(({ perms, id }) =>
     id.scheme === 'digest'

@@ -1,11 +1,14 @@
-/** Addresses of the `ip` scheme and blocks such as `10.0.0.0/8` (ACL-24, ACL-43). An address is a list of bits, a block their beginning. */
+/**
+ * Addresses and CIDR blocks of the `ip` scheme, such as `10.0.0.0/8` (ACL-24, ACL-43). An address is parsed to a string of 0s
+ * and 1s, and a block to a prefix of such a string.
+ */
 
 /** Whether an `ip` id is valid in an ACL. */
 export function isBlock(text: string, takesIpv6: boolean): boolean {
   return (takesIpv6 || !text.includes(':')) && parseBlock(text) !== undefined
 }
 
-/** Whether an address is in a block of the same kind. */
+/** Whether an address is in a block of the same IP version. */
 export function isInBlock(address: string, block: string): boolean {
   const bits = parseAddress(address)
   const found = parseBlock(block)

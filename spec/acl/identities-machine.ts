@@ -1,6 +1,7 @@
 /**
- * The identities of one connection as states: proofs add identities, and none is removed (ACL-12). `acl-model.ts` decides
- * what an `auth` request proves. A model test compares every transition with the server.
+ * The identities of one connection as states: proofs add identities, and none is removed (ACL-12). `acl-model.ts` decides what
+ * an `auth` request proves. A model test compares every transition with the server.
+ * A proof is any authentication: an `auth` request, a SASL exchange or a TLS certificate.
  */
 import { setup } from 'xstate'
 import { named } from '../notation/named.js'

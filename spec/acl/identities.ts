@@ -1,4 +1,4 @@
-/** Identities and their schemes: whose an entry is, which ids are valid, and which one a password proves. */
+/** Identities and their schemes: which identities an ACL entry matches, which ids are valid, and the digest of a password. */
 import type { AskedAcl, Bytes, Id } from '../vocabulary/index.js'
 import { isBlock, isInBlock } from './addresses.js'
 import { isDistinguishedName } from './distinguished-name.js'

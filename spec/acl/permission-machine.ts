@@ -1,6 +1,7 @@
 /**
- * A request's way through access control: the permission that it needs and on which znode (ACL-50), then the checks of
- * `acl-machine.ts` as states, in their order. A test compares every way with the tree's model.
+ * The permission check of one request. The machine finds the permission that the request needs, and whether the ACL of the
+ * znode or of its parent decides (ACL-50). The checks of `acl-machine.ts` follow, as states.
+ * `meta.rule` names a rule of README.md; `way` and `brief` only style the diagrams.
  */
 import { setup } from 'xstate'
 import { named } from '../notation/named.js'
@@ -23,6 +24,7 @@ export interface PermissionEvent {
 
 const { when, does } = named<PermissionContext, PermissionEvent>()
 const is = (...ops: readonly Request['op'][]) => when((_, { op }) => ops.includes(op))
+/** Reuses a guard of the permission check (`JUDGE`) in `acl-machine.ts`. */
 const passes = (check: keyof typeof aclGuards) =>
   when((context) =>
     aclGuards[check]({ context, event: { type: 'JUDGE', acl: context.acl, perms: context.perms } }),

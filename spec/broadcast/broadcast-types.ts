@@ -5,15 +5,15 @@
 import type { Decision, Member, QuorumSystem } from '../quorum/quorum.js'
 import type { Sid, Zxid } from './zxid.js'
 
-/** A write that a leader has proposed. Its zxid is its place; `request`, the number of the client's request, is its content. */
+/** A write that a leader has proposed. The spec has no payloads: `request`, the number of the client's request, stands for one. */
 export interface Txn {
   readonly zxid: Zxid
   readonly request: number
-  /** The ensemble's next members, if it changes them (RECONFIGURATION-20). */
+  /** The new configuration, if the transaction is a reconfig (RECONFIGURATION-20). */
   readonly members?: Members
 }
 
-/** The servers that decide, and how. */
+/** The voting servers, and their weights. */
 export interface Voters {
   readonly participants: readonly Sid[]
   /** The weights of participants (QUORUM-21); without them a majority decides. */
@@ -54,9 +54,9 @@ export interface Database {
   readonly committedLog: readonly Txn[]
 }
 
-/** The members of the ensemble as a server knows them, and settings. A crash loses none of it. */
+/** A server's active and pending configuration, and its settings. All of it survives a crash. */
 export interface Ensemble extends Members {
-  /** The version of these members. Without one they can't change. */
+  /** The version of the active configuration; absent if reconfiguration is disabled. */
   readonly version?: Zxid
   /** Newer members that were proposed, and are not active yet (BROADCAST-100). */
   readonly pending?: Configuration | null
@@ -66,7 +66,7 @@ export interface Ensemble extends Members {
   readonly forceSnapSync: boolean
   /** How many transactions the committed log keeps (`commitLogCount`). */
   readonly committedLogLimit: number
-  /** The counter that no transaction gets: 0xffffffff, or less so that a model can reach it (BROADCAST-51). */
+  /** The zxid counter at which an epoch is used up: 0xffffffff, or less so that a model can reach it (BROADCAST-51). */
   readonly counterLimit: number
 }
 
@@ -78,11 +78,11 @@ export interface Store {
   readonly database: Database
   /** Transactions that wait for the log, oldest first. */
   readonly toLog: readonly Txn[]
-  /** Its snapshot has transactions that its leader lacks, and can't be cut: it reconnects as an empty server (BROADCAST-41). */
+  /** A TRUNC would have had to cut this learner's snapshot, so it reconnects as an empty server (BROADCAST-41). */
   readonly startsOver: boolean
 }
 
-/** A packet's destination. */
+/** A packet to send, with its destination. */
 export interface Send {
   readonly to: Sid
   readonly packet: Packet
@@ -90,7 +90,7 @@ export interface Send {
   readonly isLast?: true
 }
 
-/** What a step reports to the invariants, which see all servers. */
+/** A fact that a step records for the invariants only, like a history variable in TLA+. No server reads it. */
 export type Note =
   /** A leader is established: its history is now the service's. */
   | {
@@ -101,7 +101,7 @@ export type Note =
     }
   | { readonly type: 'proposed'; readonly epoch: number; readonly txn: Txn }
   | { readonly type: 'committed'; readonly txn: Txn }
-  /** A leader has made new members active. If it is no voter of them, it names one of these `successors`. */
+  /** A leader has activated a configuration. If it has no vote there, it hands over to one of the `successors`. */
   | {
       readonly type: 'activated'
       readonly before: Configuration
@@ -141,7 +141,7 @@ export type LeaderPacket =
   | { readonly type: 'PROPOSAL'; readonly txn: Txn }
   | { readonly type: 'COMMIT'; readonly zxid: Zxid }
   | { readonly type: 'INFORM'; readonly txn: Txn }
-  /** A COMMIT and an INFORM of new members. `leads`: whether the leader goes on; if not, they name the next one. */
+  /** COMMIT and INFORM for a reconfig. `leads` is false if the leader hands over to a successor. */
   | { readonly type: 'COMMITANDACTIVATE'; readonly zxid: Zxid; readonly leads: boolean }
   | { readonly type: 'INFORMANDACTIVATE'; readonly txn: Txn; readonly leads: boolean }
   | { readonly type: 'SYNC' }

@@ -1,4 +1,7 @@
-/** Effects of a step in this folder's machines: packets, closed connections and notes, added to the context. */
+/**
+ * The leader's and learner's actions do no I/O. They append their effects to the machine's context: packets to send,
+ * connections to close, and notes, which are facts that only the invariants read.
+ */
 import type { Effects, Note, Packet, Send } from './broadcast-types.js'
 import type { Sid } from './zxid.js'
 
@@ -21,6 +24,7 @@ export const followedBy = (first: Effects, next: Effects): Effects => ({
   notes: [...first.notes, ...next.notes],
 })
 
+/** Flags the packets whose connection the same step closes, because the network may lose them. */
 function markLast(sends: readonly Send[], closed: readonly Sid[]): readonly Send[] {
   if (!sends.some(({ to }) => closed.includes(to))) return sends
   return sends.map((sent) => (closed.includes(sent.to) ? { ...sent, isLast: true } : sent))

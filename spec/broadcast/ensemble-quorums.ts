@@ -1,6 +1,8 @@
 /**
- * The quorums of each configuration: majorities of the participants, or of their groups. Leaders, elections,
- * invariants and goals all use these functions, so a change of the quorums affects all of them.
+ * The quorums of each configuration: majorities of the participants, or of their groups. Leaders, elections, invariants and
+ * goals all use these functions, so a change of the quorums affects all of them.
+ * A `Decision` is the purpose of a quorum: accepting an `epoch`, or committing a `write`. Both have the same quorums, unless a
+ * variant (a user's change of the protocol) defines others.
  */
 import {
   type Decision,
@@ -20,7 +22,8 @@ export function isQuorum(ensemble: Ensemble, sids: readonly Sid[], decision: Dec
   const { pending } = ensemble
   return (
     decides(quorumsOf(ensemble, decision), sids) &&
-    // QUORUM-30
+    // QUORUM-30: quorums of the old and the new configuration need not intersect, so either alone could decide against the
+    // other.
     (pending === undefined || pending === null || decides(quorumsOf(pending, decision), sids))
   )
 }

@@ -1,4 +1,9 @@
-/** The actions of a learner's machine: pure functions of its context and an event. */
+/**
+ * The guards and actions of `follower-machine.ts`, for followers and observers. Each is a pure function of the context and an
+ * event.
+ * During synchronization a proposal is "kept": buffered in `notLogged`. "Members" are a configuration. A learner "sees" one
+ * when it is proposed, and "activates" it when it is committed.
+ */
 import { close, noEffects, send } from './effects.js'
 import { append, applyAll, fastForward, flush, lastLogged, reload, saveSnapshot, truncate } from './store.js'
 import { activate, isVoter, proposedBy, see } from './members.js'
@@ -26,7 +31,7 @@ export interface FollowerContext extends Store, Effects {
   readonly truncateTo: Zxid
   /** Proposals of the synchronization that are neither logged nor applied yet, oldest first. */
   readonly notLogged: readonly Txn[]
-  /** The number of committed ones among them, from the oldest. */
+  /** How many of the first proposals in `notLogged` are committed. */
   readonly committed: number
   /** Proposals that wait for their COMMIT, oldest first. */
   readonly pending: readonly Txn[]
@@ -37,7 +42,7 @@ export interface FollowerContext extends Store, Effects {
 export type FollowerEvent =
   /** The election chose a leader. */
   | { readonly type: 'FOLLOW' }
-  /** A durable effect is complete. */
+  /** The disk write that the current state waits for is complete. */
   | { readonly type: 'WRITE' }
   /** The log has written the oldest waiting transaction. */
   | { readonly type: 'LOG' }
@@ -104,13 +109,17 @@ function answerEpoch(follower: FollowerContext, currentEpoch: number): FollowerC
   return send(follower, follower.leader, { type: 'ACKEPOCH', currentEpoch, lastZxid })
 }
 
-/** BROADCAST-41: the zxid 0 of a learner that starts over hides its writes from BROADCAST-27, so it claims a later epoch instead. */
+/**
+ * BROADCAST-41: a learner that starts over (see `startOver`) reports zxid 0, so the leader can't see that it is ahead
+ * (BROADCAST-27). It claims a later epoch instead. Otherwise a leader that lacks a committed write could count it.
+ */
 export function ackEpoch(follower: FollowerContext): FollowerContext {
   const { currentEpoch } = follower.disk
   const hidesWrites = follower.startsOver && epochOf(follower.database.lastProcessed) >= currentEpoch
   return answerEpoch(follower, hidesWrites ? currentEpoch + 1 : currentEpoch)
 }
 
+/** -1 tells the leader not to count this acceptance. Otherwise two leaders could each get a quorum for the same epoch. */
 export const ackEpochAgain = (follower: FollowerContext): FollowerContext => answerEpoch(follower, -1)
 
 // Synchronization
@@ -130,6 +139,7 @@ export const beginEmpty = (follower: FollowerContext): FollowerContext => ({
 export const isWithinSnapshot = ({ disk }: FollowerContext, { zxid }: On<'TRUNC'>): boolean =>
   zxid < disk.snapshot.zxid
 
+/** A snapshot can't be truncated. So the learner reconnects as an empty server, and gets the leader's whole history. */
 export const startOver = (follower: FollowerContext): FollowerContext => ({ ...follower, startsOver: true })
 
 export const beginTrunc = (follower: FollowerContext, { zxid }: On<'TRUNC'>): FollowerContext => ({
@@ -143,13 +153,14 @@ export const truncateLog = (follower: FollowerContext): FollowerContext => ({
   truncateTo: 0,
 })
 
+/** Replaces the database by the leader's snapshot, in memory only. */
 export const takeSnapshotOver = (follower: FollowerContext, { zxid, txns }: On<'SNAP'>): FollowerContext => ({
   ...follower,
   syncMode: 'SNAP',
   database: { txns, lastProcessed: zxid, committedLog: [] },
 })
 
-/** Whether the snapshot has a transaction that comes after it. Nothing later has been applied yet. */
+/** Whether a packet after SNAP repeats a transaction that the snapshot contains. Repeats come before anything later is applied. */
 export const isInSnapshot = (
   { syncMode, database }: FollowerContext,
   event: On<'PROPOSAL' | 'COMMIT' | 'COMMITANDACTIVATE' | 'INFORM' | 'INFORMANDACTIVATE'>,
@@ -163,11 +174,13 @@ function lastQueued({ notLogged, pending, database }: FollowerContext): Zxid {
   return notLogged.at(-1)?.zxid ?? pending.at(-1)?.zxid ?? database.lastProcessed
 }
 
+/** A learner that accepted a gap would lack a transaction, while its last zxid claims that it has all. */
 export const isNextProposal = (
   follower: FollowerContext,
   { txn }: On<'PROPOSAL' | 'INFORM' | 'INFORMANDACTIVATE'>,
 ): boolean => follows(txn.zxid, lastQueued(follower))
 
+/** Whether a COMMIT names the oldest buffered proposal that isn't committed yet. */
 export const isCommitOfKept = (
   { notLogged, committed }: FollowerContext,
   { zxid }: On<'COMMIT' | 'COMMITANDACTIVATE'>,
@@ -217,22 +230,23 @@ export const applyInform = (
 
 export const isOfEpoch = ({ epoch }: FollowerContext, event: On<'NEWLEADER'>): boolean =>
   event.epoch === epoch
+/** After SNAP and TRUNC, committed proposals were applied in memory only, so a snapshot must make them durable. */
 export const needsSnapshot = (follower: FollowerContext, event: On<'NEWLEADER'>): boolean =>
   isOfEpoch(follower, event) && !isDiff(follower)
 export const hasCommitted = (follower: FollowerContext, event: On<'NEWLEADER'>): boolean =>
   isOfEpoch(follower, event) && !isObserver(follower) && follower.committed > 0
 
-/** RECONFIGURATION-41: what an earlier leader proposed, and this one doesn't have, was never committed. */
+/** RECONFIGURATION-41: NEWLEADER's configuration replaces even a newer pending one, which can't have been committed. */
 export const seeMembers = (follower: FollowerContext, { members }: On<'NEWLEADER'>): FollowerContext => {
   if (members === undefined) return follower
-  // RECONFIGURATION-40
+  // RECONFIGURATION-40: UPTODATE must not activate a configuration whose proposal is uncommitted, and may still be lost.
   const isPending = follower.notLogged.slice(follower.committed).some(({ zxid }) => zxid === members.version)
   return { ...follower, ensemble: see(follower.ensemble, members), sentMembers: isPending ? null : members }
 }
 
 export const writeSnapshot = (follower: FollowerContext): FollowerContext => saveSnapshot(follower)
 
-/** Drops log records after the synchronization: the leader will send these proposals again. */
+/** Saves the synchronized database as a snapshot, and empties the log: the leader sends later proposals again. */
 export const writeSynchronized = (follower: FollowerContext): FollowerContext => {
   const saved = saveSnapshot(follower)
   return { ...saved, startsOver: false, disk: { ...saved.disk, log: [] } }
@@ -279,7 +293,10 @@ const activeAfter = ({ ensemble, sentMembers }: FollowerContext, committed: read
     activate(ensemble, sentMembers ?? undefined),
   )
 
-/** Unless this learner has another role after UPTODATE, or its leader has no vote (RECONFIGURATION-33, RECONFIGURATION-42). */
+/**
+ * Whether the configuration after UPTODATE leaves this learner its role, and its leader a vote (RECONFIGURATION-33,
+ * RECONFIGURATION-42).
+ */
 export const isInPlace = (follower: FollowerContext): boolean => {
   const after = activeAfter(follower, follower.notLogged.slice(0, follower.committed))
   return isVoter(after, follower.leader) && !hasOtherRole(follower, after)
@@ -306,7 +323,7 @@ export const commit = (follower: FollowerContext): FollowerContext => {
   return txn === undefined ? follower : { ...applyAll(follower, [txn]), pending: rest }
 }
 
-/** RECONFIGURATION-24 */
+/** RECONFIGURATION-24: activates the configuration of the oldest pending proposal, which is being committed. */
 export const activateMembers = (follower: FollowerContext): FollowerContext => {
   const [txn] = follower.pending
   return txn === undefined
@@ -346,12 +363,13 @@ export const takeInform = (
   toLog: [...follower.toLog, txn],
 })
 
-/** The oldest waiting transaction is on disk, so a follower acknowledges it. Observers acknowledge nothing. */
+/** Writes the oldest waiting transaction to disk. */
 export const logOldest = (follower: FollowerContext): FollowerContext => {
   const [txn, ...rest] = follower.toLog
   return txn === undefined ? follower : { ...append(follower, [txn]), toLog: rest }
 }
 
+/** Runs after `logOldest`. An earlier ACK could commit a write that a crash then loses. Observers acknowledge nothing. */
 export const ackLogged = (follower: FollowerContext): FollowerContext => {
   const zxid = lastLogged(follower.disk)
   return isObserver(follower) || counterOf(zxid) === 0
@@ -359,7 +377,7 @@ export const ackLogged = (follower: FollowerContext): FollowerContext => {
     : send(follower, follower.leader, { type: 'ACK', zxid })
 }
 
-/** The write fails: this server's log lacks the record. */
+/** The write of the oldest record has failed. Later records are dropped too, or the log would have a gap. */
 export const loseOldest = (follower: FollowerContext): FollowerContext => ({ ...follower, toLog: [] })
 
 export const forwardRequest = (follower: FollowerContext, { request }: On<'CLIENT'>): FollowerContext =>
@@ -373,7 +391,10 @@ export const answerPing = (follower: FollowerContext): FollowerContext =>
 export const closeConnection = (follower: FollowerContext): FollowerContext =>
   close(follower, follower.leader)
 
-/** The synchronization's changes in memory may not be on disk; the disk decides. A learner starts over only once (BROADCAST-41). */
+/**
+ * Reloads the database from disk after an interrupted synchronization. Otherwise the server would vote with transactions that
+ * it has only in memory. It also stops reporting itself as empty (BROADCAST-41).
+ */
 export const forgetSynchronization = (follower: FollowerContext): FollowerContext => ({
   ...reload(follower),
   startsOver: false,

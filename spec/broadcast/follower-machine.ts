@@ -1,7 +1,8 @@
 /**
- * The machine of a learner, a follower or an observer, from the election's result to the loss of its leader. States and order
- * are those of the prose: discovery, synchronization, broadcast. `WRITE` is the completion of a durable effect, so a crash can
- * come before and after it.
+ * The machine of a learner (a follower or an observer), from the election's result to the loss of its leader. It has Zab's
+ * phases: discovery, synchronization, broadcast. `follower-actions.ts` has the guards and actions.
+ * The event `WRITE` completes a disk write, so a crash can come before or after it. `meta.rule` names a rule of README.md;
+ * `way`, `brief` and `carries` only style the diagrams.
  */
 import { setup } from 'xstate'
 import { named } from '../notation/named.js'
@@ -129,7 +130,7 @@ export const followerMachine = setup({
             ],
           },
         },
-        // The leader learns of the acceptance once it is on disk.
+        // ACKEPOCH waits for the disk. Otherwise a crash could erase the promise, and the learner could follow an older leader.
         acceptingEpoch: {
           description: 'a promise: no older leader from now on',
           on: {
@@ -282,7 +283,8 @@ export const followerMachine = setup({
             DISK_ERROR: failedLog,
           },
         },
-        // The epoch is written once everything before it is on disk; then the leader may count on it.
+        // The history goes to disk before the epoch. Otherwise a crash could leave the new epoch with an old log, and this
+        // server could win an election without committed writes (ZOOKEEPER-4643).
         writingEpoch: {
           description: "stores that it has this epoch's history",
           on: {
@@ -404,7 +406,7 @@ export const followerMachine = setup({
         },
       },
     },
-    // The election continues.
+    // The server returns to leader election.
     left: { description: 'its role ends: a new election', type: 'final' },
   },
 })

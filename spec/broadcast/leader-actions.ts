@@ -1,4 +1,8 @@
-/** The actions of a leader's machine: pure functions of its context and an event. */
+/**
+ * The guards and actions of `leader-machine.ts`, by Zab's phases. Each is a pure function of the context and an event.
+ * `advance` moves one learner to its next stage (`learner-handler-machine.ts`). `joined` adds a server to a set, if it is a
+ * voter. `note` records a fact for the invariants. "Members" are a configuration.
+ */
 import { close, note, send } from './effects.js'
 import {
   advance,
@@ -86,7 +90,10 @@ export const offerEpoch = (leader: LeaderContext): LeaderContext =>
 export const isOffered = (leader: LeaderContext, { from }: { readonly from: Sid }): boolean =>
   learnerOf(leader, from)?.stage === 'offered'
 
-/** Whether a learner is ahead of this leader: a later epoch, or the same one and a later zxid. */
+/**
+ * Whether a learner is ahead of this leader: a later epoch, or the same one and a later zxid. It may have committed writes that
+ * the leader lacks, and synchronizing it would erase them.
+ */
 export const isAhead = (leader: LeaderContext, { from, currentEpoch, lastZxid }: On<'ACKEPOCH'>): boolean =>
   isOffered(leader, { from }) &&
   !mayBeAhead(leader, from) &&
@@ -96,7 +103,10 @@ export const isAhead = (leader: LeaderContext, { from, currentEpoch, lastZxid }:
 export const refuse = (leader: LeaderContext, { from }: { readonly from: Sid }): LeaderContext =>
   close(dropLearner(leader, { from }), from)
 
-/** A learner that had already accepted the epoch doesn't count again. Nor does one that has lost its disk: it may have accepted it. */
+/**
+ * The servers that have accepted the epoch, after this ACKEPOCH. A learner that had accepted it before (epoch -1) doesn't
+ * count, or two leaders could get a quorum for one epoch. Nor does one that has lost its disk (zxid -1), and can't know.
+ */
 const acceptedBy = (
   leader: LeaderContext,
   { from, currentEpoch, lastZxid }: On<'ACKEPOCH'>,
@@ -121,7 +131,10 @@ export const synchronizeWaiting = (leader: LeaderContext): LeaderContext =>
 export const synchronizeLate = (leader: LeaderContext, { from, lastZxid }: On<'ACKEPOCH'>): LeaderContext =>
   synchronize(leader, from, lastZxid)
 
-/** From now on the learner gets new proposals and commits; outstanding ones are sent now (BROADCAST-36). */
+/**
+ * Queues what a learner lacks, then the outstanding proposals (BROADCAST-36). The same step subscribes it to new proposals and
+ * commits. Otherwise it would miss those in between.
+ */
 function synchronize(leader: LeaderContext, sid: Sid, lastZxid: Zxid): LeaderContext {
   const { packets, upTo } = choose(leader.database, lastZxid, leader.ensemble)
   const outstanding = isObserving(leader, sid) ? [] : leader.outstanding
@@ -139,7 +152,10 @@ function synchronize(leader: LeaderContext, sid: Sid, lastZxid: Zxid): LeaderCon
 export const isSynchronizing = (leader: LeaderContext, { to }: On<'SYNCHRONIZED'>): boolean =>
   learnerOf(leader, to)?.stage === 'synchronizing'
 
-/** The snapshot, if there is one, then everything that was queued since its start, then NEWLEADER (BROADCAST-37). Uncommitted proposals may wait (BROADCAST-36). */
+/**
+ * Sends the snapshot, if there is one, then the queued packets, then NEWLEADER (BROADCAST-37). With `holds`, uncommitted
+ * proposals stay queued until UPTODATE, which some Apache releases need (BROADCAST-36).
+ */
 export const sendSynchronization = (leader: LeaderContext, event: On<'SYNCHRONIZED'>): LeaderContext => {
   const { to } = event
   const learner = learnerOf(leader, to)
@@ -158,13 +174,13 @@ export const sendSynchronization = (leader: LeaderContext, event: On<'SYNCHRONIZ
 const isUncommitted = ({ outstanding }: LeaderContext, packet: LeaderPacket): boolean =>
   packet.type === 'PROPOSAL' && outstanding.some(({ txn }) => txn.zxid === packet.txn.zxid)
 
-/** With the last members that the leader has seen (RECONFIGURATION-40), if members can change. */
+/** The NEWLEADER packet. If reconfiguration is enabled, it carries the leader's newest configuration (RECONFIGURATION-40). */
 export function newLeader({ epoch, ensemble }: LeaderContext): LeaderPacket {
   const members = seenBy(ensemble)
   return members === undefined ? { type: 'NEWLEADER', epoch } : { type: 'NEWLEADER', epoch, members }
 }
 
-/** SNAP, with those transactions that were applied while it was taken and that it caught. */
+/** The SNAP packet, if the learner needs one. The snapshot is fuzzy: it has some transactions that were applied while it was taken. */
 export function snapshotFor(
   { database }: LeaderContext,
   { snapshot }: Learner,
@@ -210,6 +226,7 @@ export const establish = (leader: LeaderContext): LeaderContext => {
   return activateMembers(noted, leader.ensemble.pending, leader.synced)
 }
 
+/** Sends UPTODATE, then any held-back packets, to the learners that have acknowledged NEWLEADER. */
 export const sendUptodate = (leader: LeaderContext): LeaderContext =>
   leader.learners
     .filter((learner) => learner.stage === 'acked' && hasActiveMembers(leader, learner))
@@ -226,7 +243,7 @@ export const isUptodateAck = (leader: LeaderContext, { from, zxid }: On<'ACK'>):
 const isFollower = (learner: Learner): boolean => isForwarded(learner) && learner.observes !== true
 const isObserver = (learner: Learner): boolean => isForwarded(learner) && learner.observes === true
 
-/** The next zxid would have the counter that no transaction gets: the epoch is used up. */
+/** Whether the epoch has run out of zxids. A counter that overflowed would produce zxids of the next leader's epoch. */
 export const isCounterUsedUp = ({ lastProposed, ensemble }: LeaderContext): boolean =>
   counterOf(lastProposed) + 1 >= ensemble.counterLimit
 
@@ -268,6 +285,7 @@ function addAckOf(leader: LeaderContext, sid: Sid, zxid: Zxid): LeaderContext {
   return { ...leader, outstanding }
 }
 
+/** Whether an ACK is for a proposal, and comes from a learner that was sent UPTODATE. */
 const isOfServing = (leader: LeaderContext, { from, zxid }: On<'ACK'>): boolean =>
   learnerOf(leader, from)?.stage === 'uptodate' && counterOf(zxid) !== 0
 
@@ -280,7 +298,7 @@ export const isCommittedAck = (leader: LeaderContext, event: On<'ACK'>): boolean
 export const addAck = (leader: LeaderContext, { from, zxid }: On<'ACK'>): LeaderContext =>
   addAckOf(leader, from, zxid)
 
-// Members that change
+// Reconfiguration and commits
 
 export const proposeMembers = (
   leader: LeaderContext,
@@ -290,7 +308,7 @@ export const proposeMembers = (
   return proposeTxn({ ...leader, ensemble: see(leader.ensemble, proposedBy(txn)) }, txn)
 }
 
-/** Commits, in order, what a quorum has on disk. */
+/** Commits the proposals that a quorum has on disk. It stops at the first without one, because later transactions build on it. */
 export const commitAcked = (leader: LeaderContext): LeaderContext => {
   const [first, ...rest] = leader.outstanding
   if (first === undefined || !mayCommit(leader)) return leader
@@ -314,9 +332,13 @@ export const writeSnapshot = (leader: LeaderContext): LeaderContext => saveSnaps
 
 // Leaving
 
+/** The write of the oldest record has failed. Later records are dropped too, or the log would have a gap. */
 export const loseOldest = (leader: LeaderContext): LeaderContext => ({ ...leader, toLog: [] })
 
-/** Its acknowledgements are removed too: when it returns, outstanding proposals may be cut from its log and sent again. */
+/**
+ * Removes a learner with its ACKs. When it returns, TRUNC may cut outstanding proposals from its log. An old ACK could then
+ * commit a write that no quorum has on disk.
+ */
 export const dropLearner = (leader: LeaderContext, { from }: { readonly from: Sid }): LeaderContext => ({
   ...leader,
   learners: leader.learners.filter(({ sid }) => sid !== from),

@@ -1,4 +1,7 @@
-/** A leader's context, with its learners and its proposals, and the functions that change it. */
+/**
+ * The variables (xstate's context) and events of `leader-machine.ts`, and pure helpers that update its learners. "Members" are
+ * a configuration.
+ */
 import { noEffects, send } from './effects.js'
 import type {
   Arrival,
@@ -19,7 +22,7 @@ import type { Sid, Zxid } from './zxid.js'
 export interface Learner {
   readonly sid: Sid
   readonly stage: Stage
-  /** It has said that it is an observer (BROADCAST-29). */
+  /** The learner connected with OBSERVERINFO (BROADCAST-29). */
   readonly observes?: true
   /** Its last zxid, from ACKEPOCH until the leader has chosen how to synchronize it. */
   readonly lastZxid: Zxid
@@ -29,7 +32,7 @@ export interface Learner {
   readonly queue: readonly LeaderPacket[]
   /** The version of the members in its NEWLEADER, which UPTODATE makes active there. */
   readonly sentVersion?: Zxid
-  /** Proposals and commits are queued until UPTODATE, too (BROADCAST-36). */
+  /** Proposals and commits stay in `queue` after NEWLEADER, until UPTODATE (BROADCAST-36). */
   readonly isHeld?: true
 }
 
@@ -37,21 +40,20 @@ export interface Learner {
 export interface Outstanding {
   readonly txn: Txn
   readonly acks: readonly Sid[]
-  /** The voters before those that were pending when it was proposed. */
+  /** The old configuration's voters, if a reconfig was pending at the proposal. It needs their quorum too. */
   readonly earlier?: Voters
 }
 
 export interface LeaderContext extends Store, Effects {
   /** The epoch that it proposes. */
   readonly epoch: number
-  /** By sid. */
+  /** The connected learners, sorted by sid. */
   readonly learners: readonly Learner[]
-  /**
-   * The servers that have sent their accepted epoch, have accepted the new one, and have everything up to NEWLEADER on disk.
-   * They include the leader itself.
-   */
+  /** The voters that have sent FOLLOWERINFO. In this set and the next two, the leader counts too. */
   readonly connected: readonly Sid[]
+  /** The voters that have accepted the new epoch. */
   readonly accepted: readonly Sid[]
+  /** The voters that have everything up to NEWLEADER on disk. */
   readonly synced: readonly Sid[]
   readonly lastProposed: Zxid
   readonly lastCommitted: Zxid
@@ -61,7 +63,7 @@ export interface LeaderContext extends Store, Effects {
 export type LeaderEvent =
   /** The election chose this server. */
   | { readonly type: 'LEAD' }
-  /** A durable effect is complete. */
+  /** The disk write that the current state waits for is complete. */
   | { readonly type: 'WRITE' }
   /** The log has written the oldest waiting transaction. */
   | { readonly type: 'LOG' }
@@ -96,7 +98,7 @@ export function leaderOf({ sid, ensemble, disk, database, toLog }: Store): Leade
     disk,
     database,
     toLog,
-    // Its own history counts from now on.
+    // Only a learner reports itself as empty.
     startsOver: false,
     epoch: 0,
     learners: [],
@@ -116,27 +118,29 @@ export const learnerOf = ({ learners }: LeaderContext, sid: Sid): Learner | unde
 export const isParticipant = ({ ensemble }: LeaderContext, sid: Sid): boolean =>
   ensemble.participants.includes(sid)
 
-/** Any other learner follows, and gets proposals, whether it is a participant or not (BROADCAST-68). */
+/** Whether a learner connected as an observer. All others get proposals, even if they are no participants (BROADCAST-68). */
 export const isObserving = (leader: LeaderContext, sid: Sid): boolean =>
   learnerOf(leader, sid)?.observes === true
 
+/** Adds a learner, or replaces the one with its sid. */
 export function put(leader: LeaderContext, learner: Learner): LeaderContext {
   const others = leader.learners.filter(({ sid }) => sid !== learner.sid)
   return { ...leader, learners: [...others, learner].sort((a, b) => a.sid - b.sid) }
 }
 
+/** Updates some fields of a learner, if it is connected. */
 export function at(leader: LeaderContext, sid: Sid, change: Partial<Learner>): LeaderContext {
   const learner = learnerOf(leader, sid)
   return learner === undefined ? leader : put(leader, { ...learner, ...change })
 }
 
-/** A learner that has just connected. */
+/** Adds a learner that has just connected. */
 export function newcomer(leader: LeaderContext, sid: Sid, observes = false): LeaderContext {
   const learner: Learner = { sid, stage: firstStage, lastZxid: 0, snapshot: null, queue: [] }
   return put(leader, observes ? { ...learner, observes } : learner)
 }
 
-/** A learner's connection after one more transition of its machine. */
+/** Moves a learner to its next stage in `learner-handler-machine.ts`, and updates some of its fields. */
 export function advance(
   leader: LeaderContext,
   sid: Sid,
@@ -149,7 +153,10 @@ export function advance(
     : put(leader, { ...learner, ...change, stage: stageAfter(learner.stage, event) })
 }
 
-/** Adds a participant to a set of sids, or one of those who were (`earlier`). Who says that it observes never counts. */
+/**
+ * Adds a server to a set that counts towards a quorum, if it votes in the active, the pending or the `earlier` configuration. A
+ * learner that connected as an observer never counts, because it logs no proposals.
+ */
 export function joined(
   leader: LeaderContext,
   sids: readonly Sid[],

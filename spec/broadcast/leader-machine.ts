@@ -1,6 +1,9 @@
 /**
- * A leader's machine, from the election's result to the loss of its quorum. States and order are those of the prose. The state
- * of each learner is in the context, because learners can connect at any time; learner-handler-machine.ts has its steps.
+ * A leader's machine, from the election's result to the loss of its quorum. It has Zab's phases: discovery, synchronization,
+ * broadcast. `leader-actions.ts` has the guards and actions. Learners can connect at any time, so each has its own stage in the
+ * context (`learner-handler-machine.ts`).
+ * The event `WRITE` completes a disk write. `meta.rule` names a rule of README.md; `way`, `brief` and `carries` only style the
+ * diagrams.
  */
 import { setup } from 'xstate'
 import { named } from '../notation/named.js'
@@ -136,7 +139,8 @@ export const leaderMachine = setup({
             OBSERVERINFO: { actions: 'addLearner', meta: { rule: 'BROADCAST-21' } },
           },
         },
-        // The leader accepts the epoch before anyone else.
+        // The leader counts itself in the epoch's quorum, so it writes the epoch first. Otherwise, after a crash, it could
+        // accept the same epoch again from another leader.
         acceptingEpoch: {
           description: 'writes the epoch to its own disk first',
           on: {
@@ -290,7 +294,7 @@ export const leaderMachine = setup({
         },
       },
     },
-    // The election continues.
+    // The server returns to leader election.
     left: { description: 'its role ends: a new election', type: 'final' },
   },
   on: {

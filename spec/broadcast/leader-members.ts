@@ -1,4 +1,7 @@
-/** What a leader decides while the ensemble's members change, as functions of its context. */
+/**
+ * The leader's decisions during a reconfiguration, as pure functions of its context. "Members" are a configuration. It is
+ * pending from its proposal to its commit, and active afterwards.
+ */
 import { note } from './effects.js'
 import { type LeaderContext, type Learner, type On, type Outstanding } from './leader-context.js'
 import { isQuorum } from './ensemble-quorums.js'
@@ -6,29 +9,44 @@ import { activate, activeOf, areEnoughFor, decidingOn, isChanging, isVoter } fro
 import type { Configuration, Ensemble, Members, Voters } from './broadcast-types.js'
 import { counterOf, type Sid } from './zxid.js'
 
-/** RECONFIGURATION-21: what is proposed while members are pending needs a quorum of the earlier ones, too, even later on. */
+/**
+ * RECONFIGURATION-21: the old voters, to store with a proposal that is made while a configuration is pending. The proposal
+ * needs their quorum too, even if the new configuration becomes active first.
+ */
 export const alsoNeeding = (ensemble: Ensemble): Pick<Outstanding, 'earlier'> =>
   isChanging(ensemble) ? { earlier: votersOf(ensemble) } : {}
 
 const votersOf = ({ participants, groups }: Voters): Voters =>
   groups === undefined ? { participants } : { participants, groups }
 
+/** Whether a proposal has a quorum of ACKs in every configuration that it needs. */
 export const isAcked = ({ ensemble }: LeaderContext, { txn, acks, earlier }: Outstanding): boolean =>
   isQuorum(decidingOn(ensemble, txn.zxid), acks, 'write') &&
   (earlier === undefined || areEnoughFor(earlier, acks))
 
-/** RECONFIGURATION-45: a learner that has no vote yet may be ahead of a leader that needs it. */
+/**
+ * RECONFIGURATION-45: whether the leader accepts a learner even if that is ahead of it. The extra transactions of a learner
+ * without an active vote were never committed, and the pending configuration may have no quorum without it.
+ */
 export const mayBeAhead = ({ ensemble }: LeaderContext, sid: Sid): boolean =>
   isChanging(ensemble) && !isVoter(ensemble, sid)
 
+/** The version of the configuration that NEWLEADER carries, to store with the learner. */
 export const sentVersion = ({ ensemble }: LeaderContext): Pick<Learner, 'sentVersion'> =>
   ensemble.version === undefined ? {} : { sentVersion: ensemble.pending?.version ?? ensemble.version }
 
-/** RECONFIGURATION-40: UPTODATE makes the members of NEWLEADER active, so it waits until they are active here. */
+/**
+ * RECONFIGURATION-40: whether the configuration in a learner's NEWLEADER is active at the leader. UPTODATE waits for that.
+ * Otherwise the learner would activate a configuration that may never commit.
+ */
 export const hasActiveMembers = ({ ensemble }: LeaderContext, { sentVersion = 0 }: Learner): boolean =>
   sentVersion <= (ensemble.version ?? 0)
 
-/** RECONFIGURATION-11: nothing is pending, and a quorum of the new members is up to date. BROADCAST-51: a zxid is left. */
+/**
+ * Whether the leader accepts a reconfig (RECONFIGURATION-11). No other may be pending, because quorums cover only two
+ * configurations. A quorum of the new one must be up to date, or all writes would stall. The epoch must have a zxid left
+ * (BROADCAST-51).
+ */
 export const mayReconfigure = (leader: LeaderContext, { members }: On<'RECONFIG'>): boolean => {
   const upToDate = leader.learners
     .filter(({ stage, observes }) => stage === 'uptodate' && observes !== true)
@@ -43,13 +61,14 @@ export const mayReconfigure = (leader: LeaderContext, { members }: On<'RECONFIG'
   )
 }
 
-/** RECONFIGURATION-30: nobody if this leader goes on; else the voters of the new members that have acknowledged them. */
+/** RECONFIGURATION-30: the possible next leaders, if this one loses its vote: the new voters that have acknowledged the reconfig. */
 const successorsOf = (
   { sid }: LeaderContext,
   { participants }: Members,
   acks: readonly Sid[],
 ): readonly Sid[] => (participants.includes(sid) ? [] : acks.filter((acked) => participants.includes(acked)))
 
+/** Activates a configuration, if there is one, and records that for the invariants. */
 export function activateMembers(
   leader: LeaderContext,
   members: Configuration | null | undefined,
@@ -62,5 +81,5 @@ export function activateMembers(
   return note(activated, { type: 'activated', before, members, successors })
 }
 
-/** RECONFIGURATION-31: a leader without a vote has named another one. */
+/** RECONFIGURATION-31: a leader that a reconfig has left without a vote has named its successor, and commits nothing more. */
 export const mayCommit = ({ ensemble, sid }: LeaderContext): boolean => isVoter(ensemble, sid)

@@ -1,4 +1,7 @@
-/** A server's knowledge of its ensemble's members, and how it changes (BROADCAST-100 to 104, RECONFIGURATION-20 to 45). */
+/**
+ * A server's configurations ("members"), and how they change (BROADCAST-100 to 104, RECONFIGURATION-20 to 45). It has an active
+ * one. A newer one that it has "seen" proposed is pending until it is activated, like Apache's `lastSeenQuorumVerifier`.
+ */
 import { isQuorum as decides } from '../quorum/quorum.js'
 import { quorumsOf } from './ensemble-quorums.js'
 import type { Configuration, Ensemble, Members, Txn, Voters } from './broadcast-types.js'
@@ -23,7 +26,7 @@ export const activeOf = ({ version, participants, observers, groups }: Ensemble)
     ? undefined
     : { version, participants, observers, ...(groups === undefined ? {} : { groups }) }
 
-/** An ensemble with other members. Groups and weights belong to a list: none of the earlier ones are left. */
+/** Replaces the active configuration. The old groups and weights are dropped, even if the new configuration has none. */
 export function withMembers(ensemble: Ensemble, members: Members): Ensemble {
   const { groups, ...others } = ensemble
   return groups === undefined ? { ...ensemble, ...members } : { ...others, ...members }
@@ -33,19 +36,25 @@ export function withMembers(ensemble: Ensemble, members: Members): Ensemble {
 export const seenBy = (ensemble: Ensemble): Configuration | undefined =>
   ensemble.pending ?? activeOf(ensemble)
 
-/** BROADCAST-102, RECONFIGURATION-22, RECONFIGURATION-41: members that a leader has sent, even if they are older than those seen before. */
+/**
+ * Records a leader's configuration as pending, if it is newer than the active one (BROADCAST-102, RECONFIGURATION-22). It
+ * replaces even a newer pending one: an earlier leader proposed that, and never committed it (RECONFIGURATION-41).
+ */
 export const see = (ensemble: Ensemble, sent: Configuration | undefined): Ensemble =>
   sent === undefined
     ? ensemble
     : { ...ensemble, pending: sent.version > (ensemble.version ?? 0) ? sent : null }
 
-/** BROADCAST-101: the first leader gives the members its epoch's own zxid as version. */
+/** BROADCAST-101: the first leader gives the initial configuration the version (epoch, 0), so that it wins over every server's own. */
 export function seeFirst(ensemble: Ensemble, epochZxid: Zxid): Ensemble {
   const seen = seenBy(ensemble)
   return seen?.version === 0 ? see(ensemble, { ...seen, version: epochZxid }) : ensemble
 }
 
-/** BROADCAST-103, RECONFIGURATION-23, RECONFIGURATION-24, ELECTION-77: members are active from now on. Later ones stay pending. */
+/**
+ * Activates a configuration, if it is newer than the active one. A still newer one stays pending (BROADCAST-103,
+ * RECONFIGURATION-23, RECONFIGURATION-24, ELECTION-77).
+ */
 export function activate(ensemble: Ensemble, active: Configuration | undefined): Ensemble {
   const { version, pending } = ensemble
   if (active === undefined || version === undefined || active.version <= version) return ensemble
@@ -55,7 +64,7 @@ export function activate(ensemble: Ensemble, active: Configuration | undefined):
   }
 }
 
-/** RECONFIGURATION-21: the members whose quorums a proposal needs: pending ones count only from their own proposal on. */
+/** RECONFIGURATION-21: the configurations whose quorums a proposal needs. Proposals before a reconfig need only the old one. */
 export const decidingOn = (ensemble: Ensemble, zxid: Zxid): Ensemble =>
   (ensemble.pending?.version ?? 0) <= zxid ? ensemble : { ...ensemble, pending: null }
 

@@ -1,6 +1,10 @@
-/** Transitions that several states or events of the learner's machine share. */
+/**
+ * Transitions that several states or events of `follower-machine.ts` share. In a list, the first whose guard holds is taken.
+ * Guards and actions are in `follower-actions.ts`. To "keep" a packet is to buffer it in memory during synchronization.
+ * "Members" are a configuration.
+ */
 
-/** The log can't be written during synchronization: nothing of it is on disk. */
+/** A disk error during synchronization: the learner leaves, and reloads its database from disk. */
 export const failedLog = {
   target: '#follower.left',
   actions: ['closeConnection', 'forgetSynchronization'],
@@ -8,22 +12,25 @@ export const failedLog = {
   meta: { rule: 'BROADCAST-66', way: 'error' },
 } as const
 
+/** Ignores a transaction that the leader's snapshot already contains. */
 export const inSnapshot = {
   guard: 'isInSnapshot',
   meta: { rule: 'BROADCAST-42', isException: true },
 } as const
 
-/** A commit during synchronization. New members are one like others: UPTODATE makes them active. */
+/** A commit before NEWLEADER is buffered after DIFF, and applied after SNAP or TRUNC. A reconfig is activated only by UPTODATE. */
 export const committing = [
   { guard: 'isDiffAndCommitOfKept', actions: 'keepCommit', meta: { rule: 'BROADCAST-44' } },
   { guard: 'isCommitOfKept', actions: 'applyKept', meta: { rule: 'BROADCAST-44' } },
   inSnapshot,
 ] as const
+/** An observer's INFORM before NEWLEADER is a proposal and its commit in one. */
 export const informing = [
   { guard: 'isDiffAndNextProposal', actions: 'keepInform', meta: { rule: 'BROADCAST-44' } },
   { guard: 'isNextProposal', actions: 'applyInform', meta: { rule: 'BROADCAST-44' } },
   inSnapshot,
 ] as const
+/** Between NEWLEADER and UPTODATE, commits and INFORMs are only buffered. */
 export const keepingCommit = {
   guard: 'isCommitOfKept',
   actions: 'keepCommit',
@@ -35,7 +42,7 @@ export const keepingInform = {
   meta: { rule: 'BROADCAST-48' },
 } as const
 
-/** New members are active, and may give this learner another leader or role. */
+/** A reconfig commits during broadcast. If it "moves" the learner to another role or leader, the learner leaves. */
 export const activating = {
   COMMITANDACTIVATE: [
     {

@@ -21,7 +21,7 @@ export function restore(disk: Disk, ensemble: Ensemble): Database {
   })
 }
 
-/** BROADCAST-14: after a crash between the two writes, the epoch file is older than the log; the log decides. */
+/** BROADCAST-14: a learner writes its log before `currentEpoch`. After a crash in between, it takes the epoch from its log. */
 export function recoverEpoch(disk: Disk): Disk {
   const epoch = epochOf(lastLogged(disk))
   return epoch > disk.currentEpoch ? { ...disk, currentEpoch: epoch } : disk
@@ -36,7 +36,7 @@ export function apply(database: Database, txn: Txn, { committedLogLimit }: Ensem
   }
 }
 
-/** Whether two are one transaction. A request that was proposed twice is in two. */
+/** Whether two transactions are the same. A request that was proposed twice has two different ones. */
 export const isSame = (one: Txn, other: Txn): boolean =>
   one.zxid === other.zxid && one.request === other.request
 
@@ -82,7 +82,10 @@ export function flush<S extends Store>(store: S): S {
   return { ...append(store, store.toLog), toLog: [] }
 }
 
-/** BROADCAST-63: applies the rest of the log; if memory is ahead of the disk, it is loaded from disk again. */
+/**
+ * BROADCAST-63: applies the rest of the log, or reloads the database if it is ahead of the disk. The server votes with its last
+ * applied zxid. If that hid an acknowledged proposal, a server without that write could be elected.
+ */
 export function fastForward<S extends Store>(store: S): S {
   const { disk, database } = store
   if (lastLogged(disk) < database.lastProcessed) return reload(store)

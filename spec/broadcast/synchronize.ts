@@ -1,4 +1,7 @@
-/** BROADCAST-31 to 36: what a leader sends to synchronize a learner. */
+/**
+ * The leader's choice between DIFF, TRUNC and SNAP for a learner (BROADCAST-31 to 36). The committed log holds the leader's
+ * newest transactions in memory. A zxid with counter 0 marks the start of an epoch, and is no transaction.
+ */
 import type { Database, Ensemble, LeaderPacket, Txn } from './broadcast-types.js'
 import { counterOf, epochOf, type Zxid } from './zxid.js'
 
@@ -15,13 +18,14 @@ export function choose(database: Database, peer: Zxid, { forceSnapSync }: Ensemb
   const max = committedLog.at(-1)?.zxid ?? lastProcessed
   const snap: Choice = { packets: null, upTo: lastProcessed }
   if (forceSnapSync) return snap
-  // BROADCAST-31
+  // BROADCAST-31: a zxid names one transaction, so the same last zxid means the same history.
   if (peer === lastProcessed) return { packets: [{ type: 'DIFF', zxid: peer }], upTo: peer }
-  // BROADCAST-32; at the beginning of an epoch there is nothing to cut (BROADCAST-35).
+  // BROADCAST-32: the learner's extra transactions are uncommitted. Without TRUNC it would serve them. With counter 0 it may
+  // have no log to cut, so it gets a snapshot (BROADCAST-35).
   if (peer > max && counterOf(peer) !== 0) return { packets: [{ type: 'TRUNC', zxid: max }], upTo: max }
-  // BROADCAST-33
+  // BROADCAST-33: the committed log has everything that the learner lacks.
   if (peer >= min && peer <= max) return fromCommittedLog(committedLog, peer, max) ?? snap
-  // BROADCAST-34
+  // BROADCAST-34: the committed log doesn't cover the learner's zxid, so a DIFF could leave a gap.
   return snap
 }
 
@@ -37,13 +41,14 @@ function fromCommittedLog(log: readonly Txn[], peer: Zxid, max: Zxid): Choice | 
   return { packets: [first, ...proposals], upTo: later.at(-1)?.zxid ?? peer }
 }
 
+/** DIFF if the learner's history is a prefix of the leader's, TRUNC if it has diverged, or null if it needs a snapshot. */
 function firstPacket(log: readonly Txn[], peer: Zxid, max: Zxid): LeaderPacket | null {
   const isKnown = log.some(({ zxid }) => zxid === peer)
-  // BROADCAST-35
+  // BROADCAST-35: no log contains the start of an epoch, so its absence shows no divergence.
   if (isKnown || counterOf(peer) === 0) return { type: 'DIFF', zxid: max }
   const previous = log.filter(({ zxid }) => zxid < peer).at(-1)
   const next = log.find(({ zxid }) => zxid > peer)
-  // A log can be cut only within an epoch.
+  // Across epochs, the learner may never have had `previous`. After TRUNC, its history would still differ from the leader's.
   if (previous === undefined || next === undefined || epochOf(next.zxid) !== epochOf(peer)) return null
   return { type: 'TRUNC', zxid: previous.zxid }
 }

@@ -12,7 +12,7 @@ const counters = 2 ** 32
 /** The largest 32-bit counter. */
 export const lastCounter = counters - 1
 
-/** BROADCAST-10. */
+/** BROADCAST-10: the epoch is the high half, so every zxid of a later leader is greater. */
 export function makeZxid(epoch: number, counter: number): Zxid {
   return epoch * counters + counter
 }

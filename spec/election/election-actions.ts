@@ -1,4 +1,8 @@
-/** The actions of the election's machine: pure functions from a server's state to the changed fields, under the machine's names. */
+/**
+ * The actions of `election-machine.ts` (fast leader election). Each is a pure function that returns the changed fields of a
+ * server's state. A round is Apache's `electionEpoch`, a proposal is a looking server's current vote, and to settle is to
+ * decide on a leader.
+ */
 import { put, supportersInRound, supportersOfProposal, supportersOutside } from './tally.js'
 import {
   type ElectionContext,
@@ -39,7 +43,7 @@ export function tellAll(context: ElectionContext): Change {
   return { outbox: others.map((to): Send => ({ to, notification })) }
 }
 
-/** A voter that has nobody to vote for proposes itself (ELECTION-26). */
+/** A voter of only the pending configuration starts with a vote for nobody. After a timeout, it proposes itself (ELECTION-26). */
 export function nominate({ server, vote }: ElectionContext): Change {
   return server.isVoter && vote?.leader === nobody ? { vote: { ...vote, leader: server.sid } } : {}
 }
@@ -56,8 +60,8 @@ export function record({ received }: ElectionContext, notification: Notified): C
 }
 
 /**
- * Joins a later round: drops the votes of the old one, and proposes the better of the notification's vote and its own first one
- * (ELECTION-34).
+ * Joins a later round, and proposes the better of the notification's vote and its own first one (ELECTION-34). It drops the old
+ * round's votes, because their senders may have changed them since.
  */
 export function joinRound(context: ElectionContext, notification: Notified, order?: VoteOrder): Change {
   const { server, own } = context
@@ -86,7 +90,7 @@ export function answerNonVoter({ server, own, last, round }: ElectionContext, { 
   return { outbox: [{ to: from, notification: { state: 'looking', vote, round } }] }
 }
 
-/** Keeps votes of servers that lead or follow, also as votes of this round if they have it (ELECTION-51, ELECTION-55). */
+/** Stores the vote of a server that leads or follows. If it has this round, it counts in the round too (ELECTION-51, ELECTION-55). */
 export function remember(context: ElectionContext, notification: Notified): Change {
   const { round, established } = context
   const isOfRound = notification.round === round
@@ -96,12 +100,12 @@ export function remember(context: ElectionContext, notification: Notified): Chan
   }
 }
 
-/** The wait is over: settles on the proposal (ELECTION-46). */
+/** No better vote has arrived during the final wait: settles on the proposal (ELECTION-46). */
 export function settle(context: ElectionContext): Change {
   return { ...looksNoMore, supporters: supportersOfProposal(context) }
 }
 
-/** Follows a leader without an election (RECONFIGURATION-32). */
+/** Settles without an election on the successor that the old leader named in a reconfig (RECONFIGURATION-32). */
 export function voteForNamed({ vote, own }: ElectionContext, { leader }: On<'NAMED'>): Change {
   const { zxid, peerEpoch } = vote ?? own
   return { ...looksNoMore, vote: { leader, zxid, peerEpoch }, supporters: [] }
@@ -119,7 +123,7 @@ export function followEstablished(context: ElectionContext, notification: Notifi
   return { ...looksNoMore, vote: notification.vote, round: notification.round, supporters }
 }
 
-/** From now on, the settled vote has the established epoch (ELECTION-58). */
+/** Puts the leader's new epoch into the settled vote, so that a joining server gets matching answers from all (ELECTION-58). */
 export function updateEpoch({ vote }: ElectionContext, { peerEpoch }: On<'ESTABLISHED'>): Change {
   return { vote: vote === null ? null : { ...vote, peerEpoch } }
 }

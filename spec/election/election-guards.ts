@@ -1,4 +1,7 @@
-/** The guards of the election's machine: pure functions of a server's state and a notification, under the machine's names. */
+/**
+ * The guards of `election-machine.ts` (fast leader election): pure functions of a server's state and a notification. A round is
+ * Apache's `electionEpoch`, and a proposal is a looking server's current vote.
+ */
 import {
   isEnough,
   isEnoughToJoin,
@@ -12,38 +15,41 @@ import { isBetter, isJoining, nobody, unknownZxid, type VoteOrder } from './vote
 
 type Notified = On<'NOTIFICATION'>
 
-/** Observers, and servers that don't belong to the ensemble (ELECTION-62, ELECTION-63). */
+/** Whether the sender is an observer, or doesn't belong to the ensemble (ELECTION-62, ELECTION-63). */
 export function isFromNonVoter({ server }: ElectionContext, { from }: Notified): boolean {
   return !server.voters.includes(from)
 }
 
-/** ELECTION-36 */
+/** ELECTION-36: a looking sender needs an answer, or it would never learn of an existing leader. */
 export function isFromLooking(_: ElectionContext, { state }: Notified): boolean {
   return state === 'looking'
 }
 
-/** ELECTION-33 */
+/** ELECTION-33: the sender looks in an earlier round. Its vote may be stale, so it doesn't count. */
 export function isLagging(context: ElectionContext, notification: Notified): boolean {
   return notification.state === 'looking' && notification.round < context.round && !joinsAnyRound(context)
 }
 
-/** ELECTION-27 */
+/** ELECTION-27: a server that a reconfig is adding, and that votes for nobody yet, adopts even an earlier round. */
 const joinsAnyRound = ({ server, vote }: ElectionContext): boolean =>
   vote?.leader === nobody && isJoining(server)
 
-/** ELECTION-32 */
+/**
+ * ELECTION-32: ignores observing senders, and votes for non-voters. A server that may have lost its data (`unknownZxid`) takes
+ * no part in a round: it could help to elect a leader that lacks a write which it once acknowledged.
+ */
 export function isIgnored({ server, own }: ElectionContext, { state, vote }: Notified): boolean {
   if (state === 'observing' || !server.voters.includes(vote.leader)) return true
   return state === 'looking' && (own.zxid === unknownZxid || vote.zxid === unknownZxid)
 }
 
-/** ELECTION-34 */
+/** ELECTION-34: whether the server must switch to the sender's round. */
 export function isOfLaterRound(context: ElectionContext, notification: Notified): boolean {
   const { state, round } = notification
   return state === 'looking' && (round > context.round || (round < context.round && joinsAnyRound(context)))
 }
 
-/** ELECTION-40: of this round, from a looking server, and better than the own proposal. */
+/** ELECTION-40: whether a looking sender's vote beats this server's proposal. Earlier guards have handled other rounds. */
 export function isBetterProposal(
   context: ElectionContext,
   notification: Notified,
@@ -52,7 +58,7 @@ export function isBetterProposal(
   return notification.state === 'looking' && isBetterThanMine(context, notification, order)
 }
 
-/** ELECTION-44: while a server waits, notifications that aren't better change nothing, whatever their round and state. */
+/** ELECTION-44: during the final wait for a better vote, other notifications change nothing, whatever their round and state. */
 export function isNothingBetter(
   context: ElectionContext,
   notification: Notified,
@@ -70,7 +76,7 @@ export function hasQuorum(context: ElectionContext): boolean {
   return context.own.zxid !== unknownZxid && isEnough(context, supportersOfProposal(context))
 }
 
-/** ELECTION-52 */
+/** ELECTION-52: a quorum of this round supports the sender's leader, and that leader is known to lead. */
 export function isDecidedInRound(context: ElectionContext, notification: Notified): boolean {
   return (
     leadsOrFollows(notification) &&
@@ -80,7 +86,10 @@ export function isDecidedInRound(context: ElectionContext, notification: Notifie
   )
 }
 
-/** ELECTION-54, RECONFIGURATION-44 */
+/**
+ * ELECTION-54, RECONFIGURATION-44: a quorum already follows the sender's leader, in whichever round (Apache's `outofelection`).
+ * The leader must confirm it, because its followers may not have noticed its crash yet.
+ */
 export function isDecidedOutside(context: ElectionContext, notification: Notified): boolean {
   return (
     leadsOrFollows(notification) &&
@@ -89,17 +98,17 @@ export function isDecidedOutside(context: ElectionContext, notification: Notifie
   )
 }
 
-/** ELECTION-50 */
+/** ELECTION-50: the sender has finished its election. */
 export function isFromDecided(_: ElectionContext, notification: Notified): boolean {
   return leadsOrFollows(notification)
 }
 
-/** ELECTION-47 */
+/** ELECTION-47: a server that has elected itself leads. */
 export function isMyself({ server, vote }: ElectionContext): boolean {
   return vote?.leader === server.sid
 }
 
-/** ELECTION-47 */
+/** ELECTION-47: a voter that has elected another server follows it. */
 export function isVoter({ server }: ElectionContext): boolean {
   return server.isVoter
 }

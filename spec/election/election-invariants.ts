@@ -1,4 +1,8 @@
-/** Invariants of an election: of one server, two, all, and every step. Each describes its violation. */
+/**
+ * The invariants of leader election, for the model checker. Each `broken` returns a description of the violation, or null.
+ * `local` is one server's state, and `local.value` its machine's state. `world` has the channels, and each server's history:
+ * its epoch and last zxid. A server "waits" for a better vote once it has a quorum, and then "settles" on a leader.
+ */
 import { isQuorumOfAll, type Sid } from '../quorum/quorum.js'
 import type { Invariant } from '../notation/invariant.js'
 import { type ElectionLocal, isLooking } from './process-state.js'
@@ -16,10 +20,10 @@ import {
 } from './vote.js'
 import { formatVote } from './format-election.js'
 
-/** Of one server. */
+/** An invariant of one server's state. */
 export type ServerInvariant = Invariant<[server: Server, local: ElectionLocal, order?: VoteOrder]>
 
-/** Of one server and the world's history. `processOf` is a server's index in `world.histories`. */
+/** An invariant of one server that also reads the world. `processOf` gives a server's index in the world's arrays. */
 export type KnownInvariant = Invariant<
   [
     server: Server,
@@ -30,16 +34,16 @@ export type KnownInvariant = Invariant<
   ]
 >
 
-/** Of two servers. */
+/** An invariant of every pair of servers. */
 export type PairInvariant = Invariant<[one: ElectionLocal, other: ElectionLocal]>
 
-/** Of all. */
+/** An invariant of all servers together. */
 export type WholeInvariant = Invariant<[servers: readonly Server[], locals: readonly ElectionLocal[]]>
 
 const hasSettled = ({ value }: ElectionLocal): boolean =>
   value === 'following' || value === 'leading' || value === 'observing'
 
-/** A model has few histories, and an order may be right for just those. So it is also tried on these, before a server starts. */
+/** A changed vote order could be right only for the few histories of a bounded model. So ELECTION-89 also tests it on these. */
 const sampleHistories = [1, 2].flatMap((peerEpoch) =>
   [0, zxidOf(1, 1), zxidOf(1, 2), zxidOf(peerEpoch, 1)].map((zxid) => ({ zxid, peerEpoch })),
 )
@@ -142,6 +146,10 @@ export const knownInvariants: readonly KnownInvariant[] = [
   },
 ]
 
+/**
+ * Reports a supporter whose own first vote beats the elected one. Histories change once a leader is established, so the check
+ * ends then.
+ */
 function findBetterSupporter(
   ...[server, local, world, processOf, order = compareVotes]: Parameters<KnownInvariant['broken']>
 ): string | null {

@@ -1,7 +1,7 @@
 /**
- * One server in the election: it looks for a leader, settles on one, and answers servers that still look. States and order are
- * those of the prose. Guards and actions are the functions of election-guards.ts and election-actions.ts under their names, so
- * that a variant overrides only what it changes (`provide`).
+ * One server in fast leader election: it looks for a leader, settles on one, and answers servers that still look. A round is
+ * Apache's `electionEpoch`. Guards and actions are in `election-guards.ts` and `election-actions.ts`.
+ * `meta.rule` names a rule of README.md; `way` and `brief` only style the diagrams.
  */
 import { setup } from 'xstate'
 import { named } from '../notation/named.js'
@@ -200,7 +200,8 @@ export const electionConfig = {
             },
           },
         },
-        // The wait. Its end is an event, because time is. Better votes are handled as if there were no wait (ELECTION-45).
+        // Apache's `finalizeWait`. The machine has no clock, so SETTLE ends the wait. A better vote falls through to the
+        // transitions of `looking` (ELECTION-45).
         settling: {
           description: 'waits 200 ms for a better vote',
           on: {

@@ -1,16 +1,11 @@
 /**
- * Several servers in an election and the messages between them: n machines composed as plain functions, in the checker's form
- * of a network of processes. The channels are part of the world, because they drop messages:
- *
- * For each peer, a server keeps at most one unsent notification, and a new one replaces it (ELECTION-75). Sent notifications
- * arrive in order. So a channel holds up to `capacity` notifications, and when it is full, the newest replaces the one before
- * it. With capacity 1, nothing is sent before its receiver takes it; each further one is on the wire. A crash loses neither
- * sent nor waiting notifications: servers reconnect and send them then. With `repeats`, the last one is even sent twice
- * (ELECTION-76).
- *
- * There is no time: a wait can end at any moment, and a server can time out at any moment. In practice a wait usually ends
- * when no better vote is on its way, but the model doesn't assume it (ELECTION-48). Settling early (ELECTION-49) needs no step
- * of its own.
+ * The model of an election that the checker explores. A process is a server's index, and `local` is its machine's state. The
+ * world is the environment: it holds the channels, and its steps deliver notifications, and start or crash servers.
+ * A channel delivers in order, and holds up to `capacity` notifications. When it is full, a new one replaces the newest,
+ * because a real server keeps only one unsent notification for each peer (ELECTION-75). A crash loses none, since servers
+ * reconnect and send them then. With `repeats`, the last one is even sent twice (ELECTION-76).
+ * There is no clock: any timeout can fire at any moment, even while a better vote is in flight (ELECTION-48). So settling early
+ * (ELECTION-49) needs no step of its own.
  */
 import { isQuorumOfAll, type Sid } from '../quorum/quorum.js'
 import { serverName } from '../quorum/server-name.js'
@@ -33,7 +28,7 @@ export interface ElectionSetup {
   readonly repeats: boolean
 }
 
-/** What a step reports to the world. */
+/** A server's step passes these to the world: its notifications, or a violated invariant. */
 export type ElectionNote =
   | { readonly type: 'sends'; readonly sends: readonly Send[] }
   | ({ readonly type: 'broken' } & BrokenByStep)
@@ -45,7 +40,7 @@ export interface ElectionView {
   readonly vote: Vote | null
 }
 
-/** A step of one server. */
+/** A step of one server. The checker's `sends` and `closes` stay empty, because notifications travel as notes. */
 export interface ElectionNetworkStep {
   readonly local: ElectionLocal
   readonly sends: readonly never[]
@@ -54,6 +49,7 @@ export interface ElectionNetworkStep {
   readonly rules: readonly string[]
 }
 
+/** A step of the environment: the world after it, and the events that servers get. `crashed` and `cut` stay empty here. */
 export interface ElectionWorldStep {
   readonly action: ElectionWorldAction
   readonly world: ElectionWorld
@@ -73,6 +69,7 @@ export interface ElectionNetwork {
   step(process: number, local: ElectionLocal, event: ElectionEvent): ElectionNetworkStep | null
   view(process: number, local: ElectionLocal): ElectionView
   worldSteps(world: ElectionWorld, views: readonly ElectionView[]): readonly ElectionWorldStep[]
+  /** Applies a note of a server's step to the world. */
   learn(world: ElectionWorld, process: number, note: ElectionNote): ElectionWorld
   /** ELECTION-87: one server leads, and all others follow or observe it. */
   isSettled(world: ElectionWorld, views: readonly ElectionView[]): boolean
@@ -153,6 +150,7 @@ export function electionNetwork(setup: ElectionSetup, step: StepElection = stepE
     })
     add({ type: 'crash', process }, world, [{ process, event: { type: 'CRASH' } }], 'ELECTION-25', true)
     if (!isLooking(view)) {
+      // A `lapse` is a spurious timeout, which counts as a fault.
       const type = hasCause(process, views) ? 'look' : 'lapse'
       const event = { type: 'LOOK', history } as const
       add({ type, process }, world, [{ process, event }], 'ELECTION-24', type === 'lapse')
@@ -164,7 +162,7 @@ export function electionNetwork(setup: ElectionSetup, step: StepElection = stepE
     return steps
   }
 
-  /** The broadcast as one step: leader and followers get the next epoch. */
+  /** Discovery and synchronization as one step: leader and followers get the next epoch, and the leader's zxid. */
   function established(process: number, world: ElectionWorld, views: readonly ElectionView[]) {
     const members = followersOf(sids[process]!, views).map((sid) => processOf.get(sid)!)
     const peerEpoch = Math.max(...world.histories.map((history) => history.peerEpoch)) + 1
@@ -227,7 +225,7 @@ export function electionNetwork(setup: ElectionSetup, step: StepElection = stepE
   }
 }
 
-/** ELECTION-88 */
+/** ELECTION-88: a notification that no transition handles is a violation. */
 function refused(
   local: ElectionLocal,
   { from }: Extract<ElectionEvent, { type: 'NOTIFICATION' }>,

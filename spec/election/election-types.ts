@@ -1,11 +1,11 @@
-/** Plain data of the election, which can be compared and printed: votes, notifications, a server's state. */
+/** The data types of fast leader election: votes, notifications, a server's state. A server "settles" when it decides on a leader. */
 import type { QuorumSystem, Sid } from '../quorum/quorum.js'
 
-/** A server's history when it begins to look for a leader (ELECTION-12, ELECTION-20). */
+/** How recent a server's data is when it begins to look for a leader (ELECTION-12, ELECTION-20). */
 export interface History {
   /**
    * The last logged zxid as a number: `epoch * 2 ** 32 + counter` (`zxidOf`), exact for epochs below 2^21.
-   * {@link unknownZxid} when the server can't say that it has all it once had.
+   * {@link unknownZxid} if the server may have lost its data.
    */
   readonly zxid: number
   /** The current epoch: that of the last leader with which the server has finished synchronizing. */

@@ -1,21 +1,21 @@
-/** The surroundings of the servers in an election: messages on their way, and the history for invariants. Plain data. */
+/** The state of the election's model outside the servers: notifications in flight, and facts that the invariants need. */
 import type { History, Notification } from './election-types.js'
 
-/** Messages on their way, and the history. */
+/** Its arrays are indexed by process: a server's position in the order of sids. */
 export interface ElectionWorld {
-  /** The number of established leaders. */
+  /** How many leaders have established an epoch so far. */
   readonly established: number
-  /** Each server's history, by process. */
+  /** Each server's current epoch and last zxid. */
   readonly histories: readonly History[]
   /** `channels[from][to]`, oldest first. */
   readonly channels: readonly (readonly (readonly Notification[])[])[]
-  /** `sent[from][to]`: the last one; empty unless `repeats`. */
+  /** `sent[from][to]` is the last notification sent. It is kept only if the model resends it to a restarted server (`repeats`). */
   readonly sent: readonly (readonly (Notification | null)[])[]
   /** The violation of a step, or null (ELECTION-80, ELECTION-81). */
   readonly broken: BrokenByStep | null
 }
 
-/** A violation that no state shows. */
+/** A violation that shows only in a step, such as a round that goes back. `found` describes it. */
 export interface BrokenByStep {
   readonly rule: string
   readonly found: string

@@ -1,11 +1,14 @@
-/** Steps of the election's world, as data and as text. */
+/** The steps that the environment ("world") takes in the election's model, as data and as text for counterexamples. */
 
-/** A step of the world, as traces store it. Processes are numbered from 0. */
+/**
+ * A step as traces store it. `process` and `from` are indexes of servers. With `look`, a server starts a new election because
+ * its leader or quorum is gone. With `lapse`, it does so after a spurious timeout.
+ */
 export type ElectionWorldAction =
   | { readonly type: 'start' | 'crash' | 'look' | 'lapse' | 'establish'; readonly process: number }
   | { readonly type: 'deliver'; readonly from: number; readonly process: number }
 
-/** One line. `names`: the names of the processes. */
+/** Describes a step in one line. `names` has the servers' names by index. */
 export function formatAction(action: ElectionWorldAction, names: readonly string[]): string {
   const name = names[action.process]
   switch (action.type) {

@@ -12,7 +12,7 @@ export function formatVote({ leader, zxid, peerEpoch }: Vote): string {
 /** `9`, or `0x200000009` with an epoch. */
 export const formatZxid = (zxid: number): string => (zxid < 2 ** 32 ? String(zxid) : `0x${zxid.toString(16)}`)
 
-/** A notification's content; its arrival also shows its event. */
+/** The spec's own fields. Any other comes from a variant (a user's change of the protocol), and is printed after them. */
 const notificationFields = ['state', 'vote', 'round', 'from', 'type']
 const localFields = ['value', 'server', 'outbox', ...Object.keys(nothingKnown)]
 
@@ -47,7 +47,7 @@ export function formatServer(shown: Shown): string {
   ].join(', ')
 }
 
-/** The same field by field, so that changes can be named. */
+/** A server's state as labelled fields, so that a counterexample can list those that a step changes. */
 export function showElection(shown: Shown): Readonly<Record<string, string | readonly string[]>> {
   const { value, round, vote, received, established } = shown
   const added = showFields(addedFields(shown, localFields))
@@ -64,7 +64,7 @@ export function showElection(shown: Shown): Readonly<Record<string, string | rea
   }
 }
 
-/** A server's election step, without its own name. `named`: the names of the others. */
+/** Describes a server's event, as a sentence without its subject. `named` gives the name of the sender. */
 export function tellNotified(
   event: On<'NOTIFICATION' | 'RESEND' | 'SETTLE'>,
   named: (sid: number) => string,

@@ -1,4 +1,7 @@
-/** A server's state in networks of elections: its machine's state without constant and empty fields. */
+/**
+ * One server's election state as the model checker stores it ("local"), and the step on it. It leaves out two fields of the
+ * machine's context: `server` is constant, and `outbox` is empty between steps.
+ */
 import { otherFields } from '../notation/added-fields.js'
 import type { StepElection } from './step-election.js'
 import {
@@ -10,7 +13,7 @@ import {
   type Server,
 } from './election-types.js'
 
-/** A server's state. */
+/** `value` is the machine's state, such as `looking.settling`. */
 export type ElectionLocal = Omit<ElectionContext, 'server' | 'outbox'> & { readonly value: string }
 
 /** A step of one server. */
@@ -23,7 +26,7 @@ export interface LocalStep {
 /** A server that has not started. */
 export const stoppedLocal: ElectionLocal = { value: 'stopped', ...nothingKnown }
 
-/** A server's first state by its machine. */
+/** A server's initial state. A variant (a user's change of the protocol) may add variables to it. */
 export function firstLocal(step: StepElection, server: Server): ElectionLocal {
   if (step.first === undefined) return stoppedLocal
   const { value, context } = step.first(server)
@@ -47,7 +50,7 @@ export function stepLocal(
   return { local: localOf(taken.value, taken.context), sends: taken.sends, rules: taken.rules }
 }
 
-/** The events that a looking server can cause itself. */
+/** The timeouts that can fire in a server's state. */
 export function ownEvents({ value }: ElectionLocal): readonly ElectionEvent[] {
   if (value === 'looking.settling') return [{ type: 'SETTLE' }]
   return value === 'looking.collecting' ? [{ type: 'RESEND' }] : []

@@ -1,6 +1,7 @@
 /**
- * The election's machine as a pure step from (state, event) to (state, messages), by xstate's own `transition`. Callers with
- * many steps pass a compiled step of the same form instead.
+ * The election's machine as a pure function from (state, event) to (state, notifications, ids of the rules applied). This one
+ * runs xstate's interpreter. The model checker uses a faster, compiled function of the same type. A variant is a user's change
+ * of the machine.
  */
 import { type AnyMachineSnapshot, getMicrosteps, type StateValue } from 'xstate'
 import { beforeStart, type ElectionMachine, electionMachine } from './election-machine.js'
@@ -19,7 +20,7 @@ export interface ElectionStep extends ElectionState {
   readonly rules: readonly string[]
 }
 
-/** Null: no transition accepts the event in this state. */
+/** Returns null if no transition accepts the event in this state. */
 export interface StepElection {
   (state: ElectionState, event: ElectionEvent): ElectionStep | null
   /** A server's first state, if a variant may change it. */
@@ -41,6 +42,7 @@ export function stepOf(machine: ElectionMachine): StepElection {
     if (taken === undefined) return null
     const rules = rulesIn(taken)
     let at = snapshot
+    // The first microstep is the event's own transition. The others are eventless (`always`) transitions.
     for (const [index, [next]] of getMicrosteps(machine, snapshot, event).entries()) {
       if (index > 0) rules.push(...rulesOfAlways(machine, at, event))
       at = next

@@ -1,4 +1,7 @@
-/** Counting: who supports a vote, whether that is a quorum, and whether its leader is known to lead. */
+/**
+ * Counts the votes of an election: who supports a vote, whether that is a quorum, and whether its leader is known to lead. A
+ * tally has the newest notification of each sender. A claim is the notification of a server that already leads or follows.
+ */
 import { isQuorumOfAll } from '../quorum/quorum.js'
 import type { ElectionContext, Heard, Supporter } from './election-types.js'
 import { isSameVote } from './vote.js'
@@ -45,14 +48,17 @@ export function isEnough({ server }: ElectionContext, supporters: readonly Suppo
   return isQuorumOfAll(server.ensemble.quorums, sidsOf(supporters))
 }
 
-/** Whether servers that follow a leader are enough to join it, though a configuration is pending (RECONFIGURATION-44). */
+/**
+ * Whether a leader's followers are a quorum of the active configuration. A pending one is ignored: the others may never have
+ * seen it, and this server could then never join them (RECONFIGURATION-44).
+ */
 export function isEnoughToJoin({ server }: ElectionContext, supporters: readonly Supporter[]): boolean {
   return isQuorumOfAll(server.ensemble.quorums.slice(0, 1), sidsOf(supporters))
 }
 
 /**
  * Whether a notification's leader is known to lead: it has announced so itself, or it is this server and the notification has
- * this server's round (ELECTION-53).
+ * this server's round (ELECTION-53). Otherwise followers that haven't noticed a crash could make others follow a dead leader.
  */
 export function leads({ server, round }: ElectionContext, tally: readonly Heard[], claim: Heard): boolean {
   const { leader } = claim.vote

@@ -21,7 +21,10 @@ export function epochOf(zxid: number): number {
 /** Negative if the first vote is worse, positive if it is better. A variant can replace the spec's, {@link compareVotes}. */
 export type VoteOrder = (one: Vote, other: Vote) => number
 
-/** Negative, zero or positive: by peer epoch, then zxid. */
+/**
+ * Compares by peer epoch, then zxid. The epoch comes first: a server of an older epoch may have a greater zxid that a later
+ * leader has discarded.
+ */
 export function compareHistories(one: History, other: History): number {
   return one.peerEpoch - other.peerEpoch || one.zxid - other.zxid
 }
@@ -56,10 +59,11 @@ export function firstVote({ sid, isVoter, ensemble }: Server, { zxid, peerEpoch 
   return { leader: isActive({ sid, ensemble }) ? sid : nobody, zxid, peerEpoch }
 }
 
+/** Whether a server votes in the active configuration, which is the first of `quorums`. A second one is pending. */
 const isActive = ({ sid, ensemble }: Pick<Server, 'sid' | 'ensemble'>): boolean =>
   votersOf(ensemble.quorums[0]!).includes(sid)
 
-/** Whether others may count a server that has no vote yet, or knows of none (ELECTION-27). */
+/** Whether a reconfig is adding this server: it votes only in the pending configuration, or isn't listed at all (ELECTION-27). */
 export const isJoining = (server: Server): boolean =>
   !isActive(server) && (server.isVoter || !server.ensemble.observers.includes(server.sid))
 

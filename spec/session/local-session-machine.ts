@@ -1,6 +1,8 @@
 /**
  * The life of a local session: it ends, or becomes global before it owns a znode. It is touched and renewed like any session
  * (`session-machine.ts`), but only by its own server. After `global` it is like any session.
+ * The empty actions are effects, which the caller performs by name. To "order" is to propose a transaction, to "welcome" is to
+ * accept a handshake, and to "own" is to create an ephemeral znode.
  */
 import { setup } from 'xstate'
 
@@ -53,6 +55,7 @@ export const localSessionMachine = setup({
       description: 'opened without a transaction',
       meta: { rule: 'SESSION-90' },
       on: {
+        // A local session ends without a transaction, so nothing would delete its ephemeral znodes.
         ASK_TO_OWN: [
           {
             guard: 'mayBecomeGlobal',

@@ -1,4 +1,8 @@
-/** Invariants of sessions, for every reachable state and every step. */
+/**
+ * Invariants of sessions, for every reachable state and every step.
+ * Each `statement` has a rule's id, a name, and a predicate that must hold. A session's end is "decided" (`closing`) from its
+ * expiry or its client's close until its closeSession is applied.
+ */
 import { type Invariant, statement } from '../notation/invariant.js'
 import type { SessionId } from '../vocabulary/index.js'
 import type { Session, Sessions, SessionSettings } from './session-model.js'

@@ -1,6 +1,7 @@
 /**
- * A session's life on its server, from its handshake to the transaction that ends it. States and order are those of the prose.
- * Effects on other subsystems are names of actions.
+ * A session's life on its server, from its handshake to the transaction that ends it.
+ * The empty actions are effects, which the caller performs by name: `welcome` accepts a handshake, and `orderCloseSession`
+ * proposes that transaction. `meta.rule` names a rule of README.md; `way` and `brief` only style the diagrams.
  */
 import { assign, setup } from 'xstate'
 import { named } from '../notation/named.js'
@@ -15,7 +16,7 @@ export type ConnectionId = number
 export interface SessionContext {
   readonly id: SessionId
   readonly settings: SessionSettings
-  /** As its current or last handshake negotiated it, for touches too (SESSION-26, SESSION-43; but see SESSION-72). */
+  /** The timeout that the last handshake negotiated (SESSION-26, SESSION-43). A new leader resets it to the first one (SESSION-72). */
   readonly timeOut: number
   /** When it becomes overdue unless it is touched before; a multiple of tickTime (SESSION-30). */
   readonly expiresAt: number
@@ -41,7 +42,7 @@ export type SessionEvents =
   | { readonly type: 'TOUCH'; readonly now: number }
   /** The session's connection has ended. */
   | { readonly type: 'DISCONNECT' }
-  /** A handshake on another connection names the session. */
+  /** The client reconnects: a handshake on another connection has the session's id. */
   | {
       readonly type: 'RENEW'
       readonly passwd: Bytes
@@ -72,7 +73,7 @@ function shakeHands(
   return { timeOut, expiresAt: endOfTick(now + timeOut, settings.tickTime), connection }
 }
 
-/** With a connection or without one: a request that was taken before the connection ended can be checked afterwards. */
+/** The transitions of both `attached` and `detached`. A queued request can touch the session after its connection has ended. */
 const whileOpen = (expiry: string) =>
   ({
     TOUCH: { actions: 'touch', meta: { rule: 'SESSION-25' } },
@@ -101,6 +102,8 @@ export const sessionMachine = setup({
     touch: does<'TOUCH'>(({ timeOut, settings }, { now }) => ({
       expiresAt: endOfTick(now + timeOut, settings.tickTime),
     })),
+    // A new leader doesn't know the last touch, and clients couldn't ping during the election. An old deadline could expire a
+    // live client.
     restartTimeout: does<'NEW_LEADER'>(({ settings }, { timeOut, now }) => ({
       timeOut,
       expiresAt: endOfTick(now + timeOut, settings.tickTime),
@@ -212,6 +215,8 @@ export const sessionMachine = setup({
         },
       },
     },
+    // closeSession is already proposed. A client that could reconnect now would trust ephemeral znodes that are about to be
+    // deleted.
     closing: {
       description: 'its end is decided: no client can renew it',
       on: {

@@ -1,4 +1,4 @@
-/** When a session is overdue: the timeout of a handshake, and the end of its tick. Carries SESSION-20 to SESSION-31. */
+/** The arithmetic of session timeouts (SESSION-20 to SESSION-31): their negotiation, and the rounding of deadlines to ticks. */
 
 /** The configuration of sessions. All in milliseconds. */
 export interface SessionSettings {
@@ -25,12 +25,12 @@ export function endOfTick(time: number, tickTime: number): number {
   return (Math.floor(time / tickTime) + 1) * tickTime
 }
 
-/** Whether a session that was last touched at a time may have been ended, for any phase of the ticks (SESSION-31). */
+/** Whether a server is allowed to have expired a session that was last touched at the time `heard` (SESSION-31). */
 export function mayBeExpired(heard: number, timeOut: number, now: number): boolean {
   return now > heard + timeOut
 }
 
-/** Whether a session that was last touched at a time must have been given up (SESSION-31). */
+/** Whether a server must have expired that session. It checks once a tick, so it may be one tick late (SESSION-31). */
 export function mustBeExpired(
   heard: number,
   timeOut: number,

@@ -1,4 +1,8 @@
-/** What can happen to one connection's watches on one path, the conditions on it, and the effect that transitions give it. */
+/**
+ * The events, guards and actions that `watch-tables-machine.ts` and its counterpart for Apache 3.8 share. Both describe one
+ * connection's watches on one path, with a parallel state for each watch table. `effectIn` evaluates their transitions without
+ * xstate. To "tell" is to send a notification.
+ */
 import { AddWatchMode, ErrorCode, EventType, WatcherType, type Zxid } from '../vocabulary/index.js'
 import { type Mode, type Modes, noModes, type TableName } from './watch-tables.js'
 
@@ -27,6 +31,7 @@ const when =
   ({ event }: { readonly event: WatcherEvents }): boolean =>
     holds(event as Parameters<typeof holds>[0])
 
+/** A guard: whether `removeWatches` asks for this type of watch, or for any. */
 const names = (type: number) => when<'kind'>(({ kind }) => kind === type || kind === WatcherType.any)
 
 export const guards = {
@@ -63,6 +68,7 @@ export interface Transition {
   readonly meta: { readonly rule: string; readonly way?: 'normal' }
 }
 export type On = Readonly<Partial<Record<WatcherEvents['type'], Transition | readonly Transition[]>>>
+/** The transitions of one watch table. Its state is the watch's mode, or `none`; those in `on` apply in every state. */
 export interface Table {
   readonly on: On
   readonly states: Readonly<
@@ -75,8 +81,9 @@ export const eventName = (action: keyof typeof notifications): string => action.
 
 /** The effect of an event on a connection's watches on a path. */
 export interface Effect {
+  /** The watch's mode in each table after the event. */
   readonly modes: Modes
-  /** All tables together notify once of an event (WATCHER-35). */
+  /** The notifications to send. Each is sent once, even if several tables fire (WATCHER-35). */
   readonly tells: readonly EventType[]
   /** The rules that decided; none if the event means nothing here. */
   readonly rules: readonly string[]
@@ -84,7 +91,7 @@ export interface Effect {
 
 export type EffectOf = (modes: Modes, event: WatcherEvents) => Effect
 
-/** The effect of an event by the transitions of some tables: in each, of the first whose guard holds. */
+/** Makes a step function of some tables. Each table takes its first transition whose guard holds. */
 export const effectIn =
   (tables: Readonly<Partial<Record<TableName, Table>>>): EffectOf =>
   (modes, event) => {
@@ -98,7 +105,7 @@ export const effectIn =
       const taken = options.find(({ guard }) => guard === undefined || guards[guard]({ event }))
       if (taken?.target !== undefined) after[name] = taken.target.replace('.', '') as Mode | 'none'
       if (taken?.actions !== undefined) tells.add(notifications[taken.actions])
-      // If no guard holds, the last transition has the rule for that.
+      // If no guard holds, the last transition's rule explains why nothing happens.
       if (taken === undefined) declined.push(...options.slice(-1))
       else decided.push(taken)
     }
@@ -115,10 +122,10 @@ export const actions = {
   tellChildrenChanged: tell,
 }
 
-/** The phrase of WATCHER-61 to WATCHER-63 where they set no watch. */
+/** The diagrams' label for a `setWatches` that fires at once instead of setting the watch (WATCHER-61 to WATCHER-63). */
 export const missedChange = 'setWatches reports a missed change at once'
 
-/** WATCHER-70 */
+/** WATCHER-70: watches belong to the connection, not to the session. */
 export const connectionLost = {
   CONNECTION_LOST: {
     target: 'ended',

@@ -1,4 +1,8 @@
-/** Persistent and recursive watches of which a program for Apache 3.8 has removed one half (WATCHER-54). */
+/**
+ * Compatibility with `removeWatches` of Apache 3.8 (WATCHER-54). That release stores a persistent or recursive watch twice: in
+ * the data table and in the child table. A client can remove one of these "halves", and the other keeps firing. The tables of
+ * 3.9 store such a watch once, so this module records which half is left.
+ */
 import { changedMap } from '../notation/changed-map.js'
 import type { Change } from '../tree/tree-types.js'
 import { type ConnectionId, type Modes, modesOf, type Watches, withModes } from './watch-tables.js'

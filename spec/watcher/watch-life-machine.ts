@@ -1,6 +1,8 @@
 /**
- * The life of one watch as its owner sees it, over all connections of the session: the server's tables (`watch-tables-38-machine.ts`)
- * together with a client that sets its watches again (WATCHER-60). A model test compares every transition with the server.
+ * The life of one watch as its client sees it, over all connections of the session. It combines the server's tables
+ * (`watch-tables-machine.ts`) with a client that sets its watches again after a reconnection (WATCHER-60).
+ * The `tell…` actions stand for notifications. `meta.rule` names a rule of README.md; `way` and `brief` only style the
+ * diagrams.
  */
 import { setup } from 'xstate'
 import { named } from '../notation/named.js'
@@ -38,7 +40,7 @@ export type WatchLifeEvent =
 type Change = Extract<WatchLifeEvent, { type: 'CHANGE' }>
 type Reconnected = Extract<WatchLifeEvent, { type: 'RECONNECTED' }>
 
-/** The changes that reach each kind of watch (WATCHER-30 to WATCHER-34). */
+/** The changes that trigger each kind of watch (WATCHER-30 to WATCHER-34). */
 export const reaching: Readonly<Record<WatchKind, readonly Change['change'][]>> = {
   data: ['dataChanged', 'deleted'],
   exist: ['created'],

@@ -1,4 +1,7 @@
-/** Apache 3.8 (WATCHER-90): the transitions of `watch-transitions.ts` as a machine. `watch-tables-machine.ts` has the rules of 3.9. */
+/**
+ * One connection's watches on one path, in the data and child tables of Apache 3.8 (WATCHER-90). Each table is a parallel
+ * state, defined in `watch-transitions.ts`. `watch-tables-machine.ts` describes the four tables of 3.9.
+ */
 import { setup } from 'xstate'
 import { actions, connectionLost, guards, type WatcherEvents } from './watch-events.js'
 import { tables } from './watch-transitions.js'

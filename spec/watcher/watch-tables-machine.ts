@@ -1,6 +1,8 @@
 /**
- * One connection's watches on one path: at most one in each of four tables, and none replaces another (WATCHER-12). The actions
- * are its notifications. In each table the order is that of the prose: setting, removing, reconnection, and then firing.
+ * One connection's watches on one path, in the server's four watch tables (Apache 3.9). Each table is a parallel state with at
+ * most one watch, so no watch replaces another (WATCHER-12).
+ * `SET_…` events are the entries of `setWatches` after a reconnection, and `tell…` actions are notifications. `watch-events.ts`
+ * has the events and guards.
  */
 import { setup } from 'xstate'
 import {
@@ -210,7 +212,7 @@ export const watchTablesMachine = setup({
   },
 })
 
-/** The machine's effect, without xstate. */
+/** The machine as a plain step function, without xstate. */
 export const watchesEffect = effectIn(watchTables)
 
 /** @deprecated Use {@link watchTablesMachine}. */

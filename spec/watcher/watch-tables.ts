@@ -1,4 +1,4 @@
-/** The tables of watches. They are immutable. */
+/** A server's watch tables as immutable maps, from a path to the connections that watch it, with functions to read and update them. */
 import { changedMap } from '../notation/changed-map.js'
 
 /** A client's connection, numbered by the caller. */
@@ -55,7 +55,7 @@ export function modesOf(watches: Watches, path: string, connection: ConnectionId
   return modes
 }
 
-/** The tables with other modes of a connection on a path; the same object if they are the same. */
+/** Sets a connection's watches on a path in all tables. Returns the same object if nothing changes. */
 export function withModes(watches: Watches, path: string, connection: ConnectionId, modes: Modes): Watches {
   let next = watches
   for (const name of tableNames) {
@@ -63,7 +63,7 @@ export function withModes(watches: Watches, path: string, connection: Connection
     const mode = modes[name] === 'none' ? undefined : modes[name]
     if (modeIn(table, path, connection) === mode) continue
     const watchers = changedMap(table.get(path) ?? new Map<ConnectionId, Mode>(), [connection, mode])
-    // WATCHER-82
+    // WATCHER-82: a path without watchers is removed, or the table would grow with every path that was ever watched.
     next = { ...next, [name]: changedMap(table, [path, watchers.size === 0 ? undefined : watchers]) }
   }
   return next

@@ -1,13 +1,18 @@
 /**
- * Apache 3.8: one connection's watches on one path, as transitions of its one mode in each of two tables (WATCHER-12).
- * `watch-tables-machine.ts` has the rules of today.
+ * The transitions of `watch-tables-38-machine.ts`: one connection's watches on one path in Apache 3.8. That release has a data
+ * table and a child table. Each holds one mode for the connection and path, so a new watch replaces the old one (WATCHER-12).
+ * `SET_…` events are the entries of `setWatches`, and `tell…` actions are notifications. `watch-tables-machine.ts` describes
+ * 3.9.
  */
 import type { notifications } from './watch-events.js'
 import { type Changed, effectIn, eventName, type On, type Transition, missedChange } from './watch-events.js'
 
 export { type Effect, type EffectOf, guards, notifications, type WatcherEvents } from './watch-events.js'
 
-/** The modes of a table, which differ in how its changes fire a watch: each change with its notification and rule. */
+/**
+ * Builds a table's states, one for each mode. `changes` has the changes that fire its watches, each with its notification and
+ * rule.
+ */
 function modesWith(
   changes: Readonly<Partial<Record<Changed, readonly [keyof typeof notifications, string]>>>,
 ) {
@@ -15,7 +20,7 @@ function modesWith(
     Object.fromEntries(Object.entries(changes).map(([type, change]) => [type, fires(...change)]))
   return {
     none: {},
-    // WATCHER-36
+    // WATCHER-36: firing removes a standard watch.
     standard: {
       description: 'fires once',
       on: on((actions, rule) => ({

@@ -1,4 +1,7 @@
-/** Invariants of the watch tables, for every reachable state and every step. */
+/**
+ * Invariants of the watch tables, for every reachable state and every step.
+ * Each `statement` has a rule's id, a name, and a predicate that must hold. A standard watch is a one-time watch.
+ */
 import { type Invariant, statement } from '../notation/invariant.js'
 import { EventType } from '../vocabulary/index.js'
 import type { Change } from '../tree/tree-types.js'

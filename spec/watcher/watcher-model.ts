@@ -1,8 +1,8 @@
 /**
- * Watches of many connections on many paths. An effect decides for one connection and one path; here stand the
- * requests, and the changes that reach several. Every function returns new tables, the notifications in order, the error, and
- * the rule that decided. The service orders notifications and replies (SERVICE rules).
- * Without an effect and settings, the functions follow Apache 3.8, as the programs and traces that name none expect.
+ * All watches of a server, as pure functions for requests and for changes of znodes. They return the new tables, the
+ * notifications in order, the error, and the id of the rule that decided.
+ * The parameter `effect` is the step function for one connection's watches on one path. It selects the release (`effectFor`).
+ * The default is Apache 3.8, which programs and traces without a release expect.
  */
 import {
   AddWatchMode,
@@ -60,13 +60,17 @@ export type ZxidsOf = (path: string) => { readonly mzxid: Zxid; readonly pzxid: 
 /** A read that can set a watch. */
 export type WatchingRead = Extract<Request, { op: 'exists' | 'getData' | 'getChildren' | 'getChildren2' }>
 
+/**
+ * `keepsWatchesByMode` selects the four tables of 3.9. The other two make such a server compatible with clients of 3.8:
+ * `findsAnyWatch` reports success wherever 3.8 does, and `removesHalves` also removes what 3.8 does (`watch-halves.ts`).
+ */
 export type WatchSettings = Pick<Settings, 'keepsWatchesByMode' | 'findsAnyWatch' | 'removesHalves'>
 
-/** The machine that a release follows. */
+/** The step function of a release: 3.9 or 3.8. */
 export const effectFor = ({ keepsWatchesByMode }: WatchSettings = {}): EffectOf =>
   keepsWatchesByMode === true ? watchesEffect : effectOf
 
-/** An event for one connection's watches on one path. */
+/** Applies an event to one connection's watches on one path. */
 function applyEvent(
   watches: Watches,
   connection: ConnectionId,
@@ -171,7 +175,7 @@ export function checkWatches(
   effect = effectFor(settings),
 ): Watched {
   const seesOthers = settings.keepsWatchesByMode !== true || settings.findsAnyWatch === true // WATCHER-91, WATCHER-53
-  // WATCHER-53
+  // In 3.8, another connection's watch on the path is enough for success.
   const others = seesOthers && typesOf38.includes(type) ? watchersOf(watches, path) : []
   const checks = [connection, ...others].map((each) => checkOwn(watches, each, path, type, settings, effect))
   return checks.find(({ err }) => err === ErrorCode.Ok) ?? checks[0]!
@@ -190,6 +194,7 @@ export function checkOwn(
   return { watches, notifications: [], err, rule: checkingRules[rule] ?? rule }
 }
 
+/** For each rule of `removeWatches`, the matching rule of `checkWatches`. */
 const checkingRules: Readonly<Record<string, string>> = {
   'WATCHER-51': 'WATCHER-52',
   'WATCHER-54': 'WATCHER-53',

@@ -1,4 +1,7 @@
-/** The leader's order of transactions in the model of sessions, and their way to the servers. */
+/**
+ * An abstract Zab for the model of sessions: the leader assigns zxids to transactions, and every server applies them in that
+ * order.
+ */
 import type { SessionId } from '../../vocabulary/index.js'
 import type { EnsembleMember } from './ensemble-member.js'
 
@@ -6,8 +9,9 @@ import type { EnsembleMember } from './ensemble-member.js'
 type Commit = () => (server: EnsembleMember) => void
 
 export class EnsembleLog {
-  /** The transactions since the last observation. */
+  /** The transactions that the test has not yet compared with those of the real ensemble. */
   readonly ordered: { readonly zxid: bigint; readonly op: string; readonly session: SessionId }[] = []
+  /** An injected fault: all disks stall, so transactions get zxids but don't commit. */
   isHeld = false
   private epoch = 0
   private counter = 0
@@ -20,6 +24,7 @@ export class EnsembleLog {
     return (BigInt(this.epoch) << 32n) + BigInt(this.counter + 1)
   }
 
+  /** Proposes a transaction with the next zxid. */
   order(op: 'createSession' | 'closeSession' | 'write', session: SessionId, commit: Commit): void {
     this.ordered.push({ zxid: this.nextZxid, op, session })
     this.pending.push({ zxid: this.nextZxid, commit })
@@ -39,7 +44,7 @@ export class EnsembleLog {
     }
   }
 
-  /** A new leader commits the held transactions, or has never logged them. */
+  /** A new leader takes over. It commits the pending transactions if `keepsHeld`; otherwise they are lost. */
   beginEpoch(keepsHeld: boolean): void {
     if (!keepsHeld) this.pending = []
     this.isHeld = false

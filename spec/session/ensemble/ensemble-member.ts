@@ -1,4 +1,7 @@
-/** One server in the model of sessions: its connections, the order of their replies, and the transactions that it has applied. */
+/**
+ * One server in the model of sessions: its connections, the order of their replies, and the transactions that it has applied.
+ * Tests run this model beside a real ensemble, and compare what the clients receive.
+ */
 import { passwordOf } from '../password.js'
 import { type ConnectResponse, ErrorCode, type SessionId } from '../../vocabulary/index.js'
 import { creatorOf } from './tracked-session.js'
@@ -25,7 +28,7 @@ export interface MemberConnection {
 interface Unanswered {
   readonly connection: MemberConnection
   readonly xid: number
-  /** It waits for its transaction, and not only for its turn. */
+  /** A write waits for its transaction. A read waits only for the session's earlier requests. */
   readonly isWrite: boolean
   readonly err?: number
   readonly afterwards?: () => void
@@ -37,15 +40,17 @@ export class EnsembleMember {
   mode: 'down' | 'serving' | 'readOnly' = 'down'
   /** SESSION-80: the one connection of each session here. */
   readonly attached = new Map<SessionId, MemberConnection>()
-  /** BROADCAST-59: the timeouts of the touches since the last report. */
+  /** BROADCAST-59: the sessions touched here since the last report to the leader, with their timeouts. */
   readonly heard = new Map<SessionId, number>()
   /** SESSION-53: the sessions that the leader has confirmed, whether or not their creation is applied here. */
   readonly confirmed = new Set<SessionId>()
   /** The leader's messages that wait while the server lags. */
   inbox: (() => void)[] | undefined
+  /** Each session's unanswered requests, oldest first. */
   private readonly queues = new Map<SessionId, Unanswered[]>()
-  /** The last id that this process gave out, and the last one that any process gave out. */
+  /** The last session id that this server has issued since its start. */
   private lastId: SessionId | undefined
+  /** The last session id that it has issued, across restarts. */
   private earlierId = 0n
   private hasLostDisk = false
 
@@ -85,14 +90,14 @@ export class EnsembleMember {
     this.attached.set(session, connection)
   }
 
-  /** SESSION-18 */
+  /** SESSION-18: accepts a handshake. */
   welcome(connection: MemberConnection): void {
     if (connection.state !== 'waiting') return
     connection.state = 'open'
     this.respond(connection, connection.session, connection.timeOut, passwordOf(connection.session))
   }
 
-  /** SESSION-42 */
+  /** SESSION-42: refuses a handshake, which the client reports as an expired session. */
   refuse(connection: MemberConnection): void {
     this.respond(connection, 0n, 0, new Uint8Array(16))
     this.close(connection)
@@ -106,7 +111,7 @@ export class EnsembleMember {
     this.onClosed(connection)
   }
 
-  /** SERVICE-11: the requests of a session are answered in order, also across its connections. */
+  /** SERVICE-11: queues a request. The requests of a session are answered in order, also across its connections. */
   take(request: Unanswered): void {
     const { session } = request.connection
     this.queues.set(session, [...(this.queues.get(session) ?? []), request])
@@ -121,7 +126,7 @@ export class EnsembleMember {
     this.answerReads(session)
   }
 
-  /** Its role ends, and with it all connections (ANSWERS-14). */
+  /** The server stops leading or following, and closes all connections (ANSWERS-14). */
   leave(how: 'keepsRunning' | 'crashes' | 'losesDisk'): void {
     for (const connection of [...this.attached.values()]) this.close(connection)
     for (const each of [this.queues, this.heard, this.confirmed]) each.clear()

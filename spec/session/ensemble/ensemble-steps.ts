@@ -1,4 +1,7 @@
-/** The steps of an ensemble with many sessions: what clients do, and the faults of servers. */
+/**
+ * The steps that a test applies both to the model of sessions and to a real ensemble: clients' actions, ticks, and injected
+ * faults.
+ */
 import type { ConnectRequest } from '../../vocabulary/index.js'
 
 /** `upgraded`: sessions start as local ones, and may become global. */
@@ -8,17 +11,21 @@ export type SessionKind = 'global' | 'local' | 'upgraded'
 export type RequestKind = 'read' | 'auth' | 'write' | 'own' | 'ownInMulti' | 'lock' | 'close'
 
 export type Fault =
-  /** No disk finishes a sync until `commit`, so transactions are ordered but don't take effect. */
+  /** No disk finishes an fsync until `commit`, so transactions are ordered but don't take effect. */
   | { readonly type: 'hold' | 'commit' }
   /** A learner receives nothing from its leader until `catchUp`. It still forwards requests. */
   | { readonly type: 'lag'; readonly server: number }
   | { readonly type: 'catchUp' }
   /** A learner restarts, which takes a tick. */
   | { readonly type: 'restart'; readonly server: number; readonly losesDisk: boolean }
-  /** The leader crashes, and a tick later `server` leads if no vote is better. The held transactions are in all logs, or in none. */
+  /**
+   * The leader crashes, and a tick later `server` leads if no vote is better. With `keepsHeld`, the transactions that `hold`
+   * has stalled are in all logs; otherwise they are in none.
+   */
   | { readonly type: 'elect'; readonly server: number; readonly keepsHeld: boolean }
   /** All servers but this learner crash, and it becomes read-only until `elect`. */
   | { readonly type: 'loseQuorum'; readonly server: number }
+  /** The wall clocks jump, which must not affect any timeout. */
   | { readonly type: 'setClocks'; readonly hours: number }
 
 /** A request, with a number that serves as its xid and names its znode. */

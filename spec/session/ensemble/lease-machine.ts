@@ -1,4 +1,9 @@
-/** The lease of a client that holds a lock and has no other requests. Times are in half ticks. Requests are names of actions. */
+/**
+ * How a client that holds a lock renews its lease: the time for which it may assume that its session is alive.
+ * A server that is cut off still answers pings, so only a committed write is proof. A forwarded write doesn't touch the session
+ * at the leader, though. So the client first sends a `sync`, by whose answer its follower has reported the earlier requests.
+ * Times are in half ticks. The `send…` actions are empty: `lease-step.ts` performs them by name.
+ */
 import { assign, setup } from 'xstate'
 import { named } from '../../notation/named.js'
 
@@ -11,9 +16,12 @@ export interface LeaseInput {
 }
 
 export interface LeaseContext extends LeaseInput {
-  /** The rest of the lease. */
+  /** The time until the lease ends. */
   readonly left: number
-  /** The rest of the lease that the current renewal will bring. */
+  /**
+   * The value that `left` gets if the renewal in flight succeeds. It counts down meanwhile, or a late answer would extend the
+   * lease too far.
+   */
   readonly promised: number
   /** The time since the last handshake, ping or sync. */
   readonly quiet: number

@@ -1,4 +1,7 @@
-/** Many sessions on three servers, one tick at a time. It predicts the transactions and answers of a real ensemble that takes the same steps. */
+/**
+ * A model of many sessions on three servers. A test applies the same steps to it and to a real ensemble, and compares
+ * transactions and replies. This class adds time and faults to the request handling of `SessionRequests`.
+ */
 import { negotiate } from '../timeouts.js'
 import type { SessionId } from '../../vocabulary/index.js'
 import { type Fault, type Step } from './ensemble-steps.js'
@@ -6,11 +9,11 @@ import type { MemberConnection, EnsembleMember } from './ensemble-member.js'
 import { creatorOf } from './tracked-session.js'
 import { SessionRequests } from './session-requests.js'
 
-/** The real servers' choices where the spec leaves one. */
+/** Where the spec allows several outcomes, the model adopts the one that the real ensemble chose. */
 interface Choices {
   /** The id of a new session. */
   readonly granted: SessionId
-  /** The sessions of the step's transactions, for the order of those that expire in the same tick. */
+  /** The session of each real transaction in this step. It fixes the order of sessions that expire in the same tick. */
   readonly ordered: readonly SessionId[]
   /** The winner of the last election. */
   readonly leader: number
@@ -18,7 +21,7 @@ interface Choices {
 
 export class SessionEnsemble extends SessionRequests {
   readonly connections = new Map<number, MemberConnection>()
-  /** In the order in which they have joined, which is that of their reports. */
+  /** The learners in the order in which they joined. They report their sessions in this order. */
   private learners: readonly EnsembleMember[] = []
 
   server(sid: number): EnsembleMember {
@@ -79,7 +82,7 @@ export class SessionEnsemble extends SessionRequests {
         this.now += 2 * this.settings.tickTime
         this.server(fault.server).mode = 'readOnly' // SERVICE-80
         return
-      // SESSION-30: sessions don't go by this clock.
+      // SESSION-30: timeouts don't depend on the wall clock.
       case 'setClocks':
     }
   }
@@ -96,6 +99,7 @@ export class SessionEnsemble extends SessionRequests {
       this.checkExpiry(session)
   }
 
+  /** A learner answers the leader's PING with the sessions that it has heard from, and the leader touches them. */
   private report({ sid, heard }: EnsembleMember): void {
     for (const [id, timeOut] of heard) {
       const session = this.sessions.get(id)
@@ -105,7 +109,7 @@ export class SessionEnsemble extends SessionRequests {
     heard.clear()
   }
 
-  /** SESSION-55 */
+  /** SESSION-55: a learner stops reporting. That must not end its sessions, because their clients may move to another server. */
   private fallSilent({ sid }: EnsembleMember): void {
     for (const session of this.sessions.values())
       if (!session.isLocal && session.owner === sid)
@@ -122,7 +126,7 @@ export class SessionEnsemble extends SessionRequests {
 
   private elect(leader: EnsembleMember, keepsHeld: boolean): void {
     const known = new Map(this.sessions)
-    // These sessions get no DISCONNECT, so that NEW_LEADER has to end their connections.
+    // Hides the connected global sessions from `leave`. They get no DISCONNECT, which tests that NEW_LEADER detaches them.
     for (const { id, state, localState } of known.values())
       if (state === 'attached' && localState === undefined) this.sessions.delete(id)
     for (const server of this.servers)
@@ -135,7 +139,7 @@ export class SessionEnsemble extends SessionRequests {
     for (const [id, timeOut] of leader.data.sessions) this.recover(known.get(id)!, timeOut)
   }
 
-  /** SESSION-93, SESSION-98 */
+  /** A server's role ends, and so do its local sessions (SESSION-93), unless their upgrade survives in the log (SESSION-98). */
   private leave(
     server: EnsembleMember,
     how: Parameters<EnsembleMember['leave']>[0],

@@ -1,6 +1,8 @@
 /**
- * The sessions of an ensemble by the spec: handshakes, requests and expiry. The machines decide what happens to a session.
- * This file brings them their events, and carries out their actions on the server that the rules name.
+ * Handshakes, requests and expiry in the model of an ensemble's sessions, which tests compare with real servers.
+ * Three machines decide: `step` runs a session's life, `stepLocal` a local session, and `stepServer` one server's view. Each
+ * returns names of actions, which this class performs. To "renew" is to reconnect to a session, to "welcome" is to accept a
+ * handshake, to "order" is to propose a transaction, and to "own" is to create an ephemeral znode.
  */
 import { passwordOf } from '../password.js'
 import type { SessionSettings } from '../timeouts.js'
@@ -23,12 +25,13 @@ export class SessionRequests {
     readonly onTransition: Setting['onTransition'],
   ) {}
 
-  /** SESSION-40. @param granted the id that the real server has chosen, if it has opened a session */
+  /** Handles a handshake (SESSION-40). `granted` is the id that the real server has chosen, if it has opened a session. */
   connect(connection: MemberConnection, request: ConnectRequest, granted: SessionId): void {
     const { server } = connection
     const needsQuorum = request.readOnly !== true || server.data.sessions.has(request.sessionId)
     if (server.mode === 'readOnly' && needsQuorum) return server.close(connection) // SESSION-48, SESSION-49
-    if (request.lastZxidSeen > server.data.zxid) return server.close(connection) // SESSION-47
+    // SESSION-47: otherwise the client would read an older state than it has already seen.
+    if (request.lastZxidSeen > server.data.zxid) return server.close(connection)
     if (request.sessionId === 0n) this.open(connection, request.timeOut, granted)
     else this.renew(connection, request)
   }
@@ -52,9 +55,9 @@ export class SessionRequests {
     return session.state === 'closing' && (session.isLocal || server === this.leader)
   }
 
-  /** SESSION-31 */
+  /** SESSION-31: expires a session whose timeout has passed. */
   checkExpiry(session: TrackedSession): void {
-    // SESSION-98: it is alive until its creation is applied.
+    // SESSION-98: a session that is being upgraded is alive until its createSession is applied.
     if (session.localState === 'becomingGlobal') return
     if (!session.isLocal && this.leader.mode !== 'serving') return // SERVICE-85
     if (!session.step({ type: 'CHECK_EXPIRY', now: this.now }).includes('orderCloseSession')) return
@@ -120,6 +123,7 @@ export class SessionRequests {
     return session.stepServer({ type: 'REVALIDATE', from: sid, isAlive: true }).includes('confirm')
   }
 
+  /** The machines' actions for a reconnection. `isRight` tells whether the password is correct. */
   private decideRenewal(
     session: TrackedSession,
     { server, number }: MemberConnection,
@@ -168,7 +172,7 @@ export class SessionRequests {
     server.take({ connection, xid, isWrite: true })
     this.log.order('write', id, () => {
       const path = pathOf({ kind, number: xid })
-      // The leader has applied all earlier transactions by now, so the result is that of this place in the order.
+      // The leader has applied all earlier transactions by now, so its znodes decide the result.
       if (err === ErrorCode.Ok && this.leader.data.znodes.has(path)) err = ErrorCode.NodeExists
       return (at) => {
         if (err === ErrorCode.Ok) at.data.znodes.set(path, kind === 'write' ? 0n : id)
@@ -177,7 +181,10 @@ export class SessionRequests {
     })
   }
 
-  /** SESSION-51, SESSION-95, SESSION-99 */
+  /**
+   * The leader's session check for a write (SESSION-51). It accepts an unknown session that may be local to the forwarding
+   * server (SESSION-95). Such a session gets no ephemeral, because no closeSession transaction would delete it (SESSION-99).
+   */
   private errorOf(session: TrackedSession, { sid }: EnsembleMember, wantsToOwn: boolean): number {
     if (!session.isLocal && session.state !== 'ended') return session.check(sid)
     const mayBeLocal = this.kind !== 'global' && creatorOf(session.id) === sid
@@ -199,7 +206,7 @@ export class SessionRequests {
     if (isWrite) this.orderEnd(session, server)
   }
 
-  /** SESSION-16, SESSION-96 */
+  /** Proposes createSession, for a new session (SESSION-16) or the upgrade of a local one (SESSION-96). */
   private orderCreation(session: TrackedSession, connection: MemberConnection): void {
     session.stepServer({ type: 'CREATE', from: connection.server.sid })
     this.log.order('createSession', session.id, () => {
@@ -211,7 +218,7 @@ export class SessionRequests {
     })
   }
 
-  /** SESSION-33, SESSION-62. @param origin the server of the client that has asked for it */
+  /** Proposes closeSession (SESSION-33, SESSION-62). `origin` is the server whose client has asked for it; an expiry has none. */
   private orderEnd(session: TrackedSession, origin?: EnsembleMember): void {
     const { id } = session
     this.log.order('closeSession', id, () => {
@@ -228,7 +235,7 @@ export class SessionRequests {
     })
   }
 
-  /** SESSION-94 */
+  /** SESSION-94: a local session ends without a transaction. */
   private endLocal(session: TrackedSession, actions: readonly string[]): void {
     session.step({ type: 'ENDED' })
     const server = this.servers[creatorOf(session.id) - 1]!

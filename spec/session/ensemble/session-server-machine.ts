@@ -1,6 +1,8 @@
 /**
- * One server's part in one session of an ensemble. The leader decides the session's life (session-machine.ts); a follower only
- * asks and reports. Effects are names of actions.
+ * How one server of an ensemble handles one session. The leader decides the session's life (`session-machine.ts`). A follower
+ * asks it to revalidate a reconnecting client, and reports the client's activity in its answers to PING.
+ * The empty actions are effects, which the caller performs by name. `touch` restarts the timeout, `welcome` accepts a
+ * handshake, and `orderWrite` proposes a transaction.
  */
 import { assign, setup } from 'xstate'
 import { named } from '../../notation/named.js'
@@ -164,7 +166,9 @@ export const sessionServerMachine = setup({
         REPORT: { actions: 'touch', meta: { rule: 'SESSION-31' } },
         CREATE: { actions: 'setOwner', meta: { rule: 'SESSION-50' } },
         WRITE: [
+          // An ephemeral znode that is created after closeSession would never be deleted.
           { guard: 'hasExpired', actions: 'failExpired', meta: { rule: 'SESSION-51' } },
+          // A late write through the former server could take effect after the client's newer writes.
           { guard: 'hasMoved', actions: 'failMoved', meta: { rule: 'SESSION-51' } },
           { actions: 'orderWrite', meta: { rule: 'SESSION-51' } },
         ],

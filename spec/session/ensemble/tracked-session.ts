@@ -1,4 +1,8 @@
-/** One session in the spec's machines. Each step returns the names of the machine's actions, which the model then carries out. */
+/**
+ * One session in the model of an ensemble. It holds the states of three machines: the session's life (`step`), its time as a
+ * local session (`stepLocal`), and each server's view of it (`stepServer`). Each step returns the names of the machine's
+ * actions, which `session-requests.ts` performs.
+ */
 import { type AnyStateMachine, initialTransition, type SnapshotFrom, transition } from 'xstate'
 import { type LocalSessionEvents, localSessionMachine } from '../local-session-machine.js'
 import { type SessionEvents, type SessionInput, sessionMachine } from '../session-machine.js'
@@ -8,7 +12,7 @@ import { ErrorCode, type SessionId } from '../../vocabulary/index.js'
 /** SESSION-12: the server that has given out an id. */
 export const creatorOf = (id: SessionId): number => Number(id >> 56n)
 
-/** What a session needs of its ensemble. */
+/** The ensemble around a session: its current leader, and a callback that measures the coverage of transitions. */
 export interface Setting {
   readonly leader: { readonly sid: number }
   onTransition(taken: ReturnType<AnyStateMachine['getTransitionData']>[number]): void
@@ -16,9 +20,9 @@ export interface Setting {
 
 export class TrackedSession {
   readonly id: SessionId
-  /** The timeout of its creation. */
+  /** The timeout that was negotiated at the session's creation, in milliseconds. */
   readonly created: number
-  /** The parts of the servers that have met the session in their present role. */
+  /** Each server's view of the session, by sid. An entry is created on first use, and dropped when the server's role ends. */
   readonly parts = new Map<number, SnapshotFrom<typeof sessionServerMachine>>()
   private life: SnapshotFrom<typeof sessionMachine>
   private local: SnapshotFrom<typeof localSessionMachine> | undefined
@@ -44,7 +48,7 @@ export class TrackedSession {
     return this.local?.value
   }
 
-  /** Only its own server knows it, or knew it. */
+  /** Whether the session began as a local one, and was never upgraded. */
   get isLocal(): boolean {
     return this.local !== undefined && !this.isUpgraded
   }
@@ -53,12 +57,12 @@ export class TrackedSession {
     return this.life.context.connection
   }
 
-  /** SESSION-50 */
+  /** SESSION-50: the server through which the session was last opened or renewed. */
   get owner(): number | null {
     return this.parts.get(this.setting.leader.sid)?.context.owner ?? null
   }
 
-  /** Steps a server's part; by default the leader's. */
+  /** Steps one server's view; by default the leader's. */
   stepServer(event: SessionServerEvent, sid = this.setting.leader.sid): readonly string[] {
     const [part, actions] = transition(
       sessionServerMachine,
@@ -87,7 +91,7 @@ export class TrackedSession {
     return actions.map(({ type }) => type)
   }
 
-  /** SESSION-26: with the timeout of the connection that the request came on, which may be an earlier one. */
+  /** SESSION-26: restarts the timeout. `timeOut` is that of the request's connection, which may not be the session's newest. */
   touch(timeOut: number, now: number): void {
     this.life = sessionMachine.resolveState({ value: this.state, context: { ...this.life.context, timeOut } })
     this.step({ type: 'TOUCH', now })
@@ -101,7 +105,7 @@ export class TrackedSession {
     return actions.includes('failMoved') ? ErrorCode.SessionMoved : ErrorCode.Ok
   }
 
-  /** Servers lose each other only by the steps of the ensemble, and never by a timeout. */
+  /** A server's initial view. It never times out, because only injected faults separate servers in this model. */
   private firstPart(sid: number): SnapshotFrom<typeof sessionServerMachine> {
     const [looking] = initialTransition(sessionServerMachine, { sid, maxSilence: Infinity })
     return transition(sessionServerMachine, looking, {

@@ -1,8 +1,13 @@
-/** What a session's client can rely on in an ensemble. */
+/**
+ * The invariants of one session on three servers (`lease-world.ts`). Each `broken` returns a description of the violation, or
+ * null.
+ * A lease is the time for which a lock's holder assumes that its session is alive. `misjudged` records a leader's wrong
+ * decision, and `deadFor` how long a healthy leader has had to expire a dead client. Times are in half ticks.
+ */
 import type { Invariant } from '../../notation/invariant.js'
 import type { LeaseWorld, Timing } from './lease-world.js'
 
-/** SESSION-57, in half ticks. */
+/** SESSION-57: how long a dead client's session may outlive its timeout. */
 export const maxExpiryDelay = 12
 
 export const leaseInvariants: readonly Invariant<[world: LeaseWorld, timing: Timing]>[] = [

@@ -1,4 +1,10 @@
-/** Takes a step of lease-world.ts: brings the three machines their events, and carries out their actions. */
+/**
+ * The next-state function of the model in `lease-world.ts`: one session on three servers, with time in half ticks. It sends
+ * events to three machines, and performs the actions that they name. The machines are the client's lease (how long it trusts
+ * its session), each server's view of the session, and the session's life at the leader.
+ * Packets go `up` to the leader and `down` to a follower. A `cut` partitions one server from the others. Deadlines are
+ * relative, so the present is always `now: 0`.
+ */
 import type { Sid } from '../../quorum/quorum.js'
 import type { LeaseContext, LeaseEvent } from '../ensemble/lease-machine.js'
 import type { SessionContext, SessionEvents } from '../session-machine.js'
@@ -47,7 +53,7 @@ const packet = (type: Packet['type'], isCurrent = false): Packet => ({ type, isC
 const isAlive = ({ session }: LeaseServer): boolean =>
   session !== null && !/^(closing|ended)/.test(session.value)
 
-/** One step. `world` is replaced while it runs, and never changed. */
+/** Takes one step. Worlds are immutable: `world` is the state before `take`, and the successor afterwards. */
 export class LeaseStepper {
   /** The transitions of all machines, in their order. */
   readonly taken: Taken[] = []
@@ -73,7 +79,8 @@ export class LeaseStepper {
       case 'commit':
         return this.commit(leader)
       case 'expire':
-        // SESSION-31: the phase of the leader's ticks is unknown. This is the earliest moment, and `passTime` has the latest.
+        // SESSION-31: the leader checks once a tick, at an unknown phase. So it may expire the session half a tick before
+        // `expiresIn` runs out (`now: 1`), and must do so half a tick after (`now: -1` in `passTimeAt`).
         return this.stepSession(step.sid, { type: 'CHECK_EXPIRY', now: 1 })
       case 'half tick':
         return this.passTime()
@@ -120,6 +127,7 @@ export class LeaseStepper {
     this.stepClient(type)
   }
 
+  /** Ends the client's connection. Its replies are dropped, but forwarded requests still reach the leader. */
   private disconnect(): void {
     const stale = (packets: readonly Packet[]) => packets.map((each) => ({ ...each, isCurrent: false }))
     const servers = this.world.servers.map(({ down, up, log, ...server }) => ({
@@ -188,7 +196,7 @@ export class LeaseStepper {
     }
   }
 
-  /** SESSION-51 */
+  /** SESSION-51: records for the invariants that the leader has accepted a write which it should have refused. */
   private validateWrite(leader: Sid, from: Sid): void {
     if (!isAlive(this.server(leader))) this.set({ misjudged: 'write after the end' })
     else if ((healthyServer(this.world) ?? from) !== from) this.set({ misjudged: 'stray write' })
@@ -213,6 +221,7 @@ export class LeaseStepper {
       this.set({ misjudged: 'early expiry' })
   }
 
+  /** Proposes a transaction. `result` is the packet that its commit sends to the client's server. */
   private order(leader: Sid, result: Packet): void {
     this.update(leader, { log: [...this.server(leader).log, result] })
   }
@@ -300,7 +309,7 @@ export class LeaseStepper {
     this.stepServer(sid, { type: 'HALF_TICK', hearsQuorum: hasQuorum(this.world, sid) })
   }
 
-  /** BROADCAST-59. Only the client's server shows a PING's delay, so the others get theirs at once. */
+  /** BROADCAST-59: the leader pings a follower. A delay matters only at the client's server, so the others get theirs at once. */
   private ping(sid: Sid): void {
     const { down } = this.server(sid)
     const isCut = !isLinked(this.world, sid)
@@ -319,7 +328,7 @@ export class LeaseStepper {
       else this.update(follower, unlinked)
   }
 
-  /** The transactions that were not committed are lost. */
+  /** The servers that aren't cut off elect a leader. Uncommitted transactions are lost. */
   private elect(leader: Sid): void {
     const { cut, hasEnded, deadFor } = this.world
     const quorum = sids.filter((sid) => sid !== cut)

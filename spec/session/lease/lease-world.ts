@@ -1,6 +1,8 @@
 /**
  * One session on three servers, in discrete time: the state, and the steps that it allows. Time passes in half ticks, and every
  * timer is relative, so the states are finite. Broadcast is abstract: the leader has a log, which a quorum commits.
+ * The model checks that a session never ends during its client's lease: the time for which the client assumes that it holds a
+ * lock.
  */
 import type { Sid } from '../../quorum/quorum.js'
 import type { LeaseContext } from '../ensemble/lease-machine.js'
@@ -8,7 +10,7 @@ import type { SessionServerContext } from '../ensemble/session-server-machine.js
 
 export const sids: readonly Sid[] = [1, 2, 3]
 
-/** In half ticks. */
+/** The session's timeout and the ensemble's limits, in half ticks. */
 export interface Timing {
   readonly timeout: number
   readonly syncLimit: number
@@ -35,6 +37,7 @@ export interface Packet {
     | 'ENDED'
   /** Whether it belongs to the client's present connection. */
   readonly isCurrent: boolean
+  /** Half ticks since the packet was sent. */
   readonly age: number
 }
 
@@ -74,6 +77,7 @@ export interface LeaseWorld {
   readonly misjudged: 'early expiry' | 'stray write' | 'write after the end' | null
 }
 
+/** `down` and `up` deliver a follower's next packet from and to its leader. `die` stops the client, and `cut` partitions a server. */
 export type LeaseStep =
   | { readonly kind: 'half tick' | 'keep alive' | 'disconnect' | 'die' | 'commit' | 'heal' }
   | {
@@ -99,7 +103,7 @@ export const hasQuorum = (world: LeaseWorld, leader: Sid): boolean =>
 export const healthyServer = ({ connection }: LeaseWorld): Sid | null =>
   connection?.isHealthy && connection.state !== 'handshake' ? connection.sid : null
 
-/** @param isDue whether the client must send something now */
+/** The enabled steps. Time passes only if no keep-alive (`isDue`), commit or delivery is due. */
 export function possibleSteps(world: LeaseWorld, { delay }: Timing, isDue: boolean): readonly LeaseStep[] {
   const { connection, leader, cut, deadFor } = world
   const isHealthy = hasQuorum(world, leader)
