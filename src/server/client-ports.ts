@@ -2,7 +2,7 @@
 import type { ServerConfig } from './config/config.js'
 import type { Inbound, Listener } from './outside.js'
 
-/** -1: there is no such port. */
+/** The numbers of the open ports; -1 for a port that is not configured. */
 export interface ClientPorts {
   readonly port: number
   readonly securePort: number

@@ -11,7 +11,7 @@ export class ConnectionThrottle {
   private readonly tokensPerFill: number
   private tokens: number
   private filledAt: number
-  /** That a session is refused. */
+  /** The probability that a session is refused. */
   probability = 0
   private changedAt: number
 
@@ -65,7 +65,7 @@ export class ConnectionThrottle {
     this.probability = Math.min(1, Math.max(0, this.probability + change))
   }
 
-  /** The lightest session is a local one. */
+  /** The tokens that a session costs. No kind costs less than a local session. */
   private weightOf(kind: SessionKind): number {
     const { config } = this
     if (!config.connectionThrottleWeightEnabled) return 1

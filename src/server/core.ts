@@ -1,4 +1,10 @@
-/** The server without I/O: takes bytes, log progress and time, and produces replies, log records and closed connections. */
+/**
+ * The part of a server that serves clients, without I/O. It is the same for standalone servers, leaders and learners, which
+ * differ in their `Replication`.
+ *
+ * An "input" is one event from outside: received bytes, a completed fsync, a commit or a timer. Each has a method here. Replies
+ * are buffered until the caller ends the input with `flush`.
+ */
 import type { SessionId, Zxid } from '../../spec/vocabulary/index.js'
 import type { ConnectionEvent } from './connection/connection-machine.js'
 import { Connection } from './connection/connection.js'
@@ -60,7 +66,7 @@ export class ServerCore {
     return this.parts.replication.outstanding === 0
   }
 
-  /** The time of the input that is being worked on, which sessions and connections go by. */
+  /** The time of the current input, for the timeouts of sessions and connections. */
   now(): number {
     return this.context.now()
   }
@@ -94,7 +100,7 @@ export class ServerCore {
     this.connections.set(id, connection)
   }
 
-  /** A client has sent bytes, which are the core's during the call. */
+  /** A client has sent bytes. The caller must not change them during the call. */
   bytesReceived(id: ConnectionNumber, bytes: Buffer): void {
     const connection = this.connections.get(id)
     if (connection === undefined || connection.isEnding) return
@@ -149,7 +155,10 @@ export class ServerCore {
     this.replicate(() => this.parts.replication.durable?.(zxid))
   }
 
-  /** Input from the disk or other servers, which the replication processes. @param input returns what is decided by it */
+  /**
+   * Handles an input from the disk or another server.
+   * @param input passes it to the replication, and returns the resulting commits and answers
+   */
   replicate(input: () => readonly Decision[] | void): void {
     this.context.beginInput()
     for (const decision of input() ?? []) {
@@ -160,8 +169,9 @@ export class ServerCore {
   }
 
   /**
-   * Time has passed, which does nothing else (SERVICE-15).
-   * @param heardUntil SESSION-31: all that clients sent before this time has arrived
+   * Checks the timeouts of connections and sessions. Time alone has no other effect (SERVICE-15).
+   * @param heardUntil SESSION-31: everything that clients sent before this time has been read. Expiring by a later time would
+   * blame clients for a pause of the server
    */
   tick(heardUntil?: number): void {
     this.context.beginInput()
@@ -229,7 +239,10 @@ export class ServerCore {
 
   // --- decisions ---
 
-  /** SERVICE-41, WATCHER-42: applies a final transaction, which notifies watchers, and then replies. */
+  /**
+   * SERVICE-41, WATCHER-42: applies a committed transaction, which notifies watchers, and then replies. In the other order, a
+   * client could see a change before its notification.
+   */
   private committed({ transaction, origin }: Committed): void {
     const { context, clientSessions, writes } = this
     const { sessions, state } = this.parts
@@ -250,6 +263,7 @@ export class ServerCore {
       origin.pending.transaction = transaction
       this.answerFinal(origin.pending, outcomeOf(applied))
     }
+    // The connection closes last, or the reply to `closeSession` would be lost.
     if (endsSession) clientSessions.sessionClosed(clientId) // SERVICE-57, SESSION-62, SESSION-64, WATCHER-71
   }
 
@@ -275,7 +289,7 @@ export class ServerCore {
     this.resumeRequests(connection)
   }
 
-  /** A connection's session is open, or its identity is settled. */
+  /** Continues with the requests that have waited for the handshake or for SASL. */
   private resumeRequests(connection: Client): void {
     connection.flow.idleMs = 0
     this.flow.step(connection, 'ANSWERED')
@@ -305,7 +319,7 @@ export class ServerCore {
     )
   }
 
-  /** A SASL mechanism has answered after a while, which is an input of its own. */
+  /** Handles the asynchronous result of a SASL mechanism, as a new input. */
   private readonly saslCompleted = (connection: Client, answer: () => void): void => {
     if (!connection.isConnected) return
     this.context.beginInput()

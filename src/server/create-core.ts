@@ -1,4 +1,7 @@
-/** Creates the core that serves clients from recovered data, with the server's environment and its way of replication. */
+/**
+ * Builds a `ServerCore` with its database and session tracker, from a recovered tree. A member of an ensemble builds a new one
+ * for each role.
+ */
 import type { SessionId } from '../../spec/vocabulary/index.js'
 import { Access } from '../core/acl/access.js'
 import type { SessionIds } from '../core/session/session-ids.js'
@@ -28,9 +31,9 @@ interface CoreParts extends Pick<ServerParts, Given> {
   /** The sessions of the recovered data, with their timeouts in milliseconds. */
   readonly recoveredSessions: ReadonlyMap<SessionId, number>
   readonly ids: SessionIds
-  /** The time at which it begins (`Clock.steady`). */
+  /** The time at which serving begins (`Clock.steady`). The timeouts of recovered sessions start then. */
   readonly begins: number
-  /** Never where there is one server (SESSION-71). */
+  /** A standalone server has no local sessions (SESSION-71). */
   readonly hasLocalSessions?: boolean
   readonly replicate: (proposer: ProposerParts) => Replication
   readonly metrics: ServerMetrics

@@ -50,7 +50,7 @@ export class DataDirectory {
   readonly treeOptions: TreeOptions
   /** Where snapshots go, and how. */
   readonly place: SnapshotPlace
-  /** The log until `close`. */
+  /** The current log writer. `reopen` replaces it. */
   log: LogWriter
   /** Decides when the current tree gets a snapshot. */
   snapshots!: SnapshotPolicy
@@ -71,7 +71,7 @@ export class DataDirectory {
     this.log = this.newLog()
   }
 
-  /** WIRE-84: what further transactions have to wait for. */
+  /** WIRE-84: whether the log or a snapshot is so far behind that new transactions must wait. */
   get congestion(): 'log' | 'snapshot' | undefined {
     if (this.log.unlogged >= this.limits.unlogged) return 'log'
     return this.isSnapshotBehind ? 'snapshot' : undefined
@@ -88,7 +88,10 @@ export class DataDirectory {
     return config.groupCommit ? new GroupCommit(outside.clock, this.fsyncTime) : undefined
   }
 
-  /** Creates the folders and claims them until `release`. @returns the ids of this server's sessions */
+  /**
+   * Creates the folders, and locks them until `release`.
+   * @returns the generator of this server's session ids
+   */
   async open(sid: number): Promise<SessionIds> {
     const { outside, config, logger } = this.options
     const { disk, clock } = outside
@@ -130,7 +133,7 @@ export class DataDirectory {
     removeDeclaration(this.options.outside.disk, this.options.config)
   }
 
-  /** The next snapshots are of this tree. */
+  /** Sets the tree and the sessions of which snapshots are taken from now on. */
   follow(tree: DataTree, sessions: () => readonly SessionEntry[]): void {
     const { outside, config, logger, metrics } = this.options
     const { snapCount, snapSizeLimitInKb, snapRetainCount } = config

@@ -1,4 +1,7 @@
-/** The replicated state with its watches. Answers reads. */
+/**
+ * A server's data in memory: the tree, its watches and its access control. It executes reads. Writes reach the tree as
+ * committed transactions, in `core.ts`.
+ */
 import {
   type Bytes,
   ErrorCode,
@@ -34,7 +37,7 @@ interface StateParts {
   readonly watches: WatchTable
   readonly authenticate: Authenticator
   readonly reaping: ReapOptions
-  /** WATCHER-53 */
+  /** WATCHER-53: whether `checkWatches` and `removeWatches` behave as in Apache 3.8. */
   readonly findsAnyWatch: boolean
 }
 
@@ -73,10 +76,10 @@ export class Database {
       case 'getAllChildrenNumber':
         return this.plainRead({ op: request.op, path: request.path }, by)
       case 'getEphemerals':
-      // WATCHER-24: its parts' watch flags count for nothing.
+      // WATCHER-24: the watch flags within a multiRead are ignored.
       case 'multiRead':
         return this.plainRead(request, by)
-      // SERVICE-33: a standalone server has applied all writes that were committed before.
+      // SERVICE-33: a `sync` gets here only after the replication has applied the writes that it waits for.
       case 'sync':
         return { err: ErrorCode.Ok, result: { op: 'sync', path: request.path } }
       case 'whoAmI':
@@ -96,7 +99,7 @@ export class Database {
         return toOutcome(request.op, this.watchRequests.removeWatches(request.path, request.type, connection))
       case 'ping':
         return done.ping
-      // SESSION-94: of a local session, which owns no znodes.
+      // SESSION-94: only a local session closes here. It owns no znodes, so it needs no transaction.
       case 'closeSession':
         return done.closeSession
       default:

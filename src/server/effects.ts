@@ -1,4 +1,7 @@
-/** The server's outputs: connections, the log and the operator. `src/server/io` or a simulation implements them. */
+/**
+ * The interfaces through which a server writes to its clients' sockets and to its transaction log. `src/server/io` or a
+ * simulation implements them.
+ */
 import type { Transaction } from '../core/tree/txn.js'
 
 /** A connection, numbered by its listener, never reused. */

@@ -32,18 +32,19 @@ export interface MemberView {
   readonly proposalSizes: Sizes | undefined
 }
 
-/** Where the server is. */
+/** A server's ports, folders, and place in its ensemble. */
 export interface Location {
-  /** They may move. */
+  /** A reconfiguration can change the ports. */
   readonly ports: ClientPorts
   readonly folders: Folders
-  /** As {@link Inspection.stall}. */
+  /** The reason why the server makes no progress, for health probes; undefined if it is healthy. */
   stall(): string | undefined
   /** Undefined for a standalone server. */
   readonly member?: MemberView
 }
 
 export class ServerInspection implements Inspection {
+  /** Apache's default, for `gtmk` and `stmk`. */
   traceMask = 0b100110010n
 
   constructor(

@@ -4,8 +4,9 @@
  */
 import type { ServerConfig } from './config/config.js'
 
-/** The measures of all limits. A simulation chooses small ones, so that its clients reach the limits. */
+/** The base values from which the limits are derived. A simulation chooses small ones, so that its clients reach the limits. */
 export interface Scale {
+  /** The bytes of which most sizes are multiples: 1 MiB in production. */
   readonly unit: number
   /** With 0, each step of work waits for a time slice of its own. */
   readonly clientSliceMs: number
@@ -28,7 +29,7 @@ export const maxListings = 4
 /** HTTP requests of one connection that wait for their answers. */
 export const maxPipelined = 32
 
-/** The lines that wait for the reader of the server's log. */
+/** The limits for diagnostic and audit lines that are buffered while the reader of the server's output is slow. */
 export interface LogLimits {
   /** Waiting bytes at which an audit record waits for the reader. */
   readonly records: number
@@ -41,7 +42,7 @@ export interface LogLimits {
 export const logLimits: LogLimits = { records: 16 << 20, lines: 17 << 20, stallMs: 1000 }
 
 export interface Limits {
-  // One message. Each fits the next.
+  // The maximum sizes of one message. An accepted request must fit a transaction, and that must fit a packet.
 
   /** A client's frame. */
   readonly frame: number
@@ -78,7 +79,7 @@ export interface Limits {
 
   /** Input beyond `connectionInput`. */
   readonly input: number
-  /** Requests in progress. Short requests of quiet clients have as much again. */
+  /** The memory of requests in progress. Connections with only a few short requests share a reserve of the same size. */
   readonly requests: number
   /** Changes whose watchers are not notified yet. */
   readonly changes: number
@@ -97,7 +98,7 @@ export interface Limits {
 
   /** Transactions that are proposed and not applied. Further writes wait for their zxid. */
   readonly proposals: number
-  /** Short writes that have passed the waiting ones, beside `proposals`. Expiries have as much again. */
+  /** An allowance beyond `proposals` for short writes that overtake the queue. Session expiries have another of the same size. */
   readonly passingProposals: number
   /** A learner's requests that wait for a zxid, beyond which the leader pauses its connection. */
   readonly forwardedAhead: number

@@ -33,7 +33,6 @@ export function startMaintenance(
   timers.every(config.purgeInterval * hour, purge)
 }
 
-/** Milliseconds that are worth a line. */
 const minLoggedStallMs = 2000
 /** A process that had a CPU for this share of a stall was busy. On a loaded machine it gets only a part of one. */
 const busyShare = 0.15

@@ -1,4 +1,7 @@
-/** The environment of a server. `src/server/io` or a simulation implements it. */
+/**
+ * Everything that a server needs from the operating system: disk, clock, sockets and randomness. `src/server/io` implements it,
+ * and so does the simulation.
+ */
 import type { Id } from '../../spec/vocabulary/index.js'
 import type { Clock } from '../base/platform/clock.js'
 import type { Compression } from '../base/platform/compression.js'
@@ -14,7 +17,7 @@ export interface Secured {
   readonly identities: readonly Id[]
 }
 
-/** The events of connections: the core's inputs. */
+/** The receiver of socket events, usually a `ServerCore`. */
 export interface Inbound {
   /** @param secured only for connections by TLS */
   connectionOpened(id: ConnectionNumber, address: string, port: number, secured?: Secured): void
@@ -43,9 +46,9 @@ export interface Listener extends Transport {
     backlog: number,
     kind: PortKind,
   ): Promise<number>
-  /** New connections belong to this inbound from now on; earlier ones stay with theirs. */
+  /** Directs new connections to this receiver. Open connections keep theirs. */
   serve(inbound: Inbound): void
-  /** A connection belongs to this inbound from now on. */
+  /** Moves an open connection to this receiver. */
   hand(id: ConnectionNumber, inbound: Inbound): void
   /** Listens at another address from now on; connections live on. Rejects if that fails, and stays where it was. */
   move(port: number, host: string | null, kind: PortKind): Promise<number>
@@ -73,7 +76,7 @@ export interface Outside {
   readonly random: () => number
   /** For the hashes of paths, so that clients can't choose paths that collide. */
   readonly pathSeed?: number
-  /** The measures of the server's limits; `fullScale` by default. */
+  /** The base values of the server's limits; `fullScale` by default. */
   readonly scale?: Scale | undefined
   readonly hash: Hash
   readonly compression: Compression

@@ -22,7 +22,7 @@ export class RepeatLimit {
     private readonly period = 10_000,
   ) {}
 
-  /** Logs a line unless its kind has had its share. `now` in milliseconds. */
+  /** Logs a line, unless `max` lines of the given kind were logged in this period. `now` is in milliseconds. */
   write(given: string, now: number, fields: Readonly<Record<string, unknown>>, message: string): void {
     const kind = this.kinds.has(given) || this.kinds.size < maxKinds ? given : 'others'
     let state = this.kinds.get(kind)

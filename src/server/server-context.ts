@@ -1,4 +1,7 @@
-/** What the parts of the core share: clock, counters, output, limits and trace. */
+/**
+ * The state that all parts of a `ServerCore` share: clock, counters, output buffers, limits and trace. An "input" is one event
+ * that the core handles, such as a socket's read or a timer.
+ */
 import type { Zxid } from '../../spec/vocabulary/index.js'
 import type { Clock } from '../base/platform/clock.js'
 import type { Logger } from '../base/platform/logger.js'
@@ -94,7 +97,7 @@ export class ServerContext {
     return this.time
   }
 
-  /** An input begins: its time is read, once. */
+  /** Reads the clock once for everything that the next input causes. */
   beginInput(): void {
     this.inputs++
     this.time = this.parts.now()
@@ -121,12 +124,12 @@ export class ServerContext {
     return this.parts.sessions.touch(connection.sessionId, connection.timeout, this.time) // SERVICE-14, SESSION-25
   }
 
-  /** One line about a client, unless there were many of its kind. */
+  /** Logs a warning about a client. Each `kind` is rate-limited. */
   warn(kind: string, fields: Readonly<Record<string, unknown>>, message: string): void {
     this.warnings.write(kind, this.time, fields, message)
   }
 
-  /** The same for what is no fault: a session that ends, or a connection of it. */
+  /** Logs a normal event, such as the end of a session. Each `kind` is rate-limited. */
   info(kind: string, fields: Readonly<Record<string, unknown>>, message: string): void {
     this.infos.write(kind, this.time, fields, message)
   }

@@ -1,4 +1,4 @@
-/** The end of a server: its first failure, if there is one, and the promise that its caller waits for. */
+/** Records how a server stops: it keeps the first failure, logs it, and settles the promise `stopped`. */
 import type { Logger } from '../base/platform/logger.js'
 import { StorageError } from './storage/errors.js'
 
@@ -24,7 +24,10 @@ export class ServerEnd {
     return true
   }
 
-  /** @param effect what the server does now */
+  /**
+   * Logs the failure.
+   * @param effect its consequence, such as "the server stops"
+   */
   report(effect: string): void {
     const { failure } = this
     const about = failure instanceof StorageError ? { file: failure.file } : { err: failure }
@@ -39,12 +42,12 @@ export class ServerEnd {
     this.reject(failure)
   }
 
-  /** It was killed, so that no failure counts. */
+  /** The server was killed on purpose, so `stopped` resolves even after a failure. */
   killed(): void {
     this.resolve()
   }
 
-  /** It could not end in order. */
+  /** The shutdown itself has failed. An earlier failure takes precedence, as the likely cause. */
   abort(error: unknown): void {
     if (this.failure === undefined) this.reject(error)
     else this.finish()

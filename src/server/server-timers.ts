@@ -4,7 +4,7 @@ import type { Cancel, Clock } from '../base/platform/clock.js'
 export class ServerTimers {
   private readonly running: Cancel[] = []
 
-  /** @param after called after each action: it sends what the action has written */
+  /** @param after called after each action, to flush its output to the clients */
   constructor(
     private readonly clock: Clock,
     private readonly after: () => void,

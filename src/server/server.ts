@@ -1,4 +1,7 @@
-/** A standalone server: recovers its data, listens, keeps time and stops. */
+/**
+ * A standalone server: recovers its data, opens its ports, runs the timers, and shuts down. `ServerCore` serves the requests.
+ * `life/life-machine.ts` orders the phases, and calls the methods of `LifeContext` here.
+ */
 import type { SessionId, Zxid } from '../../spec/vocabulary/index.js'
 import { formatHex } from '../core/tree/zxid.js'
 import { compile } from '../core/machine/compile.js'
@@ -62,7 +65,7 @@ export class Server implements RunningServer, LifeContext {
   readonly backup: Backup
   private ids!: SessionIds
   private replication!: LocalReplication
-  /** A restoration that waits for the earlier writes. */
+  /** Resumes the restoration of a backup once all earlier writes are applied. */
   private onIdle: (() => void) | undefined
   private readonly metrics = new ServerMetrics()
   private readonly logger: Logger
@@ -96,7 +99,7 @@ export class Server implements RunningServer, LifeContext {
     return this.ending.stopped
   }
 
-  /** Rejects when the data can't be read, the folder can't be written, or the port can't be had. */
+  /** Rejects if the data can't be read, the folder can't be written, or a port can't be bound. */
   async start(): Promise<void> {
     try {
       await this.recoverAndListen()
@@ -250,7 +253,11 @@ export class Server implements RunningServer, LifeContext {
     }
   }
 
-  /** SERVICE-73: earlier writes are answered, and then every connection ends. */
+  /**
+   * SERVICE-73: restores a backup. Earlier writes are answered first. Then every connection closes, because the new tree has no
+   * sessions.
+   * @param draft the path of the new snapshot, which is not installed yet
+   */
   private async replaceTree(tree: DataTree, draft: string): Promise<Zxid> {
     const { core: old, directory, outside, tracer } = this
     old.stop()

@@ -1,6 +1,6 @@
 /**
- * Traces all that clients can see of the server, in the order of effect, for `src/compare` to validate. Created only for a
- * trace.
+ * Writes the events of `--trace` that concern clients: handshakes, requests, commits, notifications and replies, in the order
+ * in which they take effect. `src/compare` validates them against the spec.
  */
 import {
   type ConnectResponse,
@@ -59,7 +59,7 @@ export class ServiceTrace {
     this.trace(connection, { type: 'request', connection: connection.id, xid, opcode, ...known })
   }
 
-  /** A `sasl` request, with what the mechanism makes of its token; undefined without a mechanism. */
+  /** A `sasl` request. `finding` is the mechanism's result for its token; undefined if SASL is not configured. */
   token(
     connection: Connection,
     xid: number,

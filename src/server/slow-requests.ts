@@ -30,9 +30,10 @@ const maxKept = 10
 
 export class SlowRequests {
   private kept: SlowRequest[] = []
+  /** The milliseconds that a request must take to enter the list. */
   private min = 1
 
-  /** Whether a request belongs to the slowest. Nearly every request under load is asked about, so this makes no object. */
+  /** Whether a request would enter the list. It is called for nearly every request, so it allocates nothing. */
   wants(ms: number, type: number, path: string | null): boolean {
     if (ms < this.min) return false
     for (const kept of this.kept) if (kept.ms >= ms && kept.type === type && kept.path === path) return false

@@ -2,7 +2,7 @@
 
 /** Minimum, mean and maximum of the added values. */
 export class Latency {
-  /** -1: nothing was added. Small integers all, which V8 keeps in the object itself. */
+  /** -1 before the first value. Unlike Infinity, a small integer needs no allocation in V8. */
   private minimum = -1
   private maximum = 0
   sum = 0

@@ -1,32 +1,35 @@
-/** The timeouts of replication (BROADCAST-69, BROADCAST-87, SESSION-56), and how they are measured. Times are milliseconds. */
+/**
+ * The timeouts for slow disks and slow members, derived from `tickTime`, `initLimit` and `syncLimit` (BROADCAST-69,
+ * BROADCAST-87, SESSION-56). Times are milliseconds.
+ */
 import type { ServerConfig } from './config/config.js'
 
 export interface Timeouts {
-  /** The total delay of writes for one learner that the quorum doesn't need. */
+  /** How long writes may wait in total for one learner that the quorum doesn't need. */
   readonly learnerDelay: number
   /** How far such a learner may be behind. A silent one is dropped earlier (BROADCAST-62). */
   readonly learnerLag: number
   /** How long a learner has to keep up after either timeout, until writes wait for it again. */
   readonly probation: number
-  /** How long an overdue session waits for its server's report. */
+  /** How long the leader delays a session's expiry while a learner's report of active sessions is late. */
   readonly report: number
-  /** One fsync of a member. */
+  /** How long one fsync of a member may take. */
   readonly fsync: number
-  /** The total delay of writes for a leader's slow log. */
+  /** How long writes may wait in total for a leader's slow log, before it resigns. */
   readonly logDelay: number
   /** The lag at which a leader doesn't rely on a follower for its quorum. */
   readonly quorumLag: number
-  /** From a proposal to its commit. Also the total time for which a leader's quorum may lag. */
+  /** How long a proposal may stay uncommitted, or the quorum may lag in total, before the leader resigns. */
   readonly commit: number
   /** How long a leader that has resigned stays out of elections. */
   readonly abstention: number
   /** The same after two failures in a row. */
   readonly longAbstention: number
-  /** The time without progress after which probes fail. */
+  /** The time without progress after which health probes fail. */
   readonly readiness: number
 }
 
-/** A standalone server needs no `syncLimit`. */
+/** The default for a standalone server, whose configuration needs no `syncLimit`. */
 const usualSyncLimit = 5
 
 export function deriveTimeouts({ tickTime, initLimit, syncLimit }: ServerConfig): Timeouts {

@@ -1,4 +1,7 @@
-/** The first event of a trace: the server's state when it begins to serve. */
+/**
+ * The first and last event of a `--trace`. The first has the server's settings, sessions and znodes, so that a validator can
+ * start the spec in the same state.
+ */
 import type { SessionId } from '../../spec/vocabulary/index.js'
 import { demandedSchemes } from './config/check-access.js'
 import { acceptsTls, behaviourOf, type ServerConfig, sessionTimeouts } from './config/config.js'
@@ -9,7 +12,7 @@ import type { DataTree } from '../core/tree/data-tree.js'
 /** A member's part in its ensemble while it serves. */
 interface ServingAs {
   readonly role: 'leading' | 'following' | 'observing'
-  /** The leader's: zxids go on in it. */
+  /** The leader's epoch, which the next zxids have. */
   readonly epoch: number
 }
 
@@ -85,7 +88,7 @@ export function nodesOf(tree: DataTree): [string, Record<string, unknown>][] {
   return [...tree.entries()].map(([path, node]) => {
     const { data, acl, czxid, mzxid, pzxid, ctime, mtime, version, creations, aversion, ephemeralOwner } =
       node
-    // As snapshots keep it: the creations, from which a Stat's cversion is computed.
+    // `cversion` is the number of children ever created, as in snapshots. A Stat's cversion is computed from it.
     const fields = {
       data,
       acl,

@@ -20,7 +20,7 @@ const permitted = machine.stateOf('permitted')
 const REQUEST: PermissionEvent = { type: 'REQUEST' }
 const NEXT: PermissionEvent = { type: 'NEXT' }
 
-/** The decisions about access of one server. */
+/** The access control of one server. */
 export class Access {
   readonly schemes: ReadonlyMap<string, Scheme>
   private readonly grants: Grants
@@ -30,7 +30,7 @@ export class Access {
     this.grants = new Grants(this.schemes)
   }
 
-  /** The decision of {@link permissionMachine}. */
+  /** Whether a client with these identities may make a request. Runs {@link permissionMachine} to its final state. */
   permits(request: AccessRequest, identities: readonly Id[]): boolean {
     // The machine permits everything under the open ACL. Most znodes have it, and the steps would slow their reads.
     const { znode = request.parent, parent = znode } = request

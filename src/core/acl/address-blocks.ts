@@ -1,13 +1,13 @@
-/** The ids of the scheme `ip`: addresses of IPv4 and IPv6, and blocks of them (ACL-43). */
+/** Parses and matches the ids of the ACL scheme `ip`: IPv4 and IPv6 addresses, and CIDR blocks such as `10.0.0.0/8` (ACL-43). */
 
-/** Four numbers of 8 bits, or eight of 16. */
+/** An address as groups of bits: four groups of 8 for IPv4, or eight of 16 for IPv6. */
 type Address = readonly number[]
 
 const bitsPerGroup = (address: Address): number => 2 * address.length
 
 export const isBlock = (text: string): boolean => parseBlock(text) !== undefined
 
-/** ACL-24: an address is only in blocks of its own kind. */
+/** ACL-24: an IPv4 address matches only IPv4 blocks, and likewise for IPv6. */
 export function isInBlock(addressText: string, blockText: string): boolean {
   const address = parseAddress(addressText)
   const block = parseBlock(blockText)
@@ -17,7 +17,7 @@ export function isInBlock(addressText: string, blockText: string): boolean {
   )
 }
 
-/** A text that only equal blocks share; none for an invalid block. */
+/** A block's key in the index of `grants.ts`. Equal blocks have the same key, and an invalid block has none. */
 export function listBlockKeys(text: string): string[] {
   const block = parseBlock(text)
   return block === undefined ? [] : [formatBlock(block.address, block.bits)]
@@ -36,7 +36,7 @@ function formatBlock(address: Address, bits: number): string {
   return String.fromCharCode(bits, ...address.map((group, at) => group >> countIgnored(address, at, bits)))
 }
 
-/** The bits of one of an address's numbers that lie behind the first `bits`. */
+/** The number of low bits of the group at index `at` that lie outside a prefix of length `bits`. */
 function countIgnored(address: Address, at: number, bits: number): number {
   const width = bitsPerGroup(address)
   return Math.min(width, Math.max(0, (at + 1) * width - bits))

@@ -1,4 +1,8 @@
-/** The identities that a connection has proved, as a machine. Its state decides which of them count. Identities are never revoked (ACL-12). */
+/**
+ * The authentication state of a connection. Each event is the result of an `auth` request, a SASL exchange or a certificate: it
+ * proves ordinary identities, the super user, or nothing. Identities are never revoked (ACL-12). `credentials.ts` runs the
+ * machine.
+ */
 import { setup } from 'xstate'
 import { methodsOf } from '../machine/methods-of.js'
 

@@ -14,9 +14,11 @@ export class Credentials implements CredentialsContext {
   /** The encoded size of the identities. */
   bytes: number
   private state = machine.initial
+  /** The identities of the current step, for the machine's action `add`. */
   private proved: readonly Id[] = nothing
+  /** The cached value of `identities`. */
   private snapshot: readonly Id[] | undefined
-  /** Most connections have only their address, and need neither of these. */
+  /** All identities, and their keys to find duplicates. Both are created on demand: most connections have only their address. */
   private list: Id[] | undefined
   private keys: Set<string> | undefined
 
@@ -25,7 +27,7 @@ export class Credentials implements CredentialsContext {
     this.bytes = sizeOf(this.snapshot[0]!)
   }
 
-  /** Never changed: pending requests keep the identities that they arrived with. */
+  /** An immutable list, so that a later authentication gives no rights to a request that is already pending. */
   get identities(): readonly Id[] {
     return (this.snapshot ??= this.listGranted())
   }
@@ -64,7 +66,7 @@ export class Credentials implements CredentialsContext {
     }
   }
 
-  /** The machine's state decides which identities count. A list carries that decision, because it travels with requests to the leader. */
+  /** The identities that count in the machine's state. The leader sees only this list, which is forwarded with each write. */
   private listGranted(): readonly Id[] {
     const list = this.list!
     if (this.state === addressOnly) return list.slice(0, 1)

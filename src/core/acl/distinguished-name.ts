@@ -1,4 +1,7 @@
-/** ACL-47: checks distinguished names in one pass, since a client may send a very long one. */
+/**
+ * ACL-47: validates the ids of the scheme `x509`, which are X.500 names such as `CN=bob,O=Example`. It needs one pass, however
+ * long the name is.
+ */
 
 const types: ReadonlySet<string> = new Set(
   (
@@ -11,6 +14,7 @@ const escapable = ' ,=+<>#;"\\'
 
 export function isDistinguishedName(text: string): boolean {
   let at = 0
+  // Each iteration reads one `type=value`. The empty name is valid, but a separator at the end is not.
   while (at < text.length || at > 0) {
     const equals = text.indexOf('=', at)
     const type = text.slice(at, equals).trim().toUpperCase()
@@ -59,7 +63,7 @@ function separatorFrom(text: string, from: number): number {
   return at
 }
 
-/** Characters behind a backslash that belong to it; 0 if none may. */
+/** The length of the escape sequence after a backslash; 0 if it is invalid. */
 function escapedLength(text: string, at: number): number {
   if (at < text.length && escapable.includes(text[at]!)) return 1
   return /^[\da-f]{2}$/i.test(text.slice(at, at + 2)) ? 2 : 0

@@ -1,24 +1,27 @@
 /**
- * Matches identities with the entries of an ACL (ACL-22, ACL-23). WIRE-85: long ACLs and many identities are not compared each with
- * each. Such a list is indexed once. Its index lives as long as the list, which never changes.
+ * Matches a client's identities with the entries of an ACL (ACL-22, ACL-23).
+ *
+ * Short lists are compared pair by pair. That is quadratic, so long lists are indexed (WIRE-85). Each scheme maps its ids to
+ * keys, and an identity matches an entry if they share a key. The lists are immutable, so each index is cached as long as its
+ * list lives.
  */
 import type { Acl, Id } from '../../../spec/vocabulary/index.js'
 import { TextMap } from '../../base/collections/text-map.js'
 import type { Scheme } from './schemes.js'
 
-/** Bits of permissions by key. An identity has all bits, so that both kinds of index intersect alike. */
+/** Bit masks of `Perms`. The keys of identities have all bits set, so that `intersect` is symmetric. */
 type PermsByKey = TextMap<number>
 
 interface IdentityIndex {
   readonly keys: PermsByKey
   readonly hasSuper: boolean
-  /** An ACL remembers this number, since the index itself would outlive its connection there. */
+  /** Identifies this index in an ACL's cache. A reference would keep the index in memory after its connection has closed. */
   readonly serial: number
 }
 
 interface AclIndex {
   readonly keys: PermsByKey
-  /** The last decision, for the other parts of a multi and the next requests of a pipeline. */
+  /** Caches the last client and its permissions, for the other parts of a multi and for pipelined requests. */
   lastClientSerial: number
   granted: number
 }

@@ -3,8 +3,8 @@ import { type Acl, type Id, Perms, unknownAcl } from '../../../spec/vocabulary/i
 import type { Grants } from './grants.js'
 
 /**
- * What a client wants to do, with the ACLs that the server has looked up. `read` stands for all that needs READ in every release.
- * Requests that never need a permission don't ask.
+ * An operation, with the ACLs of its znode and of the parent. `read` stands for `getData`, `getChildren` and the other requests
+ * that need READ in every release. Requests that never need a permission are not checked.
  */
 export type AccessRequest =
   | { readonly op: 'create' | 'delete'; readonly parent: readonly Acl[]; readonly znode?: readonly Acl[] }
@@ -19,7 +19,7 @@ export type PermissionEvent = { readonly type: 'REQUEST' } | { readonly type: 'N
 export interface PermissionOptions {
   /** `skipACL`: all clients may do everything. */
   readonly skipAcl: boolean
-  /** TREE-72 */
+  /** TREE-72: whether `exists` needs the permission READ. That depends on the release of ZooKeeper. */
   readonly existsNeedsRead?: boolean
 }
 

@@ -7,9 +7,9 @@ import { isDistinguishedName } from './distinguished-name.js'
 export interface Scheme {
   /** Whether an id is valid in an ACL. */
   isValid(id: string): boolean
-  /** Whether a client with this id is one that the ACL's id means. */
+  /** Whether a client's id matches the id of an ACL entry. */
   matches(clientId: string, aclId: string): boolean
-  /** The same for an index: two ids match if they share a key. */
+  /** The keys for the index of `grants.ts`. Two ids must share a key exactly if they match. */
   clientKeys(clientId: string): readonly string[]
   entryKeys(aclId: string): readonly string[]
   /** Whether such an id authenticates a client, so that `auth` includes it. */
@@ -43,7 +43,7 @@ const ip: Scheme = {
   userOf: (id) => id,
 }
 
-/** A user that SASL proves: a name, or the principal of Kerberos. `anyUser`: an entry with this id is for every one of them. */
+/** A SASL user name or Kerberos principal. An ACL entry whose id is `anyUser` matches every such user. */
 const sasl = (anyUser: string | null): Scheme => ({
   isValid: (id) => !id.includes('@') || /^[^/@]*(\/[^/@]*)?@[^/@]*$/.test(id), // ACL-46
   matches: (clientId, aclId) => clientId === aclId || clientId === 'super' || aclId === anyUser, // ACL-24

@@ -1,4 +1,7 @@
-/** Which learners a leader accepts (BROADCAST-27, BROADCAST-68), and why it drops one (BROADCAST-62, BROADCAST-67). */
+/**
+ * A leader's checks of its learners, with the reasons for its log: which learners it refuses (BROADCAST-27, BROADCAST-68), and
+ * which it drops (BROADCAST-62, BROADCAST-67).
+ */
 import type { LearnerMessage } from '../wire/peer/quorum-message.js'
 import { type LearnerHandler, protocolVersion, stages } from './learner-handler.js'
 import type { On } from './leader-event.js'
@@ -7,7 +10,7 @@ import { formatHex, lastEpoch } from '../tree/zxid.js'
 
 type Info = Extract<LearnerMessage, { readonly type: 'FOLLOWERINFO' | 'OBSERVERINFO' }>
 
-/** Why a learner is refused; undefined where it is not. */
+/** The reason to refuse a learner's first message; undefined if the learner is accepted. */
 export function findRefusal(
   info: Info,
   { sid, configVersion = 0n }: Pick<LeaderOptions, 'sid' | 'configVersion'>,
@@ -17,13 +20,13 @@ export function findRefusal(
   if (info.sid === sid) return `a learner has this leader's myid, ${sid}: each server needs its own`
   if (info.configVersion > configVersion)
     return `server ${info.sid} has configuration ${info.configVersion.toString(16)}, later than this leader's ${configVersion.toString(16)}`
-  // BROADCAST-20: -1 is Apache's where it has lost its disk.
+  // BROADCAST-20: an Apache server that has lost its disk reports the epoch -1.
   if (info.acceptedEpoch < -1 || info.acceptedEpoch >= lastEpoch)
     return `server ${info.sid} accepted epoch ${info.acceptedEpoch}: must be -1 to ${lastEpoch - 1}`
   return undefined
 }
 
-/** Why a learner is refused that is ahead (BROADCAST-27). */
+/** The reason for refusing a learner whose history is later than the leader's (BROADCAST-27). */
 export function aheadText(
   sid: bigint,
   { currentEpoch, lastZxid }: Extract<LearnerMessage, { readonly type: 'ACKEPOCH' }>,
@@ -35,13 +38,16 @@ export function aheadText(
   )
 }
 
-/** Why a learner is dropped that sent a message out of turn (BROADCAST-67). */
+/** The reason for dropping a learner whose message is not allowed in its state (BROADCAST-67). */
 export function unexpectedText({ sid, stageName }: LearnerHandler, message: LearnerMessage): string {
   const zxid = message.type === 'ACK' ? ` ${formatHex(message.zxid)}` : ''
   return `unexpected ${message.type}${zxid} from server ${sid} in state ${stageName}`
 }
 
-/** Why a learner is dropped that owes an answer (BROADCAST-62); undefined while it has time. @param now in half ticks */
+/**
+ * The reason for dropping a learner that has timed out (BROADCAST-62); undefined if it hasn't.
+ * @param now in half ticks
+ */
 export function silenceText(
   { sid, stage, stageName, owesAnswer, heardAt }: LearnerHandler,
   now: number,
@@ -53,8 +59,9 @@ export function silenceText(
 }
 
 /**
- * The voter whose acceptance of the epoch counts. One that had accepted the epoch before doesn't count again, nor does
- * one that may have lost its disk (BROADCAST-25).
+ * The sid that an ACKEPOCH adds to the epoch's quorum, if any (BROADCAST-25). The epoch -1 means that the voter had accepted
+ * this epoch before, and the zxid -1 that it may have lost its disk. Either voter may have been counted by another leader, so
+ * counting it here could give two leaders the same epoch.
  */
 export function acceptedBy({ learner, message }: On<'ACKEPOCH'>): bigint | undefined {
   return message.currentEpoch === -1 || message.lastZxid === -1n ? undefined : learner.voter

@@ -1,4 +1,7 @@
-/** A leader's transactions, from their zxid to their commit (BROADCAST-51 to 54), reconfigurations among them (RECONFIGURATION-20 to 31). */
+/**
+ * A leader's broadcast phase: assigns zxids, proposes transactions, and commits them in order (BROADCAST-51 to 54). The commit
+ * of a reconfiguration also activates its configuration (RECONFIGURATION-20 to 31).
+ */
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 import type { Transaction } from '../tree/txn.js'
 import { formatHex } from '../tree/zxid.js'
@@ -19,13 +22,13 @@ export class Commits {
   lastProcessed: Zxid
   /** The zxid of the pending reconfiguration: there is one at most. */
   pendingReconfiguration: Zxid | undefined
-  /** RECONFIGURATION-31: this server has named another leader, and commits nothing more. */
+  /** RECONFIGURATION-31: the successor, once a new configuration ends this leadership. Nothing is committed after that. */
   nextLeader: bigint | undefined
 
   /**
-   * @param emit adds to what is to be done
+   * @param emit adds an effect to the leader's current step
    * @param forward sends a message to learners that are or will be synchronized
-   * @param onActivated a reconfiguration is committed
+   * @param onActivated called after the commit of a reconfiguration
    */
   constructor(
     private readonly emit: (effect: LeaderEffect) => void,
@@ -39,7 +42,7 @@ export class Commits {
     this.proposals = new Proposals(options.sid, options.quorums)
   }
 
-  /** With the epoch's own zxid. */
+  /** Begins the epoch at its first zxid, (epoch, 0). */
   begin(zxid: Zxid): void {
     this.proposals.begin(zxid)
     this.lastProcessed = zxid
@@ -58,7 +61,10 @@ export class Commits {
     this.forward(this.learners.followers, { type: 'PROPOSAL', transaction })
   }
 
-  /** BROADCAST-54 */
+  /**
+   * BROADCAST-54: commits from the oldest proposal on, and stops at the first without a quorum. Later transactions build on
+   * that one.
+   */
   commitAcked(): void {
     const next = () =>
       this.nextLeader === undefined ? this.proposals.takeCommitted(this.learners.followers) : undefined
@@ -70,7 +76,10 @@ export class Commits {
     return this.proposals.lastProposed === this.proposals.lastCommitted
   }
 
-  /** Answers a `sync` once all outstanding proposals are committed. @param learner its connection; undefined for an own client */
+  /**
+   * Answers a `sync` once all outstanding proposals are committed.
+   * @param learner its connection; undefined for a client of this server
+   */
   sync(learner: number | undefined): void {
     if (this.isIdle) this.answerSync(learner)
     else this.syncs.push({ zxid: this.proposals.lastProposed, learner })
@@ -103,7 +112,7 @@ export class Commits {
     while ((this.syncs.peek()?.zxid ?? Infinity) <= zxid) this.answerSync(this.syncs.shift()!.learner)
   }
 
-  /** RECONFIGURATION-23 */
+  /** RECONFIGURATION-23: switches to a committed configuration. Proposals that are outstanding still need the old quorum too. */
   private activate(zxid: Zxid, config: string): void {
     const { quorums, sid } = this.options
     this.pendingReconfiguration = undefined

@@ -14,8 +14,8 @@ export class CommittedLog {
   private totalBytes = 0
 
   /**
-   * @param limit how many are kept, 1 or more
-   * @param limitBytes the memory that they may take. The newest one is kept in any case
+   * @param limit the maximum number of transactions, 1 or more
+   * @param limitBytes their maximum memory. The newest transaction is kept in any case
    */
   constructor(
     private readonly limit = defaultCommitLogCount,
@@ -37,13 +37,13 @@ export class CommittedLog {
     return this.transactions.at(this.length - 1)
   }
 
-  /** @throws RangeError for one that is not later than the last: the caller has lost its place */
+  /** @throws RangeError if the zxid is not later than the last one */
   add(transaction: Transaction): void {
     const last = this.last?.header.zxid
     const { zxid } = transaction.header
     if (last !== undefined && zxid <= last)
       throw new RangeError(`${formatHex(zxid)} after ${formatHex(last)} in the committed log: must be later`)
-    // Programs that embed the broadcast have transactions of their own kind.
+    // Without a limit nothing is measured: a program that embeds the broadcast may have transactions that `weigh` can't read.
     const size = this.limitBytes === Infinity ? 0 : weigh(transaction)
     this.transactions.push(transaction)
     this.sizes.push(size)

@@ -1,7 +1,9 @@
 /**
- * The loop around a leader or a learner. A step returns what is to be written, sent, applied and closed; all of that is done, in this
- * order, before the next step begins. A write only begins here. The report that it is synced is a step of its own, and only that
- * step's effects promise it to others.
+ * Runs the steps of a leader or learner. A step handles one event, and returns effects: what to write, send, apply and close.
+ *
+ * All effects of a step are executed in order before the next step, even if an effect causes that step. Otherwise a later
+ * step's messages could overtake them. An effect only starts a disk write. Its completion is a new step, which sends the
+ * acknowledgement.
  */
 export class EffectLoop<Effect> {
   private readonly steps: (() => readonly Effect[] | void)[] = []
@@ -9,7 +11,7 @@ export class EffectLoop<Effect> {
 
   constructor(private readonly execute: (effect: Effect) => void) {}
 
-  /** Takes a step, at once or after those that are under way. */
+  /** Runs a step at once, or queues it if it is called from within a step or an effect. */
   run(step: () => readonly Effect[] | void): void {
     this.steps.push(step)
     if (this.isBusy) return

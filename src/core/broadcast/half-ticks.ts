@@ -1,6 +1,11 @@
-/** Counts time in half ticks, at most one for each call. So a process that was paused reads its messages before it times out. */
+/**
+ * The clock of leaders and learners. It counts halves of `tickTime`, the interval of a leader's pings.
+ *
+ * It advances by one at most for each call. So a process that was paused reads its waiting messages before it times out its
+ * peers.
+ */
 export class HalfTicks {
-  /** How many have passed. */
+  /** The number of half ticks that have passed. */
   count = 0
   private readonly halfTickMs: number
   private dueAt: number | undefined

@@ -1,11 +1,14 @@
-/** A learner's pending proposals in order, and how many of them are committed (BROADCAST-43, 44). */
+/**
+ * The proposals that a learner has received and not applied, in order (BROADCAST-43, 44). During synchronization a COMMIT may
+ * only mark its proposal, which is logged and applied later.
+ */
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 import type { Transaction } from '../tree/txn.js'
 import { Fifo } from '../../base/collections/fifo.js'
 import { follows } from '../tree/zxid.js'
 
 export class KeptProposals {
-  /** How many, from the oldest, are committed. */
+  /** The number of proposals at the front that are marked as committed. */
   committedCount = 0
   private readonly kept = new Fifo<Transaction>()
 
@@ -16,7 +19,7 @@ export class KeptProposals {
     return this.last
   }
 
-  /** The learner has all up to a zxid, and nothing is kept. */
+  /** Sets the zxid that the next proposal must follow, after SNAP or TRUNC. */
   beginAfter(zxid: Zxid): void {
     this.last = zxid
   }
@@ -56,7 +59,7 @@ export class KeptProposals {
     return Array.from({ length: committedCount }, () => this.take()).filter((each) => each !== undefined)
   }
 
-  /** The committed ones, or all, oldest first. */
+  /** The oldest `count` proposals; all by default. */
   list(count = this.kept.length): readonly Transaction[] {
     return Array.from({ length: count }, (_, index) => this.kept.at(index)).filter(
       (each) => each !== undefined,

@@ -1,7 +1,7 @@
 /** Reports learners that lag, for the log: those that are silent, or have not logged a proposal, for more than a tick. */
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 
-/** A learner as far as it is looked at here. */
+/** The fields of a learner that show its lag. */
 interface Watched {
   readonly id: number
   readonly isVoter: boolean
@@ -33,6 +33,7 @@ export class LagWatch<Learner extends Watched> {
   /** Called every half tick. Forgets learners that are not in the list. */
   halfTick(now: number, lastProposed: Zxid, learners: readonly Learner[]): void {
     this.proposed.push(lastProposed)
+    // A voter should have logged everything that was proposed a tick ago.
     const dueZxid = this.proposed.length > lagHalfTicks ? this.proposed.shift()! : 0n
     const before = this.states
     this.states = new Map()

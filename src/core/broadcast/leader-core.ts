@@ -1,6 +1,9 @@
 /**
- * A leader (BROADCAST-20 to 69). A step takes what has happened, and returns what is to be done before the next one. After LEFT nothing
- * happens any more.
+ * A Zab leader without I/O (BROADCAST-20 to 69). Each method handles one event, and returns its effects: what to write, send,
+ * apply and close. The caller executes them before the next event. After the effect LEFT, the role is over.
+ *
+ * `leader-machine.ts` has the protocol's states, and `leader-role.ts` its guards and actions. An `id` names a learner's
+ * connection.
  */
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 import { compile } from '../machine/compile.js'
@@ -38,7 +41,7 @@ export interface ConnectedLearner {
   readonly isFollower: boolean
   /** Whether it is up to date. */
   readonly isServing: boolean
-  /** Whether it drops its log for a leader's snapshot. */
+  /** Whether it discards its log when it saves a leader's snapshot. zoospec's learners do, and Apache's don't. */
   readonly dropsLog: boolean
   /** The last zxid that it reported to be on disk; 0 for an observer. */
   readonly logged: Zxid
@@ -52,7 +55,7 @@ export class LeaderCore {
   private readonly role: LeaderRole
   private readonly lag: LagWatch<LearnerHandler>
 
-  /** @throws RangeError where the epoch that was accepted is the last there is */
+  /** @throws RangeError if the accepted epoch is the largest possible one */
   constructor(
     private readonly options: LeaderOptions,
     private readonly queries: LeaderQueries = {},
@@ -148,7 +151,7 @@ export class LeaderCore {
     return this.withLearner(id, (learner) => this.transition({ type: 'CLOSED', learner }))
   }
 
-  /** A snapshot's bytes go out: the learner reads. */
+  /** Reports that a learner has read more of its snapshot, which restarts its timeout. */
   progress(id: number): void {
     const learner = this.role.learners.get(id)
     if (learner !== undefined) learner.heardAt = this.clock.count
@@ -159,7 +162,7 @@ export class LeaderCore {
     return this.withLearner(id, (learner) => this.transition({ type: 'SNAPSHOT_SENT', learner }))
   }
 
-  /** How many bytes wait for a learner, a snapshot's stream left out (BROADCAST-69). Whenever there are more. */
+  /** Reports the unsent bytes for a learner, without a snapshot (BROADCAST-69). Call it whenever they grow. */
   backlog(id: number, bytes: number): readonly LeaderEffect[] {
     return this.withLearner(id, (learner) => this.role.checkBacklog(learner, bytes))
   }

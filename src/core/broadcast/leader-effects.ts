@@ -1,6 +1,6 @@
 /**
- * A leader's effects, which the host performs in order. A promise is sent in reaction to the report that its write is on disk, so
- * it never comes before the write.
+ * The outputs of a leader's step, which the server executes in order. A message that depends on a disk write is never in the
+ * same step as that write: it follows the report that the write is durable.
  */
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 import type { Transaction } from '../tree/txn.js'
@@ -13,12 +13,12 @@ import type { Choice } from './synchronize.js'
 /** The learners' messages that the host handles. */
 export type Received = Extract<LearnerMessage, { readonly type: 'REQUEST' | 'SYNC' | 'REVALIDATE' | 'PING' }>
 
-/** Learners are named by their connections. */
+/** `to` and `from` are the ids of learners' connections. */
 export type LeaderEffect =
   | { readonly type: 'SEND'; readonly to: number; readonly message: LeaderMessage }
   /** Send SNAP with `upTo`, then the tree as it is now or later. */
   | { readonly type: 'SEND_SNAPSHOT'; readonly to: number; readonly upTo: Zxid }
-  // To write; the same order is that of the disk. Each is reported once it is durable.
+  // Disk writes. They must become durable in this order, and the server reports each one then.
   | { readonly type: 'WRITE_ACCEPTED_EPOCH'; readonly epoch: number }
   | { readonly type: 'WRITE_CURRENT_EPOCH'; readonly epoch: number }
   | { readonly type: 'APPEND'; readonly transaction: Transaction }
@@ -30,7 +30,7 @@ export type LeaderEffect =
   /** The oldest `sync` of this server's own clients is answered. */
   | { readonly type: 'SYNCED' }
   | { readonly type: 'RECEIVED'; readonly from: number; readonly message: Received }
-  // The end.
+  // The end of a connection, and of the role.
   | { readonly type: 'CLOSE'; readonly to: number; readonly why: string }
   | { readonly type: 'LEFT'; readonly leaving: Leaving }
   // For the log, and for traces: a step of the leader's machine, with the paths of its states.

@@ -4,7 +4,7 @@ import type { Transaction } from '../tree/txn.js'
 import type { LearnerMessage } from '../wire/peer/quorum-message.js'
 import type { LearnerHandler } from './learner-handler.js'
 
-/** A message of a learner, and on which connection. */
+/** A learner's message, with the connection on which it has arrived. */
 export type Arrival<M extends LearnerMessage> = M extends LearnerMessage
   ? { readonly type: M['type']; readonly learner: LearnerHandler; readonly message: M }
   : never
@@ -25,5 +25,6 @@ export type LeaderEvent =
   | { readonly type: 'GIVE_UP'; readonly why: string }
   | Arrival<LearnerMessage>
 
+/** The event of a given type. */
 export type On<Type extends LeaderEvent['type']> = Extract<LeaderEvent, { readonly type: Type }>
 export type Info = On<'FOLLOWERINFO' | 'OBSERVERINFO'>

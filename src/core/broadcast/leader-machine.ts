@@ -1,6 +1,8 @@
 /**
  * The state machine of a leader, from its election to the loss of its quorum. `learner-handler-machine.ts` is the one of each
  * learner's connection.
+ *
+ * Guards and actions are methods of `LeaderRole`. Of several transitions for an event, the first whose guard holds is taken.
  */
 import { setup } from 'xstate'
 import { methodsOf } from '../machine/methods-of.js'
@@ -68,7 +70,7 @@ export const leaderMachine = setup({
             OBSERVERINFO: { actions: 'addLearner', meta: { rule: 'BROADCAST-21' } },
           },
         },
-        // The leader promises the epoch to itself first.
+        // The epoch is on disk before any learner hears of it. Otherwise this server could crash, and count for the same epoch again.
         acceptingEpoch: {
           entry: 'writeAcceptedEpoch',
           on: {
@@ -112,7 +114,7 @@ export const leaderMachine = setup({
       initial: 'writingEpoch',
       entry: 'beginPhase',
       states: {
-        // Followers may have all of it on disk before the leader itself does.
+        // The leader counts itself only once `currentEpoch` is on disk. Followers may acknowledge NEWLEADER before that.
         writingEpoch: {
           entry: 'writeCurrentEpoch',
           on: {
@@ -188,7 +190,7 @@ export const leaderMachine = setup({
         ],
       },
     },
-    // The election continues.
+    // The role has ended, and the server returns to the election.
     left: { type: 'final' },
   },
   on: {

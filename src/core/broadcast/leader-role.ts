@@ -1,4 +1,7 @@
-/** The state of a leader, and the guards and actions of its machine. */
+/**
+ * The variables of a leader, and the guards and actions of `leader-machine.ts`, in the order of Zab's phases. Actions do no
+ * I/O: they append to `effects`. A learner's `stage` is its state in `learner-handler-machine.ts`.
+ */
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 import type { Transaction } from '../tree/txn.js'
 import type { LeaderMessage, LearnerMessage } from '../wire/peer/quorum-message.js'
@@ -27,9 +30,11 @@ export class LeaderRole implements LearnersLeader {
   epoch = 0
   readonly learners = new Learners()
   readonly commits: Commits
+  /** The voters that have sent FOLLOWERINFO, ACKEPOCH, and the ACK of NEWLEADER. The leader needs a quorum of each in turn. */
   readonly connected: VotersSet
   readonly accepted: VotersSet
   readonly synced: VotersSet
+  /** The half tick in which discovery or synchronization began. */
   private phaseBegan = 0
   isEstablished = false
 
@@ -85,7 +90,7 @@ export class LeaderRole implements LearnersLeader {
 
   // Discovery
 
-  /** BROADCAST-21 */
+  /** BROADCAST-21: the new epoch exceeds every accepted epoch of a quorum, and so every epoch that was ever established. */
   beginLeading(): void {
     this.proposeEpochAfter(this.options.acceptedEpoch)
     this.connected.add(this.options.sid)
@@ -132,7 +137,7 @@ export class LeaderRole implements LearnersLeader {
     return learner.stage === stages.offered
   }
 
-  /** BROADCAST-27: whether the learner is ahead of this leader. */
+  /** BROADCAST-27: whether the learner is ahead of this leader. It may have committed writes that synchronization would delete. */
   isAhead(event: On<'ACKEPOCH'>): boolean {
     const { currentEpoch, lastZxid } = event.message
     const { currentEpoch: own, lastZxid: last, quorums } = this.options
@@ -200,7 +205,7 @@ export class LeaderRole implements LearnersLeader {
     for (const transaction of this.proposals.after(choice.upTo)) learner.sendOutstanding(transaction)
   }
 
-  /** BROADCAST-30 */
+  /** BROADCAST-30: votes compare `currentEpoch` first. Without it on disk, an older history could win over this one after a crash. */
   writeCurrentEpoch(): void {
     this.effects.push({ type: 'WRITE_CURRENT_EPOCH', epoch: this.epoch })
   }
@@ -213,7 +218,7 @@ export class LeaderRole implements LearnersLeader {
     return this.synced.isQuorumWith(this.options.sid)
   }
 
-  /** BROADCAST-38 */
+  /** BROADCAST-38: NEWLEADER is acknowledged with the zxid (epoch, 0). */
   isNewLeaderAck({ learner, message }: On<'ACK'>): boolean {
     return learner.stage === stages.newLeader && message.zxid === makeZxid(this.epoch, 0n)
   }
@@ -238,14 +243,14 @@ export class LeaderRole implements LearnersLeader {
     this.effects.push({ type: 'ESTABLISHED', epoch: this.epoch })
   }
 
-  /** RECONFIGURATION-40: UPTODATE would activate a configuration that is pending. */
+  /** RECONFIGURATION-40: UPTODATE activates the configuration of NEWLEADER, so it waits until that configuration is committed. */
   sendUptodate(): void {
     for (const learner of this.learners.all())
       if (learner.stage === stages.acked && (learner.awaited ?? 0n) <= this.proposals.lastCommitted)
         this.advance(learner, 'UPTODATE')
   }
 
-  /** BROADCAST-51 */
+  /** BROADCAST-51: the counter must not overflow into the epoch, or the zxids would be those of the next leader. */
   isCounterUsedUp(): boolean {
     return counterOf(this.proposals.lastProposed) + 1n >= (this.options.counterLimit ?? lastCounter)
   }
@@ -258,14 +263,14 @@ export class LeaderRole implements LearnersLeader {
     this.proposals.ackOwn(zxid)
   }
 
-  /** Each proposal is acknowledged in order. One that was committed by other servers needs no acknowledgement. */
+  /** Whether an ACK is for the learner's next uncommitted proposal. It must skip none, because it counts for all earlier ones too. */
   isOutstandingAck({ learner, message }: On<'ACK'>): boolean {
     const { lastCommitted, lastProposed } = this.proposals
     const last = learner.acknowledged > lastCommitted ? learner.acknowledged : lastCommitted
     return learner.stage === stages.uptodate && message.zxid === last + 1n && message.zxid <= lastProposed
   }
 
-  /** BROADCAST-57. Before NEWLEADER it was sent committed transactions only, or those of earlier epochs. */
+  /** BROADCAST-57: whether an ACK is redundant, and is ignored: its zxid is committed, already acknowledged, or at most (epoch, 0). */
   isKnownAck({ learner, message }: On<'ACK'>): boolean {
     const { zxid } = message
     if (!learner.isForwarded || learner.stage === stages.synchronizing) return false
@@ -306,7 +311,7 @@ export class LeaderRole implements LearnersLeader {
   hasLostQuorum(): boolean {
     const { learners, proposals } = this
     const { quorums, sid } = this.options
-    // Voters that have become observers acknowledge nothing: the next leader commits what waits for them.
+    // After a reconfiguration, a proposal may need old voters that are observers now, and send no ACK. The next leader commits it.
     if (
       !quorums.isQuorum(new Set(this.presentVoters)) ||
       !proposals.canCommitWith(learners.acknowledging(sid))
@@ -316,7 +321,7 @@ export class LeaderRole implements LearnersLeader {
     return !proposals.canCommitWith(responsive) && quorums.isQuorum(responsive)
   }
 
-  /** BROADCAST-61 */
+  /** BROADCAST-61: its ACKs no longer count. If it reconnects, TRUNC may remove those proposals from its log. */
   dropLearner({ learner }: { readonly learner: LearnerHandler }): void {
     this.learners.remove(learner)
   }
@@ -340,7 +345,10 @@ export class LeaderRole implements LearnersLeader {
     }
   }
 
-  /** BROADCAST-69: a learner that is being synchronized can't answer while it saves a snapshot, so `initLimit` is its only limit. */
+  /**
+   * BROADCAST-69: whether writes wait for a slow learner, so that its backlog is no reason to drop it. A learner can't answer
+   * while it saves a snapshot, so `initLimit` is its only limit during synchronization.
+   */
   isAwaited({ stage, heardAt }: LearnerHandler): boolean {
     const { patience, stallTimeout = patience, tickTime } = this.options
     if (stallTimeout === undefined) return false

@@ -1,6 +1,8 @@
 /**
- * A follower or observer (BROADCAST-20 to 68). A step takes what has happened, and returns what is to be done. After LEFT nothing
- * happens any more.
+ * A Zab follower or observer without I/O (BROADCAST-20 to 68). Each method handles one event, and returns its effects: what to
+ * write, send, apply and close. The caller executes them before the next event. After the effect LEFT, the role is over.
+ *
+ * `learner-machine.ts` has the protocol's states, and `learner-role.ts` its guards and actions.
  */
 import { compile } from '../machine/compile.js'
 import type { LeaderMessage } from '../wire/peer/quorum-message.js'
@@ -15,7 +17,7 @@ import { weigh } from '../tree/txn-size.js'
 const machine = compile(learnerMachine)
 const broadcast = machine.stateOf('broadcast')
 const receivingSnapshot = machine.stateOf('synchronization.receivingSnapshot')
-/** States in which a durable effect is under way, or the tree is incomplete. */
+/** The states in which it reads no message, because it waits for a disk write or for the rest of a snapshot. */
 const busyStates = new Set([
   receivingSnapshot,
   ...[
@@ -77,7 +79,7 @@ export class LearnerCore {
   /** Call it several times in half a tick. @param now milliseconds of a monotonic clock */
   tick(now: number): readonly LearnerEffect[] {
     if (this.hasLeft || !this.clock.passed(now)) return noEffects
-    // A learner that waits for its disk doesn't read. While it receives a snapshot, silence is the leader's.
+    // Waiting for its own disk doesn't count towards the leader's timeout. Waiting for a snapshot does.
     if (busyStates.has(this.stateNumber) && this.stateNumber !== receivingSnapshot) this.progress()
     return this.step({ type: 'HALF_TICK' })
   }

@@ -1,6 +1,6 @@
 /**
- * A learner's effects, which the host performs in order. A promise is sent in reaction to the report that its write is on disk, so
- * it never comes before the write.
+ * The outputs of a learner's step, which the server executes in order. An acknowledgement is never in the same step as its disk
+ * write: it follows the report that the write is durable.
  */
 import type { SessionId, Zxid } from '../../../spec/vocabulary/index.js'
 import type { Transaction } from '../tree/txn.js'
@@ -12,7 +12,7 @@ export type LearnerEffect =
   | { readonly type: 'SEND'; readonly message: LearnerMessage }
   /** Send a PING with the sessions that were active here since the last one (BROADCAST-59). */
   | { readonly type: 'ANSWER_PING' }
-  // To write; the same order is that of the disk. Each is reported once it is durable.
+  // Disk writes. They must become durable in this order, and the server reports each one then.
   | { readonly type: 'WRITE_ACCEPTED_EPOCH'; readonly epoch: number }
   | { readonly type: 'WRITE_CURRENT_EPOCH'; readonly epoch: number }
   | { readonly type: 'APPEND'; readonly transaction: Transaction }
@@ -29,7 +29,7 @@ export type LearnerEffect =
   | { readonly type: 'ESTABLISHED'; readonly epoch: number }
   | { readonly type: 'SYNCED' }
   | { readonly type: 'REVALIDATED'; readonly sessionId: SessionId; readonly isValid: boolean }
-  // The end.
+  // The end of the connection, and of the role.
   | { readonly type: 'CLOSE'; readonly why: string }
   | { readonly type: 'LEFT'; readonly leaving: LearnerLeaving }
   /** For traces: a step of the learner's machine, with the paths of its states. */

@@ -7,7 +7,7 @@ import type { Truncated } from './truncated.js'
 export type Forwarded = Extract<LearnerMessage, { readonly type: 'REQUEST' | 'SYNC' | 'REVALIDATE' }>
 
 export type LearnerEvent =
-  /** The connection to the leader is there. */
+  /** The connection to the leader is open. */
   | { readonly type: 'FOLLOW' }
   | { readonly type: 'ACCEPTED_EPOCH_WRITTEN' }
   | { readonly type: 'TRUNCATED'; readonly result: Truncated }
@@ -23,6 +23,7 @@ export type LearnerEvent =
   | { readonly type: 'GIVE_UP'; readonly why: string }
   | LeaderMessage
 
+/** The event of a given type. */
 export type On<Type extends LearnerEvent['type']> = Extract<LearnerEvent, { readonly type: Type }>
 export type Proposed = On<'PROPOSAL' | 'INFORM' | 'INFORMANDACTIVATE'>
 export type Informed = On<'INFORM' | 'INFORMANDACTIVATE'>

@@ -1,10 +1,13 @@
-/** The state machine of a learner's connection at its leader, from the connection to broadcast. */
+/**
+ * The leader's view of one learner, from its connection through discovery and synchronization to broadcast. The events come
+ * from the leader's own machine. `learner-handler.ts` has the actions.
+ */
 import { setup } from 'xstate'
 import { methodsOf } from '../machine/methods-of.js'
 
 /** The actions of the machine. */
 export interface LearnerHandlerContext {
-  /** LEADERINFO. */
+  /** Sends LEADERINFO. */
   sendEpoch(): void
   /** Sends DIFF or TRUNC with the transactions, or begins a snapshot. */
   beginSynchronization(): void

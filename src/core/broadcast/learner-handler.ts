@@ -1,4 +1,7 @@
-/** A learner's connection at its leader: its state, and what the learner has acknowledged. */
+/**
+ * The leader's side of one learner's connection: its stage in `learner-handler-machine.ts`, its ACKs, and the messages that are
+ * held back during its synchronization.
+ */
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 import { compile, type StateNumber } from '../machine/compile.js'
 import type { Transaction } from '../tree/txn.js'
@@ -89,7 +92,7 @@ export class LearnerHandler implements LearnerHandlerContext {
     return this.isFollower && this.leader.isVoter(this.sid)
   }
 
-  /** Whose word counts; undefined for an observer, and for a follower that is no participant. */
+  /** The sid to count in a quorum; undefined for an observer, and for a follower that is no participant. */
   get voter(): bigint | undefined {
     return this.isVoter ? this.sid : undefined
   }
@@ -119,7 +122,10 @@ export class LearnerHandler implements LearnerHandlerContext {
     )
   }
 
-  /** Takes a step of the machine. @throws Error if it has none: the leader has lost track */
+  /**
+   * Advances the machine.
+   * @throws Error if the stage has no transition for the event, which is a bug of the leader
+   */
   step(event: LearnerHandlerEvent): void {
     const before = this.stage
     this.stage = machine.step(before, this, event)
@@ -169,7 +175,10 @@ export class LearnerHandler implements LearnerHandlerContext {
     this.leader.beginSynchronization(this)
   }
 
-  /** BROADCAST-37 */
+  /**
+   * BROADCAST-37: sends the messages that were queued during the snapshot. They precede NEWLEADER, because the fuzzy snapshot
+   * may have parts of their transactions, and the learner saves its tree at NEWLEADER.
+   */
   sendQueue(): void {
     const { lastCommitted } = this.leader
     const isLater = (message: LeaderMessage) =>
@@ -198,7 +207,10 @@ export class LearnerHandler implements LearnerHandlerContext {
     for (const message of this.takeQueue()) this.leader.send(this.id, message)
   }
 
-  /** Apache's learners mishandle what arrives between NEWLEADER and UPTODATE (ZOOKEEPER-4394). Only zoospec's drop their log. */
+  /**
+   * Whether uncommitted proposals are held back until UPTODATE. Apache's learners mishandle them before that (ZOOKEEPER-4394).
+   * Only zoospec's learners announce `dropsLog`, so that flag tells the two apart.
+   */
   private get waitsForUptodate(): boolean {
     return this.info?.dropsLog !== true
   }

@@ -1,6 +1,9 @@
 /**
- * The state machine of a learner, from the election to the loss of its leader. Each state that writes to disk waits for the
- * write.
+ * The state machine of a follower or observer, from the election to the loss of its leader. Each disk write of discovery and
+ * synchronization has a state that waits for it.
+ *
+ * Guards and actions are methods of `LearnerRole`. To "keep" a proposal is to queue it in memory. A reconfiguration "moves" a
+ * learner if it changes its role or its leader.
  */
 import { setup } from 'xstate'
 import { methodsOf } from '../machine/methods-of.js'
@@ -8,8 +11,8 @@ import type { LearnerEvent } from './learner-event.js'
 import type { LearnerRole } from './learner-role.js'
 
 /**
- * The end of a phase: by a closed connection, an unexpected message, a failed disk or a silent leader. Each phase
- * repairs the tree differently.
+ * The transitions that end the role: a closed connection, an unexpected message, a failed disk or a silent leader. Each phase
+ * has its own `leave` action, which brings the tree in line with the disk.
  */
 const leaving = <const Action extends string, const Rule extends string, const Guard extends string>(
   leave: Action,
@@ -118,7 +121,7 @@ export const learnerMachine = setup({
             ],
           },
         },
-        // The epoch is promised to this leader once the promise is on disk.
+        // ACKEPOCH waits for the disk. Otherwise this server could crash, forget its promise, and follow an earlier leader.
         acceptingEpoch: {
           entry: 'writeAcceptedEpoch',
           on: {
@@ -222,7 +225,8 @@ export const learnerMachine = setup({
             },
           },
         },
-        // The epoch is this server's once all it rests on is on disk; then the leader may count on it.
+        // `currentEpoch` is written after the history, and before the ACK. With the epoch but without its history, this server
+        // could win an election after a crash, and committed writes would be lost.
         writingEpoch: {
           entry: 'writeCurrentEpoch',
           on: {
@@ -305,7 +309,7 @@ export const learnerMachine = setup({
         REVALIDATE: { actions: 'reportRevalidated', meta: { rule: 'BROADCAST-59' } },
       },
     },
-    // The election continues.
+    // The role has ended, and the server returns to the election.
     left: { type: 'final' },
   },
 })

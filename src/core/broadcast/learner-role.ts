@@ -1,4 +1,10 @@
-/** The state of a learner, and the guards and actions of its machine. */
+/**
+ * The variables of a follower or observer, and the guards and actions of `learner-machine.ts`, in the order of Zab's phases.
+ * Actions do no I/O: they append to `effects`.
+ *
+ * A proposal is "kept" in memory until it is applied. A learner "starts over" if it can't execute a TRUNC: it reconnects with
+ * the zxid 0, and is synchronized like an empty server.
+ */
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 import type { Transaction } from '../tree/txn.js'
 import type { LearnerMessage } from '../wire/peer/quorum-message.js'
@@ -25,7 +31,7 @@ export class LearnerRole {
   epoch = 0
   /** The half tick of the leader's last message, or in which this server was busy with its disk. */
   heardAt = 0
-  /** Proposals that are not committed. */
+  /** Proposals that are not applied yet. */
   readonly kept: KeptProposals
   private readonly acks: Acknowledgements
   /**
@@ -35,7 +41,6 @@ export class LearnerRole {
   private isDiff = false
   private readonly isObserver: boolean
   private isStartingOver: boolean
-  /** Whether this role's TRUNC has failed. */
   private hasTruncateFailed = false
   private truncateTo: Zxid = 0n
   private snapshotZxid: Zxid = -1n
@@ -94,6 +99,7 @@ export class LearnerRole {
     })
   }
 
+  /** The epoch -1 tells the leader not to count this learner, which may have accepted the same epoch from another leader. */
   ackEpochAgain(): void {
     this.send({ type: 'ACKEPOCH', currentEpoch: -1, lastZxid: this.lastZxid })
   }
@@ -145,7 +151,7 @@ export class LearnerRole {
     return ('transaction' in event ? event.transaction.header.zxid : event.zxid) <= this.snapshotZxid
   }
 
-  /** BROADCAST-43 */
+  /** BROADCAST-43: after a gap in the zxids, this server would lack a transaction that its last zxid claims. */
   isNextProposal({ transaction }: Proposed): boolean {
     return this.kept.isNext(transaction)
   }
@@ -204,7 +210,7 @@ export class LearnerRole {
     if (proposed.some((each) => readConfiguration(each) === this.config)) this.config = ''
   }
 
-  /** BROADCAST-45 */
+  /** BROADCAST-45: after SNAP or TRUNC the new history is only in memory, and the ACK of NEWLEADER promises that it is on disk. */
   writeSnapshot(): void {
     this.effects.push({ type: 'WRITE_SNAPSHOT' })
   }
@@ -213,7 +219,7 @@ export class LearnerRole {
     this.isStartingOver = false
   }
 
-  /** BROADCAST-46 */
+  /** BROADCAST-46: the DIFF is logged before NEWLEADER is acknowledged. Otherwise a crash could lose writes that the leader serves. */
   logCommitted(): void {
     for (const transaction of this.kept.list(this.kept.committedCount))
       this.effects.push({ type: 'APPEND', transaction })
@@ -354,22 +360,26 @@ export class LearnerRole {
     if (event.type !== 'CLOSED') this.effects.push({ type: 'CLOSE', why: this.whyLeft })
   }
 
+  /** Leaves during discovery, which has not changed the tree. */
   leaveKept(): void {
     this.leave('kept')
   }
 
-  /** BROADCAST-64. A learner starts over only once (BROADCAST-41). */
+  /**
+   * BROADCAST-64: the tree may have transactions that are not on disk, so it is reloaded. A learner starts over only once
+   * (BROADCAST-41).
+   */
   leaveFromDisk(): void {
     this.isStartingOver = this.hasTruncateFailed
     this.leave('fromDisk')
   }
 
-  /** BROADCAST-63 */
+  /** BROADCAST-63: the whole log is applied. The next vote must cover every acknowledged proposal, which may be committed. */
   leaveWithLog(): void {
     this.leave('withLog')
   }
 
-  /** Ends this role for the next one, with the data as `leaveWithLog`. */
+  /** Leaves because of a reconfiguration. The data is treated as in `leaveWithLog`. */
   moveOn(event: Activation | On<'UPTODATE'>): void {
     this.whyLeft = 'the new configuration gives this server another leader or role'
     this.effects.push({ type: 'CLOSE', why: this.whyLeft })
@@ -396,14 +406,14 @@ export class LearnerRole {
   /** An observer acknowledges nothing. */
   private log(transaction: Transaction): void {
     const config = readConfiguration(transaction)
-    // RECONFIGURATION-22
+    // RECONFIGURATION-22: the configuration is stored before the ACK. It may be committed, so the next election must know its quorum.
     if (config !== undefined && !this.isObserver) this.effects.push({ type: 'CONFIGURED', text: config })
     if (!this.isObserver) this.acks.expect(transaction.header.zxid)
     this.effects.push({ type: 'APPEND', transaction })
   }
 
   private commit(transaction: Transaction): void {
-    this.snapshotZxid = -1n // BROADCAST-42: what the snapshot has comes first
+    this.snapshotZxid = -1n // BROADCAST-42: duplicates of the snapshot's transactions can't follow a later commit
     this.options.committedLog.add(transaction)
     this.effects.push({ type: 'COMMIT', transaction })
   }

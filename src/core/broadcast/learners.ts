@@ -1,14 +1,14 @@
 /** A leader's learners by connection, with those that receive proposals and commits in lists of their own. */
 import { type LearnerHandler, stages } from './learner-handler.js'
 
-/** Observers without a number call themselves so; there may be several. */
+/** The sid of observers that have no id of their own. Several can be connected at once. */
 const anonymousObserverSid = 2n ** 63n - 1n
 
 export class Learners {
   private readonly byId = new Map<number, LearnerHandler>()
-  /** Followers that are being synchronized or were. */
+  /** The followers whose synchronization has begun or ended. */
   followers: readonly LearnerHandler[] = []
-  /** Observers likewise. */
+  /** The observers whose synchronization has begun or ended. */
   observers: readonly LearnerHandler[] = []
 
   add(learner: LearnerHandler): void {
@@ -37,8 +37,9 @@ export class Learners {
   }
 
   /**
-   * The leader, and the followers that can acknowledge proposals: until UPTODATE they can't (RECONFIGURATION-35).
-   * @param since the half tick since which they were heard
+   * The sids of the leader and of the followers from which it can expect ACKs. A follower that waits for UPTODATE sends none
+   * (RECONFIGURATION-35).
+   * @param since leaves out followers whose last message is before this half tick
    */
   acknowledging(leader: bigint, since = 0): ReadonlySet<bigint> {
     const able = this.followers.filter(({ stage, heardAt }) => stage !== stages.acked && heardAt >= since)

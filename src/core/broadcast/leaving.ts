@@ -1,4 +1,7 @@
-/** How a role ends, and what the host does with its state then (BROADCAST-63 to 66). */
+/**
+ * The result of a leader or learner whose role has ended: why, and how the server must repair its tree before the next role
+ * (BROADCAST-63 to 66).
+ */
 
 /**
  * The host's treatment of the tree in memory. `kept`: nothing. `fromDisk`: loads it from disk again, because it may have
@@ -8,7 +11,7 @@
  */
 export type DatabaseAfter = 'kept' | 'fromDisk' | 'withLog'
 
-/** Durable effects that were begun may still be under way: the host waits for them before its next role. */
+/** Disk writes may still be in progress. The server waits for them before its next role. */
 export interface Leaving {
   readonly why: string
   readonly database: DatabaseAfter

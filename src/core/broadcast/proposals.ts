@@ -14,7 +14,7 @@ export class Proposals {
   lastProposed: Zxid = 0n
   lastCommitted: Zxid = 0n
   private readonly outstanding = new Fifo<Transaction>()
-  /** This server's log is durable so far. */
+  /** The last zxid that is durable in this server's log. */
   private logged: Zxid = 0n
   /** RECONFIGURATION-21: proposals made during the last change of the quorums need the earlier quorums too. */
   private earlier: { readonly quorums: Quorums; readonly upTo: Zxid } | undefined
@@ -24,7 +24,7 @@ export class Proposals {
     private readonly quorums: Quorums,
   ) {}
 
-  /** With the epoch's own zxid. */
+  /** Begins the epoch at its first zxid, (epoch, 0). */
   begin(zxid: Zxid): void {
     this.lastProposed = zxid
     this.lastCommitted = zxid
@@ -35,7 +35,10 @@ export class Proposals {
     this.lastProposed = transaction.header.zxid
   }
 
-  /** BROADCAST-53 @throws RangeError for a zxid that was not proposed, which would count for later proposals */
+  /**
+   * BROADCAST-53: the leader counts in a quorum only once its own log is durable, like any follower.
+   * @throws RangeError for a zxid that was not proposed, which would count for later proposals
+   */
   ackOwn(zxid: Zxid): void {
     if (zxid > this.lastProposed)
       throw new RangeError(
@@ -44,12 +47,12 @@ export class Proposals {
     if (zxid > this.logged) this.logged = zxid
   }
 
-  /** The quorums have changed. */
+  /** Requires the outgoing configuration's quorum too, for all proposals so far. */
   alsoNeed(quorums: Quorums): void {
     this.earlier = { quorums, upTo: this.lastProposed }
   }
 
-  /** Whether the oldest needs an earlier quorum, which some servers are. */
+  /** False if the oldest proposal needs a quorum of the previous configuration, and these servers are none. */
   canCommitWith(sids: ReadonlySet<bigint>): boolean {
     const oldest = this.outstanding.peek()
     return oldest === undefined || this.isEarlierQuorum(sids, oldest.header.zxid)
@@ -70,7 +73,10 @@ export class Proposals {
     return later
   }
 
-  /** Removes the oldest, if a quorum has it on disk (BROADCAST-54). Only connected learners count. */
+  /**
+   * Removes the oldest proposal, if a quorum has it on disk (BROADCAST-54). Only connected followers count, because a follower
+   * that reconnects may have to truncate it.
+   */
   takeCommitted(followers: readonly LearnerHandler[]): Transaction | undefined {
     const zxid = this.outstanding.peek()?.header.zxid
     if (zxid === undefined || !this.isOnQuorum(zxid, followers)) return undefined

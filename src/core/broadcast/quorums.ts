@@ -5,8 +5,9 @@ export interface Quorums {
   /** Whether a server is a participant. */
   isVoter(sid: bigint): boolean
   /**
-   * Whether a set is, or contains, a quorum. The set is only valid during the call. `zxid`: of the proposal that it has
-   * acknowledged, because a pending configuration decides about itself and later proposals only (RECONFIGURATION-21).
+   * Whether a set contains a quorum. The set is only valid during the call.
+   * @param zxid the proposal that the set has acknowledged. A pending configuration applies only to its own proposal and to
+   * later ones (RECONFIGURATION-21)
    */
   isQuorum(sids: ReadonlySet<bigint>, zxid?: Zxid): boolean
   /** The quorums of the active configuration alone, while another one is pending. */

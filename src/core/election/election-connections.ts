@@ -1,6 +1,9 @@
 /**
  * The connections between election ports: one for each pair of servers, opened by the one with the larger sid (ELECTION-70).
  * Resends notifications that may be lost (ELECTION-75, ELECTION-76).
+ *
+ * A connection starts with an initial message, which has the sender's sid and addresses. A server with the smaller sid sends
+ * only that message, which asks the other server to connect back. Apache's counterpart is `QuorumCnxManager`.
  */
 import { connectFirst } from '../../base/platform/connect-first.js'
 import type { Logger } from '../../base/platform/logger.js'
@@ -25,10 +28,13 @@ import { type Notification, notificationBytes, readNotification } from '../wire/
 import { ElectionPeer } from './election-peer.js'
 import { seenFrom, without, withConfiguredNames } from './known-addresses.js'
 
-/** The first byte of a server's first message: of a sid, of the largest one, or of a version (ELECTION-71). */
+/**
+ * The possible first bytes of an initial message. It starts with an ordinary sid, the largest sid, or a negative version
+ * (ELECTION-71).
+ */
 const initialBytes = [0, 0x7f, 0xff]
 
-/** Election addresses by sid. Other servers may connect, too (ELECTION-62); these are connected to. */
+/** The election addresses of the configured servers, by sid. Connections from other servers are accepted too (ELECTION-62). */
 export type KnownPeers = ReadonlyMap<bigint, readonly PeerAddress[]>
 
 interface ConnectionsOptions {
@@ -55,9 +61,8 @@ export class ElectionConnections {
   private readonly accepted = new Set<Link>()
   private readonly unused = new UnusedLinks()
   private isClosed = false
-  /** Observers without a number are called by numbers below 0 (ELECTION-71). */
+  /** Observers without an id of their own are assigned negative sids (ELECTION-71). */
   private nextUnnumbered = -1n
-  /** This server's initial message. */
   private initialMessage: Buffer
   private known: KnownPeers
 
@@ -67,7 +72,10 @@ export class ElectionConnections {
     this.known = options.peers
   }
 
-  /** Opens this server's ports, and then closes those from before. @param open rejects when they can't be had */
+  /**
+   * Opens this server's election ports, and then closes the previous ones.
+   * @param open rejects if a port can't be bound
+   */
   async listen(open: (accept: (link: Link) => LinkListener) => Promise<readonly PeerPort[]>): Promise<void> {
     const ports = await open((link) => this.accept(link))
     await this.closePorts()
@@ -123,7 +131,7 @@ export class ElectionConnections {
     for (const peer of this.peers.values()) peer.retract()
   }
 
-  /** ELECTION-38: the last notification didn't count there. */
+  /** ELECTION-38: sends the last notification again, because its receiver has not counted it. */
   repeat(to: bigint): void {
     this.peers.get(to)?.repeat()
   }
@@ -134,7 +142,10 @@ export class ElectionConnections {
     for (const sid of this.known.keys()) if (this.peerOf(sid).link === undefined) this.dial(sid)
   }
 
-  /** ELECTION-79 @param now milliseconds of a monotonic clock */
+  /**
+   * Makes overdue reconnections, and closes unused connections after a timeout (ELECTION-79).
+   * @param now milliseconds of a monotonic clock
+   */
   tick(now: number): void {
     const { introductionTimeout } = this.options
     for (const [sid, peer] of this.peers) {
@@ -147,7 +158,7 @@ export class ElectionConnections {
       else link.close()
   }
 
-  /** ELECTION-39: connects again to those of some servers that have been silent for `timeout` milliseconds. */
+  /** ELECTION-39: reconnects to each given server that has been silent for `timeout` milliseconds. Its connection may be half-open. */
   reconnectSilent(sids: Iterable<bigint>, now: number, timeout: number): void {
     for (const sid of sids) {
       const peer = this.peers.get(sid)
@@ -287,9 +298,10 @@ export class ElectionConnections {
   /** ELECTION-70: connects to a server with a smaller sid, and drops the connections from before. */
   private connectBack(to: bigint, peer: ElectionPeer, link: Link): void {
     link.close()
+    // The request may be older than the new connection, which is therefore kept once.
     if (peer.isFresh) {
       peer.isFresh = false
-      return peer.repeat() // a dead connection ends by that
+      return peer.repeat() // if the connection is dead, this write closes it
     }
     // An earlier attempt continues: with slow handshakes none would succeed otherwise.
     if (peer.link !== undefined) peer.disconnect()
@@ -382,9 +394,9 @@ export async function reachPeer(
   return connectFirst(network, configured, timeout, listen)
 }
 
-/** Connections that no server uses: those that have not identified themselves yet, and those that are left (ELECTION-79). */
+/** Connections that carry no votes: they wait for an initial message, or for the other side to close them (ELECTION-79). */
 class UnusedLinks {
-  /** Since when, in milliseconds of a monotonic clock; undefined until the next look at the clock. */
+  /** The time since which each link is unused, in milliseconds; undefined until the next tick. */
   private readonly since = new Map<Link, number | undefined>()
 
   add(link: Link): void {

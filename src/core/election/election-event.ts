@@ -1,4 +1,4 @@
-/** The events of a server's election. */
+/** The events of `election-machine.ts`. `election.ts` derives them from the server's inputs and from the time. */
 import type { PeerState } from '../wire/peer/notification.js'
 import type { History, Vote } from './vote.js'
 
@@ -17,7 +17,7 @@ export type ElectionEvent =
   | { readonly type: 'COUNT' }
   /** No notification has arrived for a while (ELECTION-35). */
   | { readonly type: 'RESEND' }
-  /** The wait ends without a better vote (ELECTION-46), or no better vote can arrive (ELECTION-49). */
+  /** A quorum agrees, and the wait for a better vote is over (ELECTION-46), or no better vote can arrive (ELECTION-49). */
   | { readonly type: 'SETTLE' }
   /** The role follows from the vote (ELECTION-47). */
   | { readonly type: 'DECIDE' }

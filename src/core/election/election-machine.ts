@@ -1,9 +1,15 @@
-/** The state machine of a server in an election. Counting votes and deciding are separate steps, which the context triggers. */
+/**
+ * One server's states in fast leader election. Guards and actions are methods of `Voting`. Of several transitions for an event,
+ * the first whose guard holds is taken.
+ *
+ * `counting` and `decided` are transient: `election.ts` sends COUNT and DECIDE at once. A round is Apache's `logicalclock`.
+ */
 import { setup } from 'xstate'
 import { methodsOf } from '../machine/methods-of.js'
 import type { ElectionEvent } from './election-event.js'
 import type { Voting } from './voting.js'
 
+/** The transitions of a server that has a leader. It answers looking servers with its vote, so that they can join. */
 const settled = <const Answer extends string>(answer: Answer) =>
   ({
     NOTIFICATION: [
@@ -73,6 +79,7 @@ export const electionMachine = setup({
             ],
           },
         },
+        // No quorum agrees with this server's vote yet.
         collecting: {
           on: {
             RESEND: {
@@ -82,7 +89,8 @@ export const electionMachine = setup({
             },
           },
         },
-        // The wait. A better vote restarts the count (ELECTION-45).
+        // A quorum agrees, and the server waits for a better vote (Apache's `finalizeWait`). Such a vote restarts the count
+        // (ELECTION-45).
         settling: {
           on: {
             NOTIFICATION: [

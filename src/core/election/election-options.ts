@@ -1,4 +1,7 @@
-/** The ensemble's description for an election. */
+/**
+ * The settings of an election. During a reconfiguration, the committed configuration is "active", and the proposed one is
+ * "pending".
+ */
 
 /** The server and its ensemble (ELECTION-10). */
 export interface ElectionOptions {
@@ -14,7 +17,7 @@ export interface ElectionOptions {
   isActiveQuorum?(sids: ReadonlySet<bigint>): boolean
   /** Whether a server votes by the active configuration, and not only by a pending one. */
   isActive(sid: bigint): boolean
-  /** Whether a voter has weight (ELECTION-14). */
+  /** Whether a voter may be elected: its weight is not 0 (ELECTION-14). */
   canLead(sid: bigint): boolean
   /** The ensemble's configuration as text, a part of every notification. */
   readonly configText: string

@@ -1,4 +1,7 @@
-/** Another server on the election port: its connection, and the notification that waits for it. */
+/**
+ * The state of the election connection to one other server. Only the newest notification is buffered, because it supersedes all
+ * earlier ones.
+ */
 import type { Link, PeerAddress } from '../../base/platform/peer-network.js'
 
 export class ElectionPeer {
@@ -9,11 +12,14 @@ export class ElectionPeer {
   announced: readonly PeerAddress[] = []
   /** Whether the last attempt to connect failed. */
   isLost = false
-  /** Whether a connection that ends is made again at once: one time for each notification, or two servers could reconnect for ever. */
+  /**
+   * Whether a closed connection is reopened at once. That happens once for each notification, or two servers could reconnect
+   * for ever.
+   */
   mayReconnect = false
   /**
-   * Whether nothing has arrived on the connection yet. An initial message may be older than it, and doesn't end it then; the
-   * next one does.
+   * Whether nothing has arrived on this connection yet. The peer's request to connect back may be older than such a connection,
+   * so the first request doesn't replace it.
    */
   isFresh = false
   /** Whether the other server, which has the larger sid, should connect again. */
@@ -42,7 +48,7 @@ export class ElectionPeer {
     this.flush()
   }
 
-  /** Uses a connection in place of the earlier one, and of an attempt to make another: a greeting would end this one. */
+  /** Switches to a new connection. Pending attempts are abandoned, because their initial message would make the peer close it. */
   use(link: Link): void {
     this.attempt = undefined
     this.link?.close()

@@ -1,8 +1,11 @@
-/** When an election's wait ends (ELECTION-44), and when its vote is sent again (ELECTION-35). The caller passes the time. */
+/**
+ * The two timers of an election: the wait for a better vote once a quorum agrees (ELECTION-44), and the exponential backoff for
+ * resending the vote (ELECTION-35). The caller sets `now`.
+ */
 
-/** ELECTION-44: milliseconds. */
+/** ELECTION-44: the wait for a better vote. */
 export const finalizeWaitMs = 200
-/** ELECTION-35: milliseconds at first, and at most. */
+/** ELECTION-35: the first and the maximum interval of resending, in milliseconds. */
 export interface RepetitionIntervals {
   readonly first: number
   readonly longest: number

@@ -1,6 +1,6 @@
 /**
- * Fast leader election of one server (ELECTION-11 to ELECTION-64). A step takes what has happened, and returns what is to be done. No
- * clock, no sockets.
+ * Fast leader election of one server, without I/O (ELECTION-11 to ELECTION-64). `step` handles one input, and returns effects
+ * for the caller to execute. `election-machine.ts` has the states, and `voting.ts` the guards and actions.
  */
 import { compile } from '../machine/compile.js'
 import type { Notification } from '../wire/peer/notification.js'
@@ -120,6 +120,7 @@ export class Election {
     this.transition({ type: 'RESEND' })
   }
 
+  /** Steps the machine, and continues through its transient states `counting` and `decided`. */
   private transition(event: ElectionEvent): void {
     const { voting, stateNumber: before } = this
     this.stateNumber = machine.step(before, voting, event)
@@ -132,7 +133,10 @@ export class Election {
     if (hasDecided) this.effects.push({ type: 'DECIDED', leader: vote!.leader })
   }
 
-  /** ELECTION-49: ends the wait if no better vote can arrive. A server that was unreachable longer ago may be back. */
+  /**
+   * ELECTION-49: skips the wait for a better vote if each voter has voted or was just found unreachable. An older failure to
+   * connect doesn't count, because that server may be back.
+   */
   private settleEarly(): void {
     const { options, voted } = this.voting
     if (this.stateNumber !== settling || options.isObserver) return
@@ -143,6 +147,7 @@ export class Election {
     this.transition({ type: 'SETTLE' })
   }
 
+  /** A voter has turned to another candidate. Without a quorum, this leader would wait `initLimit` ticks for followers in vain. */
   private loseSupporter(sid: bigint): void {
     const { supporters, options } = this.voting
     if (this.stateNumber !== leading || !supporters.delete(sid)) return

@@ -34,7 +34,10 @@ export class FailedCandidate {
     this.electedAt = Infinity
   }
 
-  /** A search begins. @returns the candidate whose votes are delayed in it */
+  /**
+   * An election begins. It counts as a failure if the last winner had a tick or more, and established no epoch.
+   * @returns the candidate whose votes are delayed in this election
+   */
   look(now: number): bigint | undefined {
     const hasTimedOut = now - this.electedAt >= this.tickTime
     this.electedAt = Infinity

@@ -1,7 +1,10 @@
-/** The addresses that a server announces (ELECTION-71), as other servers can reach them. */
+/**
+ * Resolves the addresses that a server announces when it connects to an election port (ELECTION-71). An address has a host to
+ * connect to, and `names`: the host names under which the server may authenticate, in order of preference.
+ */
 import type { Link, PeerAddress } from '../../base/platform/peer-network.js'
 
-/** The announced addresses that are not known. */
+/** The listed addresses that are not among the known ones. */
 export function without(
   listed: readonly PeerAddress[],
   known: readonly PeerAddress[],
@@ -18,7 +21,7 @@ export function seenFrom({ peer }: Link, { host, port }: PeerAddress): PeerAddre
   return { host: from, port, names: [host, from] }
 }
 
-/** The addresses of one line `server.N`. The server authenticates by one name at all of them: by the last one, as in Apache. */
+/** Gives each address of a `server.N` line all host names of that line. The last name is preferred, as in Apache. */
 export function withSharedNames(line: readonly PeerAddress[]): readonly PeerAddress[] {
   const names = [...new Set(line.flatMap(({ host }) => host ?? []))].reverse()
   return line.map((address) => ({ ...address, names }))
@@ -26,7 +29,7 @@ export function withSharedNames(line: readonly PeerAddress[]): readonly PeerAddr
 
 const ipLiteralPattern = /^[\d.]+$|:/
 
-/** An announced address with the names that its server has in this one's configuration. Only another name counts more. */
+/** Adds a server's configured names to its announced address. They come first, unless it has announced a real host name. */
 export function withConfiguredNames(configured: readonly PeerAddress[], announced: PeerAddress): PeerAddress {
   const known = configured.flatMap(namesOf)
   const listed = namesOf(announced)

@@ -1,4 +1,10 @@
-/** The votes that a server has received: which servers support a vote (ELECTION-41 to ELECTION-55). */
+/**
+ * The votes that a server has received: which servers support a vote (ELECTION-41 to ELECTION-55).
+ *
+ * A "claim" is a notification from a server that is already FOLLOWING or LEADING. It is counted within its round, and also
+ * "outside" of rounds, so that a restarted server can join a running ensemble. Apache calls the two maps `recvset` and
+ * `outofelection`.
+ */
 import type { PeerState } from '../wire/peer/notification.js'
 import type { Heard } from './election-event.js'
 import { isSameVote, type Vote } from './vote.js'
@@ -54,18 +60,21 @@ export class Tally {
     )
   }
 
-  /** ELECTION-53: whether the leader in a claim of this round has announced that it leads. */
+  /**
+   * ELECTION-53: whether the leader in a claim of this round has announced that it leads. Otherwise stale votes could elect a
+   * crashed leader again and again.
+   */
   hasLeaderInRound(claim: Heard): boolean {
     return hasLeader(this.received, claim)
   }
 
-  /** The same in any round. */
+  /** Whether the leader in a claim has announced in any round that it leads. */
   hasLeaderOutside(claim: Heard): boolean {
     return hasLeader(this.established, claim)
   }
 }
 
-/** ELECTION-50 */
+/** ELECTION-50: whether a voter in this state has a leader. */
 export function isSettled(state: PeerState): boolean {
   return state === 'FOLLOWING' || state === 'LEADING'
 }

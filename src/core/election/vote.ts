@@ -18,7 +18,11 @@ export const nobody = -(1n << 63n)
 /** The zxid of a server that may have lost data (ELECTION-22). */
 export const unknownZxid = -1n
 
-/** Whether a vote is more than another: by peer epoch, then zxid, then sid (ELECTION-13). */
+/**
+ * Compares votes by peer epoch, then zxid, then sid (ELECTION-13). So the winner has the latest history of a quorum, which
+ * contains every committed write. The epoch comes first, because a longer log of an earlier epoch may end in proposals that
+ * were discarded since.
+ */
 export function isGreater(vote: Vote, than: Vote): boolean {
   if (vote.peerEpoch !== than.peerEpoch) return vote.peerEpoch > than.peerEpoch
   if (vote.zxid !== than.zxid) return vote.zxid > than.zxid

@@ -1,4 +1,9 @@
-/** A server's votes: the guards and actions of the election's machine. */
+/**
+ * The variables of one server's election, and the guards and actions of `election-machine.ts`.
+ *
+ * `heard` is the notification being handled. The "proposal" is this server's current vote. Once a quorum shares it, the server
+ * waits briefly for a better vote, and then "settles" on it. A "joining" server has no vote in the active configuration.
+ */
 import type { PeerState } from '../wire/peer/notification.js'
 import type { ElectionEvent, Heard } from './election-event.js'
 import type { ElectionOptions } from './election-options.js'
@@ -47,12 +52,15 @@ export class Voting {
     return heard.state === 'LOOKING'
   }
 
-  /** ELECTION-33 */
+  /** ELECTION-33: whether the sender is in an earlier round. Its vote is stale, so it is answered and not counted. */
   isLagging({ heard }: Notified): boolean {
     return heard.state === 'LOOKING' && heard.round < this.round && !this.joinsAnyRound
   }
 
-  /** ELECTION-32 */
+  /**
+   * ELECTION-32: a server that may have lost its data takes no part. It could complete a quorum in which nobody has a committed
+   * write.
+   */
   isIgnored({ heard: { state, vote } }: Notified): boolean {
     if (state === 'OBSERVING' || !this.options.voters.has(vote.leader)) return true
     return state === 'LOOKING' && (this.history.zxid === unknownZxid || vote.zxid === unknownZxid)
@@ -78,7 +86,7 @@ export class Voting {
     return !this.isFromNonVoter(event) && !this.isLagging(event) && !this.isBetterThanMine(event)
   }
 
-  /** ELECTION-52 */
+  /** ELECTION-52: whether a quorum of this round supports the sender's leader, which is known to lead. */
   isDecidedInRound({ heard }: Notified): boolean {
     if (!isSettled(heard.state) || heard.round !== this.round) return false
     const supporters = this.tally.supportersInRound(heard)
@@ -86,7 +94,7 @@ export class Voting {
     return this.options.isQuorum(supporters) && (this.isLeader(heard) ?? this.tally.hasLeaderInRound(heard))
   }
 
-  /** ELECTION-54, RECONFIGURATION-44 */
+  /** ELECTION-54, RECONFIGURATION-44: whether a quorum already follows the sender's leader, in whatever round. */
   isDecidedOutside({ heard }: Notified): boolean {
     if (!isSettled(heard.state)) return false
     const supporters = this.tally.supportersOutside(heard)
@@ -95,8 +103,8 @@ export class Voting {
   }
 
   /**
-   * ELECTION-42, ELECTION-43; never for a server that may have lost its data (ELECTION-22). An observer doesn't count
-   * itself (ELECTION-60).
+   * ELECTION-42, ELECTION-43: whether a quorum shares the proposal. It is false on a server that may have lost its data
+   * (ELECTION-22). An observer doesn't count itself (ELECTION-60).
    */
   hasQuorum(): boolean {
     return this.history.zxid !== unknownZxid && this.options.isQuorum(this.supportersOfProposal())
@@ -133,7 +141,7 @@ export class Voting {
       if (sid !== this.options.sid) this.send(sid, this.notification('LOOKING', this.vote!))
   }
 
-  /** ELECTION-26 */
+  /** ELECTION-26: a joining server that has found no candidate proposes itself. */
   nominate(): void {
     const { isObserver, sid } = this.options
     if (!isObserver && this.vote!.leader === nobody) this.vote = { ...this.vote!, leader: sid }
@@ -230,7 +238,10 @@ export class Voting {
     this.endRound()
   }
 
-  /** ELECTION-27 */
+  /**
+   * ELECTION-27: the others ignore a vote for nobody, and so never move to its round. This server adopts theirs, even an
+   * earlier one.
+   */
   private get joinsAnyRound(): boolean {
     return this.options.isJoining && this.vote!.leader === nobody
   }
@@ -256,7 +267,7 @@ export class Voting {
     return this.isBetter(heard.vote, this.vote!)
   }
 
-  /** ELECTION-13, ELECTION-14, ELECTION-26 */
+  /** ELECTION-13, ELECTION-14, ELECTION-26: the order of votes. Between equal histories, a voter of the active configuration wins. */
   private isBetter(vote: Vote, than: Vote): boolean {
     const { options } = this
     if (!options.canLead(vote.leader)) return false
@@ -265,7 +276,10 @@ export class Voting {
     return isSameHistory && isActive !== options.isActive(than.leader) ? isActive : isGreater(vote, than)
   }
 
-  /** ELECTION-53: this server leads if a claim for it is of its own round. Undefined for claims for others. */
+  /**
+   * ELECTION-53: whether this server accepts that others follow it, which it does only in its own round. Undefined if the vote
+   * is for another server.
+   */
   private isLeader({ vote, round }: Heard): boolean | undefined {
     return vote.leader === this.options.sid ? round === this.round : undefined
   }

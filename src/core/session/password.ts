@@ -5,6 +5,7 @@
 import type { Bytes, SessionId } from '../../../spec/vocabulary/index.js'
 
 const secret = 0xb341_5c00n
+// The constants of `java.util.Random`, which Apache seeds with `id ^ secret`.
 const multiplier = 0x5_deec_e66dn
 const mask = (1n << 48n) - 1n
 

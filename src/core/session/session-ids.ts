@@ -1,14 +1,16 @@
 /**
- * Generates session ids (SESSION-11, SESSION-12, SESSION-13). One generator serves all roles of a server, because its clock may
- * be set back.
+ * Generates session ids (SESSION-11, SESSION-12, SESSION-13). An id has one byte of sid, five bytes of the start time in
+ * milliseconds, and two bytes that start at 0. Ids count up from there.
+ *
+ * A server keeps one generator through all its roles. A new one could repeat ids if the clock was set back.
  */
 import type { SessionId } from '../../../spec/vocabulary/index.js'
 
-/** The owner of every container (SESSION-13). */
+/** This `ephemeralOwner` marks a container znode, so no session may have it as its id (SESSION-13). */
 const containerOwner = -(1n << 63n)
 /** The bits below the server's number. */
 const counterMask = (1n << 56n) - 1n
-/** Milliseconds, each with 65,536 ids: more than a server uses between two starts. */
+/** How far `continueAfter` skips. Each millisecond has 65,536 ids, so this is more than a server uses between two starts. */
 const skipMs = 1000n
 
 export class SessionIds {
@@ -28,14 +30,14 @@ export class SessionIds {
     return id
   }
 
-  /** Whether an id is of this server's number. */
+  /** Whether an id has this server's sid. */
   isOwn(id: SessionId): boolean {
     return id >> 56n === this.next >> 56n
   }
 
   /**
-   * Continues after an existing id. A later id with this server's number was generated on a lost disk, before the clock
-   * was set back, and unknown ones may follow it.
+   * Skips past an existing id that this generator would otherwise repeat. Such an id is from an earlier run, before the disk
+   * was lost and the clock set back. That run may have issued further ids, hence the margin.
    */
   continueAfter(id: SessionId): void {
     if (!this.isOwn(id) || (id & counterMask) < (this.next & counterMask)) return

@@ -1,4 +1,8 @@
-/** The state machine of a session: opening, attachedOrDetached, closing, ended (SESSION-10, SESSION-31 to SESSION-33). */
+/**
+ * The states of a session in `SessionTracker` (SESSION-10, SESSION-31 to SESSION-33).
+ *
+ * They have the names of the states in `spec/session`. Two of them stand for a pair that the tracker needn't tell apart.
+ */
 import { setup } from 'xstate'
 import { methodsOf } from '../machine/methods-of.js'
 
@@ -13,11 +17,15 @@ export interface LifeContext {
 }
 
 export type LifeEvent =
+  /** The id was issued earlier: by a learner, or for a local session that becomes global. */
   | { type: 'ADMIT' }
   | { type: 'TOUCH' }
+  /** The `createSession` is committed. */
   | { type: 'CREATED' }
   | { type: 'OVERDUE' }
+  /** The client asks to close the session. */
   | { type: 'CLOSE' }
+  /** The `closeSession` is committed. */
   | { type: 'ENDED' }
 
 export const sessionLifeMachine = setup({
@@ -45,6 +53,7 @@ export const sessionLifeMachine = setup({
         CLOSE: { target: 'closing', meta: { rule: 'SESSION-60' } },
       },
     },
+    // The session is open. Its timeout runs with or without a connection.
     attachedOrDetached: {
       on: {
         TOUCH: { actions: 'reschedule', meta: { rule: 'SESSION-25' } },
@@ -53,7 +62,7 @@ export const sessionLifeMachine = setup({
         ENDED: { target: 'ended', actions: 'unschedule', meta: { rule: 'SESSION-33' } },
       },
     },
-    // The session's end is decided, and can't be revoked.
+    // Its `closeSession` is on its way. The session must not revive, or it could create an ephemeral znode that nothing deletes.
     closing: {
       on: {
         ENDED: { target: 'ended', actions: 'unschedule', meta: { rule: ['SESSION-33', 'SESSION-61'] } },

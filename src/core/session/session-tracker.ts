@@ -1,4 +1,7 @@
-/** Tracks sessions and their expiry, in sets by the tick in which they expire (SESSION-30 to SESSION-33). */
+/**
+ * Tracks sessions and their expiry (SESSION-30 to SESSION-33). Expiry times are rounded up to a tick, and sessions with the
+ * same time share a bucket. So most touches move nothing. The server's README follows an expiry through the code.
+ */
 import { ErrorCode, type SessionId } from '../../../spec/vocabulary/index.js'
 import { compile, type StateNumber } from '../machine/compile.js'
 import type { SessionIds } from './session-ids.js'
@@ -21,7 +24,7 @@ interface Session {
   createdTimeout: number | undefined
   /** The end of the tick in which it expires. */
   due: number
-  /** Where its life is; a state of the machine. */
+  /** Its state in {@link sessionLifeMachine}. */
   state: StateNumber
   /** The server that its client is connected to; undefined until one is known. */
   owner: bigint | undefined
@@ -72,7 +75,7 @@ export class SessionTracker implements LifeContext {
     return true
   }
 
-  /** A session whose id exists already: another server's, or a local one. It exists once {@link add} is called. */
+  /** Registers a session whose id was issued earlier: by a learner, or for a local session. {@link add} follows at the commit. */
   admit(id: SessionId, timeout: number, now: number): void {
     if (!this.sessions.has(id)) this.step(this.register(id, timeout, now), ADMIT)
   }
@@ -120,7 +123,10 @@ export class SessionTracker implements LifeContext {
     if (session !== undefined) session.owner = owner
   }
 
-  /** SESSION-51: whether a session may send a request through a server: an {@link ErrorCode}. */
+  /**
+   * SESSION-51: the {@link ErrorCode} for a request that arrives via a server. Only the session's owner may pass, or a write
+   * that was delayed on the previous server could follow the client's later writes.
+   */
   check(id: SessionId, viaSid: bigint): number {
     const session = this.sessions.get(id)
     if (session === undefined) return this.isLocal(id, viaSid) ? ErrorCode.Ok : ErrorCode.SessionExpired
@@ -150,7 +156,7 @@ export class SessionTracker implements LifeContext {
     return touched
   }
 
-  /** A session's end is decided. */
+  /** Marks a session as closing: it can't be used or renewed any more. */
   close(id: SessionId): void {
     const session = this.sessions.get(id)
     if (session !== undefined) this.step(session, CLOSE)
@@ -164,6 +170,7 @@ export class SessionTracker implements LifeContext {
       if (due > now) continue
       this.buckets.delete(due)
       for (const session of bucket) {
+        // The client may have been active at a learner whose report is delayed.
         if (due > (this.delayedReports.get(session.owner ?? -1n) ?? now)) {
           unreported.push(session)
           continue

@@ -1,4 +1,10 @@
-/** Counts and lists the watches of several tables as one, in which a watcher has a path once. It copies no table (WIRE-85). */
+/**
+ * A read-only union of several multimaps, for the statistics of watches (`wchs`, `wchc`, `wchp`). A pair of key and value
+ * counts once, even if several watch tables have it.
+ *
+ * Merging large tables would block the server (WIRE-85). So the largest one is used as it is, and only the others are searched
+ * for extra keys and values.
+ */
 import { countOf, hasValue, type SmallSet, valuesOf } from './small-set.js'
 
 /** The watchers by path, or the paths by watcher. */
@@ -23,7 +29,10 @@ export class JointIndex<Key, Value extends string | number> {
     return total
   }
 
-  /** Visits each key with the number of its values. @param isWanted may spare the visits and look-ups for lesser numbers */
+  /**
+   * Visits each key with the number of its values.
+   * @param isWanted an optimization: keys whose count it rejects may be skipped
+   */
   eachCount(
     visit: (key: Key, count: number) => void,
     isWanted: (count: number) => boolean = () => true,
@@ -37,7 +46,7 @@ export class JointIndex<Key, Value extends string | number> {
     for (const key of shared.concat(extra)) visit(key, this.countAt(key))
   }
 
-  /** Lists the keys of one moment, each with the values that it has when its turn comes. */
+  /** Iterates lazily. The keys are fixed at the start, and each key's values are read when it is reached. */
   *entries(): Generator<[Key, Value[]]> {
     const { largest, extra } = this.split()
     for (const keys of [[...largest.keys()], extra])
@@ -58,7 +67,7 @@ export class JointIndex<Key, Value extends string | number> {
     return sets.length < 2 ? sets : sets.sort((a, b) => countOf(b) - countOf(a))
   }
 
-  /** Sorts the keys of the other indexes into those that the largest one shares, and further ones. */
+  /** Divides the keys of the smaller indexes into `shared` ones, which the largest index has too, and `extra` ones. */
   private split() {
     const sorted = this.indexes.toSorted((a, b) => b.size - a.size)
     const largest = sorted[0]!

@@ -1,4 +1,9 @@
-/** The persistent or the recursive watches. A watch has both halves, unless a program for Apache 3.8 has removed one (WATCHER-54). */
+/**
+ * A table of "lasting" watches, which stay after they fire: the persistent ones, or the recursive ones.
+ *
+ * Apache 3.8 stores such a watch twice, as a data watch and as a child watch, and `removeWatches` can remove either "half"
+ * alone (WATCHER-54). To behave alike, this table keeps whole watches apart from those with one half left.
+ */
 import { EventType } from '../../../spec/vocabulary/index.js'
 import { PathTable, type Watcher } from './path-table.js'
 
@@ -7,6 +12,7 @@ export type Half = 'data' | 'child'
 export class LastingTable {
   /** Each watch is in exactly one of these tables. */
   readonly all: readonly PathTable[]
+  /** The tables whose watches have a given half. */
   readonly withHalf: Readonly<Record<Half, readonly PathTable[]>>
   private readonly whole: PathTable
   private readonly only: Readonly<Record<Half, PathTable>>

@@ -1,4 +1,9 @@
-/** One table of watches: the watchers of each path, and the paths of each watcher. All its watches have the same mode. */
+/**
+ * One table of watches: the watchers of each path, and the paths of each watcher. All its watches have the same mode.
+ *
+ * Each change of a watch is a step of the watch's state machine, which calls back `enter`, `leave` and `hit`. No state is
+ * stored for a watch: it follows from being in the table.
+ */
 import { TextMap } from '../../base/collections/text-map.js'
 import { compile, type StateNumber } from '../machine/compile.js'
 import { anyOf, intern, hasValue, type SmallSet, valuesOf, withoutValue, withValue } from './small-set.js'
@@ -20,9 +25,9 @@ const REMOVE: WatchEvent = { type: 'REMOVE' }
 export class PathTable implements WatchContext {
   readonly watchers = new TextMap<SmallSet<Watcher>>()
   readonly paths = new Map<Watcher, SmallSet<string>>()
-  /** How many watched paths have each length. */
+  /** The number of watched paths of each length. The search for recursive watches skips ancestors of other lengths. */
   private readonly lengths = new Map<number, number>()
-  /** The state of each watch that is there: the one to which setting a watch leads. */
+  /** The machine's state for every watch in this table. */
   private presentState = absent
   private readonly setting: WatchEvent
   /** The watch that takes a step, and the watchers to notify, for the machine's actions. */

@@ -4,7 +4,7 @@ import { TextSet } from '../../base/collections/text-map.js'
 /** Some values, each once; undefined when there are none. Not for values that are arrays or Sets. */
 export type SmallSet<T extends string | number> = T | T[] | TextSet<T> | undefined
 
-/** Values up to which an array is looked through. */
+/** The maximum size of the array form, which is searched linearly. */
 const arrayLimit = 16
 
 /** The set with another value. May change the given one. */

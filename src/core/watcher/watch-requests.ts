@@ -1,4 +1,4 @@
-/** Requests that set, check and remove watches. */
+/** Executes the requests that set, check and remove watches, and `setWatches`, which restores them after a reconnection. */
 import {
   AddWatchMode,
   ErrorCode,
@@ -21,7 +21,7 @@ export class WatchRequests {
   constructor(
     private readonly tree: WatchedTree,
     private readonly watches: WatchTable,
-    /** WATCHER-53 */
+    /** WATCHER-53: whether `checkWatches` and `removeWatches` behave as in Apache 3.8. */
     private readonly findsAnyWatch: boolean,
   ) {}
 
@@ -58,12 +58,21 @@ export class WatchRequests {
     return isRemoved ? ErrorCode.Ok : ErrorCode.NoWatcher
   }
 
-  /** WATCHER-53: the types that 3.8 knows succeed wherever they do there. */
+  /**
+   * WATCHER-53: whether a request gets the behaviour of 3.8. There, a persistent or recursive watch also counts as a data and a
+   * child watch, its "halves". And `checkWatches` finds the watches of other connections too.
+   */
   private isLenient(type: number): boolean {
     return this.findsAnyWatch && type <= WatcherType.any
   }
 
-  /** WATCHER-60, WATCHER-65, WATCHER-83, SERVICE-43: sets a reconnected client's watches again, or sends the events that it has missed. */
+  /**
+   * WATCHER-60, WATCHER-65, WATCHER-83, SERVICE-43: sets a reconnected client's watches again, or sends the events that it has
+   * missed.
+   *
+   * `relativeZxid` is the last zxid that the client has seen. A later change fires the watch at once. Otherwise the client
+   * would keep waiting for a change that has already happened.
+   */
   setWatches(
     request: WatchesToSet & {
       readonly persistentWatches?: readonly string[]

@@ -1,4 +1,10 @@
-/** The watches of all connections by path, in four tables (WATCHER-10, WATCHER-11, WATCHER-13, WATCHER-14). Carries the rules of `spec/watcher`. */
+/**
+ * The watches of all connections by path, in four tables (WATCHER-10, WATCHER-11, WATCHER-13, WATCHER-14). Carries the rules of
+ * `spec/watcher`.
+ *
+ * A watcher is a connection. Data and child watches are one-shot. Persistent and recursive watches are "lasting": they stay
+ * after they fire. A lasting watch has a data "half" and a child "half", which clients of Apache 3.8 can remove separately.
+ */
 import { EventType } from '../../../spec/vocabulary/index.js'
 import { JointIndex } from './joint-index.js'
 import { type Half, LastingTable } from './lasting-table.js'
@@ -79,7 +85,7 @@ export class WatchTable {
     return hit
   }
 
-  /** The persistent and recursive watches that a change fires: those of one watcher, or all. */
+  /** Counts the persistent and recursive watches that a change fires: those of one watcher, or all. */
   countLasting(type: EventType, path: string, watcher?: Watcher): number {
     const { persistent, recursive } = this.tables
     if (persistent.isEmpty && recursive.isEmpty) return 0
@@ -114,7 +120,7 @@ export class WatchTable {
     }
   }
 
-  /** How many connections watch how many paths, and the watches in all, without those of children, as Apache's `wchs` counts. */
+  /** The numbers of watching connections, watched paths and watches. Child watches are left out, as in Apache's `wchs`. */
   summary(): { connections: number; paths: number; total: number } {
     return {
       connections: pathsByWatcher(this.ofData).countKeys(),
@@ -128,7 +134,7 @@ export class WatchTable {
     return totalIn(this.ofData) + totalIn(this.ofChildren)
   }
 
-  /** The paths with the most watchers, without those of children, and how many each has. */
+  /** The `max` paths with the most watchers, each with their number. Child watches are left out. */
   maxWatched(max: number): readonly (readonly [string, number])[] {
     let found: [string, number][] = []
     let min = 0
@@ -143,7 +149,7 @@ export class WatchTable {
     return found.sort((a, b) => b[1] - a[1]).slice(0, max)
   }
 
-  /** The paths that each connection watches, without those of children. */
+  /** The paths that each connection watches. Child watches are left out. */
   byWatcher(): Iterable<[Watcher, string[]]> {
     return pathsByWatcher(this.ofData).entries()
   }

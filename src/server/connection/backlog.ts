@@ -1,8 +1,11 @@
-/** The frames of a connection that have arrived and wait to be served, in order. */
+/**
+ * The queue of a connection's requests that have arrived and can't be served yet. Each is still a frame: 4 bytes of length,
+ * then the encoded request.
+ */
 import { Fifo } from '../../base/collections/fifo.js'
 import { entryOverhead } from '../limits.js'
 
-/** A frame within other bytes, without its length. */
+/** A frame's payload, as a range of a buffer. */
 export interface Frame {
   readonly bytes: Buffer
   readonly start: number
@@ -11,6 +14,7 @@ export interface Frame {
 
 /** Frames that arrived together. They share one buffer, because a buffer for each would cost ten times their size. */
 class FrameBatch implements Frame {
+  /** The offset of the current frame's payload. */
   start = 4
 
   /** @param bytes whole frames, each with its length */

@@ -7,7 +7,7 @@ import { hostMethodsOf } from '../../core/machine/methods-of.js'
 
 /** The guards and actions of the machine, for any of a server's connections. */
 export interface ConnectionHost<Connection> {
-  /** Whether this server has no quorum, and the client needs one: for its writes, or for its session. */
+  /** Whether this server is read-only, and the client doesn't accept that or has a global session. */
   needsQuorum(connection: Connection): boolean
   /** Whether the client has seen a later zxid than this server. */
   isClientAhead(connection: Connection): boolean
@@ -31,13 +31,13 @@ export interface ConnectionHost<Connection> {
   answerWord(connection: Connection): void
   reportBadInput(connection: Connection): void
   reportLate(connection: Connection): void
-  /** Whether requests of its are still in progress. */
+  /** Whether the connection has requests in progress. */
   hasUnanswered(connection: Connection): boolean
   /** Closes the connection after its last reply. */
   end(connection: Connection): void
-  /** Leaves its session to other connections. */
+  /** Unbinds the connection from its session, which stays open. */
   leaveSession(connection: Connection): void
-  /** The same, and ends its watches. */
+  /** Unbinds the connection from its session, and removes its watches. */
   detach(connection: Connection): void
 }
 
@@ -54,12 +54,14 @@ export type ConnectionEvent =
   | { type: 'ALIVE' }
   | { type: 'NOT_ALIVE' }
   | { type: 'BAD_INPUT' }
+  /** No handshake has arrived in time. */
   | { type: 'LATE' }
   /** Ignores further requests, and still answers earlier ones. */
   | { type: 'FINISH' }
   | { type: 'ANSWERED' }
   /** Its session has ended, or another connection serves it now. */
   | { type: 'END' }
+  /** The socket has closed. */
   | { type: 'LOST' }
 
 export const connectionMachine = setup({
@@ -73,7 +75,8 @@ export const connectionMachine = setup({
     awaitingHandshake: {
       on: {
         WORD: { target: 'closing', actions: ['answerWord', 'end'], meta: { rule: 'WIRE-17' } },
-        // In this order (SESSION-40).
+        // The first guard that holds decides (SESSION-40). A server that is behind must refuse before it looks for the session:
+        // it may not have the session yet, and would report it as expired.
         CONNECT: [
           {
             guard: 'needsQuorum',

@@ -1,4 +1,8 @@
-/** A client's connection: its state, session and output. */
+/**
+ * The data of one client's connection: its state in `connection-machine.ts`, its session, and its buffers. The code of
+ * `requests/` and `flow/` works on these fields. "The current input" is the event that the server is handling, such as a
+ * socket's read.
+ */
 import type { ConnectRequest, Id, SessionId, Zxid } from '../../../spec/vocabulary/index.js'
 import { Credentials } from '../../core/acl/credentials.js'
 import { compile } from '../../core/machine/compile.js'
@@ -42,12 +46,13 @@ export class Connection<Order = unknown> implements Hosted {
   readonly flow = new FlowState()
   /** The first bytes, until they show whether a four-letter word or a frame begins. */
   head: Buffer | undefined
-  /** While it is being answered. */
+  /** The handshake, until it is answered. */
   request: ConnectRequest | undefined
   /** Whether it uses TLS. */
   isSecure = false
   /** Whether its handshake has arrived. */
   hasHandshake = false
+  /** The four-letter word that it has sent instead of a handshake; empty otherwise. */
   word = ''
   /** The error in its input, for the log. */
   fault = ''
@@ -56,10 +61,11 @@ export class Connection<Order = unknown> implements Hosted {
   queue: OutputQueue | undefined
   /** Whether it has output that leaves after the current input. */
   isDirty = false
-  /** Whether the transport has kept its last output, and whether it takes no more until the client has read. */
+  /** Whether the transport still refers to the buffer of the last write. */
   isOutputKept = false
+  /** Whether the socket is full, until the client has read. */
   isBlocked = false
-  /** It is notified of the waiting changes before this number. */
+  /** Its position in the queue of `Notifications`: it has been notified of all changes before this sequence number. */
   notifiedUpTo = 0
   /** Whether a limit closes it after the current input, without its output. */
   isEvicted = false
@@ -67,7 +73,7 @@ export class Connection<Order = unknown> implements Hosted {
   isAwaitingSasl = false
   /** Whether it has closed its session: further requests are ignored. */
   isLeaving = false
-  /** Requests in progress, and their weight. */
+  /** The number of its requests in progress, and their estimated memory. */
   outstanding = 0
   outstandingBytes = 0
   stats = new ConnectionStats()
@@ -123,6 +129,7 @@ export class Connection<Order = unknown> implements Hosted {
     return this.state === establishing || this.state === revalidating
   }
 
+  /** The cause of its current wait, if any. */
   get awaits(): Cause | undefined {
     return this.flow.wait?.cause
   }

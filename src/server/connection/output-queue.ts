@@ -1,4 +1,9 @@
-/** The output that waits for one client, and the account of its memory, which all queues share (WIRE-84). */
+/**
+ * The output that waits for a slow client, and the total memory of all such queues (WIRE-84).
+ *
+ * A queue consists of segments. A segment has encoded bytes of its own, and references to shared values, such as a znode's
+ * data.
+ */
 import { Fifo } from '../../base/collections/fifo.js'
 import type { JuteWriter } from '../../core/wire/index.js'
 import { type Segment, slicesOf } from './output-writer.js'
@@ -9,7 +14,10 @@ const referenceOverhead = 48
 /** Counts each shared value once, however many segments refer to it. */
 export class OutputAccount {
   bytes = 0
-  /** One reply at a time may be as long as the tree. It isn't counted, so that it delays no shorter one. */
+  /**
+   * The one segment above the limit `hugeReply` that is left out of `bytes`. Counting it would block the replies of all other
+   * clients.
+   */
   huge: Segment | undefined
   hugeBytes = 0
   private readonly references = new Map<Uint8Array, number>()

@@ -4,7 +4,7 @@ import { JuteWriter } from '../../core/wire/index.js'
 /** Bytes below which a reference costs more than a copy. */
 const worthSharing = 128
 
-/** Output that is complete. Each of the shared values belongs at its offset in the own bytes. */
+/** Finished output. On the wire, each shared value is inserted into `own` at the offset `at`. */
 export interface Segment {
   readonly own: Buffer
   readonly shared: readonly { readonly at: number; readonly value: Uint8Array }[]
@@ -16,7 +16,7 @@ export class OutputWriter extends JuteWriter {
   private shared: Segment['shared'][number][] = []
   private sharedBytes = 0
   private sharedBeforeFrame = 0
-  /** The lists of a long frame, because a multiRead may repeat one. */
+  /** Caches the encoded lists of the current frame, because a multiRead may return the same list many times. */
   private lists: Map<readonly unknown[], Uint8Array> | undefined
 
   /** Bytes that the client will receive. */

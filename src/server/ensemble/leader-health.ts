@@ -1,4 +1,7 @@
-/** BROADCAST-87: notices that a leader holds up its ensemble, by its slow log or its slow links. */
+/**
+ * BROADCAST-87: detects a leader whose slow disk or slow links delay the whole ensemble. Such a leader still sends pings, so
+ * its followers wouldn't replace it: it has to resign. The server's timer calls `sample`.
+ */
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 import type { LeaderCore } from '../../core/broadcast/leader-core.js'
 import { QueueAge } from '../../base/collections/queue-age.js'
@@ -19,7 +22,7 @@ export class LeaderHealth {
     private readonly leader: LeaderCore,
   ) {}
 
-  /** The reason why probes fail. */
+  /** The reason for failing health probes; undefined while proposals are being committed. */
   get stall(): string | undefined {
     if (this.stalledMs < this.parts.timeouts.readiness || this.leader.lastCommitted !== this.lastCommitted)
       return undefined

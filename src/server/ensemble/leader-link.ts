@@ -1,4 +1,7 @@
-/** A learner's connection to its leader: packets in and out, and the snapshot between them. */
+/**
+ * A learner's connection to its leader: connects, encodes and decodes packets, and receives the snapshot that follows SNAP. It
+ * stops reading while the learner waits for its disk.
+ */
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 import type { LearnerEvent } from '../../core/broadcast/learner-event.js'
 import type { LearnerCore } from '../../core/broadcast/learner-core.js'
@@ -23,7 +26,7 @@ import type { RoleParts } from './role.js'
 import { TimeSlicer } from '../flow/time-slicer.js'
 import type { RoleBytes } from './held-bytes.js'
 
-/** Takes what the connection reports. */
+/** The receiver of the connection's events and messages. */
 export interface LeaderListener {
   step(event: LearnerEvent): void
   received(message: LeaderMessage): void
@@ -59,7 +62,10 @@ export class LeaderLink {
     return this.link !== undefined
   }
 
-  /** Connects to the leader, and begins to follow it. @returns why that is impossible; undefined if it isn't, or the role is over */
+  /**
+   * Connects to the leader, and begins to follow it.
+   * @returns the reason for a failure; undefined on success, or if the role has ended
+   */
   async connect(): Promise<string | undefined> {
     const { clock, config, members, network } = this.parts
     const { leader } = this
@@ -87,7 +93,7 @@ export class LeaderLink {
     this.link?.send(learnerPacket(message))
   }
 
-  /** BROADCAST-59: reports active sessions, in as many PINGs as they need. The last one is never full. */
+  /** BROADCAST-59: reports active sessions, in as many PINGs as they need. A PING that is not full marks the report's end. */
   report(touched: readonly TouchedSession[]): void {
     const max = this.parts.limits.sessionsPerPing
     for (let at = 0; at <= touched.length; at += max)
@@ -180,7 +186,10 @@ export class LeaderLink {
     }
   }
 
-  /** WIRE-84, WIRE-85. The last packets of a closed connection can't wait: they may be those of a handover (ENSEMBLE-61). */
+  /**
+   * Whether the disk and the time slice allow another packet (WIRE-84, WIRE-85). The last packets of a closed connection never
+   * wait: they may be the final commits of a leader that is shutting down (ENSEMBLE-61).
+   */
   private mayStep(): boolean {
     if (!this.isOpen) return true
     const waitsForDisk = this.learner.isServing && this.parts.data.directory.congestion !== undefined

@@ -1,4 +1,9 @@
-/** The connections of a leader's learners: packets in and out, and snapshots. */
+/**
+ * A leader's connections to its learners: decodes their packets for `LeaderCore`, and sends its messages and snapshots.
+ *
+ * A connection is paused when its time slice is over, or when its `brake` is on: too many of its forwarded requests wait for a
+ * zxid.
+ */
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 import type { EffectLoop } from '../../core/broadcast/effect-loop.js'
 import type { LeaderCore } from '../../core/broadcast/leader-core.js'
@@ -39,7 +44,7 @@ interface LearnerLink extends WatchedLearner {
   readonly slicer: TimeSlicer
   /** Undefined until the learner serves: before that it has no clients. */
   reports: SessionReports | undefined
-  /** Whether the leader doesn't read it, for reasons of its own. */
+  /** Whether the leader has stopped reading. The learner's silence doesn't count towards its timeout then. */
   isPaused: boolean
   /** Continues a snapshot that waits for the connection. */
   resumeSnapshot: (() => void) | undefined
@@ -48,11 +53,11 @@ interface LearnerLink extends WatchedLearner {
 export class LearnerLinks {
   readonly slow: SlowLearners
   private readonly links = new Map<number, LearnerLink>()
-  /** Connections that close once the learners have all that was sent, and who waits for that. */
+  /** Connections that close once their learners have read everything. `onEnded` is called after the last one. */
   private readonly ending = new Set<Link>()
   private onEnded: (() => void) | undefined
   private nextId = 1
-  /** The last message in bytes: a proposal goes to all followers. */
+  /** Caches the last encoded message, because the same proposal goes to all followers. */
   private encoded: { readonly message: LeaderMessage; readonly bytes: Buffer } | undefined
 
   constructor(
@@ -97,7 +102,7 @@ export class LearnerLinks {
     this.resumeReading()
   }
 
-  /** Reads the paused connections again, as far as their requests have room. */
+  /** Resumes the paused connections whose brake is off. */
   resumeReading(): void {
     for (const { isPaused, brake, slicer } of this.links.values())
       if (!brake.isOn() && isPaused) slicer.request()
@@ -192,7 +197,7 @@ export class LearnerLinks {
     learner.link.end()
   }
 
-  /** Resolves once the learners have closed all such connections, or after a tick. */
+  /** Resolves once the learners have closed all connections that were passed to `end`, or after a tick. */
   async ended(): Promise<void> {
     if (this.ending.size === 0) return
     const { clock, config } = this.parts
@@ -227,7 +232,10 @@ export class LearnerLinks {
     this.host.flush()
   }
 
-  /** BROADCAST-87: over a slow link, a learner would keep following until it has read the socket's whole buffer. */
+  /**
+   * BROADCAST-87: resets the connection after a timeout. With a normal close, a learner on a slow link would keep following
+   * until it has read the socket's whole buffer.
+   */
   private disconnect(link: Link): void {
     if (link.reset !== undefined && this.host.hasTimedOut()) link.reset()
     else link.close()

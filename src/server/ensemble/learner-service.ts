@@ -1,4 +1,7 @@
-/** Runs the learner core (`src/core/broadcast`) on the connection to the leader, the disk and the clients. */
+/**
+ * A server's role as follower or observer. It feeds events to `LearnerCore`, which has the protocol, and executes the resulting
+ * effects on the leader's connection, the disk and the clients.
+ */
 import type { SessionId, Zxid } from '../../../spec/vocabulary/index.js'
 import { EffectLoop } from '../../core/broadcast/effect-loop.js'
 import { LearnerCore } from '../../core/broadcast/learner-core.js'
@@ -19,6 +22,7 @@ const pingOverdueTicks = 0.75
 
 export class LearnerService implements Role, LeaderListener {
   readonly name: 'following' | 'observing'
+  /** Serves the clients; undefined until the learner is up to date. */
   core: ServerCore | undefined
   private readonly learner: LearnerCore
   private readonly replication = new LearnerReplication((request) => this.forward(request))
@@ -77,7 +81,7 @@ export class LearnerService implements Role, LeaderListener {
     if (failure !== undefined) this.leaveUnconnected(failure)
   }
 
-  /** Without a connection only `start` has a timeout: a leader that was never connected isn't silent. */
+  /** The leader's silence counts only while it is connected. Connecting has its own timeout. */
   tick(now: number, passedMs: number): void {
     if (this.learner.isServing) {
       // WIRE-86: the leader's PING may wait behind other packets, or behind this server's own snapshot.
@@ -168,7 +172,7 @@ export class LearnerService implements Role, LeaderListener {
 
   private append(transaction: Transaction): void {
     const { clock, data, members, metrics } = this.parts
-    // What synchronizes it is older.
+    // Transactions of the synchronization are old, and would distort the latency.
     if (this.core !== undefined && !members.isObserver) {
       metrics.proposals.value++
       metrics.proposalLatency.add(clock.now() - transaction.header.time)
@@ -188,7 +192,7 @@ export class LearnerService implements Role, LeaderListener {
     core.replicate(() => this.replication.committed(transaction))
   }
 
-  /** RECONFIGURATION-33 */
+  /** RECONFIGURATION-33: whether a new configuration changes this server's role or its leader. */
   private isMovedBy(text: string, nextLeader = this.leader): boolean {
     const { configuration, members } = this.parts
     const next = configuration.after(text)
@@ -209,7 +213,10 @@ export class LearnerService implements Role, LeaderListener {
     this.reportDue = clock.elapsed() + pingOverdueTicks * this.parts.config.tickTime
   }
 
-  /** BROADCAST-59 @param ticks until the next report is due */
+  /**
+   * BROADCAST-59: sends the active sessions to the leader, which would expire them otherwise.
+   * @param ticks the time until the next report is due
+   */
   private report(ticks: number): void {
     const { clock, config } = this.parts
     this.reportDue = clock.elapsed() + ticks * config.tickTime
@@ -227,7 +234,7 @@ export class LearnerService implements Role, LeaderListener {
     this.parts.left(leaving)
   }
 
-  /** BROADCAST-56 */
+  /** BROADCAST-56: an observer may skip its log, because no quorum depends on its disk. */
   private get keepsLog(): boolean {
     const { config, members } = this.parts
     return !members.isObserver || config.syncEnabled

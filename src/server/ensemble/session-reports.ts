@@ -1,10 +1,14 @@
 /**
- * WIRE-86, SESSION-56: how far a leader knows the activity of one learner's clients. A report that the leader's pause or a full
- * connection delays is no silence of these clients. All times are `Clock.steady`.
+ * Keeps a leader from expiring live sessions because a learner's report is late (WIRE-86, SESSION-56).
+ *
+ * A report is a learner's PING, with its active sessions. A late report is "excused" if the leader was paused, or other packets
+ * fill the connection. Meanwhile that learner's sessions expire only up to the time that its reports cover. All times are
+ * `Clock.steady`.
  */
 
 export class SessionReports {
   private reportedAt: number
+  /** The time up to which the clients' activity has been reported. */
   private coveredUntil: number
   /** SESSION-57: sessions that were due by this time expire without a report. */
   private timedOutUntil: number

@@ -1,8 +1,9 @@
 /**
- * BROADCAST-69, BROADCAST-86: decides for which learners writes wait, and which are dropped.
+ * Decides whether a leader delays writes for a slow learner, or drops it (BROADCAST-69, BROADCAST-86).
  *
- * A learner runs up a debt while writes wait for it, and repays it while it keeps up. Beyond the timeout it is on probation: nothing
- * waits for it, and it is dropped at its limit of memory. Both belong to its sid, so a new connection gains it nothing.
+ * Writes wait while a learner's send queue is full. That time adds to the learner's "debt", which shrinks while it keeps up.
+ * Too much debt puts it on "probation": writes don't wait for it, and it is dropped when its queue reaches the memory limit. A
+ * learner that the quorum needs is exempt. Debt and probation are kept by sid, so reconnecting doesn't reset them.
  */
 import type { Link } from '../../base/platform/peer-network.js'
 import type { ConnectedLearner, LeaderCore } from '../../core/broadcast/leader-core.js'
@@ -24,7 +25,7 @@ export class SlowLearners {
   private readonly debts = new Map<bigint, number>()
   /** Milliseconds that a learner still has to keep up, by sid. */
   private readonly probations = new Map<bigint, number>()
-  /** The same for those whose last connection ended while they lagged. They only count as lagging. */
+  /** Milliseconds for which a voter still counts as lagging, after it has disconnected with a lag. */
   private readonly recoveries = new Map<bigint, number>()
 
   constructor(
@@ -139,6 +140,7 @@ export class SlowLearners {
     return timely
   }
 
+  /** Whether the servers that keep up are no quorum without this one. */
   private isNeeded(sid: bigint): boolean {
     const { quorums } = this.parts.members
     const others = [...this.findTimely()].filter((other) => other !== sid)

@@ -1,4 +1,10 @@
-/** Decides whether the server has the memory for a connection's next request, or what that request waits for (WIRE-80, WIRE-81, WIRE-84). */
+/**
+ * Decides whether the server has the memory for a connection's next request, or what that request waits for (WIRE-80, WIRE-81,
+ * WIRE-84).
+ *
+ * A request's "weight" is the estimated memory that it holds until it is answered, in bytes. Each limit of `limits.ts` that can
+ * block a request has a queue of connections, and its name is the `Cause` of their wait.
+ */
 import { OpCode } from '../../../spec/vocabulary/index.js'
 import type { Frame } from '../connection/backlog.js'
 import type { Cause } from '../connection/flow-state.js'
@@ -12,7 +18,10 @@ import type { FlowControl } from './flow-control.js'
 import { ReplySizes } from './reply-size.js'
 
 export class Admission {
-  /** The connection whose request has reached the head of a queue for memory. It needn't queue for another limit that has capacity. */
+  /**
+   * The connection that is being served from the head of a queue. It may skip other queues, or it could alternate between them
+   * for ever.
+   */
   head: Client | undefined
   private readonly limits: Limits
   private readonly sizes: ReplySizes
@@ -79,7 +88,8 @@ export class Admission {
     const { isClear } = connection.order!
     if (this.admitsAnyRead(connection)) return weight
     const reply = this.sizes.estimate(connection, type, frame)
-    // A read behind a write is answered with that write, whether its client reads or not. The write may lengthen a list.
+    // A read behind a write is answered at that write's commit, without another check. So its reply is reserved now, with a
+    // margin because the write may lengthen a list.
     const expected = weight + reply + (readsList(type) ? limits.shortReply / 2 : 0)
     if (!isClear && connection.outstandingBytes + expected > limits.connectionOutput) return 'commit'
     if (reply > limits.hugeReply && this.mustWait(connection, 'hugeReply')) return 'hugeReply'
@@ -87,7 +97,10 @@ export class Admission {
     return isClear ? weight : this.admitKept(connection, expected)
   }
 
-  /** WIRE-92: a request that stays in memory. A few short ones of each connection have memory of their own, so neither kind starves the other. */
+  /**
+   * WIRE-92: admits a request that stays in memory. Connections with little in progress ("light") have a reserve, so light and
+   * heavy connections can't starve each other.
+   */
   private admitKept(connection: Client, weight: number): number | Cause {
     const { requests } = this.limits
     const { bytes, heavyBytes, maxLightBytes } = this.context.throttle
@@ -96,6 +109,7 @@ export class Admission {
     return this.mustWait(connection, 'requests') ? 'requests' : weight
   }
 
+  /** Whether a limit is reached, or other connections are already queued for it. */
   mustWait(connection: Client, cause: Cause): boolean {
     return !this.hasCapacity(connection, cause) || (this.flow.isAwaited(cause) && connection !== this.head)
   }

@@ -1,4 +1,10 @@
-/** Runs `flow-machine.ts` for all connections: keeps their queues, pauses their sockets, and measures their timeouts (WIRE-86, WIRE-92). */
+/**
+ * Runs `flow-machine.ts` for all connections: keeps their queues, pauses their sockets, and measures their timeouts (WIRE-86,
+ * WIRE-92).
+ *
+ * A connection waits if its next request can't be served. Further requests collect in its `backlog`, and its `gate` pauses the
+ * socket when that is full. To "evict" a connection is to close it without its pending output. Its session stays open.
+ */
 import { compile } from '../../core/machine/compile.js'
 import { capacities, type Cause } from '../connection/flow-state.js'
 import type { Limits } from '../limits.js'
@@ -31,6 +37,7 @@ export class FlowControl implements FlowHost {
     this.tickedAt = context.now()
   }
 
+  /** Whether any connection is queued for a cause. */
   isAwaited(cause: Cause): boolean {
     return this.queued > 0 && this.queues.get(cause)!.size > 0
   }
@@ -49,7 +56,10 @@ export class FlowControl implements FlowHost {
     if (wait !== undefined) wait.state = machine.step(wait.state, this, { type, connection })
   }
 
-  /** Pauses or resumes a connection, after its input or its state has changed. @param hasServed whether a frame has left it */
+  /**
+   * Pauses or resumes a socket, after the connection's input or state has changed.
+   * @param hasServed whether one of its requests was just served
+   */
   regulate(connection: Client, hasServed = false): void {
     if (hasServed) connection.flow.frameMs = 0
     if (hasServed && !connection.gate.isOpen) connection.flow.heard()
@@ -63,7 +73,7 @@ export class FlowControl implements FlowHost {
   resumeInput(): void {
     if (!this.isAwaited('input')) return
     for (const connection of this.input.grant()) {
-      connection.flow.heard() // the pause was no stall
+      connection.flow.heard() // the server's pause doesn't count as the client's silence
       this.regulate(connection)
     }
   }
@@ -100,7 +110,10 @@ export class FlowControl implements FlowHost {
     for (const connection of waiting.sort((a, b) => b.unsent - a.unsent)) this.step(connection, 'TICK')
   }
 
-  /** Advances a connection's durations. It also finds the waits that hold up no further request, which spares each write a step. */
+  /**
+   * Advances a connection's durations. It also starts the waits that block no further request, such as a slow commit. Finding
+   * those on the timer saves each ordinary write a step of the machine.
+   */
   private observe(connection: Client, elapsed: number): void {
     const { flow, gate } = connection
     if (connection.isEnding && connection.input > 0) this.forget(connection)
@@ -118,6 +131,7 @@ export class FlowControl implements FlowHost {
       const bytes = this.context.parts.transport.takeAcknowledged?.(connection.id) ?? 0
       if (bytes > 0) this.hasRead(connection, bytes)
     }
+    // The server can't see pings on a socket that it has paused. Without this touch, a live client's session could expire.
     if (!gate.isOpen && connection.isConnected && flow.silentMs <= this.limits.pauseGraceMs)
       this.context.touch(connection) // WIRE-86
   }
@@ -162,7 +176,10 @@ export class FlowControl implements FlowHost {
     )
   }
 
-  /** SESSION-57: a pause touches the session, and so does each request that leaves the backlog. Neither shows that the client lives. */
+  /**
+   * SESSION-57: the server touches a session while its socket is paused or its backlog is served. Without this timeout, that
+   * would keep a dead client's session alive.
+   */
   isSilentTooLong({ connection }: FlowEvent): boolean {
     const { awaits, backlog, flow, gate, isConnected, timeout } = connection
     const isKeptAlive = !gate.isOpen || (backlog !== undefined && awaits !== 'client')

@@ -1,6 +1,9 @@
 /**
  * All waits of a client's connection, with their causes and timeouts (WIRE-92). A connection that doesn't wait takes no step.
  * `flow-control.ts` has the guards and actions.
+ *
+ * DRAINED means that the client has read its output, and ANSWERED that the session's earlier requests are complete. The
+ * "backlog" holds the requests that wait. To "evict" a connection is to close it.
  */
 import { setup } from 'xstate'
 import { methodsOf } from '../../core/machine/methods-of.js'

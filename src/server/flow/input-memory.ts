@@ -1,14 +1,18 @@
 /**
- * The memory for input beyond each connection's own (WIRE-84, WIRE-92). Only bytes that have arrived count. As in the banker's
- * algorithm, a frame is read only while all of it would fit, so one of the incomplete frames can always complete.
+ * Shares the memory for received bytes among connections (WIRE-84, WIRE-92). Each connection has a small allowance of its own.
+ * Longer frames and backlogs are charged to one pool, of `limits.input` bytes.
+ *
+ * Only bytes that have arrived are charged. The pool could fill up with incomplete frames, and deadlock. So, as in the banker's
+ * algorithm, a frame is read only while all of it would fit: one frame can then always complete.
  */
 import type { Limits } from '../limits.js'
 import type { Client } from '../pipeline/session-order.js'
 
 export class InputMemory {
   private bytes = 0
-  /** The bytes that queued frames lack, as of the last tick. */
+  /** The bytes that queued frames still need, as of the last tick: of all senders, and of those that are not slow. */
   private demand = { any: 0, fast: 0 }
+  /** Whether `grant` has to look at the queue again. */
   private hasChanged = false
 
   /** @param queue the connections whose incomplete frames wait for memory, oldest first */
@@ -17,7 +21,10 @@ export class InputMemory {
     private readonly queue: ReadonlySet<Client>,
   ) {}
 
-  /** Counts a connection's input if it may read more. Otherwise its last chunk stays in its own memory. */
+  /**
+   * Whether a connection's socket may be read further. If so, its buffered input is charged to the pool.
+   * @param hasServed whether one of its requests was just served
+   */
   mayRead(connection: Client, hasServed: boolean): boolean {
     const { limits } = this
     const { flow, input } = connection
@@ -38,7 +45,7 @@ export class InputMemory {
     return fits
   }
 
-  /** The queued frames that fit together, if memory was freed. The next tick offers again what they haven't used. */
+  /** Yields the queued connections whose frames fit into the free memory together. Nothing is reserved for them. */
   *grant(): Generator<Client> {
     if (!this.hasChanged) return
     this.hasChanged = false
@@ -69,7 +76,10 @@ export class InputMemory {
     return flow.frameMs > this.limits.stallMs
   }
 
-  /** A frame that holds memory may pass, because its completion frees that memory. A slow one must not take what evictions free. */
+  /**
+   * Whether reading a frame would unfairly pass the queue. A frame that already holds memory may pass, because its completion
+   * frees that memory. A slow one may not while fast ones wait.
+   */
   private overtakes(connection: Client): boolean {
     if (connection.flow.inputBytes > 0) return this.isSlow(connection) && this.demand.fast > 0
     for (const earlier of this.queue) if (!this.isSlow(earlier)) return earlier !== connection

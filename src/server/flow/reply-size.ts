@@ -1,4 +1,4 @@
-/** Estimates the size of a read's reply from the present tree, without evaluating the read. */
+/** Estimates the size of a read's reply without executing the read, so that `admission.ts` can delay it until there is memory. */
 import { OpCode, type Request } from '../../../spec/vocabulary/index.js'
 import type { DataTree } from '../../core/tree/data-tree.js'
 import { JuteReader, MarshallingError, readRequest, requestNames } from '../../core/wire/index.js'
@@ -13,7 +13,7 @@ export class ReplySizes {
 
   constructor(private readonly tree: DataTree) {}
 
-  /** The bytes that depend on the tree or the connection. An invalid request has none. */
+  /** The variable part of the reply, in bytes; 0 for a malformed request. */
   estimate(connection: Connection, type: number, { bytes, start, end }: Frame): number {
     if (type === OpCode.exists || type === OpCode.ping) return 0
     if (type === OpCode.getData && !this.tree.hasLongData) return 0

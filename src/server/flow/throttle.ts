@@ -3,7 +3,7 @@ import type { ServerConfig } from '../config/config.js'
 import type { Connection } from '../connection/connection.js'
 import { entryOverhead, type Limits } from '../limits.js'
 
-/** A limit closes a connection. */
+/** Thrown to close a connection that exceeds a limit. */
 export class ThrottleError extends Error {
   override readonly name = 'ThrottleError'
 }
@@ -18,10 +18,10 @@ interface Counted {
 }
 
 export class Throttle {
-  /** Requests in progress, and their weight. */
+  /** The number of requests in progress, and the sum of their weights. */
   outstanding = 0
   bytes = 0
-  /** The part of that weight whose connections have more than `maxLightBytes` in progress. */
+  /** The part of `bytes` that belongs to connections with more than `maxLightBytes` in progress. */
   heavyBytes = 0
   readonly maxLightBytes: number
   private largeBytes = 0
@@ -37,12 +37,12 @@ export class Throttle {
     this.maxRequests = config.requestThrottleMaxRequests === 0 ? Infinity : config.requestThrottleMaxRequests
   }
 
-  /** Whether the requests of every connection wait. */
+  /** Whether `request_throttle_max_requests` is reached. All connections wait then. */
   get isFull(): boolean {
     return this.outstanding >= this.maxRequests
   }
 
-  /** Whether connections wait that have requests in progress. */
+  /** Whether `globalOutstandingLimit` is exceeded. Only connections that have requests in progress wait then. */
   get hasTooMany(): boolean {
     return this.outstanding > this.config.globalOutstandingLimit
   }

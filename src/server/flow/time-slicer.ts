@@ -1,4 +1,9 @@
-/** WIRE-85: divides long work into time slices, and resumes it after the other inputs of the event loop's iteration. */
+/**
+ * WIRE-85: divides long work into time slices, so that the event loop can read other sockets between them.
+ *
+ * Work with several slices in one iteration of the event loop calls `begin`, `hasTime` and `end`, and `request` if some is
+ * left. Work with one slice calls only `mayStep`.
+ */
 import type { Clock } from '../../base/platform/clock.js'
 
 export class TimeSlicer {
@@ -24,7 +29,7 @@ export class TimeSlicer {
 
   end(): void {
     this.usedMs += this.clock.elapsed() - this.began
-    // Finding the end of an iteration has a cost, so iterations with little work count as one.
+    // The callback that resets `usedMs` has a cost, so it is scheduled only after a full slice of work.
     if (this.usedMs > this.sliceMs) this.schedule()
   }
 

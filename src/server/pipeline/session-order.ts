@@ -11,9 +11,9 @@ import type { Write } from './write.js'
 export interface Pending extends Write {
   /** The connection that gets the reply, if it is still open. */
   readonly connection: Client
-  /** The order in which the reply has its place. */
+  /** The queue of its session's unanswered requests. */
   readonly order: SessionOrder
-  /** The request's record as the client sent it, where another server decides on it; empty elsewhere. */
+  /** The encoded request, which a learner forwards to its leader; empty on other servers. */
   readonly record: Buffer
   /** Bytes of its frame, which it keeps. */
   readonly size: number
@@ -21,7 +21,7 @@ export interface Pending extends Write {
   readonly weight: number
   /** When it arrived, in milliseconds. */
   readonly arrived: number
-  /** An answer that only waits for its turn. */
+  /** A reply that is already known, and only waits for earlier replies. */
   readonly ready: Reply | undefined
   /** A `sync`, which has no transaction but may need other servers. */
   readonly isSync: boolean

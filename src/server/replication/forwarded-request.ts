@@ -35,7 +35,7 @@ export function forwardedSize({ body, identities }: Forwarded): number {
   )
 }
 
-/** A write of a learner's client. A record that can't be read is answered as one of an own client's is (WIRE-42). */
+/** Decodes a forwarded write. A malformed one gets the same error as from a client of the leader (WIRE-42). */
 export function forwardedWrite({ sessionId, cxid, op, body, identities }: Forwarded): Write {
   const { request, malformed } = read(op, body)
   return { sessionId, xid: cxid, type: op, identities, request, malformed }
@@ -53,7 +53,7 @@ function read(
   }
 }
 
-/** The record of a request for a session. */
+/** Encodes the body of a forwarded `createSession`. */
 export function sessionRecord(timeout: number): Buffer {
   const record = Buffer.alloc(4)
   record.writeInt32BE(timeout)

@@ -1,22 +1,29 @@
 /**
- * Decides when writes wait for each other, so that they share a sync. They wait for their zxid, so all logs get the same group.
+ * Delays writes briefly, so that more of them share one fsync. They wait before they get a zxid, so all servers log the same
+ * group.
  *
- * If a sync starts as soon as the last one ends, the clients that were just answered miss it. Clients that wait for each reply then
- * form two groups, and each write takes two syncs. So while most writes come from such clients, the next group waits for them.
+ * If an fsync starts as soon as the last one ends, the clients that were just answered miss it. Clients that wait for each
+ * reply then form two groups, and each write takes two fsyncs.
+ *
+ * A write is "prompt" if it arrives right after the reply to its session's previous write. While most writes are prompt, the
+ * next group waits for their sessions.
  */
 import type { SessionId } from '../../../spec/vocabulary/index.js'
 import type { Cancel, Clock } from '../../base/platform/clock.js'
 import type { Batching } from './proposal-window.js'
 
-/** Milliseconds below which a sync is too short to wait for anything. */
+/** Milliseconds below which an fsync is too short to wait for anything. */
 const fastFsyncMs = 0.4
 /** Batching needs this share of prompt writes. */
 const minPromptShare = 0.75
-/** The weight of one write in that share. */
+/** The weight of one write in the moving average of that share. */
 const smoothing = 1 / 128
-/** The time of longer requests is spent on their bytes, which a shared sync doesn't save. */
+/** The time of longer requests is spent on their bytes, which a shared fsync doesn't save. */
 const maxRequestLength = 16 << 10
-/** In syncs: the credit at first, its maximum, the most that one stall costs, and the pause once the credit is used up. */
+/**
+ * Batching keeps a balance of the time that it saves, and pauses when that is negative. These are the first balance, its
+ * maximum, the largest loss of one group, and the pause. The unit is the duration of an fsync.
+ */
 const credit = { first: 4, max: 16, stall: 2, pause: 128 }
 /** Node has no shorter timer. A group that is complete doesn't wait for it. */
 const timerMs = 1
@@ -31,7 +38,7 @@ interface Writer {
   readonly isPrompt: boolean
 }
 
-/** The usual duration of a sync: a running median, which one stall hardly moves. */
+/** The usual duration of an fsync: a running median, which one stall hardly moves. */
 export class FsyncTime {
   ms = fastFsyncMs / 2
 
@@ -47,7 +54,7 @@ export class GroupCommit implements Batching {
   /** The answered sessions that were prompt the last time. */
   private readonly expected = new Set<SessionId>()
   private promptShare = 0
-  /** The syncs that recent groups have saved. */
+  /** The fsyncs that recent groups have saved. */
   private savedFsyncs = credit.first
   private releasedAt: number | undefined
   private pausedUntil = 0
@@ -100,7 +107,10 @@ export class GroupCommit implements Batching {
     this.writers.set(sessionId, { writes: 1, since: now, isWaiting: size <= maxRequestLength, isPrompt })
   }
 
-  /** A group is proposed. Without batching each client has a turn every two syncs, so slower groups are a loss. */
+  /**
+   * Updates the balance when a group is proposed. Without batching a client writes once in two fsyncs, so slower groups are a
+   * loss.
+   */
   released(): void {
     const now = this.clock.elapsed()
     const fsyncs = this.releasedAt === undefined ? 2 : (now - this.releasedAt) / this.fsync.ms
@@ -120,13 +130,13 @@ export class GroupCommit implements Batching {
     this.writers.delete(sessionId)
     const now = this.clock.elapsed()
     if (!writer.isWaiting || !this.isBoundByDisk(now - writer.since)) return
-    // Before batching begins, groups are half as large. And writes at even intervals can't all fall into half a sync.
+    // Until batching is active, the deadline is stricter, so that writes at a steady rate don't all look prompt.
     const fsyncs = this.promptShare >= minPromptShare ? 1 : 0.5
     this.deadlines.set(sessionId, now + fsyncs * this.fsync.ms)
     if (writer.isPrompt) this.expected.add(sessionId)
   }
 
-  /** A quicker write didn't need this disk. A slower one waited for the network or the processor, where writes should overlap. */
+  /** Whether the fsync explains a write's latency. If the network or the processor dominates, writes should overlap instead. */
   private isBoundByDisk(latency: number): boolean {
     const { ms } = this.fsync
     return ms >= fastFsyncMs && latency >= ms / 2 && latency <= 3 * ms

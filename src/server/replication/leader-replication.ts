@@ -1,6 +1,9 @@
 /**
  * Replication of a leader: proposes its own clients' writes and those that learners forward, in one order (BROADCAST-50,
  * BROADCAST-51).
+ *
+ * A write is first offered to the `ProposalWindow`, which calls its `take` when it may get a zxid. Its `Origin` tells the
+ * server whom to answer at the commit.
  */
 import { ErrorCode, OpCode, type SessionId } from '../../../spec/vocabulary/index.js'
 import { Fifo } from '../../base/collections/fifo.js'
@@ -37,7 +40,7 @@ const elsewhere: Origin = { cause: 'elsewhere' }
 export class LeaderReplication extends OrderingReplication implements Replication {
   /** The origins of uncommitted proposals, oldest first. */
   private readonly origins = new Fifo<Origin>()
-  /** Oldest first. */
+  /** The `sync` requests of this server's clients that wait for commits, oldest first. */
   private readonly syncs = new Fifo<Pending>()
   /** The number of entries that wait for the end of the leader's step. */
   private arriving = 0
@@ -80,7 +83,10 @@ export class LeaderReplication extends OrderingReplication implements Replicatio
     } else if (!this.isRetiring) this.offerForwarded(sid, message)
   }
 
-  /** ANSWERS-21: calls back when a learner's `sync` has its turn, after the earlier writes of its session. */
+  /**
+   * ANSWERS-21: calls back once the session's earlier writes are proposed. Otherwise the answer to a learner's `sync` could
+   * overtake them.
+   */
   requestSync(from: bigint, sessionId: SessionId, sync: () => void): void {
     this.offer({ kind: 'sync', sessionId, size: requestHeadSize, from, take: withoutProposal(sync) })
   }
@@ -91,13 +97,16 @@ export class LeaderReplication extends OrderingReplication implements Replicatio
     this.isRetiring = true
   }
 
-  /** SESSION-50, SESSION-54: the server that it was on before is its owner no longer. */
+  /** SESSION-50, SESSION-54: a session has moved to this server. Writes via its previous server fail from now on. */
   renewed(sessionId: SessionId): void {
     const { sessions, sid } = this.parts
     sessions.claim(sessionId, sid)
   }
 
-  /** SESSION-54: whether a session is alive that has moved to a learner. */
+  /**
+   * SESSION-54: moves a session to the learner at which its client has reconnected.
+   * @returns whether the session is alive
+   */
   renew(sid: bigint, sessionId: SessionId, timeout: number): boolean {
     const { sessions, now } = this.parts
     const isAlive = sessions.has(sessionId) && sessions.touch(sessionId, timeout, now()) // SESSION-92
@@ -152,7 +161,7 @@ export class LeaderReplication extends OrderingReplication implements Replicatio
     checkForwarded(message)
     const { sessionId, op: type, identities } = message
     const limit = this.pacing?.limits.learnerBacklog ?? Infinity
-    // A session with nothing in the pile is refused later than those that have made it.
+    // A session without queued requests has a higher limit, so that the sessions that fill the queue are refused first.
     const max = this.window.holds(sessionId) ? limit : limit * 1.25
     if (type !== OpCode.closeSession && this.window.forwarded.of(from) > max)
       return this.refuse(from, sessionId, message.cxid, limit)
@@ -161,7 +170,7 @@ export class LeaderReplication extends OrderingReplication implements Replicatio
     this.offer({ kind: 'write', sessionId, size: forwardedSize(message), from, take })
   }
 
-  /** BROADCAST-50: only the error waits for the request's turn. */
+  /** BROADCAST-50: drops a request's body, and queues an error transaction in its place. The learner needs that to answer in order. */
   private refuse(from: bigint, sessionId: SessionId, xid: number, limit: number): void {
     this.parts.warn?.(
       'many-forwarded',

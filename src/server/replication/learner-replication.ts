@@ -10,7 +10,10 @@ import type { Client, Pending } from '../pipeline/session-order.js'
 import { sessionRecord } from './forwarded-request.js'
 import type { Committed, Decision, Origin, OwnOrigin, Replication } from './replication.js'
 
-/** ANSWERS-15: a SYNC of the learner itself. All transactions before its answer are older than the write behind it. */
+/**
+ * ANSWERS-15: a SYNC that the learner sends before a session's first write after a reconnection. A transaction that arrives
+ * before the SYNC's answer is older than that write, even if it has the same xid.
+ */
 interface Barrier {
   readonly write: Pending
 }
@@ -46,7 +49,7 @@ export class LearnerReplication implements Replication {
     else earlier.push(pending)
     this.waiting++
     if (this.reconnected.delete(sessionId)) this.sendBarrier(pending)
-    // SERVICE-28: never again, since nobody knows whether a lost one was proposed.
+    // SERVICE-28: a request is never resent. The leader may have proposed it already, and it would be applied twice.
     this.forward({ type: 'REQUEST', sessionId, cxid, op, body, identities })
   }
 
@@ -120,6 +123,7 @@ export class LearnerReplication implements Replication {
     this.forward({ type: 'SYNC', sessionId: write.sessionId, cxid: 0, body: syncRoot })
   }
 
+  /** Finds the request of this server's clients that a transaction answers, by session, xid and type. */
   private originOf({ header: { clientId, cxid, type } }: Transaction): Origin {
     if (type === OpCode.createSession) {
       const connection = this.opening.get(clientId)

@@ -1,6 +1,6 @@
 /**
- * Replication of a standalone server: a write is final once its log record is on disk. Writes that arrive during a sync share
- * the next one.
+ * Replication of a standalone server: a write is committed ("final") once its log record is on disk. It is applied only then,
+ * or clients could read a write that a crash loses. Writes that arrive during an fsync share the next one.
  */
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 import type { Transaction } from '../../core/tree/txn.js'

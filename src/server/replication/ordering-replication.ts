@@ -1,6 +1,8 @@
 /**
- * The common part of a standalone server's replication and a leader's. A write's session is checked when the write arrives. The write
- * becomes a transaction when the window of proposals has room for it.
+ * The base class for the servers that assign zxids: standalone servers and leaders.
+ *
+ * A write's session is checked on arrival. The write is then offered to the `ProposalWindow`, which bounds the "weight"
+ * (estimated bytes) of uncommitted transactions. When there is capacity, the window calls `take`, which builds the transaction.
  */
 import type { SessionId, Zxid } from '../../../spec/vocabulary/index.js'
 import type { WriteRequest } from '../../core/tree/prepare.js'
@@ -21,7 +23,7 @@ export abstract class OrderingReplication {
   proposedCount = 0
   readonly window: ProposalWindow
   protected readonly proposer: Proposer
-  /** The paths whose reaping waits. */
+  /** The containers and TTL nodes whose deletion ("reaping") is queued. */
   private readonly reaping = new Set<string>()
 
   constructor(
@@ -63,7 +65,10 @@ export abstract class OrderingReplication {
     this.offer({ kind: 'write', sessionId, size: 0, from: undefined, take })
   }
 
-  /** Proposes a write whose turn has come. @returns as {@link Entry.take} */
+  /**
+   * Proposes a write that the window has released.
+   * @returns its weight; 0 if it got no zxid
+   */
   protected order(origin: Origin, build: Build): number {
     const { changes } = this
     const transaction = this.proposeNext(origin, build)
@@ -81,7 +86,10 @@ export abstract class OrderingReplication {
     return weigh(transaction) + changeWeight * (this.changes - changesBefore)
   }
 
-  /** SERVICE-60: while a reaping waits, a write can replace its znode or restart the time to live. The next check validates the result. */
+  /**
+   * SERVICE-60: skips a queued deletion if a write has replaced the znode or restarted its TTL meanwhile. It would delete live
+   * data.
+   */
   private guardReaping(path: string, order: () => number): () => number {
     const { tree, preparer } = this.parts.state
     const validated = tree.get(path)?.mzxid

@@ -1,7 +1,10 @@
 /**
- * WIRE-84, WIRE-85, BROADCAST-69: bounds the transactions that are proposed and not applied. Further writes wait in order for their
- * zxid. A few short writes of other sessions may pass them, so that a flood delays its own clients. Expiries have a queue
- * of their own, which comes first (SESSION-57).
+ * Back pressure for writes: bounds the "weight" (estimated bytes) of the transactions that are proposed and not applied
+ * (WIRE-84, WIRE-85, BROADCAST-69). Further writes wait in a queue, without a zxid.
+ *
+ * Capacity is divided into three lanes. Most writes use `regular`. Short writes of sessions with nothing queued may overtake
+ * the queue in `passing`, so that a flood delays only its own clients. `expiry` lets dead sessions end under any load
+ * (SESSION-57).
  */
 import type { SessionId } from '../../../spec/vocabulary/index.js'
 import { Fifo } from '../../base/collections/fifo.js'
@@ -24,22 +27,22 @@ export interface Batching {
   committed(sessionId: SessionId): void
 }
 
-/** The server around a window. */
+/** The limits, the clock and the callbacks that a window needs from its server. */
 export interface Pacing {
   readonly limits: Limits
   readonly clock: Pick<Clock, 'elapsed' | 'soon'>
   readonly batching?: Batching | undefined
-  /** `wake` is called when it may have changed. */
+  /** The part that is too far behind, if any. The server calls the window's `wake` when that may have changed. */
   congestion(): Congestion | undefined
   /** Runs delayed work as an input of the server. */
   run(work: () => void): void
 }
 
-/** Something that has a place in the order of its session's writes. */
+/** A write, or another action that must stay in order with the writes of its session. */
 export interface Entry {
   /**
-   * `expire` and `reap` are writes of the server itself, of which any number come at once. A `sync` keeps its order among syncs, and
-   * the `end` comes after all entries. These two need no room.
+   * `expire` ends a session, and `reap` deletes a container or TTL node: the server can issue many at once. `end` marks a
+   * leader's shutdown, after all other entries. `sync` and `end` propose nothing, so they need no capacity.
    */
   readonly kind: 'write' | 'expire' | 'reap' | 'sync' | 'end'
   readonly sessionId: SessionId
@@ -47,7 +50,10 @@ export interface Entry {
   readonly size: number
   /** The learner that has forwarded it. */
   readonly from: bigint | undefined
-  /** Its turn has come. @returns the weight of its proposal; 0 without one */
+  /**
+   * Executes the entry.
+   * @returns the weight of its proposal; 0 without one
+   */
   take(): number
 }
 
@@ -66,7 +72,10 @@ export class ProposalWindow {
   readonly forwarded = new Tally<bigint>()
   private readonly queue = new Fifo<Entry>()
   private readonly expiries = new Fifo<Entry>()
-  /** SERVICE-23: expiries that follow so many queued entries of their own session. */
+  /**
+   * SERVICE-23: expiries that wait for `ahead` queued entries of their session. An ephemeral znode that was created after the
+   * session's end would never be deleted.
+   */
   private readonly deferred = new Map<SessionId, { readonly expiry: Entry; ahead: number }>()
   private readonly queuedBySession = new Tally<SessionId>()
   private queuedSyncs = 0
@@ -76,7 +85,7 @@ export class ProposalWindow {
   private regular = 0
   private expiring = 0
   private readonly passing = new Tally<SessionId>()
-  /** The weight that has passed since there was room. Its limit keeps the queue from starving, and a backlog from growing. */
+  /** The weight that has overtaken the queue since the last regular proposal. Its limit keeps the queue from starving. */
   private passed = 0
   private readonly slicer: TimeSlicer | undefined
   private readonly batching: Batching | undefined
@@ -115,7 +124,7 @@ export class ProposalWindow {
     return this.queuedBySession.of(sessionId) > 0
   }
 
-  /** Takes an entry now or later. It takes no other entry during the call. */
+  /** Executes an entry at once, or queues it. No other entry is executed during the call. */
   offer(entry: Entry): void {
     const { kind, sessionId, size } = entry
     if (kind === 'expire') return this.offerExpiry(entry)
@@ -134,7 +143,10 @@ export class ProposalWindow {
     this.add({ weight, writer: sessionId, lane: 'regular' })
   }
 
-  /** The oldest proposals are final. @param left how many are not */
+  /**
+   * Frees the capacity of committed proposals.
+   * @param left the number of proposals that are still uncommitted
+   */
   shrinkTo(left: number): void {
     while (this.proposals.length > left) {
       const { weight, writer, lane } = this.proposals.shift()!
@@ -209,6 +221,7 @@ export class ProposalWindow {
     return this.regular < pacing.limits.proposals && pacing.congestion() === undefined
   }
 
+  /** An entry never overtakes its own session. Nor does a `sync` overtake another: their answers are matched by order alone. */
   private mayPass({ kind, sessionId, size }: Entry): boolean {
     if (kind === 'reap' || kind === 'end' || this.holds(sessionId)) return false // SERVICE-23
     if (kind === 'sync') return this.queuedSyncs === 0 // ANSWERS-20

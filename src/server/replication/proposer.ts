@@ -1,4 +1,7 @@
-/** Creates the transactions of writes, on the server that orders them. */
+/**
+ * Turns writes into transactions, on a leader or standalone server, like Apache's `PrepRequestProcessor`. A write that fails
+ * becomes an error transaction. A `Place` is a transaction's zxid, client xid and time.
+ */
 import { ErrorCode, OpCode, type Request, type SessionId, type Zxid } from '../../../spec/vocabulary/index.js'
 import type { SessionTracker } from '../../core/session/session-tracker.js'
 import type { Requester } from '../../core/tree/operations.js'
@@ -21,7 +24,7 @@ export interface ProposerParts {
   readonly reconfigEnabled: boolean
   /** The leader of an ensemble; absent on a standalone server. */
   readonly reconfiguration?: Reconfiguration | undefined
-  /** This server's own. */
+  /** This server's id. */
   readonly sid: bigint
   /** Logs a refusal, unless there were many of its kind. */
   readonly warn?: (kind: string, fields: Readonly<Record<string, unknown>>, message: string) => void
@@ -73,7 +76,7 @@ export class Proposer {
     return this.prepare(request, by, this.place(zxid, 0))
   }
 
-  /** On top of all committed and proposed transactions. */
+  /** Validates a write against the tree as it will be after all earlier proposals. */
   private prepare(request: WriteRequest, by: Requester, place: Place): Transaction {
     const { preparer } = this.parts.state
     const transaction = preparer.prepare(request, by, place)
@@ -86,8 +89,7 @@ export class Proposer {
     return transaction
   }
 
-  /** Requests that clients may not send. */
-  // SERVICE-36, TREE-88, WIRE-56
+  /** The error for a request that clients may not send (SERVICE-36, TREE-88, WIRE-56). */
   private findRefusal(request: Request): number | undefined {
     switch (request.op) {
       case 'deleteContainer':

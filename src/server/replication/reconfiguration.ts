@@ -1,4 +1,4 @@
-/** The leader's part in a `reconfig`, as the proposer needs it. */
+/** Validates a `reconfig` request on the leader, and computes the configuration to propose. */
 import { ErrorCode, type Zxid } from '../../../spec/vocabulary/index.js'
 import type { EnsembleConfig } from '../config/ensemble-config.js'
 import { nextConfiguration, type ReconfigRequest } from '../config/next-configuration.js'
@@ -8,7 +8,7 @@ export interface Reconfiguration {
   readonly active: EnsembleConfig
   /** Whether a newer configuration was proposed and is not active yet. */
   readonly isPending: boolean
-  /** The setting of this name. */
+  /** The key `standaloneEnabled` of `zoo.cfg`. */
   readonly standaloneEnabled: boolean
   /** RECONFIGURATION-11: whether the leader and its synchronized followers make a quorum of a new configuration. */
   isQuorumSynced(next: EnsembleConfig): boolean
@@ -26,10 +26,12 @@ export function acceptedConfiguration(
   zxid: Zxid,
 ): EnsembleConfig | number {
   const { active, isPending, standaloneEnabled } = leader
+  // Only one change may be pending, because commits and elections consult two configurations at most.
   if (isPending) return ErrorCode.ReconfigInProgress
   const { curConfigId } = request
   if (curConfigId !== -1n && curConfigId !== (active.version ?? 0n)) return ErrorCode.BadVersion
   const next = nextConfiguration(active, request, { standaloneEnabled, zxid })
   if (typeof next === 'number') return next
+  // Without a quorum of the new configuration, neither this change nor any later write could be committed.
   return leader.isQuorumSynced(next) ? next : ErrorCode.NewConfigNoQuorum
 }

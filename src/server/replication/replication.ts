@@ -1,6 +1,6 @@
 /**
- * How writes are ordered and become final, as an interface for the pipeline. Standalone servers, leaders and learners implement
- * it.
+ * The interface by which a `ServerCore` has writes ordered and committed ("final"). Standalone servers, leaders and learners
+ * implement it, so the code that serves clients is the same for all.
  */
 import type { SessionId, Zxid } from '../../../spec/vocabulary/index.js'
 import type { WriteRequest } from '../../core/tree/prepare.js'
@@ -12,7 +12,7 @@ export type Origin =
   | { readonly cause: 'request'; readonly pending: Pending }
   | { readonly cause: 'createSession'; readonly connection: Client }
   | { readonly cause: 'expire' }
-  /** Traced even if there was nothing to delete (SERVICE-61). */
+  /** The deletion of an empty container or an expired TTL node. It is traced even if it deletes nothing (SERVICE-61). */
   | { readonly cause: 'reap'; readonly path: string }
   /** From another server, or without a waiting request. */
   | { readonly cause: 'elsewhere' }

@@ -7,7 +7,7 @@ type Cause = NonNullable<ProposalWindow['waitCause']>
 
 const longWaitMs = 2000
 
-/** A batch is complete within one fsync, so samples in a row are no long wait. */
+/** The cause `batch` is never logged. Each batch is brief, so consecutive samples see different batches. */
 const descriptions: Readonly<Record<Exclude<Cause, 'batch'>, string>> = {
   commit: 'the commit of earlier writes',
   log: "this server's log",

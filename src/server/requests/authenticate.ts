@@ -20,7 +20,7 @@ export function authenticator(
   >,
 ): Authenticator {
   return (scheme, auth, known) => {
-    // ACL-32, TLS-33: the connection itself has proved them.
+    // ACL-32, TLS-33: these identities come from the address and the certificate. The request only confirms that they exist.
     if (scheme === 'ip' || scheme === 'x509') {
       const own = known.filter((identity) => identity.scheme === scheme)
       return own.length === 0 ? undefined : own

@@ -1,6 +1,8 @@
 /**
- * Splits a connection's bytes into a four-letter word, or into frames, and serves them. A frame that lacks memory or time waits in the
- * backlog, with all later ones.
+ * Splits a connection's bytes into frames (length-prefixed requests) or a four-letter word, and serves them.
+ *
+ * A request is served if the connection's time slice isn't over, and `Admission` has memory for it. Otherwise it waits in the
+ * connection's backlog. All later requests wait behind it, because a session's requests must stay in order.
  */
 import { OpCode } from '../../../spec/vocabulary/index.js'
 import { FrameError, FrameSplitter, MarshallingError } from '../../core/wire/index.js'
@@ -21,7 +23,7 @@ import type { Notifications } from './notifications.js'
 import type { RequestDispatch } from './request-dispatch.js'
 import { readsList } from './request-kinds.js'
 
-/** Short requests that are served between two looks at the clock, and the bytes up to which a request is short. */
+/** Reading the clock costs too much for each short request. A long request counts as more than this many short ones. */
 const requestsPerClockCheck = 32
 const maxShortFrameBytes = 1024
 
@@ -34,7 +36,7 @@ export class ClientInput {
   /** The work at which the clock is read next. */
   private nextClockCheck = 0
   private isRationed = false
-  /** Whether the last request has left nothing that could delay a read. */
+  /** Whether the last request was a `getData` or `exists`, and no limit would delay another. */
   private maySkipAdmission = false
 
   constructor(
@@ -78,7 +80,10 @@ export class ClientInput {
     this.slicer.end()
   }
 
-  /** Serves each queue that has capacity, for one time slice. @param isScheduled whether those that lacked time are due */
+  /**
+   * Serves each queue that has capacity, for one time slice.
+   * @param isScheduled true in the time slicer's callback, where connections that ran out of time continue too
+   */
   serveWaiting(isScheduled: boolean): void {
     for (const [cause, queue] of this.flow.queues)
       if (isScheduled || (cause !== 'timeSlice' && !this.isBusy)) this.serveQueue(queue, cause)
@@ -138,7 +143,7 @@ export class ClientInput {
         this.moveToBacklog(connection, bytes)
         break
       }
-      // WIRE-86: pings can't pass a long frame, and a pause of the server has held up the rest of it.
+      // WIRE-86: a client can't ping in the middle of a long frame, so each part of the frame counts as a ping.
       if (splitter.buffered > this.parts.limits.connectionInput) {
         this.keepsAlive(connection, OpCode.ping)
         if (connection.backlog === undefined) connection.flow.idleMs = 0
@@ -167,6 +172,7 @@ export class ClientInput {
         }
       } while (splitter.next())
     } finally {
+      // The frames are copied, so that the backlog holds no more memory than it counts.
       if (from < to) backlog.push(Buffer.from(new Uint8Array(chunk.subarray(from, to)).buffer), now)
     }
   }
@@ -192,7 +198,7 @@ export class ClientInput {
     this.endServing(connection)
   }
 
-  /** @param isRationed WIRE-85: then only a few short requests are served, so that quiet clients don't wait */
+  /** @param isRationed WIRE-85: the server is busy, and serves only a few short requests of each connection */
   private beginServing(isRationed: boolean): void {
     this.work = 0
     this.nextClockCheck = requestsPerClockCheck
@@ -209,7 +215,11 @@ export class ClientInput {
     return !isEnding && !isLeaving && !isEvicted && !this.isStopped
   }
 
-  /** The most frequent reads change nothing that admission looks at, except the output. So a row of them is admitted once. */
+  /**
+   * The fast path for consecutive `getData` and `exists` requests. They use no memory but their output, so only the first
+   * passes admission.
+   * @returns false if the frame needs the normal path
+   */
   private serveHot(connection: Client, bytes: Buffer, start: number, end: number): boolean {
     if (!this.maySkipAdmission || connection.queue !== undefined || this.work >= this.nextClockCheck)
       return false

@@ -17,7 +17,7 @@ import type { Notifications } from './notifications.js'
 
 const noPassword = new Uint8Array(16)
 
-/** A session's connection, and the event that it waits for. */
+/** A session's current connection, and its unanswered requests, which can outlive a connection. */
 interface Attachment {
   connection: Client | undefined
   readonly order: SessionOrder
@@ -100,9 +100,11 @@ export class ClientSessions implements ConnectionHost<Client> {
     return isReadOnly && (request.readOnly !== true || sessions.has(request.sessionId)) // SESSION-48, SESSION-49
   }
 
+  /** A client that has seen a later zxid would read older data here than it has read before. */
   isClientAhead(connection: Client): boolean {
     const { lastZxidSeen: seen } = connection.request!
     const { state, epochZxid = 0n } = this.parts
+    // The zxid (epoch, 0) is no transaction, so a server of that epoch or a later one lacks nothing.
     const isEpoch = counterOf(seen) === 0n && seen <= epochZxid // SERVICE-62
     return seen > state.tree.lastProcessedZxid && !isEpoch // SESSION-47, SERVICE-24, SERVICE-54
   }
@@ -115,6 +117,7 @@ export class ClientSessions implements ConnectionHost<Client> {
     return sessionId === 0n && this.parts.sessions.local !== undefined
   }
 
+  /** A learner can't renew a global session alone. The leader may have expired it, and must record its new server. */
   needsLeader(connection: Client): boolean {
     const request = connection.request!
     const { replication, sessions } = this.parts
@@ -201,7 +204,7 @@ export class ClientSessions implements ConnectionHost<Client> {
   }
 
   reportBadInput(connection: Client): void {
-    // Scans of the port must not hide the faults of clients.
+    // Errors before a handshake have rate limits of their own, so that port scans don't hide the errors of real clients.
     const kind = connection.hasHandshake ? 'bad-input' : kindOf(connection.fault)
     this.context.warn(kind, connection.logFields, `connection closed: ${connection.fault}`)
   }
@@ -215,6 +218,7 @@ export class ClientSessions implements ConnectionHost<Client> {
     if (!this.words.has(connection)) this.context.end(connection)
   }
 
+  /** Queued notifications are sent first, because removing the watches would lose some of them. */
   detach(connection: Client): void {
     this.notifications.catchUp(connection) // SESSION-34
     this.parts.state.watches.forget(connection.id) // SERVICE-44, SESSION-45, WATCHER-70

@@ -1,6 +1,9 @@
 /**
- * Notifies the watchers of changes. A few are notified at once. For more, the changes wait in one queue, which is worked off in time slices
- * (WIRE-85). A connection catches up with that queue before each request and reply, so no client can tell (SERVICE-40).
+ * Sends watch notifications. A change with few watchers is sent at once. Otherwise it joins one queue, which is processed in
+ * time slices (WIRE-85).
+ *
+ * A client must get a notification before any reply that shows the change (SERVICE-40). So before each request and reply,
+ * `catchUp` sends a connection its part of the queue. "Lasting" watches are the persistent and recursive ones.
  */
 import { type Acl, type Notification, type WatcherEvent, type Zxid } from '../../../spec/vocabulary/index.js'
 import { Fifo } from '../../base/collections/fifo.js'
@@ -29,14 +32,13 @@ interface Change {
   readonly bytes: number
 }
 
-/** Watchers that are notified between two looks at the clock. */
 const watchersPerClockCheck = 32
 
 export class Notifications {
   /** The memory of the waiting changes. */
   bytes = 0
   private readonly changes = new Fifo<Change>()
-  /** Changes that have left the queue. So this is the number of the oldest one in it. */
+  /** The number of changes that have left the queue, which is also the sequence number of the oldest one in it. */
   private dequeuedCount = 0
   /** The watchers of the oldest change that are still to be notified. */
   private watchers: Iterator<ConnectionNumber, undefined> | undefined
@@ -82,7 +84,7 @@ export class Notifications {
     this.send(this.connections.get(id), this.encode(event, -1n, acl), true)
   }
 
-  /** The output of an input has left. */
+  /** Resets the budget for immediate notifications, after the server has flushed its output. */
   flushed(): void {
     this.sentAtOnce = 0
   }
@@ -126,7 +128,7 @@ export class Notifications {
     return this.context.output.bytes < this.context.parts.limits.notifications
   }
 
-  /** WIRE-84: in a full queue, a change pushes out as much of earlier transactions as it adds. */
+  /** Queues a change. WIRE-84: if the queue is full, changes of earlier transactions are sent at once to make space. */
   private postpone(change: Change): void {
     const max = Math.max(this.bytes, this.context.parts.limits.changes)
     const { zxid } = change.encoded.notification

@@ -21,14 +21,14 @@ export const done = {
   ping: success({ op: 'ping' }),
 }
 
-/** What the tree has answered to a read or a transaction. */
+/** Converts the tree's result of a read or a transaction. */
 export function outcomeOf(answer: Answer): Outcome {
   return answer.op === 'error' ? { err: answer.err } : success(answer)
 }
 
-/** A result that doesn't depend on the tree. */
+/** The fixed result of a malformed request. The values below are those that Apache returns. */
 export interface MalformedOutcome extends Outcome {
-  /** Whether a write has a zxid all the same. */
+  /** Whether the failed write is still logged as an error transaction, with a zxid. */
   readonly takesZxid: boolean
 }
 
@@ -46,10 +46,7 @@ const nullPaths: ReadonlyMap<number, MalformedOutcome> = new Map<number, Malform
   [OpCode.multi, withoutZxid],
 ])
 
-/**
- * The result of a request whose record can't be read, or whose path is null (WIRE-42, WIRE-45, WIRE-56, SERVICE-39).
- * The result of a malformed request.
- */
+/** The result of a request that can't be decoded, or whose path is null (WIRE-42, WIRE-45, WIRE-56, SERVICE-39). */
 export function malformedOutcome(type: number, isPathNull: boolean): MalformedOutcome {
   if (isPathNull) return nullPaths.get(type) ?? marshalling
   return type === OpCode.reconfig ? withoutZxid : marshalling

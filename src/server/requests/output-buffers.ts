@@ -1,6 +1,9 @@
 /**
- * The output of all connections, bounded in bytes (WIRE-81, WIRE-84). All replies to one input leave in one write. Longer output waits
- * in a queue, and leaves in chunks as its client reads. Idle connections have no buffer.
+ * Buffers the output of all connections, within a limit in bytes (WIRE-81, WIRE-84).
+ *
+ * Replies are encoded into a connection's writer. After each input (one event, such as a socket's read), `flush` sends them in
+ * one write. Output that is long, or that the socket doesn't accept, moves to the connection's queue, and leaves in chunks as
+ * the client reads. Writers are pooled, so idle connections have none.
  */
 import { OutputAccount, OutputQueue } from '../connection/output-queue.js'
 import { OutputWriter } from '../connection/output-writer.js'
@@ -43,7 +46,7 @@ export class OutputBuffers {
     return this.writerBytes + this.account.bytes
   }
 
-  /** The one huge reply beside these bytes; 0 without one. */
+  /** The size of the one very long reply that `bytes` leaves out; 0 without one. */
   get hugeBytes(): number {
     return this.account.hugeBytes
   }
@@ -52,7 +55,7 @@ export class OutputBuffers {
     return this.later.size > 0
   }
 
-  /** Where a connection's output gathers. Each frame is to be followed by {@link wrote}. */
+  /** The writer for a connection's next frame. Call {@link wrote} after each frame. */
   of(connection: Client): OutputWriter {
     if (connection.output !== undefined) return connection.output
     // A client that is behind may keep its writer for long, so it gets a small one.
@@ -149,7 +152,7 @@ export class OutputBuffers {
     this.host.onDrained(connection)
   }
 
-  /** Sends the gathered output, if it is one chunk and nothing is before it. */
+  /** Sends the writer's content without queueing, if nothing is queued, it fits one chunk, and it refers to no shared value. */
   private sendDirectly(connection: Client): boolean {
     const { length, position } = connection.output!
     if (connection.queue !== undefined || length !== position || length > this.limits.outputChunk)
@@ -175,7 +178,10 @@ export class OutputBuffers {
     this.recycle(out)
   }
 
-  /** WIRE-71: the transport takes the last output at once, because it outlives a member's role. */
+  /**
+   * WIRE-71: passes all remaining output to the transport at once. These buffers end with the server's role, and the transport
+   * doesn't.
+   */
   private close(connection: Client): void {
     if (connection.unsent > this.limits.lastOutput) this.evict(connection, 'lastOutput')
     if (connection.isEvicted) return

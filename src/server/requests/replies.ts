@@ -1,4 +1,7 @@
-/** Sends replies in the order of the requests. */
+/**
+ * Executes reads and sends replies, in the order of each session's requests. A read behind a write is executed only after that
+ * write is applied, so that a client reads its own writes. A `Pending` is a request without a reply yet.
+ */
 import {
   ErrorCode,
   OpCode,
@@ -18,7 +21,7 @@ import type { Notifications } from './notifications.js'
 export class Replies {
   private readonly reads: ReadMeter
 
-  /** @param endLocal a local session has closed itself */
+  /** @param endLocal called after the reply to a local session's `closeSession` */
   constructor(
     private readonly context: ServerContext,
     private readonly notifications: Notifications,
@@ -45,7 +48,10 @@ export class Replies {
     if (!pending.order.keeps(pending)) this.answerRead(pending)
   }
 
-  /** Answers a request whose replication is over, and the reads up to the next one. @param outcome of a write */
+  /**
+   * Answers a committed write or a completed `sync`, and then the reads that waited for it.
+   * @param outcome the write's result; undefined for a `sync`
+   */
   answerFinal({ order }: Pending, outcome?: Outcome): void {
     const final = order.takeFinal()
     if (outcome === undefined) this.answerRead(final)
@@ -58,12 +64,13 @@ export class Replies {
     if (pending.type === OpCode.closeSession) this.endLocal(pending.sessionId) // SESSION-94
   }
 
-  /** The header has the zxid that the read's answer shows (SERVICE-30, WIRE-33). */
+  /** Executes a read. Its reply has the last applied zxid (SERVICE-30, WIRE-33). */
   private read(pending: Pending): void {
     const { connection } = pending
     const { state } = this.context.parts
-    // SERVICE-44: a read without a client must not set a watch.
+    // SERVICE-44: the read of a closed connection is skipped. It could set a watch that nothing would remove.
     if (connection.isOver) return this.context.throttle.finish(pending)
+    // Queued notifications come first, or the client would see a change before its watch has fired.
     this.notifications.catchUp(connection)
     if (pending.ready !== undefined) return this.reply(pending, pending.ready)
     const asker = { sessionId: connection.sessionId, identities: pending.identities }

@@ -1,4 +1,10 @@
-/** Dispatches the requests of a session: reads to its order, writes to the replication too, authentication to its connection. */
+/**
+ * Decodes a request and routes it by its kind. Reads go to `Replies`, writes and `sync` to the `Replication`, and `auth` and
+ * `sasl` change the connection's identities.
+ *
+ * Unanswered requests are queued in their session's `order`. Even errors pass through it, because clients expect replies in the
+ * order of their requests.
+ */
 import { ErrorCode, OpCode, Xid, type Reply, type Request } from '../../../spec/vocabulary/index.js'
 import {
   JuteReader,
@@ -27,7 +33,7 @@ export class RequestDispatch {
   private readonly sasl: SaslRequests
   /** The schemes of which a client must prove one; undefined for none. */
   private readonly enforced: readonly string[] | undefined
-  /** WIRE-54 */
+  /** WIRE-54: whether a `check` outside of a multi counts as an unknown request. */
   private readonly refusesCheck: boolean
 
   constructor(
@@ -138,7 +144,7 @@ export class RequestDispatch {
     return type === OpCode.closeSession && this.parts.sessions.closeLocal(sessionId)
   }
 
-  /** Answers one of the most frequent reads at once, with no request before it in its session. */
+  /** The fast path for `getData` and `exists`, if no earlier request of the session is unanswered. */
   private answerHot(connection: Client, xid: number, type: number): void {
     try {
       this.replies.answerHot(connection, xid, type, this.reader)
@@ -194,7 +200,7 @@ export class RequestDispatch {
     )
   }
 
-  /** A reply that only waits for its turn. */
+  /** Wraps a reply that is already known, so that it can wait behind the session's earlier requests. */
   private ready(connection: Client, type: number, reply: Reply): Pending {
     return this.context.throttle.begin({
       connection,
@@ -262,8 +268,8 @@ export class RequestDispatch {
 }
 
 /**
- * Lets a local session create an ephemeral znode, or prevents it.
- * The session becomes global first (SESSION-96), or its write gets an error (SESSION-97).
+ * Makes a local session global before it creates an ephemeral znode (SESSION-96), or fails the write if upgrades are
+ * disabled (SESSION-97). A local session ends without a transaction, so nothing would delete its znode.
  */
 function upgradeLocalSession(
   pending: Pending,

@@ -21,6 +21,7 @@ const writes: readonly OpName[] = [
   'reconfig',
   'closeSession',
 ]
+/** Some opcodes are negative, so the table's indexes are shifted. */
 const offset = 16
 const kinds = new Uint8Array(128)
 for (const type of requestNames.keys()) kinds[type + offset] = Kind.read
@@ -33,7 +34,10 @@ export function kindOf(type: number): Kind {
   return (kinds[type + offset] ?? Kind.unknown) as Kind
 }
 
-/** Whether the work of a short read grows with the tree, or with the identities. */
+/**
+ * Whether a read goes through a list of children, ephemerals, ACL entries or identities. It can be costly even if the request
+ * is short.
+ */
 export function readsList(type: number): boolean {
   return lists[type] === 1
 }

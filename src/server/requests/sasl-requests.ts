@@ -5,13 +5,13 @@ import { demandedSchemes } from '../config/check-access.js'
 import type { Client } from '../pipeline/session-order.js'
 import type { ServerContext } from '../server-context.js'
 
-/** Calls `answer` as an input of its own, if the connection still takes requests. */
+/** Called when an asynchronous mechanism has finished. It runs `answer` and flushes the output, unless the connection has closed. */
 export type Settled = (connection: Client, answer: () => void) => void
 
 type TokenRequest = Extract<Request, { op: 'sasl' }>
 
 export class SaslRequests {
-  /** AUTHENTICATION-24: one for each connection. */
+  /** AUTHENTICATION-24: each connection has one exchange. */
   private readonly exchanges = new WeakMap<Client, SaslExchange>()
   private readonly demandsSasl: boolean
 
@@ -40,6 +40,7 @@ export class SaslRequests {
       return fail(error)
     }
     if (!(step instanceof Promise)) return proceed(step)
+    // Later requests wait, or their permissions would be checked without the new identity.
     connection.isAwaitingSasl = true // AUTHENTICATION-22
     void step.then(
       (found) => this.settled(connection, () => proceed(found)),

@@ -1,4 +1,7 @@
-/** A leader for a host that offers a method for each effect. Its events may come at any time, from within these methods too. */
+/**
+ * `LeaderCore` with callbacks: each effect becomes a call of the host, the program that provides disk, network and state. The
+ * host may report events at any time, also from within a callback.
+ */
 import type { SessionId, Zxid } from '../../../../spec/vocabulary/index.js'
 import type { Transaction } from '../../tree/txn.js'
 import type { LearnerMessage } from '../../wire/peer/quorum-message.js'
@@ -14,7 +17,7 @@ export class Leader extends HostedRole<LeaderEffect> {
   /** Callbacks that wait for the commit of earlier proposals. */
   private readonly answers = new Fifo<() => void>()
 
-  /** @throws RangeError where the epoch that was accepted is the last there is */
+  /** @throws RangeError if the accepted epoch is the largest possible one */
   constructor(
     protected override readonly host: LeaderHost,
     options: LeaderOptions,
@@ -82,7 +85,7 @@ export class Leader extends HostedRole<LeaderEffect> {
     this.loop.run(() => this.leader.disconnected(id))
   }
 
-  /** A snapshot's bytes go out: the learner reads. */
+  /** Reports that a learner has read more of its snapshot, which restarts its timeout. */
   progress(id: number): void {
     this.leader.progress(id)
   }
@@ -92,7 +95,7 @@ export class Leader extends HostedRole<LeaderEffect> {
     this.loop.run(() => this.leader.snapshotSent(id))
   }
 
-  /** How many bytes wait for a learner, a snapshot's stream left out (BROADCAST-69). Whenever there are more. */
+  /** Reports the unsent bytes for a learner, without a snapshot (BROADCAST-69). Call it whenever they grow. */
   backlog(id: number, bytes: number): void {
     this.loop.run(() => this.leader.backlog(id, bytes))
   }
@@ -139,7 +142,11 @@ export class Leader extends HostedRole<LeaderEffect> {
     this.loop.run(() => this.leader.step(event))
   }
 
-  /** The host answers when it activates a configuration, in its turn among the other calls. */
+  /**
+   * Activates a configuration in the middle of a step, because the core needs the host's answer. Earlier effects are executed
+   * first, to keep their order.
+   * @returns whether this server can still lead
+   */
   private activate(config: string): boolean {
     for (const effect of this.leader.takeEffects()) this.call(effect)
     return this.host.activated?.(config) !== false

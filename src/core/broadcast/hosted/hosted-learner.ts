@@ -1,6 +1,7 @@
 /**
- * A learner for a host that offers a method for each effect. Its events may come at any time, from within these methods too. Messages
- * wait while it writes to disk.
+ * `LearnerCore` with callbacks: each effect becomes a call of the host, the program that provides disk, network and state. The
+ * host may report events at any time, also from within a callback. The leader's messages are queued while the learner waits for
+ * its disk.
  */
 import type { LeaderMessage } from '../../wire/peer/quorum-message.js'
 import { HostedRole } from './hosted-role.js'
@@ -39,7 +40,7 @@ export class Learner extends HostedRole<LearnerEffect> {
     return this.learner.isServing
   }
 
-  /** The connection to the leader is there. */
+  /** Starts discovery. Call it once the connection to the leader is open. */
   follow(): void {
     this.take({ type: 'FOLLOW' })
   }
@@ -94,7 +95,7 @@ export class Learner extends HostedRole<LearnerEffect> {
     this.loop.run(() => this.drainInbox())
   }
 
-  /** Takes the oldest message that waits, and then the others, while the learner reads. */
+  /** Processes the queued messages, one in each step, until the learner has to wait for its disk. */
   private drainInbox(): readonly LearnerEffect[] {
     const { learner, inbox } = this
     if (!learner.isReading || inbox.length === 0 || learner.hasLeft) return []

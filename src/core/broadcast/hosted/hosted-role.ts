@@ -1,4 +1,7 @@
-/** The base of hosted leaders and learners: the loop around their steps, and the host's reports about its disk. */
+/**
+ * The base class of `Leader` and `Learner`. It turns the effects that both have into calls of the host, the program that embeds
+ * them, and the host's reports about its disk into events.
+ */
 import type { Zxid } from '../../../../spec/vocabulary/index.js'
 import { EffectLoop } from '../effect-loop.js'
 import type { LeaderEffect } from '../leader-effects.js'
@@ -34,7 +37,7 @@ export abstract class HostedRole<Effect extends LeaderEffect | LearnerEffect> {
     this.take({ type: 'LOGGED', zxid })
   }
 
-  /** The log, or another file, can't be written or cut. */
+  /** Reports that the log or another file can't be written or truncated. */
   logFailed(why: string): void {
     this.take({ type: 'LOG_FAILED', why })
   }

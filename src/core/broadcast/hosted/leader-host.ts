@@ -1,4 +1,7 @@
-/** The interface of a leader's host, and the leader's settings. The host numbers the connections and keeps the order of each. */
+/**
+ * A leader's settings, and the callbacks of its host: the program that provides disk, network and state. The host numbers the
+ * learners' connections (`id`), and delivers the messages of each in order.
+ */
 import type { SessionId, Zxid } from '../../../../spec/vocabulary/index.js'
 import type { Transaction } from '../../tree/txn.js'
 import type { LeaderMessage, LearnerMessage, TouchedSession } from '../../wire/peer/quorum-message.js'
@@ -19,14 +22,14 @@ export interface Synchronized {
   readonly lastZxid: Zxid
 }
 
-/** A server whose clients talk to the leader only leaves out `request`, `sync`, `revalidate` and `touched`. */
+/** `request`, `sync`, `revalidate` and `touched` are needed only if learners serve clients. */
 export interface LeaderHost extends RoleHost, OlderLog {
   send(id: number, message: LeaderMessage): void
   /** Ends a connection; it need not be reported as disconnected. `why` is for the log. */
   close(id: number, why: string): void
   /**
-   * Sends SNAP with `upTo`, and then the stream of a snapshot that has all transactions up to it and perhaps some later ones;
-   * `snapshotSent(id)` when later messages may follow, `progress(id)` while its bytes go out.
+   * Sends SNAP with `upTo`, and then a snapshot with all transactions up to it and perhaps later ones. Call `progress(id)`
+   * while it is being sent, and `snapshotSent(id)` at its end.
    */
   sendSnapshot(id: number, upTo: Zxid): void
   /**
@@ -62,7 +65,7 @@ export interface LeaderQueries extends OlderLog {
   fitsPacket?(transaction: Transaction): boolean
   /** RECONFIGURATION-30: whether a server can lead by a configuration that is about to be active. */
   canLead?(sid: bigint, config: string): boolean
-  /** Whether steps are traced. They have no STEPPED otherwise: most acknowledgements then have no effect at all. */
+  /** Whether each step emits a STEPPED effect. Without tracing, most ACKs have no effect at all, which is faster. */
   readonly isTraced?: boolean
 }
 
@@ -85,7 +88,7 @@ export interface LeaderOptions extends RoleOptions {
   readonly stallTimeout?: number
   /** @deprecated Use {@link stallTimeout}. */
   readonly patience?: number
-  /** The counter that no transaction gets: 0xffffffff where it is left out (BROADCAST-51). */
+  /** The zxid counter at which the leader resigns, so that a new epoch begins; 0xffffffff by default (BROADCAST-51). */
   readonly counterLimit?: bigint
 }
 

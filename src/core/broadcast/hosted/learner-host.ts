@@ -1,11 +1,14 @@
-/** The interface of a learner's host, and the learner's settings. */
+/**
+ * A learner's settings, and the callbacks of its host: the program that provides disk, network and state. "Then `x()`" names
+ * the method of `Learner` by which the host reports completion.
+ */
 import type { SessionId, Zxid } from '../../../../spec/vocabulary/index.js'
 import type { LearnerMessage, TouchedSession } from '../../wire/peer/quorum-message.js'
 import type { LearnerEvent } from '../learner-event.js'
 import type { LearnerLeaving } from '../leaving.js'
 import type { RoleHost, RoleOptions } from './role-host.js'
 
-/** A server that forwards no client's request leaves out `synced`, `revalidated` and `takeTouched`. */
+/** `synced`, `revalidated` and `takeTouched` are needed only if this learner serves clients. */
 export interface LearnerHost extends RoleHost {
   send(message: LearnerMessage): void
   /** Ends the connection; it need not be reported as disconnected. `why` is for the log. */
@@ -20,8 +23,9 @@ export interface LearnerHost extends RoleHost {
   /** Replaces the tree in memory by an empty one. The disk doesn't change. */
   beginEmpty(): void
   /**
-   * Writes a snapshot of the tree and syncs it, instead of all later snapshots and the log's records after it; then
-   * `snapshotWritten()`. After a crash the disk MUST have its old content, or the snapshot and nothing after it.
+   * Writes and fsyncs a snapshot of the tree, and removes all later snapshots and log records; then `snapshotWritten()`. After
+   * a crash the disk MUST have its old content, or the snapshot and nothing after it. Otherwise recovery would mix two
+   * histories.
    */
   writeSnapshot(): void
   /** The leader proposes a configuration of the ensemble: on disk when this returns (BROADCAST-102, RECONFIGURATION-22). */
@@ -46,6 +50,6 @@ export interface LearnerHost extends RoleHost {
 
 export interface LearnerOptions extends RoleOptions {
   readonly isObserver?: boolean
-  /** From the `left` of the role before this one (BROADCAST-41); false at a start. */
+  /** Whether it synchronizes as an empty server, because a TRUNC has failed (BROADCAST-41). Pass on the value from the last `left`. */
   readonly startsOver?: boolean
 }

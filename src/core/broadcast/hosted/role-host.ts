@@ -1,15 +1,18 @@
-/** The disk, the state and the settings that a leader and a learner ask of the server that runs them: `docs/embedding-broadcast.md`. */
+/**
+ * The settings and callbacks that leaders and learners share. The host is the program that runs such a role: see
+ * `docs/embedding-broadcast.md`.
+ */
 import type { Zxid } from '../../../../spec/vocabulary/index.js'
 import type { Transaction } from '../../tree/txn.js'
 import type { CommittedLog } from '../committed-log.js'
 
 /** The core uses no clock, file or socket. Writes must become durable in the order of the calls. */
 export interface RoleHost {
-  /** Writes and syncs the file; then `acceptedEpochWritten()`. */
+  /** Writes and fsyncs `acceptedEpoch`. Call `acceptedEpochWritten()` afterwards. */
   writeAcceptedEpoch(epoch: number): void
-  /** Writes and syncs the file; then `currentEpochWritten()`. */
+  /** Writes and fsyncs `currentEpoch`. Call `currentEpochWritten()` afterwards. */
   writeCurrentEpoch(epoch: number): void
-  /** Appends a transaction to the log; `logged(zxid)` once it is synced. */
+  /** Appends a transaction to the log. Call `logged(zxid)` once it is durable. */
   append(transaction: Transaction): void
   /** Applies a committed transaction, in order. The committed log has it already. */
   commit(transaction: Transaction): void
@@ -19,7 +22,7 @@ export interface RoleHost {
 
 export interface RoleOptions {
   readonly sid: bigint
-  /** As on disk. */
+  /** The two epochs, as they are on disk. */
   readonly acceptedEpoch: number
   readonly currentEpoch: number
   /** The last transaction that is applied, which is the log's last too (BROADCAST-63). */

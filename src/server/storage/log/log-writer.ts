@@ -1,6 +1,9 @@
 /**
- * Writes the transaction log with group commit: one write and sync at a time, and all records that arrive meanwhile share the
- * next. Reports the last durable zxid.
+ * Writes the transaction log. One write and fsync is in progress at a time, and all records that arrive meanwhile share the
+ * next. It reports the last durable zxid after each fsync.
+ *
+ * Any error stops the writer for good. After a failed fsync the system may have dropped the data, so a successful retry would
+ * prove nothing.
  */
 import type { Zxid } from '../../../../spec/vocabulary/index.js'
 import type { Clock } from '../../../base/platform/clock.js'
@@ -28,7 +31,7 @@ interface LogWriterOptions {
   readonly sizeLimit: number
   readonly syncWarningMs: number
   readonly fsyncs?: FsyncWatch
-  /** A sync took so many milliseconds, and brought so many transactions to disk. */
+  /** Reports the duration of an fsync, and the number of transactions that it made durable. */
   readonly onSynced?: ((ms: number, transactions: number) => void) | undefined
   /** Records up to this one are on disk. */
   readonly onDurable: (zxid: Zxid) => void
@@ -50,16 +53,16 @@ export class LogWriter {
   private isScheduled = false
   private isFsyncing = false
   private isFailed = false
-  /** Files that get no more records, and are not synced yet. */
+  /** Files that get no more records, and are not fsynced yet. */
   private readonly retired: WriteFile[] = []
   private idleWaiters: (() => void)[] = []
   /** Records since the last roll. */
   count = 0
-  /** Records since the last sync began. */
+  /** Records since the last fsync began. */
   private unsynced = 0
-  /** Bytes of the records that are not durable. Each counts with a fixed weight too, for the work that its sync sets off. */
+  /** Bytes of the records that are not durable, plus a fixed amount each for the work of committing them. */
   unlogged = 0
-  /** The part of them that the current sync covers. */
+  /** The part of them that the current fsync covers. */
   private fsyncingBytes = 0
 
   constructor(private readonly options: LogWriterOptions) {}
@@ -84,7 +87,7 @@ export class LogWriter {
     return size
   }
 
-  /** From the next record on, a new file. */
+  /** Starts a new file with the next record. */
   roll(): void {
     if (this.file === undefined) return
     if (this.writer.position > 0) this.write()
@@ -169,7 +172,7 @@ export class LogWriter {
     if (this.isFailed) return
     const { sizeLimit } = this.options
     if (sizeLimit > 0 && this.size > sizeLimit) this.roll()
-    // Applying may have brought more.
+    // `onDurable` may have appended more records.
     if (this.writer.position > 0 || this.retired.length > 0) {
       if (!this.isScheduled) this.schedule()
     } else {
@@ -189,7 +192,7 @@ export class LogWriter {
       file.append(bytes)
       this.size += bytes.length
       this.written = this.appended
-      // A writer that once held much doesn't keep it.
+      // A buffer that has grown beyond 4 MiB is released.
       if (bytes.length > 1 << 22) this.writer = new JuteWriter(1 << 16)
       else this.writer.clear()
     })
@@ -214,7 +217,7 @@ export class LogWriter {
     this.guard('cut', () => file.resize(size))
   }
 
-  /** Grows the file ahead of its records, so that a sync rarely has to note a new size. */
+  /** Grows the file ahead of its records, so that an fsync rarely has to note a new size. */
   private grow(file: WriteFile, more: number): void {
     const { preAllocSize } = this.options
     if (preAllocSize === 0 || this.size + more + 4096 < this.allocated) return
