@@ -136,7 +136,7 @@ test('SERVICE-70: a log that counts what came during a sync reports nothing as d
   let endSync = (): void => t.fail('no sync has begun')
   const create = (path: string): WriteFile =>
     Object.assign(disk.create(path), {
-      sync: (done: (error: null) => void) => void (endSync = () => done(null)),
+      fsync: (done: (error: null) => void) => void (endSync = () => done(null)),
     })
   const log = new broken.LogWriter({
     disk: Object.assign(Object.create(disk) as Disk, { create }),
