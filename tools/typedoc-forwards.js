@@ -1,6 +1,7 @@
 // A plugin for typedoc: the addresses of guides and rules in `api/documents` forward to the site's own pages.
+// The addresses of a renamed module forward to its new ones.
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { basename, join } from 'node:path'
 import { escape } from '../dist/src/diagram/svg.js'
 import { forwardingPage } from '../dist/src/site/page-frame.js'
 import { siteLink } from '../dist/src/site/site-links.js'
@@ -22,9 +23,19 @@ const documents = [
 const textPage = (heading, text) =>
   `<!doctype html><meta charset="utf-8"><title>${escape(heading)}</title><pre style="white-space: pre-wrap">${escape(text)}</pre>\n`
 
+function forwardOldNames(api) {
+  const oldNames = JSON.parse(readFileSync(join(checkout, 'tools/build/old-names.json'), 'utf8'))
+  const prefix = (module) => `zoospec_${module.replaceAll('/', '_')}.`
+  const pages = readdirSync(api, { recursive: true })
+  for (const [old, today] of Object.entries(oldNames))
+    for (const page of pages.filter((each) => each.includes(prefix(today))))
+      writeFileSync(join(api, page.replace(prefix(today), prefix(old))), forwardingPage(basename(page), {}))
+}
+
 export function load(application) {
   application.renderer.on('endRender', ({ outputDirectory }) => {
     writeFileSync(join(outputDirectory, 'modules.html'), forwardingPage('index.html', {}))
+    forwardOldNames(outputDirectory)
     const folder = join(outputDirectory, 'documents')
     mkdirSync(folder, { recursive: true })
     // A document's address comes from its heading.
