@@ -53,7 +53,8 @@ export function acceptEarlierStates(change: Change): Change {
         throw error
       }
     }
-    return names.some(([, earlier]) => earlier in changed.states) ? changeEarlier() : changed
+    // A user's function may return no machine, which the loader of variants reports.
+    return names.some(([, earlier]) => changed?.states?.[earlier] !== undefined) ? changeEarlier() : changed
   }
 }
 

@@ -6,6 +6,8 @@ import { permissionMachine } from '../../spec/acl/permission-machine.js'
 import { add, patch } from '../../spec/variants/patch.js'
 import { chain, type Change, varied } from '../../spec/variants/variant.js'
 import { Perms } from '../../spec/vocabulary/index.js'
+import { loadVariant } from '../../src/check/io/variant-file.js'
+import { temporaryFile } from '../support/folders.js'
 
 /** The decision on a super user's read of a znode that only another client may read. */
 function decide(machine: AnyStateMachine): unknown {
@@ -54,4 +56,18 @@ test('the error for an unknown state lists today’s names', (t) => {
   t.throws(() => vary(patch({ states: { fourthCheck: null } })), {
     message: /there is no state fourthCheck; .* checkingEntries/,
   })
+})
+
+test('a variant’s file can read a state by its earlier name, and must still return a machine', async (t) => {
+  const load = (change: string) => {
+    const fields = `id: 'earlier', title: 'earlier', bounds: {}, forbidden: [], machines: { permission: ${change} }`
+    return loadVariant(temporaryFile(t, 'earlier.mjs', `export const variant = { ${fields} }`), [
+      permissionMachine,
+    ])
+  }
+  const variant = await load(
+    '(old) => old.provide({ guards: { [old.states.secondCheck.always[0].guard]: () => false } })',
+  )
+  t.is(decide(varied(permissionMachine, variant)), 'NoAuth')
+  await t.throwsAsync(load('() => {}'), { message: /must return a machine, found nothing/ })
 })
