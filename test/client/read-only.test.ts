@@ -4,7 +4,7 @@ import { ErrorCode, type Request } from '../../spec/vocabulary/index.js'
 import { connect } from '../../src/client/io/connect.js'
 import { startServer } from '../../src/server/io/embedded-server.js'
 import { ScratchFolder } from '../../src/base/io/scratch-folder.js'
-import { startWithoutQuorum } from '../support/lone-member.js'
+import { startWithoutQuorum } from '../support/members.js'
 import { ScriptedServer } from './scripted-server.js'
 
 const write: Request = { op: 'delete', path: '/a', version: -1 }

@@ -5,11 +5,10 @@ import { readConfiguration } from '../../src/client/ensemble-configuration.js'
 import { connect } from '../../src/client/io/connect.js'
 import { startServer } from '../../src/server/io/embedded-server.js'
 import { freePorts } from '../../src/base/io/free-ports.js'
-import { OwnEnsemble } from '../support/own-ensemble.js'
+import { Members } from '../support/members.js'
 
 test('a server joins and leaves, and a loop shows each configuration', async (t) => {
-  const ensemble = await OwnEnsemble.start(2, {}, { reconfigEnabled: true, skipAcl: true })
-  t.teardown(() => ensemble.remove())
+  const ensemble = await Members.serving(t, 2, { config: { reconfigEnabled: true, skipAcl: true } })
   const servers = ensemble.addresses.map(({ host, port }) => `${host}:${port}`).join()
   await using client = await connect(servers)
   await client.create('/app')

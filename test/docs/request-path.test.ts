@@ -15,7 +15,6 @@ import {
 } from '../../src/core/wire/index.js'
 import { Members } from '../support/members.js'
 import { pathOf, type RequestPath } from '../support/request-path.js'
-import { until } from '../support/until.js'
 
 const checkout = join(import.meta.dirname, '..', '..', '..')
 const page = ['server', 'check'].map((name) => readFileSync(join(checkout, 'src', name, 'README.md'), 'utf8')).join('\n')
@@ -115,15 +114,8 @@ test.serial('a create on a standalone server takes the path of the README', asyn
 })
 
 test.serial('a create through a follower takes the path of the README', async (t) => {
-  const members = new Members(2)
-  t.teardown(() => members.stopAll())
-  await members.startAll()
-  members.elect(1n, 2n)
-  await until('leader and follower serve', () => {
-    members.electAgain(1n, 2n)
-    return [...members.servers.values()].every(({ core }) => core !== undefined)
-  })
-  const path = await pathOfCreate(members.servers.get(2n)!.port)
+  const members = await Members.serving(t, 2, { steered: true })
+  const path = await pathOfCreate(members.server(1).port)
   isShort(t, path, 31)
   hasRun(t, 'A write at the follower', path)
   hasRun(t, 'A write at the leader', path)

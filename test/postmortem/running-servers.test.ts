@@ -7,13 +7,12 @@ import { connect } from '../../src/client/io/connect.js'
 import { startServer } from '../../src/server/io/embedded-server.js'
 import { freePort } from '../../src/base/io/free-ports.js'
 import type { Txn } from '../../src/core/tree/txn.js'
-import { OwnEnsemble } from '../support/own-ensemble.js'
+import { Members } from '../support/members.js'
 import { at, create } from './made-files.js'
 import { run } from './run-postmortem.js'
 
 test('an ensemble whose clients write meanwhile has no finding', async (t) => {
-  const ensemble = await OwnEnsemble.start(3)
-  t.teardown(() => ensemble.remove())
+  const ensemble = await Members.serving(t, 3)
   const addresses = ensemble.addresses.map(({ host, port }) => `${host}:${port}`).join()
   await using client = await connect(addresses)
   await client.create('/busy')
@@ -49,8 +48,7 @@ test('a znode that one server lacks, servers of no ensemble, and a silent one ar
 })
 
 test('an ephemeral znode without its session is a finding', async (t) => {
-  const ensemble = await OwnEnsemble.start(1, {}, { fourLetterWords: ['*'] })
-  t.teardown(() => ensemble.remove())
+  const ensemble = await Members.serving(t, 1, { config: { fourLetterWords: ['*'] } })
   const [{ host, port }] = ensemble.addresses as [{ host: string; port: number }]
   await using client = await connect(`${host}:${port}`)
   await client.create('/held', '', { ephemeral: true })
@@ -94,8 +92,7 @@ async function changed(
 }
 
 test('only what servers really answer is compared, and the line names the rest', async (t) => {
-  const ensemble = await OwnEnsemble.start(3, {}, { fourLetterWords: ['*'] })
-  t.teardown(() => ensemble.remove())
+  const ensemble = await Members.serving(t, 3, { config: { fourLetterWords: ['*'] } })
   const ask = async (changes: readonly Changes[], ...flags: string[]) => {
     const addresses = await Promise.all(
       ensemble.addresses.map((each, place) => changed(t, each, changes[place] ?? {})),

@@ -12,13 +12,13 @@ import { openElection } from '../../src/server/ensemble/election-service.js'
 import { MemberData } from '../../src/server/ensemble/member-data.js'
 import type { TraceEvent } from '../../src/server/trace/trace-event.js'
 import { isKdcInstalled } from '../support/kdc.js'
-import { LeaderAndObserver } from '../support/leader-and-observer.js'
-import { fixedConfiguration, Members } from '../support/members.js'
+import { fixedConfiguration, Members, leaderAndObserver } from '../support/members.js'
 import { peerSecurityEffects } from './keys/peer-security-keys.js'
 import { sslEffects } from './keys/ssl-keys.js'
 import { electionKeys } from './keys/election-keys.js'
 import { ifInstalled, withSecondAddress } from '../support/skips.js'
 import { until } from '../support/until.js'
+import { ManualClock } from '../support/manual-clock.js'
 
 const configOf = (line: string) => readConfig(`dataDir=/d\n${line}`, 'zoo.cfg').config
 
@@ -58,41 +58,39 @@ function dataOf(line: string, dataDir: string): MemberData {
 
 /** The folder of a server that has logged this. */
 async function folderWith(t: ExecutionContext, count: number, size: number): Promise<string> {
-  const pair = await LeaderAndObserver.make(t)
+  const pair = await leaderAndObserver(t)
   await pair.serve(1)
   await write(await pair.client(1), count, size)
-  await pair.servers.get(1)!.stop()
-  pair.servers.delete(1)
-  return pair.folderOf(1)
+  await pair.stop(1)
+  return pair.dataDir(1)
 }
 
 /** Milliseconds for which a learner tries to reach a dead leader. */
 async function triesFor(t: ExecutionContext, line: string): Promise<number> {
   const { connectToLearnerMasterLimit } = configOf(line)
-  const members = new Members(3, [], { tickTime: 100, initLimit: 5, connectToLearnerMasterLimit })
-  t.teardown(() => members.stopAll())
-  await members.startAll()
-  await members.crash(3n)
+  const config = { tickTime: 100, initLimit: 5, connectToLearnerMasterLimit }
+  const members = await Members.started(t, 3, { config, steered: true })
+  await members.kill(3)
   const begun = performance.now()
-  members.elect(3n, 1n)
-  await until('it looks again', () => members.looking.has(1n))
+  members.elect(3, 1)
+  await until('it looks again', () => members.looking.has(1))
   return performance.now() - begun
 }
 
 /** Whether an observer logs. */
 async function showsLog(t: ExecutionContext, key: string): Promise<void> {
   const logs = async (settings: readonly string[]) => {
-    const pair = await LeaderAndObserver.make(t, settings)
+    const pair = await leaderAndObserver(t, settings)
     await pair.serve(1, 2)
     const client = await pair.client(2)
     await write(client, 3)
-    t.is(pair.servers.get(2)!.tree.get('/')!.version, 3)
+    t.is(pair.server(2).tree.get('/')!.version, 3)
     // It keeps its data in memory when the leader stops, but not on disk.
     await pair.kill(1)
-    const observer = pair.servers.get(2)!
+    const observer = pair.server(2)
     await until('it looks', () => observer.state.startsWith('withoutLeader.looking'))
     t.is(observer.tree.get('/')!.version, 3)
-    return pair.files(2).filter((name) => name.startsWith('log.')).length
+    return pair.fileNames(2).filter((name) => name.startsWith('log.')).length
   }
   t.is(await logs([]), 1)
   t.is(await logs([`${key}=false`]), 0)
@@ -102,7 +100,7 @@ const effects: Readonly<Record<string, (t: ExecutionContext) => Promise<void>>> 
   ...electionKeys,
   async quorumListenOnAllIPs(t) {
     for (const line of ['quorumListenOnAllIPs=true', 'quorumListenOnAllIPs=false']) {
-      const pair = await LeaderAndObserver.make(t, [line])
+      const pair = await leaderAndObserver(t, [line])
       await pair.serve(1)
       for (const port of [pair.quorumPort(1), pair.electionPort(1)])
         t.is((await reach(port, '127.0.0.2')).isReached, line.endsWith('true'))
@@ -145,16 +143,16 @@ const effects: Readonly<Record<string, (t: ExecutionContext) => Promise<void>>> 
     t.deepEqual(timeouts, [77])
   },
   async quorumCnxnTimeoutMs(t) {
-    const pair = await LeaderAndObserver.make(t, ['quorumCnxnTimeoutMs=50', 'syncLimit=100000'])
+    const pair = await leaderAndObserver(t, ['quorumCnxnTimeoutMs=50', 'syncLimit=100000'])
     await pair.serve(1)
     const { isReached, ended } = await reach(pair.electionPort(1), '127.0.0.1')
     t.true(isReached)
     await ended
   },
   async leaderServes(t) {
-    const pair = await LeaderAndObserver.make(t, ['leaderServes=no'])
+    const pair = await leaderAndObserver(t, ['leaderServes=no'])
     await pair.serve(1, 2)
-    t.regex(await ask(pair.servers.get(1)!.port, 'srvr'), /^This ZooKeeper instance is not currently serving/)
+    t.regex(await ask(pair.server(1).port, 'srvr'), /^This ZooKeeper instance is not currently serving/)
     await t.throwsAsync(pair.client(1))
     await write(await pair.client(2), 1)
   },
@@ -179,12 +177,13 @@ const effects: Readonly<Record<string, (t: ExecutionContext) => Promise<void>>> 
   },
   async forceSnapshotSync(t) {
     const sent = async (settings: readonly string[]) => {
-      const pair = await LeaderAndObserver.make(t, settings)
+      const pair = await leaderAndObserver(t, settings)
       await pair.serve(1, 2)
       await write(await pair.client(1), 1)
       await pair.kill(2)
       const events: TraceEvent[] = []
-      const observer = await pair.start(2, (event) => events.push(event as TraceEvent))
+      await pair.start(2, { tracer: (event) => events.push(event as TraceEvent) })
+      const observer = pair.server(2)
       await until('the observer serves', () => observer.core !== undefined)
       return events.map(({ input }) => input.type).filter((type) => type === 'SNAP' || type === 'DIFF')
     }
@@ -195,20 +194,14 @@ const effects: Readonly<Record<string, (t: ExecutionContext) => Promise<void>>> 
   'observer.syncEnabled': (t) => showsLog(t, 'observer.syncEnabled'),
   // ELECTION-64
   async 'observer.election.DelayMs'(t) {
-    const { observerElectionDelayMs } = configOf('observer.election.DelayMs=1000000000')
-    const members = new Members(3, [3n], { observerElectionDelayMs })
-    t.teardown(() => members.stopAll())
-    await members.startAll()
-    members.elect(2n, 1n, 3n)
-    await until('all serve', () => {
-      members.electAgain(1n, 3n)
-      return [1n, 2n, 3n].every((sid) => members.servers.get(sid)!.core !== undefined)
-    })
-    await members.crash(2n)
-    await until('the voter looks', () => members.looking.has(1n))
-    await until('the observer has left', () => members.servers.get(3n)!.core === undefined)
-    await new Promise((resolve) => setTimeout(resolve, 300))
-    t.false(members.looking.has(3n))
+    const clock = new ManualClock()
+    const settings = ['observer.election.DelayMs=1000000000']
+    const members = await Members.serving(t, 3, { observers: [3], settings, steered: { clock } })
+    await members.kill(2)
+    await clock.runDuring(until('the voter looks', () => members.looking.has(1)))
+    await until('the observer has left', () => members.server(3).core === undefined)
+    await clock.pass(1000)
+    t.false(members.looking.has(3))
   },
 }
 

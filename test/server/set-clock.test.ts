@@ -14,17 +14,9 @@ import { Members } from '../support/members.js'
 import { create } from '../support/requests.js'
 import { until } from '../support/until.js'
 
-/** A clock that can be set, except for its monotonic time. */
-class SettableClock extends SystemClock {
-  ahead = 0
-  override now(): number {
-    return super.now() + this.ahead
-  }
-}
-
 for (const hours of [-1000, 1000])
   test(`SESSION-30, SERVICE-22: the clock is set by ${hours} hours: sessions stay, and znodes have the new time`, async (t) => {
-    const clock = new SettableClock()
+    const clock = new SystemClock()
     const config = {
       ...defaultConfig(),
       dataDir: temporaryFolder(t),
@@ -39,7 +31,7 @@ for (const hours of [-1000, 1000])
     t.teardown(() => server.stop())
     const client = await connectClient({ port: server.port, timeOut: 10_000 })
     await client.request(create('/e', 1))
-    clock.ahead = hours * 3_600_000
+    clock.now = () => Date.now() + hours * 3_600_000
     server.core.tick()
     t.true(server.core.context.parts.sessions.isOpen(client.sessionId))
     // Its trace is validated too, whose session begins and ends by the one clock, and has znodes of the other.
@@ -57,17 +49,12 @@ for (const hours of [-1000, 1000])
   })
 
 test('SESSION-30: a leader expires no sessions then, neither its own nor its followers’', async (t) => {
-  const clock = new SettableClock()
-  const members = new Members(3, [], {}, silent, clock)
-  t.teardown(() => members.stopAll())
-  await members.startAll()
-  members.elect(3n, 1n, 2n)
-  await members.untilServing(1n, 2n, 3n)
-  const connect = (sid: bigint) => connectClient({ port: members.servers.get(sid)!.port, timeOut: 10_000 })
-  const clients = [await connect(3n), await connect(1n)]
-  clock.ahead = 3_600_000
-  const { sessions } = members.servers.get(3n)!.core!.context.parts
-  members.servers.get(3n)!.core!.tick()
+  const clock = new SystemClock()
+  const members = await Members.serving(t, 3, { steered: { clock } })
+  const clients = [await members.client(3), await members.client(1)]
+  clock.now = () => Date.now() + 3_600_000
+  const { sessions } = members.server(3).core!.context.parts
+  members.server(3).core!.tick()
   t.deepEqual(
     clients.map(({ sessionId }) => sessions.isOpen(sessionId)),
     [true, true],

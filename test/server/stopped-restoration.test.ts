@@ -18,11 +18,11 @@ import {
   noCompression,
   oneFolder,
   snapshotBytes,
-  stillClock,
   treeOf,
   twoFolders,
   zxidAt,
 } from '../support/stored-history.js'
+import { ManualClock } from '../support/manual-clock.js'
 
 const backedUp = [1n, 2n]
 const earlier = [1n, 2n, 3n, zxidAt(1, 1), zxidAt(1, 2)]
@@ -35,7 +35,7 @@ const restore = (disk: Disk, folders: Folders) =>
   restoreStoppedServer(
     {
       disk,
-      clock: stillClock,
+      clock: new ManualClock(),
       compression: noCompression,
       folders,
       logger: silent,

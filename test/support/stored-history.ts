@@ -1,7 +1,6 @@
 /** A history on a simulated disk: transactions in logs, snapshots of some of them, and the state that a start finds. */
 import fc from 'fast-check'
 import type { Zxid } from '../../spec/vocabulary/index.js'
-import type { Clock } from '../../src/base/platform/clock.js'
 import type { Compression } from '../../src/base/platform/compression.js'
 import { silent } from '../../src/base/platform/logger.js'
 import { SimulatedDisk } from '../../src/simulate/simulated-disk.js'
@@ -17,6 +16,7 @@ import { DataTree } from '../../src/core/tree/data-tree.js'
 import type { Transaction } from '../../src/core/tree/txn.js'
 import { JuteWriter } from '../../src/core/wire/index.js'
 import { writeDurably } from './crashing-disk.js'
+import { ManualClock } from './manual-clock.js'
 
 export const oneFolder: Folders = { snapshots: 'data', logs: 'data' }
 export const twoFolders: Folders = { snapshots: 'data', logs: 'logs' }
@@ -27,15 +27,6 @@ export const noCompression: Compression = {
   gunzip: () => [],
   compressBlock: () => Buffer.alloc(0),
   uncompressBlock: () => Buffer.alloc(0),
-}
-
-/** Time stands still, and each turn is short. */
-export const stillClock: Clock = {
-  now: () => 0,
-  steady: () => 0,
-  elapsed: () => 0,
-  soon: (action) => queueMicrotask(action),
-  every: () => () => {},
 }
 
 export function zxidAt(epoch: number, counter: number): Zxid {
@@ -172,7 +163,7 @@ export function found(
 export function logWriter(disk: Disk, folders: Folders, preAllocSize = 0): LogWriter {
   return new LogWriter({
     disk,
-    clock: stillClock,
+    clock: new ManualClock(),
     logger: silent,
     folder: folders.logs,
     forceSync: true,

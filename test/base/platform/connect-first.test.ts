@@ -2,51 +2,36 @@
 // runner: computes
 import test from 'ava'
 import { connectFirst, Unreachable } from '../../../src/base/platform/connect-first.js'
-import type { Link, PeerNetwork } from '../../../src/base/platform/peer-network.js'
+import type { Link } from '../../../src/base/platform/peer-network.js'
 import { seenFrom } from '../../../src/core/election/known-addresses.js'
-
-class Network implements PeerNetwork {
-  readonly closed: string[] = []
-  readonly answer = new Map<string, () => void>()
-
-  listen = () => Promise.reject(new Error('nobody does'))
-
-  connect: PeerNetwork['connect'] = ({ host }, _timeout, listener) =>
-    new Promise((resolve, reject) => {
-      if (host === 'refuses') reject(Object.assign(new Error(), { code: 'ECONNREFUSED' }))
-      this.answer.set(host!, () => {
-        const link = { peer: host!, close: () => void this.closed.push(host!) } as unknown as Link
-        listener(link)
-        resolve(link)
-      })
-    })
-}
+import { MemoryNetwork } from '../../support/memory-network.js'
 
 const at = (host: string) => ({ host, port: 5 })
 const silent = { received: () => {}, drained: () => {}, ended: () => {} }
 
 test('the first address that answers is used, and later connections are closed', async (t) => {
-  const network = new Network()
-  const heard: string[] = []
-  const connecting = connectFirst(
-    network,
-    ['silent', 'refuses', 'late', 'quick'].map(at),
-    1000,
-    ({ peer }) => {
-      heard.push(peer)
-      return silent
-    },
-  )
-  network.answer.get('quick')!()
-  t.is((await connecting).peer, 'quick')
-  network.answer.get('late')!()
-  await new Promise((resolve) => setImmediate(resolve))
-  t.deepEqual([heard, network.closed], [['quick'], ['late']])
+  const network = new MemoryNetwork(String)
+  const held: (() => void)[] = (network.held = [])
+  network.down.add(2)
+  const heard: Link[] = []
+  const addresses = [1, 2, 3, 4].map((port) => ({ host: 'a', port }))
+  const connecting = connectFirst(network, addresses, 1000, (link) => {
+    heard.push(link)
+    return silent
+  })
+  const [, refuse, answerLate, answer] = held
+  refuse!()
+  await network.drain()
+  answer!()
+  const first = await connecting
+  t.like(first, { name: 'to 4 #1' })
+  answerLate!()
+  t.deepEqual([await network.drain(), heard], [['to 3 #1: closed'], [first]])
 })
 
 test('where none can be reached, each is named with its reason', async (t) => {
   const error = await t.throwsAsync(
-    connectFirst(new Network(), [at('refuses'), { host: 'refuses', port: 6 }], 1000, () => silent),
+    connectFirst(new MemoryNetwork(), [at('refuses'), { host: 'refuses', port: 6 }], 1000, () => silent),
     { instanceOf: Unreachable },
   )
   t.is(error.message, 'refuses:5 (nobody listens there), refuses:6 (nobody listens there)')

@@ -2,17 +2,11 @@
 import test from 'ava'
 import { differencesOn, superDigest } from '../../support/local-session-scenarios.js'
 import { Members } from '../../support/members.js'
-import { until } from '../../support/until.js'
 
 for (const isUpgrading of [false, true])
   test(`SESSION-90, ${isUpgrading ? 'SESSION-96' : 'SESSION-97'}: local sessions on a leader and a follower have the recorded output`, async (t) => {
     const config = { localSessionsEnabled: true, localSessionsUpgradingEnabled: isUpgrading, superDigest }
-    const members = new Members(2, [], config)
-    t.teardown(() => members.stopAll())
-    await members.startAll()
-    members.elect(2n, 1n)
-    const servers = [...members.servers.values()]
-    await until('both serve', () => servers.every(({ core }) => core !== undefined))
-    for (const { port, mode } of servers)
+    const { servers } = await Members.serving(t, 2, { config, steered: true })
+    for (const { port, mode } of servers.values())
       t.deepEqual(await differencesOn(port, { isUpgrading, isLeader: mode === 'leading' }), [])
   })

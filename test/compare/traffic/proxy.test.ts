@@ -15,7 +15,7 @@ import { connectClient, openClient } from '../../../src/client/io/client-socket.
 import { startServer } from '../../../src/server/io/embedded-server.js'
 import { parseRequest } from '../../../src/compare/scenario/scenario-command.js'
 import { noPaint } from '../../../src/base/text/colors.js'
-import { OwnEnsemble } from '../../support/own-ensemble.js'
+import { Members } from '../../support/members.js'
 import { reconfigOf } from '../../support/reconfig-requests.js'
 import { type Alter, startAlteringProxy } from '../../conform/suite/altering-proxy.js'
 import { newFolder, removeFolder } from '../../support/folders.js'
@@ -177,8 +177,7 @@ test('printed messages are readable and contain no passwords', async (t) => {
 })
 
 test('RECONFIGURATION-11, RECONFIGURATION-62: no finding where the members of an ensemble change', async (t) => {
-  const ensemble = await OwnEnsemble.start(2, {}, { reconfigEnabled: true, skipAcl: true })
-  t.teardown(() => ensemble.remove())
+  const ensemble = await Members.serving(t, 2, { config: { reconfigEnabled: true, skipAcl: true } })
   const { code, text } = await through(ensemble.addresses[0]!.port, async (port) => {
     const client = await connectClient({ port })
     const path = '/zookeeper/config'

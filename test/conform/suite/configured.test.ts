@@ -6,7 +6,7 @@ import { type Configured, superDigest } from '../../../src/conform/suite/target/
 import { runSuite } from '../../../src/conform/suite/run-suite.js'
 import { startServer } from '../../../src/server/io/embedded-server.js'
 import { cliPath } from '../../support/cli.js'
-import { OwnEnsemble } from '../../support/own-ensemble.js'
+import { Members } from '../../support/members.js'
 import { runConform } from './run-conform.js'
 import { onPosix } from '../../support/skips.js'
 import { ensembleProvider } from '../../../src/server/config/settings/server-settings.js'
@@ -116,8 +116,7 @@ test.serial('an expiring client may only send requests', (t) => {
 test.serial(
   'SERVICE-36: an ensemble whose members can change is not expected to refuse reconfig',
   async (t) => {
-    const ensemble = await OwnEnsemble.start(2, {}, { reconfigEnabled: true })
-    t.teardown(() => ensemble.remove())
+    const ensemble = await Members.serving(t, 2, { config: { reconfigEnabled: true } })
     const target = ensemble.addresses.map(({ port }) => port).join()
     const { text } = await runConform(target, '--only', 'reconfig', '--reply-timeout', '5')
     t.regex(text, /reconfigEnabled is set/)

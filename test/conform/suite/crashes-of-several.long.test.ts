@@ -10,7 +10,7 @@ import { runSuite } from '../../../src/conform/suite/run-suite.js'
 import { commandedTarget } from '../../../src/conform/io/commanded-target.js'
 import { cliPath } from '../../support/cli.js'
 import { temporaryFolder } from '../../support/folders.js'
-import { OwnEnsemble } from '../../support/own-ensemble.js'
+import { Members } from '../../support/members.js'
 import { runConform } from './run-conform.js'
 import { rotate } from '../../support/skips.js'
 
@@ -18,8 +18,7 @@ const ofSeveral = readCases().filter(({ file }) => file === 'spec/service/cases/
 
 /** zoospec's ensemble passes a case with each server as the first. */
 async function isKept(t: ExecutionContext, each: Case): Promise<void> {
-  const control = await OwnEnsemble.start(3)
-  t.teardown(() => control.remove())
+  const control = await Members.serving(t, 3)
   const { results } = await runSuite(control.addresses, [each], { control, replyTimeout: 60_000 })
   const { outcome, deviation, why, transcript, decided } = results[0]!
   t.is(outcome, 'kept', `${transcript.join('\n')}\n${deviation?.why ?? why ?? ''}`)
@@ -36,8 +35,9 @@ for (const [declare, each] of rotate(test, crashing, 3)) declare(each.name, isKe
 
 test('an ensemble whose first server commits alone is not conformant', async (t) => {
   const weights = new Map([1n, 2n, 3n].map((sid) => [sid, sid === 1n ? 1n : 0n]))
-  const control = await OwnEnsemble.start(3, { groups: new Map([[1n, [1n, 2n, 3n]]]), weights })
-  t.teardown(() => control.remove())
+  const control = await Members.serving(t, 3, {
+    list: (usual) => ({ ...usual, groups: new Map([[1n, [1n, 2n, 3n]]]), weights }),
+  })
   const alone = readCases().filter(({ name }) => /without a quorum|a single remaining server/.test(name))
   const { results } = await runSuite(control.addresses, alone, { control })
   t.deepEqual(

@@ -1,80 +1,11 @@
 /** Election connections over pipes in memory: which of two stays, what is resent, and which are rejected. */
 // runner: computes
 import test from 'ava'
-import type {
-  Link,
-  LinkListener,
-  PeerAddress,
-  PeerNetwork,
-  PeerPort,
-} from '../../../src/base/platform/peer-network.js'
 import { ElectionConnections } from '../../../src/core/election/election-connections.js'
 import { initialMessageBytes } from '../../../src/core/wire/peer/initial-message.js'
 import type { Notification } from '../../../src/core/wire/peer/notification.js'
 import { logMessagesTo } from '../../support/loggers.js'
-
-/** One end of a connection. */
-class End implements Link {
-  readonly peer = 'pipe'
-  unsent = 0
-  other!: End
-  listener!: LinkListener
-  isOver = false
-
-  send(bytes: Uint8Array): void {
-    if (!this.isOver)
-      queueMicrotask(() => this.other.isOver || this.other.listener.received(Buffer.from(bytes)))
-  }
-
-  pause(): void {}
-
-  resume(): void {}
-
-  end(): void {
-    queueMicrotask(() => queueMicrotask(() => this.close()))
-  }
-
-  close(): void {
-    if (this.isOver) return
-    this.isOver = true
-    queueMicrotask(() => {
-      this.listener.ended()
-      this.other.close()
-    })
-  }
-}
-
-/** Pipes between ports, each of which is a number. */
-class Pipes implements PeerNetwork {
-  private readonly accepting = new Map<number, (link: Link) => LinkListener>()
-  /** All connections, with the server that opened them. */
-  readonly made: End[] = []
-
-  async listen({ port }: PeerAddress, accept: (link: Link) => LinkListener): Promise<PeerPort> {
-    this.accepting.set(port, accept)
-    return { close: async () => void this.accepting.delete(port) }
-  }
-
-  async connect(
-    { port }: PeerAddress,
-    _timeout: number,
-    listener: (link: Link) => LinkListener,
-  ): Promise<Link> {
-    const accept = this.accepting.get(port)
-    if (accept === undefined) throw new Error('nobody listens')
-    const [here, there] = [new End(), new End()]
-    here.other = there
-    there.other = here
-    here.listener = listener(here)
-    there.listener = accept(there)
-    this.made.push(here)
-    return here
-  }
-
-  get open(): number {
-    return this.made.filter(({ isOver }) => !isOver).length
-  }
-}
+import { type MemoryLink, MemoryNetwork } from '../../support/memory-network.js'
 
 const notification = (round: bigint): Omit<Notification, 'version'> => ({
   state: 'LOOKING',
@@ -87,7 +18,7 @@ const notification = (round: bigint): Omit<Notification, 'version'> => ({
 const addressOf = (sid: bigint) => ({ host: 'a', port: Number(sid) })
 
 class Servers {
-  readonly pipes = new Pipes()
+  readonly network = new MemoryNetwork()
   readonly heard: string[] = []
   readonly warned: string[] = []
   readonly servers = new Map<bigint, ElectionConnections>()
@@ -99,14 +30,14 @@ class Servers {
       sid,
       addresses: [at],
       peers: new Map(list.filter((of) => of !== sid).map((of) => [of, [addressOf(of)]])),
-      network: this.pipes,
+      network: this.network,
       connectTimeout: 1,
       introductionTimeout: 1000,
       logger,
       heard: (from, { round }) => void this.heard.push(`${sid} hears ${from}: ${round}`),
       unreachable: (of) => void this.heard.push(`${sid} can't reach ${of}`),
     })
-    await server.listen(async (accept) => [await this.pipes.listen(at, accept)])
+    await server.listen(async (accept) => [await this.network.listen(at, accept)])
     this.servers.set(sid, server)
     return server
   }
@@ -126,11 +57,11 @@ test('ELECTION-70: both servers use the connection that the larger sid has opene
     else two.send(1n, notification(6n))
     const heard = await all.rest()
     t.deepEqual(heard, [first === 1n ? '2 hears 1: 5' : '1 hears 2: 6'])
-    t.is(all.pipes.open, 1)
+    t.is(all.network.openCount, 1)
     one.send(2n, notification(7n))
     two.send(1n, notification(8n))
     t.deepEqual((await all.rest()).sort(), ['1 hears 2: 8', '2 hears 1: 7'])
-    t.is(all.pipes.made.length, first === 1n ? 2 : 1)
+    t.is(all.network.made.length, first === 1n ? 2 : 1)
   }
 })
 
@@ -145,10 +76,10 @@ test('ELECTION-62, ELECTION-71: an unknown server gets answers, whichever sid is
     t.deepEqual(await all.rest(), [`${sid} hears 2: 6`])
     await stranger.close()
     await all.rest()
-    const made = all.pipes.made.length
+    const made = all.network.made.length
     two.connectAll()
     await all.rest()
-    t.is(all.pipes.made.length, made, 'nobody calls it back once it is gone')
+    t.is(all.network.made.length, made, 'nobody calls it back once it is gone')
   }
 })
 
@@ -168,7 +99,7 @@ test('ELECTION-70: a server with a new address is connected back at the announce
   const one = await all.start(1n, { host: 'a', port: 11 })
   one.send(2n, notification(2n))
   t.deepEqual((await all.rest()).sort(), ['1 hears 2: 1', '2 hears 1: 2'])
-  t.is(all.pipes.open, 1)
+  t.is(all.network.openCount, 1)
 })
 
 test('ELECTION-75, ELECTION-76: only the newest notification waits, and the last one is sent again on a new connection', async (t) => {
@@ -180,12 +111,12 @@ test('ELECTION-75, ELECTION-76: only the newest notification waits, and the last
   two.connectAll()
   t.deepEqual(await all.rest(), ["2 can't reach 3", '1 hears 2: 3'])
   const cut = async () => {
-    for (const end of all.pipes.made) end.close()
+    for (const end of all.network.made) end.close()
     return all.rest()
   }
   t.deepEqual(await cut(), ['1 hears 2: 3'], 'made again at once')
   t.deepEqual(await cut(), [], 'not for ever')
-  t.is(all.pipes.open, 0)
+  t.is(all.network.openCount, 0)
   two.connectAll()
   t.deepEqual(await all.rest(), ["2 can't reach 3", '1 hears 2: 3'])
 })
@@ -197,14 +128,14 @@ test('ELECTION-71, ELECTION-72, ELECTION-74: nonsense costs its own connection, 
   two.send(1n, notification(1n))
   await all.rest()
   const dial = async (...bytes: Buffer[]) => {
-    const end = (await all.pipes.connect(addressOf(1n), 1, () => ({
+    const end = await all.network.connect(addressOf(1n), 1, () => ({
       received: () => {},
       drained: () => {},
       ended: () => {},
-    }))) as End
+    }))
     for (const chunk of bytes) end.send(chunk)
     await all.rest()
-    return end.isOver
+    return !end.isOpen
   }
   const initial = (sid: bigint) => initialMessageBytes({ sid, addresses: [addressOf(3n)] })
   const length = (count: number) => {
@@ -235,14 +166,14 @@ test('clients and unknown programs on the election port are named, and not taken
   ]
   for (const [bytes, found] of strangers) {
     const listener = { received: () => {}, drained: () => {}, ended: () => {} }
-    const end = await all.pipes.connect(addressOf(1n), 1, () => listener)
+    const end = await all.network.connect(addressOf(1n), 1, () => listener)
     end.send(bytes)
     await all.rest()
     t.is(
       all.warned.pop(),
       `connection on the election port closed: ${found}, and this port takes other servers`,
     )
-    t.is(all.pipes.open, 0)
+    t.is(all.network.openCount, 0)
   }
 })
 
@@ -250,13 +181,13 @@ test('ELECTION-79: a server that does not identify itself in time is disconnecte
   const all = new Servers()
   const [one] = [await all.start(1n), await all.start(2n)]
   const silent = { received: () => {}, drained: () => {}, ended: () => {} }
-  const dial = async () => (await all.pipes.connect(addressOf(1n), 1, () => silent)) as End
+  const dial = async () => await all.network.connect(addressOf(1n), 1, () => silent)
   const [quiet, slow, known] = [await dial(), await dial(), await dial()]
   known.send(initialMessageBytes({ sid: 3n, addresses: [addressOf(3n)] }))
   // Server 2's port is held by something that reads, and never closes.
-  await all.pipes.listen(addressOf(2n), () => silent)
+  await all.network.listen(addressOf(2n), () => silent)
   one.send(2n, notification(1n))
-  const left = all.pipes.made.at(-1)!
+  const left = all.network.made.at(-1)!
   left.end = () => {}
   await all.rest()
   one.tick(5000)
@@ -265,13 +196,13 @@ test('ELECTION-79: a server that does not identify itself in time is disconnecte
   one.tick(5999)
   await all.rest()
   t.deepEqual(
-    [quiet, slow, known, left].map(({ isOver }) => isOver),
+    [quiet, slow, known, left].map(({ isOpen }) => !isOpen),
     [false, false, false, false],
   )
   one.tick(6000)
   await all.rest()
   t.deepEqual(
-    [quiet, slow, known, left].map(({ isOver }) => isOver),
+    [quiet, slow, known, left].map(({ isOpen }) => !isOpen),
     [true, true, false, true],
   )
   t.deepEqual(
@@ -287,7 +218,7 @@ test('a closed instance ends its connections and accepts none', async (t) => {
   await all.rest()
   await one.close()
   await all.rest()
-  t.is(all.pipes.open, 0)
+  t.is(all.network.openCount, 0)
   two.send(1n, notification(2n))
   t.deepEqual(await all.rest(), ["2 can't reach 1"])
 })
@@ -300,7 +231,7 @@ test('a changed configuration: servers that joined or moved are connected to, an
   three.send(1n, notification(1n))
   three.send(2n, notification(1n))
   t.deepEqual(await all.rest(), ['1 hears 3: 1', '2 hears 3: 1'])
-  const [toOne, toTwo] = all.pipes.made as [End, End]
+  const [toOne, toTwo] = all.network.made as [MemoryLink, MemoryLink]
   // Server 2 is replaced by another machine, 1 is removed, 4 and 5 are new.
   await all.servers.get(2n)!.close()
   await all.start(2n, { host: 'a', port: 22 })
@@ -313,11 +244,11 @@ test('a changed configuration: servers that joined or moved are connected to, an
     ]),
   )
   t.deepEqual(await all.rest(), ['2 hears 3: 1'], 'ELECTION-76')
-  t.true(toOne.isOver)
-  t.true(toTwo.isOver)
-  t.is(all.pipes.open, 3)
-  const made = all.pipes.made.length
+  t.false(toOne.isOpen)
+  t.false(toTwo.isOpen)
+  t.is(all.network.openCount, 3)
+  const made = all.network.made.length
   three.connectAll()
   await all.rest()
-  t.is(all.pipes.made.length, made, 'all are connected')
+  t.is(all.network.made.length, made, 'all are connected')
 })

@@ -4,10 +4,10 @@ import test from 'ava'
 import { ElectionConnections } from '../../../src/core/election/election-connections.js'
 import { silent } from '../../../src/base/platform/logger.js'
 import { initialBytes, notificationBytes } from '../../model/election/port-commands.js'
-import { ScriptedNetwork } from '../../model/election/scripted-network.js'
+import { MemoryNetwork } from '../../support/memory-network.js'
 
 test('an error while a notification is handled reaches the caller, and closes no connection', async (t) => {
-  const network = new ScriptedNetwork(String)
+  const network = new MemoryNetwork(String)
   const address = { host: 'host', port: 1 }
   const failure = new Error('a bug in the election')
   const connections = new ElectionConnections({

@@ -3,20 +3,16 @@ import test from 'ava'
 import { withSharedNames, seenFrom } from '../../../src/core/election/known-addresses.js'
 import { reachPeer } from '../../../src/core/election/election-connections.js'
 import { ignoreEvents } from '../../../src/base/platform/connect-first.js'
-import type { Link, PeerAddress, PeerNetwork } from '../../../src/base/platform/peer-network.js'
+import type { Link, PeerAddress } from '../../../src/base/platform/peer-network.js'
+import { MemoryNetwork } from '../../support/memory-network.js'
 
 const from = (peer: string) => ({ peer }) as Link
 
 /** The addresses that a server connects to, with the names that it expects there. */
 async function dialled(announced: readonly PeerAddress[], line: readonly PeerAddress[]): Promise<string[]> {
   const all: string[] = []
-  const network: PeerNetwork = {
-    listen: () => Promise.reject(new Error('not used')),
-    connect: ({ host, names }) => {
-      all.push(`${host}: ${names?.join()}`)
-      return Promise.reject(new Error('nobody listens'))
-    },
-  }
+  const network = new MemoryNetwork()
+  network.onAttempt = ({ host, names }) => all.push(`${host}: ${names?.join()}`)
   const addresses = { announced, configured: withSharedNames(line) }
   await reachPeer(network, addresses, 1, () => ignoreEvents).catch(() => {})
   return all

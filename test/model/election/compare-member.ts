@@ -8,12 +8,12 @@ import { Configuration } from '../../../src/server/ensemble/configuration.js'
 import { openElection } from '../../../src/server/ensemble/election-service.js'
 import { configFile } from '../../../src/simulate/ensemble/config-file.js'
 import { notificationBytes, readNotification } from '../../../src/core/wire/peer/notification.js'
-import { SimulatedClock } from '../../support/simulation/simulated-clock.js'
 import { aimedCommands, type Command, five, type Program, three, tick } from './commands.js'
 import { assertSameTrace, formatObservation, fromWire, toWire } from './compare-votes.js'
 import { initialBytes } from './port-commands.js'
-import { bySubject, ScriptedNetwork } from './scripted-network.js'
+import { bySubject, MemoryNetwork } from '../../support/memory-network.js'
 import { type Observation, type Reached, SpecServer } from './spec-server.js'
+import { ManualClock } from '../../support/manual-clock.js'
 
 /** The smallest sid, so that all others connect to it. */
 const sid = 1
@@ -54,8 +54,8 @@ async function openMember(ensemble: Ensemble) {
   const keys = { tickTime: 1_000_000 }
   const read = readConfig(configFile([...voters, ...ensemble.observers], voters.length, keys), 'zoo.cfg')
   const configuration = new Configuration(read.ensemble!, { isVersioned: false, logger: silent })
-  const network = new ScriptedNetwork((bytes) => formatSent(fromWire(readNotification(bytes.subarray(4)))))
-  const clock = new SimulatedClock(0)
+  const network = new MemoryNetwork((bytes) => formatSent(fromWire(readNotification(bytes.subarray(4)))))
+  const clock = new ManualClock()
   const election = await openElection(
     { sid: BigInt(sid), configuration, config: read.config, network, clock, logger: silent },
     (leader) => network.record('member', `decided on ${leader}`),

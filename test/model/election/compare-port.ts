@@ -13,7 +13,7 @@ import {
   strayBytes,
 } from './port-commands.js'
 import { connectTimeout, introductionTimeout, PortModel } from './port-model.js'
-import { ScriptedNetwork } from './scripted-network.js'
+import { MemoryNetwork } from '../../support/memory-network.js'
 
 /** Rejects at the first difference, or if the server leaves something open when it closes. */
 export async function comparePort(commands: readonly PortCommand[]): Promise<void> {
@@ -29,7 +29,7 @@ export async function comparePort(commands: readonly PortCommand[]): Promise<voi
   await network.drain()
   connections.connectAll()
   assert.deepEqual(await network.drain(), [], 'a closed server connects to nobody')
-  assert.equal(network.accept, undefined, 'a closed server does not listen')
+  assert.equal(network.listening.size, 0, 'a closed server does not listen')
   const open = [...network.links.values()].filter(({ isOpen }) => isOpen).map(({ name }) => name)
   assert.deepEqual(open, [], 'a closed server has no connections')
   // A port that is being moved may be closed already when the server stops.
@@ -54,9 +54,7 @@ const allowed = new Map(
 const vote = { state: 'FOLLOWING', leader: 3n, zxid: 7n << 32n } as const
 
 class RealPort {
-  readonly network = new ScriptedNetwork(
-    (bytes) => allowed.get(bytes.toString('hex')) ?? bytes.toString('hex'),
-  )
+  readonly network = new MemoryNetwork((bytes) => allowed.get(bytes.toString('hex')) ?? bytes.toString('hex'))
   readonly connections = new ElectionConnections({
     sid: BigInt(ownSid),
     addresses: [addressOf(ownSid)],

@@ -1,6 +1,6 @@
 /** The rules of the election port (ELECTION-70 to ELECTION-79), as the lines that a scripted network must record. */
 import { firstPeers, messages, ownSid, type PortCommand, strayBytes, unnumbered } from './port-commands.js'
-import { bySubject, LinkNames } from './scripted-network.js'
+import { bySubject, LinkNames } from '../../support/memory-network.js'
 
 export const connectTimeout = 5000
 export const introductionTimeout = 1000

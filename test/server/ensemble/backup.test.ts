@@ -12,7 +12,7 @@ import { learnerPacket } from '../../../src/core/wire/peer/learner-message-bytes
 import { start } from '../../support/data-directory.js'
 import { temporaryFolder } from '../../support/folders.js'
 import { logMessagesTo } from '../../support/loggers.js'
-import { OwnEnsemble } from '../../support/own-ensemble.js'
+import { Members } from '../../support/members.js'
 import { create } from '../../support/requests.js'
 import { until } from '../../support/until.js'
 
@@ -22,21 +22,20 @@ async function* bytesOf(bytes: Uint8Array): AsyncGenerator<Uint8Array> {
   yield bytes
 }
 
-function leaderOf(ensemble: OwnEnsemble): number {
+function leaderOf(ensemble: Members): number {
   return servers.find((server) => ensemble.server(server).serving === 'leading')!
 }
 
 /** The names below the root, on each server once it serves. */
-async function names(ensemble: OwnEnsemble): Promise<string[][]> {
-  await until('all serve', () => servers.every((server) => ensemble.server(server).core !== undefined))
+async function names(ensemble: Members): Promise<string[][]> {
+  await ensemble.untilServing(...servers)
   return servers.map((server) =>
     ensemble.server(server).tree.childNames(ensemble.server(server).tree.get('/')!).sort(),
   )
 }
 
 test('SERVICE-76, RESTORATION-10: all servers have the restored tree, and keep later writes', async (t) => {
-  const ensemble = await OwnEnsemble.start(3)
-  t.teardown(() => ensemble.remove())
+  const ensemble = await Members.serving(t, 3)
   const client = await connectWhenReady(ensemble.addresses[0]!)
   await client.request(create('/kept'))
   const follower = servers.find((server) => server !== leaderOf(ensemble))!
@@ -69,16 +68,14 @@ test('SERVICE-75: a snapshot of later epochs can be restored in a new ensemble',
   const { file, zxid } = await source.backup.snapshot()
   const backup = readFileSync(file)
   await source.stop()
-  const ensemble = await OwnEnsemble.start(3)
-  t.teardown(() => ensemble.remove())
+  const ensemble = await Members.serving(t, 3)
   const restored = await ensemble.server(leaderOf(ensemble)).backup.restore(bytesOf(backup))
   t.true(restored.zxid > zxid)
   t.deepEqual(await names(ensemble), Array(3).fill(['seed', 'zookeeper']))
 })
 
 test('RESTORATION-22, RESTORATION-80: a server that was away takes the restored tree over, whoever leads', async (t) => {
-  const ensemble = await OwnEnsemble.start(3, {}, { snapshotSizeFactor: 0 })
-  t.teardown(() => ensemble.remove())
+  const ensemble = await Members.serving(t, 3, { config: { snapshotSizeFactor: 0 } })
   const client = await connectWhenReady(ensemble.addresses[0]!)
   await client.request(create('/kept'))
   const leader = leaderOf(ensemble)
@@ -98,8 +95,7 @@ test('RESTORATION-22, RESTORATION-80: a server that was away takes the restored 
 })
 
 test('RESTORATION-12: a leader refuses while a server is connected that would keep its log', async (t) => {
-  const ensemble = await OwnEnsemble.start(2)
-  t.teardown(() => ensemble.remove())
+  const ensemble = await Members.serving(t, 2)
   const leader = ensemble.server([1, 2].find((server) => ensemble.server(server).serving === 'leading')!)
   const backup = readFileSync((await leader.backup.snapshot()).file)
   const { port } = leader.status.members.get(leader.status.sid)!.quorum[0]!
@@ -115,8 +111,7 @@ test('RESTORATION-12: a leader refuses while a server is connected that would ke
 })
 
 test('SERVICE-77: a standalone server does not name the servers of the backup', async (t) => {
-  const ensemble = await OwnEnsemble.start(1)
-  t.teardown(() => ensemble.remove())
+  const ensemble = await Members.serving(t, 1)
   const member = ensemble.server(1)
   t.regex(member.tree.get('/zookeeper/config')!.data!.toString(), /server\.1=/)
   const backup = readFileSync((await member.backup.snapshot()).file)
@@ -127,16 +122,15 @@ test('SERVICE-77: a standalone server does not name the servers of the backup', 
 })
 
 test('RESTORATION-46: a server whose folder alone was restored warns, and names the way back', async (t) => {
-  const ensemble = await OwnEnsemble.start(3)
-  t.teardown(() => ensemble.remove())
+  const ensemble = await Members.serving(t, 3)
   const alone = servers.find((server) => server !== leaderOf(ensemble))!
   const backup = readFileSync((await ensemble.server(alone).backup.snapshot()).file)
   await ensemble.stop(alone)
   const dataDir = ensemble.dataDir(alone)
   await restoreStopped({ dataDir, dataLogDir: null, logger: silent }, bytesOf(backup))
   const warnings: string[] = []
-  ensemble.logger = logMessagesTo(warnings, 'warn')
-  await ensemble.start(alone)
+  const logger = logMessagesTo(warnings, 'warn')
+  await ensemble.start(alone, { logger })
   const isExpected = (text: string) => /can't follow the leader, .* restored in its folder alone/.test(text)
   await until('a warning', () => warnings.some(isExpected))
   t.false(
@@ -147,6 +141,6 @@ test('RESTORATION-46: a server whose folder alone was restored warns, and names 
   t.is(advised, `${dataDir}/version-2`)
   await ensemble.stop(alone)
   rmSync(advised!, { recursive: true })
-  await ensemble.start(alone)
-  await until('it serves', () => ensemble.server(alone).core !== undefined)
+  await ensemble.start(alone, { logger })
+  await ensemble.untilServing(alone)
 })

@@ -1,6 +1,7 @@
 /** Elections of servers whose ensemble changes while they run, on loopback. Their traces are validated. */
 import test, { type ExecutionContext } from 'ava'
 import { MemberValidator } from '../../../src/compare/traces/member-validator.js'
+import type { Clock } from '../../../src/base/platform/clock.js'
 import { silent } from '../../../src/base/platform/logger.js'
 import { freePorts } from '../../../src/base/io/free-ports.js'
 import { SocketPeerNetwork } from '../../../src/server/io/peers/socket-peer-network.js'
@@ -14,6 +15,7 @@ import { StorageError } from '../../../src/server/storage/errors.js'
 import { logMessagesTo } from '../../support/loggers.js'
 import { isReached } from '../../support/sockets.js'
 import { until } from '../../support/until.js'
+import { ManualClock } from '../../support/manual-clock.js'
 
 type List = Readonly<Record<number, number>>
 
@@ -24,7 +26,13 @@ const text = (list: List, version: number) =>
     `version=${version}`,
   ].join('\n')
 
-async function start(t: ExecutionContext, sid: number, list: List, version = 1, files?: ConfigurationFiles) {
+async function start(
+  t: ExecutionContext,
+  sid: number,
+  list: List,
+  version = 1,
+  { files, clock = new SystemClock() }: { files?: ConfigurationFiles; clock?: Clock } = {},
+) {
   const ensemble = readConfigText(text(list, version), 'test')
   const configuration = new Configuration(ensemble, { isVersioned: true, logger: silent, files })
   const errors: string[] = []
@@ -45,7 +53,7 @@ async function start(t: ExecutionContext, sid: number, list: List, version = 1, 
       trace,
       logger,
       network: new SocketPeerNetwork(),
-      clock: new SystemClock(),
+      clock,
     },
     (leader) => void leaders.push(Number(leader)),
   )
@@ -79,16 +87,17 @@ test('ELECTION-31, ELECTION-77: a looking server begins a round with the voters 
 
 test('QUORUM-30, RECONFIGURATION-43: while a configuration is pending, a leader needs both quorums', async (t) => {
   const [first, second, third] = (await freePorts(3)) as [number, number, number]
-  const one = await start(t, 1, { 1: first })
+  const clock = new ManualClock()
+  const one = await start(t, 1, { 1: first }, 1, { clock })
   one.propose({ 1: first, 2: second, 3: third }, 2)
   one.look()
-  await new Promise((resolve) => setTimeout(resolve, 300))
+  await clock.pass(1000)
   t.deepEqual(one.leaders, [], 'its own vote was enough before')
   const two = await start(t, 2, { 2: second, 1: first }, 0)
   two.activate({ 1: first }, 1)
   two.propose({ 1: first, 2: second, 3: third }, 2)
   two.look()
-  await until('a leader is elected', () => one.leaders.length + two.leaders.length === 2)
+  await clock.runDuring(until('a leader is elected', () => one.leaders.length + two.leaders.length === 2))
   t.deepEqual(one.leaders, two.leaders)
 })
 
@@ -98,7 +107,7 @@ test('ELECTION-36: a leading server answers with the changed configuration, and 
   one.look()
   await until('it leads', () => one.leaders.length === 1)
   one.activate({ 1: moved, 2: second }, 2)
-  while (!(await isReached(moved))) await new Promise((resolve) => setTimeout(resolve, 10))
+  await until('its port has moved', () => isReached(moved))
   const two = await start(t, 2, { 1: moved, 2: second })
   two.look()
   await until('server 2 adopts the configuration', () => two.configuration.version === 2n)
@@ -111,7 +120,7 @@ test('a looking server that can’t store a newer configuration keeps its own, a
     throw new StorageError('zoo.cfg', 'no space', 'Make room')
   }
   const files = { keepSeen: full, keepActive: full, dropSeen: full, isInLog: false, leaveToLog: full }
-  const one = await start(t, 1, { 1: first, 3: absent }, 1, files)
+  const one = await start(t, 1, { 1: first, 3: absent }, 1, { files })
   one.look()
   const two = await start(t, 2, { 1: first, 2: second }, 2)
   two.look()

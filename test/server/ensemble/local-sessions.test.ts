@@ -8,28 +8,25 @@ import { create } from '../../support/requests.js'
 import { until } from '../../support/until.js'
 
 test('SESSION-93: a local session ends with the role of its server, and one that is global by then lives on', async (t) => {
-  const members = new Members(3, [], { localSessionsEnabled: true, localSessionsUpgradingEnabled: true })
-  t.teardown(() => members.stopAll())
-  await members.startAll()
-  members.elect(3n, 1n, 2n)
-  await members.untilServing(1n, 2n, 3n)
-  const port = (sid: bigint) => members.servers.get(sid)!.port
+  const config = { localSessionsEnabled: true, localSessionsUpgradingEnabled: true }
+  const members = await Members.serving(t, 3, { config, steered: true })
+  const port = (sid: number) => members.server(sid).port
   const timeOut = 10_000
-  const local: [bigint, Client][] = []
-  const global: [bigint, Client][] = []
-  for (const sid of [1n, 2n]) {
+  const local: [number, Client][] = []
+  const global: [number, Client][] = []
+  for (const sid of [1, 2]) {
     local.push([sid, await connectClient({ port: port(sid), timeOut })])
     const owner = await connectClient({ port: port(sid), timeOut })
     const path = `/${sid}`
     await owner.request(create(path, CreateMode.ephemeral))
     global.push([sid, owner])
   }
-  await members.crash(3n)
+  await members.kill(3)
   await Promise.all([...local, ...global].map(([, client]) => client.closed))
-  await until('both look', () => members.looking.has(1n) && members.looking.has(2n))
-  members.electAmong(1n, 2n)
-  await members.untilServing(1n, 2n)
-  const again = async ([sid, { sessionId, passwd }]: [bigint, Client]) =>
+  await until('both look', () => members.looking.has(1) && members.looking.has(2))
+  members.electAmong(1, 2)
+  await members.untilServing(1, 2)
+  const again = async ([sid, { sessionId, passwd }]: [number, Client]) =>
     (await connectClient({ port: port(sid), sessionId, passwd, timeOut })).response!.timeOut
   t.deepEqual(await Promise.all(local.map(again)), [0, 0])
   t.deepEqual(await Promise.all(global.map(again)), [timeOut, timeOut])

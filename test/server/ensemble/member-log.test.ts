@@ -2,11 +2,13 @@
 import { connect, createServer } from 'node:net'
 import test, { type ExecutionContext } from 'ava'
 import type { Logger } from '../../../src/base/platform/logger.js'
-import type { PeerAddress, PeerNetwork } from '../../../src/base/platform/peer-network.js'
+import type { PeerNetwork } from '../../../src/base/platform/peer-network.js'
 import { freePorts } from '../../../src/base/io/free-ports.js'
 import { startMember } from '../../../src/server/io/member.js'
 import { SystemClock } from '../../../src/base/io/system-clock.js'
 import { ConfigError } from '../../../src/server/config/config-error.js'
+import type { EnsembleConfig } from '../../../src/server/config/ensemble-config.js'
+import { SocketPeerNetwork } from '../../../src/server/io/peers/socket-peer-network.js'
 import { readConfig } from '../../../src/server/config/read-config.js'
 import { LimitedLogger } from '../../../src/server/repeat-limit.js'
 import { StallNotice } from '../../../src/server/maintenance.js'
@@ -14,6 +16,7 @@ import { temporaryFolder } from '../../support/folders.js'
 import { Members } from '../../support/members.js'
 import { until } from '../../support/until.js'
 import { withSlashes } from '../../support/with-slashes.js'
+import { ManualClock } from '../../support/manual-clock.js'
 
 class Lines implements Logger {
   readonly all: string[] = []
@@ -31,33 +34,30 @@ class Lines implements Logger {
 
 async function started(t: ExecutionContext): Promise<{ members: Members; lines: Lines }> {
   const lines = new Lines()
-  const members = new Members(3, [], {}, lines)
-  t.teardown(() => members.stopAll())
-  await members.startAll()
-  return { members, lines }
+  return { members: await Members.started(t, 3, { logger: lines, steered: true }), lines }
 }
 
 test('leader and learner log how a learner is synchronized, and closed connections', async (t) => {
   const { members, lines } = await started(t)
   // Without server 2 the leader waits for server 1. A latecomer would get a snapshot.
-  members.elect(3n, 1n)
-  await members.untilServing(1n, 3n)
+  members.elect(3, 1)
+  await members.untilServing(1, 3)
   await lines.until(/^info: synchronizing follower 1 by DIFF from 0x0 to 0x0$/)
   await lines.until(/^info: synchronizing with leader 3 by DIFF from 0x0 to 0x0$/)
-  connect(members.quorumPort(3n), '127.0.0.1').end('GET / HTTP/1.1\r\n\r\n')
+  connect(members.quorumPort(3), '127.0.0.1').end('GET / HTTP/1.1\r\n\r\n')
   await lines.until(/^info: connection closed: it speaks HTTP, and this port takes other servers$/)
-  await members.crash(1n)
+  await members.kill(1)
   await lines.until(/^info: connection of server 1 ended: /)
   t.pass()
 })
 
 test('a quorum port in use is an error with the server’s line and the port', async (t) => {
   const { members, lines } = await started(t)
-  const port = members.quorumPort(3n)
+  const port = members.quorumPort(3)
   const other = createServer().listen(port, '127.0.0.1')
   t.teardown(() => void other.close())
   await new Promise((resolve) => other.once('listening', resolve))
-  members.elect(3n)
+  members.elect(3)
   await lines.until(
     new RegExp(
       `^error: server\\.3=\\S+: can't open the quorum port 127\\.0\\.0\\.1:${port}: another process listens there; expected`,
@@ -68,37 +68,32 @@ test('a quorum port in use is an error with the server’s line and the port', a
 
 test('a leader that can’t be reached is named with its address and the reason', async (t) => {
   const { members, lines } = await started(t)
-  await members.crash(3n)
-  members.elect(3n, 1n)
+  await members.kill(3)
+  members.elect(3, 1)
   await lines.until(
     /^info: role ended: can't connect to the quorum port of the elected leader, server 3, for 2 ticks: 127\.0\.0\.1:\d+ \(nobody listens there\)$/,
   )
   t.pass()
 })
 
-/** Each leader has a first address that never answers, and a second one that does once it leads. */
-class HalfSilent extends Members {
-  protected override addressesOf(sid: bigint): readonly PeerAddress[] {
-    return [{ host: 'silent', port: Number(sid) }, ...super.addressesOf(sid)]
-  }
-
-  protected override network(): PeerNetwork {
-    const network = super.network()
-    return {
-      listen: (at, accept) => network.listen(at, accept),
-      connect: (to, timeout, listener) =>
-        to.host === 'silent' ? new Promise(() => {}) : network.connect(to, timeout, listener),
-    }
-  }
+/** Gives server 3 a first address that never answers. */
+function withSilentAddress(usual: EnsembleConfig): EnsembleConfig {
+  const leader = usual.members.get(3n)!
+  const quorum = [{ host: 'silent', port: 3 }, ...leader.quorum]
+  const election = [{ host: 'silent', port: 4 }, ...leader.election]
+  return { ...usual, members: new Map(usual.members).set(3n, { ...leader, quorum, election }) }
 }
 
 test('BROADCAST-20: a leader is reached although its first address is silent, and its second does not listen yet', async (t) => {
-  const members = new HalfSilent(3)
-  t.teardown(() => members.stopAll())
-  await members.startAll()
-  members.elect(3n, 1n)
-  await until('server 1 follows', () => members.servers.get(1n)?.core !== undefined)
-  t.false(members.looking.has(1n), 'at its first try')
+  const network: PeerNetwork = new SocketPeerNetwork()
+  const dial = network.connect.bind(network)
+  network.connect = (to, ...rest) => (to.host === 'silent' ? new Promise(() => {}) : dial(to, ...rest))
+  const members = await Members.make(t, 3, { steered: { network } })
+  await members.start(1, { list: withSilentAddress })
+  await members.start(3)
+  members.elect(3, 1)
+  await until('server 1 follows', () => members.servers.get(1)?.core !== undefined)
+  t.false(members.looking.has(1), 'at its first try')
 })
 
 test('an address that is not this machine’s is an error with its line, and an unreachable server is logged once', async (t) => {
@@ -128,13 +123,11 @@ test('an address that is not this machine’s is an error with its line, and an 
 
 test('lines that repeat themselves are held back for a minute, and counted', (t) => {
   const lines = new Lines()
-  const clock = new SystemClock()
-  let now = 0
-  clock.elapsed = () => now
+  const clock = new ManualClock()
   const limited = new LimitedLogger(lines, clock)
   for (const line of ['a', 'a', 'b', 'a']) limited.warn({}, line)
   t.deepEqual(lines.all, ['warn: a', 'warn: b'])
-  now = 60_000
+  clock.advance(60_000)
   limited.tick()
   t.deepEqual(lines.all.slice(2), ['warn: 2 more of these in 60 s'])
 })

@@ -1,12 +1,12 @@
 /** The four-letter words of a leader and an observer. `test/interop/member-monitoring.test.ts` compares them with Apache's. */
 import test from 'ava'
 import { ask } from '../../../src/base/io/four-letter-words.js'
-import { LeaderAndObserver } from '../../support/leader-and-observer.js'
+import { leaderAndObserver } from '../../support/members.js'
 
 test('mntr, srvr and conf report learners, proposals and members', async (t) => {
-  const pair = await LeaderAndObserver.make(t)
+  const pair = await leaderAndObserver(t)
   await pair.serve(1, 2)
-  const word = (sid: 1 | 2, of: string) => ask(pair.servers.get(sid)!.port, of)
+  const word = (sid: 1 | 2, of: string) => ask(pair.server(sid).port, of)
   const metrics = async (sid: 1 | 2) =>
     Object.fromEntries((await word(sid, 'mntr')).split('\n').map((line) => line.split('\t')))
   t.regex(

@@ -4,11 +4,11 @@ import { setImmediate as settle } from 'node:timers/promises'
 import test from 'ava'
 import { NameCache } from '../../../src/server/ensemble/name-cache.js'
 import { logMessagesTo } from '../../support/loggers.js'
-import { SimulatedClock } from '../../support/simulation/simulated-clock.js'
+import { ManualClock } from '../../support/manual-clock.js'
 
 /** A cache that has learned the address `old` of its only member, `zk1`. */
 async function warmCache() {
-  const clock = new SimulatedClock()
+  const clock = new ManualClock()
   const warnings: string[] = []
   const lookups: { answer(address: string): void; fail(code: string): void }[] = []
   const lookup = () =>

@@ -3,7 +3,7 @@ import { setImmediate as turn, setTimeout as sleep } from 'node:timers/promises'
 import test from 'ava'
 import { connectClient } from '../../../src/client/io/client-socket.js'
 import { connect } from '../../../src/client/io/connect.js'
-import { OwnEnsemble } from '../../support/own-ensemble.js'
+import { Members } from '../../support/members.js'
 
 /** On a busy machine a server may need seconds to begin its role. */
 const patient = { tickTime: 2000, initLimit: 5, syncLimit: 5 }
@@ -11,8 +11,7 @@ const patient = { tickTime: 2000, initLimit: 5, syncLimit: 5 }
 const addressOf = ({ host, port }: { readonly host: string; readonly port: number }) => `${host}:${port}`
 
 test('ENSEMBLE-61: a rolling restart loses no acknowledged write and no session', async (t) => {
-  const ensemble = await OwnEnsemble.start(3, {}, patient)
-  t.teardown(() => ensemble.remove())
+  const ensemble = await Members.serving(t, 3, { config: patient })
   const client = await connect(ensemble.addresses.map(addressOf).join(','))
   await client.create('/here', '', { ephemeral: true })
   const { id } = client.session
@@ -33,7 +32,7 @@ test('ENSEMBLE-61: a rolling restart loses no acknowledged write and no session'
     const { length } = written
     while (written.length < length + 5) await sleep(5)
     await ensemble.start(server)
-    while (ensemble.server(server).core === undefined) await sleep(5)
+    await ensemble.untilServing(server)
   }
   isOver = true
   await writing
@@ -46,7 +45,7 @@ test('ENSEMBLE-61: a rolling restart loses no acknowledged write and no session'
 })
 
 /** Stops the leader, and connects once to each other server. @returns for each refused client, the milliseconds since the stop */
-async function connectWithoutLeader(ensemble: OwnEnsemble): Promise<readonly number[]> {
+async function connectWithoutLeader(ensemble: Members): Promise<readonly number[]> {
   const leader = [1, 2, 3].find((each) => ensemble.server(each).mode === 'leading')!
   const others = [1, 2, 3].filter((each) => each !== leader)
   const began = performance.now()
@@ -62,13 +61,12 @@ async function connectWithoutLeader(ensemble: OwnEnsemble): Promise<readonly num
   )
   await stopped
   await ensemble.start(leader)
-  while ([1, 2, 3].some((each) => ensemble.server(each).core === undefined)) await sleep(5)
+  await ensemble.untilServing(1, 2, 3)
   return refusals.filter((time) => time !== undefined)
 }
 
 test('ENSEMBLE-63: a client that reconnects just after its leader has stopped is served by the next one', async (t) => {
-  const ensemble = await OwnEnsemble.start(3, {}, patient)
-  t.teardown(() => ensemble.remove())
+  const ensemble = await Members.serving(t, 3, { config: patient })
   // On a busy machine an election may outlast the second for which clients are kept. Only then may they be refused.
   for (let elections = 0; elections < 10; elections++) {
     const refusals = await connectWithoutLeader(ensemble)
@@ -83,8 +81,8 @@ test('ENSEMBLE-63: a client that reconnects just after its leader has stopped is
 
 for (const role of ['leading', 'following'])
   test(`ENSEMBLE-60: a server that is ${role} answers the writes that it has taken before it stops`, async (t) => {
-    const ensemble = await OwnEnsemble.start(3, {}, patient)
-    t.teardown(() => ensemble.remove())
+    // A server waits one tick for these answers, and a busy machine may need seconds.
+    const ensemble = await Members.serving(t, 3, { config: { tickTime: 20_000 } })
     const sid = [1, 2, 3].find((each) => ensemble.server(each).mode === role)!
     const client = await connect(addressOf(ensemble.addresses[sid - 1]!))
     const { stats } = ensemble.server(sid).core!.context

@@ -1,6 +1,5 @@
 /** Keys for ports, connections and requests. */
 import { readFileSync } from 'node:fs'
-import { setTimeout as sleep } from 'node:timers/promises'
 import type { ExecutionContext } from 'ava'
 import { ErrorCode, openAcl } from '../../../spec/vocabulary/index.js'
 import { connectClient } from '../../../src/client/io/client-socket.js'
@@ -10,6 +9,7 @@ import { Bench } from '../../support/bench.js'
 import { temporaryFolder } from '../../support/folders.js'
 import { isReached } from '../../support/sockets.js'
 import { configOf, create, type Effects, errOf, run, say } from './keyed-server.js'
+import { until } from '../../support/until.js'
 
 /** Whether a connection that has a request in progress has to wait. */
 function isHeld(lines: readonly string[]): boolean {
@@ -78,13 +78,14 @@ export const connectionKeys: Effects = {
 /** Whether the system runs a keep-alive timer (2) for the server's end of a connection. */
 async function hasKeepAliveTimer(t: ExecutionContext, lines: readonly string[]): Promise<boolean> {
   const { server } = await run(t, lines)
-  await sleep(50)
   const port = server.port.toString(16).toUpperCase().padStart(4, '0')
-  const sockets = ['/proc/net/tcp', '/proc/net/tcp6'].flatMap((file) =>
-    readFileSync(file, 'utf8').split('\n'),
-  )
-  return sockets.some((line) => {
-    const [, local, , state, , timer] = line.trim().split(/\s+/)
-    return local?.endsWith(`:${port}`) === true && state === '01' && timer?.startsWith('02') === true
-  })
+  const readTimer = () =>
+    ['/proc/net/tcp', '/proc/net/tcp6']
+      .flatMap((file) => readFileSync(file, 'utf8').split('\n'))
+      .map((line) => line.trim().split(/\s+/))
+      .find(([, local, , state]) => local?.endsWith(`:${port}`) === true && state === '01')?.[5]
+  let timer = ''
+  // The retransmission timer (1) hides it until the client has acknowledged the handshake.
+  await until('the connection is idle', () => !(timer = readTimer() ?? '01').startsWith('01'))
+  return timer.startsWith('02')
 }

@@ -2,52 +2,19 @@
 import { Leader } from '../../../src/core/broadcast/hosted/hosted-leader.js'
 import { CommittedLog } from '../../../src/core/broadcast/committed-log.js'
 import type { LeaderHost } from '../../../src/core/broadcast/hosted/leader-host.js'
-import type { Clock } from '../../../src/base/platform/clock.js'
 import { silent } from '../../../src/base/platform/logger.js'
-import type { PeerNetwork } from '../../../src/base/platform/peer-network.js'
-import { SystemClock } from '../../../src/base/io/system-clock.js'
 import { readConfig } from '../../../src/server/config/read-config.js'
 import { openElection } from '../../../src/server/ensemble/election-service.js'
 import { majority } from '../../core/broadcast/majority.js'
 import type { Effects } from './keyed-server.js'
 import { fixedConfiguration } from '../../support/members.js'
 import { withSlashes } from '../../support/with-slashes.js'
+import { ManualClock } from '../../support/manual-clock.js'
+import { MemoryNetwork } from '../../support/memory-network.js'
 
 const read = (lines: readonly string[]) => {
   const usual = ['dataDir=/d', 'initLimit=5', 'syncLimit=5', 'server.1=a:1:2', 'server.2=b:1:2']
   return readConfig(withSlashes([...usual, ...lines].join('\n')), 'zoo.cfg')
-}
-
-const turn = () => new Promise((resolve) => setImmediate(resolve))
-
-/** Time that passes only when the test says so. */
-class ManualClock extends SystemClock implements Clock {
-  private passed = 0
-  private readonly timers = new Set<{
-    next: number
-    readonly interval: number
-    readonly action: () => void
-  }>()
-
-  override elapsed = () => this.passed
-
-  override every(interval: number, action: () => void) {
-    const timer = { next: this.passed + interval, interval, action }
-    this.timers.add(timer)
-    return () => void this.timers.delete(timer)
-  }
-
-  async pass(ms: number): Promise<void> {
-    for (const end = this.passed + ms; this.passed < end;) {
-      this.passed += 10
-      for (const timer of this.timers)
-        while (timer.next <= this.passed && this.timers.has(timer)) {
-          timer.next += timer.interval
-          timer.action()
-        }
-      await turn()
-    }
-  }
 }
 
 /** When a server that hears nobody sends its vote again, in milliseconds. */
@@ -55,11 +22,8 @@ async function repetitions(...lines: readonly string[]): Promise<readonly number
   const { config, ensemble } = read(lines)
   const clock = new ManualClock()
   const times: number[] = []
-  const connect = async () => {
-    times.push(clock.elapsed())
-    throw new Error('nobody listens')
-  }
-  const network: PeerNetwork = { listen: async () => ({ close: async () => {} }), connect }
+  const network = new MemoryNetwork()
+  network.onAttempt = () => times.push(clock.elapsed())
   const configuration = fixedConfiguration(ensemble!)
   const options = { sid: 1n, configuration, config, clock, logger: silent, network }
   const election = await openElection(options, () => {})
@@ -74,11 +38,11 @@ async function attempts(code: string, ...lines: readonly string[]): Promise<numb
   const { config, ensemble } = read(lines)
   const clock = new ManualClock()
   let count = 0
-  const listen = async () => {
+  const network = new MemoryNetwork()
+  network.listen = async () => {
     count++
     throw Object.assign(new Error(code), { code })
   }
-  const network: PeerNetwork = { listen, connect: () => new Promise(() => {}) }
   const configuration = fixedConfiguration(ensemble!)
   const options = { sid: 1n, configuration, config, clock, logger: silent, network }
   openElection(options, () => {}).catch(() => {})

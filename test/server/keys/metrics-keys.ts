@@ -1,14 +1,18 @@
 /** Keys for metrics. */
-import { setTimeout as sleep } from 'node:timers/promises'
 import type { ExecutionContext } from 'ava'
 import { ConfigError } from '../../../src/server/config/config-error.js'
 import { freePort } from '../../../src/base/io/free-ports.js'
-import { eventually } from '../../support/until.js'
 import { configOf, type Effects, run, type Running } from './keyed-server.js'
+import { outsideOf } from '../../../src/server/io/server.js'
+import { Server } from '../../../src/server/server.js'
+import { temporaryFolder } from '../../support/folders.js'
+import { type LogLine, logLinesTo } from '../../support/loggers.js'
+import { ManualClock } from '../../support/manual-clock.js'
 
 const provider = 'metricsProvider.className=org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider'
 const local = 'metricsProvider.httpHost=127.0.0.1'
 const anyPort = 'metricsProvider.httpPort=0'
+const monitor = 'jvm.pause.monitor=true'
 
 const portOf = ({ lines }: Running) =>
   lines.find(({ message }) => message === 'metrics for Prometheus')?.fields['port'] as number | undefined
@@ -16,19 +20,26 @@ const portOf = ({ lines }: Running) =>
 const scraped = async (port: number | undefined, host = '127.0.0.1') =>
   (await fetch(`http://${host}:${port}/metrics`)).text()
 
-/** A server whose event loop stands still for a while, and what it logs of that. */
+/** Runs a server for a second, and then stalls its event loop. */
 async function paused(t: ExecutionContext, ms: number, ...lines: string[]) {
-  const running = await run(t, ['jvm.pause.sleep.time.ms=20', ...lines])
-  await sleep(30)
-  const end = performance.now() + ms
-  while (performance.now() < end);
-  await sleep(50)
-  const notices = () => running.lines.filter(({ message }) => message === 'the event loop paused')
-  const measured = () =>
-    running.server.core.context.parts.inspection
-      .metrics()
-      .find(([name]) => name === 'cnt_jvm_pause_time_ms')![1]
-  return { notices, measured }
+  const config = configOf([
+    `dataDir=${temporaryFolder(t)}`,
+    'clientPort=0',
+    'clientPortAddress=127.0.0.1',
+    'jvm.pause.sleep.time.ms=20',
+    ...lines,
+  ])
+  const clock = new ManualClock()
+  const logged: LogLine[] = []
+  const server = new Server({ ...outsideOf(config), clock }, { config, logger: logLinesTo(logged) })
+  await server.start()
+  t.teardown(() => server.kill())
+  clock.advance(1000)
+  clock.stall(ms)
+  return {
+    levels: logged.filter(({ message }) => message === 'the event loop paused').map(({ level }) => level),
+    measurements: new Map(server.core.context.parts.inspection.metrics()).get('cnt_jvm_pause_time_ms'),
+  }
 }
 
 export const metricsKeys: Effects = {
@@ -60,27 +71,18 @@ export const metricsKeys: Effects = {
     t.notRegex(await scraped(portOf(without)), /jvm_memory_bytes_used/)
   },
   'jvm.pause.monitor': async (t) => {
-    const on = await paused(t, 0, 'jvm.pause.monitor=true')
-    t.true(await eventually(() => Number(on.measured()) > 0))
-    t.is((await paused(t, 0)).measured(), 0)
+    t.is((await paused(t, 0, monitor)).measurements, 50)
+    t.is((await paused(t, 0)).measurements, 0)
   },
   'jvm.pause.sleep.time.ms': async (t) => {
-    const slow = await run(t, ['jvm.pause.monitor=true', 'jvm.pause.sleep.time.ms=600000'])
-    await sleep(60)
-    t.regex(slow.server.core.context.parts.inspection.metrics().join('\n'), /^cnt_jvm_pause_time_ms,0$/m)
+    t.is((await paused(t, 0, monitor, 'jvm.pause.sleep.time.ms=600000')).measurements, 0)
   },
   'jvm.pause.info-threshold.ms': async (t) => {
-    const { notices } = await paused(t, 150, 'jvm.pause.monitor=true', 'jvm.pause.info-threshold.ms=50')
-    t.true(await eventually(() => notices().some(({ level }) => level === 'info')))
-    const patient = await paused(t, 150, 'jvm.pause.monitor=true', 'jvm.pause.info-threshold.ms=60000')
-    t.deepEqual(patient.notices(), [])
+    t.deepEqual((await paused(t, 150, monitor, 'jvm.pause.info-threshold.ms=50')).levels, ['info'])
+    t.deepEqual((await paused(t, 150, monitor, 'jvm.pause.info-threshold.ms=60000')).levels, [])
   },
   'jvm.pause.warn-threshold.ms': async (t) => {
-    const { notices } = await paused(
-      t,
-      150,
-      ...['jvm.pause.monitor=true', 'jvm.pause.info-threshold.ms=10', 'jvm.pause.warn-threshold.ms=50'],
-    )
-    t.true(await eventually(() => notices().some(({ level }) => level === 'warn')))
+    const thresholds = ['jvm.pause.info-threshold.ms=10', 'jvm.pause.warn-threshold.ms=50']
+    t.deepEqual((await paused(t, 150, monitor, ...thresholds)).levels, ['warn'])
   },
 }

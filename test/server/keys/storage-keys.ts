@@ -16,7 +16,7 @@ import { Server } from '../../../src/server/server.js'
 import { temporaryFolder } from '../../support/folders.js'
 import { get } from '../../support/requests.js'
 import { SmallEnsemble } from '../../support/simulation/small-ensemble.js'
-import { eventually } from '../../support/until.js'
+import { eventually, until } from '../../support/until.js'
 import { configOf, create, type Effects, errOf, fill, named, run } from './keyed-server.js'
 
 /** The simulated time for which a leader with a slow disk batches the writes of four clients that wait for their replies. */
@@ -193,9 +193,11 @@ async function purged(t: ExecutionContext, keep: number): Promise<number> {
   const before = named(first.version, 'snapshot.').length
   t.true(before > 5, `${before}`)
   await first.server.stop()
-  await run(t, [`autopurge.snapRetainCount=${keep}`, 'autopurge.purgeInterval=1'], first.dataDir)
-  const count = (): number => named(first.version, 'snapshot.').length
-  await eventually(() => count() < before)
-  await sleep(50)
-  return count()
+  const { lines } = await run(
+    t,
+    [`autopurge.snapRetainCount=${keep}`, 'autopurge.purgeInterval=1'],
+    first.dataDir,
+  )
+  await until('the purge has ended', () => lines.some(({ message }) => message === 'old files removed'))
+  return named(first.version, 'snapshot.').length
 }

@@ -1,5 +1,4 @@
 /** Keys for the kinds of znodes and their lifetime. */
-import { setTimeout as sleep } from 'node:timers/promises'
 import { ErrorCode, openAcl, type Request } from '../../../spec/vocabulary/index.js'
 import { eventually } from '../../support/until.js'
 import { create, type Effects, errOf, type Running, run } from './keyed-server.js'
@@ -75,8 +74,8 @@ export const znodeKeys: Effects = {
     running.server.core.flush()
     const { tree } = running.server.core.state
     const left = () => ['/a', '/b', '/c'].filter((path) => tree.get(path) !== undefined)
-    t.true(await eventually(() => left().length === 1), left().join())
-    await sleep(50)
+    // This write is ordered behind all deletions.
+    await running.client.request({ op: 'setData', path: '/', data: null, version: -1 })
     t.is(left().length, 1)
   },
   async 'znode.container.maxNeverUsedIntervalMs'(t) {

@@ -16,17 +16,17 @@ import {
   noCompression,
   oneFolder,
   snapshotBytes,
-  stillClock,
   treeOf,
   twoFolders,
   zxidAt,
 } from '../../support/stored-history.js'
 import { runs } from '../../support/runs.js'
+import { ManualClock } from '../../support/manual-clock.js'
 
 function install(disk: Disk, folders: Folders, tree: DataTree): Promise<void> {
   const place = {
     disk,
-    clock: stillClock,
+    clock: new ManualClock(),
     compression: noCompression,
     method: 'checked' as const,
     folder: folders.snapshots,

@@ -9,7 +9,7 @@ import { readCases } from '../../../src/conform/suite/io/read-cases.js'
 import type { Result } from '../../../src/conform/suite/result.js'
 import { runSuite, type SuiteOptions } from '../../../src/conform/suite/run-suite.js'
 import type { Address } from '../../../src/conform/suite/target/target.js'
-import type * as ownEnsemble from '../../support/own-ensemble.js'
+import type * as ownEnsemble from '../../support/members.js'
 import type * as ownMachine from '../../support/own-machine.js'
 
 /** How long an answer may take, in milliseconds: shorter than the whole run may be. */
@@ -18,7 +18,7 @@ const replyTimeout = 5000
 const [, , folder = '.'] = process.argv
 const support = join(resolve(folder), 'dist/test/support')
 const { OwnMachine } = (await import(join(support, 'own-machine.js'))) as typeof ownMachine
-const { OwnEnsemble } = (await import(join(support, 'own-ensemble.js'))) as typeof ownEnsemble
+const { Members } = (await import(join(support, 'members.js'))) as typeof ownEnsemble
 
 let executed = 0
 
@@ -69,7 +69,7 @@ async function onOne(areAlone: boolean): Promise<string | undefined> {
 }
 
 async function onSeveral(): Promise<string | undefined> {
-  const control = await OwnEnsemble.start(3)
+  const control = await Members.serving(undefined, 3)
   const cases = readCases().filter(({ file }) => file.endsWith('several-servers.txt'))
   return firstBroken(control.addresses, cases, {})
 }
