@@ -15,6 +15,8 @@ export const isModelled = (subsystem: string): boolean => modelled.some((name) =
  * first rule of a modelled subsystem decides.
  */
 export function subsystemOf({ file, rules }: Mutant): string {
+  // The server doesn't use these classes, so the model test doesn't drive them.
+  if (file.startsWith('src/core/broadcast/hosted/')) return 'hosted'
   const folder = file.replace(/^src\/(core\/|server\/(?=storage))?/, '').split('/')[0]!
   if (rules.some((rule) => liveness.includes(rule))) return folder
   if (folder !== 'server' && folder !== 'tree') return folder

@@ -29,7 +29,7 @@ export function joins(rig: LeaderRig, sid: number): void {
   rig.connect(sid)
   rig.say(sid, info(sid, 0, ensemble))
   rig.say(sid, accepted)
-  rig.take({ type: 'SYNCHRONIZED', to: sid, fuzzy: [] }, { ensemble })
+  rig.snapshotSent(sid)
   rig.say(sid, epochAck)
 }
 

@@ -57,7 +57,7 @@ test('BROADCAST-36, BROADCAST-37: commits during a snapshot precede NEWLEADER, a
   propose(rig, 2, 3)
   rig.say(3, ackOf(2n))
   rig.leader.logged(zxid(2n))
-  rig.take({ type: 'SYNCHRONIZED', to: 2, fuzzy: [] }, { ensemble })
+  rig.snapshotSent(2)
   t.deepEqual(rig.streamOf(2).slice(2), [
     `PROPOSAL ${zxid(1n)} 1`,
     `COMMIT ${zxid(1n)}`,

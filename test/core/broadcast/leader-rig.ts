@@ -1,6 +1,5 @@
-/** A leader under test: its host records all calls, and translates the spec's events. */
+/** A hosted leader under test: its host records all calls. */
 import type { Disk, Ensemble, LeaderPacket } from '../../../spec/broadcast/broadcast-types.js'
-import type { LeaderContext, LeaderEvent } from '../../../spec/broadcast/leader-context.js'
 import { majority } from './majority.js'
 import { Leader } from '../../../src/core/broadcast/hosted/hosted-leader.js'
 import type { LeaderHost, LeaderOptions } from '../../../src/core/broadcast/hosted/leader-host.js'
@@ -8,13 +7,7 @@ import { makeZxid } from '../../../src/core/tree/zxid.js'
 import type { LeaderMessage, LearnerMessage } from '../../../src/core/wire/peer/quorum-message.js'
 import type { Transaction } from '../../../src/core/tree/txn.js'
 import { MemoryServer } from './memory-server.js'
-import { abstract, concrete, transaction } from './transactions.js'
-
-export const diskOf = (disk: Disk) => ({
-  ...disk,
-  snapshot: { zxid: BigInt(disk.snapshot.zxid), transactions: disk.snapshot.txns.map(concrete) },
-  log: disk.log.map(concrete),
-})
+import { abstract, transaction } from './transactions.js'
 
 export const limits = { tickTime: 2000, initLimit: 10, syncLimit: 5 }
 
@@ -52,30 +45,21 @@ export class LeaderRig implements LeaderHost {
   readonly closed: number[] = []
   readonly whys: string[] = []
   readonly asked: string[] = []
-  /** Servers that say that they are zoospec's. */
-  readonly marked = new Set<number>()
-  /** An epoch is being written. */
-  mayWrite = false
   private writes: (() => void) | undefined
   private readonly streams = new Map<number, string[]>()
-  protected readonly sids = new Map<number, number>()
-  protected readonly ids = new Map<number, number>()
+  private readonly sids = new Map<number, number>()
+  private readonly ids = new Map<number, number>()
   /** Connections that neither side has ended. */
   private readonly open = new Set<number>()
   private nextId = 1
-  private isLogLost = false
 
   constructor(ensemble: Ensemble, disk: Disk, options: Partial<LeaderOptions> = {}) {
-    this.server = new MemoryServer(diskOf(disk), ensemble.committedLogLimit)
-    const { acceptedEpoch, currentEpoch } = disk
+    this.server = new MemoryServer(disk, ensemble.committedLogLimit)
     this.leader = new Leader(this, {
       ...limits,
       sid: 1n,
       quorums: majority(ensemble.participants),
-      acceptedEpoch,
-      currentEpoch,
-      lastZxid: this.server.lastZxid,
-      committedLog: this.server.committedLog,
+      ...this.server.roleOptions,
       forceSnapSync: ensemble.forceSnapSync,
       backlogLimit: 1_000_000,
       counterLimit: BigInt(ensemble.counterLimit),
@@ -108,76 +92,14 @@ export class LeaderRig implements LeaderHost {
     this.leader.received(this.ids.get(sid) ?? 0, message)
   }
 
-  /** Translates the spec's event for the leader. */
-  take(event: LeaderEvent, { ensemble }: Pick<LeaderContext, 'ensemble'>): void {
-    const { leader } = this
-    switch (event.type) {
-      case 'LEAD':
-        leader.lead()
-        return
-      case 'WRITE':
-        this.write()
-        return
-      case 'LOG': {
-        const logged = this.server.logOldest()
-        if (logged !== undefined) leader.logged(logged.header.zxid)
-        return
-      }
-      case 'RECONFIG':
-        throw new Error(`no test draws ${event.type}`)
-      case 'CLIENT':
-        leader.propose((zxid) => transaction(zxid, event.request))
-        return
-      case 'REQUEST':
-        this.say(event.from, request(event.request))
-        return
-      case 'FOLLOWERINFO':
-      case 'OBSERVERINFO':
-        this.connect(event.from)
-        this.say(event.from, {
-          ...info(event.from, event.acceptedEpoch, ensemble),
-          type: event.type,
-          ...(this.marked.has(event.from) ? { dropsLog: true } : {}),
-        })
-        return
-      case 'ACKEPOCH':
-        this.say(event.from, {
-          type: 'ACKEPOCH',
-          currentEpoch: event.currentEpoch,
-          lastZxid: BigInt(event.lastZxid),
-        })
-        return
-      case 'ACK':
-        this.say(event.from, { type: 'ACK', zxid: BigInt(event.zxid) })
-        return
-      case 'SYNCHRONIZED':
-        leader.snapshotSent(this.ids.get(event.to) ?? 0)
-        return
-      case 'CLOSED':
-        this.disconnect(event.from)
-        return
-      case 'DISK_ERROR':
-        this.isLogLost = true
-        leader.logFailed('the disk is broken')
-        return
-      case 'GIVE_UP':
-        leader.giveUp('told to')
-        return
-      case 'PING':
-        this.say(event.from, { type: 'PING', touched: [] })
-        return
-      case 'SNAPSHOT':
-      case 'SYNC':
-      case 'REVALIDATE':
-        throw new Error(`no test draws ${event.type}`)
-    }
+  snapshotSent(sid: number): void {
+    this.leader.snapshotSent(this.ids.get(sid) ?? 0)
   }
 
   /** The write that is under way is done. */
   write(): void {
     const { writes } = this
     this.writes = undefined
-    this.mayWrite = false
     writes?.()
   }
 
@@ -193,17 +115,17 @@ export class LeaderRig implements LeaderHost {
   }
 
   writeAcceptedEpoch(epoch: number): void {
-    this.begin(() => {
+    this.writes = () => {
       this.server.disk.acceptedEpoch = epoch
       this.leader.acceptedEpochWritten()
-    })
+    }
   }
 
   writeCurrentEpoch(epoch: number): void {
-    this.begin(() => {
+    this.writes = () => {
       this.server.disk.currentEpoch = epoch
       this.leader.currentEpochWritten()
-    })
+    }
   }
 
   append(appended: Transaction): void {
@@ -230,7 +152,7 @@ export class LeaderRig implements LeaderHost {
 
   left({ why, database }: Parameters<LeaderHost['left']>[0]): void {
     this.whys.push(why)
-    this.server.leave(database, this.isLogLost)
+    this.server.leave(database)
   }
 
   request(_id: number, { cxid }: Extract<LearnerMessage, { type: 'REQUEST' }>): void {
@@ -249,11 +171,6 @@ export class LeaderRig implements LeaderHost {
 
   touched(_id: number, sessions: readonly { readonly sessionId: bigint }[]): void {
     this.asked.push(`touched ${sessions.map(({ sessionId }) => sessionId).join()}`)
-  }
-
-  private begin(write: () => void): void {
-    this.mayWrite = true
-    this.writes = write
   }
 }
 

@@ -1,13 +1,12 @@
 /** A server's disk, tree and committed log in memory. */
 import type { Disk } from '../../../spec/broadcast/broadcast-types.js'
 import { CommittedLog } from '../../../src/core/broadcast/committed-log.js'
-import { epochOf } from '../../../src/core/tree/zxid.js'
 import type { DatabaseAfter } from '../../../src/core/broadcast/leaving.js'
 import type { Truncated } from '../../../src/core/broadcast/truncated.js'
 import type { Transaction } from '../../../src/core/tree/txn.js'
-import { abstract } from './transactions.js'
+import { abstract, concrete } from './transactions.js'
 
-export interface MemoryDisk {
+interface MemoryDisk {
   acceptedEpoch: number
   currentEpoch: number
   snapshot: { readonly zxid: bigint; readonly transactions: readonly Transaction[] }
@@ -15,35 +14,29 @@ export interface MemoryDisk {
   log: readonly Transaction[]
 }
 
-export const emptyDisk = (): MemoryDisk => ({
-  acceptedEpoch: 0,
-  currentEpoch: 0,
-  snapshot: { zxid: 0n, transactions: [] },
-  log: [],
-})
-
 export class MemoryServer {
   applied: Transaction[] = []
   lastZxid = 0n
   readonly committedLog: CommittedLog
   /** On its way to the log. */
   toLog: Transaction[] = []
+  readonly disk: MemoryDisk
 
-  constructor(
-    readonly disk: MemoryDisk,
-    committedLogLimit = 500,
-  ) {
+  constructor(disk: Disk, committedLogLimit: number) {
+    const snapshot = { zxid: BigInt(disk.snapshot.zxid), transactions: disk.snapshot.txns.map(concrete) }
+    this.disk = { ...disk, snapshot, log: disk.log.map(concrete) }
     this.committedLog = new CommittedLog(committedLogLimit)
     this.reload()
   }
 
-  get lastLogged(): bigint {
-    return this.disk.log.at(-1)?.header.zxid ?? this.disk.snapshot.zxid
+  /** The options with which a leader or a learner begins on this data. */
+  get roleOptions() {
+    const { acceptedEpoch, currentEpoch } = this.disk
+    return { acceptedEpoch, currentEpoch, lastZxid: this.lastZxid, committedLog: this.committedLog }
   }
 
-  /** BROADCAST-14 */
-  recoverEpoch(): void {
-    this.disk.currentEpoch = Math.max(this.disk.currentEpoch, epochOf(this.lastLogged))
+  get lastLogged(): bigint {
+    return this.disk.log.at(-1)?.header.zxid ?? this.disk.snapshot.zxid
   }
 
   /** BROADCAST-13 */
@@ -74,6 +67,13 @@ export class MemoryServer {
     const transaction = this.toLog.shift()
     if (transaction !== undefined) this.disk.log = [...this.disk.log, transaction]
     return transaction
+  }
+
+  /** @returns the event that reports the write */
+  writeEpoch({ type, epoch }: { type: 'WRITE_ACCEPTED_EPOCH' | 'WRITE_CURRENT_EPOCH'; epoch: number }) {
+    const isAccepted = type === 'WRITE_ACCEPTED_EPOCH'
+    this.disk[isAccepted ? 'acceptedEpoch' : 'currentEpoch'] = epoch
+    return { type: isAccepted ? 'ACCEPTED_EPOCH_WRITTEN' : 'CURRENT_EPOCH_WRITTEN' } as const
   }
 
   /** BROADCAST-41 */

@@ -41,7 +41,7 @@ const third = [connect(3), say(3, 'info'), write, say(3, 'ackepoch')]
 const established = [...third, write, say(3, 'ack of epoch')]
 const late = [...established, connect(2), say(2, 'info')]
 /** An established leader has nothing that server 2 could be sent as DIFF. */
-const snapshotSent: Way = (rig) => rig.take({ type: 'SYNCHRONIZED', to: 2, fuzzy: [] }, { ensemble })
+const snapshotSent: Way = (rig) => rig.snapshotSent(2)
 const serving = [...late, say(2, 'ackepoch'), snapshotSent, say(2, 'ack of epoch'), propose]
 
 const leaders: readonly {

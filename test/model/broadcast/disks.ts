@@ -47,15 +47,6 @@ export const observeMemory = ({ toLog, applied, lastZxid, committedLog }: Memory
   committedLog: committedLog.toArray().map(abstract),
 })
 
-/** Calls a role's `tick` twice in each half tick, as a server does: the first call must change nothing. */
-export class Clock {
-  private now = 0
-
-  constructor(private readonly role: { tick(now: number): void }) {
-    role.tick(this.now)
-  }
-
-  pass(halfTicks: number): void {
-    for (let calls = 0; calls < 2 * halfTicks; calls++) this.role.tick((this.now += limits.tickTime / 4))
-  }
-}
+/** The times of a role's next ticks. Like a server, it ticks twice in each half tick: the first call must change nothing. */
+export const tickTimes = (now: number, halfTicks: number): readonly number[] =>
+  Array.from({ length: 2 * halfTicks }, (_, at) => now + ((at + 1) * limits.tickTime) / 4)

@@ -52,7 +52,7 @@ export class LearnerModel implements Model<LearnerInput, LearnerModel> {
   isReceiving = false
   /** "While a learner waits for its disk, it reads no packets." */
   unread: readonly FollowerEvent[] = []
-  /** Half ticks since the last packet. */
+  /** Half ticks since the learner read a packet. */
   private silence = 0
   private nextLeader: number | undefined
   private trace = emptyTrace()
@@ -118,7 +118,6 @@ export class LearnerModel implements Model<LearnerInput, LearnerModel> {
         return this.step(input) ? undefined : this.leave(input.type !== 'CLOSED')
       default:
         if (!('from' in input)) return void this.step(input)
-        this.silence = 0
         this.unread = [...this.unread, input]
     }
   }
@@ -136,6 +135,7 @@ export class LearnerModel implements Model<LearnerInput, LearnerModel> {
   private readOldest(): void {
     const packet = this.unread[0]!
     this.unread = this.unread.slice(1)
+    this.silence = 0
     // BROADCAST-67
     if (this.isForOtherRole(packet) || !this.step(packet)) return this.leave()
     if (packet.type === 'SNAP') this.isReceiving = true

@@ -1,48 +1,52 @@
-/** The implementation's learner in the model test: it takes the model's inputs, and reports its effects in the spec's terms. */
-import type { Ensemble, LearnerPacket, Txn } from '../../../spec/broadcast/broadcast-types.js'
+/** The server's learner in the model test: it takes the model's inputs, and reports its effects in the spec's terms. */
+import type { Ensemble, Txn } from '../../../spec/broadcast/broadcast-types.js'
 import { activate, isVoter, see } from '../../../spec/broadcast/members.js'
-import type { LearnerMessage } from '../../../src/core/wire/peer/quorum-message.js'
-import { LearnerRig } from '../../core/broadcast/learner-rig.js'
+import type { LearnerEffect } from '../../../src/core/broadcast/learner-effects.js'
+import type { LearnerEvent } from '../../../src/core/broadcast/learner-event.js'
+import { LearnerCore } from '../../../src/core/broadcast/learner-core.js'
+import type { LearnerLeaving } from '../../../src/core/broadcast/leaving.js'
+import type { LeaderMessage } from '../../../src/core/wire/peer/quorum-message.js'
+import { request } from '../../core/broadcast/leader-rig.js'
+import { MemoryServer } from '../../core/broadcast/memory-server.js'
 import { concrete, parseMembers } from '../../core/broadcast/transactions.js'
 import type { Subject } from './comparison.js'
-import { Clock, limits, observeMemory } from './disks.js'
+import { limits, observeMemory, tickTimes } from './disks.js'
 import { emptyTrace, leader, type LearnerInput, type LearnerSetup, own } from './learner-model.js'
+import { toLeaderMessage, toLearnerPacket } from './packets.js'
 
-export class LearnerSubject extends LearnerRig implements Subject<LearnerInput> {
-  private readonly clock = new Clock(this.learner)
+export class LearnerSubject implements Subject<LearnerInput> {
+  private readonly server: MemoryServer
+  private readonly learner: LearnerCore
+  /** Messages that wait in the connection while the learner doesn't read. */
+  private readonly unread: LeaderMessage[] = []
   private readonly isObserver: boolean
   /** The configuration is the host's business, so the spec's functions keep it here. */
   private members: Ensemble
   /** The contents of the snapshots that have arrived and are not read yet. */
   private readonly snapshots: (readonly Txn[])[] = []
   private trace = emptyTrace()
+  private readonly whys: string[] = []
+  private leaving: LearnerLeaving | undefined
+  /** Completes the write that is under way, apart from the log's, and returns its report. */
+  private finishWrite: (() => LearnerEvent) | undefined
+  private isLogLost = false
+  private now = 0
 
   constructor({ ensemble, disk, startsOver }: LearnerSetup) {
-    const isObserver = ensemble.observers.includes(own)
-    super(ensemble, disk, { ...limits, isObserver, startsOver })
-    this.isObserver = isObserver
+    const isObserver = (this.isObserver = ensemble.observers.includes(own))
     this.members = ensemble
+    this.server = new MemoryServer(disk, ensemble.committedLogLimit)
+    const options = { ...limits, ...this.server.roleOptions, sid: BigInt(own), isObserver, startsOver }
+    this.learner = new LearnerCore(options, (text, nextLeader) => this.isMovedBy(text, nextLeader))
+    this.learner.tick(0)
   }
 
   feed(input: LearnerInput): void {
-    const { learner, server } = this
+    const { learner, unread } = this
     this.trace = emptyTrace()
-    switch (input.type) {
-      case 'SNAP':
-        this.snapshots.push(input.txns)
-        return learner.received({ type: 'SNAP', zxid: BigInt(input.zxid) })
-      case 'SNAPSHOT':
-        return server.saveSnapshot()
-      case 'WRITE':
-        return this.writes === undefined ? this.logDiff() : this.write()
-      case 'LOG_ALL':
-        while (server.toLog.length > 0) server.logOldest()
-        return learner.logged(server.lastLogged)
-      case 'TIME':
-        return this.clock.pass(input.halfTicks)
-      default:
-        return this.take(input)
-    }
+    this.take(input)
+    while (learner.isReading && unread.length > 0)
+      for (const effect of learner.received(unread.shift()!)) this.perform(effect)
   }
 
   effects(): object {
@@ -67,6 +71,44 @@ export class LearnerSubject extends LearnerRig implements Subject<LearnerInput> 
     }
   }
 
+  private take(input: LearnerInput): void {
+    const { learner, server, finishWrite } = this
+    switch (input.type) {
+      case 'FOLLOW':
+      case 'CLOSED':
+        return this.step({ type: input.type })
+      case 'CLIENT':
+        if (learner.isServing) this.step({ type: 'FORWARD', request: request(input.request) })
+        return
+      case 'GIVE_UP':
+        return this.step({ type: 'GIVE_UP', why: 'told to' })
+      case 'DISK_ERROR':
+        this.isLogLost = true
+        return this.step({ type: 'LOG_FAILED', why: 'the disk is broken' })
+      case 'SNAPSHOT':
+        return server.saveSnapshot()
+      case 'WRITE':
+        this.finishWrite = undefined
+        return finishWrite === undefined ? this.logDiff() : this.step(finishWrite())
+      case 'LOG':
+        return server.logOldest() && this.step({ type: 'LOGGED', zxid: server.lastLogged })
+      case 'LOG_ALL':
+        while (server.toLog.length > 0) server.logOldest()
+        return this.step({ type: 'LOGGED', zxid: server.lastLogged })
+      case 'TIME':
+        for (this.now of tickTimes(this.now, input.halfTicks))
+          for (const effect of learner.tick(this.now)) this.perform(effect)
+        return
+      default:
+        if (input.type === 'SNAP') this.snapshots.push(input.txns)
+        this.unread.push(toLeaderMessage(input))
+    }
+  }
+
+  private step(event: LearnerEvent): void {
+    for (const effect of this.learner.step(event)) this.perform(effect)
+  }
+
   /** The log syncs the transactions of a DIFF one by one. The learner must wait for the last (BROADCAST-46). */
   private logDiff(): void {
     const { learner, server } = this
@@ -76,66 +118,60 @@ export class LearnerSubject extends LearnerRig implements Subject<LearnerInput> 
     this.take({ type: 'LOG' })
   }
 
-  override send(message: LearnerMessage): void {
-    this.trace.sends.push(toPacket(message))
+  private perform(effect: LearnerEffect): void {
+    const { server, trace } = this
+    switch (effect.type) {
+      case 'SEND':
+        return void trace.sends.push(toLearnerPacket(effect.message))
+      case 'ANSWER_PING':
+        return void trace.sends.push({ type: 'PING' })
+      case 'WRITE_ACCEPTED_EPOCH':
+      case 'WRITE_CURRENT_EPOCH':
+        return void (this.finishWrite = () => server.writeEpoch(effect))
+      case 'TRUNCATE':
+        this.finishWrite = () => ({ type: 'TRUNCATED', result: server.truncate(effect.zxid) })
+        // The spec sees at once that a cut would go through the snapshot; the server looks at its disk.
+        if (effect.zxid < server.disk.snapshot.zxid) this.take({ type: 'WRITE' })
+        return
+      case 'WRITE_SNAPSHOT':
+        this.finishWrite = () => {
+          server.writeSynchronized()
+          return { type: 'SNAPSHOT_WRITTEN' }
+        }
+        return
+      case 'BEGIN_EMPTY':
+        return server.takeTree(0n, [])
+      case 'RECEIVE_SNAPSHOT':
+        this.finishWrite = () => ({ type: 'SNAPSHOT_RECEIVED' })
+        return server.takeTree(effect.zxid, this.snapshots.shift()!.map(concrete))
+      case 'APPEND':
+        return void server.toLog.push(effect.transaction)
+      case 'COMMIT':
+        return server.apply(effect.transaction)
+      case 'CONFIGURED':
+        return void (this.members = see(this.members, parseMembers(effect.text)))
+      case 'ACTIVATED':
+        return void (this.members = activate(this.members, parseMembers(effect.text)))
+      case 'ESTABLISHED':
+        return void trace.reports.push(`serves ${effect.epoch}`)
+      case 'SYNCED':
+        return void trace.reports.push('SYNC')
+      case 'REVALIDATED':
+        return void trace.reports.push('REVALIDATE')
+      case 'CLOSE':
+        trace.closes++
+        return void this.whys.push(effect.why)
+      case 'LEFT':
+        this.leaving = effect.leaving
+        this.whys.push(effect.leaving.why)
+        return server.leave(effect.leaving.database, this.isLogLost)
+      case 'STEPPED':
+    }
   }
 
-  override close(why: string): void {
-    super.close(why)
-    this.trace.closes++
-  }
-
-  override truncate(zxid: bigint): void {
-    super.truncate(zxid)
-    // The spec sees at once that a cut would go through the snapshot; the server looks at its disk.
-    if (zxid < this.server.disk.snapshot.zxid) this.write()
-  }
-
-  override receiveSnapshot(zxid: bigint): void {
-    this.server.takeTree(zxid, this.snapshots.shift()!.map(concrete))
-    this.writes = () => this.learner.snapshotReceived()
-  }
-
-  override established(epoch: number): void {
-    this.trace.reports.push(`serves ${epoch}`)
-  }
-
-  override synced(): void {
-    this.trace.reports.push('SYNC')
-  }
-
-  override revalidated(): void {
-    this.trace.reports.push('REVALIDATE')
-  }
-
-  override activated(text: string): void {
-    this.members = activate(this.members, parseMembers(text))
-  }
-
-  configured(text: string): void {
-    this.members = see(this.members, parseMembers(text))
-  }
-
-  isMovedBy(text: string, nextLeader?: bigint): boolean {
+  private isMovedBy(text: string, nextLeader?: bigint): boolean {
     const after = activate(this.members, parseMembers(text))
     const keepsLeader = nextLeader === undefined ? isVoter(after, leader) : Number(nextLeader) === leader
     return !keepsLeader || after.observers.includes(own) !== this.isObserver
-  }
-}
-
-function toPacket(message: LearnerMessage): LearnerPacket {
-  const { type } = message
-  switch (type) {
-    case 'FOLLOWERINFO':
-    case 'OBSERVERINFO':
-      return { type, acceptedEpoch: message.acceptedEpoch }
-    case 'ACKEPOCH':
-      return { type, currentEpoch: message.currentEpoch, lastZxid: Number(message.lastZxid) }
-    case 'ACK':
-      return { type, zxid: Number(message.zxid) }
-    case 'REQUEST':
-      return { type, request: message.cxid }
-    default:
-      return { type }
   }
 }

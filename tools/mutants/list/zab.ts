@@ -1,7 +1,7 @@
 /** Mistakes of a leader and its learners: early acceptance, repeated counting, lost packets, wrong order. */
 import type { Mutant } from '../mutant.js'
 
-const tests = ['dist/test/core/broadcast/*.test.js']
+const tests = ['dist/test/core/broadcast/*.test.js', 'dist/test/model/broadcast.test.js']
 
 export const zabMutants: readonly Mutant[] = [
   {
@@ -142,6 +142,14 @@ export const zabMutants: readonly Mutant[] = [
   },
   {
     id: 'learner-reads-while-it-waits-for-its-disk',
+    file: 'src/core/broadcast/learner-core.ts',
+    find: 'return !busyStates.has(this.stateNumber);',
+    replace: 'return true;',
+    rules: ['BROADCAST-67'],
+    tests,
+  },
+  {
+    id: 'hosted-learner-passes-messages-on-too-early',
     file: 'src/core/broadcast/hosted/hosted-learner.ts',
     find: 'if (!learner.isReading || ',
     replace: 'if (',
