@@ -1,25 +1,29 @@
-import { basename } from 'node:path'
+import { basename, relative } from 'node:path'
+
+const args = process.argv.slice(2)
+let tests = { files: ['dist/test/**/*.test.js'] }
 
 // The runner has built already, and a mutant's build must stay as it is.
 if (process.env['ZOOSPEC_BUILT'] === undefined) {
   const { BuildError, compileChanged, exitForBuild } = await import('./tools/build/compile-changed.js')
   try {
-    const args = process.argv.slice(2)
     if (args.includes('--watch') || args.includes('-w'))
       throw new BuildError("ava's --watch wouldn't compile what you save; use npm run watch")
     const sources = compileChanged(import.meta.dirname)
     const { buildForTests, listTests, selectTests } = await import('./dist/tools/test-runner/test-files.js')
-    const { named, compiled } = selectTests(args, listTests())
+    const { named } = selectTests(args, listTests())
     buildForTests(named.length > 0 ? named : listTests(), sources)
-    // ava reads its arguments after its configuration, and so finds the compiled files.
-    process.argv.splice(2, args.length, ...compiled)
+    // Only `npx ava test/…` names sources. The provider would slow down the start of every other process.
+    if (named.length > 0 && !args.some((argument) => relative('', argument).startsWith('dist')))
+      tests = {
+        files: ['test/**/*.test.ts'],
+        extensions: ['js'],
+        typescript: { rewritePaths: { 'test/': 'dist/test/' }, compile: false },
+      }
   } catch (error) {
     exitForBuild(error)
   }
 }
-
-const { mendTapReporter } = await import('./dist/tools/test-runner/mend-tap-reporter.js')
-if (process.argv.includes('--tap')) await mendTapReporter()
 
 /** The files that take the most time, the longest first: so none of them runs alone at the end while a processor idles. */
 const longest = [
@@ -51,7 +55,7 @@ const place = (file) => {
 }
 
 export default {
-  files: ['dist/test/**/*.test.js'],
+  ...tests,
   require: [
     './dist/test/support/file-time.js',
     './dist/test/support/yield-processor.js',

@@ -1,6 +1,8 @@
-/** Runs a suite in a workspace, and finds the first failed test in its TAP output. */
+/** Runs a suite in a workspace, and finds the first failed test in its output. */
 import { spawn } from 'node:child_process'
 import { join } from 'node:path'
+import { createInterface } from 'node:readline'
+import { AvaOutput } from '../test-runner/ava-output.js'
 
 /** The result of a suite. */
 export type Verdict =
@@ -12,7 +14,7 @@ export type Verdict =
 
 /** How the suite runs. */
 export interface SuiteOptions {
-  /** A program for node that prints TAP, with its arguments: {@link testsIn}, {@link conformanceOf}. */
+  /** A program for node that prints results as ava does, with its arguments: {@link testsIn}, {@link conformanceOf}. */
   readonly program: readonly string[]
   /** After this long the build counts as hung. */
   readonly seconds: number
@@ -21,27 +23,10 @@ export interface SuiteOptions {
   readonly mutant?: string | undefined
 }
 
-/** The first failed test of a TAP stream. */
-export function firstFailure(tap: string): string | undefined {
-  const line = /^not ok \d+ - (.*)$/m.exec(tap)
-  return line?.[1]?.replace(/ # (TODO|SKIP).*$/, '')
-}
-
-/** The number of passed tests of a TAP stream, without skipped ones. */
-export function passes(tap: string): number {
-  return tap.split('\n').filter((line) => /^ok \d+/.test(line) && !/# (SKIP|TODO)/i.test(line)).length
-}
-
 /** ava, on test files as globs relative to the workspace. */
 export function testsIn(folder: string, files: readonly string[]): readonly string[] {
   // Only the suite's limit ends a test that hangs, so that it isn't counted as failed.
-  return [
-    join(folder, 'node_modules/ava/entrypoints/cli.mjs'),
-    '--tap',
-    '--fail-fast',
-    '--timeout=1h',
-    ...files,
-  ]
+  return [join(folder, 'node_modules/ava/entrypoints/cli.mjs'), '--fail-fast', '--timeout=1h', ...files]
 }
 
 /** The checkout's `zoospec conform` on the workspace's server. */
@@ -70,13 +55,17 @@ export function runSuite(folder: string, options: SuiteOptions): Promise<Verdict
         TMPDIR: folder,
       },
     })
-    let out = ''
+    let by: string | undefined
+    let tests = 0
     let err = ''
     let hung = false
-    child.stdout.on('data', (chunk: Buffer) => {
-      out += chunk.toString()
-      if (/^not ok .*\n/m.test(out)) kill()
+    const output = new AvaOutput((result) => {
+      if (result.outcome === 'passed') tests++
+      if (result.outcome !== 'failed') return
+      by ??= result.title
+      kill()
     })
+    createInterface({ input: child.stdout }).on('line', (line) => output.line(line))
     child.stderr.on('data', (chunk: Buffer) => (err += chunk.toString()))
     // The whole process group: a test can have running servers.
     const kill = () => {
@@ -93,12 +82,10 @@ export function runSuite(folder: string, options: SuiteOptions): Promise<Verdict
     child.on('close', (code) => {
       clearTimeout(timer)
       kill()
-      const by = firstFailure(out)
       if (by !== undefined) resolve({ outcome: 'failed', by, seconds: seconds() })
       else if (hung) resolve({ outcome: 'hung', seconds: seconds() })
-      else if (code === 0 && passes(out) > 0)
-        resolve({ outcome: 'passed', tests: passes(out), seconds: seconds() })
-      else resolve({ outcome: 'broken', why: (err || out).trim().slice(0, 2000), seconds: seconds() })
+      else if (code === 0 && tests > 0) resolve({ outcome: 'passed', tests, seconds: seconds() })
+      else resolve({ outcome: 'broken', why: err.trim().slice(0, 2000), seconds: seconds() })
     })
   })
 }

@@ -8,7 +8,7 @@ import { pathToFileURL } from 'node:url'
 import { root } from '../checkout.js'
 import { type FileTime, parseFileTimes } from './file-times.js'
 import { ownProcess, shareProcesses } from './shared-processes.js'
-import { TapResults, type TestResult } from './tap-results.js'
+import { AvaOutput, type TestResult } from './ava-output.js'
 import type { TestFile } from './test-files.js'
 
 export interface AvaRun {
@@ -41,22 +41,18 @@ export async function runAva(
   const times = resolve(folder, 'times')
   const processes = sharesProcesses ? shareProcesses(files, folder) : files.map(ownProcess)
   const modules = processes.map(({ module }) => module)
-  const ava = spawn(
-    process.execPath,
-    ['node_modules/ava/entrypoints/cli.mjs', '--tap', ...modules, ...args],
-    {
-      env: {
-        ...process.env,
-        // From Node 22 on, each module is compiled once for all processes.
-        NODE_COMPILE_CACHE: resolve(folder, 'compiled'),
-        ...env,
-        ZOOSPEC_BUILT: '1',
-        ZOOSPEC_TEST_TIMES: times,
-        ZOOSPEC_TEST_COMPUTING: modules.filter((_, at) => processes[at]!.computes).join(),
-      },
-      stdio: ['inherit', 'pipe', 'inherit'],
+  const ava = spawn(process.execPath, ['node_modules/ava/entrypoints/cli.mjs', ...modules, ...args], {
+    env: {
+      ...process.env,
+      // From Node 22 on, each module is compiled once for all processes.
+      NODE_COMPILE_CACHE: resolve(folder, 'compiled'),
+      ...env,
+      ZOOSPEC_BUILT: '1',
+      ZOOSPEC_TEST_TIMES: times,
+      ZOOSPEC_TEST_COMPUTING: modules.filter((_, at) => processes[at]!.computes).join(),
     },
-  )
+    stdio: ['inherit', 'pipe', 'inherit'],
+  })
   // At this signal, ava ends its processes.
   const stop = (): boolean => ava.kill('SIGINT')
   const cleanUp = (): void => {
@@ -66,9 +62,8 @@ export async function runAva(
   signal?.addEventListener('abort', stop)
   process.once('exit', cleanUp)
   const ended = once(ava, 'close') as Promise<[number | null]>
-  const results = new TapResults(onResult)
+  const results = new AvaOutput(onResult)
   for await (const line of createInterface({ input: ava.stdout })) results.line(line)
-  results.end()
   const [code] = await ended
   const text = existsSync(times) ? readFileSync(times, 'utf8') : ''
   process.off('exit', cleanUp)

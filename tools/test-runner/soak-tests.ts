@@ -80,10 +80,10 @@ function* planJobs({ files, seeds }: Options, firstSeed: number, deadline: numbe
 async function runJob({ seed, batch }: Job, progress: TestProgress): Promise<ReadonlySet<string>> {
   const paths = batch.map(({ path }) => path)
   const failed = new Set<string>()
-  const fail = (title: string, report: string): void => {
+  const fail = (title: string): void => {
     const named = paths.filter((path) => title.startsWith(`${path} › `))
     for (const path of named.length > 0 ? named : paths) failed.add(path)
-    progress.add({ outcome: 'failed', title: `SEED=${seed} ${title}`, report })
+    progress.add({ outcome: 'failed', title: `SEED=${seed} ${title}` })
   }
   const { code } = await runAva(
     {
@@ -92,9 +92,9 @@ async function runJob({ seed, batch }: Job, progress: TestProgress): Promise<Rea
       args: ['--timeout=20m', '--concurrency=1', withoutMaps],
       env: { SEED: String(seed), SMALL_RUNS: undefined },
     },
-    (result) => (result.outcome === 'failed' ? fail(result.title, result.report) : progress.add(result)),
+    (result) => (result.outcome === 'failed' ? fail(result.title) : progress.add(result)),
   )
-  if (code !== 0 && failed.size === 0) fail(paths.join(', '), `ava ended with ${code ?? 'a signal'}`)
+  if (code !== 0 && failed.size === 0) fail(`${paths.join(', ')}: ava ended with ${code ?? 'a signal'}`)
   return failed
 }
 

@@ -2,7 +2,7 @@
 import { once } from 'node:events'
 import { type AddressInfo, createServer, type Socket } from 'node:net'
 import { type AvaEnding, runAva } from './run-ava.js'
-import type { TestResult } from './tap-results.js'
+import type { TestResult } from './ava-output.js'
 import { compiledPath } from './test-files.js'
 
 export interface Standby {

@@ -1,7 +1,7 @@
 /** The output of `npm test`: its failures, its progress and its last lines. */
 import { duration } from '../../src/base/text/format-numbers.js'
 import { countReasons, failsGate } from './skip-reasons.js'
-import type { TestResult } from './tap-results.js'
+import type { TestResult } from './ava-output.js'
 
 interface Terminal {
   readonly isTTY?: boolean
@@ -28,7 +28,9 @@ export class TestProgress {
   add(result: TestResult): void {
     if (result.outcome === 'failed') {
       this.failed++
-      this.above(`\n✘ ${result.title}\n\n${result.report.replaceAll(/^(?=.)/gm, '  ')}\n\n`)
+      this.above(`\n✘ ${result.title}\n`)
+    } else if (result.outcome === 'detail') {
+      this.above(`${result.line}\n`)
     } else if (result.outcome === 'skipped') {
       this.skipped.push(result.title)
     } else {

@@ -13,7 +13,7 @@ import { chooseSeed } from './choose-seed.js'
 import { parseImports, relatedTests } from './related-tests.js'
 import { type AvaEnding, runAva } from './run-ava.js'
 import { outdatesStandby, type Standby, startStandby } from './standby.js'
-import type { TestResult } from './tap-results.js'
+import type { TestResult } from './ava-output.js'
 import { buildForTests, listTests, readTestFile, selectTests, setOf } from './test-files.js'
 import { summarize, TestProgress } from './test-progress.js'
 

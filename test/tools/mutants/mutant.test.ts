@@ -10,7 +10,7 @@ import {
   withoutExcuse,
 } from '../../../tools/mutants/mutant.js'
 import { subsystemOf } from '../../../tools/mutants/subsystems.js'
-import { firstFailure, passes } from '../../../tools/mutants/suite.js'
+import { runSuite } from '../../../tools/mutants/suite.js'
 import { formatScores, formatTable, resultText, scoreSubsystems } from '../../../tools/mutants/table.js'
 
 const mutant: Mutant = {
@@ -36,11 +36,12 @@ test('a patch that no longer fits says which, where and how often', (t) => {
   })
 })
 
-test('the verdict is the first test that TAP says is not ok', (t) => {
-  const tap = 'TAP version 13\nok 1 - a\nok 2 - b # SKIP\nnot ok 3 - c › LAMP-1: d\nnot ok 4 - e\n'
-  t.is(firstFailure(tap), 'c › LAMP-1: d')
-  t.is(firstFailure('ok 1 - a\n'), undefined)
-  t.is(passes(tap), 1)
+test('the verdict is the first test that fails', async (t) => {
+  const verdictOf = (output: string) =>
+    runSuite('.', { program: ['-p', JSON.stringify(output)], seconds: 100, seed: 1 })
+  const passing = '  ✔ a\n  - [skip] b\n'
+  t.like(await verdictOf(passing), { outcome: 'passed', tests: 1 })
+  t.like(await verdictOf(`${passing}  ✘ [fail]: c › LAMP-1: d\n  ✘ [fail]: e`), { by: 'c › LAMP-1: d' })
 })
 
 test('the table names survivors and counts them', (t) => {

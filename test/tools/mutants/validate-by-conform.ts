@@ -1,6 +1,6 @@
 /**
  * Validates a build of the server as `zoospec conform` does other people's: `node judge-by-conform.js FOLDER`. The suite is this checkout's own,
- * the server the folder's. Prints the first case that finds something, in TAP.
+ * the server the folder's. Prints the first case that finds something, as ava would.
  */
 import { join, resolve } from 'node:path'
 import { type Case, serverActionsOf, serversOf } from '../../../src/conform/suite/case.js'
@@ -20,11 +20,9 @@ const support = join(resolve(folder), 'dist/test/support')
 const { OwnMachine } = (await import(join(support, 'own-machine.js'))) as typeof ownMachine
 const { Members } = (await import(join(support, 'members.js'))) as typeof ownEnsemble
 
-let executed = 0
-
 // The server is in this process, and may end it.
 process.once('uncaughtException', (error) => {
-  console.log(`not ok ${++executed} - the server ends: ${error.message}`)
+  console.log(`  ✘ the server ends: ${error.message}`)
   process.exit(1)
 })
 
@@ -36,7 +34,7 @@ function firstBroken(
 ): Promise<string | undefined> {
   return new Promise((found) => {
     const ended = ({ case: { name }, outcome, deviation }: Result): void => {
-      if (outcome === 'kept') console.log(`ok ${++executed} - ${name}`)
+      if (outcome === 'kept') console.log(`  ✔ ${name}`)
       if (outcome === 'broken') found(`${name}: ${deviation!.why}`)
     }
     runSuite(where, cases, { replyTimeout, ...options, ended }).then(
@@ -82,6 +80,6 @@ const broken = await new Promise<string | undefined>((decided) => {
   for (const run of runs) void run.then((found) => found !== undefined && decided(found))
   void Promise.all(runs).then(() => decided(undefined))
 })
-if (broken !== undefined) console.log(`not ok ${++executed} - ${broken}`)
+if (broken !== undefined) console.log(`  ✘ ${broken}`)
 // Servers and folders go with the process and the workspace.
 process.exit(broken === undefined ? 0 : 1)

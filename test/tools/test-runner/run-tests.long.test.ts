@@ -121,15 +121,23 @@ test('files that share a process have their own names in failures and in times',
       `✘ test/${name}.test.ts › ${name} 2`,
       `s  test/${name}.test.ts`,
     ])
-      t.true(text.includes(`${line}\n`), text)
+      t.true(text.includes(line), text)
   t.notRegex(text, /-quick-/)
   t.regex(text, /\n0 passed, 4 failed, 0 skipped\n$/)
 })
 
-test('a test that ends its process is named', (t) => {
+test('a test that ends its process is located, and one that hangs is named', (t) => {
   const { status, text } = plant(t, `test('quits', () => process.exit(0))`)('1')
   t.is(status, 1)
-  t.regex(text, /✘ test\/planted\.test\.ts › quits\n\n {2}Exiting due to process\.exit/)
+  t.regex(
+    text,
+    /✘ Exiting due to process\.exit\(\) when running test\/planted\.test\.ts\n[^]*planted\.test\.js:\d/,
+  )
+  const hanging = plant(t, `test('hangs', () => new Promise(() => setInterval(() => {}, 1000)))`)
+  t.regex(
+    hanging('1', '--timeout=15s').text,
+    /✘ .*Timed out[^]* pending in test\/planted\.test\.ts\n[^]* hangs\n/,
+  )
 })
 
 test('npm run watch answers each save, and a save ends a test that hangs', async (t) => {

@@ -2,32 +2,31 @@
 // runner: computes
 import test from 'ava'
 import { parseFileTimes, timesOfAll } from '../../../tools/test-runner/file-times.js'
-import { TapResults } from '../../../tools/test-runner/tap-results.js'
+import { AvaOutput } from '../../../tools/test-runner/ava-output.js'
 import { summarize, TestProgress } from '../../../tools/test-runner/test-progress.js'
 
-const tap = `TAP version 13
-ok 1 - run-7 › computing-quick-1 › the concurrent tests of test/wire/vectors.test.ts
-ok 2 - run-7 › computing-quick-2 › the serial tests of test/tree/data-tree.test.ts
-ok 3 - run-7 › computing-quick-2 › a znode
-#   40 paths
-ok 4 - test › cli › serve › another znode
-not ok 5 - run-7 › computing-quick-1 › LAMP-1
-#   its log
-  ---
-    message: it is dark
-  ...
-ok 6 - run-7 › computing-quick-1 › LAMP-3 [too dark] # SKIP
-ok 7 - run-7 › computing-quick-1 › LAMP-2
-
-1..7
-# tests 7`
+const output = `
+  ✔ run-7 › computing-quick-1 › the concurrent tests of test/wire/vectors.test.ts (120ms)
+  ✔ run-7 › computing-quick-2 › the serial tests of test/tree/data-tree.test.ts
+  ✔ run-7 › computing-quick-2 › a znode
+    ℹ 40 paths
+  √ test › cli › serve › another znode
+  ✘ [fail]: run-7 › computing-quick-1 › LAMP-1 it is dark
+    ℹ its log
+  - [skip] run-7 › computing-quick-1 › LAMP-3 [too dark]
+  ✔ run-7 › computing-quick-1 › LAMP-2
+  ─
+  run-7 › computing-quick-1 › LAMP-1
+  ✔ was expected
+  ─
+  1 test failed`
 
 function printed(isTTY: boolean, step: number): string {
   let text = ''
   let now = 0
   const progress = new TestProgress({ isTTY, write: (more) => (text += more) }, () => (now += step))
-  const results = new TapResults((result) => progress.add(result))
-  for (const line of tap.split('\n')) results.line(line)
+  const results = new AvaOutput((result) => progress.add(result))
+  for (const line of output.split('\n')) results.line(line)
   progress.end()
   return text
 }
@@ -35,7 +34,7 @@ function printed(isTTY: boolean, step: number): string {
 test('in a log: each failure under the name of its file, and a count now and then', (t) => {
   t.is(
     printed(false, 20_000),
-    '40 s: 2 tests passed\n\n✘ test/wire/vectors.test.ts › LAMP-1\n\n  its log\n\n  it is dark\n\n',
+    '40 s: 2 tests passed\n\n✘ test/wire/vectors.test.ts › LAMP-1 it is dark\n    ℹ its log\n  LAMP-1\n  ✔ was expected\n',
   )
 })
 
@@ -43,7 +42,7 @@ test('on a terminal: a line that is written over, and taken away before anything
   const clear = '\r\u001b[2K'
   const text = printed(true, 1000)
   t.true(text.includes(`${clear}2.0 s: 2 tests passed${clear}\n✘ `))
-  t.true(text.endsWith(`3 tests passed${clear}`))
+  t.true(text.includes(`3 tests passed${clear}`))
 })
 
 test('--times lists every file, the slowest first', (t) => {
