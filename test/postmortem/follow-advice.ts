@@ -103,10 +103,10 @@ export class Repairer {
     const { ensemble, random } = this
     for (const machine of shuffled(machines, random).filter(({ process }) => process === undefined)) {
       machine.start()
-      await ensemble.wait(100)
+      await ensemble.pass(100)
       const running = ensemble.machines.flatMap(({ process }) => process ?? [])
       if (2 * running.length > ensemble.machines.length)
-        await ensemble.wait(maxWaitMs, () => running.every(({ core }) => core !== undefined))
+        await ensemble.pass(maxWaitMs, () => running.every(({ core }) => core !== undefined))
     }
   }
 
@@ -119,12 +119,12 @@ export class Repairer {
 /** Waits until all serve. A server that has accepted the epoch of a failed leader needs one more election (BROADCAST-85). */
 async function settle(ensemble: OperatedEnsemble): Promise<void> {
   const isOver = () => ensemble.isServing || ensemble.machines.some(({ process }) => process === undefined)
-  await ensemble.wait(maxWaitMs, isOver)
+  await ensemble.pass(maxWaitMs, isOver)
   if (!isOver()) {
     const leader = ensemble.machines.find(({ process }) => process?.isLeader === true)
     leader?.stop()
     leader?.start()
-    await ensemble.wait(maxWaitMs, isOver)
+    await ensemble.pass(maxWaitMs, isOver)
   }
-  await ensemble.wait(1000)
+  await ensemble.pass(1000)
 }

@@ -2,24 +2,18 @@
 import { openAcl, type Request } from '../../spec/vocabulary/index.js'
 import { type Logger, silent } from '../../src/base/platform/logger.js'
 import { Random } from '../../src/base/random/random.js'
-import { Client } from '../../src/client/recording-client.js'
+import type { Client } from '../../src/client/recording-client.js'
 import type { ServerFiles } from '../../src/postmortem/files/server-files.js'
 import { readLine } from '../../src/postmortem/server-logs/read-line.js'
 import { emptyLog } from '../../src/postmortem/server-logs/server-log.js'
 import { readConfig } from '../../src/server/config/read-config.js'
 import type { ServerCore } from '../../src/server/core.js'
-import { nodeHash } from '../../src/server/io/hash.js'
-import { Server } from '../../src/server/server.js'
+import type { Server } from '../../src/server/server.js'
 import { foldersOf } from '../../src/server/storage/folders.js'
 import { sorted } from '../../src/server/storage/names.js'
-import { ClientPort } from '../../src/simulate/ensemble/client-port.js'
 import { configFile } from '../../src/simulate/ensemble/config-file.js'
-import { connectToAny } from '../../src/simulate/ensemble/ensemble-client.js'
-import { EventQueue } from '../../src/simulate/ensemble/event-queue.js'
-import { MachineClock } from '../../src/simulate/ensemble/machine-clock.js'
-import { SimulatedNetwork } from '../../src/simulate/ensemble/network.js'
-import { noCompression, SimulatedMember } from '../../src/simulate/ensemble/simulated-member.js'
 import { SimulatedDisk } from '../../src/simulate/simulated-disk.js'
+import { hostOf, SimulatedMachines } from '../support/simulation/simulated-machines.js'
 
 /** All that a stopped machine has. */
 export interface Image {
@@ -39,8 +33,6 @@ interface Process {
   kill(): void
 }
 
-const ignore = (): void => {}
-
 export class Machine {
   readonly host: string
   readonly dataDir: string
@@ -54,7 +46,7 @@ export class Machine {
     private stopped: Image,
     private readonly ensemble: OperatedEnsemble,
   ) {
-    this.host = `server${number}`
+    this.host = hostOf(number)
     this.dataDir = `/zk${number}/data`
   }
 
@@ -94,18 +86,11 @@ export class Machine {
       this.failure = String(error)
     }
     if (ensemble === undefined) return this.startStandalone(disk, settings, logger, failed)
-    const member = new SimulatedMember({
+    const member = this.ensemble.install(this.number, {
       sid: BigInt(this.stopped.myid),
-      host: this.host,
-      network,
       random,
       ensemble,
       logger,
-      appended: ignore,
-      committed: ignore,
-      established: ignore,
-      stepped: ignore,
-      tracesClients: false,
       config: settings,
       failed: (_, error) => failed(error),
     })
@@ -168,28 +153,18 @@ export class Machine {
     logger: Logger,
     failed: (error: unknown) => void,
   ): void {
-    const { network, random, ahead } = this.ensemble
-    const clock = new MachineClock(network.queue, { rate: 1, ahead, skipped: 0 })
-    disk.syncBegins = () => network.queue.after(2, () => this.disk === disk && disk.finishSync())
-    const outside = {
-      disk,
-      clock,
-      hash: nodeHash,
-      compression: noCompression,
-      random: () => random.part(),
-      listener: new ClientPort(network.of(this.host)),
-      process: { id: 1, version: 'simulated', environment: () => [], fileDescriptors: noCompression.gzip },
-    }
-    const server = new Server(outside, { config, logger })
+    const { random, ahead } = this.ensemble
+    const { server, kill } = this.ensemble.installStandalone(this.number, disk, config, {
+      logger,
+      ahead,
+      random,
+    })
     this.process = {
       get core() {
         return server.core
       },
       isLeader: true,
-      kill: () => {
-        clock.stop()
-        network.leave(this.host, false)
-      },
+      kill,
     }
     logger.info({}, 'server starts')
     server.start().catch(failed)
@@ -212,9 +187,7 @@ const filesBelow = (disk: SimulatedDisk, start: string): Image['files'] =>
 /** A write is named by its znode and the version that it gives it. Each znode is created once, and changed once at most. */
 export const writeOf = (path: string, version: number): string => `${path}@${version}`
 
-export class OperatedEnsemble {
-  readonly queue = new EventQueue()
-  readonly network: SimulatedNetwork
+export class OperatedEnsemble extends SimulatedMachines {
   readonly random: Random
   readonly machines: readonly Machine[]
   readonly snapCount: number
@@ -229,8 +202,8 @@ export class OperatedEnsemble {
     images: readonly Image[],
     readonly ahead = 0,
   ) {
+    super(new Random(seed, 2))
     this.random = new Random(seed, 7)
-    this.network = new SimulatedNetwork(this.queue, new Random(seed, 2))
     this.snapCount = this.random.pick([10, 24, 200])
     this.machines = images.map((image, at) => new Machine(at + 1, image, this))
   }
@@ -239,11 +212,6 @@ export class OperatedEnsemble {
   get isServing(): boolean {
     const all = this.machines.map(({ process }) => process)
     return all.every((each) => each?.core !== undefined) && all.filter((each) => each!.isLeader).length === 1
-  }
-
-  /** Lets some milliseconds pass, or fewer if something has happened by then. */
-  async wait(max: number, isOver = () => false): Promise<void> {
-    await this.queue.runUntil(this.queue.now + max, isOver)
   }
 
   startClients(): void {
@@ -258,20 +226,13 @@ export class OperatedEnsemble {
   private async keepWriting(name: string): Promise<void> {
     const { queue, random } = this
     const pause = (max: number) => new Promise<void>((done) => queue.after(random.below(max), done))
-    const machine = {
-      network: this.network.of(name),
-      queue,
-      random,
-      hosts: this.machines.map((each) => each.host),
-    }
     for (await pause(200); this.isWriting; await pause(200)) {
       let client: Client | undefined
       try {
-        await connectToAny(machine, 300, (link) => {
-          const own = (client = new Client(link))
-          return { received: (bytes) => own.received(bytes), drained: ignore, ended: () => own.ended() }
-        })
-        const own = client!
+        const own = (client = await this.connect(random.pick(this.machines).number, {
+          from: name,
+          timeout: 300,
+        }))
         queue.after(500 + random.below(4000), () => own.destroy())
         await own.greet({ timeOut: 2000 })
         for (; this.isWriting; await pause(300)) await this.write(own)

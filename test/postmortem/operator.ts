@@ -52,7 +52,7 @@ const acts = {
     other.startClients()
     for (let epochs = 1 + random.below(3); epochs > 0; epochs--) {
       for (const machine of other.machines) machine.start()
-      await other.wait(1000 + random.below(2000))
+      await other.pass(1000 + random.below(2000))
       for (const machine of other.machines) machine.stop()
     }
     for (const write of other.acknowledged) ensemble.acknowledged.add(write)
@@ -68,7 +68,7 @@ const acts = {
     const { listed } = machine!.image
     machine!.stop().listed = []
     machine!.start()
-    await ensemble.wait(1000 + random.below(3000))
+    await ensemble.pass(1000 + random.below(3000))
     if (random.below(4) > 0) machine!.stop().listed = listed
   },
   'deletes logs': deleting('log'),
@@ -108,7 +108,7 @@ const furtherActs = {
       machine.stop().listed = few.map(({ number }) => number).sort()
       machine.start()
     }
-    await ensemble.wait(1000 + random.below(3000))
+    await ensemble.pass(1000 + random.below(3000))
     for (const machine of few) machine.stop().listed = lists[machine.number - 1]!
   },
 } satisfies Record<string, Act>
@@ -160,11 +160,11 @@ export async function drawIncident(
   startSome(1)
   ensemble.startClients()
   for (let round = 1; round <= rounds; round++) {
-    await ensemble.wait(700 + random.below(1500))
+    await ensemble.pass(700 + random.below(1500))
     images.push(machines.map(({ image }) => image))
-    await ensemble.wait(random.below(1500))
+    await ensemble.pass(random.below(1500))
     disturb()
-    await ensemble.wait(random.below(2) * random.below(4000))
+    await ensemble.pass(random.below(2) * random.below(4000))
     while (done.length < moments.filter((moment) => moment <= round).length) {
       const name = random.pick(names)
       const chosen = some(
@@ -177,13 +177,13 @@ export async function drawIncident(
     startSome(0.7)
     if (random.below(3) > 0) network.healAll()
   }
-  await ensemble.wait(random.below(2) * random.below(4000))
+  await ensemble.pass(random.below(2) * random.below(4000))
   ensemble.stopClients()
   network.healAll()
   if (random.below(2) === 0) {
     for (const machine of machines) machine.stop()
     tell('stops', machines)
-  } else await ensemble.wait(6000)
+  } else await ensemble.pass(6000)
   return { ensemble, done, story }
 }
 

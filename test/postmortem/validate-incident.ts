@@ -32,9 +32,9 @@ async function settledHistory(seed: number, images: readonly Image[], first: num
   const ensemble = new OperatedEnsemble(seed, images)
   ensemble.queue.now = 3_600_000
   ensemble.machines[first]?.start()
-  await ensemble.wait(100)
+  await ensemble.pass(100)
   for (const machine of ensemble.machines) machine.start()
-  await ensemble.wait(8000, () => ensemble.isServing)
+  await ensemble.pass(8000, () => ensemble.isServing)
   return servedBy(ensemble)
 }
 
@@ -91,16 +91,16 @@ async function copyApart(ensemble: OperatedEnsemble, hasLogs: boolean, random: R
   for (const machine of shuffled(ensemble.machines, random)) {
     files.push(machine.copy(String(machine.number), hasLogs))
     await writeFor(ensemble, random.below(3000))
-    await ensemble.wait(random.below(8) === 0 ? 120_000 : random.below(12_000))
+    await ensemble.pass(random.below(8) === 0 ? 120_000 : random.below(12_000))
   }
   return postmortem(files, reading)
 }
 
 async function writeFor(ensemble: OperatedEnsemble, milliseconds: number): Promise<void> {
   ensemble.startClients()
-  await ensemble.wait(milliseconds)
+  await ensemble.pass(milliseconds)
   ensemble.stopClients()
-  await ensemble.wait(300)
+  await ensemble.pass(300)
 }
 
 export async function validateIncident(seed: number, acts?: ActName[]) {

@@ -9,9 +9,12 @@ import type { Client } from '../../src/client/recording-client.js'
 import { Random } from '../../src/base/random/random.js'
 import type { CrashKind } from '../../src/simulate/simulated-file.js'
 import { firstSeed, runs } from '../support/runs.js'
-import { Simulation } from '../support/simulation/simulation.js'
 import type { Server } from '../../src/server/server.js'
 import { StorageError } from '../../src/server/storage/errors.js'
+import { defaultConfig, type ServerConfig } from '../../src/server/config/config.js'
+import { clientPort } from '../../src/simulate/ensemble/config-file.js'
+import { SimulatedDisk } from '../../src/simulate/simulated-disk.js'
+import { SimulatedMachines } from '../support/simulation/simulated-machines.js'
 
 const only = process.env['SIMULATED_SEED']
 const count = Number(process.env['SIMULATED_CRASHES'] ?? runs(60))
@@ -31,7 +34,10 @@ class CrashTest {
   readonly runs: Run[] = []
   crashes = 0
   private readonly random: Random
-  private readonly simulation: Simulation
+  private readonly machines: SimulatedMachines
+  private readonly config: ServerConfig
+  private disk = new SimulatedDisk()
+  private kill = (): void => {}
 
   constructor(
     seed: number,
@@ -40,7 +46,8 @@ class CrashTest {
   ) {
     this.random = new Random(seed)
     const more = this.random.part() < 0.5 ? { txnLogSizeLimitInKb: 2 } : {}
-    this.simulation = new Simulation(new Random(seed, 1), { ...config, ...more })
+    this.config = { ...defaultConfig(), dataDir: '/data', clientPort, ...config, ...more }
+    this.machines = new SimulatedMachines(new Random(seed, 1))
   }
 
   /** Crashes a server repeatedly. @returns the errors in its recovered data */
@@ -50,48 +57,69 @@ class CrashTest {
       if (server === undefined) continue
       const wrong = this.lost(server)
       if (wrong.length > 0) return wrong
-      if (this.isDiskFailing) this.failOnce()
       await this.write(round)
-      await this.simulation.crash(this.kind)
-      this.crashes++
+      this.crash()
     }
-    return this.lost(await this.simulation.start())
+    return this.lost(await this.machines.finish(this.start()))
+  }
+
+  private async start(): Promise<Server> {
+    const fsyncMs = () => 5 * this.random.part()
+    const { server, clock, kill } = this.machines.installStandalone(1, this.disk, this.config, { fsyncMs })
+    // An iteration of the event loop takes time, so requests arrive before the work at its end.
+    clock.onWork = () => (clock.pausedUntil = this.machines.queue.now + 5 * this.random.part())
+    this.kill = kill
+    await server.start()
+    return server
+  }
+
+  /** Counts events instead of time, so that a crash can fall between any two of them. */
+  private step(events: number): Promise<void> {
+    return this.machines.pass(20, () => events-- === 0)
+  }
+
+  /** The machine loses power. */
+  private crash(): void {
+    this.kill()
+    this.disk = this.disk.afterCrash(this.random, this.kind)
+    this.crashes++
   }
 
   /** A start may be cut short by a crash too. */
   private async startOrCrash(): Promise<Server | undefined> {
-    if (this.random.part() < 0.8) return this.simulation.start()
-    let isStarted = false
-    const start = this.simulation.start().then(
-      () => void (isStarted = true),
-      () => {},
-    )
-    for (let steps = Math.floor(this.random.part() * 10); steps > 0 && !isStarted; steps--) {
-      await this.simulation.step()
-    }
-    await this.simulation.crash(this.kind)
-    this.crashes++
-    void start
+    if (this.random.part() < 0.8) return this.machines.finish(this.start())
+    this.start().catch(() => {})
+    await this.step(this.random.below(5))
+    this.crash()
     return undefined
   }
 
   /** Makes one of the next disk operations fail, and all after it, as on a full or broken disk. */
   private failOnce(): void {
     let left = Math.floor(this.random.part() * 150)
-    this.simulation.disk.fault = (operation, path) => {
+    this.disk.fault = (operation, path) => {
       if (--left < 0) throw new Error(`EIO: ${operation} ${path}`)
     }
   }
 
   private async write(round: number): Promise<void> {
-    const client = this.simulation.connect()
+    const client = await this.machines.finish(this.machines.connect(1))
+    if (this.isDiskFailing) this.failOnce()
     const run = { name: `r${round}`, sent: 0, acknowledged: 0 }
     this.runs.push(run)
-    void client.greet({ timeOut: 40_000 })
-    const steps = 20 + Math.floor(this.random.part() * 400)
-    for (let step = 0; step < steps; step++) {
+    client.greet({ timeOut: 40_000 }).catch(() => {})
+    await this.sendFor(20 + this.random.below(400), client, run)
+    if (this.random.part() < 0.5) return
+    // A random moment would rarely be the first of a new log, when the old one must be durable already.
+    const newestLog = () => [...this.disk.paths].findLast((path) => path.includes('/log.'))
+    const old = newestLog()
+    await this.sendFor(100, client, run, () => newestLog() !== old)
+  }
+
+  private async sendFor(steps: number, client: Client, run: Run, isOver = () => false): Promise<void> {
+    for (let step = 0; step < steps && !isOver(); step++) {
       if (this.random.part() < 0.3) this.send(client, run)
-      await this.simulation.step()
+      await this.step(1)
     }
   }
 

@@ -1,20 +1,18 @@
-/** Simulated servers of an ensemble whose members change, with their clients. Time passes only while a test waits. */
+/** Simulated servers of an ensemble whose members change. A broken rule counts among their failures. */
 import type { Reply, Request } from '../../spec/vocabulary/index.js'
 import { MemberValidator } from '../../src/compare/traces/member-validator.js'
-import { Client, type Hello } from '../../src/client/recording-client.js'
+import type { Client } from '../../src/client/recording-client.js'
 import type { Logger } from '../../src/base/platform/logger.js'
 import { Random } from '../../src/base/random/random.js'
 import type { ServerConfig } from '../../src/server/config/config.js'
 import { readConfigText } from '../../src/server/config/dynamic-config.js'
 import { configText, type EnsembleConfig } from '../../src/server/config/ensemble-config.js'
-import type { EnsembleServer } from '../../src/server/ensemble/ensemble-server.js'
 import { CommitOrder } from '../../src/simulate/ensemble/oracle/commit-order.js'
 import { Violation } from '../../src/simulate/ensemble/oracle/violation.js'
-import { EventQueue } from '../../src/simulate/ensemble/event-queue.js'
-import { SimulatedNetwork } from '../../src/simulate/ensemble/network.js'
-import { type Crash, SimulatedMember } from '../../src/simulate/ensemble/simulated-member.js'
+import type { Crash } from '../../src/simulate/ensemble/simulated-member.js'
 import type { TraceEvent } from '../../src/server/trace/trace-event.js'
 import { reconfigOf } from './reconfig-requests.js'
+import { SimulatedMachines } from './simulation/simulated-machines.js'
 
 const clientPort = 2181
 
@@ -22,15 +20,10 @@ const clientPort = 2181
 export const line = (sid: number, role = 'participant', port = 2888, forClients = clientPort): string =>
   `server.${sid}=server${sid}:${port}:3888:${role};0.0.0.0:${forClients}`
 
-export class ChangingMembers {
-  readonly queue = new EventQueue()
-  readonly network: SimulatedNetwork
-  readonly members = new Map<number, SimulatedMember>()
+export class ChangingMembers extends SimulatedMachines {
   readonly steps: TraceEvent[] = []
   /** Each server's steps are replayed on the spec. */
   private readonly spec = new Map<string, MemberValidator>()
-  /** Servers that have stopped on their own, and broken rules. */
-  readonly failures: Error[] = []
   /** All servers commit the same transactions, and each leader has them. */
   private readonly commits = new CommitOrder(() => {})
 
@@ -39,7 +32,7 @@ export class ChangingMembers {
     private readonly config: Partial<ServerConfig> = {},
     private readonly logger?: (sid: number) => Logger,
   ) {
-    this.network = new SimulatedNetwork(this.queue, new Random(seed, 1))
+    super(new Random(seed, 1))
   }
 
   /** Starts servers that have this list in their `zoo.cfg`. */
@@ -49,10 +42,7 @@ export class ChangingMembers {
   ): void {
     const ensemble = 'members' in list ? list : readConfigText(list.join('\n'), 'the list')
     for (const sid of sids) {
-      const member = new SimulatedMember({
-        sid: BigInt(sid),
-        host: `server${sid}`,
-        network: this.network,
+      this.install(sid, {
         random: new Random(this.seed, 100 + sid),
         ensemble,
         config: {
@@ -72,11 +62,7 @@ export class ChangingMembers {
             isLeader ? this.commits.leads(of, epoch, data) : this.commits.serves(of, data),
           ),
         stepped: (event) => this.validate(() => this.check(event)),
-        tracesClients: false,
-        failed: (_, error) => void this.failures.push(error),
-      })
-      this.members.set(sid, member)
-      member.start()
+      }).start()
     }
   }
 
@@ -98,17 +84,8 @@ export class ChangingMembers {
     }
   }
 
-  server(sid: number): EnsembleServer {
-    return this.members.get(sid)!.server!
-  }
-
   crash(sid: number, kind: Crash = 'kill'): void {
-    this.members.get(sid)!.crash(kind)
-  }
-
-  /** How each server serves: `1 following, 2 leading`. */
-  get modes(): string {
-    return [...this.members].map(([sid, { server }]) => `${sid} ${server?.mode ?? 'down'}`).join(', ')
+    this.member(sid).crash(kind)
   }
 
   /** `/zookeeper/config` on a server, without the addresses: `1 2 3o @100000000`. */
@@ -119,60 +96,14 @@ export class ChangingMembers {
     return `${each.join(' ')} @${version.toString(16)}`
   }
 
-  /** Lets time pass until a condition holds. Throws after a minute of it. */
-  async until(what: string, holds: () => boolean): Promise<void> {
-    await this.queue.runUntil(this.queue.now + 60_000, holds)
-    if (!holds()) throw new Error(`in vain: ${what}; the servers are: ${this.modes}`)
-  }
-
-  async pass(ms: number): Promise<void> {
-    await this.queue.runUntil(this.queue.now + ms, () => false)
-  }
-
-  /** Waits for a result, which needs time to pass. */
-  async result<T>(what: string, result: Promise<T>): Promise<T> {
-    let isThere = false
-    const done = () => void (isThere = true)
-    result.then(done, done)
-    await this.until(what, () => isThere)
-    return result
-  }
-
   /** A list with a server that is not in it yet, as its operator writes it. */
   listWith(ensemble: EnsembleConfig, sid: number): EnsembleConfig {
     const lines = configText(ensemble).split('\n').slice(0, -1)
     return readConfigText([...lines, line(sid)].join('\n'), 'the list')
   }
 
-  /** A connection without a session. */
-  async connect(sid: number, port = clientPort): Promise<Client> {
-    const address = { host: `server${sid}`, port }
-    let client!: Client
-    await this.network.of('client').connect(address, 5000, (link) => {
-      client = new Client({
-        send: (bytes) => link.send(bytes),
-        end: () => link.end(),
-        close: () => link.close(),
-        pause: () => link.pause(),
-        resume: () => link.resume(),
-      })
-      return {
-        received: (bytes) => client.received(bytes),
-        drained: () => {},
-        ended: () => client.ended(undefined),
-      }
-    })
-    return client
-  }
-
-  async client(sid: number, hello: Hello = {}, port = clientPort): Promise<Client> {
-    const client = await this.result('a connection', this.connect(sid, port))
-    await this.result('a session', client.greet({ timeOut: 10_000, ...hello }))
-    return client
-  }
-
   ask(client: Client, request: Request): Promise<Reply> {
-    return this.result(request.op, client.request(request))
+    return this.finish(client.request(request))
   }
 
   reconfigure(client: Client, asked: Parameters<typeof reconfigOf>[0]): Promise<Reply> {

@@ -138,7 +138,7 @@ export async function walk(seed: number, steps: number, { logger, made }: Watchi
     'all serve again',
     () => members.failures.length > 0 || serving().length === servers().length,
   )
-  await members.result('the last writes', Promise.all(writers))
+  await members.finish(Promise.all(writers))
   if (members.failures.length > 0) throw members.failures[0]!
   const { tree } = serving().find(({ server }) => server!.mode === 'leading')!.server!
   const lost = acknowledged.filter((path) => tree.get(path) === undefined)

@@ -32,6 +32,12 @@ const unused = () => {
   throw new Error('nothing of this kind is simulated')
 }
 export const noCompression = { gzip: unused, gunzip: unused, compressBlock: unused, uncompressBlock: unused }
+export const simulatedProcess = {
+  id: 1,
+  version: 'simulated',
+  environment: () => [],
+  fileDescriptors: () => ({ open: 0, max: 0 }),
+}
 
 /**
  * What survives a crash: all writes (the server is killed), some unsynced ones (the machine crashes), or only synced
@@ -144,7 +150,7 @@ export class SimulatedMember {
         random: () => random.part(),
         hash: nodeHash,
         compression: noCompression,
-        process: { id: 1, version: 'simulated', environment: () => [], fileDescriptors: unused },
+        process: simulatedProcess,
         network: peers.network,
         elect: async (decided, deserted) => {
           const steered = steering?.elect(decided)

@@ -11,8 +11,7 @@ import type { Availability } from '../../../src/server/metrics/availability.js'
 import { configFile } from '../../../src/simulate/ensemble/config-file.js'
 import { EventQueue } from '../../../src/simulate/ensemble/event-queue.js'
 import { MachineClock } from '../../../src/simulate/ensemble/machine-clock.js'
-import { SimulatedNetwork } from '../../../src/simulate/ensemble/network.js'
-import { SimulatedMember } from '../../../src/simulate/ensemble/simulated-member.js'
+import { SimulatedMachines } from '../../support/simulation/simulated-machines.js'
 
 const configWith = (keys: Parameters<typeof configFile>[2]) =>
   readConfig(configFile([1, 2, 3], 3, keys), 'zoo.cfg')
@@ -26,9 +25,17 @@ export const diskLife = fc.record({
 
 /** ELECTION-22: rejects if a start looks with another zxid than the rule has. */
 export async function compareDiskLife({ autocreate, starts }: ValueOf<typeof diskLife>): Promise<void> {
-  const queue = new EventQueue()
+  const machines = new SimulatedMachines(new Random(1))
   const found: number[] = []
-  const member = makeMember(queue, autocreate, ({ zxid }) => void found.push(Number(zxid)))
+  const { config, ensemble } = configWith({ 'db.autocreate': autocreate })
+  const elect = (): ElectionService => ({
+    look: ({ zxid }) => void found.push(Number(zxid)),
+    named: nothing,
+    established: nothing,
+    membersChanged: nothing,
+    close: async () => {},
+  })
+  const member = machines.install(1, { config, ensemble: ensemble!, elect })
   const expected: number[] = []
   let hasData = false
   for (const { wipe, declare } of starts) {
@@ -40,37 +47,11 @@ export async function compareDiskLife({ autocreate, starts }: ValueOf<typeof dis
     hasData = (hasData && !wipe) || autocreate || declare
     expected.push(hasData ? 0 : unknownZxid)
     member.start()
-    await queue.runUntil(queue.now + 10_000, () => found.length === expected.length)
+    await machines.pass(10_000, () => found.length === expected.length)
     assert.deepEqual(found, expected)
     assert(!member.disk.list('/data').includes('initialize'), 'a declaration counts once')
     member.crash('kill')
   }
-}
-
-function makeMember(queue: EventQueue, autocreate: boolean, look: ElectionService['look']): SimulatedMember {
-  const { config, ensemble } = configWith({ 'db.autocreate': autocreate })
-  const election = {
-    look,
-    named: nothing,
-    established: nothing,
-    membersChanged: nothing,
-    close: async () => {},
-  }
-  return new SimulatedMember({
-    sid: 1n,
-    host: 'server1',
-    config,
-    ensemble: ensemble!,
-    random: new Random(1),
-    tracesClients: false,
-    appended: nothing,
-    committed: nothing,
-    established: nothing,
-    stepped: nothing,
-    failed: nothing,
-    network: new SimulatedNetwork(queue, new Random(1)),
-    steering: { network: (own) => own, elect: () => election, holdsSync: () => false },
-  })
 }
 
 /** Roles that a member loses one after the other. `chance` is the random number that it draws. */

@@ -1,15 +1,13 @@
 /** Three real members on simulated machines. Network and disks take no time, and the commands choose the leader. */
 import { ErrorCode, type Reply, type Request, type SessionId } from '../../../spec/vocabulary/index.js'
 import type { ClientEvent } from '../../../src/client/recorded-events.js'
-import { Client } from '../../../src/client/recording-client.js'
+import type { Client } from '../../../src/client/recording-client.js'
 import { Random } from '../../../src/base/random/random.js'
 import { parseRequest } from '../../../src/compare/scenario/scenario-command.js'
 import { readConfig } from '../../../src/server/config/read-config.js'
 import type { ServerCore } from '../../../src/server/core.js'
-import { clientPort, configFile } from '../../../src/simulate/ensemble/config-file.js'
-import { EventQueue } from '../../../src/simulate/ensemble/event-queue.js'
+import { configFile } from '../../../src/simulate/ensemble/config-file.js'
 import { SimulatedNetwork } from '../../../src/simulate/ensemble/network.js'
-import { SimulatedMember } from '../../../src/simulate/ensemble/simulated-member.js'
 import { SteppedElections } from '../../../src/simulate/steered/one-step-elections.js'
 import type { Transaction } from '../../../src/core/tree/txn.js'
 import { JuteWriter, writeConnectRequest } from '../../../src/core/wire/index.js'
@@ -21,6 +19,7 @@ import {
   formatTransaction,
   type Observation,
 } from './observation.js'
+import { hostOf, SimulatedMachines } from '../../support/simulation/simulated-machines.js'
 
 class InstantNetwork extends SimulatedNetwork {
   override delay(): number {
@@ -39,23 +38,17 @@ interface Connection {
   observed: number
 }
 
-const hostOf = (sid: number): string => `server${sid}`
-const ignore = (): void => {}
-
-export class Ensemble {
+export class Ensemble extends SimulatedMachines {
   /** The transactions that the leader has ordered since the last observation. */
   ordered: Transaction[] = []
   leader = 1
-  private readonly queue = new EventQueue()
-  private readonly network = new InstantNetwork(this.queue, new Random(1))
   private readonly elections = new SteppedElections()
-  private readonly members: readonly SimulatedMember[]
   private readonly connections = new Map<number, Connection>()
   /** The syncs that wait for `commit`; undefined while the disks work. */
   private held: (() => void)[] | undefined
-  private failure: Error | undefined
 
   constructor(kind: SessionKind) {
+    super(new Random(1), InstantNetwork)
     const keys = {
       // SESSION-21: the shortest timeout is the default one.
       tickTime: settings.tickTime,
@@ -69,41 +62,28 @@ export class Ensemble {
       localSessionsUpgradingEnabled: kind === 'upgraded',
     }
     const { config, ensemble } = readConfig(configFile(sids, sids.length, keys), 'zoo.cfg')
-    this.members = sids.map(
-      (sid) =>
-        new SimulatedMember({
-          sid: BigInt(sid),
-          host: hostOf(sid),
-          network: this.network,
-          random: new Random(sid),
-          config,
-          ensemble: ensemble!,
-          committed: ignore,
-          established: ignore,
-          stepped: ignore,
-          tracesClients: false,
-          steering: {
-            network: (own) => own,
-            elect: (decided) => this.elections.service(sid, decided),
-            holdsSync: (finish) => {
-              if (this.held === undefined) this.queue.after(0, finish)
-              else this.held.push(finish)
-              return true
-            },
-          },
-          appended: (_, transaction) => {
-            if (sid === this.leader) this.ordered.push(transaction)
-          },
-          failed: (_, error) => void (this.failure ??= error),
-        }),
-    )
+    for (const sid of sids)
+      this.install(sid, {
+        random: new Random(sid),
+        config,
+        ensemble: ensemble!,
+        elect: (decided) => this.elections.service(sid, decided),
+        holdsSync: (finish) => {
+          if (this.held === undefined) this.queue.after(0, finish)
+          else this.held.push(finish)
+          return true
+        },
+        appended: (_, transaction) => {
+          if (sid === this.leader) this.ordered.push(transaction)
+        },
+      })
     this.queue.now = phase
   }
 
   async perform(step: Step): Promise<void> {
     await this.begin(step)
-    await this.run(0)
-    if (this.failure !== undefined) throw this.failure
+    await this.pass(0)
+    if (this.failures.length > 0) throw this.failures[0]!
   }
 
   /** The id that a server has given to its newest connection. Its client may not know it yet. */
@@ -139,7 +119,7 @@ export class Ensemble {
   private async begin(step: Step): Promise<void> {
     switch (step.type) {
       case 'connect':
-        return this.connect(step)
+        return void this.greet(step)
       case 'disconnect':
         return this.network.reset(
           `client${step.connection}`,
@@ -172,22 +152,17 @@ export class Ensemble {
         await this.finishTick()
         return this.finishTick()
       case 'setClocks':
-        for (const { clockError } of this.members) clockError.ahead += step.hours * 3_600_000
+        for (const { clockError } of this.members.values()) clockError.ahead += step.hours * 3_600_000
     }
   }
 
-  private connect({ connection, server, request }: Extract<Step, { type: 'connect' }>): void {
-    void this.network
-      .of(`client${connection}`)
-      .connect({ host: hostOf(server), port: clientPort }, 1000, (link) => {
-        const client = new Client(link)
-        this.connections.set(connection, { client, server, observed: 0 })
-        // `greet` would add the `readOnly` byte that an old client lacks.
-        const writer = new JuteWriter()
-        writeConnectRequest(writer, request)
-        client.sendRaw(writer.take())
-        return { received: (bytes) => client.received(bytes), drained: ignore, ended: () => client.ended() }
-      })
+  private async greet({ connection, server, request }: Extract<Step, { type: 'connect' }>): Promise<void> {
+    const client = await this.connect(server, { from: `client${connection}` })
+    this.connections.set(connection, { client, server, observed: 0 })
+    // `client.greet` would add the `readOnly` byte that an old client lacks.
+    const writer = new JuteWriter()
+    writeConnectRequest(writer, request)
+    client.sendRaw(writer.take())
   }
 
   private async elect(preferred: number, keepsHeld: boolean): Promise<void> {
@@ -195,10 +170,10 @@ export class Ensemble {
       // Every log gets the held transactions, but the leader gets no ACK.
       for (const sid of sids) this.network.cut(hostOf(sid), hostOf(this.leader))
       this.releaseDisks()
-      await this.run(0)
+      await this.pass(0)
       this.member(this.leader).crash('kill')
     } else {
-      for (const member of this.members) member.crash('synced')
+      for (const member of this.members.values()) member.crash('synced')
       this.held = undefined
     }
     await this.startAll()
@@ -210,15 +185,15 @@ export class Ensemble {
   /** Starts the servers that are down, and waits until they look for a leader. */
   private async startAll(): Promise<void> {
     this.network.healAll()
-    for (const member of this.members) member.startIfDown()
-    await this.run(100)
+    for (const member of this.members.values()) member.startIfDown()
+    await this.pass(100)
   }
 
   /** These servers find the leader, in this order. */
   private async join(joining: readonly number[]): Promise<void> {
     for (const sid of joining) {
       this.elections.choose(sid, this.leader)
-      await this.run(0)
+      await this.pass(0)
     }
     await this.finishTick()
   }
@@ -229,15 +204,7 @@ export class Ensemble {
   }
 
   private finishTick(): Promise<void> {
-    return this.run(settings.tickTime - ((this.queue.now - phase) % settings.tickTime))
-  }
-
-  private run(ms: number): Promise<void> {
-    return this.queue.runUntil(this.queue.now + ms, () => false)
-  }
-
-  private member(sid: number): SimulatedMember {
-    return this.members[sid - 1]!
+    return this.pass(settings.tickTime - ((this.queue.now - phase) % settings.tickTime))
   }
 
   private coreOf(sid: number): ServerCore | undefined {

@@ -97,8 +97,8 @@ test('BROADCAST-56: an observer without a log has all data on disk when it becom
     t.is((await members.ask(client, create('/b'))).err, ErrorCode.Ok)
     await members.pass(1000)
     for (const sid of [1, 2, 3]) members.crash(sid)
-    members.members.get(3)!.start()
-    await members.until('3 has read its disk', () => members.members.get(3)!.server?.isStarted === true)
+    members.member(3).start()
+    await members.until('3 has read its disk', () => members.member(3).server?.isStarted === true)
     t.truthy(members.server(3).tree.get('/b'))
     t.truthy(members.server(3).tree.get('/a'))
   }
@@ -113,7 +113,7 @@ test('RECONFIGURATION-42: the next leader completes a change whose leader crashe
   )
   await members.until('4 follows', () => members.server(4).mode === 'following')
   client.request(reconfigOf({ joiningServers: line(4) })).catch(() => {})
-  const { kept } = members.members.get(1)!
+  const { kept } = members.member(1)
   await members.until('1 has it on disk', () => kept.seen?.version === 0x1_0000_0002n)
   t.is(members.shown(3), '1 2 3 @100000000')
   members.crash(3)
@@ -131,13 +131,13 @@ test('RECONFIGURATION-35, RECONFIGURATION-85: a leader without a quorum of the p
   )
   await members.until('both follow', () => members.modes.endsWith('4 following, 5 following'))
   client.request(reconfigOf({ newMembers: [3, 4, 5].map((sid) => line(sid)).join() })).catch(() => {})
-  const { kept } = members.members.get(4)!
+  const { kept } = members.member(4)
   await members.until('4 has it on disk', () => kept.seen !== undefined)
   for (const sid of [4, 5]) members.crash(sid)
   await members.until('3 stops leading', () => members.server(3).core === undefined)
   await members.pass(10_000)
   for (const sid of [1, 2, 3]) t.is(members.server(sid).core, undefined, 'the old quorum alone elects nobody')
-  for (const sid of [4, 5]) members.members.get(sid)!.start()
+  for (const sid of [4, 5]) members.member(sid).start()
   await members.until('the new servers serve', () =>
     [3, 4, 5].every((sid) => members.server(sid).core !== undefined),
   )
@@ -179,7 +179,7 @@ async function withFullDisk(full: number): Promise<ChangingMembers> {
   const refuse = () => {
     throw new StorageError('ensemble.next', 'no space', 'Make room')
   }
-  Object.assign(members.members.get(full)!.kept, { keepSeen: refuse, keepActive: refuse })
+  Object.assign(members.member(full).kept, { keepSeen: refuse, keepActive: refuse })
   return members
 }
 
@@ -191,10 +191,10 @@ test('RECONFIGURATION-22: a follower that can’t write the configuration still 
   t.is(members.shown(2), '1 2 3 4 @100000002')
   t.is(members.modes, '1 following, 2 following, 3 leading, 4 following')
   for (const sid of [1, 2, 3, 4]) members.crash(sid)
-  const { kept } = members.members.get(2)!
+  const { kept } = members.member(2)
   t.deepEqual([kept.active.members.size, kept.seen], [3, undefined])
   for (const method of ['keepSeen', 'keepActive']) Reflect.deleteProperty(kept, method)
-  members.members.get(2)!.start()
+  members.member(2).start()
   await members.until('2 has read its disk', () => members.server(2).isStarted)
   t.is(kept.seen?.members.size, 4)
   t.deepEqual(members.failures, [])
@@ -202,7 +202,7 @@ test('RECONFIGURATION-22: a follower that can’t write the configuration still 
 
 test('RECONFIGURATION-22: a leader whose disk fills before the commit still leads, and a restart finds the change pending', async (t) => {
   const members = await withFullDisk(3)
-  const { kept } = members.members.get(3)!
+  const { kept } = members.member(3)
   Reflect.deleteProperty(kept, 'keepSeen')
   const client = await members.client(1)
   t.is((await members.reconfigure(client, { joiningServers: line(4) })).err, ErrorCode.Ok)

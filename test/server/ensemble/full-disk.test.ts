@@ -9,7 +9,7 @@ const max = 1000
 test('ENSEMBLE-24: a server that elects itself alone waits between its attempts to lead', async (t) => {
   const members = new ChangingMembers()
   members.start([1])
-  const { disk } = members.members.get(1)!
+  const { disk } = members.member(1)
   const { fault } = disk
   let attempts = 0
   let isFull = true

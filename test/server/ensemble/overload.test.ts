@@ -37,9 +37,9 @@ function checkBounds(t: ExecutionContext, ensemble: SmallEnsemble): void {
 for (const [role, sid] of Object.entries({ follower: 1, leader, observer: 4 }))
   test(`WIRE-84, BROADCAST-69: large writes wait for the slow disk of the ${role}, and short ones pass them`, async (t) => {
     const ensemble = await SmallEnsemble.start(1, 4)
-    const [abusive, wellBehaved] = [await ensemble.connect(leader), await ensemble.connect(2)]
+    const [abusive, wellBehaved] = [await ensemble.client(leader), await ensemble.client(2)]
     // Writes wait for an observer only until its timeout, however much it reads.
-    ensemble.members[sid]!.syncTime = role === 'observer' ? 150 : 600
+    ensemble.fsyncMs[sid] = role === 'observer' ? 150 : 600
     const flooded = flood(abusive)
     await ensemble.pass(300)
     t.deepEqual(await ensemble.finish(send(wellBehaved, [set(null), { op: 'sync', path: '/' }]), 100), [0])
@@ -50,7 +50,7 @@ for (const [role, sid] of Object.entries({ follower: 1, leader, observer: 4 }))
 
 test('BROADCAST-69: writes wait only briefly for a silent follower, which is then dropped', async (t) => {
   const ensemble = await SmallEnsemble.start(1)
-  const client = await ensemble.connect(leader)
+  const client = await ensemble.client(leader)
   ensemble.network.cut('server3', 'server1')
   ensemble.network.cut('server1', 'server3')
   t.deepEqual(await ensemble.finish(flood(client), 2 * limits.stallMs), [0])
@@ -60,14 +60,15 @@ test('BROADCAST-69: writes wait only briefly for a silent follower, which is the
 test('BROADCAST-69, WIRE-85: a follower receives a snapshot during a flood, and the leader rests while it waits', async (t) => {
   const ensemble = await SmallEnsemble.start()
   const { network, queue } = ensemble
-  const client = await ensemble.connect(leader)
+  const client = await ensemble.client(leader)
   await ensemble.finish(
     send(
       client,
       times(60, (at) => create(`/n${at}`, 0, openAcl, large)),
     ),
   )
-  const { server } = ensemble.add(1)
+  ensemble.add(1)
+  const server = ensemble.server(1)
   await ensemble.pass(5000, () => ensemble.logged(/follower 1 by SNAP/).length > 0)
   network.cut('server3', 'server1')
   const flooded = flood(client)
@@ -86,7 +87,7 @@ test('BROADCAST-50: a leader bounds the requests of a learner with wider limits,
   ensemble.add(2, 1 << 20)
   ensemble.add(leader)
   await ensemble.pass(2000)
-  const client = await ensemble.connect(2)
+  const client = await ensemble.client(2)
   t.deepEqual(await ensemble.finish(flood(client, 50)), [0])
   t.deepEqual(await ensemble.finish(flood(client, 200)), [0, ErrorCode.ThrottledOp])
   t.true(ensemble.max.forwarded! <= limits.learnerBacklog + limits.packet)
@@ -96,7 +97,7 @@ test('BROADCAST-50: a leader bounds the requests of a learner with wider limits,
 
 test('ANSWERS-21, SERVICE-23: syncs and short writes stay behind the waiting writes of their session', async (t) => {
   const ensemble = await SmallEnsemble.start(1)
-  const clients = [await ensemble.connect(1), await ensemble.connect(2), await ensemble.connect(leader)]
+  const clients = [await ensemble.client(1), await ensemble.client(2), await ensemble.client(leader)]
   const round = (path: string): Request[] => [
     create(path, 0, openAcl, large),
     { op: 'sync', path },
@@ -109,20 +110,20 @@ test('ANSWERS-21, SERVICE-23: syncs and short writes stay behind the waiting wri
 
 test('ENSEMBLE-61: a leader that stops commits the writes that wait for a zxid', async (t) => {
   const ensemble = await SmallEnsemble.start()
-  const client = await ensemble.connect(2)
-  ensemble.members[2]!.syncTime = 60
+  const client = await ensemble.client(2)
+  ensemble.fsyncMs[2] = 60
   const sent = send(
     client,
     times(10, () => ({ op: 'multi', ops: times(15, () => create('/n', CreateMode.persistentSequential)) })),
   )
   await ensemble.pass(50)
-  void ensemble.members[leader]!.server.stop()
+  void ensemble.server(leader).stop()
   t.deepEqual(await ensemble.finish(sent), [0])
 })
 
 test('TREE-89, WIRE-87: a write whose ACLs expand beyond a transaction fails alone, and changes nothing', async (t) => {
   const ensemble = await SmallEnsemble.start()
-  const client = await ensemble.connect(2)
+  const client = await ensemble.client(2)
   for (let at = 0; at < 10; at++)
     await ensemble.finish(
       client.request({ op: 'auth', authType: 0, scheme: 'digest', auth: Buffer.from(`user${at}:secret`) }),
@@ -142,9 +143,9 @@ test('TREE-89, WIRE-87: a write whose ACLs expand beyond a transaction fails alo
 
 test('BROADCAST-59, WIRE-87: a learner reports more sessions than one packet holds', async (t) => {
   const ensemble = await SmallEnsemble.start()
-  const sessionsOf = (sid: number) => ensemble.members[sid]!.server.core!.context.parts.sessions
+  const sessionsOf = (sid: number) => ensemble.server(sid).core!.context.parts.sessions
   const ids = times(limits.packet / 8, (at) => BigInt(at + 1))
-  const now = ensemble.members[leader]!.server.core!.now()
+  const now = ensemble.server(leader).core!.now()
   for (const id of ids) {
     for (const sid of [2, leader]) sessionsOf(sid).add(id, 1000, now)
     sessionsOf(2).touch(id, 10_000, now)
@@ -156,10 +157,13 @@ test('BROADCAST-59, WIRE-87: a learner reports more sessions than one packet hol
 
 test('SESSION-56: after its pause, a leader waits for the reports of its learners, and then expires silent sessions', async (t) => {
   const ensemble = await SmallEnsemble.start()
-  const [alive, gone] = [await ensemble.connect(2, 1000), await ensemble.connect(2, 1000)]
+  const [alive, gone] = [
+    await ensemble.client(2, { timeOut: 1000 }),
+    await ensemble.client(2, { timeOut: 1000 }),
+  ]
   gone.destroy()
   await ensemble.pass(300)
-  ensemble.members[leader]!.clockError.skipped += 5000
+  ensemble.member(leader).clockError.skipped += 5000
   await ensemble.pass(1500)
   t.false(alive.isClosed)
   t.is(ensemble.logged(/session expired/).length, 1)
@@ -167,11 +171,11 @@ test('SESSION-56: after its pause, a leader waits for the reports of its learner
 
 test('WIRE-86, BROADCAST-59: a follower that reads nothing while its disk stalls keeps its sessions and its leader', async (t) => {
   const ensemble = await SmallEnsemble.start(1)
-  const [abusive, quiet] = [await ensemble.connect(leader), await ensemble.connect(1, 1000)]
-  ensemble.members[1]!.syncTime = 3000
+  const [abusive, quiet] = [await ensemble.client(leader), await ensemble.client(1, { timeOut: 1000 })]
+  ensemble.fsyncMs[1] = 3000
   const flooded = flood(abusive)
   await ensemble.pass(2500)
-  ensemble.members[1]!.syncTime = 1
+  ensemble.fsyncMs[1] = 1
   t.deepEqual(await ensemble.finish(flooded), [0])
   t.false(quiet.isClosed)
   checkBounds(t, ensemble)

@@ -19,21 +19,20 @@ function write(client: Client, count: number, make: (at: number) => Request = ()
 
 /** For writes whose connection ends. */
 const ignore = (writes: Promise<unknown>) => void writes.catch(() => {})
-const roles = ({ members }: SmallEnsemble) => [1, 2, 3].map((sid) => members[sid]!.server.serving)
-const stall = ({ members }: SmallEnsemble) => members[leader]!.server.core!.context.parts.inspection.stall()
+const roles = (ensemble: SmallEnsemble) => [1, 2, 3].map((sid) => ensemble.server(sid).serving)
+const stall = (ensemble: SmallEnsemble) => ensemble.server(leader).core!.context.parts.inspection.stall()
 
 for (const [role, sid] of Object.entries({ following: 1, observing: 4 })) {
   test(`BROADCAST-69, BROADCAST-86: writes wait once for a slow server that is ${role}, however often it returns`, async (t) => {
     const ensemble = await SmallEnsemble.start(1, 4)
-    const client = await ensemble.connect(leader)
-    const slow = ensemble.members[sid]!
+    const client = await ensemble.client(leader)
     const waited = () => ensemble.counted(leader, 'write_wait_learner_ms')
     const round = async () => {
-      slow.syncTime = timeouts.learnerDelay + 4 * tickTime
-      await ensemble.finish(write(client, 150), slow.syncTime)
-      slow.syncTime = 1
+      ensemble.fsyncMs[sid] = timeouts.learnerDelay + 4 * tickTime
+      await ensemble.finish(write(client, 150), ensemble.fsyncMs[sid])
+      ensemble.fsyncMs[sid] = 1
       await ensemble.pass(timeouts.learnerDelay + 8 * tickTime)
-      t.is(slow.server.serving as string, role)
+      t.is(ensemble.server(sid).serving as string, role)
     }
     for (let count = 0; count < 3; count++) await round()
     t.is(ensemble.counted(leader, 'dropped_learner_count'), 3)
@@ -47,21 +46,20 @@ for (const [role, sid] of Object.entries({ following: 1, observing: 4 })) {
 
   test(`BROADCAST-87: a server that is ${role} leaves while its disk hangs`, async (t) => {
     const ensemble = await SmallEnsemble.start(1, 4)
-    const member = ensemble.members[sid]!
-    const release = member.hangDisk()
-    await ensemble.connect(leader)
+    ensemble.member(sid).hungFiles = 'all'
+    await ensemble.client(leader)
     await ensemble.pass(timeouts.fsync + tickTime / 2)
-    t.falsy(member.server.serving)
-    release()
+    t.falsy(ensemble.server(sid).serving)
+    ensemble.member(sid).resumeDisk()
     await ensemble.pass(4 * tickTime)
-    t.is(member.server.serving as string, role)
+    t.is(ensemble.server(sid).serving as string, role)
   })
 }
 
 test('BROADCAST-69: a follower that stays behind is dropped, even if few bytes wait for it', async (t) => {
   const ensemble = await SmallEnsemble.start(1)
-  ensemble.members[1]!.syncTime = 0.9 * timeouts.fsync
-  await ensemble.finish(write(await ensemble.connect(leader), 1))
+  ensemble.fsyncMs[1] = 0.9 * timeouts.fsync
+  await ensemble.finish(write(await ensemble.client(leader), 1))
   await ensemble.pass(timeouts.learnerLag + tickTime)
   t.is(ensemble.logged(/connection closed: server 1 is more than \d+ ms behind/).length, 1)
 })
@@ -69,9 +67,9 @@ test('BROADCAST-69: a follower that stays behind is dropped, even if few bytes w
 /** Server 1 is sent a snapshot that doesn't arrive. */
 async function stallSnapshot() {
   const ensemble = await SmallEnsemble.start(1)
-  const [client, dead] = [await ensemble.connect(leader), await ensemble.connect(1, 4 * tickTime)]
+  const [client, dead] = [await ensemble.client(leader), await ensemble.client(1, { timeOut: 4 * tickTime })]
   dead.destroy()
-  await ensemble.finish(ensemble.members[1]!.server.kill())
+  await ensemble.finish(ensemble.server(1).kill())
   await ensemble.finish(write(client, 120, (at) => create(`/n${at}`, 0, openAcl, large)))
   const snapshots = () => ensemble.counted(leader, 'snap_count')
   const before = snapshots()
@@ -87,12 +85,12 @@ test('BROADCAST-86, WIRE-84: a stalled snapshot ends when it keeps too many old 
   await ensemble.finish(deletions, timeouts.learnerDelay + 2 * tickTime)
   t.is(ensemble.logged(/server 1 reads too slowly/).length, 1)
   await ensemble.pass(tickTime)
-  t.is(ensemble.members[leader]!.server.heldBytes.oldVersions, 0)
+  t.is(ensemble.server(leader).heldBytes.oldVersions, 0)
 })
 
 test('SESSION-57: a session expires in time while its former server synchronizes and writes wait', async (t) => {
   const { ensemble, client } = await stallSnapshot()
-  const { sessions } = ensemble.members[leader]!.server.core!.context.parts
+  const { sessions } = ensemble.server(leader).core!.context.parts
   ignore(write(client, 150))
   t.is(sessions.count, 2)
   await ensemble.pass(5.5 * tickTime)
@@ -101,21 +99,21 @@ test('SESSION-57: a session expires in time while its former server synchronizes
 
 test('BROADCAST-87: a leader whose disk hangs fails its probes, resigns, and follows when the disk returns', async (t) => {
   const ensemble = await SmallEnsemble.start(1)
-  const release = ensemble.members[leader]!.hangDisk()
-  await ensemble.connect(1)
+  ensemble.member(leader).hungFiles = 'all'
+  await ensemble.client(1)
   t.is(stall(ensemble), undefined)
   await ensemble.pass(timeouts.readiness + tickTime)
   t.regex(stall(ensemble)!, /the disk is stuck/)
   // Server 1 notices the end later, so server 2 would find a quorum that names the old leader.
   ensemble.network.cut('server3', 'server1')
   await ensemble.pass(timeouts.fsync - timeouts.readiness)
-  t.notRegex(ensemble.members[2]!.server.state, /following/)
+  t.notRegex(ensemble.server(2).state, /following/)
   ensemble.network.healAll()
   await ensemble.pass(4 * tickTime)
   t.deepEqual(roles(ensemble), ['following', 'leading', undefined])
-  release()
+  ensemble.member(leader).resumeDisk()
   await ensemble.pass(timeouts.abstention - 100)
-  t.regex(ensemble.members[leader]!.server.state, /settling/)
+  t.regex(ensemble.server(leader).state, /settling/)
   await ensemble.pass(2 * tickTime)
   t.deepEqual(roles(ensemble), ['following', 'leading', 'following'])
   t.is(ensemble.counted(leader, 'resignation_count'), 1)
@@ -123,8 +121,8 @@ test('BROADCAST-87: a leader whose disk hangs fails its probes, resigns, and fol
 
 test('BROADCAST-87: a leader resigns if writes keep waiting for its slow disk', async (t) => {
   const ensemble = await SmallEnsemble.start(1)
-  const client = await ensemble.connect(1)
-  ensemble.members[leader]!.syncTime = 4 * tickTime
+  const client = await ensemble.client(1)
+  ensemble.fsyncMs[leader] = 4 * tickTime
   ignore(write(client, 150))
   await ensemble.pass(timeouts.logDelay + 6 * tickTime)
   t.is(ensemble.logged(/resigns: the disk is too slow/).length, 1)
@@ -133,8 +131,8 @@ test('BROADCAST-87: a leader resigns if writes keep waiting for its slow disk', 
 
 test('BROADCAST-87: a server that is too slow to write its epoch wins one election only', async (t) => {
   const ensemble = await SmallEnsemble.start(1)
-  ensemble.members[leader]!.syncTime = timeouts.fsync + 100
-  ensemble.members[leader]!.server.leaveRole()
+  ensemble.fsyncMs[leader] = timeouts.fsync + 100
+  ensemble.server(leader).leaveRole()
   await ensemble.pass(timeouts.fsync + 6 * tickTime)
   t.is(ensemble.counted(leader, 'resignation_count'), 1)
   t.true(roles(ensemble).slice(0, 2).includes('leading'))
@@ -142,11 +140,11 @@ test('BROADCAST-87: a server that is too slow to write its epoch wins one electi
 
 test('BROADCAST-87: a leader whose only follower pings and never acknowledges fails its probes, and resigns', async (t) => {
   const ensemble = new SmallEnsemble()
-  const follower = ensemble.add(2, undefined, { syncLimit: '1000' })
+  ensemble.add(2, undefined, { syncLimit: '1000' })
   ensemble.add(leader)
   await ensemble.pass(2000)
-  const client = await ensemble.connect(leader)
-  follower.hangDisk()
+  const client = await ensemble.client(leader)
+  ensemble.member(2).hungFiles = 'all'
   ignore(write(client, 1))
   await ensemble.pass(timeouts.commit - tickTime)
   t.regex(stall(ensemble)!, /no quorum has acknowledged/)
@@ -157,9 +155,9 @@ test('BROADCAST-87: a leader whose only follower pings and never acknowledges fa
 test('BROADCAST-87: a leader with thin links resigns, although each proposal commits in time', async (t) => {
   const ensemble = await SmallEnsemble.start(1)
   const clients = [
-    await ensemble.connect(leader),
-    await ensemble.connect(leader),
-    await ensemble.connect(leader),
+    await ensemble.client(leader),
+    await ensemble.client(leader),
+    await ensemble.client(leader),
   ]
   const rate = (1000 * limits.proposals) / (1.5 * timeouts.quorumLag)
   for (const host of ['server1', 'server2']) ensemble.network.setRate('server3', host, rate)
@@ -171,9 +169,9 @@ test('BROADCAST-87: a leader with thin links resigns, although each proposal com
 test('BROADCAST-86, BROADCAST-87: a server that can never establish its epoch doesn’t win every election', async (t) => {
   const ensemble = new SmallEnsemble()
   // Each fsync outlasts `initLimit`, but not its own `syncLimit`.
-  const slow = ensemble.add(leader, undefined, { syncLimit: '30' })
+  ensemble.add(leader, undefined, { syncLimit: '30' })
   await ensemble.pass(100)
-  slow.syncTime = (config.initLimit + 0.5) * tickTime + 100
+  ensemble.fsyncMs[leader] = (config.initLimit + 0.5) * tickTime + 100
   for (const sid of [1, 2]) ensemble.add(sid, undefined, { initLimit: '30' })
   const isReplaced = () => roles(ensemble).slice(0, 2).includes('leading')
   await ensemble.pass(3 * timeouts.longAbstention, isReplaced)

@@ -22,10 +22,11 @@ import { configOf, create, type Effects, errOf, fill, named, run } from './keyed
 /** The simulated time for which a leader with a slow disk batches the writes of four clients that wait for their replies. */
 async function batchingTime(groupCommit: string): Promise<number> {
   const ensemble = new SmallEnsemble()
-  for (const sid of [2, 3]) ensemble.add(sid, 1 << 20, { 'groupCommit.enabled': groupCommit }).syncTime = 200
+  for (const sid of [2, 3]) ensemble.add(sid, 1 << 20, { 'groupCommit.enabled': groupCommit })
+  ensemble.fsyncMs[2] = ensemble.fsyncMs[3] = 200
   await ensemble.pass(4000)
   const clients = []
-  while (clients.length < 4) clients.push(await ensemble.connect(3))
+  while (clients.length < 4) clients.push(await ensemble.client(3))
   const writes = clients.map(async (client) => {
     for (let at = 0; at < 100; at++)
       await client.request({ op: 'setData', path: '/', data: null, version: -1 })
