@@ -1,5 +1,5 @@
 /**
- * Validates a build of the server as `zoospec conform` does other people's: `node judge-by-conform.js FOLDER`. The suite is this checkout's own,
+ * Validates a build of the server as `zoospec conform` does other people's: `node validate-by-conform.js FOLDER`. The suite is this checkout's own,
  * the server the folder's. Prints the first case that finds something, as ava would.
  */
 import { join, resolve } from 'node:path'
@@ -9,7 +9,7 @@ import { readCases } from '../../../src/conform/suite/io/read-cases.js'
 import type { Result } from '../../../src/conform/suite/result.js'
 import { runSuite, type SuiteOptions } from '../../../src/conform/suite/run-suite.js'
 import type { Address } from '../../../src/conform/suite/target/target.js'
-import type * as ownEnsemble from '../../support/members.js'
+import type * as members from '../../support/members.js'
 import type * as ownMachine from '../../support/own-machine.js'
 
 /** How long an answer may take, in milliseconds: shorter than the whole run may be. */
@@ -18,7 +18,7 @@ const replyTimeout = 5000
 const [, , folder = '.'] = process.argv
 const support = join(resolve(folder), 'dist/test/support')
 const { OwnMachine } = (await import(join(support, 'own-machine.js'))) as typeof ownMachine
-const { Members } = (await import(join(support, 'members.js'))) as typeof ownEnsemble
+const { Members } = (await import(join(support, 'members.js'))) as typeof members
 
 // The server is in this process, and may end it.
 process.once('uncaughtException', (error) => {
