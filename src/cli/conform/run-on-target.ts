@@ -12,7 +12,7 @@ import { runSuite } from '../../conform/suite/run-suite.js'
 import type { SpareTarget } from '../../conform/suite/target/target.js'
 import { tripleRounds } from '../../conform/suite/combinations/combination-cases.js'
 import { runCombinations } from '../../conform/suite/combinations/run-combinations.js'
-import { connectWhenReady } from '../../conform/suite/suite-sessions.js'
+import { connectWhenReady, disconnect } from '../../conform/suite/suite-sessions.js'
 import type { Outage } from '../../conform/suite/target/outages.js'
 import { excuseOf, violatedRules, waiverOf } from '../../conform/suite/verdict.js'
 import { Interrupted, visitTarget } from '../../conform/suite/visit-target.js'
@@ -73,7 +73,7 @@ async function launchUntilServing(
         const message = `${why}: ${target.outputOf(at + 1) || 'nothing'}`
         throw hasEnded() ? new ExitedAtStart(message) : new UnusableTarget(message)
       })
-      await client.close()
+      await disconnect(client)
     }
     return target
   } catch (error) {
