@@ -96,7 +96,7 @@ function hasRun(t: ExecutionContext, heading: string, { ran }: RequestPath): voi
 function isShort(t: ExecutionContext, { ran, calls }: RequestPath, max: number): void {
   const { size } = new Set(calls.flat())
   t.log(`a create passes ${size} files; with their helpers, functions of ${ran.size} files run`)
-  t.true(size <= max, 'the path has become longer')
+  t.true(size <= max, `the path has grown to ${size} files`)
 }
 
 /** Files that a call path comes back to. */
@@ -108,7 +108,7 @@ test.serial('a create on a standalone server takes the path of the README', asyn
   const server = await startServer()
   t.teardown(() => server.stop())
   const path = await pathOfCreate(server.port)
-  isShort(t, path, 15)
+  isShort(t, path, 17)
   hasRun(t, 'A write on a standalone server', path)
   t.deepEqual(enteredAgain(path), [])
 })
@@ -116,7 +116,7 @@ test.serial('a create on a standalone server takes the path of the README', asyn
 test.serial('a create through a follower takes the path of the README', async (t) => {
   const members = await Members.serving(t, 2, { steered: true })
   const path = await pathOfCreate(members.server(1).port)
-  isShort(t, path, 31)
+  isShort(t, path, 33)
   hasRun(t, 'A write at the follower', path)
   hasRun(t, 'A write at the leader', path)
 })

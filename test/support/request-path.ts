@@ -21,7 +21,7 @@ const milestones: readonly (readonly [object, string, string?])[] = [
   [Preparer.prototype, 'prepare', 'src/core/tree/prepare.ts'],
   [LogWriter.prototype, 'append', 'src/server/storage/log/log-writer.ts'],
   [DataTree.prototype, 'apply', 'src/core/tree/data-tree.ts'],
-  [WatchTable.prototype, 'fire', 'src/core/watcher/watchers-by-path.ts'],
+  [WatchTable.prototype, 'fireOneShot', 'src/core/watcher/watchers-by-path.ts'],
   [JuteWriter.prototype, 'beginFrame', 'src/core/wire/jute-writer.ts'],
   [Socket.prototype, 'write'],
 ]
@@ -84,7 +84,8 @@ function watchCalls(): { readonly calls: ReadonlyMap<string, readonly string[]>;
   Error.stackTraceLimit = 100
   const originals = milestones.map(([owner, name, milestone]) => {
     const methods = owner as Record<string, (...given: unknown[]) => unknown>
-    const original = methods[name]!
+    const original = methods[name]
+    if (original === undefined) throw new Error(`${milestone} has no method ${name}`)
     methods[name] = function (...given) {
       const files = new Error().stack!.split('\n').flatMap((line) => sourceIn(line) ?? [])
       const all =
