@@ -135,7 +135,7 @@ export class WatchTable {
   }
 
   /** The `max` paths with the most watchers, each with their number. Child watches are left out. */
-  maxWatched(max: number): readonly (readonly [string, number])[] {
+  busiestPaths(max: number): readonly (readonly [string, number])[] {
     let found: [string, number][] = []
     let min = 0
     const isWanted = (count: number): boolean => count > min

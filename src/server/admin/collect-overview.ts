@@ -55,7 +55,7 @@ export async function collectOverview(
     })),
     clients: core === undefined ? [] : busiest(core),
     watched:
-      core?.state.watches.maxWatched(maxRows).map(([path, count]) => [shorten(path), count] as const) ?? [],
+      core?.state.watches.busiestPaths(maxRows).map(([path, count]) => [shorten(path), count] as const) ?? [],
     commandUrl: config.adminCommandUrl,
   }
 }

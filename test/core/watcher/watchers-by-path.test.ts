@@ -140,7 +140,7 @@ test('the most watched paths are those with the most data watches, in descending
         counts.forEach((count, at) => {
           for (let each = 1; each <= count; each++) watches.add('data', `/${at}`, each)
         })
-        const found = watches.maxWatched(max)
+        const found = watches.busiestPaths(max)
         t.deepEqual(
           found.map(([, count]) => count),
           counts.toSorted((a, b) => b - a).slice(0, max),
