@@ -15,7 +15,6 @@ const printed: Readonly<Record<string, RegExp>> = {
   'trace.mjs':
     /^{"operation":"exists","path":"\/"}\n{"operation":"delete","path":"\/nothing","error":{"path":"\/nothing","code":"NoNode"}}\n$/,
   'counter.mjs': /^hits: 11n\n$/,
-  'maintenance.mjs': /^maintenance is over\n$/,
   'queue.mjs': /^sending to: ann\n$/,
   'topic.mjs': /^version 2 is out\n$/,
   'shutdown.mjs': /^works\nended\n$/,

@@ -11,6 +11,7 @@ import { temporaryFolder } from '../support/folders.js'
 import { onPosix } from '../support/skips.js'
 
 const page = readFileSync('docs/several-machines.md', 'utf8')
+const workflow = readFileSync('docs/examples/sharded-workflow.yml', 'utf8')
 
 function fileOn(name: string): string {
   const [, content] = new RegExp(`^\`\`\`\\w+ file=${name.replace('.', '\\.')}\\n([^]*?)^\`\`\`$`, 'm').exec(page) ?? []
@@ -21,13 +22,12 @@ test('the workflow is one that GitHub Actions accepts', (t) => {
   const { validateWorkflow } = createRequire(import.meta.url)('@action-validator/core') as {
     validateWorkflow(text: string): { readonly errors: readonly unknown[] }
   }
-  const workflow = fileOn('zoospec.yml')
   t.deepEqual(validateWorkflow(workflow).errors, [])
   t.true(validateWorkflow(workflow.replace('runs-on', 'run-on')).errors.length > 0)
 })
 
 test('when failed jobs run again, their reports replace the earlier ones', (t) => {
-  const { jobs } = parse(fileOn('zoospec.yml')) as {
+  const { jobs } = parse(workflow) as {
     jobs: { part: { steps: { uses?: string; if?: string; with?: object }[] } }
   }
   const upload = jobs.part.steps.find(({ uses }) => uses?.startsWith('actions/upload-artifact@'))
@@ -72,7 +72,7 @@ function isRunning(pid: string): boolean {
 }
 
 test('the job is one that Kubernetes accepts', (t) => {
-  const job = parse(fileOn('job.yaml')) as ConstructorParameters<typeof Job>[0]
+  const job = parse(readFileSync('docs/examples/sharded-job.yaml', 'utf8')) as ConstructorParameters<typeof Job>[0]
   t.notThrows(() => new Job(job).validate())
   t.throws(() => new Job({ ...job, spec: { ...job!.spec!, completions: 'all' as never } }).validate())
 })

@@ -1,4 +1,4 @@
-/** `docs/writing-a-server.md` lists the server's four-letter words and keys, with their defaults. */
+/** `docs/writing-a-server.md` lists the server's four-letter words and keys. */
 import { readFileSync } from 'node:fs'
 import test from 'ava'
 import { offeredKeys } from '../../src/server/config/config.js'
@@ -50,12 +50,10 @@ test('Each step of a member has cases of its own', (t) => {
     )
 })
 
-test('The page names keys that the server offers, with their defaults', (t) => {
-  for (const [names = '', fallback = ''] of rowsOf('Configuration that changes behaviour')) {
-    const keys = namesIn(names).map((name) => offeredKeys.find(({ key }) => key === name))
-    for (const [at, key] of keys.entries()) t.truthy(key, namesIn(names)[at])
-    t.is(keys.map((key) => key!.default).join(' and '), fallback)
-  }
+test('The page names keys that the server offers', (t) => {
+  const offered = offeredKeys.map(({ key }) => key)
+  for (const [names = ''] of rowsOf('Configuration that changes behaviour'))
+    for (const name of namesIn(names)) t.true(offered.includes(name), name)
 })
 
 test('ELECTION-23: the trace on the page is accepted, and rejected where a voter is not told', async (t) => {

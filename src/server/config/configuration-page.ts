@@ -3,13 +3,20 @@ import { memberKeys, type OfferedKey, offeredKeys } from './config.js'
 import { knownKeys } from './known-keys.js'
 import { refusedKeys } from './refused-keys.js'
 
+/** The keys `ssl.quorum.X` whose rows would repeat those of `ssl.X`. */
+const sharedTlsKeys = memberKeys.filter(({ key, default: fallback }) =>
+  offeredKeys.some(
+    (other) => other.key === key.replace(/^ssl\.quorum\./, 'ssl.') && other.default === fallback,
+  ),
+)
+
 /** The page, in Markdown. */
 export function configurationPage(): string {
   return `# Configuration
 
 \`zoospec serve zoo.cfg\` reads the configuration file of Apache ZooKeeper 3.8 and 3.9. \`npx zoospec configuration\` prints this page.
 
-- A line is \`key=value\`, in the syntax of Java properties. If a key has several lines, the last one counts.
+- A line is \`key=value\`, in the syntax of Java properties. A boolean is \`true\` or \`false\`. If a key has several lines, the last one counts.
 - Apache's system property \`zookeeper.X\` is the key \`X\`. A line that begins with \`zookeeper.\` counts only if no other line has the key. As in Apache ZooKeeper, such a line never grants permissions.
 - The flags \`--client-port\` and \`--data-dir\` override the file, and the file overrides [options for Java](running.md#options-for-java). Without a file the server listens on 127.0.0.1, or reads the [variables of container images](running.md#containers).
 - The server doesn't start if it can't enforce a line that restricts access, or if a folder, port, tick, session timeout or server is invalid.
@@ -53,7 +60,9 @@ If it can't change \`zoo.cfg\`, or has none, it stores the configuration in \`da
 
 These keys matter only to members of an ensemble, as \`initLimit\` and \`syncLimit\` do, which they require:
 
-${table(memberKeys)}
+${table(memberKeys.filter((key) => !sharedTlsKeys.includes(key)))}
+
+These keys configure TLS between servers, with the values and defaults of their [counterparts for clients](#all-servers): ${sharedTlsKeys.map(({ key }) => `\`${key}\``).join(', ')}.
 
 ## Unsupported restrictions
 
@@ -102,4 +111,6 @@ const abbreviate = (expects: string): string =>
   expects
     .replace(/^a whole number(?= of at least| from|$)/, 'integer')
     .replace(' of at least ', ' ≥ ')
+    .replace(/^true or false$/, 'boolean')
+    .replace(/^an address of this machine$/, 'local address')
     .replace(/^the path of a /, '')

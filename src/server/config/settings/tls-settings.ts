@@ -34,11 +34,7 @@ function store(key: string, { keyStore: initial }: TlsSettings, content: string)
   return combined(initial, {
     location: part('location', 'the path of a file', content),
     password: part('password', 'a password', 'Its password.'),
-    passwordPath: part(
-      'passwordPath',
-      'the path of a file',
-      'A file with that password, which is used instead of it.',
-    ),
+    passwordPath: part('passwordPath', 'the path of a file', 'A file whose content overrides that password.'),
     type: parsed<StoreType | null>(`${key}.type`, null, {
       expects: 'PEM, PKCS12 or JKS',
       default: 'by the content',
@@ -61,11 +57,7 @@ export function ssl(prefix: TlsSettings['prefix'], others: string): Setting<TlsS
       initial,
       'The certificate of this server with its chain, and its private key. It can have one for each kind of key.',
     ),
-    trustStore: store(
-      `${prefix}trustStore`,
-      initial,
-      `The certificates of the authorities that have signed those of ${others}, or the latter themselves.`,
-    ),
+    trustStore: store(`${prefix}trustStore`, initial, `The certificates of ${others}, or of their CAs.`),
     clientAuth: parsed(`${prefix}clientAuth`, initial.clientAuth, {
       expects: 'need, want or none',
       about: `Whether ${others} must have a certificate, may have one, or aren’t asked for it.`,
@@ -94,17 +86,14 @@ export function ssl(prefix: TlsSettings['prefix'], others: string): Setting<TlsS
         return ciphers.length > 0 ? ciphers : undefined
       },
     }),
-    hostnameVerification: flagOf(
-      'hostnameVerification',
-      'Whether a certificate must name the host that it is used by.',
-    ),
+    hostnameVerification: flagOf('hostnameVerification', 'Whether a certificate must name its host.'),
     clientHostnameVerification: flagOf(
       'clientHostnameVerification',
-      `Whether that holds for ${others} that connect to this server, too.`,
+      `Whether the host names of ${others} that connect are verified, too.`,
     ),
     allowReverseDnsLookup: flagOf(
       'allowReverseDnsLookup',
-      'Whether such a certificate may have the name that the host’s address leads back to.',
+      'Whether that verification accepts a name from a reverse DNS lookup.',
     ),
     crl: flagOf(
       'crl',
