@@ -1,6 +1,6 @@
 /**
  * The test files, and how each of them runs. A file says so in a line such as `// runner: computes, alone`; see "Adding a test" in
- * docs/how-zoospec-is-tested.md.
+ * CONTRIBUTING.md.
  */
 import { readFileSync } from 'node:fs'
 import { join, relative, resolve, sep } from 'node:path'
