@@ -2,6 +2,9 @@
  * The three decisions of access control (ACL-20 to ACL-44), each an event with an ordered list of checks. `JUDGE` checks a
  * permission, `GIVE` validates the ACL of a create or setACL, and `PROVE` authenticates an `auth` request. The final state is
  * the result. `acl-model.ts` evaluates the same lists through `decide`.
+ *
+ * In `meta`, `rule` names a rule of the spec's README. `way` tells the diagrams whether a transition is on the normal path
+ * or an error path.
  */
 import { setup } from 'xstate'
 import { named } from '../notation/named.js'
@@ -36,11 +39,12 @@ export type AclEvent =
   /** What does an `auth` request prove? */
   | { readonly type: 'PROVE'; readonly scheme: string; readonly auth: Bytes | null }
 
-/** The client's identities that are users. */
+/** The client's authenticated identities (digest, sasl, x509). An ACL entry with the scheme `auth` stands for them. */
 export const usersOf = ({ settings, identities }: Client): readonly Id[] =>
   identities.filter(({ scheme }) => userSchemesOf(settings).includes(scheme))
 
 const { when } = named<Client, AclEvent>()
+/** Makes a guard that holds if the id of any entry in the new ACL is wrong. */
 const someId = (isWrong: (id: AskedAcl['id'], client: Client) => boolean) =>
   when<'GIVE'>((client, { acl }) => (acl ?? []).some(({ id }) => isWrong(id, client)))
 const provesDigest = when<'PROVE'>(
@@ -69,6 +73,7 @@ export const guards = {
   certificateIsKnown: when<'PROVE'>(
     ({ identities }, proof) => proof.scheme === 'x509' && identities.some(({ scheme }) => scheme === 'x509'),
   ),
+  // The scheme `ensemble` proves no identity. A client sends it to verify that it has reached the right ensemble.
   namesNoEnsemble: when<'PROVE'>(({ settings }, { scheme }) => !namesEnsemble(scheme, settings)),
   ensembleIsOwn: when<'PROVE'>(({ settings }, { auth }) => isOwnEnsemble(auth, settings)),
   listHasNoEntry: when<'GIVE'>((_, { acl }) => acl === null || acl.length === 0),

@@ -31,6 +31,7 @@ export function fixup(
   const isInvalid = (acl: typeof asked) => decide(client, { type: 'GIVE', acl }) === 'invalid'
   if (isInvalid(asked)) {
     const first = asked?.find((entry) => isInvalid([entry]))?.id
+    // As in Apache, a null id of a known scheme is a MarshallingError. Every other mistake is InvalidACL.
     const hasNoId = first?.id === null && ['world', 'ip', ...userSchemesOf(settings)].includes(first.scheme)
     return { err: hasNoId ? ErrorCode.MarshallingError : ErrorCode.InvalidACL } // ACL-45
   }
@@ -54,6 +55,7 @@ export function authenticate(
   const answer = decide({ identities: known, settings }, { type: 'PROVE', scheme, auth })
   if (answer === 'refused') return undefined
   const proved = answer === 'provedSuper' ? adding(known, { scheme: 'super', id: '' }) : known
+  // Only `digest` adds an identity. The other schemes confirm what the connection already has.
   return scheme === 'digest' ? adding(proved, { scheme, id: digestOf(auth!) }) : proved
 }
 

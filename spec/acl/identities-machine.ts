@@ -2,6 +2,10 @@
  * The identities of one connection as states: proofs add identities, and none is removed (ACL-12). `acl-model.ts` decides what
  * an `auth` request proves. A model test compares every transition with the server.
  * A proof is any authentication: an `auth` request, a SASL exchange or a TLS certificate.
+ *
+ * In `meta`, `rule` names a rule of the spec's README. `way` tells the diagrams whether a transition is on the normal path
+ * or an error path. `when` makes a guard of a function of (context, event), and `does` an action that updates the context
+ * with its result.
  */
 import { setup } from 'xstate'
 import { named } from '../notation/named.js'

@@ -36,6 +36,7 @@ export function matches(
 ): boolean {
   if (identity.scheme !== entry.scheme) return false
   if (entry.scheme === 'digest' || entry.scheme === 'x509') return identity.id === entry.id
+  // As in Apache, the SASL user named `super` matches every `sasl` entry.
   if (entry.scheme === 'sasl') return [identity.id, anySaslUser].includes(entry.id) || identity.id === 'super'
   if (entry.scheme !== 'ip') return false
   return isInBlock(identity.id, entry.id)
@@ -49,8 +50,10 @@ export function isValidId(
   if (id === null) return false
   if (scheme === 'ip') return isBlock(id, settings.takesIpv6 === true)
   if (!userSchemesOf(settings).includes(scheme)) return false
+  // An id with `@` must be a Kerberos principal: `name@REALM` or `name/host@REALM`.
   if (scheme === 'sasl') return !id.includes('@') || /^[^/@]*(\/[^/@]*)?@[^/@]*$/.test(id)
   if (scheme === 'x509') return isDistinguishedName(id)
+  // The form is `user:hash`. Trailing colons are ignored, as by Java's `split`.
   return scheme === 'digest' && /^[^:]*:[^:]+:*$/.test(id)
 }
 

@@ -1,7 +1,10 @@
 /**
  * The permission check of one request. The machine finds the permission that the request needs, and whether the ACL of the
  * znode or of its parent decides (ACL-50). The checks of `acl-machine.ts` follow, as states.
- * `meta.rule` names a rule of README.md; `way` and `brief` only style the diagrams.
+ *
+ * In `meta`, `rule` names a rule of the spec's README. `way` tells the diagrams whether a transition is on the normal path
+ * or an error path. `brief` is its short label. `when` makes a guard of a function of (context, event), and `does` an
+ * action that updates the context with its result.
  */
 import { setup } from 'xstate'
 import { named } from '../notation/named.js'

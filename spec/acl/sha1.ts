@@ -1,10 +1,16 @@
-/** SHA-1 and base64, for the digest scheme (ACL-30). */
+/**
+ * SHA-1 and base64, for the digest scheme (ACL-30).
+ *
+ * They are written out because the spec imports no platform module. Constants and one-letter names are those of the
+ * standard.
+ */
 import type { Bytes } from '../vocabulary/index.js'
 
 const rotate = (word: number, bits: number): number => (word << bits) | (word >>> (32 - bits))
 
 /** The 20 bytes of a message's SHA-1 (FIPS 180-4). */
 export function sha1(message: Bytes): Bytes {
+  // The padding is the byte 0x80, zeros, and the bit length in 8 bytes, up to a multiple of 64 bytes.
   const length = Math.ceil((message.length + 9) / 64) * 64
   const padded = new Uint8Array(length)
   padded.set(message)

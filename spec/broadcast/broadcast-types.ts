@@ -58,9 +58,9 @@ export interface Database {
 export interface Ensemble extends Members {
   /** The version of the active configuration; absent if reconfiguration is disabled. */
   readonly version?: Zxid
-  /** Newer members that were proposed, and are not active yet (BROADCAST-100). */
+  /** A configuration that is proposed and not active yet (BROADCAST-100). Null and absent both mean none. */
   readonly pending?: Configuration | null
-  /** Other quorums, if a variant defines them. */
+  /** Other quorums than majorities, if a variant (a user's change of the protocol) defines them. */
   readonly quorums?: Readonly<Record<Decision, QuorumSystem>>
   /** Every learner is sent a snapshot (`forceSnapSync`), which would hardly ever happen within small bounds. */
   readonly forceSnapSync: boolean
@@ -86,7 +86,7 @@ export interface Store {
 export interface Send {
   readonly to: Sid
   readonly packet: Packet
-  /** The same step closes the connection after it (ENSEMBLE-51). */
+  /** The same step closes the connection, so the network may lose this packet (ENSEMBLE-51). */
   readonly isLast?: true
 }
 

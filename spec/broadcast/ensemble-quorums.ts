@@ -7,7 +7,7 @@
 import {
   type Decision,
   hierarchical,
-  isQuorum as decides,
+  isQuorum as isQuorumIn,
   listed,
   majority,
   type QuorumRules,
@@ -21,10 +21,10 @@ import type { Sid } from './zxid.js'
 export function isQuorum(ensemble: Ensemble, sids: readonly Sid[], decision: Decision = 'write'): boolean {
   const { pending } = ensemble
   return (
-    decides(quorumsOf(ensemble, decision), sids) &&
+    isQuorumIn(quorumsOf(ensemble, decision), sids) &&
     // QUORUM-30: quorums of the old and the new configuration need not intersect, so either alone could decide against the
     // other.
-    (pending === undefined || pending === null || decides(quorumsOf(pending, decision), sids))
+    (pending === undefined || pending === null || isQuorumIn(quorumsOf(pending, decision), sids))
   )
 }
 
@@ -41,14 +41,14 @@ export function quorumsOf(
   return groups === undefined ? majority(participants) : hierarchical(groups)
 }
 
-/** An ensemble's quorums by the rules of a variant. */
+/** Turns a variant's predicates into quorum systems, which list the smallest quorums. A missing predicate means a majority. */
 export function quorumsBy(
   { epoch, write, mayLead }: QuorumRules,
   participants: readonly Sid[],
 ): Readonly<Record<Decision, QuorumSystem>> {
-  const usual = (sids: readonly Sid[]): boolean => decides(majority(participants), sids)
+  const isMajority = (sids: readonly Sid[]): boolean => isQuorumIn(majority(participants), sids)
   return {
-    epoch: listed(participants, epoch ?? usual, mayLead),
-    write: listed(participants, write ?? usual, mayLead),
+    epoch: listed(participants, epoch ?? isMajority, mayLead),
+    write: listed(participants, write ?? isMajority, mayLead),
   }
 }

@@ -3,6 +3,12 @@
  * event.
  * During synchronization a proposal is "kept": buffered in `notLogged`. "Members" are a configuration. A learner "sees" one
  * when it is proposed, and "activates" it when it is committed.
+ *
+ * A learner "starts over" if TRUNC would have to cut its snapshot, which is impossible. It sets `startsOver`, reconnects,
+ * and reports the zxid 0, so that the leader sends its whole history. Its disk stays as it is until that history is saved.
+ *
+ * `database` is the state in memory, `disk` survives a crash, and `toLog` queues the writes to the log. `send` and `close`
+ * only record an effect in the returned context.
  */
 import { close, noEffects, send } from './effects.js'
 import { append, applyAll, fastForward, flush, lastLogged, reload, saveSnapshot, truncate } from './store.js'
@@ -35,7 +41,10 @@ export interface FollowerContext extends Store, Effects {
   readonly committed: number
   /** Proposals that wait for their COMMIT, oldest first. */
   readonly pending: readonly Txn[]
-  /** The members of NEWLEADER, which UPTODATE makes active. */
+  /**
+   * The configuration from NEWLEADER that UPTODATE will activate. Null and absent both mean none: the field stays absent in
+   * an ensemble without reconfiguration.
+   */
   readonly sentMembers?: Configuration | null
 }
 
@@ -110,8 +119,10 @@ function answerEpoch(follower: FollowerContext, currentEpoch: number): FollowerC
 }
 
 /**
- * BROADCAST-41: a learner that starts over (see `startOver`) reports zxid 0, so the leader can't see that it is ahead
- * (BROADCAST-27). It claims a later epoch instead. Otherwise a leader that lacks a committed write could count it.
+ * Sends ACKEPOCH. A leader refuses a learner whose (currentEpoch, last zxid) is ahead of its own (BROADCAST-27). A learner
+ * that starts over reports the zxid 0, which defeats that check. So it claims `currentEpoch + 1` if it has writes of
+ * `currentEpoch` or later, and a leader with the same `currentEpoch` refuses it. Otherwise a leader that lacks a committed
+ * write could count it for its quorum (BROADCAST-41).
  */
 export function ackEpoch(follower: FollowerContext): FollowerContext {
   const { currentEpoch } = follower.disk
@@ -160,7 +171,10 @@ export const takeSnapshotOver = (follower: FollowerContext, { zxid, txns }: On<'
   database: { txns, lastProcessed: zxid, committedLog: [] },
 })
 
-/** Whether a packet after SNAP repeats a transaction that the snapshot contains. Repeats come before anything later is applied. */
+/**
+ * Whether a packet after SNAP repeats a transaction that the snapshot contains. Repeats come before anything later is
+ * applied, so the committed log, which SNAP has emptied, must still be empty.
+ */
 export const isInSnapshot = (
   { syncMode, database }: FollowerContext,
   event: On<'PROPOSAL' | 'COMMIT' | 'COMMITANDACTIVATE' | 'INFORM' | 'INFORMANDACTIVATE'>,
@@ -233,6 +247,7 @@ export const isOfEpoch = ({ epoch }: FollowerContext, event: On<'NEWLEADER'>): b
 /** After SNAP and TRUNC, committed proposals were applied in memory only, so a snapshot must make them durable. */
 export const needsSnapshot = (follower: FollowerContext, event: On<'NEWLEADER'>): boolean =>
   isOfEpoch(follower, event) && !isDiff(follower)
+/** Whether a follower has committed proposals of a DIFF, which it must log before it acknowledges NEWLEADER. */
 export const hasCommitted = (follower: FollowerContext, event: On<'NEWLEADER'>): boolean =>
   isOfEpoch(follower, event) && !isObserver(follower) && follower.committed > 0
 
@@ -268,9 +283,13 @@ export const writeCurrentEpoch = (follower: FollowerContext): FollowerContext =>
 export const ackNewLeader = (follower: FollowerContext): FollowerContext =>
   send(follower, follower.leader, { type: 'ACK', zxid: makeZxid(follower.epoch, 0) })
 
+/** UPTODATE gets the same ACK as NEWLEADER, with the zxid (epoch, 0). */
 export const ackUptodate = ackNewLeader
 
-/** Packets between NEWLEADER and UPTODATE are handled like any proposals and commits. */
+/**
+ * On UPTODATE: applies the committed part of `notLogged`, and leaves the rest to wait for COMMIT. A follower queues both
+ * parts for its log, and an observer only the committed one.
+ */
 export const startServing = (follower: FollowerContext): FollowerContext => {
   const committed = follower.notLogged.slice(0, follower.committed)
   const waiting = follower.notLogged.slice(follower.committed)
@@ -331,7 +350,11 @@ export const activateMembers = (follower: FollowerContext): FollowerContext => {
     : { ...follower, ensemble: activate(follower.ensemble, proposedBy(txn)) }
 }
 
-/** RECONFIGURATION-31, RECONFIGURATION-33: whether this learner's leader or role changes with the members. */
+/**
+ * Whether a committed reconfig "moves" this learner: gives it another leader or role (RECONFIGURATION-31,
+ * RECONFIGURATION-33). The packet's `leads` is true if the present leader stays. `txn` is the reconfig, by default the
+ * oldest pending proposal.
+ */
 export const isMoved = (
   follower: FollowerContext,
   { leads }: { readonly leads: boolean },
@@ -369,7 +392,10 @@ export const logOldest = (follower: FollowerContext): FollowerContext => {
   return txn === undefined ? follower : { ...append(follower, [txn]), toLog: rest }
 }
 
-/** Runs after `logOldest`. An earlier ACK could commit a write that a crash then loses. Observers acknowledge nothing. */
+/**
+ * Runs after `logOldest`. An earlier ACK could commit a write that a crash then loses. Observers acknowledge nothing. Nor
+ * is a zxid with the counter 0 acknowledged here: it is the start of an epoch, and no proposal.
+ */
 export const ackLogged = (follower: FollowerContext): FollowerContext => {
   const zxid = lastLogged(follower.disk)
   return isObserver(follower) || counterOf(zxid) === 0
@@ -402,4 +428,5 @@ export const forgetSynchronization = (follower: FollowerContext): FollowerContex
 
 export const flushLog = (follower: FollowerContext): FollowerContext => flush(follower)
 
+/** Applies all logged transactions, so that the server's next vote covers every proposal that it has acknowledged. */
 export const catchUpWithLog = (follower: FollowerContext): FollowerContext => fastForward(follower)

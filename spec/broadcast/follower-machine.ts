@@ -1,8 +1,16 @@
 /**
  * The machine of a learner (a follower or an observer), from the election's result to the loss of its leader. It has Zab's
  * phases: discovery, synchronization, broadcast. `follower-actions.ts` has the guards and actions.
- * The event `WRITE` completes a disk write, so a crash can come before or after it. `meta.rule` names a rule of README.md;
- * `way`, `brief` and `carries` only style the diagrams.
+ * The event `WRITE` completes a disk write, so a crash can come before or after it.
+ *
+ * To "keep" a proposal is to buffer it in memory. "Members" are a configuration. A learner "starts over" if TRUNC would cut
+ * its snapshot: it reconnects as an empty server. It is "in place" if the new configuration changes neither its role nor
+ * its leader.
+ *
+ * In `meta`, `rule` names a rule of the spec's README. `way` tells the diagrams whether a transition is on the normal path
+ * or an error path. `brief` and `carries` are their labels for a transition and its packet. `durable` marks a disk write.
+ * `isException` marks a rare alternative, which a user's patch of the event's main transition leaves alone. `when` makes a
+ * guard of a function of (context, event), and `does` an action that updates the context with its result.
  */
 import { setup } from 'xstate'
 import { named } from '../notation/named.js'

@@ -2,6 +2,10 @@
  * The guards and actions of `leader-machine.ts`, by Zab's phases. Each is a pure function of the context and an event.
  * `advance` moves one learner to its next stage (`learner-handler-machine.ts`). `joined` adds a server to a set, if it is a
  * voter. `note` records a fact for the invariants. "Members" are a configuration.
+ *
+ * The stages are `informed` (has sent its info), `offered` (was sent LEADERINFO), `waiting` (for the epoch's quorum),
+ * `synchronizing`, `newLeader` (was sent NEWLEADER), `acked` and `uptodate`. `forward` sends a packet to the learners that
+ * match, or queues it for those in synchronization.
  */
 import { close, note, send } from './effects.js'
 import {
@@ -77,7 +81,10 @@ function offer(leader: LeaderContext, sid: Sid): LeaderContext {
   return send(advance(leader, sid, 'OFFER'), sid, { type: 'LEADERINFO', epoch: leader.epoch })
 }
 
-/** The leader accepts its own epoch, and offers it to the connected learners. */
+/**
+ * The leader accepts its own epoch, and offers it to the connected learners. `seeFirst` gives a configuration without a
+ * version the version (epoch, 0).
+ */
 export const offerEpoch = (leader: LeaderContext): LeaderContext =>
   leader.learners
     .filter(({ stage }) => stage === 'informed')
@@ -91,8 +98,9 @@ export const isOffered = (leader: LeaderContext, { from }: { readonly from: Sid 
   learnerOf(leader, from)?.stage === 'offered'
 
 /**
- * Whether a learner is ahead of this leader: a later epoch, or the same one and a later zxid. It may have committed writes that
- * the leader lacks, and synchronizing it would erase them.
+ * Whether a learner is ahead of this leader: a later epoch, or the same one and a later zxid. It may have committed writes
+ * that the leader lacks, and synchronizing it would erase them. `mayBeAhead` exempts servers without an active vote during
+ * a reconfiguration.
  */
 export const isAhead = (leader: LeaderContext, { from, currentEpoch, lastZxid }: On<'ACKEPOCH'>): boolean =>
   isOffered(leader, { from }) &&
@@ -136,6 +144,7 @@ export const synchronizeLate = (leader: LeaderContext, { from, lastZxid }: On<'A
  * commits. Otherwise it would miss those in between.
  */
 function synchronize(leader: LeaderContext, sid: Sid, lastZxid: Zxid): LeaderContext {
+  // `packets` is null if the learner needs a snapshot. `upTo` is its last zxid after the packets or the snapshot.
   const { packets, upTo } = choose(leader.database, lastZxid, leader.ensemble)
   const outstanding = isObserving(leader, sid) ? [] : leader.outstanding
   const proposals = outstanding
@@ -180,7 +189,10 @@ export function newLeader({ epoch, ensemble }: LeaderContext): LeaderPacket {
   return members === undefined ? { type: 'NEWLEADER', epoch } : { type: 'NEWLEADER', epoch, members }
 }
 
-/** The SNAP packet, if the learner needs one. The snapshot is fuzzy: it has some transactions that were applied while it was taken. */
+/**
+ * The SNAP packet, if the learner needs one. The snapshot is fuzzy: it has some transactions that were applied while it was
+ * taken. `fuzzy` lists their request numbers.
+ */
 export function snapshotFor(
   { database }: LeaderContext,
   { snapshot }: Learner,
@@ -271,6 +283,7 @@ export const logOldest = (leader: LeaderContext): LeaderContext => {
   return txn === undefined ? leader : { ...append(leader, [txn]), toLog: rest }
 }
 
+/** Counts the leader's own ACK for the transaction that `logOldest` has just written. */
 export const ackOwn = (leader: LeaderContext): LeaderContext => {
   const logged = leader.disk.log.at(-1)
   return logged === undefined ? leader : addAckOf(leader, leader.sid, logged.zxid)
@@ -319,6 +332,7 @@ export const commitAcked = (leader: LeaderContext): LeaderContext => {
     { type: 'committed', txn },
   )
   if (txn.members !== undefined) {
+    // `leads` tells the learners whether this server stays the leader in the new configuration.
     const leads = txn.members.participants.includes(leader.sid)
     const told = forward(committed, { type: 'COMMITANDACTIVATE', zxid: txn.zxid, leads }, isFollower)
     const informed = forward(told, { type: 'INFORMANDACTIVATE', txn, leads }, isObserver)

@@ -2,8 +2,11 @@
  * A leader's machine, from the election's result to the loss of its quorum. It has Zab's phases: discovery, synchronization,
  * broadcast. `leader-actions.ts` has the guards and actions. Learners can connect at any time, so each has its own stage in the
  * context (`learner-handler-machine.ts`).
- * The event `WRITE` completes a disk write. `meta.rule` names a rule of README.md; `way`, `brief` and `carries` only style the
- * diagrams.
+ * The event `WRITE` completes a disk write.
+ *
+ * In `meta`, `rule` names a rule of the spec's README. `way` tells the diagrams whether a transition is on the normal path
+ * or an error path. `brief` and `carries` are their labels for a transition and its packet. `durable` marks a disk write.
+ * `when` makes a guard of a function of (context, event), and `does` an action that updates the context with its result.
  */
 import { setup } from 'xstate'
 import { named } from '../notation/named.js'

@@ -19,7 +19,10 @@ export const alsoNeeding = (ensemble: Ensemble): Pick<Outstanding, 'earlier'> =>
 const votersOf = ({ participants, groups }: Voters): Voters =>
   groups === undefined ? { participants } : { participants, groups }
 
-/** Whether a proposal has a quorum of ACKs in every configuration that it needs. */
+/**
+ * Whether a proposal has a quorum of ACKs in every configuration that it needs. `decidingOn` leaves out a pending
+ * configuration that was proposed after it.
+ */
 export const isAcked = ({ ensemble }: LeaderContext, { txn, acks, earlier }: Outstanding): boolean =>
   isQuorum(decidingOn(ensemble, txn.zxid), acks, 'write') &&
   (earlier === undefined || areEnoughFor(earlier, acks))
@@ -45,7 +48,7 @@ export const hasActiveMembers = ({ ensemble }: LeaderContext, { sentVersion = 0 
 /**
  * Whether the leader accepts a reconfig (RECONFIGURATION-11). No other may be pending, because quorums cover only two
  * configurations. A quorum of the new one must be up to date, or all writes would stall. The epoch must have a zxid left
- * (BROADCAST-51).
+ * (BROADCAST-51). Without a `version`, reconfiguration is disabled.
  */
 export const mayReconfigure = (leader: LeaderContext, { members }: On<'RECONFIG'>): boolean => {
   const upToDate = leader.learners
@@ -68,7 +71,10 @@ const successorsOf = (
   acks: readonly Sid[],
 ): readonly Sid[] => (participants.includes(sid) ? [] : acks.filter((acked) => participants.includes(acked)))
 
-/** Activates a configuration, if there is one, and records that for the invariants. */
+/**
+ * Activates a configuration, if there is one, and records that for the invariants. `acks` are the servers that have
+ * acknowledged it.
+ */
 export function activateMembers(
   leader: LeaderContext,
   members: Configuration | null | undefined,

@@ -2,6 +2,9 @@
  * A learner's connection on the leader, from the learner's first packet to broadcast. A leader has one for each learner. The
  * leader decides when a step is possible, because it depends on all learners; this machine defines the order of the steps.
  * It corresponds to Apache's `LearnerHandler`. In the descriptions, "it" is the learner.
+ *
+ * In `meta`, `rule` names a rule of the spec's README. `way` tells the diagrams whether a transition is on the normal path
+ * or an error path.
  */
 import { setup } from 'xstate'
 

@@ -1,8 +1,12 @@
 /**
  * A server's configurations ("members"), and how they change (BROADCAST-100 to 104, RECONFIGURATION-20 to 45). It has an active
  * one. A newer one that it has "seen" proposed is pending until it is activated, like Apache's `lastSeenQuorumVerifier`.
+ *
+ * An `Ensemble` has the active configuration's fields, and the pending one in `pending`, where null and absent both mean
+ * none. A version is the zxid of the reconfig: 0 for the initial configuration, and undefined if reconfiguration is
+ * disabled.
  */
-import { isQuorum as decides } from '../quorum/quorum.js'
+import { isQuorum as isQuorumIn } from '../quorum/quorum.js'
 import { quorumsOf } from './ensemble-quorums.js'
 import type { Configuration, Ensemble, Members, Txn, Voters } from './broadcast-types.js'
 import type { Sid, Zxid } from './zxid.js'
@@ -70,4 +74,4 @@ export const decidingOn = (ensemble: Ensemble, zxid: Zxid): Ensemble =>
 
 /** RECONFIGURATION-11: whether some servers would be a quorum of new members. */
 export const areEnoughFor = (members: Voters, sids: readonly Sid[]): boolean =>
-  decides(quorumsOf(members, 'write'), sids)
+  isQuorumIn(quorumsOf(members, 'write'), sids)

@@ -2,6 +2,10 @@
  * Transitions that several states or events of `follower-machine.ts` share. In a list, the first whose guard holds is taken.
  * Guards and actions are in `follower-actions.ts`. To "keep" a packet is to buffer it in memory during synchronization.
  * "Members" are a configuration.
+ *
+ * In `meta`, `rule` names a rule of the spec's README. `way` tells the diagrams whether a transition is on the normal path
+ * or an error path. `isException` marks a rare alternative, which a user's patch of the event's main transition leaves
+ * alone.
  */
 
 /** A disk error during synchronization: the learner leaves, and reloads its database from disk. */

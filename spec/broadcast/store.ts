@@ -1,4 +1,9 @@
-/** A server's disk and database as pure functions: writes, the result of a restart, and the end of a role. */
+/**
+ * A server's disk and database as pure functions: writes, the result of a restart, and the end of a role.
+ *
+ * The database is the state in memory, modelled as the list of applied transactions. Its `committedLog` has the newest
+ * ones, for a DIFF. `toLog` has the transactions that wait to be written to the log.
+ */
 import type { Database, Disk, Ensemble, Snapshot, Store, Txn } from './broadcast-types.js'
 import type { Zxid } from './zxid.js'
 import { epochOf } from './zxid.js'
@@ -40,13 +45,14 @@ export function apply(database: Database, txn: Txn, { committedLogLimit }: Ensem
 export const isSame = (one: Txn, other: Txn): boolean =>
   one.zxid === other.zxid && one.request === other.request
 
+/** Inserts in zxid order, without duplicates: a fuzzy snapshot may already have this transaction, or later ones. */
 function insert(txns: readonly Txn[], txn: Txn): readonly Txn[] {
   if (txns.some((other) => isSame(other, txn))) return txns
   const at = txns.findIndex(({ zxid }) => zxid > txn.zxid)
   return at === -1 ? [...txns, txn] : [...txns.slice(0, at), txn, ...txns.slice(at)]
 }
 
-/** The store with one more record in its log on disk. */
+/** The store with more records in its log on disk. */
 export function append<S extends Store>(store: S, txns: readonly Txn[]): S {
   return { ...store, disk: { ...store.disk, log: [...store.disk.log, ...txns] } }
 }

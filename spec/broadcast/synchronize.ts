@@ -11,44 +11,45 @@ export interface Choice {
   readonly upTo: Zxid
 }
 
-/** What a learner is sent if its last zxid is `peer`. */
-export function choose(database: Database, peer: Zxid, { forceSnapSync }: Ensemble): Choice {
+/** What a learner is sent if its last zxid is `peerZxid`. */
+export function choose(database: Database, peerZxid: Zxid, { forceSnapSync }: Ensemble): Choice {
   const { lastProcessed, committedLog } = database
   const min = committedLog[0]?.zxid ?? lastProcessed
   const max = committedLog.at(-1)?.zxid ?? lastProcessed
   const snap: Choice = { packets: null, upTo: lastProcessed }
   if (forceSnapSync) return snap
   // BROADCAST-31: a zxid names one transaction, so the same last zxid means the same history.
-  if (peer === lastProcessed) return { packets: [{ type: 'DIFF', zxid: peer }], upTo: peer }
+  if (peerZxid === lastProcessed) return { packets: [{ type: 'DIFF', zxid: peerZxid }], upTo: peerZxid }
   // BROADCAST-32: the learner's extra transactions are uncommitted. Without TRUNC it would serve them. With counter 0 it may
   // have no log to cut, so it gets a snapshot (BROADCAST-35).
-  if (peer > max && counterOf(peer) !== 0) return { packets: [{ type: 'TRUNC', zxid: max }], upTo: max }
+  if (peerZxid > max && counterOf(peerZxid) !== 0)
+    return { packets: [{ type: 'TRUNC', zxid: max }], upTo: max }
   // BROADCAST-33: the committed log has everything that the learner lacks.
-  if (peer >= min && peer <= max) return fromCommittedLog(committedLog, peer, max) ?? snap
+  if (peerZxid >= min && peerZxid <= max) return fromCommittedLog(committedLog, peerZxid, max) ?? snap
   // BROADCAST-34: the committed log doesn't cover the learner's zxid, so a DIFF could leave a gap.
   return snap
 }
 
 /** The committed proposals after the learner's last one, each with its commit; before them DIFF, or TRUNC to the last common zxid. */
-function fromCommittedLog(log: readonly Txn[], peer: Zxid, max: Zxid): Choice | null {
-  const later = log.filter(({ zxid }) => zxid > peer)
-  const first = firstPacket(log, peer, max)
+function fromCommittedLog(log: readonly Txn[], peerZxid: Zxid, max: Zxid): Choice | null {
+  const later = log.filter(({ zxid }) => zxid > peerZxid)
+  const first = firstPacket(log, peerZxid, max)
   if (first === null) return null
   const proposals = later.flatMap((txn): readonly LeaderPacket[] => [
     { type: 'PROPOSAL', txn },
     { type: 'COMMIT', zxid: txn.zxid },
   ])
-  return { packets: [first, ...proposals], upTo: later.at(-1)?.zxid ?? peer }
+  return { packets: [first, ...proposals], upTo: later.at(-1)?.zxid ?? peerZxid }
 }
 
 /** DIFF if the learner's history is a prefix of the leader's, TRUNC if it has diverged, or null if it needs a snapshot. */
-function firstPacket(log: readonly Txn[], peer: Zxid, max: Zxid): LeaderPacket | null {
-  const isKnown = log.some(({ zxid }) => zxid === peer)
+function firstPacket(log: readonly Txn[], peerZxid: Zxid, max: Zxid): LeaderPacket | null {
+  const isKnown = log.some(({ zxid }) => zxid === peerZxid)
   // BROADCAST-35: no log contains the start of an epoch, so its absence shows no divergence.
-  if (isKnown || counterOf(peer) === 0) return { type: 'DIFF', zxid: max }
-  const previous = log.filter(({ zxid }) => zxid < peer).at(-1)
-  const next = log.find(({ zxid }) => zxid > peer)
+  if (isKnown || counterOf(peerZxid) === 0) return { type: 'DIFF', zxid: max }
+  const previous = log.filter(({ zxid }) => zxid < peerZxid).at(-1)
+  const next = log.find(({ zxid }) => zxid > peerZxid)
   // Across epochs, the learner may never have had `previous`. After TRUNC, its history would still differ from the leader's.
-  if (previous === undefined || next === undefined || epochOf(next.zxid) !== epochOf(peer)) return null
+  if (previous === undefined || next === undefined || epochOf(next.zxid) !== epochOf(peerZxid)) return null
   return { type: 'TRUNC', zxid: previous.zxid }
 }

@@ -2,6 +2,10 @@
  * The actions of `election-machine.ts` (fast leader election). Each is a pure function that returns the changed fields of a
  * server's state. A round is Apache's `electionEpoch`, a proposal is a looking server's current vote, and to settle is to
  * decide on a leader.
+ *
+ * `own` is the server's epoch and last zxid. `received` has the votes of this round (Apache's `recvset`), and `established`
+ * those of servers that lead or follow (`outofelection`). `outbox` has the notifications to send. `supporters` records the
+ * deciding quorum for the invariants.
  */
 import { put, supportersInRound, supportersOfProposal, supportersOutside } from './tally.js'
 import {
@@ -19,6 +23,9 @@ import { firstVote, isBetter, nobody, type VoteOrder } from './vote.js'
 type Change = Partial<ElectionContext>
 type Notified = On<'NOTIFICATION'>
 
+/** Clears the fields that only a looking server needs. */
+const looksNoMore = { last: null, received: [], established: [] } as const
+
 /** Begins the next round: proposes itself, drops all votes, and notifies everyone (ELECTION-23). */
 export function beginRound(context: ElectionContext, { history }: On<'START' | 'LOOK'>): Change {
   const { server } = context
@@ -27,6 +34,8 @@ export function beginRound(context: ElectionContext, { history }: On<'START' | '
     round: context.round + 1,
     own: history,
     vote: firstVote(server, history),
+    // `last` is the vote from before this round, or the first vote after a start. It serves only to answer observers
+    // (ELECTION-62). Without observers it stays null, which saves the model checker states.
     last: server.ensemble.observers.length === 0 ? null : (context.vote ?? firstVote(server, history)),
     received: [],
     established: [],
@@ -132,8 +141,6 @@ export function updateEpoch({ vote }: ElectionContext, { peerEpoch }: On<'ESTABL
 export function forget(): Change {
   return nothingKnown
 }
-
-const looksNoMore = { last: null, received: [], established: [] } as const
 
 function proposal({ vote, round, server, own }: ElectionContext): Notification {
   return { state: 'looking', vote: vote ?? firstVote(server, own), round }

@@ -1,6 +1,9 @@
 /**
  * The guards of `election-machine.ts` (fast leader election): pure functions of a server's state and a notification. A round is
  * Apache's `electionEpoch`, and a proposal is a looking server's current vote.
+ *
+ * `own` is the server's epoch and last zxid. `received` has the votes of this round, and `established` those of servers
+ * that lead or follow. `isEnough` tests for a quorum. The parameter `order` lets a user replace the comparison of votes.
  */
 import {
   isEnough,
@@ -30,7 +33,10 @@ export function isLagging(context: ElectionContext, notification: Notified): boo
   return notification.state === 'looking' && notification.round < context.round && !joinsAnyRound(context)
 }
 
-/** ELECTION-27: a server that a reconfig is adding, and that votes for nobody yet, adopts even an earlier round. */
+/**
+ * ELECTION-27: a server that a reconfig is adding, and that votes for nobody yet, adopts even an earlier round. The others
+ * ignore a vote for nobody, so they would never move to its round.
+ */
 const joinsAnyRound = ({ server, vote }: ElectionContext): boolean =>
   vote?.leader === nobody && isJoining(server)
 

@@ -2,6 +2,9 @@
  * The invariants of leader election, for the model checker. Each `broken` returns a description of the violation, or null.
  * `local` is one server's state, and `local.value` its machine's state. `world` has the channels, and each server's history:
  * its epoch and last zxid. A server "waits" for a better vote once it has a quorum, and then "settles" on a leader.
+ *
+ * `order(a, b)` compares votes, and is positive if `a` is better. A user may replace it. `world.established` counts the
+ * leaders that have established an epoch.
  */
 import { isQuorumOfAll, type Sid } from '../quorum/quorum.js'
 import type { Invariant } from '../notation/invariant.js'
@@ -105,6 +108,7 @@ export const serverInvariants: readonly ServerInvariant[] = [
     rule: 'ELECTION-89',
     name: 'a vote with a later history is better',
     broken({ sid, isVoter, voters }, { value }, order = compareVotes) {
+      // The result doesn't depend on the server's state, so checking it in one state is enough.
       if (!isVoter || value !== 'stopped') return null
       const votesFor = (leader: Sid) => sampleHistories.map((history) => ({ leader, ...history }))
       for (const own of votesFor(sid))
@@ -217,6 +221,7 @@ export function brokenByStep(
   order = compareVotes,
 ): BrokenByStep | null {
   if (event.type === 'CRASH') return null
+  // `rules` are those that the step applied. A server that joins an established ensemble adopts even an earlier round.
   if (after.round < before.round && !rules.includes('ELECTION-54'))
     return {
       rule: 'ELECTION-81',

@@ -1,7 +1,10 @@
 /**
  * One server in fast leader election: it looks for a leader, settles on one, and answers servers that still look. A round is
  * Apache's `electionEpoch`. Guards and actions are in `election-guards.ts` and `election-actions.ts`.
- * `meta.rule` names a rule of README.md; `way` and `brief` only style the diagrams.
+ *
+ * In `meta`, `rule` names a rule of the spec's README. `way` tells the diagrams whether a transition is on the normal path
+ * or an error path. `brief` is its short label. `when` makes a guard of a function of (context, event), and `does` an
+ * action that updates the context with its result.
  */
 import { setup } from 'xstate'
 import { named } from '../notation/named.js'

@@ -80,6 +80,7 @@ export interface ElectionNetwork {
 /** The network. `step` runs a server's machine; by default it is xstate's own. */
 export function electionNetwork(setup: ElectionSetup, step: StepElection = stepElection): ElectionNetwork {
   const { ensemble, histories, capacity, repeats } = setup
+  // All servers have the same list of voters, so any sid will do.
   const voters = serverOf(0, ensemble).voters
   const sids = [...voters, ...ensemble.observers].sort((a, b) => a - b)
   const servers = sids.map((sid) => serverOf(sid, ensemble))
@@ -109,6 +110,7 @@ export function electionNetwork(setup: ElectionSetup, step: StepElection = stepE
     return leader === undefined || !leads(views[leader]!)
   }
 
+  /** The world after a server's start. With `repeats`, each empty channel to it gets its last notification again. */
   function started(process: number, world: ElectionWorld): ElectionWorld {
     if (!repeats) return world
     const channels = world.channels.map((row, from) => {
@@ -118,6 +120,7 @@ export function electionNetwork(setup: ElectionSetup, step: StepElection = stepE
     return { ...world, channels }
   }
 
+  /** The environment's possible steps for one server. The last argument of `add` marks a step as a fault. */
   function stepsOf(
     process: number,
     world: ElectionWorld,

@@ -67,9 +67,10 @@ export function queued(
   return [...channel.slice(0, capacity - 1), newest]
 }
 
-/** The number of variables in the machine's context; more of them come from a variant. */
+/** The number of fields in the machine's context: the stored ones, `server` and `outbox`. Any more come from a variant. */
 const variables = Object.keys(nothingKnown).length + 2
 
+/** Drops `server` and `outbox` from a context. Counting the fields is a fast test for those that a variant has added. */
 function localOf(value: string, context: ElectionContext): ElectionLocal {
   const { round, own, vote, last, received, established, supporters } = context
   const local = { value, round, own, vote, last, received, established, supporters }

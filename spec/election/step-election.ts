@@ -73,6 +73,7 @@ function rulesIn(transition: { readonly meta?: unknown } | undefined): string[] 
   return meta === undefined ? [] : [meta.rule]
 }
 
+/** Converts `looking.settling` to xstate's `{ looking: 'settling' }`. `dotted` is the inverse. */
 function nested(path: string): StateValue {
   const [outer = '', inner] = path.split('.')
   return inner === undefined ? outer : { [outer]: inner }

@@ -1,6 +1,10 @@
 /**
  * Counts the votes of an election: who supports a vote, whether that is a quorum, and whether its leader is known to lead. A
  * tally has the newest notification of each sender. A claim is the notification of a server that already leads or follows.
+ *
+ * A server has two tallies. `received` is for its own round (Apache's `recvset`). `established` has the claims of any
+ * round, "outside" of the election (`outofelection`). `ensemble.quorums` has the active configuration first, and then a
+ * pending one.
  */
 import { isQuorumOfAll } from '../quorum/quorum.js'
 import type { ElectionContext, Heard, Supporter } from './election-types.js'

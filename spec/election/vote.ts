@@ -1,4 +1,9 @@
-/** The order of votes, and a server's first vote. */
+/**
+ * The order of votes, and a server's first vote.
+ *
+ * During a reconfiguration there are two configurations: the committed one is "active", and the proposed one "pending". A
+ * history is a server's `peerEpoch` (its current epoch) and last zxid.
+ */
 import { type Sid, votersOf, weightOf } from '../quorum/quorum.js'
 import type { Ensemble, History, Server, Vote } from './election-types.js'
 

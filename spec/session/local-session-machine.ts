@@ -3,6 +3,9 @@
  * (`session-machine.ts`), but only by its own server. After `global` it is like any session.
  * The empty actions are effects, which the caller performs by name. To "order" is to propose a transaction, to "welcome" is to
  * accept a handshake, and to "own" is to create an ephemeral znode.
+ *
+ * In `meta`, `rule` names a rule of the spec's README. `way` tells the diagrams whether a transition is on the normal path
+ * or an error path.
  */
 import { setup } from 'xstate'
 

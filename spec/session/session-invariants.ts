@@ -2,6 +2,9 @@
  * Invariants of sessions, for every reachable state and every step.
  * Each `statement` has a rule's id, a name, and a predicate that must hold. A session's end is "decided" (`closing`) from its
  * expiry or its client's close until its closeSession is applied.
+ *
+ * A session that has ended is absent from the map. `cause` is `expiry` for the check of
+ * timeouts.
  */
 import { type Invariant, statement } from '../notation/invariant.js'
 import type { SessionId } from '../vocabulary/index.js'

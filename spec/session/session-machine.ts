@@ -1,7 +1,11 @@
 /**
  * A session's life on its server, from its handshake to the transaction that ends it.
  * The empty actions are effects, which the caller performs by name: `welcome` accepts a handshake, and `orderCloseSession`
- * proposes that transaction. `meta.rule` names a rule of README.md; `way` and `brief` only style the diagrams.
+ * proposes that transaction.
+ *
+ * In `meta`, `rule` names a rule of the spec's README. `way` tells the diagrams whether a transition is on the normal path
+ * or an error path. `brief` is its short label. `when` makes a guard of a function of (context, event), and `does` an
+ * action that updates the context with its result.
  */
 import { assign, setup } from 'xstate'
 import { named } from '../notation/named.js'

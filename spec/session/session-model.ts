@@ -52,9 +52,11 @@ export function open(
   settings: SessionSettings,
 ): Sessions {
   const [{ context }] = initialTransition(sessionMachine, { id, settings, asked: timeOut, connection, now })
+  // A new session has no owner yet, and isn't closing.
   return put(sessions, context, null, false)
 }
 
+/** Stores a machine's context as a session. `changedMap` copies a map with one entry set, or deleted by `undefined`. */
 function put(
   sessions: Sessions,
   { id, timeOut, expiresAt, connection }: SessionContext,

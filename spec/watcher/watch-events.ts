@@ -2,6 +2,9 @@
  * The events, guards and actions that `watch-tables-machine.ts` and its counterpart for Apache 3.8 share. Both describe one
  * connection's watches on one path, with a parallel state for each watch table. `effectIn` evaluates their transitions without
  * xstate. To "tell" is to send a notification.
+ *
+ * In `meta`, `rule` names a rule of the spec's README. `way` tells the diagrams whether a transition is on the normal path
+ * or an error path.
  */
 import { AddWatchMode, ErrorCode, EventType, WatcherType, type Zxid } from '../vocabulary/index.js'
 import { type Mode, type Modes, noModes, type TableName } from './watch-tables.js'
@@ -101,6 +104,8 @@ export const effectIn =
     const decided: Transition[] = []
     const declined: Transition[] = []
     for (const [name, { on, states }] of Object.entries(tables) as [TableName, Table][]) {
+      // As in xstate, the current state's transitions take precedence over the table's. A leading `.` in a target means a
+      // child state.
       const options = [states[modes[name] ?? 'none']?.on?.[event.type] ?? on[event.type] ?? []].flat()
       const taken = options.find(({ guard }) => guard === undefined || guards[guard]({ event }))
       if (taken?.target !== undefined) after[name] = taken.target.replace('.', '') as Mode | 'none'

@@ -20,7 +20,10 @@ interface HalvedWatches extends Watches {
 const keyOf = (table: PersistentTable, path: string, connection: ConnectionId) =>
   `${table} ${connection} ${path}`
 
-/** Whether a table's watches react to a kind of change (WATCHER-30 to WATCHER-33). */
+/**
+ * Whether a table's watches react to a kind of change (WATCHER-30 to WATCHER-33). A deletion fires both tables, a change of
+ * children the child table, and any other change the data table.
+ */
 export const waitsFor = (table: Half, change: Pick<Change, 'type'>): boolean =>
   change.type === 'deleted' || (change.type === 'childrenChanged') === (table === 'child')
 
@@ -64,7 +67,10 @@ export function resetHalves(
     .reduce<Watches>((next, table) => withHalf(next, keyOf(table, path, connection), undefined), watches)
 }
 
-/** Separates the watches that a change can reach from those that have lost their half for it. */
+/**
+ * Separates the watches that a change can reach from those that have lost their half for it. The caller fires `reached`,
+ * and puts `skipped` back unchanged.
+ */
 export function splitModes(
   watches: Watches,
   path: string,

@@ -1,8 +1,11 @@
 /**
  * The life of one watch as its client sees it, over all connections of the session. It combines the server's tables
  * (`watch-tables-machine.ts`) with a client that sets its watches again after a reconnection (WATCHER-60).
- * The `tell…` actions stand for notifications. `meta.rule` names a rule of README.md; `way` and `brief` only style the
- * diagrams.
+ * The `tell…` actions stand for notifications.
+ *
+ * In `meta`, `rule` names a rule of the spec's README. `way` tells the diagrams whether a transition is on the normal path
+ * or an error path. `brief` is its short label. `when` makes a guard of a function of (context, event), and `does` an
+ * action that updates the context with its result.
  */
 import { setup } from 'xstate'
 import { named } from '../notation/named.js'

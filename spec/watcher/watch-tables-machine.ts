@@ -3,6 +3,9 @@
  * most one watch, so no watch replaces another (WATCHER-12).
  * `SET_…` events are the entries of `setWatches` after a reconnection, and `tell…` actions are notifications. `watch-events.ts`
  * has the events and guards.
+ *
+ * In `meta`, `rule` names a rule of the spec's README. `way` tells the diagrams whether a transition is on the normal path
+ * or an error path.
  */
 import { setup } from 'xstate'
 import {

@@ -3,6 +3,12 @@
  * table and a child table. Each holds one mode for the connection and path, so a new watch replaces the old one (WATCHER-12).
  * `SET_…` events are the entries of `setWatches`, and `tell…` actions are notifications. `watch-tables-machine.ts` describes
  * 3.9.
+ *
+ * The guards are in `watch-events.ts`. `isHere` holds for a change at the watched path itself, and `namesData` and
+ * `namesChild` if `removeWatches` asks for that type. A target such as `.standard` is a state of the same table.
+ *
+ * In `meta`, `rule` names a rule of the spec's README. `way` tells the diagrams whether a transition is on the normal path
+ * or an error path.
  */
 import type { notifications } from './watch-events.js'
 import { type Changed, effectIn, eventName, type On, type Transition, missedChange } from './watch-events.js'
@@ -13,17 +19,22 @@ export { type Effect, type EffectOf, guards, notifications, type WatcherEvents }
  * Builds a table's states, one for each mode. `changes` has the changes that fire its watches, each with its notification and
  * rule.
  */
-function modesWith(
-  changes: Readonly<Partial<Record<Changed, readonly [keyof typeof notifications, string]>>>,
+function buildModeStates(
+  changes: Readonly<
+    Partial<Record<Changed, readonly [notification: keyof typeof notifications, rule: string]>>
+  >,
 ) {
-  const on = (fires: (actions: keyof typeof notifications, rule: string) => Transition | []): On =>
-    Object.fromEntries(Object.entries(changes).map(([type, change]) => [type, fires(...change)]))
+  // Builds a state's event handlers: one transition for each change. `[]` is xstate's notation for no transition.
+  const forEachChange = (
+    makeTransition: (actions: keyof typeof notifications, rule: string) => Transition | [],
+  ): On =>
+    Object.fromEntries(Object.entries(changes).map(([type, change]) => [type, makeTransition(...change)]))
   return {
     none: {},
     // WATCHER-36: firing removes a standard watch.
     standard: {
       description: 'fires once',
-      on: on((actions, rule) => ({
+      on: forEachChange((actions, rule) => ({
         guard: 'isHere',
         target: 'none',
         actions,
@@ -33,7 +44,7 @@ function modesWith(
     },
     persistent: {
       description: 'fires each time',
-      on: on((actions, rule) => ({
+      on: forEachChange((actions, rule) => ({
         guard: 'isHere',
         actions,
         description: eventName(actions),
@@ -43,7 +54,7 @@ function modesWith(
     // Its client is notified of the child itself, not of its parent's changed children.
     persistentRecursive: {
       description: 'fires each time, here and below',
-      on: on((actions) =>
+      on: forEachChange((actions) =>
         actions === 'tellChildrenChanged'
           ? []
           : { actions, description: eventName(actions), meta: { rule: 'WATCHER-34' } },
@@ -123,7 +134,7 @@ export const tables = {
         },
       ],
     },
-    states: modesWith({
+    states: buildModeStates({
       CREATED: ['tellCreated', 'WATCHER-30'],
       DATA_CHANGED: ['tellDataChanged', 'WATCHER-31'],
       DELETED: ['tellDeleted', 'WATCHER-32'],
@@ -161,7 +172,7 @@ export const tables = {
         },
       ],
     },
-    states: modesWith({
+    states: buildModeStates({
       DELETED: ['tellDeleted', 'WATCHER-32'],
       CHILDREN_CHANGED: ['tellChildrenChanged', 'WATCHER-33'],
     }),

@@ -3,6 +3,10 @@
  * notifications in order, the error, and the id of the rule that decided.
  * The parameter `effect` is the step function for one connection's watches on one path. It selects the release (`effectFor`).
  * The default is Apache 3.8, which programs and traces without a release expect.
+ *
+ * Apache 3.8 stores a persistent or recursive watch in two "halves", a data watch and a child watch, which a client can
+ * remove separately. `splitModes`, `removeHalf` and `resetHalves` imitate that on the tables of 3.9. Tables are immutable,
+ * and an update that changes nothing returns the same object.
  */
 import {
   AddWatchMode,
@@ -65,6 +69,9 @@ export type WatchingRead = Extract<Request, { op: 'exists' | 'getData' | 'getChi
  * `findsAnyWatch` reports success wherever 3.8 does, and `removesHalves` also removes what 3.8 does (`watch-halves.ts`).
  */
 export type WatchSettings = Pick<Settings, 'keepsWatchesByMode' | 'findsAnyWatch' | 'removesHalves'>
+
+/** The watcher types that Apache 3.8 knows. */
+const typesOf38: readonly number[] = [WatcherType.children, WatcherType.data, WatcherType.any]
 
 /** The step function of a release: 3.9 or 3.8. */
 export const effectFor = ({ keepsWatchesByMode }: WatchSettings = {}): EffectOf =>
@@ -213,6 +220,7 @@ export function removeWatches(
     return refused(watches, ErrorCode.MarshallingError, 'WATCHER-50')
   const after = applyEvent(watches, connection, path, { type: 'REMOVE_WATCHES', kind: type }, effect)
   if (after.watches !== watches) return after
+  // No watch of that type was found. For a client of 3.8, half of a persistent or recursive watch counts too.
   const halved =
     findsAnyWatch === true && typesOf38.includes(type)
       ? removeHalf(watches, path, connection, type === WatcherType.data ? 'data' : 'child')
@@ -222,8 +230,6 @@ export function removeWatches(
     ? { ...after, watches: halved, rule: 'WATCHER-54' }
     : unchanged(watches, 'WATCHER-53')
 }
-
-const typesOf38: readonly number[] = [WatcherType.children, WatcherType.data, WatcherType.any]
 
 /**
  * `setWatches` and `setWatches2`: restores a reconnected client's watches, or notifies it of what it has missed (WATCHER-60 to

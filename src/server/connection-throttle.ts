@@ -33,7 +33,7 @@ export class ConnectionThrottle {
     return this.capacity - this.tokens
   }
 
-  /** Takes the tokens for a session, if there are enough. */
+  /** Takes the tokens for a session, if there are enough. A capacity of 0 switches the throttle off. */
   admits(kind: SessionKind, now: number): boolean {
     if (this.capacity === 0) return true
     this.fill(now)
@@ -51,6 +51,7 @@ export class ConnectionThrottle {
     this.tokens = Math.min(this.capacity, this.tokens + times * this.tokensPerFill)
   }
 
+  /** Once per freeze time (-1: never), raises the probability if the bucket is empty, or lowers it if it is full enough. */
   private changeProbability(now: number): void {
     const { config, capacity, tokens } = this
     const { connectionThrottleFreezeTime: interval } = config

@@ -4,6 +4,9 @@
  *
  * An "input" is one event from outside: received bytes, a completed fsync, a commit or a timer. Each has a method here. Replies
  * are buffered until the caller ends the input with `flush`.
+ *
+ * Long work is divided into time slices, between which the event loop runs. `flow` tracks what each connection waits for,
+ * and `words` answers four-letter words. An "evicted" connection has exceeded a limit, and is closed in `flush`.
  */
 import type { SessionId, Zxid } from '../../spec/vocabulary/index.js'
 import type { ConnectionEvent } from './connection/connection-machine.js'
@@ -139,10 +142,12 @@ export class ServerCore {
     this.context.output.drained(connection)
   }
 
+  /** Whether a connection has sent a four-letter word. */
   answersWord(id: ConnectionNumber): boolean {
     return (this.connections.get(id)?.word ?? '') !== ''
   }
 
+  /** Whether a connection has requests or output that lack only processor time. */
   awaitsTimeSlice(id: ConnectionNumber): boolean {
     const connection = this.connections.get(id)
     if (connection === undefined) return false
@@ -225,7 +230,7 @@ export class ServerCore {
     const { evicted, output } = this.context
     if (this.input.needsTimeSlice) {
       this.context.beginInput()
-      this.input.serveWaiting(false)
+      this.input.serveWaiting(/* isScheduled */ false)
     }
     output.flush()
     this.notifications.flushed()
@@ -293,7 +298,7 @@ export class ServerCore {
   private resumeRequests(connection: Client): void {
     connection.flow.idleMs = 0
     this.flow.step(connection, 'ANSWERED')
-    this.flow.regulate(connection, true)
+    this.flow.regulate(connection, /* hasServed */ true)
   }
 
   /** WIRE-85: each kind of waiting work gets some time. */
@@ -301,7 +306,7 @@ export class ServerCore {
     const { context, slicer } = this
     if (!this.needsTimeSlice) return
     context.beginInput()
-    this.input.serveWaiting(true)
+    this.input.serveWaiting(/* isScheduled */ true)
     slicer.begin()
     this.notifications.fanOut(slicer.hasTime)
     slicer.begin()

@@ -21,6 +21,7 @@ import type { ServerParts } from './server-context.js'
 import { type Location, ServerInspection } from './inspect.js'
 import type { ServerMetrics } from './metrics/server-metrics.js'
 
+/** The parts that are passed on to the core unchanged. */
 type Given = 'config' | 'logger' | 'tracer' | 'isReadOnly' | 'epochZxid'
 
 interface CoreParts extends Pick<ServerParts, Given> {
@@ -35,8 +36,10 @@ interface CoreParts extends Pick<ServerParts, Given> {
   readonly begins: number
   /** A standalone server has no local sessions (SESSION-71). */
   readonly hasLocalSessions?: boolean
+  /** Builds the role's way to commit writes: standalone, leader or learner. */
   readonly replicate: (proposer: ProposerParts) => Replication
   readonly metrics: ServerMetrics
+  /** The server's ports and folders. Its `member` is undefined on a standalone server. */
   readonly location: Location
 }
 
@@ -122,6 +125,7 @@ export function assemble(
     access,
     preparer: new Preparer(tree, access, {
       enforceQuota: config.enforceQuota,
+      // A closeSession transaction lists the session's ephemerals if they fit into this size. With -1 it never does.
       closeSessionBytes: config.closeSessionTxn ? maxRecordLength(config) - recordOverhead : -1,
       transactionBytes,
     }),

@@ -1,4 +1,9 @@
-/** A running server's data directory: recovers the data, then writes the log and the snapshots. */
+/**
+ * A running server's data directory: recovers the data, then writes the log and the snapshots.
+ *
+ * The order of calls is `open`, `recover`, `begin`, `follow`, and at the end `close` or `abandon`, and `release`. An
+ * operator "declares" a server to be new with a file named `initialize`, which `begin` removes.
+ */
 import type { Zxid } from '../../spec/vocabulary/index.js'
 import type { Logger } from '../base/platform/logger.js'
 import { isDeclaredNew, removeDeclaration } from './storage/declared-new.js'
@@ -100,7 +105,7 @@ export class DataDirectory {
     return startSessionIds(disk, this.folders.snapshots, sid, clock.now())
   }
 
-  /** Another server may use the folders. */
+  /** Unlocks the folders, so that another server may use them. */
   release(): void {
     this.claim.release()
   }

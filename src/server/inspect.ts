@@ -1,4 +1,9 @@
-/** Collects the data for four-letter words from the core and its process. */
+/**
+ * Collects the data for four-letter words from the core and its process.
+ *
+ * A `Figure` is a name with a value, as in a line of `conf` or `mntr`. A `Family` is a metric with its samples, as in
+ * Prometheus.
+ */
 import type { SessionId } from '../../spec/vocabulary/index.js'
 import { mapLazily } from '../base/collections/lazily.js'
 import { sessionTimeouts } from './config/config.js'
@@ -56,6 +61,7 @@ export class ServerInspection implements Inspection {
     private readonly location: Location,
   ) {}
 
+  /** The core is looked up late, because this object is built first, as one of its parts. */
   private get core(): ServerCore {
     return this.coreOf()
   }

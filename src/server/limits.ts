@@ -1,6 +1,9 @@
 /**
  * All limits of a server's memory and time (WIRE-84, WIRE-85, WIRE-86, WIRE-87), derived from its configuration. `test/server/limits.test.ts` checks their
  * relations. Sizes are bytes, and times are milliseconds.
+ *
+ * A frame is a message between client and server, and a packet one between servers. A time slice is how long one job may
+ * run before others get the event loop.
  */
 import type { ServerConfig } from './config/config.js'
 

@@ -39,7 +39,11 @@ const busyShare = 0.15
 
 const formatSeconds = (ms: number): string => `${(ms / 1000).toFixed(1)} s`
 
-/** Logs when the process was paused or busy, so that its delays aren't blamed on the disk or another server. */
+/**
+ * Logs when the process was paused or busy, so that its delays aren't blamed on the disk or another server. The clock keeps
+ * two running totals: `stoodStill` is the time in which the event loop stalled, and `workedInStalls` the CPU time used
+ * meanwhile. Each tick looks at their growth.
+ */
 export class StallNotice {
   private stallTotalMs: number
   private cpuTotalMs: number

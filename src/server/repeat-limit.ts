@@ -2,7 +2,7 @@
 import type { Log, Logger } from '../base/platform/logger.js'
 import type { Clock } from '../base/platform/clock.js'
 
-/** The kind of a message: the same for other numbers and other quoted text. */
+/** The kind of a message: its text with quoted strings and (hexadecimal) numbers blanked out. */
 export const kindOf = (message: string): string =>
   message.replace(/"(\\.|[^"\\])*"|\b[\da-f]*\d[\da-f]*\b/g, '…')
 

@@ -1,6 +1,9 @@
 /**
  * A standalone server: recovers its data, opens its ports, runs the timers, and shuts down. `ServerCore` serves the requests.
  * `life/life-machine.ts` orders the phases, and calls the methods of `LifeContext` here.
+ *
+ * The phases are `recovering`, `serving`, `stopping` and `stopped`. The event DURABLE reports that a stopping server has no
+ * write in progress. The machine's actions are `announce`, `refuseNewConnections`, `closeConnections` and `reportFailure`.
  */
 import type { SessionId, Zxid } from '../../spec/vocabulary/index.js'
 import { formatHex } from '../core/tree/zxid.js'
@@ -56,9 +59,12 @@ interface ServerOptions {
 const life = compile(lifeMachine)
 /** The server's number in its session ids, as in Apache's. */
 const standaloneSid = 1
+/** How long clients may take to read their last replies at a shutdown. */
+const closeGraceMs = 2000
 
 export class Server implements RunningServer, LifeContext {
   readonly config: ServerConfig
+  /** The numbers of the bound ports, which `start` assigns; -1 for a port that is not open. */
   port = -1
   securePort = -1
   core!: ServerCore
@@ -194,7 +200,8 @@ export class Server implements RunningServer, LifeContext {
     startMaintenance(timers, { clock, config, logger, metrics, reap, purge })
     const stopwatch = new Stopwatch(config.tickTime)
     const waits = new WaitMonitor(metrics.quorum, logger)
-    // SESSION-31: requests that arrived while the process was paused still count.
+    // Timeouts are checked four times a tick, but every 10 to 250 ms. `afterArrivals` lets the sockets be read first.
+    // Otherwise a pause of this process would expire sessions whose pings have arrived (SESSION-31).
     timers.every(Math.max(10, Math.min(config.tickTime / 4, 250)), () => {
       const heardUntil = clock.steady()
       const passedMs = stopwatch.lap(clock.elapsed())
@@ -227,6 +234,7 @@ export class Server implements RunningServer, LifeContext {
     if (tracer !== undefined) startTrace(tracer, config, tree, found, isFresh, begins)
   }
 
+  /** The limits and callbacks by which writes wait while the log or a snapshot is behind. */
   private pacing(): Pacing {
     const { directory } = this
     return {
@@ -279,13 +287,13 @@ export class Server implements RunningServer, LifeContext {
     old.flush()
     stopTrace(tracer, outside.clock.steady())
     directory.reopen()
-    this.serveTree(tree, new Map(), false)
+    this.serveTree(tree, new Map(), /* isFresh */ false)
     outside.listener.serve(this.core)
     return tree.lastProcessedZxid
   }
 
   private async end(): Promise<void> {
-    await this.outside.listener.closed(2000)
+    await this.outside.listener.closed(closeGraceMs)
     await this.directory.close()
     this.directory.release()
     stopTrace(this.tracer, this.outside.clock.steady())

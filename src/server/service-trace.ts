@@ -70,6 +70,10 @@ export class ServiceTrace {
     this.trace(connection, { type: 'request', connection: connection.id, xid, opcode: OpCode.sasl, ...known })
   }
 
+  /**
+   * The `cause` is a client's `request`, `createSession`, `expire`, `reap` (of a container or TTL node), or `elsewhere`. In
+   * that last case the trace has no request for the transaction, so the event carries the transaction itself.
+   */
   commit({ header, txn }: Transaction, origin: Origin): void {
     const { zxid, time, clientId, cxid } = header
     const { cause } = origin

@@ -16,6 +16,11 @@ interface ServingAs {
   readonly epoch: number
 }
 
+/**
+ * @param sessions the timeout of each session
+ * @param isFresh whether the data directory is new, so that the spec's initial tree applies
+ * @param member undefined on a standalone server
+ */
 export function startTrace(
   tracer: Tracer,
   config: ServerConfig,

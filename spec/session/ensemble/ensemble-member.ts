@@ -31,6 +31,7 @@ interface Unanswered {
   /** A write waits for its transaction. A read waits only for the session's earlier requests. */
   readonly isWrite: boolean
   readonly err?: number
+  /** Runs after the reply. */
   readonly afterwards?: () => void
 }
 
@@ -44,14 +45,17 @@ export class EnsembleMember {
   readonly heard = new Map<SessionId, number>()
   /** SESSION-53: the sessions that the leader has confirmed, whether or not their creation is applied here. */
   readonly confirmed = new Set<SessionId>()
-  /** The leader's messages that wait while the server lags. */
+  /**
+   * The leader's messages that wait while the server lags, each as the function that handles it; undefined if it doesn't
+   * lag.
+   */
   inbox: (() => void)[] | undefined
   /** Each session's unanswered requests, oldest first. */
   private readonly queues = new Map<SessionId, Unanswered[]>()
   /** The last session id that this server has issued since its start. */
-  private lastId: SessionId | undefined
+  private lastIdSinceStart: SessionId | undefined
   /** The last session id that it has issued, across restarts. */
-  private earlierId = 0n
+  private lastIdEver = 0n
   private hasLostDisk = false
 
   constructor(
@@ -59,18 +63,22 @@ export class EnsembleMember {
     private readonly onClosed: (connection: MemberConnection) => void,
   ) {}
 
-  /** Checks the id that the real server has chosen for a new session (SESSION-11, SESSION-12). */
+  /**
+   * Checks and records the id that the real server has chosen for a new session (SESSION-11, SESSION-12). A server derives
+   * its first id after a start from its sid and the wall clock, and then counts up. Ids must grow even if the clock was set
+   * back.
+   */
   acceptId(id: SessionId): void {
     const which = `SESSION-12: the id 0x${id.toString(16)} from server ${this.sid}`
     if (creatorOf(id) !== this.sid) throw new RangeError(`${which} names another server`)
-    if (this.lastId !== undefined && id !== this.lastId + 1n)
+    if (this.lastIdSinceStart !== undefined && id !== this.lastIdSinceStart + 1n)
       throw new RangeError(`${which} isn't the next one`)
-    // Only the disk remembers the ids of ended sessions. After its loss the server skips the living sessions' ids, but doesn't
-    // save that skip. So while its clock is behind, a later start may repeat the ids of ended sessions too.
-    const taken = [...this.data.sessions.keys(), ...(this.hasLostDisk ? [] : [this.earlierId])]
+    // With a clock that was set back, only the disk tells a server which ids it has used. After losing it, the server skips
+    // the ids of the living sessions, but doesn't save that skip. So from then on, every start need only exceed those ids.
+    const taken = [...this.data.sessions.keys(), ...(this.hasLostDisk ? [] : [this.lastIdEver])]
     if (taken.some((other) => creatorOf(other) === this.sid && other >= id))
       throw new RangeError(`${which} isn't after all earlier ones`)
-    this.lastId = this.earlierId = id
+    this.lastIdSinceStart = this.lastIdEver = id
   }
 
   /** A message of the leader arrives, now or when the server catches up. */
@@ -97,7 +105,10 @@ export class EnsembleMember {
     this.respond(connection, connection.session, connection.timeOut, passwordOf(connection.session))
   }
 
-  /** SESSION-42: refuses a handshake, which the client reports as an expired session. */
+  /**
+   * SESSION-42: refuses a handshake, which the client reports as an expired session. Id, timeout and password of the
+   * response are all zeros.
+   */
   refuse(connection: MemberConnection): void {
     this.respond(connection, 0n, 0, new Uint8Array(16))
     this.close(connection)
@@ -132,10 +143,11 @@ export class EnsembleMember {
     for (const each of [this.queues, this.heard, this.confirmed]) each.clear()
     this.inbox = undefined
     this.mode = 'down'
-    if (how !== 'keepsRunning') this.lastId = undefined
+    if (how !== 'keepsRunning') this.lastIdSinceStart = undefined
     this.hasLostDisk ||= how === 'losesDisk'
   }
 
+  /** Answers the reads at the head of a session's queue, up to its next write. */
   private answerReads(session: SessionId): void {
     const queue = this.queues.get(session)!
     while (queue[0]?.isWrite === false) this.reply(queue.shift()!)

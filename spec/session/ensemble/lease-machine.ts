@@ -3,6 +3,10 @@
  * A server that is cut off still answers pings, so only a committed write is proof. A forwarded write doesn't touch the session
  * at the leader, though. So the client first sends a `sync`, by whose answer its follower has reported the earlier requests.
  * Times are in half ticks. The `send…` actions are empty: `lease-step.ts` performs them by name.
+ *
+ * In `meta`, `rule` names a rule of the spec's README. `way` tells the diagrams whether a transition is on the normal path
+ * or an error path. `when` makes a guard of a function of (context, event), and `does` an action that updates the context
+ * with its result.
  */
 import { assign, setup } from 'xstate'
 import { named } from '../../notation/named.js'
@@ -37,6 +41,7 @@ const { when, does } = named<LeaseContext, LeaseEvent>()
 /** Rounded up, so that pings are never more frequent than real ones, and the lease is never shorter. */
 const thirds = (count: number, timeout: number): number => Math.ceil((count * timeout) / 3)
 
+/** The client keeps pinging while it waits for an answer. */
 const whileWaiting = {
   KEEP_ALIVE: { guard: 'isDue', actions: ['noteRequest', 'sendPing'], meta: { rule: 'CLIENT-20' } },
 } as const
@@ -54,10 +59,13 @@ export const leaseMachine = setup({
       promised: Math.max(0, promised - 1),
       quiet: Math.min(timeout, quiet + 1),
     })),
+    // Like Apache's client, it trusts an answer for two thirds of the timeout, counted from the request.
     countFromNow: does(({ timeout }) => ({ promised: thirds(2, timeout) })),
+    // The renewal will prove that the leader knows of the previous request, which was sent `quiet` half ticks ago.
     countFromLastRequest: does(({ timeout, quiet }) => ({ promised: timeout - quiet })),
     noteRequest: assign({ quiet: 0 }),
     renew: does(({ left, promised }) => ({ left: Math.max(left, promised), promised: 0 })),
+    // `quiet` gets its maximum, so no request of the lost connection can extend the lease.
     abandonRenewal: does(({ timeout }) => ({ promised: 0, quiet: timeout })),
     endLease: assign({ left: 0 }),
     sendPing: nothing,

@@ -1,6 +1,9 @@
 /**
  * A model of many sessions on three servers. A test applies the same steps to it and to a real ensemble, and compares
  * transactions and replies. This class adds time and faults to the request handling of `SessionRequests`.
+ *
+ * It inherits `sessions`, `servers`, `leader`, `log` and `now`. A session's `step…` methods advance its state machines, and
+ * return the names of the actions taken. A learner has an `inbox` only while it lags. The fault `hold` stalls all commits.
  */
 import { negotiate } from '../timeouts.js'
 import type { SessionId } from '../../vocabulary/index.js'
@@ -124,6 +127,7 @@ export class SessionEnsemble extends SessionRequests {
     this.learners = [...this.learners.filter((other) => other !== learner), learner]
   }
 
+  /** Replaces the leader. With `keepsHeld`, the stalled transactions commit. Otherwise all servers crash, and lose them. */
   private elect(leader: EnsembleMember, keepsHeld: boolean): void {
     const known = new Map(this.sessions)
     // Hides the connected global sessions from `leave`. They get no DISCONNECT, which tests that NEW_LEADER detaches them.

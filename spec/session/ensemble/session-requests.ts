@@ -3,6 +3,10 @@
  * Three machines decide: `step` runs a session's life, `stepLocal` a local session, and `stepServer` one server's view. Each
  * returns names of actions, which this class performs. To "renew" is to reconnect to a session, to "welcome" is to accept a
  * handshake, to "order" is to propose a transaction, and to "own" is to create an ephemeral znode.
+ *
+ * `stepLocal` returns undefined for a global session. `server.take` queues a request for its reply. `log.order` gets a
+ * function that runs once at the commit, and returns another, which each server runs to apply the transaction. The request
+ * kind `write` creates a persistent znode; `own`, `ownInMulti` and `lock` create ephemeral ones.
  */
 import { passwordOf } from '../password.js'
 import type { SessionSettings } from '../timeouts.js'
@@ -89,17 +93,19 @@ export class SessionRequests {
     else if (session.step({ type: 'CREATED' }).includes('welcome')) server.welcome(connection)
   }
 
+  /** Handles a reconnection. It is decided at once, but a lagging learner answers only when the leader's reply reaches it. */
   private renew(connection: MemberConnection, request: ConnectRequest): void {
     const { server } = connection
     const { sessionId: id } = request
     const session = this.sessions.get(id)
-    const isRight = passwordOf(id).join() === request.passwd.join()
+    const isPasswordRight = passwordOf(id).join() === request.passwd.join()
     const isOwnLocal = session?.isLocal === true && creatorOf(id) === server.sid && session.state !== 'ended'
-    const asksLeader = isRight && !isOwnLocal && server !== this.leader && server.mode === 'serving' // SESSION-53
+    const asksLeader = isPasswordRight && !isOwnLocal && server !== this.leader && server.mode === 'serving' // SESSION-53
     const earlier = server.attached.get(id)
     // The machine only knows the session's latest connection, but a server closes any that it has (SESSION-44).
     const isStale = earlier?.number !== session?.connection
-    const actions = session === undefined ? [] : this.decideRenewal(session, connection, request, isRight)
+    const actions =
+      session === undefined ? [] : this.decideRenewal(session, connection, request, isPasswordRight)
     if (isStale || actions.includes('closeEarlierConnection')) server.close(earlier)
     server.attach(connection, id)
     const isAlive = actions.includes('welcome') && (session!.isLocal || this.revalidate(session!, server))
@@ -123,23 +129,23 @@ export class SessionRequests {
     return session.stepServer({ type: 'REVALIDATE', from: sid, isAlive: true }).includes('confirm')
   }
 
-  /** The machines' actions for a reconnection. `isRight` tells whether the password is correct. */
+  /** The machines' actions for a reconnection. `isPasswordRight` tells whether the password is correct. */
   private decideRenewal(
     session: TrackedSession,
     { server, number }: MemberConnection,
     { passwd, timeOut: asked }: ConnectRequest,
-    isRight: boolean,
+    isPasswordRight: boolean,
   ): readonly string[] {
     const isHere = creatorOf(session.id) === server.sid
-    const ofLocal = isRight
+    const localActions = isPasswordRight
       ? session.stepLocal({ type: isHere ? 'RENEW_HERE' : 'RENEW_ELSEWHERE' })
       : undefined
-    if (ofLocal?.includes('welcome') === false) return ofLocal
-    if (ofLocal === undefined && session.isLocal && !isHere) return [] // SESSION-92
+    if (localActions?.includes('welcome') === false) return localActions
+    if (localActions === undefined && session.isLocal && !isHere) return [] // SESSION-92
     // SESSION-53: a server checks the password itself, so a wrong one doesn't reach a connection elsewhere.
     const isElsewhere =
       session.connection !== null && server.attached.get(session.id)?.number !== session.connection
-    if (!isRight && isElsewhere) return []
+    if (!isPasswordRight && isElsewhere) return []
     return session.step({ type: 'RENEW', passwd, asked, connection: number, now: this.now })
   }
 
@@ -167,6 +173,7 @@ export class SessionRequests {
       this.orderCreation(session, connection)
     }
     let err = this.errorOf(session, server, kind !== 'write')
+    // A multi through a learner keeps SessionExpired, the error of a leader that doesn't know the session.
     if (actions?.includes('refuseToOwn') && (kind !== 'ownInMulti' || server === this.leader))
       err = ErrorCode.EphemeralOnLocalSession // SESSION-97
     server.take({ connection, xid, isWrite: true })
@@ -174,9 +181,9 @@ export class SessionRequests {
       const path = pathOf({ kind, number: xid })
       // The leader has applied all earlier transactions by now, so its znodes decide the result.
       if (err === ErrorCode.Ok && this.leader.data.znodes.has(path)) err = ErrorCode.NodeExists
-      return (at) => {
-        if (err === ErrorCode.Ok) at.data.znodes.set(path, kind === 'write' ? 0n : id)
-        if (at === server && at.mode === 'serving') at.answerWrite(id, err)
+      return (applier) => {
+        if (err === ErrorCode.Ok) applier.data.znodes.set(path, kind === 'write' ? 0n : id)
+        if (applier === server && applier.mode === 'serving') applier.answerWrite(id, err)
       }
     })
   }
@@ -211,9 +218,9 @@ export class SessionRequests {
     session.stepServer({ type: 'CREATE', from: connection.server.sid })
     this.log.order('createSession', session.id, () => {
       const actions = session.stepLocal({ type: 'CREATED' }) ?? session.step({ type: 'CREATED' })
-      return (at) => {
-        at.data.sessions.set(session.id, session.created)
-        if (at === connection.server && actions.includes('welcome')) at.welcome(connection) // SESSION-17
+      return (applier) => {
+        applier.data.sessions.set(session.id, session.created)
+        if (applier === connection.server && actions.includes('welcome')) applier.welcome(connection) // SESSION-17
       }
     })
   }
@@ -223,14 +230,14 @@ export class SessionRequests {
     const { id } = session
     this.log.order('closeSession', id, () => {
       const actions = session.step({ type: 'ENDED' })
-      return (at) => {
-        const { sessions, znodes } = at.data
+      return (applier) => {
+        const { sessions, znodes } = applier.data
         sessions.delete(id)
-        at.confirmed.delete(id)
+        applier.confirmed.delete(id)
         if (actions.includes('deleteEphemerals'))
           for (const [path, owner] of znodes) if (owner === id) znodes.delete(path)
-        if (at === origin && at.mode === 'serving') at.answerWrite(id, ErrorCode.Ok)
-        if (actions.includes('closeConnection')) at.close(at.attached.get(id))
+        if (applier === origin && applier.mode === 'serving') applier.answerWrite(id, ErrorCode.Ok)
+        if (actions.includes('closeConnection')) applier.close(applier.attached.get(id))
       }
     })
   }

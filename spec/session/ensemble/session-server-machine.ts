@@ -3,6 +3,10 @@
  * asks it to revalidate a reconnecting client, and reports the client's activity in its answers to PING.
  * The empty actions are effects, which the caller performs by name. `touch` restarts the timeout, `welcome` accepts a
  * handshake, and `orderWrite` proposes a transaction.
+ *
+ * In `meta`, `rule` names a rule of the spec's README. `way` tells the diagrams whether a transition is on the normal path
+ * or an error path. `when` makes a guard of a function of (context, event), and `does` an action that updates the context
+ * with its result.
  */
 import { assign, setup } from 'xstate'
 import { named } from '../../notation/named.js'

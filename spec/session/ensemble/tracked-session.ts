@@ -91,7 +91,10 @@ export class TrackedSession {
     return actions.map(({ type }) => type)
   }
 
-  /** SESSION-26: restarts the timeout. `timeOut` is that of the request's connection, which may not be the session's newest. */
+  /**
+   * SESSION-26: restarts the timeout. `timeOut` is that of the request's connection, which may not be the session's newest.
+   * The machine has no event for that, so its context is overwritten first.
+   */
   touch(timeOut: number, now: number): void {
     this.life = sessionMachine.resolveState({ value: this.state, context: { ...this.life.context, timeOut } })
     this.step({ type: 'TOUCH', now })

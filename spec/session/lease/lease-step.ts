@@ -4,6 +4,13 @@
  * its session), each server's view of the session, and the session's life at the leader.
  * Packets go `up` to the leader and `down` to a follower. A `cut` partitions one server from the others. Deadlines are
  * relative, so the present is always `now: 0`.
+ *
+ * A packet `isCurrent` if the client still waits for its result. `deadFor` is how long a healthy leader has had to expire a
+ * dead client. It is null while the client lives, so `deadFor && 0` restarts the count only for a dead one. `misjudged`
+ * records a leader's wrong decision for the invariants.
+ *
+ * In `meta`, `rule` names a rule of the spec's README. `way` tells the diagrams whether a transition is on the normal path
+ * or an error path.
  */
 import type { Sid } from '../../quorum/quorum.js'
 import type { LeaseContext, LeaseEvent } from '../ensemble/lease-machine.js'
@@ -155,6 +162,7 @@ export class LeaseStepper {
     for (const action of after.transition.actions) this.act(sid, action, event, origin)
   }
 
+  /** Performs one action that a server's machine has named. */
   private act(sid: Sid, action: string, event: SessionServerEvent, { from, isCurrent }: Origin): void {
     const { connection } = this.world
     const isHere = connection?.sid === sid && isCurrent
@@ -204,6 +212,7 @@ export class LeaseStepper {
 
   // A leader's session and log
 
+  /** Steps the session's life, which only a leader has. The world stores only state and deadline; the rest is constant. */
   private stepSession(sid: Sid, event: SessionEvents): void {
     const { session } = this.server(sid)
     if (session === null) return
@@ -296,6 +305,7 @@ export class LeaseStepper {
     for (const sid of sids) if (this.server(sid).leader !== null) this.ping(sid)
   }
 
+  /** Ages a server's packets and its session. Both counters are clamped, so that the number of states stays finite. */
   private passTimeAt(sid: Sid): void {
     const { delay, timeout } = this.timing
     const server = this.server(sid)

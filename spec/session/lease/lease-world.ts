@@ -96,6 +96,7 @@ export function isLinked(world: LeaseWorld, sid: Sid): boolean {
   return leader !== null && world.cut !== sid && world.cut !== leader
 }
 
+/** Of three servers, a leader and one linked follower are a quorum. */
 export const hasQuorum = (world: LeaseWorld, leader: Sid): boolean =>
   sids.some((sid) => serverOf(world, sid).leader === leader && isLinked(world, sid))
 
@@ -114,7 +115,7 @@ export function possibleSteps(world: LeaseWorld, { delay }: Timing, isDue: boole
   )
   // A fault of the third server alone changes nothing for the session.
   const matters = (sid: Sid) => sid === leader || sid === connection?.sid
-  const once = (kind: Exclude<LeaseStep, { sid: Sid }>['kind'], isPossible: boolean) =>
+  const stepIf = (kind: Exclude<LeaseStep, { sid: Sid }>['kind'], isPossible: boolean) =>
     isPossible ? [{ kind }] : []
   const at = (
     kind: Extract<LeaseStep, { sid: Sid }>['kind'],
@@ -122,16 +123,18 @@ export function possibleSteps(world: LeaseWorld, { delay }: Timing, isDue: boole
   ) => sids.filter((sid) => can(serverOf(world, sid), sid)).map((sid) => ({ kind, sid }))
   return [
     ...at('connect', (server) => isAlive && connection === null && !isLooking(server)),
-    ...once('keep alive', isDue),
+    ...stepIf('keep alive', isDue),
     ...at('down', ({ down }, sid) => down.length > 0 && isLinked(world, sid)),
     ...at('up', ({ up }, sid) => up.length > 0 && isLinked(world, sid)),
-    ...once('commit', canCommit),
+    ...stepIf('commit', canCommit),
     ...at('expire', ({ session }) => session !== null),
-    ...once('half tick', !isDue && !canCommit && !isLate),
-    ...once('disconnect', isAlive && connection !== null),
-    ...once('die', isAlive && world.client.context.quiet === 0),
+    ...stepIf('half tick', !isDue && !canCommit && !isLate),
+    ...stepIf('disconnect', isAlive && connection !== null),
+    // The client dies only right after a request (`quiet` is the time since then), when its session has the longest to
+    // live.
+    ...stepIf('die', isAlive && world.client.context.quiet === 0),
     ...at('cut', (server, sid) => cut === null && matters(sid) && !isLooking(server)),
-    ...once('heal', cut !== null),
+    ...stepIf('heal', cut !== null),
     ...at('crash', (server, sid) => matters(sid) && !isLooking(server)),
     // An election ends all connections of the quorum, so the winner's name makes no difference.
     ...at('elect', (_, sid) => !isHealthy && sid === sids.findLast((each) => each !== cut)),

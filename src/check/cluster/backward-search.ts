@@ -44,7 +44,7 @@ export class BackwardSearch {
 
   constructor(private readonly part: ClusterPart) {
     const { explorer, visited, elsewhere } = part
-    this.isDone = explorer.edges.isDone()
+    this.isDone = explorer.edges.hasServedAllRequests()
     this.marked = new Uint8Array(visited.capacity)
     this.markedElsewhere = new Uint8Array(elsewhere.length)
   }

@@ -1,6 +1,9 @@
 /**
  * The options, progress and result of a run of the model checker. The search is breadth-first, and a level is the set of states
  * at one depth. A variant is a user's change of the spec.
+ *
+ * A fingerprint is a state's 64-bit hash, which is all that the search remembers of it. A cluster is a run that is
+ * distributed over several processes.
  */
 import type { Covered } from '../coverage/coverage.js'
 import type { Counterexample, ModelRequest } from '../model/counterexample.js'
@@ -119,7 +122,10 @@ export function collisionProbability(distinct: number, generated: number, bits: 
   return Math.min(1, (distinct * Math.max(0, generated - distinct)) / 2 ** bits)
 }
 
-/** Estimates the states left, assuming that the levels shrink as they grew. Returns null while they still grow. */
+/**
+ * Estimates the states left, assuming that the levels shrink as they grew. Returns null while they still grow. So it adds
+ * up the levels before the peak that are smaller than the current one.
+ */
 export function statesLeft(levels: readonly number[]): number | null {
   const largest = Math.max(...levels)
   const now = levels.at(-1) ?? 0

@@ -19,7 +19,7 @@ export interface Identity {
   readonly request: ModelRequest
   /** The files that the request names, and what these import. */
   readonly files: Digests
-  /** The space: its name, its slots, the fingerprints of its initial states. */
+  /** Identifies the encoded model: its name, the layout of a state, and the hashes of its initial states. */
   readonly space: string
   readonly reductions: readonly string[]
   readonly fingerprintBits: number
@@ -38,11 +38,13 @@ export interface RunTotals {
 /** The state of a run between two levels or pauses. */
 export interface Saved {
   readonly identity: Identity
+  /** The run's totals so far. */
   readonly standing: RunTotals
   readonly visited: Visited
   /** The unexpanded states of the current depth. `found` has those of the next. */
   readonly waiting: readonly StateBatch[]
   readonly found: readonly StateBatch[]
+  /** The state graph for the liveness check, in chunks. */
   readonly edges: readonly Int32Array[]
   /** In a cluster: the parents and successors of this process's states that other processes own. */
   readonly others?: { readonly parents: readonly Int32Array[]; readonly states: readonly Int32Array[] }
@@ -53,6 +55,7 @@ export class CheckpointError extends InputError {
   override readonly name = 'CheckpointError'
 }
 
+/** Describes a {@link Saved}. `waiting` and `found` are numbers of batches, and each `…Words` lists the lengths of chunks. */
 export interface Manifest {
   readonly format: typeof format
   readonly generation: number
@@ -69,7 +72,7 @@ export interface Manifest {
 const format = 'zoospec-checkpoint/3'
 
 /** The key in `Identity.files` for the digest of the spec and the checker. */
-const spec = 'zoospec itself'
+const ownCodeKey = 'zoospec itself'
 
 const beginAnew = 'begin anew: without --resume, or with another folder'
 
@@ -123,7 +126,7 @@ export function requireSameRun(directory: string, found: Identity, expected: Ide
   }
   const changed = changedFiles(found.files, expected.files)
   if (changed.length === 0) return
-  const [why, next] = changed.includes(spec)
+  const [why, next] = changed.includes(ownCodeKey)
     ? ['was begun with another version of zoospec', 'Go on with that version']
     : [`is of other contents of ${changed.join(', ')}`, 'Put back what was there']
   throw other(`${why}: what was visited may be wrong now. ${next}, or ${beginAnew}`)
@@ -148,7 +151,10 @@ export function batchOf(lines: string, rows: Int32Array): StateBatch {
   return { texts: Array.from(texts, (ofKind) => ofKind ?? []), rows }
 }
 
-/** Whether a file belongs to another save than `generation`. */
+/**
+ * Whether a file belongs to another save than `generation`. The generation is the number after the last dot, as in
+ * `table.7` or `waiting-0.7-rows`.
+ */
 export function isOfAnotherGeneration(name: string, generation: number): boolean {
   const ours =
     /^(table|edges|parents|states|(waiting|found)-\d+|checkpoint\.json)\.(\d+)(-rows|-texts)?$/.exec(name)

@@ -3,6 +3,9 @@
  * steps that are faults aren't logged.
  * The log is a sequence of 32-bit words, with one record for each expanded state: `~index, [mark], successor, successor, …`.
  * States are indexes in the table of visited states. Only a record's first word is negative, and marks are above every index.
+ *
+ * A goal is a condition such as "a leader is established", and a fault is a step such as a crash. A model's bounds, such as
+ * a maximum epoch, can make the goal unreachable. Such a state is "excused", and is no violation.
  */
 
 const chunkBits = 16
@@ -30,16 +33,17 @@ const names = new Map(Object.entries(marks).map(([name, word]) => [word as numbe
  */
 export type Aim = 'goal' | 'last try' | 'standstill'
 
-/** The results that {@link EdgeLog.reach} writes into `marked`, where 0 means undecided. An excused state gets `reachesGoal` too. */
+/** The values that {@link EdgeLog.reach} writes into `results`, where 0 means undecided. An excused state gets `reachesGoal` too. */
 export const reachesGoal = 1
 export const atStandstill = 2
 
-const none = new Uint8Array(0)
+const noResults = new Uint8Array(0)
 
 /** One thread's records, in chunks of a fixed size. */
 export class EdgeLog {
   private chunks: Int32Array[] = []
   private length = 0
+  /** The state whose record is being written. */
   private from = -1
   /** The offset of the first record that {@link reach} has not removed. */
   private start = 0
@@ -84,6 +88,7 @@ export class EdgeLog {
   /** Calls back for each state, and for each of its edges. */
   visit(state: (index: number, mark: Mark | null) => void, edge: (from: number, to: number) => void): void {
     let from = -1
+    // A state is reported one word late, because only the next word shows whether it has a mark.
     let isReported = true
     for (const words of this.words())
       for (const word of words) {
@@ -101,22 +106,23 @@ export class EdgeLog {
   }
 
   /** Whether some state has served all requests. Call it before {@link reach}, which removes edges. */
-  isDone(): boolean {
+  hasServedAllRequests(): boolean {
     return this.words().some((words) => words.includes(doneMark))
   }
 
   /**
-   * One pass of backward reachability: marks the states that meet the aim, and returns their number. Repeat it until it returns
-   * 0. It drops the records of states that reach the goal, and compacts the others towards the end. So each pass is shorter,
-   * and the log is useless for anything else afterwards.
-   * @param remoteMarks the results for the states of other processes
+   * One pass of backward reachability: sets `results[index]` for the states that meet the aim, and returns their number.
+   * Repeat it until it returns 0. It drops the records of states that reach the goal, and compacts the others towards the
+   * end. So each pass is shorter, and the log is useless for anything else afterwards.
+   * @param remoteResults the results for the states of other processes
    */
-  reach(marked: Uint8Array, aim: Aim, remoteMarks: Uint8Array = none): number {
+  reach(results: Uint8Array, aim: Aim, remoteResults: Uint8Array = noResults): number {
     const { firstRemote } = this
     let found = 0
+    // Each word is copied to `keptFrom`, which moves down. Setting it back to `recordEnd` drops the record just copied.
     let keptFrom = this.length
     let recordEnd = keptFrom
-    let hasMarkedSuccessor = false
+    let hasReachingSuccessor = false
     let hasSuccessor = false
     let mark = 0
     for (let at = this.length - 1; at >= this.start; at--) {
@@ -126,18 +132,18 @@ export class EdgeLog {
       if (word >= firstMark) mark = word
       else if (word >= 0) {
         hasSuccessor = true
-        hasMarkedSuccessor ||=
-          (word < firstRemote ? marked[word] : remoteMarks[word - firstRemote]) === reachesGoal
+        hasReachingSuccessor ||=
+          (word < firstRemote ? results[word] : remoteResults[word - firstRemote]) === reachesGoal
       } else {
         // The scan runs backwards, so this negative word completes a record.
-        const isMatch = aim === 'standstill' ? !hasSuccessor : meetsAim(aim, mark, hasMarkedSuccessor)
-        if (marked[~word] === 0 && isMatch) {
-          marked[~word] = aim === 'standstill' ? atStandstill : reachesGoal
+        const isMatch = aim === 'standstill' ? !hasSuccessor : meetsAim(aim, mark, hasReachingSuccessor)
+        if (results[~word] === 0 && isMatch) {
+          results[~word] = aim === 'standstill' ? atStandstill : reachesGoal
           found++
         }
-        if (marked[~word] === reachesGoal) keptFrom = recordEnd
+        if (results[~word] === reachesGoal) keptFrom = recordEnd
         recordEnd = keptFrom
-        hasMarkedSuccessor = false
+        hasReachingSuccessor = false
         hasSuccessor = false
         mark = 0
       }
@@ -154,8 +160,8 @@ export class EdgeLog {
   }
 }
 
-function meetsAim(aim: Exclude<Aim, 'standstill'>, mark: number, hasMarkedSuccessor: boolean): boolean {
+function meetsAim(aim: Exclude<Aim, 'standstill'>, mark: number, hasReachingSuccessor: boolean): boolean {
   return aim === 'goal'
-    ? mark === goalMark || mark === doneMark || hasMarkedSuccessor
-    : mark === overMark || (mark === lastTryMark && hasMarkedSuccessor)
+    ? mark === goalMark || mark === doneMark || hasReachingSuccessor
+    : mark === overMark || (mark === lastTryMark && hasReachingSuccessor)
 }

@@ -1,6 +1,9 @@
 /**
  * Detects an unbounded variable in a model, such as a counter that a user has added. The model checker would never finish with
  * one. The sign is a path on which the same state keeps recurring, except that some numbers or arrays are larger each time.
+ *
+ * `space` is the model with states encoded as integers, and steps as numbers (`codes`). `space.plain` is the same model
+ * with ordinary objects. `confirmed` replays steps on it, and builds the counterexample.
  */
 import type { Counterexample, ModelRequest, Violation } from '../model/counterexample.js'
 import type { AnyModel, Space, Path } from '../model/space.js'
@@ -9,7 +12,7 @@ import type { Explored } from './explain-findings.js'
 import { depthOf, pathTo } from './path-to-state.js'
 
 /** A state that recurs this often with larger variables counts as unbounded growth. */
-const repeats = 10
+const minRecurrences = 10
 
 /** States that are sampled to find a deep one. */
 const samples = 500
@@ -59,9 +62,10 @@ interface Growth {
 function growthAlong(model: AnyModel, states: readonly unknown[]): Growth | null {
   for (let point = points; point > 0; point--) {
     const end = Math.floor(((states.length - 1) * point) / points)
-    const times = growthUpTo(states, end)
-    if (times.length < repeats) continue
-    const shown = times.slice(0, repeats)
+    const recurrences = growthUpTo(states, end)
+    if (recurrences.length < minRecurrences) continue
+    const shown = recurrences.slice(0, minRecurrences)
+    // The message shows only the last few values.
     const last = shown.slice(-4).map(({ value }) => formatValue(value))
     const found = `${nameOf(shown[0]!.path, model.processes)} grows without end: ${last.join(', ')}, while everything else repeats; give it a bound`
     return {
@@ -79,7 +83,7 @@ function growthAlong(model: AnyModel, states: readonly unknown[]): Growth | null
 function growthUpTo(states: readonly unknown[], end: number): readonly (Grown & { readonly at: number })[] {
   let later = end
   let paths: string | null = null
-  const times: (Grown & { readonly at: number })[] = []
+  const recurrences: (Grown & { readonly at: number })[] = []
   for (let at = end - 1; at >= 0; at--) {
     const grown = grownBetween(states[at], states[later], '') ?? []
     const [first] = grown
@@ -87,10 +91,10 @@ function growthUpTo(states: readonly unknown[], end: number): readonly (Grown & 
     const named = grown.map(({ path }) => path).join()
     if (paths !== null && named !== paths) continue
     paths = named
-    times.unshift({ ...first, at: later })
+    recurrences.unshift({ ...first, at: later })
     later = at
   }
-  return times
+  return recurrences
 }
 
 /** The values that are larger in the later state; null if the states differ in any other way. */
@@ -113,7 +117,10 @@ function grownBetween(before: unknown, after: unknown, path: string): readonly G
   return grown
 }
 
-/** `.locals.1.peer.pings` as `pings of server 2`, `.channels.0.0.1` as `what server 1 sends to server 2`. */
+/**
+ * `.locals.1.peer.pings` as `pings of server 2`, `.channels.0.0.1` as `what server 1 sends to server 2`. `locals` has each
+ * process's variables. The last two indexes of a channel are its sender and receiver.
+ */
 function nameOf(path: string, processes: readonly string[]): string {
   const [, kind = '', first = '', ...rest] = path.split('.')
   const process = processes[Number(first)]

@@ -2,6 +2,9 @@
  * Turns the search's findings into counterexamples. A finding is a violation with the fingerprint (hash) of its state. The path
  * to that state is rebuilt from the table of visited states. `confirmed` then replays it on `space.plain`, the model with
  * unencoded states, which describes each step.
+ *
+ * A goal is a condition such as "a leader is established", and a fault is a step such as a crash. A state is named by its
+ * index in the table, and a step by a number, its code.
  */
 import type { Counterexample, ModelRequest, Violation } from '../model/counterexample.js'
 import type { Finding } from '../model/findings.js'
@@ -29,26 +32,28 @@ export function explain(explored: Explored, { low, high, violation }: Finding): 
 
 /**
  * The liveness check: every state must have a path without faults to the model's goal, and some state must have served all
- * requests (`isDone`). Returns a counterexample, or null. The workers must have explored every state.
+ * requests (if the model defines `goal.isDone`). Returns a counterexample, or null. The workers must have explored every state.
  */
 export async function findUnreachableGoal(
   explored: Explored,
-  workers: readonly Pick<PoolWorker, 'reach' | 'isDone'>[],
+  workers: readonly Pick<PoolWorker, 'reach' | 'hasServedAllRequests'>[],
 ): Promise<Counterexample | null> {
   const { space, visited } = explored
-  const isDone =
+  const isServed =
     space.plain.goal?.isDone === undefined ||
-    (await Promise.all(workers.map((worker) => worker.isDone()))).includes(true)
-  // If the model can describe what a state lacks for the goal, a dead end (`standstill`) is the clearest example.
-  const lost = await unreachableStates(visited, workers, space.plain.goal?.lacks !== undefined)
-  if (lost === null && isDone) return null
+    (await Promise.all(workers.map((worker) => worker.hasServedAllRequests()))).includes(true)
+  // `stuck` is null if all states reach the goal. Otherwise `first` is the shallowest that doesn't, and `standstill` the
+  // shallowest without a successor, or -1. That dead end is the clearer example, if the model can describe what it `lacks`.
+  const stuck = await unreachableStates(visited, workers, space.plain.goal?.lacks !== undefined)
+  if (stuck === null && isServed) return null
   const start = initialIndex(visited)
-  if (lost === null || (!isDone && lost.first === start))
+  // Unserved requests are reported if they are the only failure, or if even the initial state can't reach the goal.
+  if (stuck === null || (!isServed && stuck.first === start))
     return counterexampleTo(explored, start, () => neverServed(space.plain))
   const violationOf = (end: Int32Array) => goalViolation(space.plain, space.decode(end))
-  return lost.standstill === -1
-    ? counterexampleTo(explored, lost.first, violationOf, loopFrom)
-    : counterexampleTo(explored, lost.standstill, violationOf)
+  return stuck.standstill === -1
+    ? counterexampleTo(explored, stuck.first, violationOf, loopFrom)
+    : counterexampleTo(explored, stuck.standstill, violationOf)
 }
 
 function counterexampleTo(
@@ -76,13 +81,18 @@ export function counterexampleAlong(
 ): Counterexample {
   const actions = codes.map((code) => space.action(code))
   const first = space.decode(start)
+  // The path could not be rebuilt to its end: hashes have collided, or the model isn't deterministic.
   if (end === null) {
-    const lost = notReplayed(violationOf(start), 'no step leads on to the state in which it was found')
-    return confirmed(space.plain, request, first, actions, lost)
+    const replayFailure = notReplayed(
+      violationOf(start),
+      'no step leads on to the state in which it was found',
+    )
+    return confirmed(space.plain, request, first, actions, replayFailure)
   }
   const loop = findLoop(space.plain, space.decode(end))
   const all = [...actions, ...(loop?.into ?? []), ...(loop?.around ?? [])]
   const counterexample = confirmed(space.plain, request, first, all, violationOf(end))
+  // The replay may stop early. If it is complete, `loop` is the number of the cycle's first step, counted from 1.
   const showsLoop = loop !== null && counterexample.steps.length === all.length
   return showsLoop ? { ...counterexample, loop: all.length - loop.around.length + 1 } : counterexample
 }

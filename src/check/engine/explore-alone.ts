@@ -1,6 +1,10 @@
 /**
  * Runs the model checker's breadth-first search in one thread and without files, for the browser. It stops at the first
  * violation. If there is none, it checks that every state can reach the model's goal.
+ *
+ * `space` is the model with encoded states, and `space.plain` the original. Its goal is a condition such as "a leader is
+ * established". The `Explorer` and the goal's check are written for a pool of threads, so this file sets up a pool of one.
+ * A finding is a violation with the hash of its state, and `explain` rebuilds the path to it.
  */
 import type { Counterexample, ModelRequest } from '../model/counterexample.js'
 import type { Finding } from '../model/findings.js'
@@ -10,8 +14,10 @@ import { Explorer, maskOfBits } from './explorer.js'
 import { distinctStates, generatedStates, makeSharedCounters, total } from './shared-counters.js'
 import { type Verdict, verdictOf } from './verdict.js'
 import { Visited } from './visited.js'
+import type { PoolWorker } from './worker.js'
 
 interface AloneOptions {
+  /** The model's name and bounds, which a counterexample records. */
   readonly request: ModelRequest
   /** The search stops at about this many distinct states. */
   readonly maxStates: number
@@ -34,32 +40,42 @@ export interface AloneResult {
 }
 
 const timeSliceMs = 100
+const threadCount = 1
+const threadNumber = 0
+/** The table of visited states starts with space for this many, and doubles when it is full. */
+const initialStates = 100_000
+/** States are compared by a hash of two 32-bit halves. All bits of each half are used. */
+const fingerprintBits = 32
 
 export async function exploreAlone(
   space: Space,
   { request, maxStates, now, onProgress }: AloneOptions,
 ): Promise<AloneResult> {
-  const shared = makeSharedCounters(1)
-  let visited = Visited.make(100_000, false)
-  const options = { fingerprintBits: 32, maxStates, maxViolations: 1 }
-  const explorer = new Explorer(space, visited, options, shared, 0, { heapIsFull: () => false, now })
+  const counters = makeSharedCounters(threadCount)
+  let visited = Visited.make(initialStates, /* counters between threads */ false)
+  const options = { fingerprintBits, maxStates, maxViolations: 1 }
+  // A browser has no portable measure of its heap, so only `maxStates` limits the memory.
+  const thread = { heapIsFull: () => false, now }
+  const explorer = new Explorer(space, visited, options, counters, threadNumber, thread)
   let depth = 0
   const counts = () => ({
-    generated: total(shared, generatedStates),
-    distinct: total(shared, distinctStates),
+    generated: total(counters, generatedStates),
+    distinct: total(counters, distinctStates),
     depth,
   })
-  const grow = () => {
+  const growTable = () => {
     const grown = visited.grow()
     visited = grown.visited
     explorer.regrow(visited, grown.moved)
   }
-  const explored = () => ({ space, visited, fingerprintMask: maskOfBits(options.fingerprintBits), request })
-  const end = (found: Counterexample | null, isExhausted: boolean): AloneResult => {
+  const explored = () => ({ space, visited, fingerprintMask: maskOfBits(fingerprintBits), request })
+  const end = (found: Counterexample | null, { isExhausted }: { isExhausted: boolean }): AloneResult => {
     const verdict = verdictOf(found === null ? [] : [found], isExhausted, space.coverage())
     return { ...counts(), verdict, found }
   }
-  const endAt = (finding: Finding) => end(explain(explored(), finding), false)
+  const endAt = (finding: Finding) => end(explain(explored(), finding), { isExhausted: false })
+  // `seed` queues the initial states. `advance` moves to the next depth, and returns its number of states. `explore`
+  // expands them until they are `done`, the table is `full`, the `limit` of states is reached, or the time slice ends.
   let report = explorer.seed()
   if (report.findings[0] !== undefined) return endAt(report.findings[0])
   for (let waiting = explorer.advance(); waiting > 0; waiting = explorer.advance(), depth++) {
@@ -67,18 +83,15 @@ export async function exploreAlone(
       report = explorer.explore(timeSliceMs)
       onProgress(counts())
       if (report.findings[0] !== undefined) return endAt(report.findings[0])
-      if (report.status === 'limit') return end(null, false)
-      if (report.status === 'full') grow()
+      if (report.status === 'limit') return end(null, { isExhausted: false })
+      if (report.status === 'full') growTable()
     } while (report.status !== 'done')
   }
-  const stuck =
-    space.plain.goal === undefined
-      ? null
-      : await findUnreachableGoal(explored(), [
-          {
-            isDone: async () => explorer.edges.isDone(),
-            reach: async (marked, aim) => explorer.edges.reach(marked, aim),
-          },
-        ])
-  return end(stuck, true)
+  if (space.plain.goal === undefined) return end(null, { isExhausted: true })
+  // The goal's check queries the state graph that each worker of a pool has recorded.
+  const onlyWorker: Pick<PoolWorker, 'hasServedAllRequests' | 'reach'> = {
+    hasServedAllRequests: async () => explorer.edges.hasServedAllRequests(),
+    reach: async (results, aim) => explorer.edges.reach(results, aim),
+  }
+  return end(await findUnreachableGoal(explored(), [onlyWorker]), { isExhausted: true })
 }

@@ -4,6 +4,10 @@
  * level.
  * A state is a row of integers. The `Space` loads one as `current`, and calls back with each successor in `next`. The shared
  * table of visited states stores only a fingerprint: a 64-bit hash in the halves `low` and `high`, of which neither may be 0.
+ *
+ * `space.low`, `high`, `fault` and `broken()` (violates an invariant) describe the state that was just loaded or emitted.
+ * `space.refused` means that no transition handles a message. If the model has a goal (a liveness condition), `edges`
+ * records the state graph for its check.
  */
 import { EdgeLog, type Mark } from './edge-log.js'
 import { brokenIn, deadlock, type Finding, keyOf, thrown } from '../model/findings.js'
@@ -80,17 +84,21 @@ export class Explorer {
   readonly edges: EdgeLog
   private waiting: StateQueue
   private found: StateQueue
+  /** The table index of the state that is being expanded, and the number of its successors so far. */
   private parent = noParent
   private successors = 0
   private readonly findings: Finding[] = []
-  private readonly broken = new Set<string>()
+  private readonly violationKeys = new Set<string>()
   private readonly fingerprintMask: number
   private readonly hasGoal: boolean
+  /** The positions of this thread's counters in the shared arrays. */
   private readonly generatedAt: number
   private readonly distinctAt: number
+  /** Adds a fingerprint to the table. Returns its index if it was known, and the negative `~index` if it is new. */
   private insert: (low: number, high: number) => number
   /** New states that this thread may insert before it checks how full the table is. */
   private quota = 0
+  /** Whether the quota ran out during an expansion, which is repeated after the table has grown. */
   private overflowed = false
 
   constructor(
@@ -118,8 +126,9 @@ export class Explorer {
     this.resetQuota()
     this.successors = 0
     try {
-      this.space.initial(this.take)
+      this.space.initial(this.onSuccessor)
     } catch (error) {
+      // There is no state to blame yet, so (1, 1) stands in for a fingerprint.
       this.handleError(error, 1, 1)
     }
     return this.report(this.overflowed ? 'full' : 'done')
@@ -135,7 +144,7 @@ export class Explorer {
       for (let left = batchSize; left > 0 && this.waiting.length > 0 && !this.overflowed; left--)
         this.waiting.shift(this.expand)
       if (this.overflowed) return this.report('full')
-      if (this.broken.size >= this.options.maxViolations) stopAll(this.shared)
+      if (this.violationKeys.size >= this.options.maxViolations) stopAll(this.shared)
     }
     if (threads(this.shared) > 1) Atomics.store(this.shared.needsWork, 0, 1)
     return this.report('done')
@@ -222,12 +231,13 @@ export class Explorer {
   private expandLoaded(low: number, high: number): void {
     const { space } = this
     if (this.hasGoal) this.edges.begin(this.parent, this.markOf())
-    space.expand(this.take)
+    space.expand(this.onSuccessor)
     if (space.refused) this.noteBroken(low, high, space.current)
     else if (this.successors === 0 && !space.mayEnd())
       this.note(low, high, deadlock(space.plain, space.decode(space.current)))
   }
 
+  /** What the loaded state means for the goal: all requests are served (`done`), the goal holds, or the bounds excuse it. */
   private markOf(): Mark | null {
     const { space } = this
     if (space.isDone()) return 'done'
@@ -242,7 +252,7 @@ export class Explorer {
   }
 
   /** Handles the successor in `space.next`. If it is new, which a negative index shows, it is queued and checked. */
-  private readonly take = (): void => {
+  private readonly onSuccessor = (): void => {
     const { space } = this
     if (this.quota <= 0) throw tableIsFull
     const low = space.low & this.fingerprintMask || 1
@@ -268,8 +278,8 @@ export class Explorer {
 
   private note(low: number, high: number, violation: Finding['violation']): void {
     const key = keyOf(violation)
-    if (this.broken.has(key)) return
-    this.broken.add(key)
+    if (this.violationKeys.has(key)) return
+    this.violationKeys.add(key)
     this.findings.push({ low, high, violation })
   }
 

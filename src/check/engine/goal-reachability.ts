@@ -2,6 +2,10 @@
  * The model checker's liveness check: from every state, a path without faults must lead to the model's goal, such as an
  * established leader. The workers mark states backwards from the goal until nothing changes. Unmarked states are violations.
  * A state is identified by its index in the table of visited states.
+ *
+ * A fault is a step such as a crash. Each worker holds a part of the graph's edges. `worker.reach(marks, aim)` makes one
+ * pass over them, writes into the shared array `marks`, and returns the number of states that it has newly marked. `aim`
+ * selects which states it looks for.
  */
 import { tellState } from '../model/findings.js'
 import type { Violation } from '../model/counterexample.js'
@@ -68,7 +72,7 @@ const isBefore = (visited: Visited, index: number, other: number): boolean =>
   visited.high(index) < visited.high(other) ||
   (visited.high(index) === visited.high(other) && visited.low(index) < visited.low(other))
 
-/** The index of an initial state. */
+/** The index of an initial state. With nothing marked, the shallowest unmarked state is an initial one. */
 export const initialIndex = (visited: Visited): number =>
   findShallowestUnmarked(visited, new Uint8Array(visited.capacity))
 

@@ -3,6 +3,10 @@
  * each slot holds the number of a component: the state of one server or channel. The search always expands a state with a
  * rarely seen component, and visits no state twice.
  * A guard reads only its own server, so reaching many states of each server matters more than reaching all their combinations.
+ *
+ * The `Space` is a cursor over the model. `load` sets `current`, and `expand` calls back once for each successor, in the
+ * reused buffer `next`. During that call, `code()` is the step's number, and `broken()` tests the invariants. `refused`
+ * means that no transition handles a message.
  */
 import { Random } from '../../base/random/random.js'
 import { differenceMark } from '../coverage/coverage.js'
@@ -29,16 +33,18 @@ export class GuidedWalker {
   /** States generated, over all walks. */
   generated = 0
   private readonly random: Random
+  /** All states found, numbered consecutively. `intern` returns a row's number, and adds the row if it is new. */
   private readonly rows: TupleTable
-  /** For each state: its parent, the step from there, and its group. */
+  /** For each state: its parent, the step from there, and its group. A `Pool` is a growing array of integers. */
   private readonly parents = new Pool()
   private readonly codes = new Pool()
   private readonly groups: Group[] = []
-  /** The group of the states whose paths don't differ from the spec. */
+  /** The group of the states whose paths don't differ from the spec. Its `steps` is infinite, so any other group is rarer. */
   private readonly asInSpec: Group
   private readonly byTransition: Group[] = []
-  /** The states to expand, by the logarithm of the count of their rarest component. */
+  /** The states to expand, in buckets by the bit length (0 to 32) of the count of their rarest component. */
   private readonly waiting = Array.from({ length: 33 }, (): number[] => [])
+  /** The number of the state that is being expanded. */
   private expanded = noParent
   private broken: BrokenPath | null = null
 
@@ -51,7 +57,7 @@ export class GuidedWalker {
     this.asInSpec = this.newGroup(Infinity)
   }
 
-  /** Continues for some steps, or until a violation; null if it found none. */
+  /** Continues for some steps, or until a violation; null if it found none. `_number` exists only to match `Walker.walk`. */
   walk(_number: number, steps: number): BrokenPath | null {
     this.broken = null
     this.space.hasFingerprints = false
@@ -103,6 +109,10 @@ export class GuidedWalker {
     else this.waiting[32 - Math.clz32(this.countComponents(group))]!.push(state)
   }
 
+  /**
+   * The successor's group: its parent's, unless this step differs from the spec by a rarer transition. Counts that
+   * difference.
+   */
   private groupAfterStep(): Group {
     const before = this.groups[this.expanded]!
     const taken = this.space.taken()
@@ -118,6 +128,7 @@ export class GuidedWalker {
     const { next } = this.space
     let min = Infinity
     for (let slot = 0; slot < next.length; slot++) {
+      // An unset entry reads as -1, so a component's first occurrence gives 0.
       const seen = counts[slot]!.get(next[slot]!) + 1
       counts[slot]!.set(next[slot]!, seen)
       min = Math.min(min, seen)

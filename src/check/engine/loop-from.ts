@@ -1,4 +1,9 @@
-/** Finds the cycle that ends a liveness counterexample (a lasso). It starts from a state that can't reach the model's goal. */
+/**
+ * Finds the cycle that ends a liveness counterexample (a lasso). It starts from a state that can't reach the model's goal.
+ *
+ * A goal is a condition such as "a leader is established". Faults, such as crashes, are left out: the cycle must show that
+ * the protocol makes no progress by itself.
+ */
 import type { AnyModel } from '../model/space.js'
 import { canonical } from '../values/canonical.js'
 
@@ -21,6 +26,7 @@ interface Reached {
 export function loopFrom(model: AnyModel, start: unknown): Loop | null {
   const first: Reached = { state: start, parent: null, action: undefined }
   const seen = new Map([[canonical(start), first]])
+  // The map is also the queue, because its iterator visits entries that are added meanwhile.
   for (const from of seen.values()) {
     for (const action of model.actions(from.state)) {
       if (model.goal?.isFault(action, from.state) ?? false) continue
@@ -41,6 +47,7 @@ function isAncestor(old: Reached, young: Reached): boolean {
   return false
 }
 
+/** The actions from the ancestor `from` to `end`. Null stands for the start of the search. */
 function actionsTo(end: Reached, from: Reached | null): readonly unknown[] {
   const actions: unknown[] = []
   for (let at = end; at !== from && at.parent !== null; at = at.parent) actions.unshift(at.action)

@@ -3,6 +3,9 @@
  * shortest path with the remaining steps.
  * A path is an initial state and a list of `codes`, the numbers of its steps. A state is a row of integers. The `Space` loads
  * one, and calls back with each successor in `next`. `space.refused` means that no transition handles a message.
+ *
+ * `next` is a reused buffer. During the callback, `space.code()` is the step's number, `broken()` tests the invariants, and
+ * `low` and `high` are the halves of the state's hash.
  */
 import type { Violation } from '../model/counterexample.js'
 import { brokenIn, deadlock, keyOf, thrown, type BrokenPath } from '../model/findings.js'
@@ -20,6 +23,7 @@ export function minimize(space: Space, broken: BrokenPath): BrokenPath {
   return (path === null ? null : trial.run(path)) ?? shorter
 }
 
+/** Drops chunks of steps, and halves their size whenever none can go. `dropChunks` returns the same object then. */
 function dropSteps(trial: Trial, broken: BrokenPath): BrokenPath {
   let best = trial.run(broken.codes) ?? broken
   let size = Math.ceil(best.codes.length / 2)
@@ -46,12 +50,13 @@ function dropChunks(trial: Trial, broken: BrokenPath, size: number): BrokenPath 
 
 /** Replays candidate paths, and checks whether they still show the original violation. */
 class Trial {
-  private readonly key: string
+  private readonly violationKey: string
   private expanded = 0
+  /** The replay's current state. `onSuccessor` overwrites it, and reports to `step` through the fields below. */
   private readonly row: Int32Array
   private successors = 0
-  private wanted = -1
-  private taken = false
+  private wantedCode = -1
+  private isStepTaken = false
   private found: Violation | null = null
   private readonly atStart: Violation | null
 
@@ -59,7 +64,7 @@ class Trial {
     private readonly space: Space,
     private readonly broken: BrokenPath,
   ) {
-    this.key = keyOf(broken.violation)
+    this.violationKey = keyOf(broken.violation)
     this.row = new Int32Array(space.slots)
     this.atStart = this.sameViolationIn(broken.start)
   }
@@ -88,15 +93,15 @@ class Trial {
     space.load(this.row, 0)
     this.expanded++
     this.successors = 0
-    this.wanted = code
-    this.taken = false
+    this.wantedCode = code
+    this.isStepTaken = false
     try {
       space.expand(this.onSuccessor)
     } catch (error) {
       this.found = this.findSameViolation([thrown(error)])
       return false
     }
-    if (this.taken) return true
+    if (this.isStepTaken) return true
     if (space.refused) this.found = this.sameViolationIn(space.current)
     else if (this.successors === 0 && !space.mayEnd())
       this.found = this.findSameViolation([deadlock(space.plain, space.decode(space.current))])
@@ -106,8 +111,8 @@ class Trial {
   private readonly onSuccessor = (): void => {
     const { space } = this
     this.successors++
-    if (this.taken || space.code() !== this.wanted) return
-    this.taken = true
+    if (this.isStepTaken || space.code() !== this.wantedCode) return
+    this.isStepTaken = true
     this.row.set(space.next)
     if (space.broken()) this.found = this.sameViolationIn(space.next)
   }
@@ -117,7 +122,7 @@ class Trial {
   }
 
   private findSameViolation(violations: readonly Violation[]): Violation | null {
-    return violations.find((violation) => keyOf(violation) === this.key) ?? null
+    return violations.find((violation) => keyOf(violation) === this.violationKey) ?? null
   }
 }
 
@@ -142,9 +147,10 @@ function shortest(
   breaks: (codes: readonly number[]) => boolean,
 ): readonly number[] | null {
   const allowed = new Set(codes)
-  const visited = Visited.make(maxKeptStates, false)
+  const visited = Visited.make(maxKeptStates, /* shared between threads */ false)
   const reached: Reached[] = [{ row: start, from: null, code: -1 }]
   space.load(start, 0)
+  // The table reserves 0 for empty entries, hence `|| 1`. `insert` returns a negative number for a new state.
   visited.insert(space.low || 1, space.high || 1, noParent)
   for (const from of reached) {
     const path = pathTo(from)
@@ -157,7 +163,10 @@ function shortest(
   return null
 }
 
-/** Adds the successors of a state. @returns the ends of paths that may violate something */
+/**
+ * Appends the new successors of `from` to `reached`, the search's queue.
+ * @returns the continuations of its path that may show a violation: `[code]` for a successor, and `[]` for `from` itself
+ */
 function expand(
   space: Space,
   reached: Reached[],

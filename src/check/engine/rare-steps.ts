@@ -2,6 +2,10 @@
  * Steers the model checker's random walks towards steps that earlier runs rarely took. Steps are counted by transition, and by
  * the kinds of faults that preceded it in the walk. All walks prefer rare steps, and three of four first replay a path to one.
  * Such a path (`way`) is a list of positions: for each step, which of the state's successors was taken.
+ *
+ * The walker calls `begin` for each walk. While the `Space` (the model's cursor) emits a state's successors one by one, it
+ * calls `weight` and perhaps `choose`. Then it calls `take`. A step runs transitions of the spec's machines, and has a
+ * kind. A fault is a step such as a crash.
  */
 import type { Random } from '../../base/random/random.js'
 import {
@@ -22,6 +26,7 @@ const maxDroppedSteps = 10
 interface FaultGroup {
   readonly faults: readonly string[]
   readonly weights: number[]
+  /** How often this run took the transition, and the shortest path to it, as positions separated by spaces. */
   readonly walked: { taken: number; way?: string }[]
 }
 
@@ -33,8 +38,9 @@ export class RareSteps {
   /** The path of the current walk so far. */
   private positions: number[] = []
   /** The path that the current walk replays. */
-  private way: readonly number[] = []
-  private chosen: readonly number[] = []
+  private replayedPath: readonly number[] = []
+  /** The candidate for the next step: its transitions, its position, and its kind if it is a fault. */
+  private chosenTransitions: readonly number[] = []
   private chosenPosition = 0
   private chosenFault: string | undefined
 
@@ -53,15 +59,15 @@ export class RareSteps {
   begin(random: Random): void {
     this.group = this.groupFor([])
     this.positions = []
-    this.way = []
+    this.replayedPath = []
     if (this.rarePaths.length === 0 || random.below(4) === 0) return
     const way = this.rarePaths[random.below(this.rarePaths.length)]!
-    this.way = way.slice(0, Math.max(0, way.length - random.below(maxDroppedSteps)))
+    this.replayedPath = way.slice(0, Math.max(0, way.length - random.below(maxDroppedSteps)))
   }
 
   /** The position of the successor that the replay takes next; undefined once the replay is over. */
   positionToReplay(): number | undefined {
-    return this.way[this.positions.length]
+    return this.replayedPath[this.positions.length]
   }
 
   /** The weight of the successor that the space is emitting: that of its rarest transition. */
@@ -74,7 +80,7 @@ export class RareSteps {
   /** Remembers the successor that the space is emitting as the walk's candidate. A later call replaces it. */
   choose(position: number): void {
     const { space } = this
-    this.chosen = this.transitionNumbers()
+    this.chosenTransitions = this.transitionNumbers()
     this.chosenPosition = position
     this.chosenFault = space.fault ? space.kinds[space.kind] : undefined
   }
@@ -82,7 +88,7 @@ export class RareSteps {
   /** Counts the last candidate as taken. While a step is rare, the shortest path to it is kept. */
   take(): void {
     this.positions.push(this.chosenPosition)
-    for (const number of this.chosen) {
+    for (const number of this.chosenTransitions) {
       const walked = (this.group.walked[number] ??= { taken: 0 })
       if (++walked.taken <= maxRare) walked.way = shorterWay(walked.way, this.positions.join(' '))!
     }
@@ -99,7 +105,10 @@ export class RareSteps {
     return addWalked([steps])
   }
 
-  /** The numbers of a step's transitions, or of its kind if it has none. */
+  /**
+   * The numbers of a step's transitions. A step without any counts by its kind, and kinds are numbered after all
+   * transitions. `differenceMark` is a marker in the space's list, and no transition.
+   */
   private transitionNumbers(): readonly number[] {
     const taken = this.space.taken().filter((number) => number !== differenceMark)
     return taken.length > 0 ? taken : [this.transitions.length + this.space.kind]

@@ -2,6 +2,10 @@
  * Serializes the model checker's states for another thread or a file. A state is a row of slots. Each slot holds the id of an
  * interned component, such as one server's state or a channel. Ids differ between threads. So the sender numbers the components
  * anew for each reader, and sends each one's text only once.
+ *
+ * So an "id" is local to a thread, and a "number" belongs to one pair of sender and reader. `Components` is the interning
+ * table of one kind of component: `text(id)` serializes, and `read(text)` interns. `space.components` has the table of each
+ * slot, and slots of the same kind share one.
  */
 import type { Components, Space } from '../model/space.js'
 import { Column } from '../values/int-tables.js'
@@ -22,10 +26,11 @@ export class BatchPacker {
     this.sent = byKind(space, (components) => ({ components, numbers: new Column(), count: 0, texts: [] }))
   }
 
+  /** Packs rows that lie end to end in one array. The packer remembers what it has sent, so no batch may be skipped. */
   pack(rows: Int32Array): StateBatch {
     const { kinds, slots } = this.sent
     const packed = new Int32Array(rows.length)
-    for (let at = 0; at < rows.length; at++) packed[at] = numberIn(slots[at % slots.length]!, rows[at]!)
+    for (let at = 0; at < rows.length; at++) packed[at] = assignNumber(slots[at % slots.length]!, rows[at]!)
     return { texts: kinds.map(({ texts }) => texts.splice(0)), rows: packed }
   }
 }
@@ -41,7 +46,8 @@ interface Sent {
   readonly texts: string[]
 }
 
-function numberIn(sent: Sent, id: number): number {
+/** The reader's number for an id. An unknown id (-1) gets the next number, and its text is queued for the batch. */
+function assignNumber(sent: Sent, id: number): number {
   const known = sent.numbers.get(id)
   if (known !== -1) return known
   sent.texts.push(sent.components.text(id))

@@ -1,6 +1,9 @@
 /**
  * Decides the verdict of a run of the model checker, and the exit code for several runs. A variant is a user's change of the
  * spec's machines, and is checked in each model that uses them.
+ *
+ * `Covered` is a run's coverage. Its flag `exercised` says that the variant differed from the spec at least once.
+ * `isExercised` is stricter: every part of the variant must have run, too.
  */
 import { type Covered, coveredByAll } from '../coverage/coverage.js'
 import { isExercised } from '../coverage/untested-parts.js'

@@ -53,7 +53,10 @@ export class Visited {
     return this.capacity - 1
   }
 
-  /** Inserts a fingerprint. Returns its index if it was known, and the negative `~index` if it is new. Not thread-safe. */
+  /**
+   * Inserts a fingerprint. Returns its index if it was known, and the negative `~index` if it is new. Not thread-safe.
+   * Probing starts at a mix of both halves. The capacity is a power of two, so `& mask` wraps around.
+   */
   insert(low: number, high: number, parent: number): number {
     const { words, mask } = this
     for (let at = (low ^ (high << 7)) & mask; ; at = (at + 1) & mask) {
@@ -119,7 +122,10 @@ export class Visited {
     return this.words[index * wordsPerEntry] !== 0
   }
 
-  /** A table twice as large with the same states. No thread may insert meanwhile. Throws a RangeError without memory. */
+  /**
+   * A table twice as large with the same states. No thread may insert meanwhile. Throws a RangeError without memory.
+   * Parents are set in a second pass, when all new indexes are known.
+   */
   grow(): Grown {
     const shared = isShared(this.buffer)
     const visited = Visited.make(this.capacity * 2 * maxLoadFactor, shared)

@@ -2,6 +2,10 @@
  * The model checker's random walks, in one thread. Each runs until a violation or the maximum length.
  * A state is a row of slots, one for each process (a server or client) or channel. The `Space` loads a state, and calls back
  * with each successor in `next`. A code is the number of a step.
+ *
+ * `next` is a reused buffer. During the callback, `space.code()`, `kind` and `fault` (such as a crash) describe the step,
+ * and `broken()` tests the invariants. `space.refused` means that no transition handles a message. Each walk draws its own
+ * weights for choosing among successors. A "swarm" walk also favours some kinds of steps.
  */
 import type { Violation } from '../model/counterexample.js'
 import { brokenIn, deadlock, thrown, type BrokenPath } from '../model/findings.js'
@@ -28,16 +32,18 @@ export class Walker {
   /** States generated, over all walks. */
   generated = 0
   private random = new Random(0)
+  /** A random value of this walk, from which `kindWeights` are derived on demand. */
   private salt = 0
-  private weights: number[] = []
+  private kindWeights: number[] = []
   private faultWeight = 1
   /** The weights of processes. A step belongs to the process of the first slot that it changes. */
   private slotWeights: number[] = []
   private hasSwarm = false
   private hasSlowProcesses = false
+  /** The successor chosen so far, which becomes the walk's next state. `onSuccessor` writes it and the counters below. */
   private readonly chosen: Int32Array
   private chosenCode = -1
-  private started = false
+  private hasInitialState = false
   private totalWeight = 0
   private successors = 0
   private zeroWeightCount = 0
@@ -67,7 +73,7 @@ export class Walker {
   private walkOn(number: number, depth: number): BrokenPath | null {
     this.random = new Random(this.seed, number)
     this.salt = this.random.word()
-    this.weights = []
+    this.kindWeights = []
     this.faultWeight = faultWeights[this.random.below(faultWeights.length)]!
     this.hasSwarm = this.random.below(2) === 0
     this.hasSlowProcesses = this.random.below(2) === 0
@@ -87,19 +93,21 @@ export class Walker {
   /** Picks an initial state. */
   private start(): Int32Array {
     this.reset()
-    this.started = false
-    this.space.initial(this.consider)
-    this.started = true
+    this.hasInitialState = false
+    this.space.initial(this.onSuccessor)
+    this.hasInitialState = true
     return this.chosen.slice()
   }
 
-  /** Takes a step. Returns true if the state has no successor. */
+  /**
+   * Takes a step, appends it to `codes`, and sets `violation` if it finds one. Returns true if the state has no successor.
+   */
   private step(codes: number[]): boolean {
     const { space } = this
     space.load(this.chosen, 0)
     this.reset()
     try {
-      space.expand(this.consider)
+      space.expand(this.onSuccessor)
     } catch (error) {
       this.violation = thrown(error)
       return false
@@ -121,30 +129,30 @@ export class Walker {
   }
 
   /** Checks the successor in `space.next`, and may make it the walk's next state. */
-  private readonly consider = (): void => {
+  private readonly onSuccessor = (): void => {
     if (this.violation !== null) return
     const { space } = this
     this.generated++
     this.successors++
     if (this.picks()) {
       for (let slot = 0; slot < space.slots; slot++) this.chosen[slot] = space.next[slot]!
-      if (this.started) this.chosenCode = space.code()
-      if (this.started) this.rare?.choose(this.successors - 1)
+      if (this.hasInitialState) this.chosenCode = space.code()
+      if (this.hasInitialState) this.rare?.choose(this.successors - 1)
     }
     if (!space.broken()) return
     this.violation = brokenIn(space.plain, space.decode(space.next))[0] ?? null
-    this.brokenCode = this.started ? space.code() : -1
+    this.brokenCode = this.hasInitialState ? space.code() : -1
     this.chosen.set(space.next)
   }
 
   /**
    * Weighted reservoir sampling: whether this successor replaces the choice so far. While all weights are 0, the choice is
-   * uniform. The replay of a path to a rare step overrides it.
+   * uniform. The replay of a path to a rare step overrides it. `random.part()` is uniform between 0 and 1.
    */
   private picks(): boolean {
-    const replayed = this.started ? this.rare?.positionToReplay() : undefined
+    const replayed = this.hasInitialState ? this.rare?.positionToReplay() : undefined
     if (replayed !== undefined && this.successors > replayed) return this.successors === replayed + 1
-    const weight = this.started ? this.weight() : 1
+    const weight = this.hasInitialState ? this.weight() : 1
     this.totalWeight += weight
     if (weight > 0) return this.random.part() * this.totalWeight < weight
     return this.totalWeight === 0 && this.random.part() * ++this.zeroWeightCount < 1
@@ -165,9 +173,9 @@ export class Walker {
 
   /** The swarm weight of a kind of step. It hashes the kind's name, because its number depends on this thread's earlier walks. */
   private preference(kind: number): number {
-    const known = this.weights[kind]
+    const known = this.kindWeights[kind]
     if (known !== undefined) return known
     const { low } = hashText(`${this.salt} ${this.space.kinds[kind] ?? ''}`)
-    return (this.weights[kind] = swarmWeights[low & 3] ?? 1)
+    return (this.kindWeights[kind] = swarmWeights[low & 3] ?? 1)
   }
 }

@@ -1,6 +1,10 @@
 /**
  * The methods that the model checker's coordinator calls on each thread of its breadth-first search. A worker wraps an
  * `Explorer`, and serializes the states that move between threads. A level is the set of states at one depth.
+ *
+ * The coordinator calls `seed` once, and then `advance` and `explore` for each level. After the last level comes the
+ * liveness check: every state must have a path to the model's goal, such as an established leader. It uses `reach` and
+ * `hasServedAllRequests`.
  */
 import type { Covered } from '../coverage/coverage.js'
 import type { Aim } from './edge-log.js'
@@ -20,9 +24,14 @@ export type PoolWorker = {
 /** The functions of a worker, in its own thread. */
 export class ExplorerWorker {
   private readonly explorer: Explorer
+  /**
+   * One serializer for each other worker, by its number. Each remembers the parts of states that it has already
+   * transferred.
+   */
   private readonly packers = new Map<number, BatchPacker>()
   private readonly unpackers = new Map<number, BatchUnpacker>()
 
+  /** @param table the memory of the table of visited states, which all workers share */
   constructor(
     private readonly space: Space,
     table: ArrayBufferLike,
@@ -61,7 +70,7 @@ export class ExplorerWorker {
     return packer.pack(this.explorer.give(count))
   }
 
-  /** A self-contained copy of a queue, as for a checkpoint. */
+  /** A self-contained copy of the queue of this level (`waiting`) or of the next (`found`), for a checkpoint. */
   copy(which: Queue): StateBatch {
     return new BatchPacker(this.space).pack(this.explorer.copy(which))
   }
@@ -93,13 +102,19 @@ export class ExplorerWorker {
     for (const chunk of words) this.explorer.edges.append(chunk)
   }
 
-  /** Whether some state has served all requests. */
-  isDone(): boolean {
-    return this.explorer.edges.isDone()
+  /** Whether this worker has expanded a state in which the modelled clients have had all their requests served. */
+  hasServedAllRequests(): boolean {
+    return this.explorer.edges.hasServedAllRequests()
   }
 
-  /** One backward pass of the liveness check: marks states with an edge to a marked one, and returns their number. */
-  reach(marked: Uint8Array, aim: Aim): number {
-    return this.explorer.edges.reach(marked, aim)
+  /**
+   * One backward pass of the liveness check over this worker's edges. It discards the edges that it no longer needs.
+   * @param results one byte for each visited state, shared by all workers, in which the pass marks states
+   * @param aim the states to mark: those with a path to the `goal`, those that only the model's bounds keep from it (`last
+   * try`), or dead ends (`standstill`)
+   * @returns the number of newly marked states
+   */
+  reach(results: Uint8Array, aim: Aim): number {
+    return this.explorer.edges.reach(results, aim)
   }
 }

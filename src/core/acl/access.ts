@@ -32,7 +32,8 @@ export class Access {
 
   /** Whether a client with these identities may make a request. Runs {@link permissionMachine} to its final state. */
   permits(request: AccessRequest, identities: readonly Id[]): boolean {
-    // The machine permits everything under the open ACL. Most znodes have it, and the steps would slow their reads.
+    // A shortcut for the open ACL (`world:anyone` with all permissions), which most znodes share as one object. A request
+    // has the ACL of the znode, of its parent, or both. The defaults fill in the missing one with the other.
     const { znode = request.parent, parent = znode } = request
     if (znode === openAcl && parent === openAcl) return true
     const check = new PermissionCheck(request, identities, this.options, this.grants)
@@ -64,7 +65,7 @@ export class Access {
         if (proved.length === 0) return ErrorCode.InvalidACL
         for (const own of proved) fixed.push({ perms, id: own })
       } else if (id === null) {
-        // ACL-45
+        // ACL-45: as in Apache, a null id of a known scheme is a MarshallingError.
         const isKnown = scheme === 'world' || this.schemes.has(scheme)
         return isKnown ? ErrorCode.MarshallingError : ErrorCode.InvalidACL
       } else if (scheme === 'world' ? id === 'anyone' : this.schemes.get(scheme)?.isValid(id) === true) {
@@ -86,7 +87,7 @@ export class Access {
   }
 }
 
-/** ACL-40: keeps the first of equal entries. */
+/** ACL-40: keeps the first of equal entries. The key has the id's length, so that id and scheme can't run into each other. */
 function dropDuplicates(acl: readonly AskedAcl[]): readonly AskedAcl[] {
   if (acl.length === 1) return acl
   const seen = new TextSet()

@@ -3,7 +3,7 @@
 /** An address as groups of bits: four groups of 8 for IPv4, or eight of 16 for IPv6. */
 type Address = readonly number[]
 
-const bitsPerGroup = (address: Address): number => 2 * address.length
+const bitsPerGroup = (address: Address): number => (address.length === 4 ? 8 : 16)
 
 export const isBlock = (text: string): boolean => parseBlock(text) !== undefined
 
@@ -32,6 +32,7 @@ export function listAddressKeys(text: string): string[] {
   )
 }
 
+/** A compact key, not for display: one character for the prefix length, and one for each group's bits within the prefix. */
 function formatBlock(address: Address, bits: number): string {
   return String.fromCharCode(bits, ...address.map((group, at) => group >> countIgnored(address, at, bits)))
 }
@@ -51,6 +52,7 @@ function parseBlock(text: string): { address: Address; bits: number } | undefine
   return bits === undefined ? undefined : { address, bits }
 }
 
+/** Here and for IPv6, `split` stops at one part more than is valid. That detects a surplus without splitting a huge text. */
 function parseAddress(text: string): Address | undefined {
   if (text.includes(':')) return parseIpv6(text)
   const numbers = text.split('.', 5).map((part) => parseNumber(part, 255))

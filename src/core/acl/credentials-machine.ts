@@ -15,6 +15,7 @@ type CredentialsEvent = { type: 'PROVED' } | { type: 'PROVED_SUPER' } | { type: 
 
 export const credentialsMachine = setup({
   types: { context: {} as CredentialsContext, events: {} as CredentialsEvent },
+  // Each guard or action calls the context's method of the same name.
   ...methodsOf<CredentialsContext, CredentialsEvent>(),
 }).createMachine({
   id: 'credentials',

@@ -1,4 +1,10 @@
-/** AUTHENTICATION-10: a connection's identities: its address (ACL-12), and those that its certificate and its `auth` requests prove. */
+/**
+ * AUTHENTICATION-10: a connection's identities: its address (ACL-12), and those that its certificate and its `auth`
+ * requests prove.
+ *
+ * `take` steps `credentials-machine.ts`, which calls back `add`. Its states are `addressOnly`, `proved`, `superUser` and
+ * `refused`.
+ */
 import type { Id } from '../../../spec/vocabulary/index.js'
 import { compile } from '../machine/compile.js'
 import { type CredentialsContext, credentialsMachine } from './credentials-machine.js'
@@ -41,7 +47,11 @@ export class Credentials implements CredentialsContext {
     return this.current.length
   }
 
-  /** Adds the identities that a certificate or an `auth` request proves; false when there are none, and the connection must be closed. */
+  /**
+   * Adds the identities that a certificate or an `auth` request proves.
+   * @param proved undefined if the authentication has failed
+   * @returns false if the connection must be closed
+   */
   take(proved: readonly Id[] | undefined): boolean {
     this.proved = proved ?? nothing
     const type =
@@ -75,12 +85,13 @@ export class Credentials implements CredentialsContext {
 }
 
 const keyOf = ({ scheme, id }: Id): string => `${scheme}:${id}`
+/** On the wire, each of the two strings has a length of 4 bytes. */
 const sizeOf = ({ scheme, id }: Id): number => 8 + scheme.length + Buffer.byteLength(id)
 
-let latest: readonly Id[] = nothing
+let lastAddressIdentity: readonly Id[] = nothing
 
 /** The first identities of a connection, which consecutive connections from one address share. */
 function shareAddress(ip: string): readonly Id[] {
-  if (latest[0]?.id !== ip) latest = [{ scheme: 'ip', id: ip }]
-  return latest
+  if (lastAddressIdentity[0]?.id !== ip) lastAddressIdentity = [{ scheme: 'ip', id: ip }]
+  return lastAddressIdentity
 }

@@ -13,9 +13,10 @@ const oid = /^(?:OID\.)?[0-2](?:\.\d+)+$/
 const escapable = ' ,=+<>#;"\\'
 
 export function isDistinguishedName(text: string): boolean {
+  if (text === '') return true
   let at = 0
-  // Each iteration reads one `type=value`. The empty name is valid, but a separator at the end is not.
-  while (at < text.length || at > 0) {
+  // Each iteration reads one `type=value`. After a separator at the very end it finds no `=`, so that name is invalid.
+  for (;;) {
     const equals = text.indexOf('=', at)
     const type = text.slice(at, equals).trim().toUpperCase()
     if (equals === -1 || !(types.has(type) || oid.test(type))) return false
@@ -24,10 +25,12 @@ export function isDistinguishedName(text: string): boolean {
     if (end === text.length) return true
     at = end + 1
   }
-  return true
 }
 
-/** Where the separator after a value is, or the text ends; undefined for an invalid value. */
+/**
+ * Where the separator after a value is, or the text ends; undefined for an invalid value. A value is `#` with hexadecimal
+ * bytes, quoted text, or plain text.
+ */
 function endOfValue(text: string, from: number): number | undefined {
   let at = from
   while (isSpace(text[at])) at++

@@ -31,6 +31,7 @@ const maxUnindexedEntries = 16
 const maxUnindexedIdLength = 1024
 
 const allPerms = -1
+/** The key of `world:anyone`, which every client's index has. */
 const anyone = 'world'
 
 export const isSuper = ({ scheme }: Id): boolean => scheme === 'super'
@@ -104,6 +105,7 @@ export class Grants {
   }
 }
 
+/** The permissions of all keys that both maps have. It iterates over the smaller map. */
 function intersect(few: PermsByKey, many: PermsByKey): number {
   if (few.size > many.size) return intersect(many, few)
   let granted = 0

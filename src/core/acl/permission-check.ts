@@ -1,4 +1,9 @@
-/** The guards and actions of `permission-machine.ts`, for one decision. */
+/**
+ * The guards and actions of `permission-machine.ts`, for one decision.
+ *
+ * The machine tries the `is…` guards, sets the required permission with `need…`, and selects the ACL with `use…`. The last
+ * four guards then decide: any of them permits the request.
+ */
 import { type Acl, type Id, Perms, unknownAcl } from '../../../spec/vocabulary/index.js'
 import type { Grants } from './grants.js'
 
@@ -63,6 +68,7 @@ export class PermissionCheck {
     return this.request.op === 'setACL'
   }
 
+  /** Tried after `isExists`, so it holds only in releases where `exists` needs no permission. */
   needsNone(): boolean {
     return this.request.op === 'exists'
   }

@@ -10,6 +10,7 @@ const rule = 'ACL-50'
 
 export const permissionMachine = setup({
   types: { context: {} as PermissionCheck, events: {} as PermissionEvent },
+  // Each guard or action calls the context's method of the same name.
   ...methodsOf<PermissionCheck, PermissionEvent>(),
 }).createMachine({
   id: 'permission',

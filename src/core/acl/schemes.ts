@@ -43,7 +43,11 @@ const ip: Scheme = {
   userOf: (id) => id,
 }
 
-/** A SASL user name or Kerberos principal. An ACL entry whose id is `anyUser` matches every such user. */
+/**
+ * A SASL user name or Kerberos principal. An ACL entry whose id is `anyUser` matches every such user. The user `super`
+ * matches every entry. In the index, `=name` is the key of an exact match, all clients have the key `any`, and all entries
+ * the key `super`.
+ */
 const sasl = (anyUser: string | null): Scheme => ({
   isValid: (id) => !id.includes('@') || /^[^/@]*(\/[^/@]*)?@[^/@]*$/.test(id), // ACL-46
   matches: (clientId, aclId) => clientId === aclId || clientId === 'super' || aclId === anyUser, // ACL-24

@@ -112,7 +112,10 @@ export class Commits {
     while ((this.syncs.peek()?.zxid ?? Infinity) <= zxid) this.answerSync(this.syncs.shift()!.learner)
   }
 
-  /** RECONFIGURATION-23: switches to a committed configuration. Proposals that are outstanding still need the old quorum too. */
+  /**
+   * RECONFIGURATION-23: switches to a committed configuration. Outstanding proposals still need the old quorum too.
+   * `quorums.active` is that old one, until the host handles `canLead` or ACTIVATED.
+   */
   private activate(zxid: Zxid, config: string): void {
     const { quorums, sid } = this.options
     this.pendingReconfiguration = undefined
@@ -122,7 +125,10 @@ export class Commits {
     if (isReplaced) this.nextLeader = this.bestSuccessor(zxid, config)
   }
 
-  /** RECONFIGURATION-30: the new voter with the most proposals. A single voter with a new address leads again. */
+  /**
+   * RECONFIGURATION-30: the new voter that has acknowledged the most proposals. Without a candidate this server leads
+   * again, as when the only voter changes its address.
+   */
   private bestSuccessor(zxid: Zxid, config: string): bigint {
     const candidates = this.learners.followers.filter(
       ({ sid, acknowledged }) => acknowledged >= zxid && this.queries.canLead?.(sid, config) === true,

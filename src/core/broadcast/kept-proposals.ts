@@ -47,7 +47,7 @@ export class KeptProposals {
     return this.committedCount === this.kept.length
   }
 
-  /** Removes the oldest, committed or not. */
+  /** Removes the oldest. It leaves `committedCount` alone, so marked proposals must go through `takeCommitted`. */
   take(): Transaction | undefined {
     return this.kept.shift()
   }

@@ -4,6 +4,10 @@
  *
  * `leader-machine.ts` has the protocol's states, and `leader-role.ts` its guards and actions. An `id` names a learner's
  * connection.
+ *
+ * Three byte counts describe a slow learner. "Unsent" bytes are in the caller's send buffer. "Queued" bytes are messages
+ * that this leader still holds back during synchronization. "Kept" bytes were sent or queued before UPTODATE, and estimate
+ * what the learner has to buffer in its own memory.
  */
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 import { compile } from '../machine/compile.js'
@@ -162,18 +166,24 @@ export class LeaderCore {
     return this.withLearner(id, (learner) => this.transition({ type: 'SNAPSHOT_SENT', learner }))
   }
 
-  /** Reports the unsent bytes for a learner, without a snapshot (BROADCAST-69). Call it whenever they grow. */
+  /**
+   * Reports a learner's unsent bytes, not counting those of a snapshot. Call it whenever they grow. A learner with too many
+   * may be dropped (BROADCAST-69).
+   */
   backlog(id: number, bytes: number): readonly LeaderEffect[] {
     return this.withLearner(id, (learner) => this.role.checkBacklog(learner, bytes))
   }
 
-  /** BROADCAST-69: whether writes should wait for a learner, because it is alive and more than `limit` bytes behind. */
+  /**
+   * BROADCAST-69: whether writes should wait for a learner, because it is alive and its unsent or kept bytes exceed
+   * `limit`.
+   */
   waitsFor(id: number, unsent: number, limit: number): boolean {
     const learner = this.role.learners.get(id)
     return learner !== undefined && Math.max(unsent, learner.keptSize) > limit && this.role.isAwaited(learner)
   }
 
-  /** Bytes that were sent or queued for a learner before its UPTODATE. It may keep them all in memory until then. */
+  /** A learner's kept bytes; 0 after its UPTODATE. */
   keptBy(id: number): number {
     return this.role.learners.get(id)?.keptSize ?? 0
   }
@@ -183,7 +193,7 @@ export class LeaderCore {
     return this.withLearner(id, (learner) => this.role.drop(learner, why))
   }
 
-  /** Bytes that are held back until the end of a learner's snapshot, or until its UPTODATE. */
+  /** A learner's queued bytes. They are sent at the end of its snapshot, or after its UPTODATE. */
   queuedFor(id: number): number {
     return this.role.learners.get(id)?.queuedSize ?? 0
   }
@@ -219,7 +229,7 @@ export class LeaderCore {
     return this.takeEffects()
   }
 
-  /** Returns the effects so far, for a server that can't wait for the end of the step. */
+  /** Removes and returns the effects collected so far. Every step ends with it, and a caller may use it within a query. */
   takeEffects(): readonly LeaderEffect[] {
     const { effects } = this.role
     if (effects.length === 0) return noEffects
@@ -232,7 +242,7 @@ export class LeaderCore {
     learner: LearnerHandler,
     info: Extract<LearnerMessage, { readonly type: 'FOLLOWERINFO' | 'OBSERVERINFO' }>,
   ): boolean {
-    // BROADCAST-67
+    // BROADCAST-67: a learner may identify itself only once on a connection.
     if (learner.info !== undefined) {
       this.role.refuseMessage({ type: info.type, learner, message: info })
       return false
@@ -265,6 +275,7 @@ export class LeaderCore {
     this.leaveIfDue()
   }
 
+  /** Ends the role if a reconfig has named a successor, or if a retiring leader has nothing left to commit. */
   private leaveIfDue(): void {
     const { commits } = this.role
     // RECONFIGURATION-31

@@ -22,7 +22,7 @@ export type LeaderEffect =
   | { readonly type: 'WRITE_ACCEPTED_EPOCH'; readonly epoch: number }
   | { readonly type: 'WRITE_CURRENT_EPOCH'; readonly epoch: number }
   | { readonly type: 'APPEND'; readonly transaction: Transaction }
-  // The state in memory.
+  // The state in memory: make the configuration in `text` the active one, or apply a transaction.
   | { readonly type: 'ACTIVATED'; readonly text: string }
   | { readonly type: 'COMMIT'; readonly transaction: Transaction }
   // For clients.

@@ -33,6 +33,7 @@ const phaseOver = {
 
 export const leaderMachine = setup({
   types: { context: {} as LeaderRole, events: {} as LeaderEvent },
+  // Each guard or action calls the context's method of the same name.
   ...methodsOf<LeaderRole, LeaderEvent>(),
 }).createMachine({
   id: 'leader',

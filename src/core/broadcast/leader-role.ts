@@ -1,6 +1,10 @@
 /**
  * The variables of a leader, and the guards and actions of `leader-machine.ts`, in the order of Zab's phases. Actions do no
  * I/O: they append to `effects`. A learner's `stage` is its state in `learner-handler-machine.ts`.
+ *
+ * The stages are `connected`, `informed` (has sent its info), `offered` (was sent LEADERINFO), `waiting` (for the epoch's
+ * quorum), `synchronizing`, `newLeader` (was sent NEWLEADER), `acked` and `uptodate`. `advance` moves a learner on, which
+ * also sends that stage's message. The clock counts half ticks, so limits in ticks are doubled.
  */
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 import type { Transaction } from '../tree/txn.js'
@@ -317,6 +321,7 @@ export class LeaderRole implements LearnersLeader {
       !proposals.canCommitWith(learners.acknowledging(sid))
     )
       return true
+    // It also resigns if only silent voters of the previous configuration block a commit, while the new quorum responds.
     const responsive = learners.acknowledging(sid, this.clock.count - 2 * earlierVoterTicks)
     return !proposals.canCommitWith(responsive) && quorums.isQuorum(responsive)
   }
@@ -346,8 +351,9 @@ export class LeaderRole implements LearnersLeader {
   }
 
   /**
-   * BROADCAST-69: whether writes wait for a slow learner, so that its backlog is no reason to drop it. A learner can't answer
-   * while it saves a snapshot, so `initLimit` is its only limit during synchronization.
+   * BROADCAST-69: whether writes wait for a slow learner, so that its backlog is no reason to drop it. A learner can't
+   * answer while it saves a snapshot, so `initLimit` is its only limit during synchronization. The current half tick has
+   * only begun, so it doesn't count as silence. `patience` is a deprecated name of `stallTimeout`.
    */
   isAwaited({ stage, heardAt }: LearnerHandler): boolean {
     const { patience, stallTimeout = patience, tickTime } = this.options
@@ -355,7 +361,10 @@ export class LeaderRole implements LearnersLeader {
     return stage !== stages.uptodate || (this.clock.count - heardAt - 1) * (tickTime / 2) < stallTimeout
   }
 
-  /** BROADCAST-69 @param waiting unsent bytes */
+  /**
+   * BROADCAST-69: drops a learner with too many unsent bytes (`waiting`). The bytes of its synchronization are allowed on
+   * top.
+   */
   checkBacklog(learner: LearnerHandler, waiting: number): void {
     if (this.isAwaited(learner)) return
     const { backlogLimit = defaultBacklogLimit } = this.options
@@ -388,6 +397,7 @@ export class LeaderRole implements LearnersLeader {
     return sent.length >= (this.options.maxSnapshots ?? this.options.mostSnapshots ?? Infinity)
   }
 
+  /** SYNCHRONIZE calls back `beginSynchronization`, which may drop the learner. A DIFF or TRUNC is complete at once. */
   private synchronize(learner: LearnerHandler): void {
     this.advance(learner, 'SYNCHRONIZE')
     if (this.learners.get(learner.id) === undefined) return

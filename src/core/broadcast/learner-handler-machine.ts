@@ -35,6 +35,7 @@ export type LearnerHandlerEvent =
 
 export const learnerHandlerMachine = setup({
   types: { context: {} as LearnerHandlerContext, events: {} as LearnerHandlerEvent },
+  // Each guard or action calls the context's method of the same name.
   ...methodsOf<LearnerHandlerContext, LearnerHandlerEvent>(),
 }).createMachine({
   id: 'learnerHandler',

@@ -1,6 +1,9 @@
 /**
  * The leader's side of one learner's connection: its stage in `learner-handler-machine.ts`, its ACKs, and the messages that are
  * held back during its synchronization.
+ *
+ * Messages are held back in two cases. During a snapshot, all proposals and commits wait for its end. For an Apache
+ * learner, uncommitted proposals and everything after NEWLEADER also wait for UPTODATE (`waitsForUptodate`).
  */
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 import { compile, type StateNumber } from '../machine/compile.js'
@@ -48,6 +51,7 @@ export const stages = {
 
 /** The approximate size of a message without a transaction, in bytes. */
 const plainSize = 24
+/** UPTODATE has no meaningful zxid. Apache sends -1. */
 const uptodateZxid = -1n
 
 export class LearnerHandler implements LearnerHandlerContext {
@@ -68,8 +72,9 @@ export class LearnerHandler implements LearnerHandlerContext {
   private isHeld = false
   /** The half tick of its last message or change of state. */
   heardAt = 0
-  /** Bytes that its synchronization sent, and those that are queued. */
+  /** Bytes that its synchronization has sent. They may exceed the backlog's limit, until it acknowledges NEWLEADER. */
   synchronizationSize = 0
+  /** Bytes of the messages in `queue`. */
   queuedSize = 0
   /** Bytes that were sent or queued before UPTODATE, which the learner may keep in memory until then. */
   keptSize = 0

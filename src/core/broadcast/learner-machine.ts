@@ -4,6 +4,9 @@
  *
  * Guards and actions are methods of `LearnerRole`. To "keep" a proposal is to queue it in memory. A reconfiguration "moves" a
  * learner if it changes its role or its leader.
+ *
+ * A learner "starts over" if it can't execute a TRUNC: it reconnects as an empty server. When the role ends, `leaveKept`
+ * leaves the tree as it is, `leaveFromDisk` reloads it, and `leaveWithLog` applies the rest of the log.
  */
 import { setup } from 'xstate'
 import { methodsOf } from '../machine/methods-of.js'
@@ -42,6 +45,7 @@ const leaving = <const Action extends string, const Rule extends string, const G
     HALF_TICK: { ...to, guard: isSilent, meta: { rule: 'BROADCAST-60' } },
   } as const
 }
+/** Ignores a transaction that the leader's snapshot already contains. */
 const inSnapshot = { guard: 'isInSnapshot', meta: { rule: 'BROADCAST-42' } } as const
 /** Commits during synchronization. NEWLEADER and UPTODATE activate the configuration of a reconfiguration (BROADCAST-103). */
 const received = {
@@ -78,6 +82,7 @@ const inBroadcast = leaving('leaveWithLog', 'BROADCAST-63', 'isSilentForSyncLimi
 
 export const learnerMachine = setup({
   types: { context: {} as LearnerRole, events: {} as LearnerEvent },
+  // Each guard or action calls the context's method of the same name.
   ...methodsOf<LearnerRole, LearnerEvent>(),
 }).createMachine({
   id: 'learner',

@@ -40,11 +40,13 @@ export class LearnerRole {
    */
   private isDiff = false
   private readonly isObserver: boolean
+  /** Whether this role began as an empty server. `hasTruncateFailed` makes the next role do so. */
   private isStartingOver: boolean
   private hasTruncateFailed = false
   private truncateTo: Zxid = 0n
+  /** The zxid of SNAP, up to which repeated transactions are ignored; -1 if none can come. */
   private snapshotZxid: Zxid = -1n
-  /** The configuration in NEWLEADER, which UPTODATE activates. */
+  /** The configuration in NEWLEADER, which UPTODATE activates; empty if there is none to activate. */
   private config = ''
   private whyLeft = ''
 
@@ -63,7 +65,9 @@ export class LearnerRole {
 
   // Discovery
 
-  /** BROADCAST-20 */
+  /**
+   * BROADCAST-20. `dropsLog` tells a zoospec leader that this learner discards its log when it saves the leader's snapshot.
+   */
   sendInfo(): void {
     const { sid, acceptedEpoch, configVersion = 0n } = this.options
     const type = this.isObserver ? 'OBSERVERINFO' : 'FOLLOWERINFO'
@@ -89,7 +93,9 @@ export class LearnerRole {
   }
 
   ackEpoch(): void {
-    // BROADCAST-41: the zxid 0 hides this server's writes, so only a leader with a later currentEpoch may count it.
+    // BROADCAST-41: a leader refuses a learner that is ahead of it, but the zxid 0 of one that starts over defeats that
+    // check. So it claims the next epoch. Otherwise a leader with the same currentEpoch could count it, and lack a
+    // committed write.
     const { currentEpoch, lastZxid } = this.options
     const hidesWrites = this.isStartingOver && epochOf(lastZxid) >= currentEpoch
     this.send({
@@ -126,7 +132,10 @@ export class LearnerRole {
     this.effects.push({ type: 'TRUNCATE', zxid })
   }
 
-  /** BROADCAST-41, BROADCAST-43: a log that ends before the zxid lacks transactions that the leader expects here. */
+  /**
+   * BROADCAST-41, BROADCAST-43: a log that ends before the zxid lacks transactions that the leader expects here. A zxid
+   * with the counter 0 is exempt: it starts an epoch, and is in no log.
+   */
   isTruncated({ result }: On<'TRUNCATED'>): boolean {
     return result.isTruncated && (result.lastZxid >= this.truncateTo || counterOf(this.truncateTo) === 0n)
   }
@@ -335,7 +344,7 @@ export class LearnerRole {
 
   // Leaving
 
-  /** BROADCAST-60 */
+  /** BROADCAST-60. The clock counts half ticks. */
   isSilentForInitLimit(): boolean {
     return this.clock.count - this.heardAt > 2 * this.options.initLimit
   }

@@ -4,6 +4,9 @@
  *
  * A connection starts with an initial message, which has the sender's sid and addresses. A server with the smaller sid sends
  * only that message, which asks the other server to connect back. Apache's counterpart is `QuorumCnxManager`.
+ *
+ * A `Link` is a socket, and an `ElectionPeer` the state for one other server. A peer `isFresh` until something arrives on
+ * its new link, `isAwaited` while it should connect back, and `isLost` after a failed attempt.
  */
 import { connectFirst } from '../../base/platform/connect-first.js'
 import type { Logger } from '../../base/platform/logger.js'
@@ -58,6 +61,7 @@ interface ConnectionsOptions {
 export class ElectionConnections {
   private readonly peers = new Map<bigint, ElectionPeer>()
   private ports: readonly PeerPort[] = []
+  /** The open links that other servers have initiated. `unused` has the links of either direction that carry no votes. */
   private readonly accepted = new Set<Link>()
   private readonly unused = new UnusedLinks()
   private isClosed = false
@@ -169,11 +173,16 @@ export class ElectionConnections {
     }
   }
 
+  /** Connects, unless an attempt is already in progress. */
   private dial(to: bigint): void {
     const peer = this.peerOf(to)
     if (peer.attempt === undefined) void this.connect(to, peer)
   }
 
+  /**
+   * Concurrent calls share `peer.attempt`, and count themselves in it. Using or dropping a link clears it, which makes them
+   * stale.
+   */
   private async connect(to: bigint, peer: ElectionPeer): Promise<void> {
     const { sid, network, connectTimeout } = this.options
     const { announced } = peer
@@ -184,7 +193,7 @@ export class ElectionConnections {
     const isStale = () => this.isClosed || peer.attempt !== attempt
     try {
       const addresses = { announced, configured: this.known.get(to) ?? [] }
-      const listen = (made: Link) => this.listenTo(made, to, false)
+      const listen = (made: Link) => this.listenTo(made, to, /* isAccepted */ false)
       const link = await reachPeer(network, addresses, connectTimeout, listen)
       if (isStale()) return link.close()
       link.send(this.initialMessage)
@@ -225,7 +234,7 @@ export class ElectionConnections {
   private accept(link: Link): LinkListener {
     this.accepted.add(link)
     this.unused.add(link)
-    return this.listenTo(link, undefined, true)
+    return this.listenTo(link, undefined, /* isAccepted */ true)
   }
 
   /** Receives the messages of a connection. `known`: the other server, if it is known. */

@@ -23,6 +23,7 @@ const settled = <const Answer extends string>(answer: Answer) =>
 
 export const electionMachine = setup({
   types: { context: {} as Voting, events: {} as ElectionEvent },
+  // Each guard or action calls the context's method of the same name.
   ...methodsOf<Voting, ElectionEvent>(),
 }).createMachine({
   id: 'election',

@@ -38,6 +38,7 @@ export class ElectionPeer {
     this.flush()
   }
 
+  /** Forgets the last notification, which is out of date, so that no new connection repeats it. */
   retract(): void {
     this.waiting = this.sent = undefined
   }
@@ -66,6 +67,7 @@ export class ElectionPeer {
     this.attempt = undefined
   }
 
+  /** Sends the waiting notification once the socket's buffer is empty. Until then a newer one can replace it. */
   flush(): void {
     const { link, waiting } = this
     if (link === undefined || waiting === undefined || link.unsent > 0) return

@@ -1,6 +1,9 @@
 /**
  * Fast leader election of one server, without I/O (ELECTION-11 to ELECTION-64). `step` handles one input, and returns effects
  * for the caller to execute. `election-machine.ts` has the states, and `voting.ts` the guards and actions.
+ *
+ * A looking server is `collecting` until a quorum shares its vote, and then `settling`: it waits briefly for a better vote.
+ * `counting` and `decided` are passed within one step. The compiled machine represents each state as a number.
  */
 import { compile } from '../machine/compile.js'
 import type { Notification } from '../wire/peer/notification.js'
@@ -103,6 +106,7 @@ export class Election {
     if (state === 'LOOKING' && round >= this.round && leader !== voting.options.sid) this.loseSupporter(from)
   }
 
+  /** Begins a new round after the voters have changed. A looking machine ignores LOOK, so it is reset first. */
   private restart(): void {
     if (!this.state.startsWith('looking')) return
     this.stateNumber = machine.initial

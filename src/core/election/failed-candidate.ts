@@ -10,8 +10,13 @@ const delayTicks = 4
 
 /** Times are milliseconds of a monotonic clock. */
 export class FailedCandidate {
+  /** The winner of the last election, and how often in a row it has failed to establish an epoch. */
   private sid: bigint | undefined
   private failures = 0
+  /**
+   * When that server won. Infinity if no failure can be counted: it has established its epoch, is this server, or was
+   * counted.
+   */
   private electedAt = Infinity
   private delayEnd = -Infinity
   /** Only the newest notification of each sender counts (ELECTION-75). */

@@ -14,7 +14,10 @@ export function without(
 
 const localHostPattern = /^(0\.0\.0\.0|127\..*|localhost|::1?|(0:){7}[01])$/i
 
-/** Translates an announced loopback address to the machine from which the server has connected. */
+/**
+ * Translates an announced loopback address to the machine from which the server has connected. `peer` is the socket's
+ * remote `address:port`, perhaps with the prefix of an IPv4-mapped address.
+ */
 export function seenFrom({ peer }: Link, { host, port }: PeerAddress): PeerAddress {
   const [, from] = /^(?:::ffff:)?(.+):\d+$/i.exec(peer) ?? []
   if (from === undefined || host === null || !localHostPattern.test(host)) return { host, port }
@@ -33,6 +36,7 @@ const ipLiteralPattern = /^[\d.]+$|:/
 export function withConfiguredNames(configured: readonly PeerAddress[], announced: PeerAddress): PeerAddress {
   const known = configured.flatMap(namesOf)
   const listed = namesOf(announced)
+  // An announced address has `names` only if `seenFrom` has replaced its loopback host.
   const isNewName = announced.names === undefined && !listed.some((name) => ipLiteralPattern.test(name))
   return { ...announced, names: [...new Set(isNewName ? [...listed, ...known] : [...known, ...listed])] }
 }

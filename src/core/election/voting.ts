@@ -66,7 +66,7 @@ export class Voting {
     return state === 'LOOKING' && (this.history.zxid === unknownZxid || vote.zxid === unknownZxid)
   }
 
-  /** ELECTION-34 */
+  /** ELECTION-34: whether to switch to the sender's round. A joining server without a candidate adopts an earlier one too. */
   isOfLaterRound({ heard: { state, round } }: Notified): boolean {
     return state === 'LOOKING' && (round > this.round || (round < this.round && this.joinsAnyRound))
   }
@@ -86,12 +86,18 @@ export class Voting {
     return !this.isFromNonVoter(event) && !this.isLagging(event) && !this.isBetterThanMine(event)
   }
 
-  /** ELECTION-52: whether a quorum of this round supports the sender's leader, which is known to lead. */
+  /**
+   * ELECTION-52: whether a quorum of this round supports the sender's leader, which is known to lead. If that leader is
+   * this server, it confirms that itself. Any other must have announced LEADING.
+   */
   isDecidedInRound({ heard }: Notified): boolean {
     if (!isSettled(heard.state) || heard.round !== this.round) return false
     const supporters = this.tally.supportersInRound(heard)
     if (!this.options.isObserver && isSameVote(this.vote!, heard.vote)) supporters.add(this.options.sid)
-    return this.options.isQuorum(supporters) && (this.isLeader(heard) ?? this.tally.hasLeaderInRound(heard))
+    return (
+      this.options.isQuorum(supporters) &&
+      (this.confirmsOwnLeadership(heard) ?? this.tally.hasLeaderInRound(heard))
+    )
   }
 
   /** ELECTION-54, RECONFIGURATION-44: whether a quorum already follows the sender's leader, in whatever round. */
@@ -99,7 +105,7 @@ export class Voting {
     if (!isSettled(heard.state)) return false
     const supporters = this.tally.supportersOutside(heard)
     if (!(this.options.isActiveQuorum?.(supporters) ?? this.options.isQuorum(supporters))) return false
-    return this.isLeader(heard) ?? this.tally.hasLeaderOutside(heard)
+    return this.confirmsOwnLeadership(heard) ?? this.tally.hasLeaderOutside(heard)
   }
 
   /**
@@ -224,7 +230,7 @@ export class Voting {
     this.endRound()
   }
 
-  /** ELECTION-58 */
+  /** ELECTION-58: puts the leader's new epoch into the vote, so that a joining server gets matching answers from all. */
   updateEpoch({ peerEpoch }: { readonly peerEpoch: bigint }): void {
     this.vote = { ...this.vote!, peerEpoch }
   }
@@ -280,7 +286,7 @@ export class Voting {
    * ELECTION-53: whether this server accepts that others follow it, which it does only in its own round. Undefined if the vote
    * is for another server.
    */
-  private isLeader({ vote, round }: Heard): boolean | undefined {
+  private confirmsOwnLeadership({ vote, round }: Heard): boolean | undefined {
     return vote.leader === this.options.sid ? round === this.round : undefined
   }
 

@@ -2,6 +2,8 @@
  * The states of a session in `SessionTracker` (SESSION-10, SESSION-31 to SESSION-33).
  *
  * They have the names of the states in `spec/session`. Two of them stand for a pair that the tracker needn't tell apart.
+ *
+ * OVERDUE means that the timeout has passed. Before the creation is committed, it only postpones the expiry.
  */
 import { setup } from 'xstate'
 import { methodsOf } from '../machine/methods-of.js'
@@ -30,6 +32,7 @@ export type LifeEvent =
 
 export const sessionLifeMachine = setup({
   types: { context: {} as LifeContext, events: {} as LifeEvent },
+  // Each guard or action calls the context's method of the same name.
   ...methodsOf<LifeContext, LifeEvent>(),
 }).createMachine({
   id: 'sessionLife',

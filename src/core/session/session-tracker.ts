@@ -1,6 +1,9 @@
 /**
  * Tracks sessions and their expiry (SESSION-30 to SESSION-33). Expiry times are rounded up to a tick, and sessions with the
  * same time share a bucket. So most touches move nothing. The server's README follows an expiry through the code.
+ *
+ * `step` runs a session's state machine, which calls back `reschedule`, `unschedule` and `report`. Those take no arguments:
+ * they read `current` and `nextDue`, and `report` appends to `expired`. Local sessions are in a second tracker, `local`.
  */
 import { ErrorCode, type SessionId } from '../../../spec/vocabulary/index.js'
 import { compile, type StateNumber } from '../machine/compile.js'
@@ -149,7 +152,10 @@ export class SessionTracker implements LifeContext {
     return isAlive(session) // SESSION-32
   }
 
-  /** BROADCAST-59: the sessions that were active since the last call, with their timeouts, for the leader. */
+  /**
+   * BROADCAST-59: the sessions that were active since the last call, with their timeouts, for the leader. The first call
+   * switches the recording on.
+   */
   takeTouched(): ReadonlyMap<SessionId, number> {
     const touched = this.touched ?? new Map<SessionId, number>()
     this.touched = new Map()
@@ -170,7 +176,7 @@ export class SessionTracker implements LifeContext {
       if (due > now) continue
       this.buckets.delete(due)
       for (const session of bucket) {
-        // The client may have been active at a learner whose report is delayed.
+        // The client may have been active at a learner whose report is delayed. No server has the sid -1.
         if (due > (this.delayedReports.get(session.owner ?? -1n) ?? now)) {
           unreported.push(session)
           continue
@@ -218,7 +224,10 @@ export class SessionTracker implements LifeContext {
     this.expired.push(this.current.id)
   }
 
-  /** SESSION-95: whether an unknown session may be local to another server. This server only knows its own. */
+  /**
+   * SESSION-95: whether an unknown session may be local to another server. This server only knows its own. The top byte of
+   * an id is the sid of its creator.
+   */
   private isLocal(id: SessionId, viaSid: bigint): boolean {
     if (this.local === undefined || BigInt.asUintN(64, id) >> 56n !== viaSid) return false
     return !this.ids.isOwn(id) || this.local.isOpen(id)

@@ -23,11 +23,12 @@ const setting = {
 const REMOVE: WatchEvent = { type: 'REMOVE' }
 
 export class PathTable implements WatchContext {
+  /** A `SmallSet` is undefined if empty, the bare value if it has one, and a collection otherwise. */
   readonly watchers = new TextMap<SmallSet<Watcher>>()
   readonly paths = new Map<Watcher, SmallSet<string>>()
   /** The number of watched paths of each length. The search for recursive watches skips ancestors of other lengths. */
   private readonly lengths = new Map<number, number>()
-  /** The machine's state for every watch in this table. */
+  /** The machine's state for every watch in this table. It depends only on the mode, and is known after the first `set`. */
   private presentState = absent
   private readonly setting: WatchEvent
   /** The watch that takes a step, and the watchers to notify, for the machine's actions. */
@@ -83,7 +84,7 @@ export class PathTable implements WatchContext {
     return this.found
   }
 
-  /** For {@link watchEntryMachine}. */
+  /** The machine's action that adds the current watch (`this.path`, `this.watcher`) to both maps. */
   enter(): void {
     const { path, watcher } = this
     const watchers = this.watchers.get(path)
@@ -95,7 +96,7 @@ export class PathTable implements WatchContext {
     this.paths.set(watcher, withValue(this.paths.get(watcher), shared))
   }
 
-  /** For {@link watchEntryMachine}. */
+  /** The machine's action that removes the current watch from both maps. */
   leave(): void {
     const { path, watcher } = this
     const paths = withoutValue(this.paths.get(watcher), path)
@@ -110,7 +111,7 @@ export class PathTable implements WatchContext {
     }
   }
 
-  /** For {@link watchEntryMachine}. */
+  /** The machine's action that fires the current watch. */
   hit(): void {
     this.found ??= new Set()
     this.found.add(this.watcher) // WATCHER-35

@@ -26,6 +26,7 @@ export type WatchEvent =
 
 export const watchEntryMachine = setup({
   types: { context: {} as WatchContext, events: {} as WatchEvent },
+  // Each guard or action calls the context's method of the same name.
   ...methodsOf<WatchContext, WatchEvent>(),
 }).createMachine({
   id: 'watch',

@@ -1,4 +1,9 @@
-/** Executes the requests that set, check and remove watches, and `setWatches`, which restores them after a reconnection. */
+/**
+ * Executes the requests that set, check and remove watches, and `setWatches`, which restores them after a reconnection.
+ *
+ * With `findsAnyWatch`, the server is "lenient" like Apache 3.8, for the watcher types of that release (children, data,
+ * any). A persistent or recursive watch then has a data "half" and a child "half", which count as watches of those types.
+ */
 import {
   AddWatchMode,
   ErrorCode,
@@ -58,10 +63,7 @@ export class WatchRequests {
     return isRemoved ? ErrorCode.Ok : ErrorCode.NoWatcher
   }
 
-  /**
-   * WATCHER-53: whether a request gets the behaviour of 3.8. There, a persistent or recursive watch also counts as a data and a
-   * child watch, its "halves". And `checkWatches` finds the watches of other connections too.
-   */
+  /** WATCHER-53: whether a request gets the behaviour of 3.8, where `checkWatches` also finds other connections' watches. */
   private isLenient(type: number): boolean {
     return this.findsAnyWatch && type <= WatcherType.any
   }

@@ -100,6 +100,10 @@ export class WatchTable {
     return this.lasting.some(({ all }) => all.some(({ paths }) => paths.has(watcher)))
   }
 
+  /**
+   * Visits each table and path at which a lasting watch could fire: the changed path, and its ancestors for recursive
+   * watches.
+   */
   private eachLasting(
     type: EventType,
     path: string,

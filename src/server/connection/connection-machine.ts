@@ -66,6 +66,7 @@ export type ConnectionEvent =
 
 export const connectionMachine = setup({
   types: { context: {} as Hosted, events: {} as ConnectionEvent },
+  // The context is a connection. Each guard or action calls its host's method of the same name.
   ...hostMethodsOf<Hosted, ConnectionEvent>(),
 }).createMachine({
   id: 'connection',

@@ -32,6 +32,7 @@ const closed = machine.stateOf('closed')
 
 /** A connection. `Order` keeps its session's requests in order, and is only stored here. */
 export class Connection<Order = unknown> implements Hosted {
+  /** The time at which the socket was accepted. */
   readonly established: number
   /** The time of its last bytes before the handshake. Milliseconds. */
   heardAt: number
@@ -40,6 +41,7 @@ export class Connection<Order = unknown> implements Hosted {
   /** The negotiated session timeout, which counts from then on (SESSION-22). Milliseconds. */
   timeout = 0
   order: Order | undefined
+  /** Splits the received bytes into frames (length-prefixed requests); undefined until the first four bytes show a frame. */
   splitter: FrameSplitter | undefined
   /** Its frames that wait, if there are any. */
   backlog: Backlog | undefined

@@ -22,7 +22,10 @@ export class FlowState {
   /** The bytes that it holds of the input memory that all connections share. */
   inputBytes = 0
 
-  /** Counts a sign of life. @param extraMs how much later than usual the next one may come */
+  /**
+   * Records a sign of life, which resets `silentMs`.
+   * @param extraMs a credit for the next silence: `silentMs` starts that far below 0, unless it is even lower already
+   */
   heard(extraMs = 0): void {
     this.silentMs = Math.min(this.silentMs, 0 - extraMs)
   }

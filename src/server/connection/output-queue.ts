@@ -24,6 +24,7 @@ export class OutputAccount {
 
   constructor(private readonly hugeReply: number) {}
 
+  /** Counts a segment. Its cost shows only then, because its values may be counted already. A huge one is taken out again. */
   add(segment: Segment): void {
     const before = this.bytes
     this.count(segment, 1)
@@ -57,6 +58,10 @@ export class OutputQueue {
   /** Bytes of the notifications since its client fell behind. */
   eventBytes = 0
   private readonly segments = new Fifo<{ readonly segment: Segment; left: number }>()
+  /**
+   * The read position in the first segment; undefined until that is begun. Each segment starts with a frame (a whole
+   * message).
+   */
   private slices: Iterator<Uint8Array, undefined> | undefined
 
   constructor(private readonly account: OutputAccount) {}

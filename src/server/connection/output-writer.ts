@@ -1,4 +1,10 @@
-/** Encodes a connection's output. It refers to long values instead of copying them, so that replies share them with the tree (WIRE-84). */
+/**
+ * Encodes a connection's output. It refers to long values instead of copying them, so that replies share them with the tree
+ * (WIRE-84).
+ *
+ * The base class writes into one buffer, up to `position`. Shared values are not in that buffer, so `length` adds them. A
+ * frame is a message after its 4-byte length, which `endFrame` fills in.
+ */
 import { JuteWriter } from '../../core/wire/index.js'
 
 /** Bytes below which a reference costs more than a copy. */
@@ -47,6 +53,7 @@ export class OutputWriter extends JuteWriter {
     if (value !== null) this.raw(value)
   }
 
+  /** Beyond `copiesUpTo`, a list is encoded once, cut out of the buffer again, and then written as a shared value. */
   override vector<T>(elements: readonly T[] | null, element: (writer: JuteWriter, value: T) => void): void {
     if (elements === null || this.position <= this.copiesUpTo) return super.vector(elements, element)
     let encoded = this.lists?.get(elements)

@@ -4,6 +4,10 @@
  *
  * A request's "weight" is the estimated memory that it holds until it is answered, in bytes. Each limit of `limits.ts` that can
  * block a request has a queue of connections, and its name is the `Cause` of their wait.
+ *
+ * A connection is "light" while it has little in progress, and "heavy" otherwise. Heavy ones share `limits.requests`, and
+ * light ones have a reserve of the same size. `order.isClear` means that the session has no unanswered request.
+ * `connection.queue` exists while output waits for the client.
  */
 import { OpCode } from '../../../spec/vocabulary/index.js'
 import type { Frame } from '../connection/backlog.js'
@@ -58,11 +62,14 @@ export class Admission {
     }
   }
 
-  /** @returns the weight with which the request is admitted, or what it waits for */
+  /**
+   * Decides about one request. It first sends the connection its queued notifications, which must precede the reply.
+   * @returns the weight with which the request is admitted, or what it waits for
+   */
   admit(connection: Client, type: number, frame: Frame): number | Cause {
     if (connection.isAwaitingHandshake) return 0
     if (!connection.isConnected || connection.isAwaitingSasl) return 'commit' // SESSION-17, WIRE-24, AUTHENTICATION-22
-    this.notifications.catchUp(connection, true)
+    this.notifications.catchUp(connection, /* mayStop */ true)
     if (connection.queue !== undefined) return 'client' // WIRE-81
     const { throttle } = this.context
     if (throttle.isFull || (throttle.hasTooMany && connection.outstanding > 0)) return 'throttle' // WIRE-80

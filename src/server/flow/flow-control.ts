@@ -4,6 +4,10 @@
  *
  * A connection waits if its next request can't be served. Further requests collect in its `backlog`, and its `gate` pauses the
  * socket when that is full. To "evict" a connection is to close it without its pending output. Its session stays open.
+ *
+ * Each connection's `flow` has four durations, which `tick` advances. `idleMs` is the time without progress, and `silentMs`
+ * without a sign of the client's life. `unreadMs` is the time in which the client hasn't read, and `frameMs` that spent on
+ * an incomplete request. A negative duration is a credit. A connection `isBlocked` while its socket's send buffer is full.
  */
 import { compile } from '../../core/machine/compile.js'
 import { capacities, type Cause } from '../connection/flow-state.js'
@@ -120,6 +124,7 @@ export class FlowControl implements FlowHost {
     if (connection.backlog !== undefined) this.regulate(connection)
     const cause = findCause(connection)
     const wasIdle = flow.idleMs > 0
+    // A commit counts as a wait only if a second tick finds it without progress.
     const isPrompt = cause === 'commit' && !wasIdle && connection.backlog === undefined
     this.setWait(connection, isPrompt ? undefined : cause)
     if (cause === undefined) return flow.reset()

@@ -24,6 +24,7 @@ export type FlowHost = Record<Condition | Timeout, (event: FlowEvent) => boolean
 
 export const flowMachine = setup({
   types: { context: {} as FlowHost, events: {} as FlowEvent },
+  // Each guard or action calls the context's method of the same name.
   ...methodsOf<FlowHost, FlowEvent>(),
 }).createMachine({
   id: 'flow',

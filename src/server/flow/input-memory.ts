@@ -4,6 +4,10 @@
  *
  * Only bytes that have arrived are charged. The pool could fill up with incomplete frames, and deadlock. So, as in the banker's
  * algorithm, a frame is read only while all of it would fit: one frame can then always complete.
+ *
+ * A frame is one request, and `splitter.announced` its declared length. A backlog has complete frames that wait.
+ * `connection.input` is all that a connection has buffered, and `flow.inputBytes` its charge to the pool. A sender is
+ * "slow" once its frame has taken more than `stallMs`.
  */
 import type { Limits } from '../limits.js'
 import type { Client } from '../pipeline/session-order.js'
@@ -28,7 +32,8 @@ export class InputMemory {
   mayRead(connection: Client, hasServed: boolean): boolean {
     const { limits } = this
     const { flow, input } = connection
-    // The start of the next frame has no claim to the memory of the last one.
+    // Releases the charge for served bytes. The socket read that completed a frame (up to `outputChunk` bytes) may have
+    // begun the next one, which must not inherit the charge.
     const own = limits.connectionInput + (hasServed ? limits.outputChunk : 0)
     if (flow.inputBytes > 0) this.charge(connection, input <= own ? 0 : Math.min(input, flow.inputBytes))
     if (input <= limits.connectionInput) return true
@@ -57,6 +62,7 @@ export class InputMemory {
     }
   }
 
+  /** Recomputes `demand` from the frames that have waited for at least half of `stallMs`. */
   tick(): void {
     this.hasChanged = true
     this.demand = { any: 0, fast: 0 }

@@ -13,7 +13,10 @@ export class ReplySizes {
 
   constructor(private readonly tree: DataTree) {}
 
-  /** The variable part of the reply, in bytes; 0 for a malformed request. */
+  /**
+   * The variable part of the reply, in bytes; 0 for a malformed request. Replies that are certainly short count as 0 too,
+   * which saves decoding. The request's body follows 8 bytes of xid and type.
+   */
   estimate(connection: Connection, type: number, { bytes, start, end }: Frame): number {
     if (type === OpCode.exists || type === OpCode.ping) return 0
     if (type === OpCode.getData && !this.tree.hasLongData) return 0

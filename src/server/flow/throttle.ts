@@ -24,6 +24,9 @@ export class Throttle {
   /** The part of `bytes` that belongs to connections with more than `maxLightBytes` in progress. */
   heavyBytes = 0
   readonly maxLightBytes: number
+  /**
+   * The size of the requests in progress that exceed `largeRequestThreshold`. A negative threshold switches that limit off.
+   */
   private largeBytes = 0
   private readonly largeThreshold: number
   private readonly maxRequests: number
@@ -63,6 +66,10 @@ export class Throttle {
     return size > this.largeThreshold && this.largeBytes + size > this.config.largeRequestMaxBytes
   }
 
+  /**
+   * Adds or removes a request. That can move its connection across `maxLightBytes`, so its share of `heavyBytes` is
+   * recounted.
+   */
   private count({ connection, size, weight }: Counted, sign: 1 | -1): void {
     connection.outstanding += sign
     if (connection.outstandingBytes > this.maxLightBytes) this.heavyBytes -= connection.outstandingBytes

@@ -1,18 +1,21 @@
 /**
  * WIRE-85: divides long work into time slices, so that the event loop can read other sockets between them.
  *
- * Work with several slices in one iteration of the event loop calls `begin`, `hasTime` and `end`, and `request` if some is
- * left. Work with one slice calls only `mayStep`.
+ * An owner uses its slicer in one of two ways:
+ * - One slice in each iteration of the event loop: `while (hasWork && slicer.mayStep()) step()`. If the time runs out,
+ *   `resume` is called after the iteration.
+ * - Several slices, such as one for each socket: `begin()`, work while `hasTime()`, then `end()`. The owner reads `usedMs` to
+ *   limit their total, and calls `request()` to get `resume` called for the work that is left.
  */
 import type { Clock } from '../../base/platform/clock.js'
 
 export class TimeSlicer {
   /** Whether work waits for the next iteration. */
   isWaiting = false
-  /** The sum of this iteration's finished slices. */
+  /** The sum of the slices that `end` has finished since the last reset. Short slices can add up over several iterations. */
   usedMs = 0
-  private began = 0
-  private isScheduled = false
+  private sliceBeganAt = 0
+  private isResetScheduled = false
 
   /** @param resume continues the work that had to wait */
   constructor(
@@ -22,37 +25,40 @@ export class TimeSlicer {
   ) {}
 
   begin(): void {
-    this.began = this.clock.elapsed()
+    this.sliceBeganAt = this.clock.elapsed()
   }
 
-  readonly hasTime = (): boolean => this.clock.elapsed() - this.began < this.sliceMs
+  readonly hasTime = (): boolean => this.clock.elapsed() - this.sliceBeganAt < this.sliceMs
 
   end(): void {
-    this.usedMs += this.clock.elapsed() - this.began
+    this.usedMs += this.clock.elapsed() - this.sliceBeganAt
     // The callback that resets `usedMs` has a cost, so it is scheduled only after a full slice of work.
-    if (this.usedMs > this.sliceMs) this.schedule()
+    if (this.usedMs > this.sliceMs) this.beginAndScheduleReset()
   }
 
-  /** For work with one slice in each iteration: whether another step fits. The first one always does. */
+  /**
+   * Whether another step fits. An iteration's first call begins the slice, and returns true. False also requests `resume`.
+   */
   mayStep(): boolean {
-    if (this.isScheduled) this.isWaiting ||= !this.hasTime()
-    else this.schedule()
+    if (this.isResetScheduled) this.isWaiting ||= !this.hasTime()
+    else this.beginAndScheduleReset()
     return !this.isWaiting
   }
 
-  /** Asks for a slice at the end of this iteration. */
+  /** Has `resume` called at the end of this iteration. */
   request(): void {
-    this.schedule()
+    this.beginAndScheduleReset()
     this.isWaiting = true
   }
 
-  private schedule(): void {
-    if (this.isScheduled) return
-    this.isScheduled = true
+  /** Once in an iteration: begins a slice, and schedules the callback that resets this slicer and resumes waiting work. */
+  private beginAndScheduleReset(): void {
+    if (this.isResetScheduled) return
+    this.isResetScheduled = true
     this.begin()
     this.clock.soon(() => {
       const { isWaiting } = this
-      this.isScheduled = this.isWaiting = false
+      this.isResetScheduled = this.isWaiting = false
       this.usedMs = 0
       if (isWaiting) this.resume()
     })

@@ -27,7 +27,7 @@ export function checkForwarded({ op }: Forwarded): void {
 /** Bytes of a request's xid and type. */
 export const requestHeadSize = 8
 
-/** Roughly the bytes of a request with its identities. */
+/** Roughly the bytes of a request with its identities. Each identity has two lengths of 4 bytes. */
 export function forwardedSize({ body, identities }: Forwarded): number {
   return identities.reduce(
     (sum, { scheme, id }) => sum + 8 + scheme.length + id.length,

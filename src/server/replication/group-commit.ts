@@ -7,6 +7,9 @@
  *
  * A write is "prompt" if it arrives right after the reply to its session's previous write. While most writes are prompt, the
  * next group waits for their sessions.
+ *
+ * The queue is in `proposal-window.ts`. For each write it calls `arrived`, asks `holds` before proposing, and then calls
+ * `dequeued` and `committed`.
  */
 import type { SessionId } from '../../../spec/vocabulary/index.js'
 import type { Cancel, Clock } from '../../base/platform/clock.js'
@@ -21,10 +24,10 @@ const smoothing = 1 / 128
 /** The time of longer requests is spent on their bytes, which a shared fsync doesn't save. */
 const maxRequestLength = 16 << 10
 /**
- * Batching keeps a balance of the time that it saves, and pauses when that is negative. These are the first balance, its
- * maximum, the largest loss of one group, and the pause. The unit is the duration of an fsync.
+ * Batching keeps a balance of the time that it saves, and pauses when that is negative. The unit is the duration of an
+ * fsync.
  */
-const credit = { first: 4, max: 16, stall: 2, pause: 128 }
+const credit = { first: 4, max: 16, maxLossPerGroup: 2, pause: 128 }
 /** Node has no shorter timer. A group that is complete doesn't wait for it. */
 const timerMs = 1
 
@@ -32,13 +35,16 @@ const timerMs = 1
 interface Writer {
   writes: number
   readonly since: number
-  /** Whether it has sent one short write, and no other meanwhile. */
+  /** Whether the client seems to wait for its reply: it has sent one short write, and no other meanwhile. */
   isWaiting: boolean
   /** Whether that write came right after the reply to the previous one. */
   readonly isPrompt: boolean
 }
 
-/** The usual duration of an fsync: a running median, which one stall hardly moves. */
+/**
+ * The usual duration of an fsync: a running median, which one stall hardly moves. Each sample changes it by a factor of 1.1
+ * at most.
+ */
 export class FsyncTime {
   ms = fastFsyncMs / 2
 
@@ -81,6 +87,7 @@ export class GroupCommit implements Batching {
     return isExpecting || (isForming && uncommitted > 0)
   }
 
+  /** An entry leaves the queue. If it is the first of a group, all `waiting` entries, itself included, form that group. */
   dequeued(waiting: number): void {
     if (this.ready === 0) {
       this.ready = waiting
@@ -115,7 +122,7 @@ export class GroupCommit implements Batching {
     const now = this.clock.elapsed()
     const fsyncs = this.releasedAt === undefined ? 2 : (now - this.releasedAt) / this.fsync.ms
     this.releasedAt = now
-    this.savedFsyncs = Math.min(this.savedFsyncs + Math.max(2 - fsyncs, -credit.stall), credit.max)
+    this.savedFsyncs = Math.min(this.savedFsyncs + Math.max(2 - fsyncs, -credit.maxLossPerGroup), credit.max)
     if (this.savedFsyncs >= 0) return
     this.pausedUntil = now + credit.pause * this.fsync.ms
     this.promptShare = 0

@@ -35,6 +35,7 @@ interface Proposing {
 
 type Request = Extract<LearnerMessage, { type: 'REQUEST' }>
 
+/** The origin of a transaction for which no client of this server waits. */
 const elsewhere: Origin = { cause: 'elsewhere' }
 
 export class LeaderReplication extends OrderingReplication implements Replication {
@@ -67,6 +68,7 @@ export class LeaderReplication extends OrderingReplication implements Replicatio
     super.proposeSession(connection)
   }
 
+  /** Upgrades a local session. `claim` records the server that owns a session, the only one through which it may write. */
   proposeGlobal(sessionId: SessionId, timeout: number): void {
     this.parts.sessions.claim(sessionId, this.parts.sid)
     this.offerSession(elsewhere, sessionId, timeout)
@@ -120,7 +122,10 @@ export class LeaderReplication extends OrderingReplication implements Replicatio
     return [{ type: 'COMMITTED', transaction, origin: this.origins.shift()! }]
   }
 
-  /** SERVICE-33, ANSWERS-21: waits for all outstanding proposals. */
+  /**
+   * SERVICE-33, ANSWERS-21: waits for all outstanding proposals. Returns true if there are none, so the caller can answer
+   * at once.
+   */
   sync(pending: Pending): boolean {
     const { sessionId, size } = pending
     if (this.arriving + this.origins.length === 0 && !this.window.holds(sessionId)) return true
@@ -185,6 +190,7 @@ export class LeaderReplication extends OrderingReplication implements Replicatio
   }
 }
 
+/** Makes a `take` for an entry that only needs its place in the order. It returns 0, the size of no proposal. */
 function withoutProposal(action: () => void): Entry['take'] {
   return () => {
     action()

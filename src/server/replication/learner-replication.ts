@@ -1,6 +1,9 @@
 /**
  * Replication of a learner: forwards its clients' writes to the leader (BROADCAST-50), and matches them with the committed
  * transactions.
+ *
+ * A `Pending` is a client's request without a reply yet. The leader's answers come back as `Decision`s for the server to
+ * execute. A transaction's `Origin` names the request that it answers, or is `elsewhere` if no client here waits for it.
  */
 import { OpCode, type SessionId } from '../../../spec/vocabulary/index.js'
 import { Fifo } from '../../base/collections/fifo.js'
@@ -18,7 +21,7 @@ interface Barrier {
   readonly write: Pending
 }
 
-/** The record of a `sync` of `/`. */
+/** The encoded body of a `sync` of `/`: the path's length in 4 bytes, and the path. */
 const syncRoot = Buffer.from('\0\0\0\x01/')
 
 export class LearnerReplication implements Replication {
@@ -27,12 +30,14 @@ export class LearnerReplication implements Replication {
   readonly proposedCount = 0
   /** Writes under way, by session, oldest first. */
   private readonly writes = new Map<SessionId, Pending[]>()
+  /** The connections that wait for the commit of their createSession. */
   private readonly opening = new Map<SessionId, Client>()
   private readonly syncs = new Fifo<Pending | Barrier>()
   /** The number of unanswered REVALIDATEs of each session. */
   private readonly revalidations = new Map<SessionId, number>()
   /** Sessions that haven't written since they reconnected. */
   private readonly reconnected = new Set<SessionId>()
+  /** The writes whose barrier is not answered yet. No transaction can be theirs. */
   private readonly behindBarrier = new Set<Pending>()
   private waiting = 0
 
@@ -59,6 +64,7 @@ export class LearnerReplication implements Replication {
     this.proposeGlobal(connection.sessionId, connection.timeout)
   }
 
+  /** Forwards a createSession, for a new session or the upgrade of a local one. No request has caused it, so its xid is 0. */
   proposeGlobal(sessionId: SessionId, timeout: number): void {
     const body = sessionRecord(timeout)
     this.forward({ type: 'REQUEST', sessionId, cxid: 0, op: OpCode.createSession, body, identities: [] })
@@ -69,6 +75,7 @@ export class LearnerReplication implements Replication {
     throw new Error(`a learner proposes nothing of its own (${cause})`)
   }
 
+  /** Forwards a `sync`. Returns whether it can be answered at once, which is never so on a learner: `synced` completes it. */
   sync(pending: Pending): boolean {
     const { sessionId, xid: cxid, record: body } = pending
     this.syncs.push(pending)

@@ -1,6 +1,9 @@
 /**
  * Replication of a standalone server: a write is committed ("final") once its log record is on disk. It is applied only then,
  * or clients could read a write that a crash loses. Writes that arrive during an fsync share the next one.
+ *
+ * The base class has the `proposer`, which builds transactions, and the `window`, which queues writes while too many bytes
+ * are uncommitted. A `Pending` is a client's request without a reply yet.
  */
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 import type { Transaction } from '../../core/tree/txn.js'
@@ -33,13 +36,14 @@ export class LocalReplication extends OrderingReplication implements Replication
   /** Most writes needn't wait, and so need no entry in the window's queue. */
   override propose(pending: Pending): void {
     if (!this.window.isOpen) return super.propose(pending)
+    // `changes` counts the uncommitted changes of znodes. It is read first, because `count` weighs the write by its growth.
     const { proposer, changes } = this
     const transaction = proposer.write(pending, proposer.admit(pending), ++this.proposed)
     this.log(transaction, { cause: 'request', pending })
     this.window.proposed(pending.sessionId, pending.size, this.count(transaction, changes))
   }
 
-  /** SERVICE-33: a standalone server has applied all writes that were final before. */
+  /** SERVICE-33: a standalone server has applied all writes that were final before. True means that it can answer at once. */
   sync(): boolean {
     return true
   }

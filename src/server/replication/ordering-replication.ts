@@ -3,6 +3,9 @@
  *
  * A write's session is checked on arrival. The write is then offered to the `ProposalWindow`, which bounds the "weight"
  * (estimated bytes) of uncommitted transactions. When there is capacity, the window calls `take`, which builds the transaction.
+ *
+ * An `Origin` tells the server whom to answer at the commit. An entry's `from` is the learner that has forwarded it, and
+ * undefined here.
  */
 import type { SessionId, Zxid } from '../../../spec/vocabulary/index.js'
 import type { WriteRequest } from '../../core/tree/prepare.js'
@@ -46,6 +49,7 @@ export abstract class OrderingReplication {
     this.offerSession({ cause: 'createSession', connection }, connection.sessionId, connection.timeout)
   }
 
+  /** Proposes a write of the server itself: a session's expiry, or the deletion of a container or TTL node. */
   proposeOwn(origin: OwnOrigin, request: WriteRequest, sessionId: SessionId): void {
     if (origin.cause === 'reap' && this.reaping.has(origin.path)) return
     const order = () => this.order(origin, (zxid) => this.proposer.own(request, sessionId, zxid))
@@ -87,8 +91,8 @@ export abstract class OrderingReplication {
   }
 
   /**
-   * SERVICE-60: skips a queued deletion if a write has replaced the znode or restarted its TTL meanwhile. It would delete live
-   * data.
+   * SERVICE-60: skips a queued deletion if a write has replaced the znode or restarted its TTL meanwhile. It would delete
+   * live data. `expected` is the znode after all proposed writes. If it is gone by then, the deletion can do no harm.
    */
   private guardReaping(path: string, order: () => number): () => number {
     const { tree, preparer } = this.parts.state

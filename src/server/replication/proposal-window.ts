@@ -199,6 +199,7 @@ export class ProposalWindow {
     return this.batching?.isActive === true
   }
 
+  /** Whether the next entry may be executed. Expiries come first. Asking `batching.holds` also starts or stops its timer. */
   private canAdvance(): boolean {
     if (this.expiries.length > 0) return this.hasCapacityFor('expire')
     if (this.queue.length === 0 || !this.hasCapacityFor(this.queue.peek()!.kind)) return false
@@ -210,6 +211,7 @@ export class ProposalWindow {
     return kind === 'expire' && !this.hasCapacityFor('write') ? 'expiry' : 'regular'
   }
 
+  /** Whether the time slice allows another entry. If not, the slicer calls `drain` later. */
   private mayStep(): boolean {
     return this.slicer?.mayStep() ?? true
   }

@@ -33,7 +33,12 @@ export interface ProposerParts {
 export class Proposer {
   constructor(private readonly parts: ProposerParts) {}
 
-  /** Checks the session of a write that has arrived. @param viaSid the server of its client */
+  /**
+   * Checks the session of a write that has arrived, and marks it as closing if the write is a `closeSession`. In the
+   * result, `sessionErr` fails any write. `ownerErr` fails only the creation of an ephemeral, which a local session may not
+   * own.
+   * @param viaSid the server of its client
+   */
   admit(
     {
       sessionId,
@@ -51,7 +56,10 @@ export class Proposer {
     return { sessionId, identities, sessionErr, ownerErr }
   }
 
-  /** SERVICE-20, SERVICE-23: a write gets its zxid when it is proposed, even if it fails. */
+  /**
+   * SERVICE-20, SERVICE-23: a write gets its zxid when it is proposed, even if it fails. A request that couldn't be decoded
+   * is undefined, and `malformed` has its error.
+   */
   write({ sessionId, xid, request, malformed }: Write, by: Requester, zxid: Zxid): Transaction {
     const refusal = request === undefined ? malformed!.err : this.findRefusal(request)
     if (refusal !== undefined) return this.error(sessionId, xid, refusal, zxid)
@@ -101,6 +109,10 @@ export class Proposer {
     }
   }
 
+  /**
+   * The preparer calls `configure` for the new configuration's text or an error code, and `propose` only after it has
+   * succeeded.
+   */
   private reconfig(request: ReconfigRequest, by: Requester, place: Place): Transaction {
     const { reconfiguration } = this.parts
     let next: EnsembleConfig | undefined
@@ -119,6 +131,7 @@ export class Proposer {
     return { cxid, zxid, now: this.parts.wall() }
   }
 
+  /** Builds a transaction that changes no znode. `signed` adds the tree's digest. */
   private transaction(clientId: SessionId, zxid: Zxid, cxid: number, type: number, txn: Txn): Transaction {
     return this.parts.state.preparer.signed({ clientId, cxid, zxid, time: this.parts.wall(), type }, txn)
   }

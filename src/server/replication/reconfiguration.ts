@@ -19,7 +19,10 @@ export interface Reconfiguration {
   propose(next: EnsembleConfig): number
 }
 
-/** RECONFIGURATION-11: the configuration that a leader may propose, or the error's code. */
+/**
+ * RECONFIGURATION-11: the configuration that a leader may propose, or the error's code. A `curConfigId` of -1 accepts any
+ * version.
+ */
 export function acceptedConfiguration(
   leader: Reconfiguration,
   request: ReconfigRequest,

@@ -5,7 +5,11 @@ import type { Authenticator } from '../database.js'
 /** The base64 of a text's hash; the names of the algorithms are Node's. */
 export type Hash = (algorithm: string, text: string) => string
 
-/** The schemes `digest`, `ip`, `x509` and `ensemble`. */
+/**
+ * Makes the function that handles `auth` for the schemes `digest`, `ip`, `x509` and `ensemble`. It gets the connection's
+ * `known` identities, and returns the proved ones, or undefined for a failure. `ensemble` only checks that the client has
+ * reached the right ensemble, so its success is an empty list.
+ */
 export function authenticator(
   hash: Hash,
   {

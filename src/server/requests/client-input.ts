@@ -3,6 +3,10 @@
  *
  * A request is served if the connection's time slice isn't over, and `Admission` has memory for it. Otherwise it waits in the
  * connection's backlog. All later requests wait behind it, because a session's requests must stay in order.
+ *
+ * One connection is served at a time, between `beginServing` and `endServing`, and the mutable fields describe that one.
+ * Its `splitter` is a cursor: after `next()`, it is itself the current frame. A frame follows its 4-byte length, and starts
+ * with 4 bytes each of xid and type. "Hot" requests are `getData` and `exists`.
  */
 import { OpCode } from '../../../spec/vocabulary/index.js'
 import { FrameError, FrameSplitter, MarshallingError } from '../../core/wire/index.js'
@@ -35,6 +39,7 @@ export class ClientInput {
   private isTouched = false
   /** The work at which the clock is read next. */
   private nextClockCheck = 0
+  /** Whether the server is so busy that the current connection gets only a few short requests. */
   private isRationed = false
   /** Whether the last request was a `getData` or `exists`, and no limit would delay another. */
   private maySkipAdmission = false
@@ -180,7 +185,7 @@ export class ClientInput {
   /** Serves the frames in the backlog, until one has to wait. */
   private resume(connection: Client): void {
     const { backlog } = connection
-    this.beginServing(false)
+    this.beginServing(/* isRationed */ false)
     try {
       if (backlog === undefined) this.serveWord(connection)
       else {
@@ -240,6 +245,7 @@ export class ClientInput {
     const isLong =
       end - start > maxShortFrameBytes || readsList(type) || this.notifications.isFarBehind(connection)
     const work = isLong ? requestsPerClockCheck + 1 : 1
+    // The result is the request's memory in bytes if it is admitted, and otherwise the name of what it waits for.
     const weight = this.hasTimeFor(work) ? this.admission.admit(connection, type, frame) : 'timeSlice'
     if (typeof weight !== 'number') return this.wait(connection, weight)
     // A ping behind a slow write doesn't end the wait for that write.
@@ -305,7 +311,10 @@ export class ClientInput {
     throw new ThrottleError(`a request of ${size} bytes exceeds largeRequestMaxBytes`) // WIRE-82
   }
 
-  /** An invalid message closes the connection. So does an internal error, which is logged. */
+  /**
+   * An invalid message closes the connection. So does an internal error, which is logged. An invalid length behind waiting
+   * frames takes effect only after they are served.
+   */
   private fail(connection: Client, error: unknown): void {
     if (error instanceof FrameError && connection.backlog !== undefined) {
       connection.backlog.fault = error

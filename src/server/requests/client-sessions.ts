@@ -1,6 +1,10 @@
 /**
  * The sessions of this server's clients: opens, renews, rejects and expires them. Implements the actions of a connection's machine,
  * four-letter words included (WIRE-21).
+ *
+ * `connection.step` runs that machine (`connection-machine.ts`), which calls back the methods from `needsQuorum` to
+ * `hasUnanswered`. `connection.request` is the handshake, until it is answered. The session id 0 means none. To "renew" is
+ * to reconnect to a session.
  */
 import { counterOf, formatHex } from '../../core/tree/zxid.js'
 import type { ConnectRequest, SessionId } from '../../../spec/vocabulary/index.js'
@@ -173,6 +177,7 @@ export class ClientSessions implements ConnectionHost<Client> {
     this.respond(connection, timeout, sessionId, passwordOf(sessionId)) // SESSION-18
   }
 
+  /** Responds with zeros for timeout, id and password, which the client reports as an expired session. */
   rejectSession(connection: Client): void {
     const why = isPasswordRight(connection.request!) ? 'it has expired or was closed' : 'wrong password'
     this.context.warn('no-session', connection.logFields, `session refused: ${why}; connection closed`)
@@ -214,6 +219,7 @@ export class ClientSessions implements ConnectionHost<Client> {
     this.context.warn('late', { peer: connection.peer }, 'connection closed: no handshake came in time')
   }
 
+  /** Closes a connection after its last reply. A four-letter word whose answer is still being sent closes it later. */
   end(connection: Client): void {
     if (!this.words.has(connection)) this.context.end(connection)
   }

@@ -4,6 +4,10 @@
  *
  * A client must get a notification before any reply that shows the change (SERVICE-40). So before each request and reply,
  * `catchUp` sends a connection its part of the queue. "Lasting" watches are the persistent and recursive ones.
+ *
+ * A queued change has already consumed its one-shot watches, but lasting ones are looked up when it is sent. A connection's
+ * `notifiedUpTo` is the sequence number of the first change that it may still lack. An urgent notification leaves with the
+ * next flush, and any other in a later time slice.
  */
 import { type Acl, type Notification, type WatcherEvent, type Zxid } from '../../../spec/vocabulary/index.js'
 import { Fifo } from '../../base/collections/fifo.js'
@@ -42,6 +46,7 @@ export class Notifications {
   private dequeuedCount = 0
   /** The watchers of the oldest change that are still to be notified. */
   private watchers: Iterator<ConnectionNumber, undefined> | undefined
+  /** The notifications since the last flush that count against `limits.eventsAtOnce`. */
   private sentAtOnce = 0
   private readonly writer = new JuteWriter()
   private readonly watches: WatchTable
@@ -75,13 +80,17 @@ export class Notifications {
     this.sentAtOnce += count - 1
     if (this.changes.length > 0 || this.sentAtOnce > limits.eventsAtOnce || !this.hasCapacity)
       return this.postpone(change)
-    for (const id of this.watchersOf(change)) this.send(this.connections.get(id), encoded, true)
+    for (const id of this.watchersOf(change))
+      this.send(this.connections.get(id), encoded, /* isUrgent */ true)
   }
 
-  /** SERVICE-43: notifies a client of a change that it has missed, if it may read the znode (WATCHER-67). */
+  /**
+   * SERVICE-43: notifies a client of a change that it has missed, if it may read the znode (WATCHER-67). Such a
+   * notification has the zxid -1.
+   */
   readonly missed = (id: ConnectionNumber, event: WatcherEvent): void => {
     const acl = this.context.parts.state.tree.get(event.path)?.acl
-    this.send(this.connections.get(id), this.encode(event, -1n, acl), true)
+    this.send(this.connections.get(id), this.encode(event, -1n, acl), /* isUrgent */ true)
   }
 
   /** Resets the budget for immediate notifications, after the server has flushed its output. */
@@ -120,7 +129,7 @@ export class Notifications {
       const { type, path } = encoded.notification.event
       connection.notifiedUpTo = dequeuedCount + at + 1
       if (oneShot?.has(id) === true || (hasLasting && watches.countLasting(type, path, id) > 0))
-        this.send(connection, encoded, true)
+        this.send(connection, encoded, /* isUrgent */ true)
     }
   }
 
@@ -151,7 +160,7 @@ export class Notifications {
     // A connection that has changed its watches since the change has caught up first.
     if (connection === undefined || connection.notifiedUpTo > this.dequeuedCount) return
     connection.notifiedUpTo = this.dequeuedCount + 1
-    this.send(connection, change.encoded, false)
+    this.send(connection, change.encoded, /* isUrgent */ false)
   }
 
   private watchersOf({ encoded, oneShot }: Change): ReadonlySet<ConnectionNumber> {

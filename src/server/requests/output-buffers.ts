@@ -4,6 +4,10 @@
  * Replies are encoded into a connection's writer. After each input (one event, such as a socket's read), `flush` sends them in
  * one write. Output that is long, or that the socket doesn't accept, moves to the connection's queue, and leaves in chunks as
  * the client reads. Writers are pooled, so idle connections have none.
+ *
+ * The writer is `connection.output`. Beyond `copiesUpTo` bytes it refers to long values instead of copying them, so its
+ * `length` can exceed its buffer's `position`. The transport answers a write with `taken` (the buffer is free again),
+ * `kept` (it still needs the buffer) or `full` (kept, and wait for `drained`).
  */
 import { OutputAccount, OutputQueue } from '../connection/output-queue.js'
 import { OutputWriter } from '../connection/output-writer.js'
@@ -112,7 +116,7 @@ export class OutputBuffers {
     this.send(connection)
   }
 
-  /** Drops the output of a closed connection. */
+  /** Releases a connection's writer and queue, with any output in them: it has closed, or everything is sent. */
   drop(connection: Client): void {
     this.takeWriter(connection)
     connection.queue?.clear()
@@ -122,6 +126,7 @@ export class OutputBuffers {
     this.later.delete(connection)
   }
 
+  /** Closes the connections with the most unsent output, until the total is low enough for notifications to flow again. */
   private evictLargest(): void {
     for (const connection of [...this.behind].sort((a, b) => b.unsent - a.unsent))
       if (this.bytes > this.limits.notifications && connection.unsent > 0) this.evict(connection, 'output')
@@ -133,6 +138,7 @@ export class OutputBuffers {
     this.drop(connection)
   }
 
+  /** Sends about `connectionOutput` bytes at most. The rest waits for a later time slice, or for the client. */
   private send(connection: Client): void {
     if (connection.isBlocked) return
     if (connection.output !== undefined && !this.sendDirectly(connection)) this.enqueue(connection)

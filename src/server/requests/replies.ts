@@ -1,6 +1,10 @@
 /**
  * Executes reads and sends replies, in the order of each session's requests. A read behind a write is executed only after that
  * write is applied, so that a client reads its own writes. A `Pending` is a request without a reply yet.
+ *
+ * Its `order` is the session's queue of such requests. `order.keeps` queues a request if earlier ones are unanswered, and
+ * returns whether it did. `takeFinal` removes the oldest write or `sync`, and `takeRead` a read behind it. `pending.ready`
+ * is a reply that was known in advance.
  */
 import {
   ErrorCode,
@@ -132,6 +136,7 @@ export class Replies {
     this.context.slow.add({ ms, at: this.context.now(), type, path, session, peer: connection.peer })
   }
 
+  /** Hands an encoded reply to the output, and updates the statistics. `bytes` includes the frame's 4-byte length. */
   private answered(
     connection: Client,
     bytes: number,

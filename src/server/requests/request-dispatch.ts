@@ -4,6 +4,10 @@
  *
  * Unanswered requests are queued in their session's `order`. Even errors pass through it, because clients expect replies in the
  * order of their requests.
+ *
+ * A `Pending` is such a request. `order.replicate` queues one that waits for the replication, and `order.isClear` means
+ * that none is queued. `replication.sync` returns true if there is nothing to wait for. The event FINISH closes a
+ * connection after its last reply. Replies about the connection itself have the zxid 0 or -1, as in Apache.
  */
 import { ErrorCode, OpCode, Xid, type Reply, type Request } from '../../../spec/vocabulary/index.js'
 import {
@@ -156,7 +160,10 @@ export class RequestDispatch {
     }
   }
 
-  /** Decodes a request's record. An invalid record gets an error as its reply. */
+  /**
+   * Decodes a request's record. An invalid record gets an error as its reply. The request counts as in progress from here
+   * on. A learner also keeps its bytes, to forward them.
+   */
   private pending(connection: Client, xid: number, type: number, size: number, weight: number): Pending {
     const isForwarded = !this.parts.replication.leads && (kindOf(type) === Kind.write || type === OpCode.sync)
     const record = isForwarded ? this.reader.copyRest() : noBytes

@@ -23,6 +23,10 @@ export class SaslRequests {
     this.demandsSasl = demandedSchemes(context.config)?.includes('sasl') === true
   }
 
+  /**
+   * Passes a client's token to its exchange, which may answer at once or by a promise. Without SASL, the answer is a null
+   * token.
+   */
   take(connection: Client, xid: number, request: TokenRequest): void {
     const mechanism = this.context.parts.sasl
     if (mechanism === undefined) {
@@ -48,6 +52,7 @@ export class SaslRequests {
     )
   }
 
+  /** Sends the server's next token. A step has an `identity` once the exchange has succeeded. */
   private proceed(connection: Client, xid: number, request: TokenRequest, step: SaslStep): void {
     const { token, identity } = step
     this.context.trace?.token(connection, xid, request, step)

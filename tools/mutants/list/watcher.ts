@@ -200,9 +200,9 @@ export const watcherMutants: readonly Mutant[] = [
   {
     id: 'notification-after-reply',
     file: 'src/server/requests/notifications.ts',
-    find: 'this.send(this.connections.get(id), encoded, true);',
+    find: 'this.send(this.connections.get(id), encoded, /* isUrgent */ true);',
     replace:
-      'queueMicrotask(() => { this.send(this.connections.get(id), encoded, true); this.context.output.flush(); });',
+      'queueMicrotask(() => { this.send(this.connections.get(id), encoded, /* isUrgent */ true); this.context.output.flush(); });',
     rules: ['WATCHER-40', 'SERVICE-42'],
   },
 ]

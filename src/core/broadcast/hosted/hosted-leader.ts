@@ -1,6 +1,9 @@
 /**
  * `LeaderCore` with callbacks: each effect becomes a call of the host, the program that provides disk, network and state. The
  * host may report events at any time, also from within a callback.
+ *
+ * `LeaderCore` is a Zab leader without I/O, whose methods return effects. The inherited `loop.run` runs one such step at a
+ * time, and passes its effects to `call`. An `id` names a learner's connection.
  */
 import type { SessionId, Zxid } from '../../../../spec/vocabulary/index.js'
 import type { Transaction } from '../../tree/txn.js'
@@ -15,7 +18,7 @@ import type { LeaderHost, LeaderOptions } from './leader-host.js'
 export class Leader extends HostedRole<LeaderEffect> {
   private readonly leader: LeaderCore
   /** Callbacks that wait for the commit of earlier proposals. */
-  private readonly answers = new Fifo<() => void>()
+  private readonly commitCallbacks = new Fifo<() => void>()
 
   /** @throws RangeError if the accepted epoch is the largest possible one */
   constructor(
@@ -29,6 +32,9 @@ export class Leader extends HostedRole<LeaderEffect> {
       get isTraced() {
         return host.stepped !== undefined
       },
+      // This query has a side effect. When a reconfig commits, the core first asks once whether this server can still lead.
+      // The host answers that only by activating the configuration. Later queries are about successors, and see the new
+      // voters.
       canLead: (sid, config) => (sid === options.sid ? this.activate(config) : options.quorums.isVoter(sid)),
     })
   }
@@ -95,7 +101,10 @@ export class Leader extends HostedRole<LeaderEffect> {
     this.loop.run(() => this.leader.snapshotSent(id))
   }
 
-  /** Reports the unsent bytes for a learner, without a snapshot (BROADCAST-69). Call it whenever they grow. */
+  /**
+   * Reports the bytes in a learner's send buffer, not counting those of a snapshot. Call it whenever they grow
+   * (BROADCAST-69).
+   */
   backlog(id: number, bytes: number): void {
     this.loop.run(() => this.leader.backlog(id, bytes))
   }
@@ -111,7 +120,7 @@ export class Leader extends HostedRole<LeaderEffect> {
   /** Calls back once all current proposals are committed; never, if this server stops leading before. */
   whenCommitted(answer: () => void): void {
     this.loop.run(() => {
-      if (this.isEstablished) this.answers.push(answer)
+      if (this.isEstablished) this.commitCallbacks.push(answer)
       return this.leader.sync()
     })
   }
@@ -159,12 +168,13 @@ export class Leader extends HostedRole<LeaderEffect> {
         return host.send(effect.to, effect.message)
       case 'SEND_SNAPSHOT':
         return host.sendSnapshot(effect.to, effect.upTo)
+      // The host has already activated this configuration, when the core asked `canLead`.
       case 'ACTIVATED':
         return
       case 'SYNCED':
-        return this.answers.shift()!()
+        return this.commitCallbacks.shift()!()
       case 'RECEIVED':
-        return this.pass(effect.from, effect.message)
+        return this.passToHost(effect.from, effect.message)
       case 'CLOSE':
         return host.close(effect.to, effect.why)
       case 'LEFT':
@@ -180,7 +190,7 @@ export class Leader extends HostedRole<LeaderEffect> {
     }
   }
 
-  private pass(id: number, message: Received): void {
+  private passToHost(id: number, message: Received): void {
     const { host } = this
     if (message.type === 'REQUEST') host.request?.(id, message)
     else if (message.type === 'SYNC') host.sync?.(id, message)

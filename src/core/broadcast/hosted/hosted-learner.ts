@@ -2,6 +2,9 @@
  * `LearnerCore` with callbacks: each effect becomes a call of the host, the program that provides disk, network and state. The
  * host may report events at any time, also from within a callback. The leader's messages are queued while the learner waits for
  * its disk.
+ *
+ * `LearnerCore` is a Zab follower or observer without I/O, whose methods return effects. The inherited `loop.run` runs one
+ * such step, and passes its effects to `call`. During another step, it only queues the new one.
  */
 import type { LeaderMessage } from '../../wire/peer/quorum-message.js'
 import { HostedRole } from './hosted-role.js'
@@ -22,6 +25,7 @@ export class Learner extends HostedRole<LearnerEffect> {
     options: LearnerOptions,
   ) {
     super(host)
+    // The core asks whether a new configuration gives this server another role or leader.
     this.learner = new LearnerCore(options, (...asked) => host.isMovedBy?.(...asked) === true)
   }
 
@@ -95,7 +99,10 @@ export class Learner extends HostedRole<LearnerEffect> {
     this.loop.run(() => this.drainInbox())
   }
 
-  /** Processes the queued messages, one in each step, until the learner has to wait for its disk. */
+  /**
+   * Processes the queued messages, one in each step, until the learner has to wait for its disk. The nested `loop.run` only
+   * queues the next call, which runs after this message's effects.
+   */
   private drainInbox(): readonly LearnerEffect[] {
     const { learner, inbox } = this
     if (!learner.isReading || inbox.length === 0 || learner.hasLeft) return []

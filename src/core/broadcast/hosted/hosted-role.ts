@@ -10,6 +10,7 @@ import type { LearnerEffect } from '../learner-effects.js'
 import type { LearnerEvent } from '../learner-event.js'
 import type { RoleHost } from './role-host.js'
 
+/** The events that both roles accept. The intersection of two unions keeps their common members. */
 type Report = Extract<
   LeaderEvent & LearnerEvent,
   { readonly type: 'ACCEPTED_EPOCH_WRITTEN' | 'CURRENT_EPOCH_WRITTEN' | 'LOGGED' | 'LOG_FAILED' | 'GIVE_UP' }
@@ -47,7 +48,9 @@ export abstract class HostedRole<Effect extends LeaderEffect | LearnerEffect> {
     this.take({ type: 'GIVE_UP', why })
   }
 
+  /** Steps the role's core with an event. */
   protected abstract take(event: Report): void
+  /** Executes one effect of a step, by calling the host. */
   protected abstract call(effect: Effect): void
 
   /** @hidden Calls the host for an effect that both roles have. */
