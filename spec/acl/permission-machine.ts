@@ -27,7 +27,7 @@ export interface PermissionEvent {
 
 const { when, does } = named<PermissionContext, PermissionEvent>()
 const is = (...ops: readonly Request['op'][]) => when((_, { op }) => ops.includes(op))
-/** Reuses a guard of the permission check (`JUDGE`) in `acl-machine.ts`. */
+/** Reuses a guard of `acl-machine.ts`. Those read the ACL and the needed permissions from an event, `JUDGE`. */
 const passes = (check: keyof typeof aclGuards) =>
   when((context) =>
     aclGuards[check]({ context, event: { type: 'JUDGE', acl: context.acl, perms: context.perms } }),
@@ -46,6 +46,7 @@ export const permissionMachine = setup({
     isExists: when(({ settings }, { op }) => op === 'exists' && settings.existsNeedsRead === true),
     isGetAcl: is('getACL'),
     isSetAcl: is('setACL'),
+    // `exists` gets here only in releases in which it needs no READ, because `isExists` is tried first.
     needsNone: is(
       'exists',
       'getEphemerals',
@@ -160,6 +161,7 @@ export const permissionMachine = setup({
           guard: 'aclIsSkipped',
           target: 'permitted',
           description: 'no: the server has skipACL',
+          // `brief` answers another question: the overview diagram merges this state and the next into one box, "exempt?".
           meta: { rule: 'ACL-20', brief: 'yes' },
         },
         {

@@ -39,7 +39,7 @@ export interface FollowerContext extends Store, Effects {
   readonly notLogged: readonly Txn[]
   /** How many of the first proposals in `notLogged` are committed. */
   readonly committed: number
-  /** Proposals that wait for their COMMIT, oldest first. */
+  /** After UPTODATE: proposals that wait for their COMMIT, oldest first. */
   readonly pending: readonly Txn[]
   /**
    * The configuration from NEWLEADER that UPTODATE will activate. Null and absent both mean none: the field stays absent in
@@ -119,10 +119,13 @@ function answerEpoch(follower: FollowerContext, currentEpoch: number): FollowerC
 }
 
 /**
- * Sends ACKEPOCH. A leader refuses a learner whose (currentEpoch, last zxid) is ahead of its own (BROADCAST-27). A learner
- * that starts over reports the zxid 0, which defeats that check. So it claims `currentEpoch + 1` if it has writes of
- * `currentEpoch` or later, and a leader with the same `currentEpoch` refuses it. Otherwise a leader that lacks a committed
- * write could count it for its quorum (BROADCAST-41).
+ * Sends ACKEPOCH. A leader refuses a learner whose (currentEpoch, last zxid) is ahead of its own, because that learner may have
+ * a committed write that the leader lacks (BROADCAST-27).
+ *
+ * A learner that starts over reports the zxid 0, which would defeat that check (BROADCAST-41). Suppose that both have the
+ * currentEpoch 3, the learner has the write (3, 7), and the leader only (3, 5). The learner would seem to be behind, count for
+ * the leader's quorum, and lose the write. So a learner that hides writes of epoch 3 or later claims the epoch 4. Only a leader
+ * whose currentEpoch is at least 4 counts it then, and such a leader has all committed writes of epoch 3.
  */
 export function ackEpoch(follower: FollowerContext): FollowerContext {
   const { currentEpoch } = follower.disk
@@ -130,7 +133,10 @@ export function ackEpoch(follower: FollowerContext): FollowerContext {
   return answerEpoch(follower, hidesWrites ? currentEpoch + 1 : currentEpoch)
 }
 
-/** -1 tells the leader not to count this acceptance. Otherwise two leaders could each get a quorum for the same epoch. */
+/**
+ * Sends ACKEPOCH for an epoch that the learner had accepted before. The currentEpoch -1 tells the leader not to count it.
+ * Otherwise two leaders could each get a quorum for the same epoch.
+ */
 export const ackEpochAgain = (follower: FollowerContext): FollowerContext => answerEpoch(follower, -1)
 
 // Synchronization
@@ -139,7 +145,10 @@ export const beginDiff = (follower: FollowerContext): FollowerContext => ({ ...f
 
 export const startsOver = (follower: FollowerContext): boolean => follower.startsOver
 
-/** Starts with an empty tree: everything is applied in memory, and a snapshot of it replaces the disk's content. */
+/**
+ * A learner that starts over treats the leader's transactions as if they followed a SNAP of an empty tree. It applies them
+ * in memory, and a snapshot of the result replaces the disk's content.
+ */
 export const beginEmpty = (follower: FollowerContext): FollowerContext => ({
   ...follower,
   syncMode: 'SNAP',

@@ -1,7 +1,8 @@
 /**
  * The machine of a learner (a follower or an observer), from the election's result to the loss of its leader. It has Zab's
  * phases: discovery, synchronization, broadcast. `follower-actions.ts` has the guards and actions.
- * The event `WRITE` completes a disk write, so a crash can come before or after it.
+ * Events with the name of a Zab packet come from the leader. `WRITE` completes the disk write that a state waits for, and `LOG`
+ * that of a proposal. They are events of their own, so that a crash can come before or after each.
  *
  * To "keep" a proposal is to buffer it in memory. "Members" are a configuration. A learner "starts over" if TRUNC would cut
  * its snapshot: it reconnects as an empty server. It is "in place" if the new configuration changes neither its role nor

@@ -51,6 +51,7 @@ export const beginLeading = (leader: LeaderContext): LeaderContext => ({
   connected: [leader.sid],
 })
 
+/** Registers a learner while the epoch is still open: it can raise the epoch, and a voter counts for the quorum. */
 export const addLearner = (leader: LeaderContext, event: Info): LeaderContext => {
   const known = keepLearner(leader, event)
   return {
@@ -60,10 +61,11 @@ export const addLearner = (leader: LeaderContext, event: Info): LeaderContext =>
   }
 }
 
-/** A learner that connects after the epoch was fixed doesn't change it. */
+/** Only registers a learner. One that connects after the epoch was chosen doesn't change it. */
 export const keepLearner = (leader: LeaderContext, { type, from }: Info): LeaderContext =>
   newcomer(leader, from, type === 'OBSERVERINFO')
 
+/** Registers a learner when the epoch is already on disk, and sends it LEADERINFO at once. */
 export const addLateLearner = (leader: LeaderContext, event: Info): LeaderContext =>
   offer(keepLearner(leader, event), event.from)
 
@@ -152,6 +154,7 @@ function synchronize(leader: LeaderContext, sid: Sid, lastZxid: Zxid): LeaderCon
     .map(({ txn }): LeaderPacket => ({ type: 'PROPOSAL', txn }))
   const { lastProcessed, txns } = leader.database
   return advance(leader, sid, 'SYNCHRONIZE', {
+    // Only the choice above needed the learner's zxid.
     lastZxid: 0,
     snapshot: packets === null ? { zxid: lastProcessed, txns } : null,
     queue: [...(packets ?? []), ...proposals],
@@ -243,6 +246,7 @@ export const sendUptodate = (leader: LeaderContext): LeaderContext =>
   leader.learners
     .filter((learner) => learner.stage === 'acked' && hasActiveMembers(leader, learner))
     .reduce((sending, { sid }) => {
+      // Storing the learner without `isHeld` ends the holding back that `sendSynchronization` began.
       const { isHeld, queue, ...learner } = learnerOf(sending, sid)!
       const released = isHeld === true ? put(sending, { ...learner, queue: [] }) : sending
       const packets: readonly LeaderPacket[] = [{ type: 'UPTODATE' }, ...queue]
@@ -262,6 +266,10 @@ export const isCounterUsedUp = ({ lastProposed, ensemble }: LeaderContext): bool
 export const propose = (leader: LeaderContext, { request }: { readonly request: number }): LeaderContext =>
   proposeTxn(leader, { zxid: leader.lastProposed + 1, request })
 
+/**
+ * Sends a proposal to the followers, and queues it for the leader's log. During a reconfiguration, `alsoNeeding` stores
+ * the old voters with it as `earlier`, because it needs their quorum too.
+ */
 function proposeTxn(leader: LeaderContext, txn: Txn): LeaderContext {
   const proposed: LeaderContext = {
     ...leader,
@@ -299,14 +307,14 @@ function addAckOf(leader: LeaderContext, sid: Sid, zxid: Zxid): LeaderContext {
 }
 
 /** Whether an ACK is for a proposal, and comes from a learner that was sent UPTODATE. */
-const isOfServing = (leader: LeaderContext, { from, zxid }: On<'ACK'>): boolean =>
+const isProposalAck = (leader: LeaderContext, { from, zxid }: On<'ACK'>): boolean =>
   learnerOf(leader, from)?.stage === 'uptodate' && counterOf(zxid) !== 0
 
 export const isOutstandingAck = (leader: LeaderContext, event: On<'ACK'>): boolean =>
-  isOfServing(leader, event) && leader.outstanding.some(({ txn }) => txn.zxid === event.zxid)
+  isProposalAck(leader, event) && leader.outstanding.some(({ txn }) => txn.zxid === event.zxid)
 
 export const isCommittedAck = (leader: LeaderContext, event: On<'ACK'>): boolean =>
-  isOfServing(leader, event) && event.zxid <= leader.lastCommitted
+  isProposalAck(leader, event) && event.zxid <= leader.lastCommitted
 
 export const addAck = (leader: LeaderContext, { from, zxid }: On<'ACK'>): LeaderContext =>
   addAckOf(leader, from, zxid)
@@ -324,6 +332,7 @@ export const proposeMembers = (
 /** Commits the proposals that a quorum has on disk. It stops at the first without one, because later transactions build on it. */
 export const commitAcked = (leader: LeaderContext): LeaderContext => {
   const [first, ...rest] = leader.outstanding
+  // `mayCommit` is false once a reconfig has taken this leader's vote away.
   if (first === undefined || !mayCommit(leader)) return leader
   if (!isAcked(leader, first)) return leader
   const { txn } = first
@@ -336,6 +345,7 @@ export const commitAcked = (leader: LeaderContext): LeaderContext => {
     const leads = txn.members.participants.includes(leader.sid)
     const told = forward(committed, { type: 'COMMITANDACTIVATE', zxid: txn.zxid, leads }, isFollower)
     const informed = forward(told, { type: 'INFORMANDACTIVATE', txn, leads }, isObserver)
+    // A learner whose NEWLEADER carried this configuration has had to wait for its commit, and gets UPTODATE now.
     return commitAcked(sendUptodate(activateMembers(informed, proposedBy(txn), first.acks)))
   }
   const told = forward(committed, { type: 'COMMIT', zxid: txn.zxid }, isFollower)
@@ -364,4 +374,5 @@ export const closeLearners = (leader: LeaderContext): LeaderContext =>
 
 export const flushLog = (leader: LeaderContext): LeaderContext => flush(leader)
 
+/** Applies all logged transactions, so that the server's next vote covers every proposal that it has acknowledged. */
 export const catchUpWithLog = (leader: LeaderContext): LeaderContext => fastForward(leader)

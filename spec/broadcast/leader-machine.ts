@@ -2,7 +2,9 @@
  * A leader's machine, from the election's result to the loss of its quorum. It has Zab's phases: discovery, synchronization,
  * broadcast. `leader-actions.ts` has the guards and actions. Learners can connect at any time, so each has its own stage in the
  * context (`learner-handler-machine.ts`).
- * The event `WRITE` completes a disk write.
+ *
+ * Events with the name of a Zab packet come from a learner. The others are local. `WRITE` completes the disk write of an epoch,
+ * and `LOG` that of a proposal. `CLIENT` is a write of the leader's own client, and `CLOSED` the end of a learner's connection.
  *
  * In `meta`, `rule` names a rule of the spec's README. `way` tells the diagrams whether a transition is on the normal path
  * or an error path. `brief` and `carries` are their labels for a transition and its packet. `durable` marks a disk write.
@@ -16,11 +18,16 @@ import type { LeaderContext, LeaderEvent } from './leader-context.js'
 
 const { when, does } = named<LeaderContext, LeaderEvent>()
 
-/** A learner that connects after the epoch was accepted gets it at once, and is synchronized. */
-const lateLearners = {
+/**
+ * How learners join once a quorum has accepted the epoch. A late one is offered the epoch at once. Every learner, late or
+ * not, is synchronized in two steps, because taking a snapshot takes time. First `synchronizeWaiting` or `synchronizeLate`
+ * chooses and queues its packets. Then the local event SYNCHRONIZED sends them, and NEWLEADER.
+ */
+const joiningLearners = {
   FOLLOWERINFO: { actions: 'addLateLearner', meta: { rule: 'BROADCAST-29' } },
   OBSERVERINFO: { actions: 'addLateLearner', meta: { rule: 'BROADCAST-29' } },
   ACKEPOCH: { guard: 'isOffered', actions: 'synchronizeLate', meta: { rule: 'BROADCAST-29' } },
+  // The packets are ready at the leader. The learner has none of them yet.
   SYNCHRONIZED: {
     guard: 'isSynchronizing',
     actions: 'sendSynchronization',
@@ -71,6 +78,9 @@ export const leaderMachine = setup({
   },
   actions: {
     beginLeading: does(actions.beginLeading),
+    // Three actions register a learner. While the epoch is open, `addLearner` also counts it for the quorum, and raises
+    // the epoch above the learner's. While the chosen epoch is being written, `keepLearner` only registers it. Afterwards,
+    // `addLateLearner` also sends it the epoch.
     addLearner: does<'FOLLOWERINFO' | 'OBSERVERINFO'>(actions.addLearner),
     keepLearner: does<'FOLLOWERINFO' | 'OBSERVERINFO'>(actions.keepLearner),
     addLateLearner: does<'FOLLOWERINFO' | 'OBSERVERINFO'>(actions.addLateLearner),
@@ -92,10 +102,13 @@ export const leaderMachine = setup({
     addAck: does<'ACK'>(actions.addAck),
     commitAcked: does(actions.commitAcked),
     writeSnapshot: does(actions.writeSnapshot),
+    // Drops the record whose disk write has failed, and all that are queued behind it.
     loseOldest: does(actions.loseOldest),
     dropLearner: does<'CLOSED'>(actions.dropLearner),
     closeLearners: does(actions.closeLearners),
     flushLog: does(actions.flushLog),
+    // On leaving, the server applies its logged but uncommitted proposals. Its next vote carries the last applied zxid,
+    // which must cover every proposal that it has acknowledged.
     catchUpWithLog: does(actions.catchUpWithLog),
   },
 }).createMachine({
@@ -172,6 +185,7 @@ export const leaderMachine = setup({
             FOLLOWERINFO: { actions: 'addLateLearner', meta: { rule: 'BROADCAST-23' } },
             OBSERVERINFO: { actions: 'addLateLearner', meta: { rule: 'BROADCAST-23' } },
             ACKEPOCH: [
+              // Such a learner may have committed writes that this leader lacks. Synchronizing it would erase them.
               { guard: 'isAhead', actions: 'refuse', meta: { rule: 'BROADCAST-27' } },
               {
                 guard: 'makesQuorumAccepted',
@@ -239,7 +253,7 @@ export const leaderMachine = setup({
         },
       },
       on: {
-        ...lateLearners,
+        ...joiningLearners,
       },
     },
     broadcast: {
@@ -269,6 +283,7 @@ export const leaderMachine = setup({
             actions: ['addSynced', 'sendUptodate'],
             meta: { rule: 'BROADCAST-39' },
           },
+          // An ACK of UPTODATE, or of a proposal that is already committed, is legal and changes nothing.
           { guard: 'isUptodateAck', meta: { rule: 'BROADCAST-57' } },
           {
             guard: 'isOutstandingAck',
@@ -283,8 +298,9 @@ export const leaderMachine = setup({
           },
           { guard: 'isCommittedAck', meta: { rule: 'BROADCAST-57' } },
         ],
-        ...lateLearners,
+        ...joiningLearners,
         SNAPSHOT: { actions: 'writeSnapshot', meta: { rule: 'BROADCAST-58', durable: true } },
+        // These packets are legal, but don't affect the replicated history.
         PING: { meta: { rule: 'BROADCAST-59' } },
         SYNC: { meta: { rule: 'BROADCAST-59' } },
         REVALIDATE: { meta: { rule: 'BROADCAST-59' } },

@@ -32,8 +32,9 @@ export const activeOf = ({ version, participants, observers, groups }: Ensemble)
 
 /** Replaces the active configuration. The old groups and weights are dropped, even if the new configuration has none. */
 export function withMembers(ensemble: Ensemble, members: Members): Ensemble {
-  const { groups, ...others } = ensemble
-  return groups === undefined ? { ...ensemble, ...members } : { ...others, ...members }
+  const withoutGroups = { ...ensemble }
+  delete withoutGroups.groups
+  return { ...withoutGroups, ...members }
 }
 
 /** The last members that a server has seen. */
@@ -69,8 +70,10 @@ export function activate(ensemble: Ensemble, active: Configuration | undefined):
 }
 
 /** RECONFIGURATION-21: the configurations whose quorums a proposal needs. Proposals before a reconfig need only the old one. */
-export const decidingOn = (ensemble: Ensemble, zxid: Zxid): Ensemble =>
-  (ensemble.pending?.version ?? 0) <= zxid ? ensemble : { ...ensemble, pending: null }
+export function decidingOn(ensemble: Ensemble, zxid: Zxid): Ensemble {
+  const precedesReconfig = zxid < (ensemble.pending?.version ?? 0)
+  return precedesReconfig ? { ...ensemble, pending: null } : ensemble
+}
 
 /** RECONFIGURATION-11: whether some servers would be a quorum of new members. */
 export const areEnoughFor = (members: Voters, sids: readonly Sid[]): boolean =>

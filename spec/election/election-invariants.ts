@@ -3,6 +3,7 @@
  * `local` is one server's state, and `local.value` its machine's state. `world` has the channels, and each server's history:
  * its epoch and last zxid. A server "waits" for a better vote once it has a quorum, and then "settles" on a leader.
  *
+ * A server's "proposal" is its current vote, not a Zab proposal.
  * `order(a, b)` compares votes, and is positive if `a` is better. A user may replace it. `world.established` counts the
  * leaders that have established an epoch.
  */
@@ -99,8 +100,8 @@ export const serverInvariants: readonly ServerInvariant[] = [
     broken(server, local) {
       if (!hasSettled(local) || local.vote === null) return null
       const { leader } = local.vote
-      const due = leader === server.sid ? 'leading' : server.isVoter ? 'following' : 'observing'
-      if (local.value === due && server.voters.includes(leader)) return null
+      const expectedRole = leader === server.sid ? 'leading' : server.isVoter ? 'following' : 'observing'
+      if (local.value === expectedRole && server.voters.includes(leader)) return null
       return `server ${server.sid} is ${local.value} and has settled on ${leader}`
     },
   },
@@ -131,6 +132,8 @@ export const knownInvariants: readonly KnownInvariant[] = [
     name: 'who waits and has heard all other voters has nothing better to wait for',
     broken(server, local, world, processOf, order) {
       const { value, vote, round, received } = local
+      // This justifies settling without the wait. Once a server has this round's vote of every voter, no channel to it may
+      // hold a better one. The check ends when a leader is established, because that changes the histories.
       if (value !== 'looking.settling' || vote === null || world.established > 0) return null
       const others = server.voters.filter((sid) => sid !== server.sid)
       const hasVoted = (sid: Sid) => received.some(({ from, state }) => from === sid && state === 'looking')
@@ -159,6 +162,7 @@ function findBetterSupporter(
 ): string | null {
   const { vote } = local
   if (!hasSettled(local) || vote === null || world.established > 0) return null
+  // A supporter that was already following or leading has only reported its leader, and hasn't compared votes.
   for (const { sid, isLooking: voted } of local.supporters) {
     const first = { leader: sid, ...world.histories[processOf(sid)]! }
     if (voted && order(vote, first) < 0)
@@ -227,8 +231,8 @@ export function brokenByStep(
       rule: 'ELECTION-81',
       found: `the round of server ${sid} goes from ${before.round} back to ${after.round}`,
     }
-  const stays = isLooking(before) && isLooking(after) && before.round === after.round
-  if (stays && before.vote !== null && after.vote !== null && order(after.vote, before.vote) < 0)
+  const staysInRound = isLooking(before) && isLooking(after) && before.round === after.round
+  if (staysInRound && before.vote !== null && after.vote !== null && order(after.vote, before.vote) < 0)
     return {
       rule: 'ELECTION-80',
       found: `the proposal of server ${sid} goes from ${formatVote(before.vote)} to ${formatVote(after.vote)}`,

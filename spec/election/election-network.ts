@@ -1,6 +1,9 @@
 /**
  * The model of an election that the checker explores. A process is a server's index, and `local` is its machine's state. The
  * world is the environment: it holds the channels, and its steps deliver notifications, and start or crash servers.
+ * A server's step can't change the world directly. It returns "notes", which the checker passes to `learn`.
+ *
+ * `channels[from][to]` is a channel, and `sent[from][to]` its last notification, which is kept only with `repeats`.
  * A channel delivers in order, and holds up to `capacity` notifications. When it is full, a new one replaces the newest,
  * because a real server keeps only one unsent notification for each peer (ELECTION-75). A crash loses none, since servers
  * reconnect and send them then. With `repeats`, the last one is even sent twice (ELECTION-76).
@@ -40,7 +43,7 @@ export interface ElectionView {
   readonly vote: Vote | null
 }
 
-/** A step of one server. The checker's `sends` and `closes` stay empty, because notifications travel as notes. */
+/** A step of one server. `sends` and `closes` are for the checker's built-in connections, which this model doesn't use. */
 export interface ElectionNetworkStep {
   readonly local: ElectionLocal
   readonly sends: readonly never[]
@@ -120,7 +123,7 @@ export function electionNetwork(setup: ElectionSetup, step: StepElection = stepE
     return { ...world, channels }
   }
 
-  /** The environment's possible steps for one server. The last argument of `add` marks a step as a fault. */
+  /** The environment's possible steps for one server. */
   function stepsOf(
     process: number,
     world: ElectionWorld,
@@ -132,7 +135,7 @@ export function electionNetwork(setup: ElectionSetup, step: StepElection = stepE
       after: ElectionWorld,
       events: ElectionWorldStep['events'],
       rule: string,
-      isFault = false,
+      { isFault } = { isFault: false },
     ) => {
       const text = formatAction(action, names)
       steps.push({ action, world: after, events, crashed: [], cut: [], isFault, text, rules: [rule] })
@@ -151,12 +154,14 @@ export function electionNetwork(setup: ElectionSetup, step: StepElection = stepE
       const event = { type: 'NOTIFICATION' as const, from: sids[from]!, ...notification }
       add({ type: 'deliver', from, process }, { ...world, channels }, [{ process, event }], 'ELECTION-75')
     })
-    add({ type: 'crash', process }, world, [{ process, event: { type: 'CRASH' } }], 'ELECTION-25', true)
+    add({ type: 'crash', process }, world, [{ process, event: { type: 'CRASH' } }], 'ELECTION-25', {
+      isFault: true,
+    })
     if (!isLooking(view)) {
-      // A `lapse` is a spurious timeout, which counts as a fault.
+      // The server returns to the election: with a cause (`look`), or by a spurious timeout (`lapse`), which is a fault.
       const type = hasCause(process, views) ? 'look' : 'lapse'
       const event = { type: 'LOOK', history } as const
-      add({ type, process }, world, [{ process, event }], 'ELECTION-24', type === 'lapse')
+      add({ type, process }, world, [{ process, event }], 'ELECTION-24', { isFault: type === 'lapse' })
     }
     if (leads(view) && isFollowed(sids[process]!, views)) {
       const { after, events } = established(process, world, views)

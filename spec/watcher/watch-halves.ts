@@ -46,6 +46,7 @@ export function removeHalf(watches: Watches, path: string, connection: Connectio
   for (const table of persistentTables) {
     const modes = modesOf(next, path, connection)
     if (modes[table] === undefined) continue
+    // Removing a watch's only half ends the watch. Otherwise the opposite half is what remains.
     if (halfOf(next, table, path, connection) === half)
       next = withModes(next, path, connection, { ...modes, [table]: 'none' })
     else next = withHalf(next, keyOf(table, path, connection), half === 'data' ? 'child' : 'data')

@@ -1,8 +1,10 @@
 /**
  * All watches of a server, as pure functions for requests and for changes of znodes. They return the new tables, the
  * notifications in order, the error, and the id of the rule that decided.
- * The parameter `effect` is the step function for one connection's watches on one path. It selects the release (`effectFor`).
- * The default is Apache 3.8, which programs and traces without a release expect.
+ * The parameter `effect` is the step function for one connection's watches on one path. It takes their `modes` (the
+ * watch in each table) and an event. It returns the new modes, and in `tells` the event types to notify. Each release has its
+ * own (`effectFor`). The default, `effectOf`, is that of Apache 3.8,
+ * which programs and traces without a release expect.
  *
  * Apache 3.8 stores a persistent or recursive watch in two "halves", a data watch and a child watch, which a client can
  * remove separately. `splitModes`, `removeHalf` and `resetHalves` imitate that on the tables of 3.9. Tables are immutable,
@@ -155,6 +157,7 @@ export function fire(watches: Watches, { type, path }: Change, effect = effectOf
   for (const at of withAncestors(path)) {
     const event = { type: changes[type], at: at === path ? 'here' : 'below' } as const
     for (const connection of watchersOf(watches, at)) {
+      // A watch that has lost its half for this kind of change is `skipped`: it doesn't fire, and stays as it is.
       const { reached, skipped } = splitModes(next, at, connection, { type })
       const { modes, tells, rules } = effect(reached, event)
       next = withModes(next, at, connection, { ...modes, ...skipped })
@@ -219,13 +222,15 @@ export function removeWatches(
   if (!isOneOf(keepsWatchesByMode === true ? WatcherType : typesOf38, type))
     return refused(watches, ErrorCode.MarshallingError, 'WATCHER-50')
   const after = applyEvent(watches, connection, path, { type: 'REMOVE_WATCHES', kind: type }, effect)
-  if (after.watches !== watches) return after
+  const hasRemoved = after.watches !== watches
+  if (hasRemoved) return after
   // No watch of that type was found. For a client of 3.8, half of a persistent or recursive watch counts too.
   const halved =
     findsAnyWatch === true && typesOf38.includes(type)
       ? removeHalf(watches, path, connection, type === WatcherType.data ? 'data' : 'child')
       : watches
   if (halved === watches) return refused(watches, ErrorCode.NoWatcher, 'WATCHER-51')
+  // There is such a half, so the request succeeds. With `findsAnyWatch` alone, the watch stays whole nevertheless.
   return removesHalves === true
     ? { ...after, watches: halved, rule: 'WATCHER-54' }
     : unchanged(watches, 'WATCHER-53')

@@ -1,7 +1,21 @@
 /**
  * How a client that holds a lock renews its lease: the time for which it may assume that its session is alive.
- * A server that is cut off still answers pings, so only a committed write is proof. A forwarded write doesn't touch the session
- * at the leader, though. So the client first sends a `sync`, by whose answer its follower has reported the earlier requests.
+ * There are two modes:
+ *
+ * - With `trustsAnyAnswer`, the answer to a ping renews the lease, as in Apache's client. That is unsafe: a follower that is cut
+ *   off still answers pings, while the leader expires the session.
+ * - Without it, a renewal is a `sync` and then a write. The write commits only under a leader that has a quorum.
+ *
+ * A write alone is not enough, because a forwarded write doesn't restart the session's timeout at the leader. The follower's
+ * report does: the list of active sessions with which it answers the leader's PING, every half tick. The sync makes the write
+ * travel behind such a report, since packets between two servers stay in order (CLIENT-52):
+ *
+ * 1. The client sends some request R. Its follower marks the session as active.
+ * 2. A third of the timeout later, the client sends the sync. The leader has sent a PING in between.
+ * 3. The sync's answer reaches the follower behind that PING. So the follower has already sent its report of R.
+ * 4. The client sends the write, which reaches the leader behind the report.
+ * 5. The write succeeds. So the session was alive when the report arrived, and lasts at least a whole timeout from R.
+ *
  * Times are in half ticks. The `send…` actions are empty: `lease-step.ts` performs them by name.
  *
  * In `meta`, `rule` names a rule of the spec's README. `way` tells the diagrams whether a transition is on the normal path
@@ -32,6 +46,7 @@ export interface LeaseContext extends LeaseInput {
 }
 
 export interface LeaseEvent {
+  /** `WELCOME`: the server accepts the handshake. `KEEP_ALIVE`: the ping timer fires. `ANSWER`: the awaited reply arrives. */
   readonly type: 'CONNECT' | 'WELCOME' | 'KEEP_ALIVE' | 'ANSWER' | 'DISCONNECT' | 'HALF_TICK'
 }
 
@@ -59,9 +74,11 @@ export const leaseMachine = setup({
       promised: Math.max(0, promised - 1),
       quiet: Math.min(timeout, quiet + 1),
     })),
-    // Like Apache's client, it trusts an answer for two thirds of the timeout, counted from the request.
+    // For a ping or a handshake: two thirds of the timeout from its sending, as in Apache's client. The last third is a
+    // margin, since a ping's answer doesn't show what the leader knows.
     countFromNow: does(({ timeout }) => ({ promised: thirds(2, timeout) })),
-    // The renewal will prove that the leader knows of the previous request, which was sent `quiet` half ticks ago.
+    // For a sync and a write: the whole timeout, since they prove that the leader knows of the previous request (R above).
+    // It counts from R, which was sent `quiet` half ticks ago.
     countFromLastRequest: does(({ timeout, quiet }) => ({ promised: timeout - quiet })),
     noteRequest: assign({ quiet: 0 }),
     renew: does(({ left, promised }) => ({ left: Math.max(left, promised), promised: 0 })),
@@ -116,6 +133,8 @@ export const leaseMachine = setup({
             description: 'it trusts any answer: the lease is renewed',
             meta: { rule: 'CLIENT-22' },
           },
+          // No sync is needed: the leader itself has validated the handshake, and restarted the timeout then (SESSION-54).
+          // The write only has to show that this leader has a quorum.
           {
             target: 'writing',
             actions: 'sendWrite',

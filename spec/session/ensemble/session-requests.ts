@@ -32,6 +32,7 @@ export class SessionRequests {
   /** Handles a handshake (SESSION-40). `granted` is the id that the real server has chosen, if it has opened a session. */
   connect(connection: MemberConnection, request: ConnectRequest, granted: SessionId): void {
     const { server } = connection
+    // A read-only server accepts only clients that allow it, and can't revalidate a global session.
     const needsQuorum = request.readOnly !== true || server.data.sessions.has(request.sessionId)
     if (server.mode === 'readOnly' && needsQuorum) return server.close(connection) // SESSION-48, SESSION-49
     // SESSION-47: otherwise the client would read an older state than it has already seen.
@@ -102,11 +103,12 @@ export class SessionRequests {
     const isOwnLocal = session?.isLocal === true && creatorOf(id) === server.sid && session.state !== 'ended'
     const asksLeader = isPasswordRight && !isOwnLocal && server !== this.leader && server.mode === 'serving' // SESSION-53
     const earlier = server.attached.get(id)
-    // The machine only knows the session's latest connection, but a server closes any that it has (SESSION-44).
-    const isStale = earlier?.number !== session?.connection
+    // SESSION-44: a server closes its earlier connection of the session. The session's machine decides that only for the
+    // latest connection. If the client went from server A to B and returns, A may still have an older one.
+    const isUnknownToMachine = earlier?.number !== session?.connection
     const actions =
       session === undefined ? [] : this.decideRenewal(session, connection, request, isPasswordRight)
-    if (isStale || actions.includes('closeEarlierConnection')) server.close(earlier)
+    if (isUnknownToMachine || actions.includes('closeEarlierConnection')) server.close(earlier)
     server.attach(connection, id)
     const isAlive = actions.includes('welcome') && (session!.isLocal || this.revalidate(session!, server))
     const answer = (): void => {
@@ -129,19 +131,21 @@ export class SessionRequests {
     return session.stepServer({ type: 'REVALIDATE', from: sid, isAlive: true }).includes('confirm')
   }
 
-  /** The machines' actions for a reconnection. `isPasswordRight` tells whether the password is correct. */
+  /** Steps the session's machines for a reconnection, and returns their actions. Without `welcome`, the client is refused. */
   private decideRenewal(
     session: TrackedSession,
     { server, number }: MemberConnection,
     { passwd, timeOut: asked }: ConnectRequest,
     isPasswordRight: boolean,
   ): readonly string[] {
-    const isHere = creatorOf(session.id) === server.sid
+    const isAtCreator = creatorOf(session.id) === server.sid
     const localActions = isPasswordRight
-      ? session.stepLocal({ type: isHere ? 'RENEW_HERE' : 'RENEW_ELSEWHERE' })
+      ? session.stepLocal({ type: isAtCreator ? 'RENEW_HERE' : 'RENEW_ELSEWHERE' })
       : undefined
-    if (localActions?.includes('welcome') === false) return localActions
-    if (localActions === undefined && session.isLocal && !isHere) return [] // SESSION-92
+    const isRefusedAsLocal = localActions !== undefined && !localActions.includes('welcome')
+    if (isRefusedAsLocal) return localActions
+    // Only the server that created a local session knows it.
+    if (localActions === undefined && session.isLocal && !isAtCreator) return [] // SESSION-92
     // SESSION-53: a server checks the password itself, so a wrong one doesn't reach a connection elsewhere.
     const isElsewhere =
       session.connection !== null && server.attached.get(session.id)?.number !== session.connection
@@ -166,13 +170,16 @@ export class SessionRequests {
   ): void {
     const { server } = connection
     const { id } = session
-    const actions = kind === 'write' ? undefined : session.stepLocal({ type: 'ASK_TO_OWN' })
+    const isEphemeral = kind !== 'write'
+    // A local session can't have ephemerals. It is either upgraded to a global one first, or refused.
+    const actions = isEphemeral ? session.stepLocal({ type: 'ASK_TO_OWN' }) : undefined
     if (actions?.includes('orderCreateSession')) {
+      // `created` is the timeout that the session was created with.
       session.touch(session.created, this.now) // SESSION-27, SESSION-96
       this.touch(connection, session)
       this.orderCreation(session, connection)
     }
-    let err = this.errorOf(session, server, kind !== 'write')
+    let err = this.errorOf(session, server, isEphemeral)
     // A multi through a learner keeps SessionExpired, the error of a leader that doesn't know the session.
     if (actions?.includes('refuseToOwn') && (kind !== 'ownInMulti' || server === this.leader))
       err = ErrorCode.EphemeralOnLocalSession // SESSION-97
@@ -182,7 +189,7 @@ export class SessionRequests {
       // The leader has applied all earlier transactions by now, so its znodes decide the result.
       if (err === ErrorCode.Ok && this.leader.data.znodes.has(path)) err = ErrorCode.NodeExists
       return (applier) => {
-        if (err === ErrorCode.Ok) applier.data.znodes.set(path, kind === 'write' ? 0n : id)
+        if (err === ErrorCode.Ok) applier.data.znodes.set(path, isEphemeral ? id : 0n)
         if (applier === server && applier.mode === 'serving') applier.answerWrite(id, err)
       }
     })
@@ -202,6 +209,7 @@ export class SessionRequests {
     const { server } = connection
     connection.state = 'leaving'
     session.step({ type: 'CLOSE' })
+    // `orderRequest`: the close goes through the leader as a transaction, as it always does for a global session.
     const actions = session.stepLocal({ type: 'CLOSE' }) ?? ['orderRequest']
     const isWrite = actions.includes('orderRequest')
     server.take({

@@ -165,8 +165,10 @@ export const sessionServerMachine = setup({
       on: {
         REQUEST: [
           { guard: 'isRead', actions: ['touch', 'answer'], meta: { rule: 'SESSION-25' } },
+          // The leader forwards its own client's write to itself, so it passes the checks of WRITE below.
           { actions: ['touch', 'forward'], meta: { rule: 'SESSION-25' } },
         ],
+        // A follower's answer to PING lists the session as active.
         REPORT: { actions: 'touch', meta: { rule: 'SESSION-31' } },
         CREATE: { actions: 'setOwner', meta: { rule: 'SESSION-50' } },
         WRITE: [

@@ -3,14 +3,12 @@
  * events to three machines, and performs the actions that they name. The machines are the client's lease (how long it trusts
  * its session), each server's view of the session, and the session's life at the leader.
  * Packets go `up` to the leader and `down` to a follower. A `cut` partitions one server from the others. Deadlines are
- * relative, so the present is always `now: 0`.
+ * relative, so the present is `now: 0`.
  *
- * A packet `isCurrent` if the client still waits for its result. `deadFor` is how long a healthy leader has had to expire a
- * dead client. It is null while the client lives, so `deadFor && 0` restarts the count only for a dead one. `misjudged`
- * records a leader's wrong decision for the invariants.
- *
- * In `meta`, `rule` names a rule of the spec's README. `way` tells the diagrams whether a transition is on the normal path
- * or an error path.
+ * A packet `isCurrent` if the client still waits for its result. A leader's `log` has no transactions: for each uncommitted one,
+ * it holds the reply that the commit will send. `misjudged` records a leader's wrong decision for the invariants.
+ * A connection is "healthy" if its server has been in the quorum ever since the handshake. `healthyServer` returns that server
+ * once it has accepted the client, and otherwise null.
  */
 import type { Sid } from '../../quorum/quorum.js'
 import type { LeaseContext, LeaseEvent } from '../ensemble/lease-machine.js'
@@ -56,6 +54,16 @@ interface Origin {
 }
 
 const packet = (type: Packet['type'], isCurrent = false): Packet => ({ type, isCurrent, age: 0 })
+/** A packet that the client waits for. */
+const reply = (type: Packet['type']): Packet => packet(type, true)
+
+// SESSION-31: a real leader checks for expiry once a tick, at an unknown phase. The model covers every phase by checking with
+// a shifted clock: a session may expire half a tick before its `expiresIn` reaches 0, and must expire half a tick after.
+const earliestExpiry = { type: 'CHECK_EXPIRY', now: 1 } as const
+const latestExpiry = { type: 'CHECK_EXPIRY', now: -1 } as const
+
+/** Restarts `deadFor`, the time that the leader has had to expire a dead client. It stays null while the client lives. */
+const restarted = (deadFor: number | null): number | null => (deadFor === null ? null : 0)
 
 const isAlive = ({ session }: LeaseServer): boolean =>
   session !== null && !/^(closing|ended)/.test(session.value)
@@ -86,9 +94,7 @@ export class LeaseStepper {
       case 'commit':
         return this.commit(leader)
       case 'expire':
-        // SESSION-31: the leader checks once a tick, at an unknown phase. So it may expire the session half a tick before
-        // `expiresIn` runs out (`now: 1`), and must do so half a tick after (`now: -1` in `passTimeAt`).
-        return this.stepSession(step.sid, { type: 'CHECK_EXPIRY', now: 1 })
+        return this.stepSession(step.sid, earliestExpiry)
       case 'half tick':
         return this.passTime()
       case 'disconnect':
@@ -163,20 +169,25 @@ export class LeaseStepper {
   }
 
   /** Performs one action that a server's machine has named. */
-  private act(sid: Sid, action: string, event: SessionServerEvent, { from, isCurrent }: Origin): void {
+  private act(
+    sid: Sid,
+    action: string,
+    event: SessionServerEvent,
+    { from: clientServer, isCurrent }: Origin,
+  ): void {
     const { connection } = this.world
-    const isHere = connection?.sid === sid && isCurrent
+    const isClientWaitingHere = connection?.sid === sid && isCurrent
     switch (action) {
       case 'touch':
         return this.stepSession(sid, { type: 'TOUCH', now: 0 })
       case 'restartTimeout':
         return this.stepSession(sid, { type: 'NEW_LEADER', timeOut: this.timing.timeout, now: 0 })
       case 'welcome':
-        return isHere ? this.answer('WELCOME') : undefined
+        return isClientWaitingHere ? this.answer('WELCOME') : undefined
       case 'refuse':
-        return isHere ? this.disconnect() : undefined
+        return isClientWaitingHere ? this.disconnect() : undefined
       case 'answer':
-        return isHere ? this.answer('ANSWER') : undefined
+        return isClientWaitingHere ? this.answer('ANSWER') : undefined
       case 'closeConnections':
         return this.closeConnections(sid)
       case 'askLeader':
@@ -192,22 +203,22 @@ export class LeaseStepper {
       case 'confirm':
       case 'deny':
         return isCurrent
-          ? this.send(from, 'down', packet(action === 'deny' ? 'DENIED' : 'CONFIRMED', true))
+          ? this.send(clientServer, 'down', reply(action === 'deny' ? 'DENIED' : 'CONFIRMED'))
           : undefined
       case 'orderWrite':
       case 'failExpired':
       case 'failMoved':
-        if (action === 'orderWrite') this.validateWrite(sid, from)
-        return isCurrent
-          ? this.order(sid, packet(action === 'orderWrite' ? 'ANSWER' : 'ERROR', true))
-          : undefined
+        if (action === 'orderWrite') this.recordWrongWrite(sid, clientServer)
+        return isCurrent ? this.order(sid, reply(action === 'orderWrite' ? 'ANSWER' : 'ERROR')) : undefined
     }
   }
 
   /** SESSION-51: records for the invariants that the leader has accepted a write which it should have refused. */
-  private validateWrite(leader: Sid, from: Sid): void {
+  private recordWrongWrite(leader: Sid, from: Sid): void {
+    const clientServer = healthyServer(this.world)
+    const hasMoved = clientServer !== null && clientServer !== from
     if (!isAlive(this.server(leader))) this.set({ misjudged: 'write after the end' })
-    else if ((healthyServer(this.world) ?? from) !== from) this.set({ misjudged: 'stray write' })
+    else if (hasMoved) this.set({ misjudged: 'stray write' })
   }
 
   // A leader's session and log
@@ -239,7 +250,7 @@ export class LeaseStepper {
     const [result, ...log] = this.server(leader).log as [Packet, ...Packet[]]
     this.update(leader, { log })
     if (result.type === 'ENDED') {
-      this.set({ hasEnded: true, deadFor: this.world.deadFor && 0 })
+      this.set({ hasEnded: true, deadFor: restarted(this.world.deadFor) })
       this.stepSession(leader, { type: 'ENDED' })
     }
     const sid = this.world.connection?.sid
@@ -262,29 +273,29 @@ export class LeaseStepper {
     this.receive(sid, first!)
   }
 
-  /** @param from the follower at one end of the packet's connection */
-  private receive(from: Sid, { type, isCurrent }: Packet): void {
-    const leader = this.server(from).leader ?? from
+  /** Handles a packet between `follower` and its leader, in either direction. For its own client, a leader is both ends. */
+  private receive(follower: Sid, { type, isCurrent }: Packet): void {
+    const leader = this.server(follower).leader ?? follower
     switch (type) {
       case 'PING':
-        return this.stepServer(from, { type })
+        return this.stepServer(follower, { type })
       case 'REPORT':
         return this.stepServer(leader, { type })
       case 'REVALIDATE':
       case 'WRITE':
         return this.stepServer(
           leader,
-          { type, from, isAlive: isAlive(this.server(leader)) },
-          { from, isCurrent },
+          { type, from: follower, isAlive: isAlive(this.server(leader)) },
+          { from: follower, isCurrent },
         )
       case 'SYNC':
         if (!isCurrent) return
         // SERVICE-33: a sync waits for the outstanding transactions. Without any, it needs no quorum.
-        if (this.server(leader).log.length > 0) return this.order(leader, packet('ANSWER', true))
-        return this.send(from, 'down', packet('ANSWER', true))
+        if (this.server(leader).log.length > 0) return this.order(leader, reply('ANSWER'))
+        return this.send(follower, 'down', reply('ANSWER'))
       case 'CONFIRMED':
       case 'DENIED':
-        return this.stepServer(from, { type: 'REVALIDATED', isAlive: type === 'CONFIRMED' })
+        return this.stepServer(follower, { type: 'REVALIDATED', isAlive: type === 'CONFIRMED' })
       case 'ANSWER':
         return this.answer(type)
       case 'ERROR':
@@ -297,9 +308,10 @@ export class LeaseStepper {
 
   private passTime(): void {
     const { deadFor, hasEnded, leader, cut } = this.world
-    // SESSION-57 allows more time for the late reports of a follower that is cut off.
-    const isHealthy = hasQuorum(this.world, leader) && (cut === null || this.server(cut).leader === null)
-    if (deadFor !== null && !hasEnded) this.set({ deadFor: isHealthy ? deadFor + 1 : 0 })
+    // SESSION-57 limits the time to expire a dead client. That time runs only while the leader has a quorum, and no
+    // follower is cut off: its late report could restart the session's timeout.
+    const isUndisturbed = hasQuorum(this.world, leader) && (cut === null || this.server(cut).leader === null)
+    if (deadFor !== null && !hasEnded) this.set({ deadFor: isUndisturbed ? deadFor + 1 : 0 })
     this.stepClient('HALF_TICK')
     for (const sid of sids) this.passTimeAt(sid)
     for (const sid of sids) if (this.server(sid).leader !== null) this.ping(sid)
@@ -315,7 +327,7 @@ export class LeaseStepper {
     this.update(sid, { down: older(down), up: older(up) })
     if (session !== null && isAlive(server))
       this.update(sid, { session: { ...session, expiresIn: Math.max(-timeout, session.expiresIn - 1) } })
-    this.stepSession(sid, { type: 'CHECK_EXPIRY', now: -1 })
+    this.stepSession(sid, latestExpiry)
     this.stepServer(sid, { type: 'HALF_TICK', hearsQuorum: hasQuorum(this.world, sid) })
   }
 
@@ -343,7 +355,7 @@ export class LeaseStepper {
     const { cut, hasEnded, deadFor } = this.world
     const quorum = sids.filter((sid) => sid !== cut)
     for (const sid of quorum) this.stepServer(sid, { type: 'LEAVE' })
-    this.set({ leader, deadFor: deadFor && 0 })
+    this.set({ leader, deadFor: restarted(deadFor) })
     this.update(leader, { session: { value: hasEnded ? 'ended' : 'detached', expiresIn: 0 } })
     this.stepServer(leader, { type: 'LEAD' })
     for (const sid of quorum) if (sid !== leader) this.follow(sid)

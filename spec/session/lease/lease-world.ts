@@ -23,6 +23,10 @@ export interface MachineState<Context> {
   readonly context: Context
 }
 
+/**
+ * A packet between a follower and its leader. REPORT answers a PING, and says that the client was active. CONFIRMED or
+ * DENIED answers REVALIDATE. ANSWER or ERROR is the result of SYNC or WRITE. ENDED is the commit of closeSession.
+ */
 export interface Packet {
   readonly type:
     | 'PING'
@@ -71,7 +75,7 @@ export interface LeaseWorld {
   readonly cut: Sid | null
   /** Whether `closeSession` is committed. */
   readonly hasEnded: boolean
-  /** How long a healthy leader has had to expire the session of the dead client; null while the client lives. */
+  /** How long a leader with a quorum has had to expire the session of the dead client; null while the client lives. */
   readonly deadFor: number | null
   /** What a leader has decided wrongly, for the invariants. */
   readonly misjudged: 'early expiry' | 'stray write' | 'write after the end' | null
@@ -107,37 +111,38 @@ export const healthyServer = ({ connection }: LeaseWorld): Sid | null =>
 /** The enabled steps. Time passes only if no keep-alive (`isDue`), commit or delivery is due. */
 export function possibleSteps(world: LeaseWorld, { delay }: Timing, isDue: boolean): readonly LeaseStep[] {
   const { connection, leader, cut, deadFor } = world
-  const isHealthy = hasQuorum(world, leader)
-  const isAlive = deadFor === null
-  const canCommit = isHealthy && serverOf(world, leader).log.length > 0
-  const isLate = world.servers.some(
-    ({ down, up }, at) => isLinked(world, at + 1) && [...down, ...up].some(({ age }) => age >= delay),
+  const leaderHasQuorum = hasQuorum(world, leader)
+  const isClientAlive = deadFor === null
+  const canCommit = leaderHasQuorum && serverOf(world, leader).log.length > 0
+  const isDeliveryDue = world.servers.some(
+    ({ down, up }, index) =>
+      isLinked(world, sids[index]!) && [...down, ...up].some(({ age }) => age >= delay),
   )
   // A fault of the third server alone changes nothing for the session.
   const matters = (sid: Sid) => sid === leader || sid === connection?.sid
   const stepIf = (kind: Exclude<LeaseStep, { sid: Sid }>['kind'], isPossible: boolean) =>
     isPossible ? [{ kind }] : []
-  const at = (
+  const stepsWhere = (
     kind: Extract<LeaseStep, { sid: Sid }>['kind'],
     can: (server: LeaseServer, sid: Sid) => boolean,
   ) => sids.filter((sid) => can(serverOf(world, sid), sid)).map((sid) => ({ kind, sid }))
   return [
-    ...at('connect', (server) => isAlive && connection === null && !isLooking(server)),
+    ...stepsWhere('connect', (server) => isClientAlive && connection === null && !isLooking(server)),
     ...stepIf('keep alive', isDue),
-    ...at('down', ({ down }, sid) => down.length > 0 && isLinked(world, sid)),
-    ...at('up', ({ up }, sid) => up.length > 0 && isLinked(world, sid)),
+    ...stepsWhere('down', ({ down }, sid) => down.length > 0 && isLinked(world, sid)),
+    ...stepsWhere('up', ({ up }, sid) => up.length > 0 && isLinked(world, sid)),
     ...stepIf('commit', canCommit),
-    ...at('expire', ({ session }) => session !== null),
-    ...stepIf('half tick', !isDue && !canCommit && !isLate),
-    ...stepIf('disconnect', isAlive && connection !== null),
+    ...stepsWhere('expire', ({ session }) => session !== null),
+    ...stepIf('half tick', !isDue && !canCommit && !isDeliveryDue),
+    ...stepIf('disconnect', isClientAlive && connection !== null),
     // The client dies only right after a request (`quiet` is the time since then), when its session has the longest to
     // live.
-    ...stepIf('die', isAlive && world.client.context.quiet === 0),
-    ...at('cut', (server, sid) => cut === null && matters(sid) && !isLooking(server)),
+    ...stepIf('die', isClientAlive && world.client.context.quiet === 0),
+    ...stepsWhere('cut', (server, sid) => cut === null && matters(sid) && !isLooking(server)),
     ...stepIf('heal', cut !== null),
-    ...at('crash', (server, sid) => matters(sid) && !isLooking(server)),
+    ...stepsWhere('crash', (server, sid) => matters(sid) && !isLooking(server)),
     // An election ends all connections of the quorum, so the winner's name makes no difference.
-    ...at('elect', (_, sid) => !isHealthy && sid === sids.findLast((each) => each !== cut)),
-    ...at('join', (server, sid) => isHealthy && sid !== cut && isLooking(server)),
+    ...stepsWhere('elect', (_, sid) => !leaderHasQuorum && sid === sids.findLast((each) => each !== cut)),
+    ...stepsWhere('join', (server, sid) => leaderHasQuorum && sid !== cut && isLooking(server)),
   ]
 }
