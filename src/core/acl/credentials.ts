@@ -22,20 +22,20 @@ export class Credentials implements CredentialsContext {
   private state = machine.initial
   /** The identities of the current step, for the machine's action `add`. */
   private proved: readonly Id[] = nothing
-  /** The cached value of `identities`. */
-  private snapshot: readonly Id[] | undefined
+  /** Undefined after a change, until `identities` is read again. */
+  private cachedIdentities: readonly Id[] | undefined
   /** All identities, and their keys to find duplicates. Both are created on demand: most connections have only their address. */
   private list: Id[] | undefined
   private keys: Set<string> | undefined
 
   constructor(ip: string) {
-    this.snapshot = shareAddress(ip)
-    this.bytes = sizeOf(this.snapshot[0]!)
+    this.cachedIdentities = shareAddress(ip)
+    this.bytes = sizeOf(this.cachedIdentities[0]!)
   }
 
   /** An immutable list, so that a later authentication gives no rights to a request that is already pending. */
   get identities(): readonly Id[] {
-    return (this.snapshot ??= this.listGranted())
+    return (this.cachedIdentities ??= this.listGranted())
   }
 
   /** The identities without a copy. They change with the next proof. */
@@ -57,8 +57,9 @@ export class Credentials implements CredentialsContext {
     const type =
       proved === undefined ? 'PROVED_NOTHING' : this.proved.some(isSuper) ? 'PROVED_SUPER' : 'PROVED'
     const next = machine.step(this.state, this, { type })
-    // A refused connection keeps its rights until it is closed.
-    if (next !== this.state) this.snapshot = next === refused ? this.identities : undefined
+    // A new state invalidates the cache. A refusal fills it instead, so that the connection keeps its rights until it is
+    // closed.
+    if (next !== this.state) this.cachedIdentities = next === refused ? this.identities : undefined
     this.state = next
     return next !== refused
   }
@@ -72,7 +73,7 @@ export class Credentials implements CredentialsContext {
       keys.add(keyOf(id))
       list.push(id)
       this.bytes += sizeOf(id)
-      this.snapshot = undefined
+      this.cachedIdentities = undefined
     }
   }
 

@@ -1,6 +1,8 @@
 /**
  * Decides whether a client may access a znode. It has the states and transitions of the spec's permission machine, in their order.
- * NEXT stands where the spec has `always`.
+ *
+ * REQUEST selects the required permission. `Access.permits` then sends NEXT until a final state is reached, where the spec
+ * uses eventless (`always`) transitions. The first transition whose guard holds is taken.
  */
 import { setup } from 'xstate'
 import { methodsOf } from '../machine/methods-of.js'
@@ -27,6 +29,7 @@ export const permissionMachine = setup({
           { guard: 'isExists', target: 'onTheZnode', actions: 'needRead', meta: { rule: [rule, 'TREE-72'] } },
           { guard: 'isGetAcl', target: 'onTheZnode', actions: 'needReadOrAdmin', meta: { rule } },
           { guard: 'isSetAcl', target: 'onTheZnode', actions: 'needAdmin', meta: { rule } },
+          // `exists`, in the releases where it needs no permission. `isExists` holds only in the others.
           { guard: 'needsNone', target: 'permitted', meta: { rule } },
         ],
       },

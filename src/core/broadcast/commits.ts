@@ -1,6 +1,9 @@
 /**
  * A leader's broadcast phase: assigns zxids, proposes transactions, and commits them in order (BROADCAST-51 to 54). The commit
  * of a reconfiguration also activates its configuration (RECONFIGURATION-20 to 31).
+ *
+ * This class does no I/O. It emits effects, such as APPEND, for its host: the program that provides disk, network and
+ * state.
  */
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 import type { Transaction } from '../tree/txn.js'
@@ -101,6 +104,7 @@ export class Commits {
     this.options.committedLog.add(transaction)
     this.emit({ type: 'COMMIT', transaction })
     if (config === undefined) {
+      // An ordinary write. Observers have seen no proposal, so INFORM carries the transaction.
       this.forward(followers, { type: 'COMMIT', zxid })
       this.forward(observers, { type: 'INFORM', transaction })
     } else {
@@ -109,12 +113,20 @@ export class Commits {
       this.forward(observers, { type: 'INFORMANDACTIVATE', zxid, nextLeader, transaction })
       this.onActivated()
     }
+    // Answer each `sync` that has waited for this commit.
     while ((this.syncs.peek()?.zxid ?? Infinity) <= zxid) this.answerSync(this.syncs.shift()!.learner)
   }
 
   /**
-   * RECONFIGURATION-23: switches to a committed configuration. Outstanding proposals still need the old quorum too.
-   * `quorums.active` is that old one, until the host handles `canLead` or ACTIVATED.
+   * RECONFIGURATION-23: activates the configuration of a reconfiguration that is being committed.
+   *
+   * `quorums` belongs to the host, so the host switches it, not this class. The order matters:
+   * 1. `quorums.active` is still the old configuration. It is saved, because proposals that were made while the
+   *    reconfiguration was pending need a quorum of both configurations.
+   * 2. `canLead` asks the host whether this server can lead the new configuration.
+   * 3. ACTIVATED tells the host to switch `quorums`, which zoospec's server does after this step of the leader.
+   *
+   * The adapter in `hosted/hosted-leader.ts` already switches in 2, so 1 must come first.
    */
   private activate(zxid: Zxid, config: string): void {
     const { quorums, sid } = this.options

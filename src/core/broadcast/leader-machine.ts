@@ -3,13 +3,19 @@
  * learner's connection.
  *
  * Guards and actions are methods of `LeaderRole`. Of several transitions for an event, the first whose guard holds is taken.
+ *
+ * The leader needs three quorums in turn, and counts itself in each. A guard `makesQuorum…` holds if the event completes
+ * one:
+ * 1. "Connected" voters have sent FOLLOWERINFO. Their accepted epochs determine the new epoch, which LEADERINFO "offers".
+ * 2. "Accepted" voters have answered with ACKEPOCH. The leader then sends DIFF, TRUNC or SNAP, and NEWLEADER.
+ * 3. "Synced" voters have acknowledged NEWLEADER. The leader then sends UPTODATE, and takes writes.
  */
 import { setup } from 'xstate'
 import { methodsOf } from '../machine/methods-of.js'
 import type { LeaderEvent } from './leader-event.js'
 import type { LeaderRole } from './leader-role.js'
 
-/** Learners that connect after the epoch is accepted are synchronized at once. */
+/** After discovery, a new learner waits for no other: it is offered the epoch at once, and synchronized on its ACKEPOCH. */
 const lateLearners = {
   FOLLOWERINFO: { actions: 'addLateLearner', meta: { rule: 'BROADCAST-29' } },
   OBSERVERINFO: { actions: 'addLateLearner', meta: { rule: 'BROADCAST-29' } },
@@ -21,9 +27,13 @@ const lateLearners = {
   },
 } as const
 
+/** Passes a message of an up-to-date learner to the surrounding server, which handles requests and sessions. */
 const passedToHost = { guard: 'serves', actions: 'passToHost' } as const
+/** Drops a learner whose message no transition of the current state takes. */
 const unexpected = { actions: 'refuseMessage', meta: { rule: 'BROADCAST-67' } } as const
+/** Ignores a redundant ACK, such as one for a committed proposal. */
 const knownAck = { guard: 'isKnownAck', meta: { rule: 'BROADCAST-57' } } as const
+/** Gives up when discovery or synchronization has taken more than `initLimit` ticks. */
 const phaseOver = {
   guard: 'isPhaseOver',
   target: '#leader.left',
@@ -57,6 +67,7 @@ export const leaderMachine = setup({
       initial: 'awaitingLearners',
       entry: 'beginPhase',
       states: {
+        // `addLearner` raises the new epoch above the learner's accepted epoch, and counts a voter as connected.
         awaitingLearners: {
           on: {
             FOLLOWERINFO: [
@@ -75,6 +86,7 @@ export const leaderMachine = setup({
         acceptingEpoch: {
           entry: 'writeAcceptedEpoch',
           on: {
+            // The epoch is fixed, so `keepLearner` only registers the learner. It gets the offer when the write ends.
             FOLLOWERINFO: { actions: 'keepLearner', meta: { rule: 'BROADCAST-22' } },
             OBSERVERINFO: { actions: 'keepLearner', meta: { rule: 'BROADCAST-22' } },
             ACCEPTED_EPOCH_WRITTEN: [
@@ -97,6 +109,7 @@ export const leaderMachine = setup({
             FOLLOWERINFO: { actions: 'addLateLearner', meta: { rule: 'BROADCAST-23' } },
             OBSERVERINFO: { actions: 'addLateLearner', meta: { rule: 'BROADCAST-23' } },
             ACKEPOCH: [
+              // A learner with a later history may have committed writes, which synchronization would delete.
               { guard: 'isAhead', actions: 'refuseAhead', meta: { rule: 'BROADCAST-27' } },
               {
                 guard: 'makesQuorumAccepted',
@@ -167,6 +180,7 @@ export const leaderMachine = setup({
           },
           { actions: 'propose', meta: { rule: 'BROADCAST-51' } },
         ],
+        // The leader's own log is durable up to a zxid, which counts as its ACK.
         LOGGED: {
           actions: ['ackOwn', 'commitAcked'],
           meta: { rule: ['BROADCAST-53', 'BROADCAST-54'] },

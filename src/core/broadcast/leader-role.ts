@@ -115,11 +115,12 @@ export class LeaderRole implements LearnersLeader {
     if (learner.isVoter) this.connected.add(learner.sid)
   }
 
-  /** A learner that connects after the epoch is fixed has no influence on it. */
+  /** Only marks the learner as `informed`. Unlike `addLearner`, it changes neither the epoch nor the quorum. */
   keepLearner({ learner }: Info): void {
     this.advance(learner, 'INFO')
   }
 
+  /** The epoch is on disk already, so the learner is sent LEADERINFO at once. */
   addLateLearner(event: Info): void {
     this.keepLearner(event)
     this.advance(event.learner, 'OFFER')
@@ -183,14 +184,14 @@ export class LeaderRole implements LearnersLeader {
   }
 
   isSynchronizing({ learner }: On<'SNAPSHOT_SENT'>): boolean {
-    return learner.stage === stages.synchronizing && learner.isSentSnapshot
+    return learner.stage === stages.synchronizing && learner.isReceivingSnapshot
   }
 
   finishSynchronization({ learner }: On<'SNAPSHOT_SENT'>): void {
     this.advance(learner, 'SENT')
   }
 
-  /** Sends outstanding proposals. From here on the learner gets all new ones, and commits (BROADCAST-36). */
+  /** Sends DIFF, TRUNC or SNAP, and to a follower the outstanding proposals. New writes follow from here on (BROADCAST-36). */
   beginSynchronization(learner: LearnerHandler): void {
     const { committedLog, forceSnapSync = false } = this.options
     const choice = choose(
@@ -202,7 +203,7 @@ export class LeaderRole implements LearnersLeader {
     const { sid, isFollower, isVoter, lastZxid } = learner
     this.effects.push({ type: 'SYNCHRONIZES', learner: { sid, isFollower, isVoter, lastZxid }, by: choice })
     if (choice.type === 'SNAP') {
-      learner.isSentSnapshot = true
+      learner.isReceivingSnapshot = true
       this.effects.push({ type: 'SEND_SNAPSHOT', to: learner.id, upTo: choice.upTo })
     } else learner.sendChosen(choice)
     if (!learner.isFollower) return
@@ -250,7 +251,10 @@ export class LeaderRole implements LearnersLeader {
   /** RECONFIGURATION-40: UPTODATE activates the configuration of NEWLEADER, so it waits until that configuration is committed. */
   sendUptodate(): void {
     for (const learner of this.learners.all())
-      if (learner.stage === stages.acked && (learner.awaited ?? 0n) <= this.proposals.lastCommitted)
+      if (
+        learner.stage === stages.acked &&
+        (learner.awaitedReconfiguration ?? 0n) <= this.proposals.lastCommitted
+      )
         this.advance(learner, 'UPTODATE')
   }
 
@@ -312,16 +316,22 @@ export class LeaderRole implements LearnersLeader {
     return this.clock.count - this.phaseBegan > 2 * this.options.initLimit
   }
 
+  /**
+   * Whether the leader must resign, because it can't commit any more. Usually, too few voters are connected.
+   *
+   * A reconfiguration adds two cases. Proposals that were made while it was pending need a quorum of the old voters too,
+   * which `canCommitWith` checks. Those voters may have left or become observers, or they may be connected but silent.
+   * Either blocks all later writes. The next leader needs only the new quorum, and so can commit them.
+   */
   hasLostQuorum(): boolean {
     const { learners, proposals } = this
     const { quorums, sid } = this.options
-    // After a reconfiguration, a proposal may need old voters that are observers now, and send no ACK. The next leader commits it.
     if (
       !quorums.isQuorum(new Set(this.presentVoters)) ||
       !proposals.canCommitWith(learners.acknowledging(sid))
     )
       return true
-    // It also resigns if only silent voters of the previous configuration block a commit, while the new quorum responds.
+    // Silent old voters are a reason to resign only if a quorum of the new voters has been heard recently.
     const responsive = learners.acknowledging(sid, this.clock.count - 2 * earlierVoterTicks)
     return !proposals.canCommitWith(responsive) && quorums.isQuorum(responsive)
   }
@@ -351,14 +361,17 @@ export class LeaderRole implements LearnersLeader {
   }
 
   /**
-   * BROADCAST-69: whether writes wait for a slow learner, so that its backlog is no reason to drop it. A learner can't
-   * answer while it saves a snapshot, so `initLimit` is its only limit during synchronization. The current half tick has
-   * only begun, so it doesn't count as silence. `patience` is a deprecated name of `stallTimeout`.
+   * BROADCAST-69: whether a slow learner may exceed the backlog's limit. With `stallTimeout` set, the server delays writes
+   * for such a learner, as long as the learner shows signs of life. `patience` is the option's deprecated name.
    */
   isAwaited({ stage, heardAt }: LearnerHandler): boolean {
     const { patience, stallTimeout = patience, tickTime } = this.options
     if (stallTimeout === undefined) return false
-    return stage !== stages.uptodate || (this.clock.count - heardAt - 1) * (tickTime / 2) < stallTimeout
+    // A learner can't answer while it saves a snapshot, so during synchronization only `initLimit` applies.
+    if (stage !== stages.uptodate) return true
+    // The current half tick has only begun, so it doesn't count as silence.
+    const silentMs = (this.clock.count - heardAt - 1) * (tickTime / 2)
+    return silentMs < stallTimeout
   }
 
   /**
@@ -390,10 +403,11 @@ export class LeaderRole implements LearnersLeader {
     this.epoch = Math.max(this.epoch, acceptedEpoch + 1)
   }
 
+  /** Whether the limit of concurrent snapshots is reached. It refuses only observers, which no quorum needs. */
   private get sendsManySnapshots(): boolean {
     const sent = this.learners
       .all()
-      .filter(({ stage, isSentSnapshot }) => isSentSnapshot && stage === stages.synchronizing)
+      .filter(({ stage, isReceivingSnapshot }) => isReceivingSnapshot && stage === stages.synchronizing)
     return sent.length >= (this.options.maxSnapshots ?? this.options.mostSnapshots ?? Infinity)
   }
 
@@ -402,7 +416,7 @@ export class LeaderRole implements LearnersLeader {
     this.advance(learner, 'SYNCHRONIZE')
     if (this.learners.get(learner.id) === undefined) return
     this.learners.updateLists()
-    if (!learner.isSentSnapshot) this.advance(learner, 'SENT')
+    if (!learner.isReceivingSnapshot) this.advance(learner, 'SENT')
   }
 
   /** Takes a step of a learner's connection. */

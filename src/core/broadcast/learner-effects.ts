@@ -18,16 +18,26 @@ export type LearnerEffect =
   | { readonly type: 'APPEND'; readonly transaction: Transaction }
   | { readonly type: 'TRUNCATE'; readonly zxid: Zxid }
   | { readonly type: 'WRITE_SNAPSHOT' }
-  /** The leader proposes a configuration of the ensemble, which is on disk when the next effect begins. */
+  /** Store a configuration that the leader proposes. This write is synchronous: it ends before the next effect begins. */
   | { readonly type: 'CONFIGURED'; readonly text: string }
   // The state in memory.
+  /**
+   * Replace the tree with an empty one, and leave the disk as it is. This learner could not execute an earlier TRUNC, so it
+   * has reconnected with the zxid 0, and the leader now sends the whole history as a DIFF.
+   */
   | { readonly type: 'BEGIN_EMPTY' }
+  /** Replace the tree with the snapshot that follows SNAP on the connection. */
   | { readonly type: 'RECEIVE_SNAPSHOT'; readonly zxid: Zxid }
+  /** Switch to this configuration of the ensemble, which is committed. */
   | { readonly type: 'ACTIVATED'; readonly text: string }
+  /** Apply the transaction to the tree. */
   | { readonly type: 'COMMIT'; readonly transaction: Transaction }
   // For the clients of this server.
+  /** UPTODATE has arrived: start serving clients. */
   | { readonly type: 'ESTABLISHED'; readonly epoch: number }
+  /** The leader has answered the oldest forwarded `sync`. */
   | { readonly type: 'SYNCED' }
+  /** The leader has answered whether the session of a reconnecting client is alive. */
   | { readonly type: 'REVALIDATED'; readonly sessionId: SessionId; readonly isValid: boolean }
   // The end of the connection, and of the role.
   | { readonly type: 'CLOSE'; readonly why: string }

@@ -64,22 +64,25 @@ export class LearnerHandler implements LearnerHandlerContext {
   lastZxid: Zxid = 0n
   /** The last proposal that it acknowledged on this connection (BROADCAST-61). */
   acknowledged: Zxid = 0n
-  /** The last zxid that it reported to be on disk, whether that still counted or not. */
+  /** The zxid of its last ACK, for monitoring. Unlike `acknowledged`, it includes ACKs that arrive after the commit. */
   logged: Zxid = 0n
   /** Whether a snapshot is being sent. Proposals and commits are queued meanwhile. */
-  isSentSnapshot = false
+  isReceivingSnapshot = false
   /** BROADCAST-36: NEWLEADER is sent, and proposals and commits are queued until UPTODATE. */
-  private isHeld = false
+  private isHeldUntilUptodate = false
   /** The half tick of its last message or change of state. */
   heardAt = 0
-  /** Bytes that its synchronization has sent. They may exceed the backlog's limit, until it acknowledges NEWLEADER. */
+  /**
+   * Bytes sent to synchronize it. A leader drops a learner with too many unsent bytes (its backlog). These bytes are
+   * allowed on top until the ACK of NEWLEADER, or a learner that needs a large DIFF could never join.
+   */
   synchronizationSize = 0
   /** Bytes of the messages in `queue`. */
   queuedSize = 0
   /** Bytes that were sent or queued before UPTODATE, which the learner may keep in memory until then. */
   keptSize = 0
-  /** The reconfiguration that was pending when its NEWLEADER was sent (RECONFIGURATION-40). */
-  awaited: Zxid | undefined
+  /** RECONFIGURATION-40: the reconfiguration that was pending at its NEWLEADER. UPTODATE waits for that commit. */
+  awaitedReconfiguration: Zxid | undefined
   private queue: LeaderMessage[] = []
 
   constructor(
@@ -140,7 +143,7 @@ export class LearnerHandler implements LearnerHandlerContext {
 
   /** Whether proposals and commits have to wait. */
   get isQueueing(): boolean {
-    return this.isSentSnapshot || this.isHeld
+    return this.isReceivingSnapshot || this.isHeldUntilUptodate
   }
 
   /** Sends a proposal or commit at once, or after the snapshot or UPTODATE. */
@@ -152,7 +155,7 @@ export class LearnerHandler implements LearnerHandlerContext {
 
   /** Sends a part of its synchronization, which doesn't count for its backlog (BROADCAST-69). */
   sendLacking(message: LeaderMessage): void {
-    if (!this.isSentSnapshot) this.synchronizationSize += this.sizeOf(message)
+    if (!this.isReceivingSnapshot) this.synchronizationSize += this.sizeOf(message)
     this.forward(message)
   }
 
@@ -172,6 +175,8 @@ export class LearnerHandler implements LearnerHandlerContext {
     else this.sendLacking(message)
   }
 
+  // The actions of the machine, which `step` calls back.
+
   sendEpoch(): void {
     this.leader.send(this.id, { type: 'LEADERINFO', epoch: this.leader.epoch, protocolVersion })
   }
@@ -186,12 +191,12 @@ export class LearnerHandler implements LearnerHandlerContext {
    */
   sendQueue(): void {
     const { lastCommitted } = this.leader
-    const isLater = (message: LeaderMessage) =>
+    const staysQueued = (message: LeaderMessage) =>
       this.waitsForUptodate && message.type === 'PROPOSAL' && message.transaction.header.zxid > lastCommitted
     const queue = this.takeQueue()
-    this.isSentSnapshot = false
+    this.isReceivingSnapshot = false
     for (const message of queue)
-      if (isLater(message)) this.enqueue(message)
+      if (staysQueued(message)) this.enqueue(message)
       else {
         this.synchronizationSize += this.sizeOf(message)
         this.leader.send(this.id, message)
@@ -200,14 +205,14 @@ export class LearnerHandler implements LearnerHandlerContext {
 
   sendNewLeader(): void {
     const { epoch, config, pendingReconfiguration } = this.leader
-    this.awaited = pendingReconfiguration
-    this.isHeld = this.waitsForUptodate
+    this.awaitedReconfiguration = pendingReconfiguration
+    this.isHeldUntilUptodate = this.waitsForUptodate
     this.leader.send(this.id, { type: 'NEWLEADER', epoch, config })
   }
 
   sendUptodate(): void {
     this.leader.send(this.id, { type: 'UPTODATE', zxid: uptodateZxid })
-    this.isHeld = false
+    this.isHeldUntilUptodate = false
     this.keptSize = 0
     for (const message of this.takeQueue()) this.leader.send(this.id, message)
   }

@@ -47,7 +47,11 @@ const leaving = <const Action extends string, const Rule extends string, const G
 }
 /** Ignores a transaction that the leader's snapshot already contains. */
 const inSnapshot = { guard: 'isInSnapshot', meta: { rule: 'BROADCAST-42' } } as const
-/** Commits during synchronization. NEWLEADER and UPTODATE activate the configuration of a reconfiguration (BROADCAST-103). */
+/**
+ * Commits before NEWLEADER. After DIFF they are only queued, because they must be logged before they are applied. After
+ * SNAP or TRUNC they are applied at once, and a snapshot saves them. A reconfiguration is committed like any write here:
+ * NEWLEADER carries the configuration, and UPTODATE activates it (BROADCAST-103).
+ */
 const received = {
   COMMIT: [
     { guard: 'isDiffAndNextCommit', actions: 'keepCommit', meta: { rule: 'BROADCAST-44' } },
@@ -64,6 +68,7 @@ const received = {
     inSnapshot,
   ],
 } as const
+/** Between NEWLEADER and UPTODATE, commits are only queued. `takeKept` logs and applies them at UPTODATE. */
 const keptCommit = { guard: 'isNextCommit', actions: 'keepCommit', meta: { rule: 'BROADCAST-48' } } as const
 const keptInform = {
   guard: 'isNextInform',
@@ -71,7 +76,7 @@ const keptInform = {
   meta: { rule: 'BROADCAST-48' },
 } as const
 
-// Discovery has a transition for every LEADERINFO, and reads no second one while it accepts the epoch.
+// LEADERINFO is split off, because discovery has its own transitions for it. Only `elected` needs the one that leaves.
 const { LEADERINFO: earlyLeaderInfo, ...inDiscovery } = leaving(
   'leaveKept',
   'BROADCAST-60',
@@ -113,6 +118,7 @@ export const learnerMachine = setup({
                 meta: { rule: 'BROADCAST-24' },
               },
               {
+                // It has accepted this epoch before, perhaps from another leader. It follows, but asks not to be counted.
                 guard: 'isAcceptedEpoch',
                 target: '#learner.synchronization',
                 actions: ['setEpoch', 'ackEpochAgain'],
@@ -189,18 +195,21 @@ export const learnerMachine = setup({
             INFORMANDACTIVATE: received.INFORM,
             NEWLEADER: [
               {
+                // After SNAP, TRUNC or starting over, the new history is only in memory.
                 guard: 'needsSnapshot',
                 target: 'savingSnapshot',
                 actions: 'keepConfiguration',
                 meta: { rule: 'BROADCAST-45' },
               },
               {
+                // A follower has queued the committed transactions of a DIFF.
                 guard: 'hasCommitted',
                 target: 'loggingCommitted',
                 actions: 'keepConfiguration',
                 meta: { rule: 'BROADCAST-46' },
               },
               {
+                // Nothing has to be saved first. A NEWLEADER of another epoch fails all three guards, and ends the role.
                 guard: 'isOfEpoch',
                 target: 'writingEpoch',
                 actions: 'keepConfiguration',
@@ -251,6 +260,7 @@ export const learnerMachine = setup({
             INFORMANDACTIVATE: keptInform,
             UPTODATE: [
               {
+                // The configuration that UPTODATE activates moves this learner.
                 guard: 'isMisplaced',
                 target: '#learner.left',
                 actions: ['takeKept', 'moveOn'],

@@ -20,7 +20,8 @@ import type { DatabaseAfter } from './leaving.js'
 import { readConfiguration } from './reconfigured.js'
 
 /**
- * Whether a configuration gives this server another role (RECONFIGURATION-33), or another leader. `nextLeader`: named by the leader, or absent if the leader stays.
+ * Whether a configuration "moves" this server: gives it another role (RECONFIGURATION-33), or another leader. The server
+ * must then leave this role. `nextLeader` is the leader that the commit names, if any.
  */
 export type IsMovedBy = (text: string, nextLeader?: bigint) => boolean
 
@@ -93,9 +94,12 @@ export class LearnerRole {
   }
 
   ackEpoch(): void {
-    // BROADCAST-41: a leader refuses a learner that is ahead of it, but the zxid 0 of one that starts over defeats that
-    // check. So it claims the next epoch. Otherwise a leader with the same currentEpoch could count it, and lack a
-    // committed write.
+    // BROADCAST-41: a leader refuses a learner that is ahead of it, comparing `currentEpoch` first and then the last zxid.
+    // A learner that starts over reports the zxid 0, which would defeat that check:
+    // 1. This server has the committed write (5, 9). The leader's history ends at (5, 8). Both have `currentEpoch` 5.
+    // 2. This server reports epoch 5 and zxid 0, so it seems to be behind.
+    // 3. The leader counts it in its quorum, and the write is lost.
+    // So this server claims epoch 6. Only a leader with a `currentEpoch` above 5 counts it then.
     const { currentEpoch, lastZxid } = this.options
     const hidesWrites = this.isStartingOver && epochOf(lastZxid) >= currentEpoch
     this.send({
@@ -121,7 +125,7 @@ export class LearnerRole {
     this.isDiff = true
   }
 
-  /** BROADCAST-41 */
+  /** BROADCAST-41: a DIFF from the zxid 0 is applied to an empty tree. `isDiff` stays false, so a snapshot will save it. */
   beginEmpty(): void {
     this.options.committedLog.clear()
     this.effects.push({ type: 'BEGIN_EMPTY' })
@@ -186,6 +190,10 @@ export class LearnerRole {
     this.kept.keep(transaction)
   }
 
+  /**
+   * Marks the next kept proposal as committed, without applying it. The first `committedCount` kept proposals are so
+   * marked.
+   */
   keepCommit(): void {
     this.kept.committedCount++
   }
@@ -205,16 +213,18 @@ export class LearnerRole {
     return this.isOfEpoch(event) && !this.isDiff
   }
 
+  /** Whether a follower has committed transactions from a DIFF, which it must log before it acknowledges NEWLEADER. */
   hasCommitted(event: On<'NEWLEADER'>): boolean {
     return this.isOfEpoch(event) && !this.isObserver && this.kept.committedCount > 0
   }
 
-  /** BROADCAST-102 */
+  /** BROADCAST-102: stores the configuration of NEWLEADER as proposed, and remembers it for UPTODATE to activate. */
   keepConfiguration({ config }: On<'NEWLEADER'>): void {
     this.config = config ?? ''
     if (this.config === '') return
     this.effects.push({ type: 'CONFIGURED', text: this.config })
-    // RECONFIGURATION-40: the configuration's proposal has arrived without a commit. Apache's leaders send UPTODATE all the same.
+    // RECONFIGURATION-40: the configuration may belong to a reconfiguration that is only proposed. Apache's leaders send
+    // UPTODATE without waiting for its commit. UPTODATE must not activate it then: its own commit will.
     const proposed = this.kept.list().slice(this.kept.committedCount)
     if (proposed.some((each) => readConfiguration(each) === this.config)) this.config = ''
   }
@@ -253,6 +263,7 @@ export class LearnerRole {
 
   // Broadcast
 
+  /** UPTODATE is acknowledged like NEWLEADER, with the zxid (epoch, 0). */
   ackUptodate(): void {
     this.acks.epochWritten(this.epoch)
   }
@@ -264,7 +275,10 @@ export class LearnerRole {
     return config !== undefined && this.wouldMove(config)
   }
 
-  /** BROADCAST-49: logs the proposals and commits that arrived between NEWLEADER and UPTODATE. */
+  /**
+   * BROADCAST-49: at UPTODATE, logs the kept proposals and applies the committed ones. An observer logs only the committed
+   * ones.
+   */
   takeKept(): void {
     // BROADCAST-103: a reconfiguration that was proposed since NEWLEADER stays pending.
     if (this.config !== '') this.effects.push({ type: 'ACTIVATED', text: this.config })
@@ -375,8 +389,8 @@ export class LearnerRole {
   }
 
   /**
-   * BROADCAST-64: the tree may have transactions that are not on disk, so it is reloaded. A learner starts over only once
-   * (BROADCAST-41).
+   * BROADCAST-64: leaves during synchronization. The tree may have transactions that are not on disk, so it is reloaded.
+   * The next role starts over only if TRUNC has failed in this one (BROADCAST-41).
    */
   leaveFromDisk(): void {
     this.isStartingOver = this.hasTruncateFailed

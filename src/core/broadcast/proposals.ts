@@ -1,6 +1,10 @@
 /**
  * A leader's uncommitted proposals, and how far each server has logged them. ACKs arrive in order (BROADCAST-52), so one zxid
  * for each server is enough.
+ *
+ * A proposal that is made while a reconfiguration is pending needs a quorum of both the old and the new voters. `quorums`
+ * forgets the old voters once the reconfiguration is active. So `earlier` keeps them for the proposals that are still
+ * outstanding.
  */
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 import type { Transaction } from '../tree/txn.js'
@@ -52,7 +56,10 @@ export class Proposals {
     this.earlier = { quorums, upTo: this.lastProposed }
   }
 
-  /** False if the oldest proposal needs a quorum of the previous configuration, and these servers are none. */
+  /**
+   * Whether these servers satisfy the old configuration, if the oldest proposal needs it. The caller checks the current
+   * one.
+   */
   canCommitWith(sids: ReadonlySet<bigint>): boolean {
     const oldest = this.outstanding.peek()
     return oldest === undefined || this.isEarlierQuorum(sids, oldest.header.zxid)

@@ -1,12 +1,11 @@
 /**
- * The connections between election ports: one for each pair of servers, opened by the one with the larger sid (ELECTION-70).
+ * The connections between election ports: each pair of servers keeps the one that the larger sid has opened (ELECTION-70).
  * Resends notifications that may be lost (ELECTION-75, ELECTION-76).
  *
  * A connection starts with an initial message, which has the sender's sid and addresses. A server with the smaller sid sends
  * only that message, which asks the other server to connect back. Apache's counterpart is `QuorumCnxManager`.
  *
- * A `Link` is a socket, and an `ElectionPeer` the state for one other server. A peer `isFresh` until something arrives on
- * its new link, `isAwaited` while it should connect back, and `isLost` after a failed attempt.
+ * A `Link` is a socket, and an `ElectionPeer` the state for one other server.
  */
 import { connectFirst } from '../../base/platform/connect-first.js'
 import type { Logger } from '../../base/platform/logger.js'
@@ -153,6 +152,7 @@ export class ElectionConnections {
   tick(now: number): void {
     const { introductionTimeout } = this.options
     for (const [sid, peer] of this.peers) {
+      // The peer has the larger sid, and has not reconnected by itself. Ask it to.
       if (peer.isAwaited && peer.link === undefined) this.dial(sid)
       peer.isAwaited = false
       peer.silentSince ??= now
@@ -180,8 +180,12 @@ export class ElectionConnections {
   }
 
   /**
-   * Concurrent calls share `peer.attempt`, and count themselves in it. Using or dropping a link clears it, which makes them
-   * stale.
+   * Opens a connection, and sends the initial message.
+   *
+   * Calls for one peer can overlap, because `connectBack` doesn't wait for a running one. They share the object
+   * `peer.attempt`, which counts them, and the last to finish clears it. `peer.use` and `peer.disconnect` clear it too. A
+   * call that finds its object gone is stale. It closes its socket without an initial message, which would make the peer
+   * drop the link in use.
    */
   private async connect(to: bigint, peer: ElectionPeer): Promise<void> {
     const { sid, network, connectTimeout } = this.options
@@ -307,7 +311,8 @@ export class ElectionConnections {
   /** ELECTION-70: connects to a server with a smaller sid, and drops the connections from before. */
   private connectBack(to: bigint, peer: ElectionPeer, link: Link): void {
     link.close()
-    // The request may be older than the new connection, which is therefore kept once.
+    // Nothing has arrived on the current link yet. If both servers dialed at once, the request has crossed that link, and
+    // replacing it would drop a good connection. So the link survives the first request, but not a second.
     if (peer.isFresh) {
       peer.isFresh = false
       return peer.repeat() // if the connection is dead, this write closes it
@@ -318,8 +323,11 @@ export class ElectionConnections {
   }
 
   /**
-   * Reconnects, because the last notification may be lost (ELECTION-76) or its receiver gone (ELECTION-49). A larger sid
-   * connects by itself, and an initial message would end its new connection (ELECTION-70): `tick` does it if that fails.
+   * Handles the end of the link in use. The last notification may be lost (ELECTION-76) or its receiver gone (ELECTION-49),
+   * so this server reconnects, once for each notification.
+   *
+   * If this server has the larger sid, it dials at once. Otherwise the peer is probably dialing already, and a request to
+   * connect back could end its new connection (ELECTION-70). So this server waits for the next `tick`.
    */
   private reconnect(to: bigint, peer: ElectionPeer): void {
     peer.link = undefined

@@ -30,6 +30,7 @@ export const electionMachine = setup({
   context: {} as Voting,
   initial: 'stopped',
   on: {
+    // In a reconfiguration, the outgoing leader has named its successor. No votes are counted.
     NAMED: { target: '.looking.decided', actions: 'voteForNamed', meta: { rule: 'RECONFIGURATION-32' } },
   },
   states: {
@@ -41,7 +42,9 @@ export const electionMachine = setup({
       on: {
         NOTIFICATION: [
           { guard: 'isFromNonVoter', actions: 'answerNonVoter', meta: { rule: 'ELECTION-62' } },
+          // The sender is in an earlier round. The answer lets it catch up.
           { guard: 'isLagging', actions: 'answerLagging', meta: { rule: 'ELECTION-33' } },
+          // The sender observes, its candidate is no voter, or one of the two servers may have lost its data.
           { guard: 'isIgnored', meta: { rule: 'ELECTION-32' } },
           {
             guard: 'isOfLaterRound',
@@ -52,12 +55,14 @@ export const electionMachine = setup({
           { guard: 'isBetterProposal', target: '.counting', actions: 'adopt', meta: { rule: 'ELECTION-40' } },
           { guard: 'isFromLooking', target: '.counting', actions: 'record', meta: { rule: 'ELECTION-41' } },
           {
+            // From here on, the sender follows or leads already. A quorum has chosen its leader in this server's round.
             guard: 'isDecidedInRound',
             target: '.decided',
             actions: 'followRound',
             meta: { rule: 'ELECTION-52' },
           },
           {
+            // A quorum follows that leader in whatever round, as when this server joins a running ensemble.
             guard: 'isDecidedOutside',
             target: '.decided',
             actions: 'followEstablished',

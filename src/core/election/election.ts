@@ -64,6 +64,7 @@ export class Election {
     this.effects = []
     this.times.now = now
     switch (input.type) {
+      // The server has no leader, and begins a round.
       case 'LOOK':
         this.transition(input)
         this.settleEarly()
@@ -75,10 +76,12 @@ export class Election {
         this.unreachableAt.set(input.sid, now)
         this.settleEarly()
         break
+      // The elected leader has synchronized a quorum, so it no longer matters who voted for it.
       case 'ESTABLISHED':
         this.voting.supporters.clear()
         this.transition(input)
         break
+      // In a reconfiguration, the outgoing leader has named its successor. This server adopts it without counting votes.
       case 'NAMED':
         this.transition(input)
         break
@@ -103,6 +106,7 @@ export class Election {
     })
     if (state === 'LOOKING' && round === this.round) voting.voted.add(from)
     this.settleEarly()
+    // The sender is still looking, and votes for another server.
     if (state === 'LOOKING' && round >= this.round && leader !== voting.options.sid) this.loseSupporter(from)
   }
 
@@ -146,12 +150,18 @@ export class Election {
     if (this.stateNumber !== settling || options.isObserver) return
     for (const voter of options.voters) {
       if (voter === options.sid || voted.has(voter)) continue
-      if (this.times.now - (this.unreachableAt.get(voter) ?? -Infinity) >= finalizeWaitMs) return
+      const failedAt = this.unreachableAt.get(voter)
+      const mayStillVote = failedAt === undefined || this.times.now - failedAt >= finalizeWaitMs
+      if (mayStillVote) return
     }
     this.transition({ type: 'SETTLE' })
   }
 
-  /** A voter has turned to another candidate. Without a quorum, this leader would wait `initLimit` ticks for followers in vain. */
+  /**
+   * Handles a voter that turns to another candidate after this server has won, and before its epoch is established. If the
+   * remaining supporters are no quorum, DESERTED tells the server to stop leading. Otherwise it would wait `initLimit`
+   * ticks for followers that never connect.
+   */
   private loseSupporter(sid: bigint): void {
     const { supporters, options } = this.voting
     if (this.stateNumber !== leading || !supporters.delete(sid)) return

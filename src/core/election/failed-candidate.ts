@@ -1,6 +1,10 @@
 /**
  * ELECTION-59: delays the votes for a server that wins again and again, and never leads. Behind a partial partition its vote spreads
  * through the servers that it reaches, although it has no quorum. A delay is safe, because the network may cause the same.
+ *
+ * Example: of five servers, 5 has the best vote but reaches only 4. Server 4 passes that vote on, so 1 to 3 elect 5 too,
+ * and then can't connect to it. After three such elections they hold back the votes for 5, and can elect another server
+ * meanwhile.
  */
 import type { Notification } from '../wire/peer/notification.js'
 

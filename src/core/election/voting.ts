@@ -3,6 +3,9 @@
  *
  * `heard` is the notification being handled. The "proposal" is this server's current vote. Once a quorum shares it, the server
  * waits briefly for a better vote, and then "settles" on it. A "joining" server has no vote in the active configuration.
+ *
+ * `tally` holds two sets of votes: those of this round, and those from "outside" the election, of servers that follow or
+ * lead already (`isSettled`). Apache calls them `recvset` and `outofelection`.
  */
 import type { PeerState } from '../wire/peer/notification.js'
 import type { ElectionEvent, Heard } from './election-event.js'
@@ -25,7 +28,7 @@ export class Voting {
   readonly supporters = new Set<bigint>()
   /** The voters that sent a vote of this round (ELECTION-49). */
   readonly voted = new Set<bigint>()
-  /** The vote for the previous leader (ELECTION-62). */
+  /** The vote for the previous leader, with which a looking server answers observers (ELECTION-62). */
   private previousVote: Vote | undefined
   private readonly tally = new Tally()
 
@@ -215,14 +218,14 @@ export class Voting {
     this.endRound()
   }
 
-  /** ELECTION-52, ELECTION-56 */
+  /** ELECTION-52, ELECTION-56: adopts the leader that a quorum has elected in this round. */
   followRound({ heard }: Notified): void {
     this.supporters.clear()
     this.vote = heard.vote
     this.endRound()
   }
 
-  /** ELECTION-54, ELECTION-56 */
+  /** ELECTION-54, ELECTION-56: adopts the leader that a quorum follows already, and the round of its election. */
   followEstablished({ heard }: Notified): void {
     this.supporters.clear()
     this.vote = heard.vote
@@ -235,7 +238,10 @@ export class Voting {
     this.vote = { ...this.vote!, peerEpoch }
   }
 
-  /** RECONFIGURATION-32: every voter follows the named leader, as far as this server knows (ELECTION-48). */
+  /**
+   * RECONFIGURATION-32: adopts the successor that the outgoing leader has named in a reconfiguration. No votes were cast,
+   * so every voter counts as a supporter until it votes otherwise (ELECTION-48).
+   */
   voteForNamed({ leader }: { readonly leader: bigint }): void {
     const { zxid, peerEpoch } = this.vote ?? this.history
     this.vote = { leader, zxid, peerEpoch }
@@ -245,8 +251,9 @@ export class Voting {
   }
 
   /**
-   * ELECTION-27: the others ignore a vote for nobody, and so never move to its round. This server adopts theirs, even an
-   * earlier one.
+   * ELECTION-27: whether this server adopts even an earlier round. A joining server begins with a vote for `nobody`. The
+   * others ignore that vote, and so never move up to its round. If it rejected their votes as stale too, neither side would
+   * count the other.
    */
   private get joinsAnyRound(): boolean {
     return this.options.isJoining && this.vote!.leader === nobody

@@ -21,6 +21,9 @@ const OVERDUE: LifeEvent = { type: 'OVERDUE' }
 const CLOSE: LifeEvent = { type: 'CLOSE' }
 const ENDED: LifeEvent = { type: 'ENDED' }
 
+/** Stands for the sid of an owner that is not known yet. */
+const noOwner = -1n
+
 interface Session {
   readonly id: SessionId
   /** The timeout at its creation, for snapshots; undefined until the creation is committed. */
@@ -43,7 +46,10 @@ export class SessionTracker implements LifeContext {
   private expired: SessionId[] = []
   /** Active sessions with their timeouts since the last report; undefined on a server that doesn't report them. */
   private touched: Map<SessionId, number> | undefined
-  /** SESSION-56: the servers whose reports are delayed, each with the time up to which their clients' activity is known. */
+  /**
+   * SESSION-56: a leader hears of a learner's active clients only through the reports in that learner's PINGs. This map has
+   * the sids of the learners whose reports are delayed, each with the time up to which their clients' activity is known.
+   */
   delayedReports: ReadonlyMap<bigint, number> = new Map()
 
   /** @param local the sessions that only this server knows (SESSION-90), if any */
@@ -71,7 +77,7 @@ export class SessionTracker implements LifeContext {
     return id
   }
 
-  /** SESSION-94: decides the end of a session, if it is local. */
+  /** SESSION-94: marks an open local session as closing. @returns false if there is no such session */
   closeLocal(id: SessionId): boolean {
     if (this.local?.isOpen(id) !== true) return false
     this.local.close(id)
@@ -176,11 +182,13 @@ export class SessionTracker implements LifeContext {
       if (due > now) continue
       this.buckets.delete(due)
       for (const session of bucket) {
-        // The client may have been active at a learner whose report is delayed. No server has the sid -1.
-        if (due > (this.delayedReports.get(session.owner ?? -1n) ?? now)) {
+        // If the owner's report is delayed, the client may have been active there in time. The next call checks again.
+        const reportedUpTo = this.delayedReports.get(session.owner ?? noOwner) ?? now
+        if (due > reportedUpTo) {
           unreported.push(session)
           continue
         }
+        // A session whose creation isn't committed can't expire yet. The machine moves it to the next tick instead.
         this.nextDue = this.endOfTick(now)
         this.step(session, OVERDUE) // SESSION-32, SESSION-81
       }
@@ -225,8 +233,9 @@ export class SessionTracker implements LifeContext {
   }
 
   /**
-   * SESSION-95: whether an unknown session may be local to another server. This server only knows its own. The top byte of
-   * an id is the sid of its creator.
+   * SESSION-95: whether a session that isn't global passes as a local session of the server `viaSid`. That server must have
+   * created it: the top byte of an id is its creator's sid. This server can look up its own local sessions, and has to
+   * trust another server about that one's.
    */
   private isLocal(id: SessionId, viaSid: bigint): boolean {
     if (this.local === undefined || BigInt.asUintN(64, id) >> 56n !== viaSid) return false

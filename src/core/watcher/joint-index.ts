@@ -39,6 +39,7 @@ export class JointIndex<Key, Value extends string | number> {
   ): void {
     const { largest, others, shared, extra } = this.split()
     const isShared = (key: Key): boolean => others.some((index) => index.has(key))
+    // A key that only the largest index has needs no merging. The second loop merges the values of all other keys.
     for (const [key, values] of largest) {
       const count = countOf(values)
       if (isWanted(count) && !isShared(key)) visit(key, count)

@@ -90,7 +90,8 @@ export class PathTable implements WatchContext {
     const watchers = this.watchers.get(path)
     const other = anyOf(watchers)
     if (watchers === undefined) this.countLength(1)
-    // Equal paths share one string, because each request brings its own.
+    // Each request brings its own copy of the path. To save memory, `intern` finds the copy that another watcher has
+    // stored.
     const shared = other === undefined ? path : intern(this.paths.get(other), path)
     this.watchers.set(shared, withValue(watchers, watcher))
     this.paths.set(watcher, withValue(this.paths.get(watcher), shared))

@@ -46,6 +46,7 @@ export class WatchRequests {
   checkWatches(path: string, type: number, connection: Watcher): ErrorCode {
     const tables = tablesByType.get(type)
     if (tables === undefined) return ErrorCode.MarshallingError
+    // The lenient look-up passes no connection, so anybody's watch counts.
     const isFound = this.isLenient(type)
       ? tables.some((table) => this.watches.isWatched(table, path)) ||
         this.watches.hasHalf(halfOf(type), path)
@@ -114,6 +115,10 @@ const tableByMode = new Map<number, Table>([
 
 const lasting: readonly Table[] = ['persistent', 'recursive']
 
+/**
+ * The half that a watcher type names. It doesn't matter for `any`, whose tables include all persistent and recursive
+ * watches.
+ */
 const halfOf = (type: number) => (type === WatcherType.data ? 'data' : 'child')
 
 const tablesByType = new Map<number, readonly Table[]>([

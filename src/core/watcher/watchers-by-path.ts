@@ -4,6 +4,9 @@
  *
  * A watcher is a connection. Data and child watches are one-shot. Persistent and recursive watches are "lasting": they stay
  * after they fire. A lasting watch has a data "half" and a child "half", which clients of Apache 3.8 can remove separately.
+ *
+ * A change fires watches in two calls. `fireOneShot` removes watches, so it runs with the change. `fireLasting` only reads,
+ * so the caller may postpone it. Both return undefined for no watchers, which saves allocating a set.
  */
 import { EventType } from '../../../spec/vocabulary/index.js'
 import { JointIndex } from './joint-index.js'
@@ -71,9 +74,9 @@ export class WatchTable {
   }
 
   /**
-   * WATCHER-35: the watchers to notify of a change, each once, and no others (SERVICE-47), in no particular order (WATCHER-38).
-   * It changes no watch, so it can wait. Permissions are not checked here.
-   * @param oneShot the result of {@link fireOneShot}, which gets the watchers with persistent and recursive watches
+   * WATCHER-35: the watchers to notify of a change, each once, and no others (SERVICE-47), in no particular order
+   * (WATCHER-38). Permissions are not checked here.
+   * @param oneShot the result of {@link fireOneShot}. The watchers with lasting watches are added to this set
    */
   fireLasting(
     type: EventType,
@@ -146,6 +149,8 @@ export class WatchTable {
     watchersByPath(this.ofData).eachCount((path, count) => {
       if (!isWanted(count)) return
       found.push([path, count])
+      // To avoid sorting all paths, cut the list back to the best `max` whenever it doubles. Later paths must beat its
+      // last.
       if (found.length < 2 * max) return
       found = found.sort((a, b) => b[1] - a[1]).slice(0, max)
       min = found.at(-1)![1]

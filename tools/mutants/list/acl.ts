@@ -134,7 +134,7 @@ export const aclMutants: readonly Mutant[] = [
   {
     id: 'second-identity-replaces-first',
     file: 'src/core/acl/credentials.ts',
-    find: 'this.snapshot = undefined;',
+    find: 'this.cachedIdentities = undefined;',
     replace: 'this.snapshot = [...this.proved];',
     rules: ['SERVICE-13', 'SERVICE-38'],
   },

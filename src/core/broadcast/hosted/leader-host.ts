@@ -1,6 +1,10 @@
 /**
  * A leader's settings, and the callbacks of its host: the program that provides disk, network and state. The host numbers the
  * learners' connections (`id`), and delivers the messages of each in order.
+ *
+ * Calls go both ways. The host implements `LeaderHost`, which the class `Leader` (`hosted-leader.ts`) calls. The host
+ * reports back through the methods of `Leader`. That class wraps `LeaderCore`, the protocol without I/O, which zoospec's
+ * server uses directly.
  */
 import type { SessionId, Zxid } from '../../../../spec/vocabulary/index.js'
 import type { Transaction } from '../../tree/txn.js'
@@ -28,8 +32,8 @@ export interface LeaderHost extends RoleHost, OlderLog {
   /** Ends a connection; it need not be reported as disconnected. `why` is for the log. */
   close(id: number, why: string): void
   /**
-   * Sends SNAP with `upTo`, and then a snapshot with all transactions up to it and perhaps later ones. Call `progress(id)`
-   * while it is being sent, and `snapshotSent(id)` at its end.
+   * Sends SNAP with `upTo`, and then a snapshot with all transactions up to it and perhaps later ones. The host calls
+   * `Leader.progress` while it sends, so that the learner doesn't time out, and `Leader.snapshotSent` at the end.
    */
   sendSnapshot(id: number, upTo: Zxid): void
   /**
@@ -41,11 +45,11 @@ export interface LeaderHost extends RoleHost, OlderLog {
   left(leaving: Leaving): void
   /** The approximate size of a transaction on the wire, in bytes, for `backlogLimit`. */
   sizeOf?(transaction: Transaction): number
-  /** A learner forwards a write: validate it, then `propose`. */
+  /** A learner forwards a write. The host validates it, and calls `Leader.propose`. */
   request?(id: number, message: FromLearner<'REQUEST'>): void
-  /** A learner forwards a `sync`: `answerSync` once all earlier requests are proposed. */
+  /** A learner forwards a `sync`. The host calls `Leader.answerSync` once it has proposed all earlier requests. */
   sync?(id: number, message: FromLearner<'SYNC'>): void
-  /** A learner needs to know whether a session is alive: answer with `answerRevalidate`. `timeout` in milliseconds. */
+  /** A learner asks whether a session is alive. The host calls `Leader.answerRevalidate`. `timeout` is in milliseconds. */
   revalidate?(id: number, sessionId: SessionId, timeout: number): void
   /** Sessions that were active on a learner. */
   touched?(id: number, sessions: readonly TouchedSession[]): void
@@ -57,15 +61,22 @@ export interface LeaderHost extends RoleHost, OlderLog {
   readonly stepped?: ((event: LeaderEvent, before: string, after: string) => void) | undefined
 }
 
-/** A leader's queries during a step. They have no side effects. */
+/**
+ * The questions that `LeaderCore` needs answered at once, while it handles an event. The creator of the core implements
+ * them: zoospec's server, or `Leader`, which derives the answers from its `LeaderHost` and its options.
+ */
 export interface LeaderQueries extends OlderLog {
   /** The approximate size of a transaction on the wire, in bytes, for `backlogLimit`. */
   sizeOf?(transaction: Transaction): number
   /** BROADCAST-34: whether a logged transaction fits a packet. All do by default. */
   fitsPacket?(transaction: Transaction): boolean
-  /** RECONFIGURATION-30: whether a server can lead by a configuration that is about to be active. */
+  /**
+   * RECONFIGURATION-30: whether a server can lead the configuration that is being committed. The core asks about its own
+   * server first, and about successors if the answer is no. `Leader` answers the first question by calling
+   * `LeaderHost.activated`, so there it also activates the configuration.
+   */
   canLead?(sid: bigint, config: string): boolean
-  /** Whether each step emits a STEPPED effect. Without tracing, most ACKs have no effect at all, which is faster. */
+  /** Whether the core reports each transition of its machine. Without that, most ACKs produce no output, which is faster. */
   readonly isTraced?: boolean
 }
 
@@ -82,8 +93,12 @@ export interface LeaderOptions extends RoleOptions {
   /** Bytes that may wait for one learner (BROADCAST-69). */
   readonly backlogLimit?: number
   /**
-   * BROADCAST-69: for a host that delays writes while `LeaderCore.waitsFor` a learner. `backlogLimit` then applies only to a learner
-   * that serves, and has been silent for so many milliseconds.
+   * BROADCAST-69: selects how the leader treats a learner that reads too slowly. In milliseconds.
+   * - Unset: the learner is dropped as soon as its backlog exceeds `backlogLimit`. Writes never wait, but a burst can force
+   *   a working learner to synchronize again.
+   * - Set: the learner may exceed `backlogLimit` during its synchronization, and afterwards until it has been silent for
+   *   this long. It survives a burst, but slows the writes: the host must delay them while `LeaderCore.waitsFor` is true,
+   *   or the backlog grows without a bound.
    */
   readonly stallTimeout?: number
   /** @deprecated Use {@link stallTimeout}. */
