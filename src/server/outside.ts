@@ -25,7 +25,10 @@ export interface Inbound {
   connectionClosed(id: ConnectionNumber): void
   /** The client has read the waiting output. */
   drained(id: ConnectionNumber): void
-  /** Whether requests of a connection wait only for time. They are served, even if the client has ended its input. */
+  /**
+   * Whether a connection has requests or output that the server has put off only to give other connections their turn. If
+   * the client half-closes its socket, the listener keeps it open while this is true, so that the replies are still sent.
+   */
   awaitsTimeSlice?(id: ConnectionNumber): boolean
   /** Whether a connection has sent a four-letter word. The server closes it after the answer. */
   answersWord?(id: ConnectionNumber): boolean

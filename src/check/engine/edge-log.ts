@@ -5,7 +5,10 @@
  * States are indexes in the table of visited states. Only a record's first word is negative, and marks are above every index.
  *
  * A goal is a condition such as "a leader is established", and a fault is a step such as a crash. A model's bounds, such as
- * a maximum epoch, can make the goal unreachable. Such a state is "excused", and is no violation.
+ * a maximum epoch, can make the goal unreachable. Such a state is "excused", and is no violation. For example, once the
+ * allowed elections are used up, a state with a leader is a `last try`, and one without is `over`.
+ *
+ * Example of a log: `~4, 7, 9, ~7, goalMark, 9` says that state 4 leads to 7 and 9, and that 7 meets the goal and leads to 9.
  */
 
 const chunkBits = 16
@@ -125,6 +128,8 @@ export class EdgeLog {
     let hasReachingSuccessor = false
     let hasSuccessor = false
     let mark = 0
+    // Successors are mostly logged after their parents, so a backward scan carries a result up many levels in one pass. It
+    // meets a record's successors first, then its mark, and last its `~index`.
     for (let at = this.length - 1; at >= this.start; at--) {
       const word = this.chunks[at >> chunkBits]![at & (wordsInChunk - 1)]!
       keptFrom--

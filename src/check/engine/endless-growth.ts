@@ -49,7 +49,7 @@ interface Grown {
   readonly value: unknown
 }
 
-/** How many points of the path are tried as the end of the growth. */
+/** A path may leave the growing cycle before it ends. So this many evenly spaced prefixes are tried, longest first. */
 const points = 20
 
 interface Growth {
@@ -77,20 +77,21 @@ function growthAlong(model: AnyModel, states: readonly unknown[]): Growth | null
 }
 
 /**
- * Walks back from `states[end]` through the states that differ only in the same, smaller variables. Returns the first such
- * variable at each recurrence, with its position `at` on the path.
+ * Walks back from `states[end]`, and collects a chain of states that are equal except that the same variables grow. For
+ * example, if states 2, 5 and 8 differ only in `pings` being 1, 2 and 3, the result is `pings` = 2 at 5, and 3 at 8. If
+ * several variables grow together, the first stands for all.
  */
 function growthUpTo(states: readonly unknown[], end: number): readonly (Grown & { readonly at: number })[] {
   let later = end
-  let paths: string | null = null
+  let growingVariables: string | null = null
   const recurrences: (Grown & { readonly at: number })[] = []
   for (let at = end - 1; at >= 0; at--) {
     const grown = grownBetween(states[at], states[later], '') ?? []
     const [first] = grown
     if (first === undefined) continue
     const named = grown.map(({ path }) => path).join()
-    if (paths !== null && named !== paths) continue
-    paths = named
+    if (growingVariables !== null && named !== growingVariables) continue
+    growingVariables = named
     recurrences.unshift({ ...first, at: later })
     later = at
   }

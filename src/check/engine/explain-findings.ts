@@ -42,18 +42,25 @@ export async function findUnreachableGoal(
   const isServed =
     space.plain.goal?.isDone === undefined ||
     (await Promise.all(workers.map((worker) => worker.hasServedAllRequests()))).includes(true)
-  // `stuck` is null if all states reach the goal. Otherwise `first` is the shallowest that doesn't, and `standstill` the
-  // shallowest without a successor, or -1. That dead end is the clearer example, if the model can describe what it `lacks`.
-  const stuck = await unreachableStates(visited, workers, space.plain.goal?.lacks !== undefined)
-  if (stuck === null && isServed) return null
-  const start = initialIndex(visited)
-  // Unserved requests are reported if they are the only failure, or if even the initial state can't reach the goal.
-  if (stuck === null || (!isServed && stuck.first === start))
-    return counterexampleTo(explored, start, () => neverServed(space.plain))
+  // A dead end is a useful example only if the model can say what is missing there (`lacks`).
+  const looksForDeadEnd = space.plain.goal?.lacks !== undefined
+  const stuck = await unreachableStates(visited, workers, looksForDeadEnd)
+  const reportUnserved = () =>
+    counterexampleTo(explored, initialIndex(visited), () => neverServed(space.plain))
+
+  // Every state can reach the goal, so only the requests can fail the check.
+  if (stuck === null) return isServed ? null : reportUnserved()
+
+  const { first: shallowestStuck, standstill: shallowestDeadEnd } = stuck
+  // Even the initial state is stuck, so no step is to blame. That requests are never served says more.
+  if (!isServed && shallowestStuck === initialIndex(visited)) return reportUnserved()
+
   const violationOf = (end: Int32Array) => goalViolation(space.plain, space.decode(end))
-  return stuck.standstill === -1
-    ? counterexampleTo(explored, stuck.first, violationOf, loopFrom)
-    : counterexampleTo(explored, stuck.standstill, violationOf)
+  // The protocol halts: show the path to a state that only a fault can leave.
+  const hasDeadEnd = shallowestDeadEnd !== -1
+  if (hasDeadEnd) return counterexampleTo(explored, shallowestDeadEnd, violationOf)
+  // Otherwise show where the goal becomes unreachable, and a cycle from there if there is one.
+  return counterexampleTo(explored, shallowestStuck, violationOf, loopFrom)
 }
 
 function counterexampleTo(

@@ -146,6 +146,8 @@ export class Explorer {
       if (this.overflowed) return this.report('full')
       if (this.violationKeys.size >= this.options.maxViolations) stopAll(this.shared)
     }
+    // This thread is idle now. The flag makes a thread with a long queue return `surplus`, so that its states can be
+    // shared.
     if (threads(this.shared) > 1) Atomics.store(this.shared.needsWork, 0, 1)
     return this.report('done')
   }
@@ -218,6 +220,7 @@ export class Explorer {
     const low = space.low & this.fingerprintMask || 1
     const high = space.high & this.fingerprintMask || 1
     this.parent = this.visited.find(low, high)
+    // Publishes which state this thread is expanding. `expanding` has the layout of `counts`, hence the same position.
     this.shared.expanding[this.generatedAt] = this.parent
     this.successors = 0
     try {
@@ -237,7 +240,10 @@ export class Explorer {
       this.note(low, high, deadlock(space.plain, space.decode(space.current)))
   }
 
-  /** What the loaded state means for the goal: all requests are served (`done`), the goal holds, or the bounds excuse it. */
+  /**
+   * What the loaded state means for the liveness check: all requests are served (`done`), the goal holds, or the state
+   * need not reach it because a bound of the model, such as the number of elections, is used up (`excuse`).
+   */
   private markOf(): Mark | null {
     const { space } = this
     if (space.isDone()) return 'done'
@@ -248,6 +254,7 @@ export class Explorer {
   private handleError(error: unknown, low: number, high: number): void {
     if (error !== tableIsFull) return this.note(low, high, thrown(error))
     this.overflowed = true
+    // The repeated expansion will count these successors again.
     this.shared.counts[this.generatedAt]! -= this.successors
   }
 
@@ -263,8 +270,10 @@ export class Explorer {
     this.successors++
     this.shared.counts[this.generatedAt]!++
     const index = owner === null ? this.insert(low, high) : this.remote!.take(owner, this.parent, low, high)
+    // The goal must be reachable without faults, such as crashes, so their edges aren't logged.
     if (this.hasGoal && !space.fault && this.parent !== noParent) this.edges.add(index < 0 ? ~index : index)
-    if (index >= 0) return
+    const isKnownOrRemote = index >= 0
+    if (isKnownOrRemote) return
     this.quota--
     this.shared.counts[this.distinctAt]!++
     this.found.push(space.next)

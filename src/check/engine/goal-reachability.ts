@@ -16,7 +16,11 @@ import type { AnyModel } from '../model/space.js'
 import { noParent, type Visited } from './visited.js'
 import type { PoolWorker } from './worker.js'
 
-/** The first search marks the states that reach the goal. The second excuses those that only the model's bounds keep from it. */
+/**
+ * The `goal` search marks the states that reach the goal. The `last try` search gives the same mark to those that miss it
+ * only because the model is bounded. For example, the leader of the last election that the bounds allow gives up. A real
+ * ensemble would elect again, so this is no violation.
+ */
 const aims: readonly Aim[] = ['goal', 'last try']
 
 /** States that can't reach the goal without faults. */

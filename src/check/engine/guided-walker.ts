@@ -17,14 +17,18 @@ import { Column, Pool, TupleTable } from '../values/int-tables.js'
 
 const noParent = -1
 
+const bitLength = (count: number): number => 32 - Math.clz32(count)
+
 /**
- * When a changed protocol is checked, some transitions behave differently from the spec. States are grouped by the rarest such
- * transition on their path. Each group has its own counts, so the states after a new difference look novel, and are explored
- * first.
+ * A user may check a modified copy of the spec. Its bugs lie behind the steps in which it behaves differently from the
+ * original, but the servers' states there may be familiar from other paths, and would be expanded last.
+ *
+ * So each transition that differs gets a group, which counts components from zero. A state belongs to the group of the
+ * rarest such transition on its path. The states after a new difference then look novel, and are expanded first.
  */
 interface Group {
   /** How often the group's transition has differed from the spec. */
-  steps: number
+  differences: number
   /** For each slot, how often each component was seen. */
   readonly counts: readonly Column[]
 }
@@ -39,7 +43,7 @@ export class GuidedWalker {
   private readonly parents = new Pool()
   private readonly codes = new Pool()
   private readonly groups: Group[] = []
-  /** The group of the states whose paths don't differ from the spec. Its `steps` is infinite, so any other group is rarer. */
+  /** The group of the states whose paths don't differ from the spec. Its `differences` is infinite, so any other group is rarer. */
   private readonly asInSpec: Group
   private readonly byTransition: Group[] = []
   /** The states to expand, in buckets by the bit length (0 to 32) of the count of their rarest component. */
@@ -63,7 +67,7 @@ export class GuidedWalker {
     this.space.hasFingerprints = false
     try {
       if (this.rows.count === 0) this.space.initial(this.keep)
-      for (let left = steps; left > 0 && this.broken === null && this.chooseRarest(); left--) this.expand()
+      for (let left = steps; left > 0 && this.broken === null && this.takeRarest(); left--) this.expand()
       return this.broken
     } finally {
       this.space.hasFingerprints = true
@@ -71,7 +75,7 @@ export class GuidedWalker {
   }
 
   /** Removes a random state from the rarest bucket, as the next to expand. Returns false if none is left. */
-  private chooseRarest(): boolean {
+  private takeRarest(): boolean {
     const rarest = this.waiting.find(({ length }) => length > 0)
     if (rarest === undefined) return false
     const at = this.random.below(rarest.length)
@@ -89,8 +93,9 @@ export class GuidedWalker {
     } catch (error) {
       return this.report(expanded, thrown(error))
     }
+    const hasNoSuccessor = this.generated === generated
     if (space.refused) this.report(expanded, brokenIn(space.plain, space.decode(space.current))[0])
-    else if (this.generated === generated && !space.mayEnd())
+    else if (hasNoSuccessor && !space.mayEnd())
       this.report(expanded, deadlock(space.plain, space.decode(space.current)))
   }
 
@@ -99,14 +104,15 @@ export class GuidedWalker {
     const { space, rows, expanded } = this
     this.generated++
     const state = rows.count
-    if (rows.intern(space.next) !== state) return
+    const isNew = rows.intern(space.next) === state
+    if (!isNew) return
     const group = expanded === noParent ? this.asInSpec : this.groupAfterStep()
     this.parents.push(expanded)
     this.codes.push(expanded === noParent ? -1 : space.code())
     this.groups.push(group)
     const [violation] = space.broken() ? brokenIn(space.plain, space.decode(space.next)) : []
     if (violation !== undefined) this.report(state, violation)
-    else this.waiting[32 - Math.clz32(this.countComponents(group))]!.push(state)
+    else this.waiting[bitLength(this.countComponents(group))]!.push(state)
   }
 
   /**
@@ -120,7 +126,7 @@ export class GuidedWalker {
     const mark = taken.indexOf(differenceMark)
     if (mark === -1) return before
     const own = (this.byTransition[taken[mark - 1] ?? 0] ??= this.newGroup(0))
-    return ++own.steps < before.steps ? own : before
+    return ++own.differences < before.differences ? own : before
   }
 
   /** Counts the components of the new state. @returns how often its rarest one was seen before */
@@ -136,8 +142,8 @@ export class GuidedWalker {
     return min
   }
 
-  private newGroup(steps: number): Group {
-    return { steps, counts: Array.from({ length: this.space.slots }, () => new Column()) }
+  private newGroup(differences: number): Group {
+    return { differences, counts: Array.from({ length: this.space.slots }, () => new Column()) }
   }
 
   private report(state: number, violation: Violation | undefined): void {

@@ -39,10 +39,12 @@ function dropSteps(trial: Trial, broken: BrokenPath): BrokenPath {
 /** Tries to drop each group of this many steps, from the end. */
 function dropChunks(trial: Trial, broken: BrokenPath, size: number): BrokenPath {
   let best = broken
+  // The last chunk may start before 0, and is then shorter.
   for (let from = best.codes.length - size; from > -size && !trial.isOverBudget(); from -= size) {
     const kept = best.codes.filter((_, at) => at < from || at >= from + size)
     const shorter = kept.length < best.codes.length ? trial.run(kept) : null
     if (shorter !== null) best = shorter
+    // A replay also drops the steps that became impossible, so the path may now end before `from`.
     from = Math.min(from, best.codes.length)
   }
   return best
@@ -156,7 +158,7 @@ function shortest(
     const path = pathTo(from)
     if (path.length + 1 >= codes.length) return null
     const found = expand(space, reached, from, allowed, visited)
-      .map((code) => [...path, ...code])
+      .map((continuation) => [...path, ...continuation])
       .find((suspect) => suspect.length < codes.length && breaks(suspect))
     if (found !== undefined) return found
   }

@@ -1,11 +1,14 @@
 /**
- * The model checker's random walks, in one thread. Each runs until a violation or the maximum length.
- * A state is a row of slots, one for each process (a server or client) or channel. The `Space` loads a state, and calls back
- * with each successor in `next`. A code is the number of a step.
+ * The model checker's random walks, in one thread. A walk ends at a violation, at a state without successors, or at its
+ * maximum length. At each step it checks all successors, and continues with one, drawn by weight.
  *
- * `next` is a reused buffer. During the callback, `space.code()`, `kind` and `fault` (such as a crash) describe the step,
- * and `broken()` tests the invariants. `space.refused` means that no transition handles a message. Each walk draws its own
- * weights for choosing among successors. A "swarm" walk also favours some kinds of steps.
+ * The `Space` is a cursor over the model. A state is a row of slots, one for each process (a server or client) or channel.
+ * `load` selects a state, and `expand` calls back with each successor in the reused buffer `next`. During the callback,
+ * `code()` is the step's number, `kind` and `fault` (such as a crash) describe it, and `broken()` tests the invariants.
+ *
+ * The optional `RareSteps` knows which steps earlier runs rarely took, and gives them more weight. It may also start a
+ * walk by replaying a recorded path towards such a step. The path dictates each choice ("take the third successor"), and
+ * the walk is random from its end.
  */
 import type { Violation } from '../model/counterexample.js'
 import { brokenIn, deadlock, thrown, type BrokenPath } from '../model/findings.js'
@@ -21,12 +24,14 @@ const swarmWeights = [0, 1, 1, 4] as const
 const faultWeights = [1, 0.1, 0.03, 0.01] as const
 /** The weights of processes: a slow one moves only when the others can't. */
 const processWeights = [0.001, 1, 1] as const
-/** The mean number of steps after which other processes are slow. */
+/** The mean number of steps after which the weights of processes are drawn again. */
 const phaseSteps = 30
 
 /**
- * Takes walks that each have their own weight of faults. Half of them prefer some kinds of steps (swarm testing), and half have
- * slow processes (probabilistic concurrency testing). Each of these finds mistakes that the others miss.
+ * Each walk makes three independent draws, because each bias finds mistakes that the others miss:
+ * - the weight of faults;
+ * - with probability 1/2, whether it prefers some kinds of steps (swarm testing);
+ * - with probability 1/2, whether some processes are slow (probabilistic concurrency testing).
  */
 export class Walker {
   /** States generated, over all walks. */
@@ -43,6 +48,7 @@ export class Walker {
   /** The successor chosen so far, which becomes the walk's next state. `onSuccessor` writes it and the counters below. */
   private readonly chosen: Int32Array
   private chosenCode = -1
+  /** False while the candidates are initial states. No step leads to those, so they have no code and equal weights. */
   private hasInitialState = false
   private totalWeight = 0
   private successors = 0
@@ -53,7 +59,7 @@ export class Walker {
   constructor(
     private readonly space: Space,
     private readonly seed: number,
-    /** Counts the steps, and prefers rare ones. */
+    /** Is told of each candidate (`choose`), and when the last candidate becomes the step (`take`). */
     private readonly rare?: RareSteps,
   ) {
     this.chosen = new Int32Array(space.slots)
@@ -113,6 +119,7 @@ export class Walker {
       return false
     }
     if (this.violation !== null) codes.push(this.brokenCode)
+    // `refused`: no transition handles a message in the current state. `plain` is the model with decoded states.
     else if (space.refused) this.violation = brokenIn(space.plain, space.decode(space.current))[0] ?? null
     else if (this.successors === 0 && !space.mayEnd())
       this.violation = deadlock(space.plain, space.decode(space.current))
@@ -133,11 +140,11 @@ export class Walker {
     if (this.violation !== null) return
     const { space } = this
     this.generated++
-    this.successors++
-    if (this.picks()) {
+    const position = this.successors++
+    if (this.drawReplacement(position)) {
       for (let slot = 0; slot < space.slots; slot++) this.chosen[slot] = space.next[slot]!
       if (this.hasInitialState) this.chosenCode = space.code()
-      if (this.hasInitialState) this.rare?.choose(this.successors - 1)
+      if (this.hasInitialState) this.rare?.choose(position)
     }
     if (!space.broken()) return
     this.violation = brokenIn(space.plain, space.decode(space.next))[0] ?? null
@@ -146,15 +153,19 @@ export class Walker {
   }
 
   /**
-   * Weighted reservoir sampling: whether this successor replaces the choice so far. While all weights are 0, the choice is
-   * uniform. The replay of a path to a rare step overrides it. `random.part()` is uniform between 0 and 1.
+   * Draws whether this successor replaces the choice so far. Successors come one at a time, so this is reservoir sampling:
+   * each wins with its share of the total weight so far. `random.part()` is uniform between 0 and 1.
+   * @param position the successor's index among those of its state, from 0
    */
-  private picks(): boolean {
+  private drawReplacement(position: number): boolean {
     const replayed = this.hasInitialState ? this.rare?.positionToReplay() : undefined
-    if (replayed !== undefined && this.successors > replayed) return this.successors === replayed + 1
+    // In a replay, the recorded successor wins, and no later one replaces it. Earlier ones are still drawn, as a fallback
+    // in case the state has fewer successors than when the path was recorded.
+    if (replayed !== undefined && position >= replayed) return position === replayed
     const weight = this.hasInitialState ? this.weight() : 1
     this.totalWeight += weight
     if (weight > 0) return this.random.part() * this.totalWeight < weight
+    // A step of weight 0 is a last resort: while there are only such steps, each is equally likely.
     return this.totalWeight === 0 && this.random.part() * ++this.zeroWeightCount < 1
   }
 

@@ -108,10 +108,13 @@ export class ExplorerWorker {
   }
 
   /**
-   * One backward pass of the liveness check over this worker's edges. It discards the edges that it no longer needs.
-   * @param results one byte for each visited state, shared by all workers, in which the pass marks states
-   * @param aim the states to mark: those with a path to the `goal`, those that only the model's bounds keep from it (`last
-   * try`), or dead ends (`standstill`)
+   * One pass of the liveness check over this worker's edges. It discards the edges that it no longer needs. The
+   * coordinator goes through the aims in this order, and repeats the first two until no worker marks a new state:
+   * 1. `goal` marks the states where the goal holds, or that have a marked successor.
+   * 2. `last try` marks the states that miss the goal only because the model is bounded. For example, the leader of the
+   *    last election that the bounds allow gives up. A real ensemble would elect again, so this is no violation.
+   * 3. `standstill` finds dead ends among the remaining states, which are violations, for the counterexample.
+   * @param results the marks: one byte for each visited state, shared by all workers
    * @returns the number of newly marked states
    */
   reach(results: Uint8Array, aim: Aim): number {

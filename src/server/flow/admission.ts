@@ -23,8 +23,9 @@ import { ReplySizes } from './reply-size.js'
 
 export class Admission {
   /**
-   * The connection that is being served from the head of a queue. It may skip other queues, or it could alternate between them
-   * for ever.
+   * The connection that is being served from the head of a queue; `ClientInput` sets it. A request may need two limits. If
+   * it had to go to the back of the second one's queue, it would lose its turn in the first, and so on for ever. So this
+   * connection needs only free capacity, whoever else is queued.
    */
   head: Client | undefined
   private readonly limits: Limits
@@ -48,6 +49,7 @@ export class Admission {
       case 'throttle':
         return !throttle.isFull && !throttle.hasTooMany
       case 'requests':
+        // `throttle` sums the weights in progress. Twice the limit is the heavy budget and the reserve together.
         if (throttle.heavyBytes >= limits.requests || throttle.bytes >= 2 * limits.requests) return false
         // Writes also wait for earlier notifications, but not for long: short writes could add more for ever.
         return 2 * this.notifications.bytes < limits.changes || connection.flow.idleMs > limits.stallMs
@@ -58,6 +60,7 @@ export class Admission {
       case 'hugeReply':
         return output.hugeBytes === 0
       default:
+        // A wait for a time slice needs no memory. The remaining causes are not decided here.
         return cause === 'timeSlice'
     }
   }
@@ -105,14 +108,16 @@ export class Admission {
   }
 
   /**
-   * WIRE-92: admits a request that stays in memory. Connections with little in progress ("light") have a reserve, so light and
-   * heavy connections can't starve each other.
+   * WIRE-92: admits a request that stays in memory until a commit. Light and heavy connections each have a budget of
+   * `limits.requests`, so neither kind can starve the other.
    */
   private admitKept(connection: Client, weight: number): number | Cause {
     const { requests } = this.limits
     const { bytes, heavyBytes, maxLightBytes } = this.context.throttle
     const isLight = connection.outstandingBytes + weight <= maxLightBytes
-    if (isLight && bytes + weight <= requests + Math.min(heavyBytes, requests)) return weight
+    // All that the heavy budget doesn't cover counts against the reserve, even bytes by which heavy connections overshoot.
+    const usedReserve = bytes - Math.min(heavyBytes, requests)
+    if (isLight && usedReserve + weight <= requests) return weight
     return this.mustWait(connection, 'requests') ? 'requests' : weight
   }
 

@@ -1,13 +1,17 @@
 /**
- * Runs `flow-machine.ts` for all connections: keeps their queues, pauses their sockets, and measures their timeouts (WIRE-86,
- * WIRE-92).
+ * Runs `flow-machine.ts` for all connections: keeps their queues, pauses their sockets, and measures their timeouts
+ * (WIRE-86, WIRE-92). The machine describes one wait: WAIT begins it, TICK checks its timeouts, and PROCEED ends it. It
+ * calls the guards and actions at the end of this class.
  *
- * A connection waits if its next request can't be served. Further requests collect in its `backlog`, and its `gate` pauses the
- * socket when that is full. To "evict" a connection is to close it without its pending output. Its session stays open.
+ * A connection waits for its client, a commit, a time slice, or a limit of the server; `awaits` is that cause. Requests
+ * that can't be served collect in its `backlog`, and its `gate` pauses the socket when that is full. To "evict" a
+ * connection is to close it without its pending output. Its session stays open.
  *
- * Each connection's `flow` has four durations, which `tick` advances. `idleMs` is the time without progress, and `silentMs`
- * without a sign of the client's life. `unreadMs` is the time in which the client hasn't read, and `frameMs` that spent on
- * an incomplete request. A negative duration is a credit. A connection `isBlocked` while its socket's send buffer is full.
+ * Each connection's `flow` has four durations, which `tick` advances:
+ * - `idleMs`: without progress.
+ * - `silentMs`: without a sign of the client's life. `flow.heard()` resets it.
+ * - `unreadMs`: with a full send buffer (`isBlocked`), and no sign that the client reads.
+ * - `frameMs`: spent on receiving an incomplete request.
  */
 import { compile } from '../../core/machine/compile.js'
 import { capacities, type Cause } from '../connection/flow-state.js'
@@ -90,7 +94,14 @@ export class FlowControl implements FlowHost {
     this.regulate(connection)
   }
 
-  /** The client has read. Its system acknowledges bytes in bursts, so it gets the time to read them at the minimum rate. */
+  /**
+   * Records that the client has read output. The server sees only TCP's acknowledgements, which come in bursts: the
+   * client's kernel accepts many bytes at once, and then none while the client works through them. That gap must not look
+   * like a stall.
+   *
+   * So the client gets a credit: the time to read these bytes at `minReadRate`. If that is 3 s, `unreadMs` restarts at
+   * -3000. Credits add up to at most `maxReadLagMs`. The part beyond `pauseGraceMs` is credited to `silentMs` too.
+   */
   hasRead(connection: Client, bytes = 0): void {
     const { flow } = connection
     const { maxReadLagMs, minReadRate, pauseGraceMs } = this.limits
@@ -125,8 +136,8 @@ export class FlowControl implements FlowHost {
     const cause = findCause(connection)
     const wasIdle = flow.idleMs > 0
     // A commit counts as a wait only if a second tick finds it without progress.
-    const isPrompt = cause === 'commit' && !wasIdle && connection.backlog === undefined
-    this.setWait(connection, isPrompt ? undefined : cause)
+    const isFreshCommit = cause === 'commit' && !wasIdle && connection.backlog === undefined
+    this.setWait(connection, isFreshCommit ? undefined : cause)
     if (cause === undefined) return flow.reset()
     flow.idleMs += elapsed
     flow.silentMs += elapsed
@@ -163,6 +174,7 @@ export class FlowControl implements FlowHost {
     return connection.flow.unreadMs > this.limits.stallMs && this.findContended(connection) !== undefined
   }
 
+  /** The client may be reading, but has long been behind its watch notifications, whose memory others need. */
   lagsBehindEvents({ connection }: FlowEvent): boolean {
     return (
       Math.min(connection.queue?.eventBytes ?? 0, connection.unsent) > this.limits.connectionOutput &&
@@ -171,6 +183,7 @@ export class FlowControl implements FlowHost {
     )
   }
 
+  /** A slow sender of an incomplete request must yield its memory to fast ones. If it has stalled, it must yield to any. */
   sendsTooSlowly({ connection }: FlowEvent): boolean {
     const { backlog, flow, gate } = connection
     const hasStalled = gate.isOpen && flow.silentMs > this.limits.stallMs
@@ -275,6 +288,7 @@ export class FlowControl implements FlowHost {
   }
 }
 
+/** What a connection waits for now. If it has a backlog or is in a queue, the cause is already recorded. */
 function findCause(connection: Client): Cause | undefined {
   if (connection.backlog !== undefined || connection.isQueued) return connection.awaits
   if (connection.isBlocked || connection.queue !== undefined || connection.flow.inputBytes > 0)

@@ -32,21 +32,26 @@ export class InputMemory {
   mayRead(connection: Client, hasServed: boolean): boolean {
     const { limits } = this
     const { flow, input } = connection
-    // Releases the charge for served bytes. The socket read that completed a frame (up to `outputChunk` bytes) may have
-    // begun the next one, which must not inherit the charge.
-    const own = limits.connectionInput + (hasServed ? limits.outputChunk : 0)
-    if (flow.inputBytes > 0) this.charge(connection, input <= own ? 0 : Math.min(input, flow.inputBytes))
+    // First release the charge for served bytes. The socket read that completed a frame may have brought the start of the
+    // next one. That rest must not keep a charge, or the new frame could pass the queue (see `overtakes`).
+    const socketReadBytes = limits.outputChunk
+    const uncharged = limits.connectionInput + (hasServed ? socketReadBytes : 0)
+    if (flow.inputBytes > 0)
+      this.charge(connection, input <= uncharged ? 0 : Math.min(input, flow.inputBytes))
+    // Within its own allowance, a connection needs nothing from the pool.
     if (input <= limits.connectionInput) return true
     const others = this.bytes - flow.inputBytes
     const frame = connection.backlog?.firstBytes ?? connection.splitter!.announced
-    // WIRE-86: reading ahead finds the pings of a waiting client, or its end. Half of the memory stays free for frames.
-    const isAhead = input > frame + limits.connectionInput
-    const fits = isAhead
+    // There are two reasons to read on. Usually it is to complete the first frame, which must fit as a whole. But if the
+    // buffer reaches well beyond that frame, the frame is complete and waits. Reading ahead then only finds the client's
+    // pings or its disconnection (WIRE-86), so it must leave half of the pool for incomplete frames.
+    const isReadingAhead = input > frame + limits.connectionInput
+    const fits = isReadingAhead
       ? connection.awaits !== 'timeSlice' &&
         input <= frame + limits.readAhead &&
         others + input <= limits.input / 2
       : others + frame <= limits.input && !this.overtakes(connection)
-    if (fits) this.charge(connection, isAhead ? input : Math.min(input, frame))
+    if (fits) this.charge(connection, isReadingAhead ? input : Math.min(input, frame))
     return fits
   }
 
@@ -88,6 +93,7 @@ export class InputMemory {
    */
   private overtakes(connection: Client): boolean {
     if (connection.flow.inputBytes > 0) return this.isSlow(connection) && this.demand.fast > 0
+    // A frame without memory must let the oldest queued sender that isn't slow go first.
     for (const earlier of this.queue) if (!this.isSlow(earlier)) return earlier !== connection
     return false
   }

@@ -2,8 +2,12 @@
  * Delays writes briefly, so that more of them share one fsync. They wait before they get a zxid, so all servers log the same
  * group.
  *
- * If an fsync starts as soon as the last one ends, the clients that were just answered miss it. Clients that wait for each
- * reply then form two groups, and each write takes two fsyncs.
+ * Without the delay, two clients that each wait for their reply take turns:
+ * 1. During the fsync of A's write, B's write arrives.
+ * 2. That fsync ends. A is answered, and B's fsync starts at once.
+ * 3. A's next write arrives a moment too late. It waits for B's fsync, and then for its own.
+ *
+ * So each write takes the time of two fsyncs. If step 2 waits a moment for A, both share one.
  *
  * A write is "prompt" if it arrives right after the reply to its session's previous write. While most writes are prompt, the
  * next group waits for their sessions.
@@ -24,10 +28,12 @@ const smoothing = 1 / 128
 /** The time of longer requests is spent on their bytes, which a shared fsync doesn't save. */
 const maxRequestLength = 16 << 10
 /**
- * Batching keeps a balance of the time that it saves, and pauses when that is negative. The unit is the duration of an
- * fsync.
+ * Waiting can cost more than it saves, so `savedFsyncs` keeps a balance. It starts at `initial`, and is capped at `max`.
+ * When it falls below 0, batching stops for `pause`. All values are multiples of an fsync's duration.
  */
-const credit = { first: 4, max: 16, maxLossPerGroup: 2, pause: 128 }
+const credit = { initial: 4, max: 16, maxLossPerGroup: 2, pause: 128 }
+/** Without batching, a client writes once in this many fsyncs. */
+const unbatchedFsyncs = 2
 /** Node has no shorter timer. A group that is complete doesn't wait for it. */
 const timerMs = 1
 
@@ -61,11 +67,11 @@ export class GroupCommit implements Batching {
   private readonly expected = new Set<SessionId>()
   private promptShare = 0
   /** The fsyncs that recent groups have saved. */
-  private savedFsyncs = credit.first
+  private savedFsyncs = credit.initial
   private releasedAt: number | undefined
   private pausedUntil = 0
   /** The number of entries at the head of the queue whose group is complete. */
-  private ready = 0
+  private leftInGroup = 0
   private cancelTimer: Cancel | undefined
 
   constructor(
@@ -78,9 +84,12 @@ export class GroupCommit implements Batching {
     return this.promptShare >= minPromptShare && this.writers.size + this.expected.size > 1
   }
 
-  /** A group waits for the previous group's commit, and then for its clients. A timer limits the wait for clients. */
+  /**
+   * Whether the queue must wait: first for the previous group's `uncommitted` proposals, and then for the `expected`
+   * sessions. During the second wait it keeps a timer running, which calls `wake` so that the queue asks again.
+   */
   holds(uncommitted: number, wake: () => void): boolean {
-    const isForming = this.ready === 0 && this.isActive
+    const isForming = this.leftInGroup === 0 && this.isActive
     const isExpecting = isForming && uncommitted === 0 && this.isExpecting()
     if (isExpecting) this.startTimer(wake)
     else this.stopTimer()
@@ -89,15 +98,16 @@ export class GroupCommit implements Batching {
 
   /** An entry leaves the queue. If it is the first of a group, all `waiting` entries, itself included, form that group. */
   dequeued(waiting: number): void {
-    if (this.ready === 0) {
-      this.ready = waiting
+    if (this.leftInGroup === 0) {
+      this.leftInGroup = waiting
       if (this.isActive) this.released()
     }
-    this.ready--
+    this.leftInGroup--
   }
 
   /** A client's write of some bytes has arrived. */
   arrived(sessionId: SessionId, size: number): void {
+    // Every write lowers the moving average, and a prompt one raises it again below.
     // The floor avoids denormal numbers, which are slow.
     this.promptShare = Math.max(smoothing, this.promptShare * (1 - smoothing))
     const writer = this.writers.get(sessionId)
@@ -109,24 +119,24 @@ export class GroupCommit implements Batching {
     const now = this.clock.elapsed()
     this.expire(now)
     this.expected.delete(sessionId)
+    // Past deadlines were just removed, so a session that still has one has met it.
     const isPrompt = this.deadlines.delete(sessionId)
     if (isPrompt && now >= this.pausedUntil) this.promptShare += smoothing
     this.writers.set(sessionId, { writes: 1, since: now, isWaiting: size <= maxRequestLength, isPrompt })
   }
 
-  /**
-   * Updates the balance when a group is proposed. Without batching a client writes once in two fsyncs, so slower groups are a
-   * loss.
-   */
+  /** Updates the balance when a group is proposed, and pauses batching if it doesn't pay. */
   released(): void {
     const now = this.clock.elapsed()
-    const fsyncs = this.releasedAt === undefined ? 2 : (now - this.releasedAt) / this.fsync.ms
+    const fsyncsSinceLastGroup =
+      this.releasedAt === undefined ? unbatchedFsyncs : (now - this.releasedAt) / this.fsync.ms
     this.releasedAt = now
-    this.savedFsyncs = Math.min(this.savedFsyncs + Math.max(2 - fsyncs, -credit.maxLossPerGroup), credit.max)
+    const gain = Math.max(unbatchedFsyncs - fsyncsSinceLastGroup, -credit.maxLossPerGroup)
+    this.savedFsyncs = Math.min(this.savedFsyncs + gain, credit.max)
     if (this.savedFsyncs >= 0) return
     this.pausedUntil = now + credit.pause * this.fsync.ms
     this.promptShare = 0
-    this.savedFsyncs = credit.first
+    this.savedFsyncs = credit.initial
     this.releasedAt = undefined
   }
 

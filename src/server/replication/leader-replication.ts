@@ -4,6 +4,9 @@
  *
  * A write is first offered to the `ProposalWindow`, which calls its `take` when it may get a zxid. Its `Origin` tells the
  * server whom to answer at the commit.
+ *
+ * The Zab leader is a state machine, and a "step" is its handling of one event. A write can arrive during a step, but is
+ * proposed only between steps. So it passes three stages: `arriving`, waiting in the `window`, and proposed (`origins`).
  */
 import { ErrorCode, OpCode, type SessionId } from '../../../spec/vocabulary/index.js'
 import { Fifo } from '../../base/collections/fifo.js'
@@ -182,7 +185,8 @@ export class LeaderReplication extends OrderingReplication implements Replicatio
       { session: formatHex(sessionId), learner: String(from) },
       `write refused: more than ${limit} bytes of requests from server ${from} wait for a zxid`,
     )
-    // SESSION-51: the session's new server could take any other error for the reply to one of its own requests.
+    // SESSION-51: if the session has moved meanwhile, the error must say so. Its new server sees this transaction too, and
+    // could pass ThrottledOp to the client as the reply to another request with the same xid.
     const sessionErr = this.parts.sessions.check(sessionId, from)
     const err = sessionErr === ErrorCode.Ok ? ErrorCode.ThrottledOp : sessionErr
     const take = () => this.order(elsewhere, (zxid) => this.proposer.error(sessionId, xid, err, zxid))

@@ -14,8 +14,14 @@ import { sessionRecord } from './forwarded-request.js'
 import type { Committed, Decision, Origin, OwnOrigin, Replication } from './replication.js'
 
 /**
- * ANSWERS-15: a SYNC that the learner sends before a session's first write after a reconnection. A transaction that arrives
- * before the SYNC's answer is older than that write, even if it has the same xid.
+ * ANSWERS-15: a SYNC that the learner sends before a session's first write after a reconnection. Transactions are matched
+ * with requests by session and xid, which could go wrong without it:
+ * 1. A client sends a write with xid 1, and loses its connection before the commit.
+ * 2. It reconnects here, and sends another write with xid 1.
+ * 3. The old write is committed, and its result is taken for the answer to the new one.
+ *
+ * The leader answers the SYNC after the old write's commit, and before the new one's. So no transaction is matched with
+ * the new write until that answer has arrived.
  */
 interface Barrier {
   readonly write: Pending
@@ -106,7 +112,7 @@ export class LearnerReplication implements Replication {
   committed(transaction: Transaction): readonly Committed[] {
     const { type, clientId } = transaction.header
     if (type === OpCode.closeSession) this.reconnected.delete(clientId)
-    const origin = this.originOf(transaction)
+    const origin = this.takeOrigin(transaction)
     if (origin.cause !== 'elsewhere') this.waiting--
     return [{ type: 'COMMITTED', transaction, origin }]
   }
@@ -123,15 +129,15 @@ export class LearnerReplication implements Replication {
     return [{ type: 'SYNCED', pending: oldest }]
   }
 
-  /** A lost write of the previous connection may be uncommitted, and have the xid of a new one. */
+  /** Sends the {@link Barrier} that precedes a write. */
   private sendBarrier(write: Pending): void {
     this.syncs.push({ write })
     this.behindBarrier.add(write)
     this.forward({ type: 'SYNC', sessionId: write.sessionId, cxid: 0, body: syncRoot })
   }
 
-  /** Finds the request of this server's clients that a transaction answers, by session, xid and type. */
-  private originOf({ header: { clientId, cxid, type } }: Transaction): Origin {
+  /** Finds and removes the request of this server's clients that a transaction answers, by session, xid and type. */
+  private takeOrigin({ header: { clientId, cxid, type } }: Transaction): Origin {
     if (type === OpCode.createSession) {
       const connection = this.opening.get(clientId)
       this.opening.delete(clientId)

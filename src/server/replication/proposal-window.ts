@@ -2,9 +2,14 @@
  * Back pressure for writes: bounds the "weight" (estimated bytes) of the transactions that are proposed and not applied
  * (WIRE-84, WIRE-85, BROADCAST-69). Further writes wait in a queue, without a zxid.
  *
- * Capacity is divided into three lanes. Most writes use `regular`. Short writes of sessions with nothing queued may overtake
- * the queue in `passing`, so that a flood delays only its own clients. `expiry` lets dead sessions end under any load
- * (SESSION-57).
+ * Each proposal counts against one of three budgets, called lanes:
+ * - `regular`, up to `limits.proposals`, is for writes in their order of arrival.
+ * - `passing`, up to `limits.passingProposals`, is for short writes that overtake the queue. If session A has queued a
+ *   thousand writes and B sends one, B's is proposed at once. So a flood delays only its own clients.
+ * - `expiry`, of the same size as `passing`, lets dead sessions end under any load (SESSION-57).
+ *
+ * Even with capacity, an entry may wait for other writes to share its fsync (`Batching`), or for the next iteration of the
+ * event loop (`TimeSlicer`).
  */
 import type { SessionId } from '../../../spec/vocabulary/index.js'
 import { Fifo } from '../../base/collections/fifo.js'
@@ -86,7 +91,7 @@ export class ProposalWindow {
   private expiring = 0
   private readonly passing = new Tally<SessionId>()
   /** The weight that has overtaken the queue since the last regular proposal. Its limit keeps the queue from starving. */
-  private passed = 0
+  private overtakenWeight = 0
   private readonly slicer: TimeSlicer | undefined
   private readonly batching: Batching | undefined
 
@@ -130,10 +135,13 @@ export class ProposalWindow {
     if (kind === 'expire') return this.offerExpiry(entry)
     if (kind === 'write') this.batching?.arrived(sessionId, size)
     const hasCapacity = this.hasCapacityFor(kind)
+    // The write could be proposed now, but waits for the rest of its batch.
     if (kind === 'write' && hasCapacity && this.isBatching) this.enqueue(entry)
+    // Nothing is ahead of it. Deletions of containers come in bulk, so they also need time left in the slice.
     else if (this.isEmpty && hasCapacity && (kind !== 'reap' || this.mayStep())) this.take(entry, 'regular')
     else if (this.mayPass(entry)) this.take(entry, 'passing')
     else this.enqueue(entry)
+    // This may be the write that a batch was waiting for.
     if (kind === 'write') this.wake()
   }
 
@@ -166,7 +174,7 @@ export class ProposalWindow {
   private readonly drain = (): void => {
     while (this.canAdvance() && this.mayStep()) {
       const entry = this.expiries.shift() ?? this.dequeue()
-      this.count(entry, -1)
+      this.countWaiting(entry, -1)
       this.take(entry, this.laneOf(entry.kind))
     }
   }
@@ -175,7 +183,7 @@ export class ProposalWindow {
     const ahead = this.queuedBySession.of(expiry.sessionId)
     if (ahead === 0 && this.expiries.length === 0 && this.hasCapacityFor('expire') && this.mayStep())
       return this.take(expiry, this.laneOf('expire'))
-    this.count(expiry, 1)
+    this.countWaiting(expiry, 1)
     if (ahead === 0) this.expiries.push(expiry)
     else this.deferred.set(expiry.sessionId, { expiry, ahead })
   }
@@ -228,13 +236,16 @@ export class ProposalWindow {
     if (kind === 'reap' || kind === 'end' || this.holds(sessionId)) return false // SERVICE-23
     if (kind === 'sync') return this.queuedSyncs === 0 // ANSWERS-20
     const { proposals, passingProposals, connectionInput } = this.pacing!.limits
+    // One session's share of the lane is as small as a connection's own input allowance.
     const isShort = this.passing.of(sessionId) + size <= connectionInput
-    return isShort && this.passing.total < passingProposals && this.passed < proposals
+    const laneHasCapacity = this.passing.total < passingProposals
+    const starvesQueue = this.overtakenWeight >= proposals
+    return isShort && laneHasCapacity && !starvesQueue
   }
 
   private enqueue(entry: Entry): void {
     this.queue.push(entry)
-    this.count(entry, 1)
+    this.countWaiting(entry, 1)
   }
 
   private take(entry: Entry, lane: Lane): void {
@@ -248,14 +259,15 @@ export class ProposalWindow {
     if (lane === 'expiry') this.expiring += weight
     else if (lane === 'passing') {
       this.passing.add(writer!, weight)
-      this.passed += weight
+      this.overtakenWeight += weight
     } else {
       this.regular += weight
-      this.passed = 0
+      this.overtakenWeight = 0
     }
   }
 
-  private count({ kind, sessionId, size, from }: Entry, sign: 1 | -1): void {
+  /** Updates the tallies when an entry begins (1) or ends (-1) its wait. */
+  private countWaiting({ kind, sessionId, size, from }: Entry, sign: 1 | -1): void {
     this.queuedBySession.add(sessionId, sign)
     if (kind === 'sync') this.queuedSyncs += sign
     if (from !== undefined) this.forwarded.add(from, sign * size)

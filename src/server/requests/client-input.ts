@@ -27,7 +27,7 @@ import type { Notifications } from './notifications.js'
 import type { RequestDispatch } from './request-dispatch.js'
 import { readsList } from './request-kinds.js'
 
-/** Reading the clock costs too much for each short request. A long request counts as more than this many short ones. */
+/** Reading the clock is costly, so the time slice is checked only after this many short requests, or after one long one. */
 const requestsPerClockCheck = 32
 const maxShortFrameBytes = 1024
 
@@ -56,7 +56,7 @@ export class ClientInput {
     this.parts = context.parts
   }
 
-  /** Whether a waiting connection lacks only time. */
+  /** Whether a waiting connection could be served now, if it got a time slice. */
   get needsTimeSlice(): boolean {
     const { queued, queues, retries } = this.flow
     if (queued > 0)
@@ -150,7 +150,7 @@ export class ClientInput {
       }
       // WIRE-86: a client can't ping in the middle of a long frame, so each part of the frame counts as a ping.
       if (splitter.buffered > this.parts.limits.connectionInput) {
-        this.keepsAlive(connection, OpCode.ping)
+        this.touchSession(connection, OpCode.ping)
         if (connection.backlog === undefined) connection.flow.idleMs = 0
       }
     } catch (error) {
@@ -167,7 +167,7 @@ export class ClientInput {
     let [from, to] = [chunk.length, 0]
     try {
       do {
-        this.keepsAlive(connection, typeOf(splitter))
+        this.touchSession(connection, typeOf(splitter))
         const { bytes, start, end } = splitter
         // A frame that came in several chunks has a buffer of its own.
         if (bytes !== chunk) backlog.push(bytes.subarray(0, end), now)
@@ -237,7 +237,7 @@ export class ClientInput {
     return true
   }
 
-  /** @returns false if the frame has to wait */
+  /** @returns true if the frame is consumed (served, rejected or dropped); false if it has to wait */
   private serve(connection: Client, frame: Frame, arrived: number): boolean {
     const { bytes, start, end } = frame
     const type = typeOf(frame)
@@ -253,8 +253,8 @@ export class ClientInput {
       this.flow.setWait(connection, undefined)
     this.admission.head = undefined
     this.work += work
-    if (!this.keepsAlive(connection, type)) return true // SESSION-35
-    if (this.waitedTooLong(connection, frame, arrived)) return true
+    if (!this.touchSession(connection, type)) return true // SESSION-35
+    if (this.rejectIfOverdue(connection, frame, arrived)) return true
     this.context.received(connection)
     this.checkLimits(connection, end - start)
     if (connection.isConnected) this.requests.dispatch(connection, bytes, start, end, weight)
@@ -277,14 +277,14 @@ export class ClientInput {
     return false
   }
 
-  /** Touches the session, once for all frames that are handled together. @returns false if its end is decided */
-  private keepsAlive(connection: Client, type: number): boolean {
+  /** Touches the session, once for all frames that are handled together. @returns false if it has expired or is closing */
+  private touchSession(connection: Client, type: number): boolean {
     if (this.isTouched || !connection.isConnected || !touches(type)) return true
     return (this.isTouched = this.context.touch(connection))
   }
 
-  /** WIRE-80: refuses a request that has waited too long. */
-  private waitedTooLong(connection: Client, { bytes, start, end }: Frame, since: number): boolean {
+  /** WIRE-80: refuses a request that has waited too long. @returns whether it did */
+  private rejectIfOverdue(connection: Client, { bytes, start, end }: Frame, since: number): boolean {
     const { config } = this.parts
     const { metrics } = this.context
     const waited = this.context.now() - since

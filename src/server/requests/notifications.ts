@@ -116,7 +116,7 @@ export class Notifications {
 
   /**
    * SERVICE-40, SERVICE-41: notifies one connection of all waiting changes.
-   * @param mayStop stops once output waits for the client, so that the other changes stay shared
+   * @param mayStop stops once output waits for the client, because a change is stored once here, but per client in the output
    */
   catchUp(connection: Client, mayStop = false): void {
     const { changes, dequeuedCount, watches } = this
@@ -139,6 +139,7 @@ export class Notifications {
 
   /** Queues a change. WIRE-84: if the queue is full, changes of earlier transactions are sent at once to make space. */
   private postpone(change: Change): void {
+    // One transaction may overfill the queue. A later change then frees only its own size, which bounds its work.
     const max = Math.max(this.bytes, this.context.parts.limits.changes)
     const { zxid } = change.encoded.notification
     this.changes.push(change)
@@ -157,7 +158,9 @@ export class Notifications {
       return
     }
     const connection = this.connections.get(id)
-    // A connection that has changed its watches since the change has caught up first.
+    // Skips a connection that `catchUp` has taken past this change. That also makes the late lookup of lasting watches
+    // safe: adding a watch takes a request, before which the connection catches up, so a new watch never sees an older
+    // change.
     if (connection === undefined || connection.notifiedUpTo > this.dequeuedCount) return
     connection.notifiedUpTo = this.dequeuedCount + 1
     this.send(connection, change.encoded, /* isUrgent */ false)

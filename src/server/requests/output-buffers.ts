@@ -79,6 +79,8 @@ export class OutputBuffers {
       connection.isDirty = true
       this.dirty.push(connection)
     }
+    // Output normally stays in the writer for now. From half a chunk on, or if memory is short, it leaves the writer at
+    // once.
     if (2 * length < this.limits.outputChunk && this.bytes <= this.limits.output) return
     if (!this.sendDirectly(connection)) this.enqueue(connection)
     if (this.bytes > this.limits.output) this.evictLargest()
@@ -168,12 +170,14 @@ export class OutputBuffers {
   }
 
   private writeToTransport(connection: Client, out: OutputWriter, isContinuation = false): void {
-    // Each short write that a transport keeps would keep a whole writer alive.
+    // A transport that keeps a view keeps the writer's whole buffer alive. So if it kept the last write, and this one
+    // fills less than half of the buffer, it gets a copy (`take`), and the writer can be reused.
     const isCopied = connection.isOutputKept && 2 * out.position < out.memory.byteLength
     const taken = this.transport.send(connection.id, isCopied ? out.take() : out.view(), isContinuation)
     connection.isOutputKept = taken !== 'taken'
     if (isCopied || taken === 'taken') this.recycle(out)
     connection.isBlocked = taken === 'full'
+    // Creates a queue, even an empty one: it marks the client as behind, so that further output waits.
     if (connection.isBlocked) this.queueOf(connection)
   }
 
@@ -185,8 +189,8 @@ export class OutputBuffers {
   }
 
   /**
-   * WIRE-71: passes all remaining output to the transport at once. These buffers end with the server's role, and the transport
-   * doesn't.
+   * WIRE-71: passes all remaining output to the transport at once, without waiting for the client. This object is
+   * discarded when the server stops leading or following, but the transport lives on, and can finish sending.
    */
   private close(connection: Client): void {
     if (connection.unsent > this.limits.lastOutput) this.evict(connection, 'lastOutput')

@@ -63,6 +63,7 @@ export class Replies {
     for (let read = order.takeRead(); read !== undefined; read = order.takeRead()) this.answerRead(read)
   }
 
+  /** Answers any request without a transaction. That includes the `closeSession` of a local session. */
   private answerRead(pending: Pending): void {
     this.read(pending)
     if (pending.type === OpCode.closeSession) this.endLocal(pending.sessionId) // SESSION-94
@@ -87,7 +88,8 @@ export class Replies {
     this.context.audit?.answered(pending, outcome, this.context.parts.state.access)
     if (isOfMovedSession(outcome)) return this.closeMoved(pending)
     const { result } = outcome
-    // SESSION-97: the leader doesn't know the session, so its error is less precise.
+    // SESSION-97: a local session may have tried to create an ephemeral. The leader doesn't know such a session, and
+    // reports it as expired. `localErr` has the real reason, which this server noted when the request arrived.
     const err = outcome.err === ErrorCode.SessionExpired ? (pending.localErr ?? outcome.err) : outcome.err
     const { zxid } = pending.transaction!.header
     this.notifications.catchUp(pending.connection) // SERVICE-42

@@ -1,13 +1,14 @@
 /**
- * Decodes a request and routes it by its kind. Reads go to `Replies`, writes and `sync` to the `Replication`, and `auth` and
- * `sasl` change the connection's identities.
+ * Decodes a request and routes it by its kind. Reads go to `Replies`, writes and `sync` to the `Replication`, and `auth`
+ * and `sasl` change the connection's identities.
  *
- * Unanswered requests are queued in their session's `order`. Even errors pass through it, because clients expect replies in the
- * order of their requests.
+ * Clients expect replies in the order of their requests, even errors. So each session has a queue, `order`, of its
+ * unanswered requests (`Pending`), which `isClear` when empty. There are two ways into it:
+ * - `replies.answer` is for a request that this server can answer alone. It waits only if earlier ones are queued.
+ * - `order.replicate` sends nothing. It holds a request's place until the replication reports its result.
  *
- * A `Pending` is such a request. `order.replicate` queues one that waits for the replication, and `order.isClear` means
- * that none is queued. `replication.sync` returns true if there is nothing to wait for. The event FINISH closes a
- * connection after its last reply. Replies about the connection itself have the zxid 0 or -1, as in Apache.
+ * The event FINISH closes a connection after its last reply. Replies about the connection itself have the zxid 0 or -1, as
+ * in Apache.
  */
 import { ErrorCode, OpCode, Xid, type Reply, type Request } from '../../../spec/vocabulary/index.js'
 import {
@@ -69,14 +70,18 @@ export class RequestDispatch {
         if (isHot(type) && order.isClear && this.context.trace === undefined) {
           return this.answerHot(connection, xid, type)
         }
-        const pending = this.pending(connection, xid, type, end - start, weight)
-        if (pending.isSync && !this.parts.replication.sync(pending)) order.replicate(pending)
+        const pending = this.decodePending(connection, xid, type, end - start, weight)
+        // A `sync` has the kind of a read. `replication.sync` starts it, and returns true if it is complete at once.
+        const awaitsSync = pending.isSync && !this.parts.replication.sync(pending)
+        if (awaitsSync) order.replicate(pending)
         else this.replies.answer(pending)
         return
       }
       case Kind.write: {
-        const pending = this.pending(connection, xid, type, end - start, weight)
-        if (pending.malformed?.takesZxid === false || this.endsLocal(pending)) this.replies.answer(pending)
+        const pending = this.decodePending(connection, xid, type, end - start, weight)
+        // As in Apache, most malformed writes are proposed too, as error transactions. A few kinds fail without one.
+        const failsWithoutZxid = pending.malformed?.takesZxid === false
+        if (failsWithoutZxid || this.tryCloseLocalSession(pending)) this.replies.answer(pending)
         else this.propose(pending)
         connection.isLeaving ||= type === OpCode.closeSession // SESSION-63, WIRE-70
         return
@@ -143,8 +148,12 @@ export class RequestDispatch {
     this.replies.answer(this.ready(connection, type, reply))
   }
 
-  /** SESSION-94: whether a request closes a local session. */
-  private endsLocal({ type, sessionId }: Pending): boolean {
+  /**
+   * SESSION-94: executes a `closeSession` of a local session. Only this server knows such a session, so no transaction is
+   * needed.
+   * @returns false, without any effect, for any other request or session
+   */
+  private tryCloseLocalSession({ type, sessionId }: Pending): boolean {
     return type === OpCode.closeSession && this.parts.sessions.closeLocal(sessionId)
   }
 
@@ -164,7 +173,13 @@ export class RequestDispatch {
    * Decodes a request's record. An invalid record gets an error as its reply. The request counts as in progress from here
    * on. A learner also keeps its bytes, to forward them.
    */
-  private pending(connection: Client, xid: number, type: number, size: number, weight: number): Pending {
+  private decodePending(
+    connection: Client,
+    xid: number,
+    type: number,
+    size: number,
+    weight: number,
+  ): Pending {
     const isForwarded = !this.parts.replication.leads && (kindOf(type) === Kind.write || type === OpCode.sync)
     const record = isForwarded ? this.reader.copyRest() : noBytes
     let request: Request | undefined
@@ -285,11 +300,13 @@ function upgradeLocalSession(
 ): void {
   const { sessionId, connection } = pending
   if (!config.localSessionsUpgradingEnabled) {
+    // The caller still proposes the write. Its session isn't global, so it becomes an error transaction, and the client is
+    // answered with `localErr`.
     if (sessions.local!.has(sessionId)) pending.localErr = ErrorCode.EphemeralOnLocalSession
     return
   }
   const timeout = sessions.makeGlobal(sessionId, now)
-  if (timeout === undefined) return
+  if (timeout === undefined) return // it is no open local session
   // Its client may have reconnected with another timeout (SESSION-26).
   sessions.touch(sessionId, connection.timeout, now)
   replication.proposeGlobal!(sessionId, timeout)
