@@ -4,6 +4,7 @@ import { ErrorCode, EventType, KeeperState, type Notification } from '../../../s
 import { service } from '../../../spec/service/standard-service.js'
 import { defaultSettings } from '../../../spec/tree/default-settings.js'
 import { UnreadableAnswer } from '../../../src/client/recorded-events.js'
+import { ExpectedOutputs } from '../../../src/compare/traces/expected-output.js'
 import { wrongFrame } from '../../../src/conform/suite/bytes/run-exchange.js'
 import {
   missingNotification,
@@ -11,7 +12,7 @@ import {
 } from '../../../src/conform/suite/oracle/wrong-notification.js'
 import type { CaseClient } from '../../../src/conform/suite/case-client.js'
 import { DeviationError } from '../../../src/conform/suite/oracle/deviation.js'
-import { unexpectedOutput } from '../../../src/conform/suite/oracle/validate-output.js'
+import { missingOutput, unexpectedOutput } from '../../../src/conform/suite/oracle/validate-output.js'
 import { ParallelSpec } from '../../../src/conform/suite/oracle/parallel-spec.js'
 import { stillOpen } from '../../../src/conform/suite/oracle/still-open.js'
 import { unreadable, wrongField } from '../../../src/conform/suite/oracle/wrong-output.js'
@@ -150,7 +151,26 @@ test('the rule of a surplus or missing notification depends on the client’s pe
   t.is(unexpectedNotification(changed, plain).rule, 'SERVICE-47')
   t.is(unexpectedNotification(changed, { ...plain, mayRead: false }).rule, 'WATCHER-39')
   t.is(unexpectedNotification(changed, { ...plain, pending: setWatches }).rule, 'WATCHER-61')
+  const ofOtherPath = { ...setWatches, dataWatches: ['/z'] }
+  t.is(unexpectedNotification(changed, { ...plain, pending: ofOtherPath }).rule, 'SERVICE-47')
   t.is(missingNotification(changed, plain).rule, 'WATCHER-31')
   t.is(missingNotification(changed, { ...plain, pending: setWatches }).rule, 'WATCHER-61')
   t.is(missingNotification(changed, { ...plain, requests: [recursive] }).rule, 'WATCHER-34')
+})
+
+test('a pending setWatches is not blamed for the missing notification of a concurrent write', (t) => {
+  const event = { type: EventType.NodeChildrenChanged, state: KeeperState.SyncConnected, path: '/' }
+  const setWatches = { op: 'setWatches', dataWatches: [], existWatches: [], childWatches: ['/'] }
+  const from = { id: 1, name: 'a', requests: new Map([[-8, setWatches]]) } as unknown as CaseClient
+  const ruleIfCausedBy = (rule: string) => {
+    const expected = new ExpectedOutputs()
+    expected.add([{ type: 'notification', connection: 1, notification: { zxid: -1n, event } }], [rule], false)
+    expected.add(
+      [{ type: 'reply', connection: 1, reply: { xid: -8, zxid: 1n, err: 0 } }],
+      ['SERVICE-43'],
+      false,
+    )
+    return missingOutput({ expected, mayRead: () => true } as unknown as ParallelSpec, from)?.rule
+  }
+  t.deepEqual(['TREE-50', 'SERVICE-43'].map(ruleIfCausedBy), ['WATCHER-33', 'WATCHER-63'])
 })

@@ -104,9 +104,12 @@ export function missingOutput(spec: ParallelSpec, from: CaseClient): DeviationEr
   return new DeviationError(rule, code, unsaid.why, unsaid.due.map(withAnyTime), cause)
 }
 
-function missing(spec: ParallelSpec, from: CaseClient, { output }: ExpectedOutput): Mistake {
+function missing(spec: ParallelSpec, from: CaseClient, { output, rules }: ExpectedOutput): Mistake {
   if (output.type !== 'notification') throw new Error(`${output.type} is no notification`)
-  return missingNotification(output.notification, listener(spec, from, output.notification.event.path))
+  const client = listener(spec, from, output.notification.event.path)
+  // A write's notification can be due while a `setWatches` is pending. That request is blamed only for its own.
+  const pending = rules.includes('SERVICE-43') ? client.pending : undefined
+  return missingNotification(output.notification, { ...client, pending })
 }
 
 function listener(spec: ParallelSpec, from: CaseClient, path: string): Listener {

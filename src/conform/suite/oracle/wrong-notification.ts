@@ -73,9 +73,10 @@ const ofChanges: ReadonlyMap<number, string> = new Map([
   [EventType.NodeChildrenChanged, 'WATCHER-33'],
 ])
 
-/** The rule about the list that contains a path; undefined for other requests. */
+/** The rule about the list that contains a path; undefined for other requests, and for paths in no list. */
 function ofSetWatches({ type, path }: Notification['event'], asked: Asked | undefined): string | undefined {
   if (asked?.op !== 'setWatches' && asked?.op !== 'setWatches2') return undefined
+  if (!Object.values(asked).flat().includes(path)) return undefined
   if (type === EventType.NodeCreated) return 'WATCHER-62'
   const isOfChildren = type === EventType.NodeChildrenChanged || !asked.dataWatches.includes(path)
   return isOfChildren ? 'WATCHER-63' : 'WATCHER-61'
