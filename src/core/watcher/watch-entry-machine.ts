@@ -1,4 +1,10 @@
-/** The state machine of one connection's watch on one path, in one table. */
+/**
+ * The state machine of one entry of a watch table: one connection's watch on one path.
+ *
+ * A server has four tables, so one connection can have four entries for a path. Entries of the data and the child table are
+ * `standard`; the other two tables have the `persistent` and the `recursive` ones. `WatchTable` routes the events: the data
+ * table never gets CHILDREN_CHANGED, and the child table gets CHANGED only for a deletion.
+ */
 import { setup } from 'xstate'
 import { methodsOf } from '../machine/methods-of.js'
 
@@ -58,7 +64,7 @@ export const watchEntryMachine = setup({
         REMOVE: { target: 'absent', meta: { rule: ['WATCHER-51', 'WATCHER-70'] } },
       },
     },
-    // CHILDREN_CHANGED is not for it: it fires for the child itself (WATCHER-34).
+    // A recursive watch ignores CHILDREN_CHANGED, because CHANGED_BELOW already reports that child (WATCHER-34).
     recursive: {
       entry: 'enter',
       exit: 'leave',

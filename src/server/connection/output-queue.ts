@@ -2,7 +2,10 @@
  * The output that waits for a slow client, and the total memory of all such queues (WIRE-84).
  *
  * A queue consists of segments. A segment has encoded bytes of its own, and references to shared values, such as a znode's
- * data.
+ * data. The socket gets a segment in slices, which are views, or in chunks, which are copies of several slices.
+ *
+ * The server delays replies while the total is above a limit. One huge reply is exempt from the total, or it alone would
+ * block all other clients.
  */
 import { Fifo } from '../../base/collections/fifo.js'
 import type { JuteWriter } from '../../core/wire/index.js'
@@ -14,17 +17,14 @@ const referenceOverhead = 48
 /** Counts each shared value once, however many segments refer to it. */
 export class OutputAccount {
   bytes = 0
-  /**
-   * The one segment above the limit `hugeReply` that is left out of `bytes`. Counting it would block the replies of all other
-   * clients.
-   */
+  /** The exempt segment: the first one above `hugeReply` bytes. Further ones count as usual. */
   huge: Segment | undefined
   hugeBytes = 0
   private readonly references = new Map<Uint8Array, number>()
 
   constructor(private readonly hugeReply: number) {}
 
-  /** Counts a segment. Its cost shows only then, because its values may be counted already. A huge one is taken out again. */
+  /** A segment's cost is the growth of the total, since other segments may share its values. So even a huge one is counted first. */
   add(segment: Segment): void {
     const before = this.bytes
     this.count(segment, 1)
@@ -55,7 +55,7 @@ export class OutputAccount {
 export class OutputQueue {
   /** Bytes that the client has yet to receive from it. */
   length = 0
-  /** Bytes of the notifications since its client fell behind. */
+  /** Bytes of the notifications since its client fell behind. Flow control uses them to detect a client that can't keep up. */
   eventBytes = 0
   private readonly segments = new Fifo<{ readonly segment: Segment; left: number }>()
   /**
@@ -66,7 +66,7 @@ export class OutputQueue {
 
   constructor(private readonly account: OutputAccount) {}
 
-  /** Whether the next chunk begins with a frame. */
+  /** Whether no segment is partly sent, so that the next byte begins a frame. */
   get isAtFrame(): boolean {
     return this.slices === undefined
   }

@@ -10,6 +10,9 @@
  *
  * Even with capacity, an entry may wait for other writes to share its fsync (`Batching`), or for the next iteration of the
  * event loop (`TimeSlicer`).
+ *
+ * `wake` restarts the queue: after a commit, a new write, the end of a congestion, or a batch's timeout. If `mayStep` finds the
+ * time slice used up, the slicer schedules the restart itself.
  */
 import type { SessionId } from '../../../spec/vocabulary/index.js'
 import { Fifo } from '../../base/collections/fifo.js'
@@ -25,9 +28,9 @@ export interface Batching {
   /** Whether a new write has to join the queue. */
   readonly isActive: boolean
   arrived(sessionId: SessionId, size: number): void
-  /** Whether the head of the queue has to wait. @param wake called when a timeout may have ended the wait */
+  /** Whether the head of the queue has to wait. If so, it starts a timer. @param wake called by that timer */
   holds(uncommitted: number, wake: () => void): boolean
-  /** The first of so many entries leaves the queue. */
+  /** The head of the queue leaves it. @param waiting the queue's length, with that entry */
   dequeued(waiting: number): void
   committed(sessionId: SessionId): void
 }
@@ -236,7 +239,7 @@ export class ProposalWindow {
     if (kind === 'reap' || kind === 'end' || this.holds(sessionId)) return false // SERVICE-23
     if (kind === 'sync') return this.queuedSyncs === 0 // ANSWERS-20
     const { proposals, passingProposals, connectionInput } = this.pacing!.limits
-    // One session's share of the lane is as small as a connection's own input allowance.
+    // All three limits are bytes. One session gets only a small share of the lane, so that a flood can't fill it.
     const isShort = this.passing.of(sessionId) + size <= connectionInput
     const laneHasCapacity = this.passing.total < passingProposals
     const starvesQueue = this.overtakenWeight >= proposals

@@ -32,9 +32,9 @@ export class Leader extends HostedRole<LeaderEffect> {
       get isTraced() {
         return host.stepped !== undefined
       },
-      // This query has a side effect. When a reconfig commits, the core first asks once whether this server can still lead.
-      // The host answers that only by activating the configuration. Later queries are about successors, and see the new
-      // voters.
+      // When a reconfig commits, the core asks about this server, and then about possible successors.
+      // - For this server, `activate` calls `host.activated`. The host switches `options.quorums` to the new voters there.
+      // - For a successor, those quorums are therefore the new ones, so `config` isn't needed.
       canLead: (sid, config) => (sid === options.sid ? this.activate(config) : options.quorums.isVoter(sid)),
     })
   }
