@@ -43,6 +43,7 @@ export type AclEvent =
 export const usersOf = ({ settings, identities }: Client): readonly Id[] =>
   identities.filter(({ scheme }) => userSchemesOf(settings).includes(scheme))
 
+/** `when` makes an xstate guard of a function of (client, event). */
 const { when } = named<Client, AclEvent>()
 /** Makes a guard that holds if the id of any entry in the new ACL is wrong. */
 const someId = (isWrong: (id: AskedAcl['id'], client: Client) => boolean) =>

@@ -40,6 +40,7 @@ const otherEnsemble = {
   meta: { rule: 'ACL-35', way: 'error' },
 } as const
 
+/** Each list tries `provesNothing` first, so `after` is defined in this guard and in `add`. */
 const superDigest = {
   guard: 'isSuperAfterwards',
   target: 'superUser',

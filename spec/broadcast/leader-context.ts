@@ -1,6 +1,9 @@
 /**
  * The variables (xstate's context) and events of `leader-machine.ts`, and pure helpers that update its learners. "Members" are
  * a configuration.
+ *
+ * A learner's `stage` runs through `informed`, `offered` (the epoch), perhaps `waiting`, `synchronizing`, `newLeader`,
+ * `acked` and `uptodate`. `send` does no I/O: it appends a packet to the context's `sends`.
  */
 import { noEffects, send } from './effects.js'
 import type {
@@ -30,7 +33,7 @@ export interface Learner {
   readonly snapshot: Snapshot | null
   /** During synchronization: the packets to send. Later proposals and commits are appended. */
   readonly queue: readonly LeaderPacket[]
-  /** The version of the members in its NEWLEADER, which UPTODATE makes active there. */
+  /** The version of the configuration in the learner's NEWLEADER. The learner activates that configuration at UPTODATE. */
   readonly sentVersion?: Zxid
   /** Proposals and commits stay in `queue` after NEWLEADER, until UPTODATE (BROADCAST-36). */
   readonly isHeld?: true
@@ -45,7 +48,7 @@ export interface Outstanding {
 }
 
 export interface LeaderContext extends Store, Effects {
-  /** The epoch that it proposes. */
+  /** The new epoch that this leader proposes. */
   readonly epoch: number
   /** The connected learners, sorted by sid. */
   readonly learners: readonly Learner[]
@@ -172,7 +175,7 @@ export function joined(
 export const isForwarded = ({ stage }: Learner): boolean =>
   stage === 'synchronizing' || stage === 'newLeader' || stage === 'acked' || stage === 'uptodate'
 
-/** Sends a packet to some learners; those in synchronization get it afterwards. */
+/** Sends a packet to some learners. For a learner that is synchronizing or held, the packet joins its `queue` instead. */
 export function forward(
   leader: LeaderContext,
   packet: LeaderPacket,

@@ -1,6 +1,10 @@
 /**
  * The leader's decisions during a reconfiguration, as pure functions of its context. "Members" are a configuration. It is
  * pending from its proposal to its commit, and active afterwards.
+ *
+ * `ensemble` is the active configuration, and `isChanging` holds while it has a `pending` one. `isQuorum` then needs a
+ * quorum of both. `isVoter` looks only at the active one, and `areEnoughFor` only at the one that it is given. A
+ * configuration's version is the zxid of its proposal.
  */
 import { note } from './effects.js'
 import { type LeaderContext, type Learner, type On, type Outstanding } from './leader-context.js'

@@ -46,7 +46,13 @@ export const keepingInform = {
   meta: { rule: 'BROADCAST-48' },
 } as const
 
-/** A reconfig commits during broadcast. If it "moves" the learner to another role or leader, the learner leaves. */
+/**
+ * A reconfig commits during broadcast. If it "moves" the learner to another role or leader, the learner leaves. Before the
+ * next election, `flushLog` writes its waiting records, and `catchUpWithLog` applies the rest of its log.
+ *
+ * Followers get COMMITANDACTIVATE. Observers get INFORMANDACTIVATE: `informMembers` activates its configuration, and
+ * `takeInform` applies its transaction.
+ */
 export const activating = {
   COMMITANDACTIVATE: [
     {

@@ -49,7 +49,10 @@ export function isIgnored({ server, own }: ElectionContext, { state, vote }: Not
   return state === 'looking' && (own.zxid === unknownZxid || vote.zxid === unknownZxid)
 }
 
-/** ELECTION-34: whether the server must switch to the sender's round. */
+/**
+ * ELECTION-34: whether the server must switch to the sender's round. Despite the name, that round is an earlier one in the
+ * case of `joinsAnyRound`.
+ */
 export function isOfLaterRound(context: ElectionContext, notification: Notified): boolean {
   const { state, round } = notification
   return state === 'looking' && (round > context.round || (round < context.round && joinsAnyRound(context)))
@@ -64,7 +67,10 @@ export function isBetterProposal(
   return notification.state === 'looking' && isBetterThanMine(context, notification, order)
 }
 
-/** ELECTION-44: during the final wait for a better vote, other notifications change nothing, whatever their round and state. */
+/**
+ * ELECTION-44: whether a notification is dropped during the final wait for a better vote, even if it has a later round or
+ * comes from a leader. Non-voters and lagging senders are excluded, because they still need their answers.
+ */
 export function isNothingBetter(
   context: ElectionContext,
   notification: Notified,

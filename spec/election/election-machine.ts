@@ -2,6 +2,9 @@
  * One server in fast leader election: it looks for a leader, settles on one, and answers servers that still look. A round is
  * Apache's `electionEpoch`. Guards and actions are in `election-guards.ts` and `election-actions.ts`.
  *
+ * The caller sends LOOK when the server's role ends, and ESTABLISHED when the leader's new epoch is established. RESEND and
+ * SETTLE are timeouts. In a list of transitions, the first whose guard holds is taken.
+ *
  * In `meta`, `rule` names a rule of the spec's README. `way` tells the diagrams whether a transition is on the normal path
  * or an error path. `brief` is its short label. `when` makes a guard of a function of (context, event), and `does` an
  * action that updates the context with its result.

@@ -54,7 +54,10 @@ export function stepOf(machine: ElectionMachine): StepElection {
 
 export const stepElection = stepOf(electionMachine)
 
-/** The rules of the `always` transition that a state takes. */
+/**
+ * The rules of the `always` transition that a state takes. A microstep doesn't name its transition, so the guards are
+ * evaluated again. `_nodes` is xstate's list of the active states.
+ */
 function rulesOfAlways(machine: ElectionMachine, at: AnyMachineSnapshot, event: ElectionEvent): string[] {
   const context = at.context as ElectionContext
   const guards = machine.implementations.guards as Record<

@@ -56,7 +56,10 @@ export type SessionEvents =
     }
   /** The server checks for overdue sessions. */
   | { readonly type: 'CHECK_EXPIRY'; readonly now: number }
-  /** A learner with this connection is lost, or doesn't report the session, which may have been on it. */
+  /**
+   * The leader has lost a learner, or gets no report from it. The session may have been there, on `connection`. This
+   * changes nothing, because the client may still move to another server.
+   */
   | { readonly type: 'LEARNER_SILENT'; readonly connection: ConnectionId }
   /** A new leader begins to serve. Its history has the session's createSession, with this timeout, and no closeSession. */
   | { readonly type: 'NEW_LEADER'; readonly timeOut: number; readonly now: number }
@@ -77,7 +80,10 @@ function shakeHands(
   return { timeOut, expiresAt: endOfTick(now + timeOut, settings.tickTime), connection }
 }
 
-/** The transitions of both `attached` and `detached`. A queued request can touch the session after its connection has ended. */
+/**
+ * The transitions of both `attached` and `detached`. A queued request can touch the session after its connection has ended.
+ * @param expiry the description of the expiry in diagrams
+ */
 const whileOpen = (expiry: string) =>
   ({
     TOUCH: { actions: 'touch', meta: { rule: 'SESSION-25' } },

@@ -1,6 +1,9 @@
 /**
  * The sessions of a server as a map. The machine (`session-machine.ts`) decides what happens to each; time is an argument. The
  * service applies a session's end to the tree and the watches.
+ *
+ * The map stores no machine state. `step` derives `attached`, `detached` or `closing` from a session's fields. The
+ * machine's `opening` is skipped, and a session that has ended is absent.
  */
 import { initialTransition, transition } from 'xstate'
 import { changedMap } from '../notation/changed-map.js'

@@ -16,7 +16,10 @@ export type WatcherEvents =
   /** A change, at the path itself or below it. */
   | { readonly type: Changed; readonly at: 'here' | 'below' }
   | { readonly type: 'REMOVE_WATCHES'; readonly kind: number }
-  /** An entry of `setWatches`, with the current znode at the path. */
+  /**
+   * An entry of `setWatches`, by which a reconnected client restores a watch. `relativeZxid` is the last zxid that the client
+   * has seen, and `node` the current znode at the path.
+   */
   | {
       readonly type: 'SET_DATA' | 'SET_EXIST' | 'SET_CHILD'
       readonly relativeZxid: Zxid
@@ -26,7 +29,9 @@ export type WatcherEvents =
 
 export type Changed = 'CREATED' | 'DATA_CHANGED' | 'DELETED' | 'CHILDREN_CHANGED'
 
-/** A guard for the events that have a field. */
+/**
+ * Makes a guard for the events that have `Field`. The cast is safe because the tables use the guard only for those events.
+ */
 const when =
   <Field extends string>(
     holds: (event: Extract<WatcherEvents, Readonly<Record<Field, unknown>>>) => boolean,

@@ -4,6 +4,9 @@
  * `SET_…` events are the entries of `setWatches` after a reconnection, and `tell…` actions are notifications. `watch-events.ts`
  * has the events and guards.
  *
+ * Every table gets every event. The guard `isHere` holds for a change at the watched path itself, and `names…` if
+ * `removeWatches` asks for that type. A target such as `.standard` is a state of the same table.
+ *
  * In `meta`, `rule` names a rule of the spec's README. `way` tells the diagrams whether a transition is on the normal path
  * or an error path.
  */

@@ -1,6 +1,9 @@
 /**
  * Invariants of the watch tables, for every reachable state and every step.
  * Each `statement` has a rule's id, a name, and a predicate that must hold. A standard watch is a one-time watch.
+ *
+ * `waitsFor` tells which table a change fires: a deletion fires both, a change of children the child table, and any other
+ * change the data table. A `Fired` is a notification with its connection.
  */
 import { type Invariant, statement } from '../notation/invariant.js'
 import { EventType } from '../vocabulary/index.js'

@@ -7,6 +7,11 @@
  *
  * Long work is divided into time slices, between which the event loop runs. `flow` tracks what each connection waits for,
  * and `words` answers four-letter words. An "evicted" connection has exceeded a limit, and is closed in `flush`.
+ *
+ * Each connection has two machines. `connection.step` runs its life from handshake to close, with the actions of
+ * `clientSessions`. `flow.step` reports that a wait may be over: the client has read its output (DRAINED), or earlier
+ * requests are complete (ANSWERED). A `flush` or time slice then retries the waiting requests. `context.beginInput` reads the
+ * clock once for the whole input.
  */
 import type { SessionId, Zxid } from '../../spec/vocabulary/index.js'
 import type { ConnectionEvent } from './connection/connection-machine.js'
@@ -205,7 +210,7 @@ export class ServerCore {
     )
     const { tree, preparer } = this.parts.state
     for (const path of this.parts.state.reapable(time, max)) {
-      // A proposed write can replace the znode, or restart its time to live. The next check validates the result.
+      // `expected` is the znode after all proposed writes. If one replaces it or restarts its TTL, the next call decides.
       const expected = preparer.outstanding.expected(path)
       if (expected !== undefined && expected.mzxid !== tree.get(path)?.mzxid) continue
       this.parts.replication.proposeOwn({ cause: 'reap', path }, { op: 'deleteContainer', path }, 0n)
@@ -279,7 +284,10 @@ export class ServerCore {
     this.finishHandshake(connection, { type: isAlive ? 'ALIVE' : 'NOT_ALIVE' })
   }
 
-  /** Answers a request whose replication is over. Later requests of its session may have waited for that. */
+  /**
+   * Answers a request whose replication is over. If its session has nothing else in progress (`isClear`), the waiting
+   * requests are retried. They may be on a newer connection of that session.
+   */
   private answerFinal(pending: Pending, outcome?: Outcome): void {
     this.replies.answerFinal(pending, outcome)
     if (!pending.order.isClear) return
@@ -294,7 +302,7 @@ export class ServerCore {
     this.resumeRequests(connection)
   }
 
-  /** Continues with the requests that have waited for the handshake or for SASL. */
+  /** Continues with the requests that have waited for the handshake or for SASL. `regulate` resumes the paused socket. */
   private resumeRequests(connection: Client): void {
     connection.flow.idleMs = 0
     this.flow.step(connection, 'ANSWERED')

@@ -43,6 +43,10 @@ interface CoreParts extends Pick<ServerParts, Given> {
   readonly location: Location
 }
 
+/**
+ * Parts that need the core get callbacks, because they are built before it. `outside` is the platform: clock, disk and
+ * network.
+ */
 export function createCore(parts: CoreParts): ServerCore {
   const {
     outside,

@@ -51,6 +51,7 @@ export class DataDirectory {
   readonly limits: Limits
   readonly snapshotMemory: SnapshotMemory
   readonly timeouts: Timeouts
+  /** Detects an fsync that takes too long, for health probes. */
   readonly fsyncs: FsyncWatch
   readonly treeOptions: TreeOptions
   /** Where snapshots go, and how. */
@@ -82,7 +83,10 @@ export class DataDirectory {
     return this.isSnapshotBehind ? 'snapshot' : undefined
   }
 
-  /** Whether unfinished snapshots keep too many earlier versions of znodes. */
+  /**
+   * Whether unfinished snapshots keep too many earlier versions of znodes. Writes continue during a snapshot, so the
+   * versions that it has yet to save stay in memory.
+   */
   get isSnapshotBehind(): boolean {
     return this.snapshotMemory.oldVersions >= this.limits.oldVersions
   }
@@ -110,7 +114,7 @@ export class DataDirectory {
     this.claim.release()
   }
 
-  /** Loads the newest snapshot, and the later transactions of the log. */
+  /** Loads the newest snapshot, and the later transactions of the log. It also deletes log files that have no header. */
   recover(onApplied?: (transaction: Transaction) => void): Found {
     const { outside, config, logger, metrics } = this.options
     const { disk, clock, compression } = outside

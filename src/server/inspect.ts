@@ -146,6 +146,7 @@ export class ServerInspection implements Inspection {
       yield [path, ids.map((id) => connections.get(id)?.sessionId).filter((session) => session !== undefined)]
   }
 
+  /** Groups the connections by the tick at which they would time out if they were silent from now on. */
   connectionsByExpiry(): [number, ConnectionView[]][] {
     const byTime = new Map<number, ConnectionView[]>()
     const { tickTime, sessionlessCnxnTimeout } = this.core.context.config

@@ -20,13 +20,16 @@ export const fullScale: Scale = { unit: 1 << 20, clientSliceMs: 1 }
 /** The memory of an entry in a queue, beside its bytes. */
 export const entryOverhead = 256
 
-/** Apache reads records and packets that exceed `jute.maxbuffer` by its value, and at least by this. */
+/** Apache reads records and packets of up to `jute.maxbuffer + max(jute.maxbuffer, minExtraSize)` bytes. */
 export const minExtraSize = 1024
 
 /** File descriptors that no client gets. @param max the limit of open files */
 export const reservedFiles = (max: number): number => Math.min(64, Math.ceil(max / 4))
 
-/** Long answers to four-letter words that are sent at a time, and as many to admin commands. Each holds a list of keys. */
+/**
+ * The number of long answers to four-letter words that are sent at a time. Each holds a list of keys in memory. Admin
+ * commands have a separate limit of the same size.
+ */
 export const maxListings = 4
 
 /** HTTP requests of one connection that wait for their answers. */
@@ -71,11 +74,11 @@ export interface Limits {
   readonly readAhead: number
   /** Output that is handed to the transport in one write. A socket reads as much at once. */
   readonly outputChunk: number
-  /** Output that is sent in one time slice, or expected of the reads behind a write. */
+  /** Output that is sent in one time slice. It also bounds the estimated replies of reads that are queued behind a write. */
   readonly connectionOutput: number
   /** A reply that never waits for the output of other connections. */
   readonly shortReply: number
-  /** Longer replies are sent one at a time, beside `replies`. */
+  /** A reply above this size doesn't count against `replies`. In return, such replies are sent one at a time. */
   readonly hugeReply: number
 
   // All connections together.
@@ -125,17 +128,20 @@ export interface Limits {
   readonly clientSliceMs: number
   /** The time slice of all connections together, and of any other long work. */
   readonly timeSliceMs: number
-  /** Notifications of one input, beyond which the changes wait for time slices. */
+  /** The number of notifications that one input, such as a commit, sends at once. Further changes wait for time slices. */
   readonly eventsAtOnce: number
   /** How long a connection may make no progress while others wait for its memory. */
   readonly stallMs: number
-  /** WIRE-86: how long a paused connection counts as touched, after its client's last sign of life. */
+  /**
+   * WIRE-86: the server sees no pings on a socket that it has paused, so it touches the session itself. It does so for this
+   * long after the client's last sign of life.
+   */
   readonly pauseGraceMs: number
   /** WIRE-86: how much longer than its session's timeout a waiting connection may be silent. */
   readonly silenceMs: number
   /** WIRE-92: how long a connection may wait without progress, unless its session's timeout is longer. */
   readonly maxWaitMs: number
-  /** WIRE-92: a client that reads so many bytes a second has not stalled. */
+  /** WIRE-92: the rate, in bytes a second, at which a client must read in order not to count as stalled. */
   readonly minReadRate: number
   /** The most time that a client gets for the bytes in its own receive buffer, or to catch up with its notifications. */
   readonly maxReadLagMs: number

@@ -28,13 +28,13 @@ export function startMaintenance(
   if (checkPause !== undefined) timers.every(config.pauseIntervalMs, checkPause)
   timers.every(config.containerCheckIntervalMs, () => reap(clock.now()))
   if (config.purgeInterval === 0) return
-  // At once too: a server that is restarted more often than that would never purge.
+  // Purges at the start too, or a server that is restarted within each interval would never purge.
   purge()
   timers.every(config.purgeInterval * hour, purge)
 }
 
 const minLoggedStallMs = 2000
-/** A process that had a CPU for this share of a stall was busy. On a loaded machine it gets only a part of one. */
+/** A process that had a CPU for this share of a stall was busy. The share is low, to allow for a loaded machine. */
 const busyShare = 0.15
 
 const formatSeconds = (ms: number): string => `${(ms / 1000).toFixed(1)} s`

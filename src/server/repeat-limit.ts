@@ -64,7 +64,9 @@ export class LimitedLogger implements Logger {
     this.error = this.limited(logger.error.bind(logger))
   }
 
-  /** Logs how many lines were held back. Without it the next line does. */
+  /**
+   * Logs how many lines were dropped in periods that are over. Without this call, the next line of the same level does so.
+   */
   tick(): void {
     for (const limit of this.limits) limit.tick(this.clock.elapsed())
   }

@@ -61,7 +61,7 @@ export class ServerContext {
   readonly slow = new SlowRequests()
   readonly output: OutputBuffers
   readonly throttle: Throttle
-  /** Connections that a limit closes after the current input. */
+  /** Connections that have exceeded a limit. `ServerCore.flush` closes them after the current input. */
   readonly evicted: Client[] = []
   readonly connectionThrottle: ConnectionThrottle
   /** Traces what clients can see, if there is a trace. */

@@ -119,6 +119,10 @@ export class Server implements RunningServer, LifeContext {
     return this.core?.context.parts.inspection.families() ?? this.metrics.families()
   }
 
+  /**
+   * With writes in progress, `reportIdle` sends DURABLE later. The machine then calls `closeConnections`, which settles
+   * `stopped`.
+   */
   async stop(): Promise<void> {
     if (life.stateName(this.state) === 'serving') {
       this.step({ type: 'STOP' })
@@ -234,7 +238,10 @@ export class Server implements RunningServer, LifeContext {
     if (tracer !== undefined) startTrace(tracer, config, tree, found, isFresh, begins)
   }
 
-  /** The limits and callbacks by which writes wait while the log or a snapshot is behind. */
+  /**
+   * The limits and callbacks by which writes wait while the log or a snapshot is behind. The queue proposes waiting writes
+   * through `run`, so that the core handles them like any other event.
+   */
   private pacing(): Pacing {
     const { directory } = this
     return {
@@ -304,6 +311,7 @@ export class Server implements RunningServer, LifeContext {
     this.state = life.step(this.state, this, event)
   }
 
+  /** An fsync is complete: commits and answers the writes up to `zxid`, and starts a snapshot if one is due. */
   private logged(zxid: Zxid): void {
     const { core } = this
     core.logDurable(zxid)
@@ -324,6 +332,10 @@ export class Server implements RunningServer, LifeContext {
     this.step({ type: 'FAIL' })
   }
 
+  /**
+   * Retries the queued writes, and checks the timeouts. @param heardUntil all that clients sent before this time has been
+   * read
+   */
   private tick(heardUntil: number): void {
     if (this.timers.isStopped) return
     this.replication.window.wake()

@@ -33,6 +33,7 @@ export class ServiceTrace {
     }
   }
 
+  /** A handshake has arrived. Before it, only a TLS certificate can have proved an identity other than `ip`. */
   connect(connection: Connection): void {
     const certified = connection.identities.filter(({ scheme }) => scheme !== 'ip')
     this.trace(connection, {
@@ -48,6 +49,7 @@ export class ServiceTrace {
     this.trace(connection, { type: 'connected', connection: connection.id, response })
   }
 
+  /** `request` is undefined if it couldn't be decoded. `isPathNull` marks a null path as the reason. */
   request(
     connection: Connection,
     xid: number,

@@ -9,7 +9,7 @@ export interface Timeouts {
   readonly learnerDelay: number
   /** How far such a learner may be behind. A silent one is dropped earlier (BROADCAST-62). */
   readonly learnerLag: number
-  /** How long a learner has to keep up after either timeout, until writes wait for it again. */
+  /** After exceeding `learnerDelay` or `learnerLag`, a learner must keep up for this long before writes wait for it again. */
   readonly probation: number
   /** How long the leader delays a session's expiry while a learner's report of active sessions is late. */
   readonly report: number

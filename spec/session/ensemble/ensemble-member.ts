@@ -1,6 +1,9 @@
 /**
  * One server in the model of sessions: its connections, the order of their replies, and the transactions that it has applied.
  * Tests run this model beside a real ensemble, and compare what the clients receive.
+ *
+ * `SessionRequests` and `SessionEnsemble` drive this class, and write its public fields. They apply transactions to `data`,
+ * fill `heard` and `confirmed`, set `mode`, and start a lag by giving the server an `inbox`.
  */
 import { passwordOf } from '../password.js'
 import { type ConnectResponse, ErrorCode, type SessionId } from '../../vocabulary/index.js'

@@ -4,6 +4,10 @@
  *
  * It inherits `sessions`, `servers`, `leader`, `log` and `now`. A session's `step…` methods advance its state machines, and
  * return the names of the actions taken. A learner has an `inbox` only while it lags. The fault `hold` stalls all commits.
+ *
+ * `step` runs the session's life, and `stepLocal` its time as a local session. `stepServer` runs one server's view of it,
+ * which is the leader's unless a sid is given. `session.parts` holds these views. Requests only queue their transactions in
+ * `log`, and `perform` commits them at its end.
  */
 import { negotiate } from '../timeouts.js'
 import type { SessionId } from '../../vocabulary/index.js'
@@ -127,10 +131,14 @@ export class SessionEnsemble extends SessionRequests {
     this.learners = [...this.learners.filter((other) => other !== learner), learner]
   }
 
-  /** Replaces the leader. With `keepsHeld`, the stalled transactions commit. Otherwise all servers crash, and lose them. */
+  /**
+   * Replaces the leader. With `keepsHeld`, the stalled transactions commit. Otherwise all servers crash, and lose them.
+   * `sessions` is then rebuilt from the new leader's data: `recover` sends each session NEW_LEADER, and adds it again.
+   */
   private elect(leader: EnsembleMember, keepsHeld: boolean): void {
     const known = new Map(this.sessions)
-    // Hides the connected global sessions from `leave`. They get no DISCONNECT, which tests that NEW_LEADER detaches them.
+    // `leave` closes all connections, which sends DISCONNECT to those of their sessions that are in `sessions`. The
+    // connected global sessions are removed first, so that they stay attached. That tests that NEW_LEADER detaches them.
     for (const { id, state, localState } of known.values())
       if (state === 'attached' && localState === undefined) this.sessions.delete(id)
     for (const server of this.servers)

@@ -9,7 +9,7 @@ import { type SessionEvents, type SessionInput, sessionMachine } from '../sessio
 import { type SessionServerEvent, sessionServerMachine } from './session-server-machine.js'
 import { ErrorCode, type SessionId } from '../../vocabulary/index.js'
 
-/** SESSION-12: the server that has given out an id. */
+/** SESSION-12: the server that has given out an id. Its sid is the id's top byte. */
 export const creatorOf = (id: SessionId): number => Number(id >> 56n)
 
 /** The ensemble around a session: its current leader, and a callback that measures the coverage of transitions. */
@@ -100,7 +100,10 @@ export class TrackedSession {
     this.step({ type: 'TOUCH', now })
   }
 
-  /** SESSION-51: the error of a write that comes through a server. */
+  /**
+   * SESSION-51: steps the leader's view with a write, and returns the write's error code.
+   * @param through the sid of the server that has received the write from the client
+   */
   check(through: number): number {
     const isAlive = this.state !== 'closing' && this.state !== 'ended'
     const actions = this.stepServer({ type: 'WRITE', from: through, isAlive })

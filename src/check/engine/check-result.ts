@@ -123,8 +123,8 @@ export function collisionProbability(distinct: number, generated: number, bits: 
 }
 
 /**
- * Estimates the states left, assuming that the levels shrink as they grew. Returns null while they still grow. So it adds
- * up the levels before the peak that are smaller than the current one.
+ * Estimates the states left; null while the levels still grow. It assumes that they shrink as they grew, so it adds up the
+ * levels before the peak that are smaller than the current one. After 1, 5, 20, 50, 10 it expects 5 + 1 more states.
  */
 export function statesLeft(levels: readonly number[]): number | null {
   const largest = Math.max(...levels)

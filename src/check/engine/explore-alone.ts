@@ -52,7 +52,7 @@ export async function exploreAlone(
   { request, maxStates, now, onProgress }: AloneOptions,
 ): Promise<AloneResult> {
   const counters = makeSharedCounters(threadCount)
-  let visited = Visited.make(initialStates, /* counters between threads */ false)
+  let visited = Visited.make(initialStates, /* shared */ false)
   const options = { fingerprintBits, maxStates, maxViolations: 1 }
   // A browser has no portable measure of its heap, so only `maxStates` limits the memory.
   const thread = { heapIsFull: () => false, now }

@@ -34,6 +34,7 @@ export class RareSteps {
   private readonly transitions: readonly string[]
   private readonly rarePaths: readonly (readonly number[])[]
   private readonly groups = new Map<string, FaultGroup>()
+  /** The group for the kinds of faults that the current walk has had so far. */
   private group = this.groupFor([])
   /** The path of the current walk so far. */
   private positions: number[] = []
@@ -85,7 +86,10 @@ export class RareSteps {
     this.chosenFault = space.fault ? space.kinds[space.kind] : undefined
   }
 
-  /** Counts the last candidate as taken. While a step is rare, the shortest path to it is kept. */
+  /**
+   * Counts the last candidate as taken. The first `maxRare` times that a transition is taken, the shortest path to it is
+   * kept. A new kind of fault moves the rest of the walk to another group.
+   */
   take(): void {
     this.positions.push(this.chosenPosition)
     for (const number of this.chosenTransitions) {
@@ -97,7 +101,7 @@ export class RareSteps {
       this.group = this.groupFor([...faults, this.chosenFault].sort())
   }
 
-  /** The counts and paths of this run, for later runs. */
+  /** The counts and paths of this run, for later runs. `addWalked` keeps only the paths of the rarest steps. */
   walked(): WalkedSteps {
     const steps: Record<string, WalkedStep> = {}
     for (const group of this.groups.values())

@@ -4,11 +4,14 @@
 export interface SharedCounters {
   /** The stop flag: not 0 if every thread must stop. */
   readonly stop: Int32Array
-  /** Not 0 if a thread has no states left to expand. */
+  /** Not 0 if a thread has no states left to expand. Threads with many states then pause, so that these are redistributed. */
   readonly needsWork: Int32Array
   /** Counters, at {@link counterAt}. Each has one writer. */
   readonly counts: Float64Array
-  /** For each thread, at `counterAt(thread, 0)`: the table index of the state that it expands, or {@link idle}. */
+  /**
+   * For each thread, at `counterAt(thread, 0)`: the table index of the state that it expands, or {@link idle}.
+   * `stuck-threads.ts` reads it to detect a function of the model that never returns.
+   */
   readonly expanding: Int32Array
 }
 
@@ -52,7 +55,7 @@ export function total({ counts }: SharedCounters, counter: Counter): number {
   return sum
 }
 
-/** How many threads share it. */
+/** The number of threads that share the counters. */
 export function threads({ counts }: SharedCounters): number {
   return counts.length / stride
 }

@@ -46,7 +46,10 @@ interface Sent {
   readonly texts: string[]
 }
 
-/** The reader's number for an id. An unknown id (-1) gets the next number, and its text is queued for the batch. */
+/**
+ * The reader's number for an id. `numbers.get` returns -1 for an id that was never sent. Such an id gets the next number,
+ * and its text is queued for the batch.
+ */
 function assignNumber(sent: Sent, id: number): number {
   const known = sent.numbers.get(id)
   if (known !== -1) return known

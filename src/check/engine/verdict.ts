@@ -63,8 +63,9 @@ const codes: Readonly<Record<Verdict, number>> = {
 }
 
 /**
- * 0 only if nothing is wrong and the variant was tested. If several models run a machine, one that shows a difference
- * is enough. @param changed for each verdict, the machines of its model that the variant changes
+ * The exit code for the verdicts of several models: 0 only if nothing is wrong and the variant was tested. A model's `not
+ * exercised` is ignored if another model `holds`, and runs all the changed machines of the first.
+ * @param changed for each verdict, the machines of its model that the variant changes
  */
 export function exitCodeOf(
   verdicts: readonly Verdict[],

@@ -43,7 +43,10 @@ export class Visited {
     return this.buffer.byteLength * 2
   }
 
-  /** How many states it takes before it must grow. */
+  /**
+   * The number of states at which the caller should `grow` the table. The table neither counts its states nor grows by
+   * itself.
+   */
   get growthThreshold(): number {
     return Math.floor(this.capacity * maxLoadFactor)
   }

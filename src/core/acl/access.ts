@@ -30,7 +30,11 @@ export class Access {
     this.grants = new Grants(this.schemes)
   }
 
-  /** Whether a client with these identities may make a request. Runs {@link permissionMachine} to its final state. */
+  /**
+   * Whether a client with these identities may make a request. Runs {@link permissionMachine} to its final state. REQUEST
+   * selects the required permission, and each NEXT takes one more step of the decision. `PermissionCheck` has the machine's
+   * guards and actions.
+   */
   permits(request: AccessRequest, identities: readonly Id[]): boolean {
     // A shortcut for the open ACL (`world:anyone` with all permissions), which most znodes share as one object. A request
     // has the ACL of the znode, of its parent, or both. The defaults fill in the missing one with the other.

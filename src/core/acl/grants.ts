@@ -26,7 +26,7 @@ interface AclIndex {
   granted: number
 }
 
-/** Up to so many entries and identities, and characters of an id, comparing them all is cheaper than an index. */
+/** Within both limits, comparing all pairs is cheaper than an index. The first applies to ACL entries and to identities. */
 const maxUnindexedEntries = 16
 const maxUnindexedIdLength = 1024
 

@@ -46,7 +46,8 @@ export function unexpectedText({ sid, stageName }: LearnerHandler, message: Lear
 
 /**
  * The reason for dropping a learner that has timed out (BROADCAST-62); undefined if it hasn't.
- * @param now in half ticks
+ * A learner can time out only if it `owesAnswer`, and not while it waits for the leader's quorum.
+ * @param now in half ticks, as is `heardAt`
  */
 export function silenceText(
   { sid, stage, stageName, owesAnswer, heardAt }: LearnerHandler,

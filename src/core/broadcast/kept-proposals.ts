@@ -8,7 +8,7 @@ import { Fifo } from '../../base/collections/fifo.js'
 import { follows } from '../tree/zxid.js'
 
 export class KeptProposals {
-  /** The number of proposals at the front that are marked as committed. */
+  /** The number of proposals at the front that are marked as committed. `LearnerRole` marks one by incrementing this. */
   committedCount = 0
   private readonly kept = new Fifo<Transaction>()
 

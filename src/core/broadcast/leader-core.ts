@@ -3,7 +3,8 @@
  * apply and close. The caller executes them before the next event. After the effect LEFT, the role is over.
  *
  * `leader-machine.ts` has the protocol's states, and `leader-role.ts` its guards and actions. An `id` names a learner's
- * connection.
+ * connection. The `role` holds the protocol's variables, and its methods append to `role.effects`. `queries` are callbacks
+ * into the caller, for answers that a step needs at once.
  *
  * Three byte counts describe a slow learner. "Unsent" bytes are in the caller's send buffer. "Queued" bytes are messages
  * that this leader still holds back during synchronization. "Kept" bytes were sent or queued before UPTODATE, and estimate
@@ -55,6 +56,10 @@ export class LeaderCore {
   private stateNumber = machine.initial
   /** ENSEMBLE-61: why it takes no more writes, and leaves once the outstanding ones are committed. */
   private retireReason: string | undefined
+  /**
+   * Counts half ticks, the unit of `heardAt`. `passed(now)` advances the count if a half tick has ended, and returns
+   * whether it did.
+   */
   private readonly clock: HalfTicks
   private readonly role: LeaderRole
   private readonly lag: LagWatch<LearnerHandler>
@@ -176,7 +181,7 @@ export class LeaderCore {
 
   /**
    * BROADCAST-69: whether writes should wait for a learner, because it is alive and its unsent or kept bytes exceed
-   * `limit`.
+   * `limit`. Without the option `stallTimeout`, writes wait for no learner.
    */
   waitsFor(id: number, unsent: number, limit: number): boolean {
     const learner = this.role.learners.get(id)
@@ -223,13 +228,16 @@ export class LeaderCore {
     return this.takeEffects()
   }
 
-  /** Handles an event that doesn't come from a learner's connection. */
+  /** Handles an event that doesn't come from a learner's connection. A retiring leader ignores PROPOSE. */
   step(event: LeaderEvent): readonly LeaderEffect[] {
     if (event.type !== 'PROPOSE' || this.retireReason === undefined) this.transition(event)
     return this.takeEffects()
   }
 
-  /** Removes and returns the effects collected so far. Every step ends with it, and a caller may use it within a query. */
+  /**
+   * Removes and returns the effects collected so far. Every step ends with it. A callback of `queries` that has side
+   * effects calls it in the middle of a step, to execute the earlier effects first.
+   */
   takeEffects(): readonly LeaderEffect[] {
     const { effects } = this.role
     if (effects.length === 0) return noEffects
@@ -237,7 +245,10 @@ export class LeaderCore {
     return effects
   }
 
-  /** BROADCAST-68: whether a learner is accepted. It replaces an earlier connection of the same server. */
+  /**
+   * BROADCAST-68: checks a learner's identification, and returns whether it is accepted. A refused learner is dropped. An
+   * accepted one gets its `info`, and replaces an earlier connection of the same server.
+   */
   private admit(
     learner: LearnerHandler,
     info: Extract<LearnerMessage, { readonly type: 'FOLLOWERINFO' | 'OBSERVERINFO' }>,
@@ -275,7 +286,10 @@ export class LeaderCore {
     this.leaveIfDue()
   }
 
-  /** Ends the role if a reconfig has named a successor, or if a retiring leader has nothing left to commit. */
+  /**
+   * Ends the role if a reconfig has named a successor, or if a retiring leader has nothing left to commit. `transition`
+   * calls this again after GIVE_UP, but ignores a second GIVE_UP in the final state.
+   */
   private leaveIfDue(): void {
     const { commits } = this.role
     // RECONFIGURATION-31

@@ -32,9 +32,14 @@ const noEffects: readonly LearnerEffect[] = []
 
 export class LearnerCore {
   private stateNumber = machine.initial
+  /**
+   * Counts half ticks, the unit of `heardAt`. `passed(now)` advances the count if a half tick has ended, and returns
+   * whether it did.
+   */
   private readonly clock: HalfTicks
   private readonly role: LearnerRole
 
+  /** @param isMovedBy tells whether a new configuration gives this server another role or leader */
   constructor(options: LearnerOptions, isMovedBy: IsMovedBy = () => false) {
     this.clock = new HalfTicks(options.tickTime)
     this.role = new LearnerRole(options, this.clock, () => this.state, isMovedBy)
@@ -84,6 +89,7 @@ export class LearnerCore {
     return this.step({ type: 'HALF_TICK' })
   }
 
+  /** Runs the machine, whose actions append to `role.effects`. The last effect, STEPPED, describes the step for traces. */
   step(event: LearnerEvent): readonly LearnerEffect[] {
     const before = this.stateNumber
     if (machine.isFinal(before)) return noEffects

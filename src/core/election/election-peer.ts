@@ -1,16 +1,19 @@
 /**
  * The state of the election connection to one other server. Only the newest notification is buffered, because it supersedes all
  * earlier ones.
+ *
+ * `election-connections.ts` dials, and maintains the public fields. Two servers keep only the connection that the larger
+ * sid has opened. The smaller one dials only to send its initial message, which is a request to connect back.
  */
 import type { Link, PeerAddress } from '../../base/platform/peer-network.js'
 
 export class ElectionPeer {
   link: Link | undefined
-  /** The current attempts to connect; the first that succeeds ends the others. */
+  /** Counts the running attempts to connect. They share this object, and give up when they find it cleared or replaced. */
   attempt: { count: number } | undefined
-  /** The addresses that it announced. Its configuration may be newer than this server's (ELECTION-71). */
+  /** The addresses in the peer's initial message. Its configuration may be newer than this server's (ELECTION-71). */
   announced: readonly PeerAddress[] = []
-  /** Whether the last attempt to connect failed. */
+  /** Whether the last attempt to connect failed, so that the next success is logged. */
   isLost = false
   /**
    * Whether a closed connection is reopened at once. That happens once for each notification, or two servers could reconnect
@@ -22,9 +25,9 @@ export class ElectionPeer {
    * so the first request doesn't replace it.
    */
   isFresh = false
-  /** Whether the other server, which has the larger sid, should connect again. */
+  /** Whether the peer, which has the larger sid, should reconnect. If it hasn't by the next tick, this server asks it to. */
   isAwaited = false
-  /** The first tick after its last message or new connection, in milliseconds; undefined until then. */
+  /** When the peer's silence began, in milliseconds. A message or a new connection clears it, and the next tick sets it. */
   silentSince: number | undefined
   /** A notification that could not be sent yet: the newest alone (ELECTION-75). */
   private waiting: Buffer | undefined

@@ -43,7 +43,10 @@ export class Tally {
     return supporters
   }
 
-  /** ELECTION-52: the servers that support a claim in its round, its sender among them. */
+  /**
+   * ELECTION-52: the servers that support a claim in its round, its sender among them. A looking server must have exactly
+   * the same vote. For the others the same leader is enough, because their epochs may have changed since.
+   */
   supportersInRound(claim: Heard): Set<bigint> {
     return sendersOf(this.received, claim, ({ state, vote }) =>
       state === 'LOOKING' ? isSameVote(vote, claim.vote) : vote.leader === claim.vote.leader,

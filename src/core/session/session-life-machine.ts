@@ -1,7 +1,7 @@
 /**
  * The states of a session in `SessionTracker` (SESSION-10, SESSION-31 to SESSION-33).
  *
- * They have the names of the states in `spec/session`. Two of them stand for a pair that the tracker needn't tell apart.
+ * They have the names of the states in `spec/session`. A name with "Or" merges two that the tracker needn't tell apart.
  *
  * OVERDUE means that the timeout has passed. Before the creation is committed, it only postpones the expiry.
  */
@@ -12,7 +12,7 @@ import { methodsOf } from '../machine/methods-of.js'
 export interface LifeContext {
   /** Moves the session to its new expiry time. */
   reschedule(): void
-  /** Removes it from the expiry sets. */
+  /** Removes the session from the tracker's buckets, which group sessions by their expiry time. */
   unschedule(): void
   /** Reports that the session has expired. */
   report(): void

@@ -1,4 +1,9 @@
-/** A set that saves memory while it is small: a single value, then an array, then a Set. */
+/**
+ * A set that saves memory while it is small: a single value, then an array, then a Set.
+ *
+ * `TextSet` is a Set that stays fast with very long strings. An update can change the form, so callers must store its
+ * result.
+ */
 import { TextSet } from '../../base/collections/text-map.js'
 
 /** Some values, each once; undefined when there are none. Not for values that are arrays or Sets. */
@@ -38,7 +43,10 @@ export function hasValue<T extends string | number>(set: SmallSet<T>, value: T):
   return Array.isArray(set) ? set.includes(value) : set === value
 }
 
-/** The equal string that is in the set already, if it is found cheaply; otherwise the value itself. */
+/**
+ * The equal string that is in the set already, if it is found cheaply; otherwise the value itself. It lets watchers of the
+ * same path share one copy of that string.
+ */
 export function intern<T extends string | number>(set: SmallSet<T>, value: T): T {
   if (set instanceof TextSet) return value
   return (Array.isArray(set) ? set.find((each) => each === value) : set === value ? set : undefined) ?? value

@@ -12,7 +12,10 @@ export interface Frame {
   readonly end: number
 }
 
-/** Frames that arrived together. They share one buffer, because a buffer for each would cost ten times their size. */
+/**
+ * Frames that arrived together. They share one buffer, because a buffer for each would cost ten times their size. As a
+ * `Frame`, a batch stands for its oldest remaining frame.
+ */
 class FrameBatch implements Frame {
   /** The offset of the current frame's payload. */
   start = 4
@@ -29,9 +32,12 @@ class FrameBatch implements Frame {
 }
 
 export class Backlog {
-  /** The memory that it holds. */
+  /** The memory of all batches. A batch counts in full until its last frame is removed. */
   bytes = 0
-  /** The invalid input that follows the frames. It closes the connection once they are served. */
+  /**
+   * The error of invalid input after the frames. `ClientInput` stores it here, and closes the connection once they are
+   * served.
+   */
   fault: Error | undefined
   private readonly batches = new Fifo<FrameBatch>()
 
@@ -52,6 +58,7 @@ export class Backlog {
     this.bytes += frames.length + entryOverhead
   }
 
+  /** Removes the oldest frame: its batch advances to the next one, or is dropped if there is none. */
   shift(): void {
     const batch = this.batches.peek()!
     batch.start = batch.end + 4

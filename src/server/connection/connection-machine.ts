@@ -1,6 +1,8 @@
 /**
  * The state machine of a client's connection: a handshake or a four-letter word, then requests, then the end (SERVICE-10,
  * WIRE-90). Carries the handshake rules of `spec/session` and `spec/wire`.
+ *
+ * `ClientSessions` implements the guards and actions. Ordinary requests are no events of this machine.
  */
 import { setup } from 'xstate'
 import { hostMethodsOf } from '../../core/machine/methods-of.js'
@@ -48,7 +50,9 @@ export interface Hosted {
 
 export type ConnectionEvent =
   | { type: 'WORD' }
+  /** The handshake has arrived. */
   | { type: 'CONNECT' }
+  /** The new session's `createSession` is committed. */
   | { type: 'ESTABLISHED' }
   /** The leader has confirmed or denied the client's session. */
   | { type: 'ALIVE' }
@@ -56,8 +60,9 @@ export type ConnectionEvent =
   | { type: 'BAD_INPUT' }
   /** No handshake has arrived in time. */
   | { type: 'LATE' }
-  /** Ignores further requests, and still answers earlier ones. */
+  /** A request ends the connection, as a failed authentication does. Earlier requests are still answered. */
   | { type: 'FINISH' }
+  /** A finishing connection has got its last reply. */
   | { type: 'ANSWERED' }
   /** Its session has ended, or another connection serves it now. */
   | { type: 'END' }

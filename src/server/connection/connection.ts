@@ -63,19 +63,19 @@ export class Connection<Order = unknown> implements Hosted {
   queue: OutputQueue | undefined
   /** Whether it has output that leaves after the current input. */
   isDirty = false
-  /** Whether the transport still refers to the buffer of the last write. */
+  /** Whether the transport kept the buffer of the last write. If so, `OutputBuffers` gives it a copy of a short write. */
   isOutputKept = false
   /** Whether the socket is full, until the client has read. */
   isBlocked = false
   /** Its position in the queue of `Notifications`: it has been notified of all changes before this sequence number. */
   notifiedUpTo = 0
-  /** Whether a limit closes it after the current input, without its output. */
+  /** Whether the connection has exceeded a limit. The core closes it after the current input, and discards its output. */
   isEvicted = false
   /** Whether a SASL mechanism works on its client's token. */
   isAwaitingSasl = false
   /** Whether it has closed its session: further requests are ignored. */
   isLeaving = false
-  /** The number of its requests in progress, and their estimated memory. */
+  /** The number of its requests in progress, and their estimated memory. `Throttle` maintains both. */
   outstanding = 0
   outstandingBytes = 0
   stats = new ConnectionStats()
@@ -151,7 +151,7 @@ export class Connection<Order = unknown> implements Hosted {
     return (this.queue?.length ?? 0) + (this.output?.length ?? 0)
   }
 
-  /** Whether its input no longer matters. */
+  /** Whether further bytes from the client are ignored. */
   get isEnding(): boolean {
     return this.state === finishing || this.state === closing || this.state === closed
   }
@@ -170,7 +170,7 @@ export class Connection<Order = unknown> implements Hosted {
     return machine.stateName(this.state)
   }
 
-  /** Moves the connection's machine. */
+  /** Steps the connection's machine, which calls the guards and actions of `host`. */
   step(event: ConnectionEvent): void {
     const before = this.state
     this.state = machine.step(before, this, event)

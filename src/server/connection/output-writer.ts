@@ -17,7 +17,10 @@ export interface Segment {
 }
 
 export class OutputWriter extends JuteWriter {
-  /** Values are copied as long as they end before this position. */
+  /**
+   * Even long values are copied as long as they end before this position. `OutputBuffers` sets it to at most the size of
+   * one write to the socket, so that short output stays in a single buffer.
+   */
   copiesUpTo = Infinity
   private shared: Segment['shared'][number][] = []
   private sharedBytes = 0
@@ -35,6 +38,10 @@ export class OutputWriter extends JuteWriter {
     return super.beginFrame()
   }
 
+  /**
+   * Writes the frame's length at `start`: its bytes in the buffer after that field, plus the values shared since
+   * `beginFrame`.
+   */
   override endFrame(start: number): void {
     this.memory.setInt32(start, this.length - this.sharedBeforeFrame - start - 4)
     this.lists = undefined
@@ -67,7 +74,7 @@ export class OutputWriter extends JuteWriter {
     this.raw(encoded)
   }
 
-  /** Takes the content, in no more memory than it needs. */
+  /** Empties the writer, and returns its content. `take` copies the used part of the buffer. */
   takeSegment(): Segment {
     const segment = { own: this.take(), shared: this.shared }
     this.shared = []

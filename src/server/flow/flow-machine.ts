@@ -4,6 +4,10 @@
  *
  * DRAINED means that the client has read its output, and ANSWERED that the session's earlier requests are complete. The
  * "backlog" holds the requests that wait. To "evict" a connection is to close it.
+ *
+ * `FlowControl` records a wait's cause, which the `needs…` guards read, and sends WAIT. It sends PROCEED when that cause
+ * ends or changes, and TICK on the server's timer. `retry` doesn't end a wait: it only schedules another attempt to serve
+ * the backlog.
  */
 import { setup } from 'xstate'
 import { methodsOf } from '../../core/machine/methods-of.js'
@@ -48,7 +52,7 @@ export const flowMachine = setup({
         PROCEED: { target: 'flowing' },
         // A connection can hold memory in any wait, so all waits have all timeouts.
         TICK: [
-          // Its client is slow, and others wait for its memory.
+          // The client is slow, and other connections wait for the memory that this one holds.
           { guard: 'readsNothing', target: 'evicted', actions: 'evictReader', meta: { rule: 'WIRE-81' } },
           { guard: 'lagsBehindEvents', target: 'evicted', actions: 'evictReader', meta: { rule: 'WIRE-92' } },
           { guard: 'sendsTooSlowly', target: 'evicted', actions: 'evictSender', meta: { rule: 'WIRE-92' } },
@@ -67,7 +71,8 @@ export const flowMachine = setup({
         forCommit: {
           on: { ANSWERED: [{ guard: 'hasBacklog', actions: 'retry' }, { target: '#flow.flowing' }] },
         },
-        // Each limit has a queue. A connection with nothing in progress may pass it with a short request.
+        // Each limit has a queue. A short request may bypass that queue if its connection has little in progress, so
+        // ANSWERED is a reason to retry.
         forCapacity: {
           entry: 'enqueue',
           exit: 'dequeue',

@@ -1,4 +1,9 @@
-/** WIRE-80, WIRE-82: counts the requests in progress, and compares them with the limits of Apache's configuration keys. */
+/**
+ * WIRE-80, WIRE-82: counts the requests in progress, and compares them with the limits of Apache's configuration keys.
+ *
+ * `Admission` reads these totals, and decides which requests wait. It gives "heavy" and "light" connections a budget each,
+ * so that neither kind can starve the other.
+ */
 import type { ServerConfig } from '../config/config.js'
 import type { Connection } from '../connection/connection.js'
 import { entryOverhead, type Limits } from '../limits.js'

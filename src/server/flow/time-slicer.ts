@@ -15,6 +15,7 @@ export class TimeSlicer {
   /** The sum of the slices that `end` has finished since the last reset. Short slices can add up over several iterations. */
   usedMs = 0
   private sliceBeganAt = 0
+  /** Whether the reset is pending: a callback that `clock.soon` runs at the end of this iteration. */
   private isResetScheduled = false
 
   /** @param resume continues the work that had to wait */
@@ -37,7 +38,8 @@ export class TimeSlicer {
   }
 
   /**
-   * Whether another step fits. An iteration's first call begins the slice, and returns true. False also requests `resume`.
+   * Whether another step fits. An iteration's first call begins the slice, and returns true. Once the slice is used up, it
+   * returns false and sets `isWaiting`, so that the scheduled reset calls `resume`.
    */
   mayStep(): boolean {
     if (this.isResetScheduled) this.isWaiting ||= !this.hasTime()

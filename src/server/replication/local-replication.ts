@@ -33,10 +33,14 @@ export class LocalReplication extends OrderingReplication implements Replication
     return this.proposals.length + this.window.waiting
   }
 
-  /** Most writes needn't wait, and so need no entry in the window's queue. */
+  /**
+   * A fast path: while the window `isOpen`, a write is proposed at once, without an entry in the queue. `admit` checks its
+   * session, and `window.proposed` charges its weight (estimated memory) to the window until the commit.
+   */
   override propose(pending: Pending): void {
     if (!this.window.isOpen) return super.propose(pending)
-    // `changes` counts the uncommitted changes of znodes. It is read first, because `count` weighs the write by its growth.
+    // The getter `changes` counts the uncommitted changes of znodes, and `proposer.write` adds to them. So it is read
+    // first: `count` computes the write's weight from the difference.
     const { proposer, changes } = this
     const transaction = proposer.write(pending, proposer.admit(pending), ++this.proposed)
     this.log(transaction, { cause: 'request', pending })
@@ -48,7 +52,10 @@ export class LocalReplication extends OrderingReplication implements Replication
     return true
   }
 
-  /** SERVICE-20, SERVICE-26: the records up to a zxid are durable, and so final. */
+  /**
+   * SERVICE-20, SERVICE-26: the records up to a zxid are durable, and so final. The caller applies the returned
+   * transactions. `shrinkTo` frees their capacity in the window, and wakes its queue.
+   */
   durable(zxid: Zxid): readonly Committed[] {
     if (zxid > this.proposed) throw new Error(`the log is said to have ${zxid}, which was not proposed`)
     let done = 0

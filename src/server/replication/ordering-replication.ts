@@ -37,6 +37,9 @@ export abstract class OrderingReplication {
     this.window = new ProposalWindow(pacing)
   }
 
+  /**
+   * Offers a client's write. `admit` checks its session, and marks the session as closing if the write is a `closeSession`.
+   */
   propose(pending: Pending): void {
     const { sessionId, size } = pending
     const by = this.proposer.admit(pending)
@@ -70,7 +73,7 @@ export abstract class OrderingReplication {
   }
 
   /**
-   * Proposes a write that the window has released.
+   * Proposes a write that the window has released. `build` raises `changes`, so the earlier value is saved for `count`.
    * @returns its weight; 0 if it got no zxid
    */
   protected order(origin: Origin, build: Build): number {
@@ -79,7 +82,7 @@ export abstract class OrderingReplication {
     return transaction === undefined ? 0 : this.count(transaction, changes)
   }
 
-  /** The changes of znodes that are proposed and not applied. */
+  /** The number of changes of znodes that are proposed and not applied. Building a transaction adds its own changes. */
   protected get changes(): number {
     return this.parts.state.preparer.outstanding.size
   }

@@ -1,6 +1,8 @@
 /**
  * Turns writes into transactions, on a leader or standalone server, like Apache's `PrepRequestProcessor`. A write that fails
  * becomes an error transaction. A `Place` is a transaction's zxid, client xid and time.
+ *
+ * The caller runs `admit` when a write arrives. Once the write has a zxid, it passes the result to `write`, as `by`.
  */
 import { ErrorCode, OpCode, type Request, type SessionId, type Zxid } from '../../../spec/vocabulary/index.js'
 import type { SessionTracker } from '../../core/session/session-tracker.js'
@@ -36,7 +38,8 @@ export class Proposer {
   /**
    * Checks the session of a write that has arrived, and marks it as closing if the write is a `closeSession`. In the
    * result, `sessionErr` fails any write. `ownerErr` fails only the creation of an ephemeral, which a local session may not
-   * own.
+   * own. `sessions.has` finds only global sessions. The client's server sets `localErr` if it may not upgrade the session;
+   * a forwarded write has none.
    * @param viaSid the server of its client
    */
   admit(
@@ -84,7 +87,10 @@ export class Proposer {
     return this.prepare(request, by, this.place(zxid, 0))
   }
 
-  /** Validates a write against the tree as it will be after all earlier proposals. */
+  /**
+   * Validates a write against the tree as it will be after all earlier proposals. The preparer also records the write's
+   * changes, so that later writes are validated against them.
+   */
   private prepare(request: WriteRequest, by: Requester, place: Place): Transaction {
     const { preparer } = this.parts.state
     const transaction = preparer.prepare(request, by, place)

@@ -48,13 +48,13 @@ export interface Replication {
   readonly proposedCount: number
   /** SERVICE-20, SERVICE-23: orders a client's write, even if it fails. */
   propose(pending: Pending): void
-  /** Creates a session for a new connection. It has an id, but isn't final. */
+  /** Proposes `createSession` for a new connection. The caller has already set the connection's `sessionId` and `timeout`. */
   proposeSession(connection: Client): void
   /** SESSION-96: makes a local session global; absent without local sessions. No request waits for it. */
   proposeGlobal?(sessionId: SessionId, timeout: number): void
   /** A write of the server itself: the end of an expired session, or the deletion of a container. */
   proposeOwn(origin: OwnOrigin, request: WriteRequest, sessionId: SessionId): void
-  /** Replicates a `sync`, and answers it in its session's order. @returns true if there is nothing to wait for */
+  /** Starts a `sync`. @returns true if there is nothing to wait for, so the caller answers it; otherwise SYNCED follows */
   sync(pending: Pending): boolean
   /**
    * SESSION-53: asks the leader whether a session is alive; undefined where this server decides that. Times in

@@ -5,6 +5,9 @@
  * `connection.step` runs that machine (`connection-machine.ts`), which calls back the methods from `needsQuorum` to
  * `hasUnanswered`. `connection.request` is the handshake, until it is answered. The session id 0 means none. To "renew" is
  * to reconnect to a session.
+ *
+ * `parts.sessions` tracks the global sessions, and its `has` finds only those. `sessions.local` tracks the local ones, and
+ * exists only if this server offers them.
  */
 import { counterOf, formatHex } from '../../core/tree/zxid.js'
 import type { ConnectRequest, SessionId } from '../../../spec/vocabulary/index.js'
@@ -58,7 +61,7 @@ export class ClientSessions implements ConnectionHost<Client> {
     connection.step({ type: 'CONNECT' })
   }
 
-  /** WIRE-83 */
+  /** WIRE-83: takes the handshake's tokens from the rate limiter. A refusal throws, which closes the connection. */
   private checkThrottle({ sessionId }: ConnectRequest): void {
     const kind = sessionId !== 0n ? 'renewed' : this.parts.sessions.local !== undefined ? 'local' : 'global'
     const { connectionThrottle, metrics } = this.context
@@ -69,7 +72,10 @@ export class ClientSessions implements ConnectionHost<Client> {
     throw new ThrottleError('too many sessions are opened at once (connection_throttle_tokens)')
   }
 
-  /** Expires the sessions whose timeout has passed. A global session ends when its `closeSession` is committed (SESSION-33, SERVICE-56). */
+  /**
+   * Expires the sessions whose timeout has passed. A global session ends when its `closeSession` is committed (SESSION-33,
+   * SERVICE-56). `overdue` marks the sessions that it returns as closing, so each expires only once.
+   */
   expireOverdue(now: number): void {
     const { replication, sessions } = this.parts
     for (const id of sessions.local?.overdue(now) ?? []) {
@@ -98,6 +104,7 @@ export class ClientSessions implements ConnectionHost<Client> {
     attachment?.connection?.step({ type: 'END' }) // SESSION-34
   }
 
+  /** Whether a read-only server must refuse the client, because that accepts no such server or has a global session. */
   needsQuorum(connection: Client): boolean {
     const request = connection.request!
     const { isReadOnly = false, sessions } = this.parts
@@ -231,7 +238,10 @@ export class ClientSessions implements ConnectionHost<Client> {
     this.leaveSession(connection)
   }
 
-  /** The connection no longer serves its session, which lives on (SERVICE-55). */
+  /**
+   * The connection no longer serves its session, which lives on (SERVICE-55). If requests are still in progress, the
+   * attachment stays, so that those of the next connection queue behind them.
+   */
   leaveSession(connection: Client): void {
     const attachment = this.attachments.get(connection.sessionId)
     if (attachment?.connection !== connection) return

@@ -49,6 +49,7 @@ export class Learner extends HostedRole<LearnerEffect> {
     this.take({ type: 'FOLLOW' })
   }
 
+  /** Restarts the leader's timeout, and queues the message. `run` then processes it, unless the learner has to wait. */
   received(message: LeaderMessage): void {
     this.run(() => {
       this.learner.progress()
@@ -94,6 +95,7 @@ export class Learner extends HostedRole<LearnerEffect> {
     this.run(() => this.learner.step(event))
   }
 
+  /** Runs a step, and then the queued messages, because the step may have added one or ended the wait for the disk. */
   private run(step: () => readonly LearnerEffect[]): void {
     this.loop.run(step)
     this.loop.run(() => this.drainInbox())

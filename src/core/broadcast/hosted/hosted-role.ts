@@ -21,6 +21,10 @@ type RoleEffect = Extract<
 >
 
 export abstract class HostedRole<Effect extends LeaderEffect | LearnerEffect> {
+  /**
+   * Subclasses run each step through it. It executes all effects of a step before the next step, even if an effect causes
+   * that one.
+   */
   protected readonly loop = new EffectLoop<Effect>((effect) => this.call(effect))
 
   constructor(protected readonly host: RoleHost) {}
