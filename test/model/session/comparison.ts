@@ -27,6 +27,9 @@ export async function compare({ kind, commands }: Program, coverage: TransitionC
   for (const command of commands) await comparison.perform(command)
 }
 
+/** A server closes a connection that has waited for 20 ticks (WIRE-92). The model of sessions lacks that limit, so stalls end before it. */
+const maxStalledTicks = 18
+
 class Comparison {
   private readonly real: Ensemble
   private readonly spec: SessionEnsemble
@@ -35,6 +38,8 @@ class Comparison {
   private readonly connections = new Map<string, number>()
   private readonly sessions = new Map<string, SessionId>()
   private requests = 0
+  /** How long some server has lagged, or the disks have been held. */
+  private stalledTicks = 0
 
   constructor(kind: SessionKind, coverage: TransitionCoverage) {
     this.real = new Ensemble(kind)
@@ -43,7 +48,20 @@ class Comparison {
 
   async perform(command: Command): Promise<void> {
     this.transcript.push(JSON.stringify(command))
-    for (const step of this.stepsOf(command)) await this.take(step)
+    for (const step of this.stepsOf(command)) {
+      if (step.type === 'tick') await this.limitStall()
+      await this.take(step)
+    }
+  }
+
+  private async limitStall(): Promise<void> {
+    const { log, servers } = this.spec
+    const isStalled = log.isHeld || servers.some(({ inbox }) => inbox !== undefined)
+    this.stalledTicks = isStalled ? this.stalledTicks + 1 : 0
+    if (this.stalledTicks <= maxStalledTicks) return
+    await this.perform({ type: 'catchUp' })
+    await this.perform({ type: 'commit' })
+    this.stalledTicks = 0
   }
 
   async take(step: Step): Promise<void> {

@@ -142,4 +142,9 @@ export const regressions: Readonly<Record<number, Program>> = {
     commands: [open('a', 3), lag(2), wait(2), renew('b', 2), wait(2), open('a', 2), wait(2)],
   },
   868128: { kind: 'global', commands: [lag(3), open('a', 3), wait(2), open('a', 3), wait(2)] },
+  // A handshake would wait beyond the limit of WIRE-92, for a follower and then for the disks.
+  629146: {
+    kind: 'global',
+    commands: [open('a', 3), lag(2), renew('b', 2), wait(23), hold, open('c', 1), wait(23)],
+  },
 }
