@@ -32,7 +32,7 @@ export function watchThreads(
     for (const [at, thread] of since.entries()) {
       const [index, count] = [expanding[at]!, counts[at]!]
       if (index === idle || index !== thread.index || count !== thread.count) {
-        Object.assign(thread, { place: index, count, at: now })
+        Object.assign(thread, { index, count, at: now })
         continue
       }
       if (now - thread.at < thread.wait) continue
