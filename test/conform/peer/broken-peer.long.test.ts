@@ -109,13 +109,13 @@ test.serial('a failing schedule reports that the process ended, and the last pac
   )
 })
 
-test.serial('a failing schedule is shortened, and with --shorten 0 it is played once', async (t) => {
+test.serial('a failing schedule is shortened, and with --shorten 0 it runs once', async (t) => {
   const run = async (...flags: string[]) => {
     const { text, runs } = await runEnding(t, 'lead', '--walk', '1', '--seed', '11', '--json', ...flags)
     const [{ rule, transcript }] = (JSON.parse(text) as { results: [{ rule: string; transcript: string[] }] })
       .results
     const count = (pattern: RegExp) => transcript.filter((line) => pattern.test(line)).length
-    return { rule, plays: runs, crashes: count(/ is killed$/), elections: count(/ elect server /) }
+    return { rule, runs, crashes: count(/ is killed$/), elections: count(/ elect server /) }
   }
   const unchanged = await run('--shorten', '0')
   t.like(unchanged, { runs: 1, crashes: 1, elections: 2 })
