@@ -15,7 +15,8 @@ test('npx zoospec in a fresh clone rebuilds nothing, at the first call and at th
   symlinkSync(resolve('node_modules'), join(clone, 'node_modules'))
   cpSync('dist', join(clone, 'dist'), {
     recursive: true,
-    filter: (path) => !/^dist.(run-|\.compile-cache)/.test(path),
+    // Other tests create and delete these meanwhile.
+    filter: (path) => !/^dist.(run-|mutant-|\.tsconfig-|\.compile-cache)/.test(path),
   })
   // Not what the npm or npx around this test says of its own call: its package is another one.
   const ours = Object.entries(process.env).filter(([name]) => !name.toLowerCase().startsWith('npm_'))
