@@ -84,6 +84,11 @@ test('--all is incomplete after Ctrl-C, or if the command starts no server', asy
   t.regex(text, /^(server|ensemble): the command ended: no jar/)
 })
 
+/** A wrong pzxid shows in a reply, and when the tree is read back. */
+const afterDeletion = ['a: exists /x', 'survey /x']
+  .map((read, at) => `# SERVICE-22: read ${at}\na: create /x\na: create /x/y\na: delete /x/y\n${read}\n`)
+  .join('\n')
+
 for (const [id, rule] of [
   ['not-empty-unchecked', 'TREE-51'],
   ['pzxid-kept-on-delete', 'TREE-20'],
@@ -93,8 +98,9 @@ for (const [id, rule] of [
       t,
       mutants.find((each) => each.id === id)!,
     )
-    const only = rule === 'TREE-20' ? 'pending writes see each other' : rule
-    const { text } = await runConform('--launch', server, '--only', only, '--json')
+    const cases =
+      rule === 'TREE-20' ? ['--case', temporaryFile(t, 'cases.txt', afterDeletion)] : ['--only', rule]
+    const { text } = await runConform('--launch', server, ...cases, '--json')
     const { causes, problems } = JSON.parse(text) as Record<'causes' | 'problems', { rule: string }[]>
     t.true(causes.length > 1, text)
     t.deepEqual(
