@@ -77,6 +77,7 @@ export const libraries: readonly Library[] = [
     ...ofMaven('Curator', 'CuratorClient', curatorJars),
     version: () => pinned('curator'),
     broken: ['CLIENT-13', 'CLIENT-15', 'CLIENT-34', 'CLIENT-35', 'CLIENT-48', 'WATCHER-60'],
+    racy: ['CLIENT-18'],
   },
   {
     name: "Apache's for C",
