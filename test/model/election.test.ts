@@ -28,6 +28,7 @@ import { comparePort } from './election/compare-port.js'
 import { compareVotes } from './election/compare-votes.js'
 import { compareDelays, compareDiskLife, diskLife, lostRoles } from './election/first-vote.js'
 import { portProgram } from './election/port-commands.js'
+import { compareSilences, silences } from './election/silent-voters.js'
 import { findPaths } from './election/spec-paths.js'
 import { Reached } from './election/spec-server.js'
 import { TransitionCoverage } from './support/transition-coverage.js'
@@ -111,6 +112,13 @@ test.serial(
   'ELECTION-22: a server whose directory is empty, and that wasn’t declared new, has the zxid -1',
   async (t) => {
     await t.notThrowsAsync(fc.assert(fc.asyncProperty(diskLife, compareDiskLife), { numRuns: runs(100) }))
+  },
+)
+
+test.serial(
+  'ELECTION-39: a looking member replaces the connections of silent voters, and no others',
+  async (t) => {
+    await t.notThrowsAsync(fc.assert(fc.asyncProperty(silences, compareSilences), { numRuns: runs(100) }))
   },
 )
 

@@ -39,7 +39,8 @@ export const memberProgram: fc.Arbitrary<Program> = fc.oneof(
 /** Rejects at the first difference. */
 export async function compareMember(program: Program, reached: Reached): Promise<void> {
   const model = new MemberModel(program, reached)
-  const { network, run } = await openMember(program.ensemble)
+  // No scripted connection or leader times out, so ELECTION-39 and ELECTION-59 must not apply.
+  const { network, run } = await openMember(program.ensemble, { tickTime: 1_000_000 })
   for (const [at, command] of program.commands.entries()) {
     // A member looks only when it has no role.
     if (command.type === 'LOOK' && model.spec.isLooking) continue
@@ -48,13 +49,14 @@ export async function compareMember(program: Program, reached: Reached): Promise
   }
 }
 
-async function openMember(ensemble: Ensemble) {
+/** Starts server 1 with these keys of zoo.cfg, and a connection from each other server. */
+export async function openMember(ensemble: Ensemble, keys: Readonly<Record<string, number>>) {
   const { voters } = serverOf(sid, ensemble)
-  // No scripted connection or leader times out, so ELECTION-39 and ELECTION-59 must not apply.
-  const keys = { tickTime: 1_000_000 }
   const read = readConfig(configFile([...voters, ...ensemble.observers], voters.length, keys), 'zoo.cfg')
   const configuration = new Configuration(read.ensemble!, { isVersioned: false, logger: silent })
-  const network = new MemoryNetwork((bytes) => formatSent(fromWire(readNotification(bytes.subarray(4)))))
+  const network = new MemoryNetwork((bytes) =>
+    bytes.readInt32BE() < 0 ? 'initial message' : formatSent(fromWire(readNotification(bytes.subarray(4)))),
+  )
   const clock = new ManualClock()
   const election = await openElection(
     { sid: BigInt(sid), configuration, config: read.config, network, clock, logger: silent },
@@ -74,7 +76,7 @@ async function openMember(ensemble: Ensemble) {
       links.get(command.from)!.deliver(Buffer.concat([Buffer.of(0, 0, 0, bytes.length), bytes]))
     }
   }
-  return { network, run }
+  return { network, links, run }
 }
 
 const formatSent = ({ state, vote, round }: Omit<Heard, 'from'>): string =>
