@@ -48,7 +48,7 @@ export class LeaderRig implements LeaderHost {
   private writes: (() => void) | undefined
   private readonly streams = new Map<number, string[]>()
   private readonly sids = new Map<number, number>()
-  private readonly ids = new Map<number, number>()
+  readonly ids = new Map<number, number>()
   /** Connections that neither side has ended. */
   private readonly open = new Set<number>()
   private nextId = 1
