@@ -30,8 +30,9 @@ for (const [model, bounds] of whole)
 const small: readonly Bounds[] = [
   { servers: 1, observers: 1, history: 1, epochs: 1, transactions: 2, crashes: 0, symmetry: false },
   { servers: 2, history: 1, epochs: 2, transactions: 1, crashes: 1, symmetry: false },
+  { servers: 1, observers: 1, epochs: 1, transactions: 1, crashes: 0, snap: true, symmetry: false },
 ]
-test.serial('the variants that the spec is shipped with break the same rules', async (t) => {
+test.serial('the shipped variants violate the same rules', async (t) => {
   t.timeout(900_000)
   const broken = new Set<string>()
   for (const variant of shippedVariants)
