@@ -11,7 +11,7 @@ import { sessionLifeMachine } from '../../src/core/session/session-life-machine.
 import { runs } from '../support/runs.js'
 import { compare } from './session/comparison.js'
 import { localSessionPaths, sessionPaths } from './session/paths.js'
-import { plainPrograms, programs, regressions } from './session/programs.js'
+import { keepAlivePrograms, plainPrograms, programs, regressions } from './session/programs.js'
 import { standalonePrograms } from './session/standalone.js'
 import { sideBySide } from './support/side-by-side.js'
 import { TransitionCoverage } from './support/transition-coverage.js'
@@ -27,6 +27,10 @@ test.serial(
     t.deepEqual(coverage.missed(sessionMachine, localSessionMachine, sessionLifeMachine), [])
   },
 )
+
+test.serial('SESSION-25: each kind of request keeps its session alive, except auth', async (t) => {
+  for (const program of keepAlivePrograms) await t.notThrowsAsync(compare(program, new TransitionCoverage()))
+})
 
 test.serial(
   'SESSION-30, SESSION-43, SESSION-70: a standalone server expires and renews sessions as the spec does',

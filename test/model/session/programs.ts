@@ -105,6 +105,16 @@ export const plainPrograms: readonly Program[] = Object.values(blocks).flatMap((
   ).map(([kind, chosen]) => ({ kind, commands: block({ ...chosen, requests: ['write', 'read'] }) })),
 )
 
+/** Each sends only one kind of request for longer than its session's timeout, to the leader or to a learner. */
+export const keepAlivePrograms: readonly Program[] = (
+  ['read', 'auth', 'write', 'own', 'ownInMulti'] as const
+).flatMap((request) =>
+  [1, 2].map((sid) => ({
+    kind: 'global',
+    commands: [open('a', sid), ...[2, 2, 2].flatMap((ticks) => [send('a', request), wait(ticks)])],
+  })),
+)
+
 /** Programs on which server and spec have differed, by the seed that found each. */
 export const regressions: Readonly<Record<number, Program>> = {
   765635535: {
