@@ -2,7 +2,7 @@
  * The syntax of distinguished names, which `x509` entries have (ACL-47): `CN=ann,O=Example`.
  *
  * A name is a list of `type=value` parts, and may be empty. A type is a keyword or a numeric OID. A value is quoted text,
- * `#` with hexadecimal bytes, or plain text. Each constant is the regular expression of one of these pieces.
+ * `#` with hexadecimal bytes, or plain text. Each constant is the regular expression of one of these parts.
  */
 
 const names =

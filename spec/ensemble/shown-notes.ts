@@ -1,4 +1,4 @@
-/** What a server's step shows, whether or not its actions note it: a variant's own actions are judged by their effects. */
+/** What a server's step shows, whether or not its actions note it: a variant's own actions are checked by their effects. */
 import type { Note, Txn } from '../broadcast/broadcast-types.js'
 import type { LeaderContext } from '../broadcast/leader-context.js'
 import { isSame } from '../broadcast/store.js'

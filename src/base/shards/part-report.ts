@@ -41,7 +41,7 @@ export interface PartReport extends PartResults {
   readonly part: Shard
   /** `begun` is what a part leaves behind that was killed. */
   readonly state: 'begun' | 'done' | 'stopped'
-  /** What a piece of work is called, such as `seeds`, and how many this part has. */
+  /** What a unit of work is called, such as `seeds`, and how many this part has. */
   readonly pieces: string
   readonly planned: number
   readonly seconds: number

@@ -1,4 +1,4 @@
-/** A part of a run that several machines share: every Nth piece of work. The pieces are the same for every N. */
+/** A part of a run that several machines share: every Nth unit of work. The units are the same for every N. */
 
 export interface Shard {
   /** From 1 to `of`. */

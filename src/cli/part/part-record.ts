@@ -52,7 +52,7 @@ export class PartRecord {
     this.covered = covered
   }
 
-  /** A piece of work has ended. */
+  /** A unit of work has ended. */
   ran(findings: readonly PartFinding[] = []): void {
     this.results = { ...this.results, ran: this.results.ran + 1 }
     if (performance.now() - this.savedAt > every) this.save('begun')

@@ -112,7 +112,7 @@ export class ProxyConnection {
     this.sockets.client.write(bytes)
   }
 
-  /** Lets the answers pass that wait, all in one piece. */
+  /** Forwards the held replies in one write. */
   release(): void {
     const frames = this.waiting.server.splice(0)
     for (const { letThrough } of frames) letThrough()

@@ -104,7 +104,7 @@ export class Outages {
   }
 }
 
-/** So often a piece of work is begun that finds the target gone. */
+/** The maximum number of attempts at a task that finds the target down. */
 const maxAttempts = 3
 
 type Attempt<T> = { readonly value: T } | { readonly error: Error }
