@@ -28,15 +28,18 @@ export async function runClientCase(each: ClientCase, options: ClientStageOption
   for (let tried = 1; ; tried++) {
     const stopMeasuring = measureStalls()
     const stage = new ClientStage(options)
-    let stall = 0
+    let [stall, hasLeft] = [0, false]
     // A server that waits for its disk is as silent as a process that doesn't run.
-    const outcome = await runOnce(each, stage).finally(() => {
+    const outcome = await runOnce(each, stage).finally(async () => {
+      hasLeft = stage.connections.some(({ isLeftByClient }) => isLeftByClient)
+      await stage.clear()
       stall = stage.allConnections.reduce((max, { maxDelay }) => Math.max(max, maxDelay), stopMeasuring())
     })
     const { result, verdict, strayLine } = outcome
     // What the oracle finds doesn't depend on the time.
     if (result.outcome === 'broken' ? verdict === undefined : verdict?.findings.length) return outcome
-    if (stall < (result.outcome === 'kept' ? silence : maxStall)) return outcome
+    // Some clients leave sooner. The calls and events that they lose with the connection can hide a mistake.
+    if (stall < (result.outcome === 'kept' && !hasLeft ? silence : maxStall)) return outcome
     if (tried < tries) continue
     if (result.outcome !== 'broken') return outcome
     return {
@@ -82,13 +85,9 @@ async function runOnce(each: ClientCase, stage: ClientStage): Promise<Outcome> {
       throw new SkippedCase('the client has ended its session by its own clock (CLIENT-85)')
     if (deviation !== undefined) throw deviation
   }
-  try {
-    const result = await resultOf(each, run, { transcript: [], choices: stage.choices })
-    if (result.outcome === 'skipped') return { result, strayLine: stage.strayLine }
-    const printed = stage.adapter.output.split('\n').filter(Boolean).slice(-3)
-    const transcript = [...shortened(stage.lines), ...printed.map((line) => `stderr: ${clipped(line)}`)]
-    return { result: { ...result, transcript }, ...(verdict && { verdict }), strayLine: stage.strayLine }
-  } finally {
-    await stage.clear()
-  }
+  const result = await resultOf(each, run, { transcript: [], choices: stage.choices })
+  if (result.outcome === 'skipped') return { result, strayLine: stage.strayLine }
+  const printed = stage.adapter.output.split('\n').filter(Boolean).slice(-3)
+  const transcript = [...shortened(stage.lines), ...printed.map((line) => `stderr: ${clipped(line)}`)]
+  return { result: { ...result, transcript }, ...(verdict && { verdict }), strayLine: stage.strayLine }
 }

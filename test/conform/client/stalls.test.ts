@@ -1,15 +1,19 @@
-/** The client is not blamed for a stall of the suite. */
+/** A stall of the suite neither blames nor excuses the client. */
+import { connect } from 'node:net'
 import test from 'ava'
 import type { ClientCase } from '../../../src/conform/client/client-case.js'
 import { runClientCase } from '../../../src/conform/client/run-client-case.js'
 import { atNight, onPosix } from '../../support/skips.js'
+import { waitFor } from '../../support/until.js'
+
+const stall = () => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1050)
 
 /** A case that fails whenever this process stalls in it, which happens a number of times. */
 function stalling(times: number): ClientCase {
   const run: ClientCase['run'] = async (stage) => {
     stage.launch(await stage.proxy())
     if (times-- === 0) return
-    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1050)
+    stall()
     stage.deviates('CLIENT-20', 'pings-late', 'the client sends nothing', [])
   }
   return { name: 'CLIENT-20: a case', rules: ['CLIENT-20'], file: '', run }
@@ -17,8 +21,26 @@ function stalling(times: number): ClientCase {
 
 const options = { command: 'cat >/dev/null', replyTimeout: 1000 }
 
-onPosix(test.serial)('a case that fails during a stall is played again', async (t) => {
+onPosix(test.serial)('a case that fails during a stall runs again', async (t) => {
   t.is((await runClientCase(stalling(1), options)).result.outcome, 'kept')
+})
+
+onPosix(test.serial)('a case that passes runs again if the client has left during a stall', async (t) => {
+  let runs = 0
+  const run: ClientCase['run'] = async (stage) => {
+    const proxy = await stage.proxy()
+    stage.launch(proxy)
+    if (++runs > 1) return
+    const socket = connect(proxy.port, '127.0.0.1')
+    // The length of a handshake.
+    socket.write(Buffer.of(0, 0, 0, 45))
+    await waitFor(() => stage.connections.length > 0)
+    stall()
+    socket.destroy()
+    await waitFor(() => stage.connections[0]!.endedAt !== undefined)
+  }
+  await runClientCase({ ...stalling(0), run }, options)
+  t.true(runs > 1)
 })
 
 atNight(onPosix(test.serial))('a case that stalls each time is skipped', async (t) => {

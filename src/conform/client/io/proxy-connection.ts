@@ -94,6 +94,11 @@ export class ProxyConnection {
     })
   }
 
+  /** Whether the client has closed or reset it, and not the suite or the server. */
+  get isLeftByClient(): boolean {
+    return this.endedAt !== undefined && this.closer !== 'the server'
+  }
+
   /** The longest time in which the server owed an answer and sent nothing, in milliseconds. */
   get maxDelay(): number {
     const open = (this.endedAt ?? performance.now()) - (this.owedSince ?? Infinity)
