@@ -27,7 +27,8 @@ interface Run {
 }
 
 function check(...args: readonly string[]): Run {
-  const process_ = spawn(process.execPath, [cliPath, 'check', ...bounds, ...args])
+  // Newer Nodes let the young generation grow by over 100 MB, at times that vary from run to run.
+  const process_ = spawn(process.execPath, ['--max-semi-space-size=8', cliPath, 'check', ...bounds, ...args])
   let [text, errors] = ['', '']
   process_.stdout.on('data', (more) => (text += String(more)))
   process_.stderr.on('data', (more) => (errors += String(more)))
