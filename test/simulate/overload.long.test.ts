@@ -10,8 +10,13 @@ import { firstSeed, runs } from '../support/runs.js'
 
 const size = { servers: 3, observers: 1, clients: 2, duration: 15_000, overload: true }
 const count = runs(10)
+const seeds = new Set([
+  // A learner with a slow disk answers a handshake after the new session has expired (SESSION-27).
+  5178555,
+  ...Array.from({ length: count }, (_, at) => firstSeed(count) + at),
+])
 
-for (let seed = firstSeed(count); seed < firstSeed(count) + count; seed++)
+for (const seed of seeds)
   test.serial(`WIRE-84, WIRE-86, WIRE-87: abusive clients break no rule, with seed ${seed}`, async (t) => {
     const schedule = drawSchedule(seed, size)
     const { violation } = await runSchedule(schedule)

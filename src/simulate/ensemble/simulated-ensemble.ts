@@ -96,7 +96,7 @@ export class SimulatedEnsemble {
     this.durable,
   )
   private readonly histories = new Map<bigint, ClientHistory>()
-  /** Sessions that have expired before any client got them. Only a thin link delays a learner for so long. */
+  /** Sessions that have expired before any client got them (SESSION-27). Only a thin link or overload delays a learner for so long. */
   private readonly unclaimed = new Set<bigint>()
   private readonly servedEpochs = new Map<string, number>()
   private readonly endedInEpoch = new Map<SessionId, number>()
@@ -157,7 +157,8 @@ export class SimulatedEnsemble {
         const history = this.histories.get(session)
         history?.ended(zxid)
         this.endedInEpoch.set(session, epochOf(zxid))
-        if (history === undefined && liveness !== undefined) this.unclaimed.add(session)
+        if (history === undefined && (liveness !== undefined || schedule.overload === true))
+          this.unclaimed.add(session)
         this.recipes?.ended(session)
         this.overload?.sessionEnded(session)
         this.liveness?.sessionEnded(session)
