@@ -25,6 +25,18 @@ const faults = [
   ['reconfigure', 'crash', 'split', 'isolate'],
 ] as const
 
+/** Whether each cause is one that no file can decide: a proposal that may be uncommitted, or a change before an epoch whose logs are purged. */
+function isUndecidable({ causes, open, epochs }: ReturnType<typeof postmortem>['report']): boolean {
+  const lacksLogs = epochs.some(({ transactions, loggedBy }) => transactions !== 0 && loggedBy.length === 0)
+  return (
+    causes.length > 0 &&
+    causes.every(
+      ({ zxid, doubt }) =>
+        open!.some((range) => range.first === zxid) || (lacksLogs && doubt?.endsWith('are purged') === true),
+    )
+  )
+}
+
 test('no copy of a simulated ensemble has a fault, and healed ensembles are clean but for unproven proposals', async (t) => {
   t.timeout(3_600_000)
   const counts = { clean: 0, unknown: 0, fault: 0, torn: 0, discarding: 0, changing: 0, unproven: 0 }
@@ -40,9 +52,7 @@ test('no copy of a simulated ensemble has a fault, and healed ensembles are clea
       if (report.epochs.some(({ moments }) => moments.some(({ text }) => text.endsWith('was discarded'))))
         counts.discarding++
       if (servers.some(({ notables }) => notables.length > 0)) counts.changing++
-      const isUnproven =
-        report.causes.length > 0 &&
-        report.causes.every(({ zxid }) => report.open!.some((range) => range.first === zxid))
+      const isUnproven = isUndecidable(report)
       if (isHealed && isUnproven) counts.unproven++
       if (report.verdict === 'fault' || (isHealed && report.verdict !== 'clean' && !isUnproven))
         t.fail(`CLEAN_SEED=${seed}: ${report.sentence}`)
@@ -57,4 +67,12 @@ test('SESSION-53: an ensemble heals after its deposed leader has renewed a sessi
   for await (const { files, isHealed } of copiesOf(drawSchedule(7_423_590, sizes[3]!, faults[3])))
     if (isHealed) healed.push(postmortem(files, { compression: noCompression, progress: () => {} }))
   t.is(healed[0]?.report.verdict, 'clean')
+})
+
+test('a change that a purged epoch may have undone gets no verdict', async (t) => {
+  const healed = []
+  for await (const { files, isHealed } of copiesOf(drawSchedule(688_528, sizes[0]!, faults[0])))
+    if (isHealed) healed.push(postmortem(files, { compression: noCompression, progress: () => {} }).report)
+  t.is(healed[0]?.verdict, 'unknown')
+  t.true(isUndecidable(healed[0]!))
 })
