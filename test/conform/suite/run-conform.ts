@@ -11,5 +11,6 @@ export async function runConformUntil(
 ): Promise<{ code: number; text: string }> {
   const output = kept()
   const code = await conformWith(args, output, signal)
-  return { code, text: output.text() || output.said() }
+  // On a busy machine, lines of progress precede the message.
+  return { code, text: output.text() || output.said().replaceAll(/^\d+ of \d+ cases played\n/gm, '') }
 }
