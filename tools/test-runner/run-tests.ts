@@ -3,6 +3,7 @@
  * its result. Nothing is repeated. One line of progress replaces the lines of passed tests, and skipped tests are counted by reason.
  *
  * `--computing` runs only the files that are marked with `computes`, and `--communicating` only the others.
+ * `--background` runs only those that are marked with both `computes` and `large`, and `--foreground` only the others.
  * `--all-installed` implies `--gate`, and fails the run if a test was skipped for a missing package.
  * `--gate` adds the large runs of the quick tests. Named files always have them.
  * `--times` lists the processor time of all files.
@@ -27,6 +28,8 @@ const flags = [
   '--times',
   '--computing',
   '--communicating',
+  '--background',
+  '--foreground',
   '--all-installed',
 ] as const
 const has = (flag: (typeof flags)[number]): boolean => process.argv.includes(flag)
@@ -49,6 +52,7 @@ async function runTests(given: readonly string[]): Promise<boolean> {
     .filter((path) => set === 'night' || setOf(path) === set)
     .map(readTestFile)
     .filter(({ computes }) => !has(computes ? '--communicating' : '--computing'))
+    .filter(({ computes, isLarge }) => !has(computes && isLarge ? '--foreground' : '--background'))
   const files = inSet.filter(({ isLarge }) => !(isSmall && isLarge))
   if (process.env['ZOOSPEC_BUILT'] === undefined)
     buildForTests(!isSelected ? files.map(({ path }) => path) : named.length > 0 ? named : tests)
