@@ -32,8 +32,16 @@ function client(request = set, localSessions = false) {
   if (localSessions) order.openLocal(session, 4000)
   const header = { clientId: session, cxid: 0, zxid: 1n, time: 1, type: -10 }
   order.take({ header, txn: { op: 'createSession', timeOut: 4000 } })
-  const shared: Shared = { order, acknowledged: 0n, unvalidated: 0, validated: 0, answered: 0, expired: 0 }
-  return { order, history: new ClientHistory(session, shared, 1) }
+  const shared: Shared = {
+    order,
+    acknowledged: 0n,
+    unvalidated: 0,
+    validated: 0,
+    answered: 0,
+    expired: 0,
+    lostLocal: 0,
+  }
+  return { order, shared, history: new ClientHistory(session, shared, 1) }
 }
 
 const breaks = (t: ExecutionContext, rule: string, work: () => void) =>
@@ -136,4 +144,22 @@ test('SESSION-20, SESSION-41, SESSION-42: which clients get a session, and with 
   breaks(t, 'SESSION-41', () => validateHandshake(order, { ...asked, hasPassword: false }, given))
   breaks(t, 'SESSION-42', () => validateHandshake(order, { ...asked, wasAlive: false }, given))
   breaks(t, 'SESSION-42', () => validateHandshake(order, asked, { ...given, timeOut: 0 }))
+})
+
+test('SESSION-51: a leader that has called a session expired takes no later write of it', (t) => {
+  const { history } = client()
+  for (const xid of [1, 2, 3]) history.ask(xid, set, 1)
+  history.ordered(1, ErrorCode.SessionExpired, 2n)
+  breaks(t, 'SESSION-51', () => history.ordered(2, 0, 3n))
+  t.notThrows(() => history.ordered(3, 0, 0x1_0000_0001n))
+})
+
+test('SESSION-92: local sessions excuse no loss of a global one', (t) => {
+  const { order, shared, history } = client(set, true)
+  order.openLocal(8n, 4000)
+  for (const each of [history, new ClientHistory(8n, shared, 1)]) {
+    each.claims()
+    each.expired()
+  }
+  t.like(shared, { expired: 2, lostLocal: 1 })
 })

@@ -6,6 +6,7 @@ import { runSchedule } from '../../src/simulate/ensemble/run-schedule.js'
 import { readSchedule, scheduleText } from '../../src/simulate/ensemble/schedule-file.js'
 import { importMutated } from '../../tools/mutants/import-mutated.js'
 import { overloadMutants } from '../../tools/mutants/list/overload.js'
+import type { Mutant } from '../../tools/mutants/mutant.js'
 import { firstSeed, runs } from '../support/runs.js'
 
 const size = { servers: 3, observers: 1, clients: 2, duration: 15_000, overload: true }
@@ -23,14 +24,21 @@ for (const seed of seeds)
     t.is(violation, undefined, scheduleText(schedule))
   })
 
+async function loadBroken(mutant: Mutant): Promise<typeof runSchedule> {
+  const broken = await importMutated('dist/src/simulate/ensemble/run-schedule.js', mutant)
+  return (broken as { runSchedule: typeof runSchedule }).runSchedule
+}
+
 for (const mutant of overloadMutants)
   test.serial(`${mutant.rules.join(', ')}: the simulation finds ${mutant.id}`, async (t) => {
-    const broken = (await importMutated('dist/src/simulate/ensemble/run-schedule.js', mutant)) as {
-      runSchedule: typeof runSchedule
-    }
-    const { violation } = await broken.runSchedule(mutant.schedule)
+    const { violation } = await (await loadBroken(mutant))(mutant.schedule)
     t.is(violation?.rule, mutant.rules[0], violation?.message)
   })
+
+test.serial('WIRE-87: slow faults do not excuse a leader that drops every learner', async (t) => {
+  const run = await loadBroken(overloadMutants.find(({ id }) => id === 'leader-drops-every-learner')!)
+  for (const seed of [1, 3, 4]) t.is((await run(drawSchedule(seed, size))).violation?.rule, 'WIRE-87')
+})
 
 test('a schedule with overload is read as it was written, and its faults need the small limits', (t) => {
   const schedule = drawSchedule(1, size)

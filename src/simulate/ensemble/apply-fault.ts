@@ -14,6 +14,7 @@ type MachineFault = Exclude<
 
 export function applyFault(ensemble: SimulatedEnsemble, fault: Fault): void {
   const { queue, network } = ensemble
+  ensemble.faults.add(fault)
   ensemble.reached.begin(fault.type)
   ensemble.story.add('fault', JSON.stringify(fault))
   queue.after('for' in fault ? fault.for : 1000, () => ensemble.reached.end(fault.type))
@@ -160,6 +161,7 @@ export function healQuorum(ensemble: SimulatedEnsemble, sids: readonly number[])
   const members = sids.map((sid) => ensemble.member(sid))
   network.latency = usualLatency
   network.names?.heal()
+  ensemble.faults.heal(sids)
   for (const { host: from } of members) {
     network.slowHosts.delete(from)
     for (const { host: to } of members) {
@@ -175,6 +177,7 @@ export function healAll(ensemble: SimulatedEnsemble): void {
   const { network, members, clients } = ensemble
   for (const client of clients) client.endFaults()
   network.healAll()
+  ensemble.faults.heal()
   network.latency = usualLatency
   members.forEach(healMachine)
 }

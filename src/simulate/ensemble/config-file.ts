@@ -2,8 +2,6 @@
 import { digestOf } from '../../../spec/acl/acl-model.js'
 
 export const clientPort = 2181
-/** Ticks. */
-export const syncLimit = 4
 
 /** The password of the superuser, who changes the members. */
 export const password = 'secret'
@@ -31,7 +29,7 @@ export function configFile(
     clientPort,
     tickTime: 500,
     initLimit: 6,
-    syncLimit,
+    syncLimit: 4,
     snapCount: 200,
     preAllocSize: 64,
     '4lw.commands.whitelist': '*',

@@ -5,7 +5,7 @@ import type { Random } from '../../base/random/random.js'
 import { clientPort } from './config-file.js'
 import type { EventQueue } from './event-queue.js'
 import type { ClientHistory } from './oracle/client-history.js'
-import type { Hello } from './oracle/handshake.js'
+import type { Greeting, Hello } from './oracle/handshake.js'
 import type { Requests } from './workload.js'
 
 export interface EnsembleClient {
@@ -48,8 +48,8 @@ export interface EnsembleClientOptions extends ClientMachine {
   /** Its requests, instead of the usual ones. */
   readonly requests?: Requests
   historyOf(session: SessionId, connection: number): ClientHistory
-  /** Whether some leader may take the session for alive. */
-  mayRenew(session: SessionId): boolean
+  /** Called when the client sends its handshake to a host. */
+  greeted(host: string, greeting: Greeting): Hello
   sessionOpened(asked: Hello, response: ConnectResponse): void
   /** Runs the checks of what it receives. */
   validate(work: () => void): void

@@ -75,12 +75,13 @@ export async function runSchedule(schedule: Schedule, options: RunOptions = {}):
   const recovery = await recover(ensemble)
   await endOverload(ensemble)
   await ensemble.runUntil(queue.now + aftermath)
-  const { expired } = ensemble.shared
+  // SESSION-92: a local session ends for a client that moves.
+  const countExpired = () => ensemble.shared.expired - ensemble.shared.lostLocal
+  const expired = countExpired()
   await ensemble.runUntil(queue.now + afterLoad)
   await settle(ensemble)
   ensemble.validate(() => {
-    // SESSION-92: a local session ends for a client that moves.
-    if (schedule.localSessions !== true && ensemble.shared.expired > expired)
+    if (countExpired() > expired)
       throw new Violation('SERVICE-56', 'a session expired without a fault while its client was connected')
     compareTrees(ensemble)
     compareSessions(ensemble)

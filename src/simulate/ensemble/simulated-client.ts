@@ -189,7 +189,7 @@ export class SimulatedClient implements EnsembleClient {
     this.connections++
     this.serverEpoch = this.options.epochAt(host)
     this.heardAt = queue.now
-    const asked = this.greet(client)
+    const asked = this.greet(client, host)
     queue.after(this.connectTimeout / 3, () => {
       if (client.response === undefined) client.destroy()
     })
@@ -207,19 +207,14 @@ export class SimulatedClient implements EnsembleClient {
     }
   }
 
-  private greet(client: Client): Hello {
-    const { random, timeOut, mayRenew } = this.options
+  private greet(client: Client, host: string): Hello {
+    const { random, timeOut, greeted } = this.options
     const { session, history } = this
     const hasPassword = session === undefined || random.below(30) > 0
     const own = session && { sessionId: session.id, passwd: hasPassword ? session.passwd : Buffer.alloc(16) }
     history?.claims()
     void client.greet({ timeOut, lastZxidSeen: history?.lastSeen ?? 0n, ...own }).catch(() => {})
-    return {
-      timeOut,
-      session: session?.id ?? 0n,
-      hasPassword,
-      wasAlive: session !== undefined && mayRenew(session.id),
-    }
+    return greeted(host, { timeOut, session: session?.id ?? 0n, hasPassword })
   }
 
   private take(client: Client, asked: Hello): void {

@@ -1,7 +1,6 @@
 /** An ensemble on simulated machines, with its clients and checks. It runs one schedule. */
 import type { Settings } from '../../../spec/tree/tree-types.js'
-import { epochOf } from '../../core/tree/zxid.js'
-import type { SessionId, Zxid } from '../../../spec/vocabulary/index.js'
+import type { Zxid } from '../../../spec/vocabulary/index.js'
 import type { Logger } from '../../base/platform/logger.js'
 import { Random } from '../../base/random/random.js'
 import type { EstablishedWith } from '../../server/ensemble/role.js'
@@ -17,14 +16,16 @@ import { drawLimits } from '../overload/small-limits.js'
 import { RecipesInUse } from '../recipes/recipes-in-use.js'
 import { type Workloads, workloads } from '../recipes/workloads.js'
 import { Administrator } from './administrator.js'
-import { changingKeys, configFile, password, syncLimit } from './config-file.js'
+import { changingKeys, configFile, password } from './config-file.js'
 import type { EnsembleClient, EnsembleClientOptions } from './ensemble-client.js'
 import { EventQueue } from './event-queue.js'
 import type { Schedule } from './fault.js'
 import { ActiveMembers } from './oracle/active-members.js'
 import { ClientHistory, type Shared } from './oracle/client-history.js'
 import { CommitOrder } from './oracle/commit-order.js'
-import { validateHandshake } from './oracle/handshake.js'
+import { Handshakes } from './oracle/handshake.js'
+import { InjectedFaults } from './oracle/injected-faults.js'
+import { Roles } from './oracle/roles.js'
 import { DurableData } from './oracle/durable-data.js'
 import { ProofSteps } from './oracle/proof-steps.js'
 import { DurableQuorum } from './oracle/durable-quorum.js'
@@ -96,10 +97,9 @@ export class SimulatedEnsemble {
     this.durable,
   )
   private readonly histories = new Map<bigint, ClientHistory>()
-  /** Sessions that have expired before any client got them (SESSION-27). Only a thin link or overload delays a learner for so long. */
-  private readonly unclaimed = new Set<bigint>()
-  private readonly servedEpochs = new Map<string, number>()
-  private readonly endedInEpoch = new Map<SessionId, number>()
+  readonly faults: InjectedFaults
+  readonly roles: Roles
+  readonly handshakes: Handshakes
   private readonly hosts: readonly string[]
   private readonly settings: Settings
   private clientsBegun = 0
@@ -129,6 +129,8 @@ export class SimulatedEnsemble {
       ...steering?.config,
     }
     const { config, ensemble } = readConfig(configFile(sids, servers, keys), 'zoo.cfg')
+    this.faults = new InjectedFaults(this.queue, sids, config)
+    this.roles = new Roles(this.faults, servers)
     const limits = deriveLimits(config, small?.scale)
     if (small !== undefined) this.overload = new Overload(this, limits)
     if (liveness !== undefined) this.liveness = new Liveness(this, liveness, limits)
@@ -156,9 +158,7 @@ export class SimulatedEnsemble {
       ended: (session, zxid) => {
         const history = this.histories.get(session)
         history?.ended(zxid)
-        this.endedInEpoch.set(session, epochOf(zxid))
-        if (history === undefined && (liveness !== undefined || schedule.overload === true))
-          this.unclaimed.add(session)
+        this.handshakes.ended(session, zxid)
         this.recipes?.ended(session)
         this.overload?.sessionEnded(session)
         this.liveness?.sessionEnded(session)
@@ -168,7 +168,10 @@ export class SimulatedEnsemble {
         })
       },
     })
-    const counts = { unvalidated: 0, validated: 0, answered: 0, expired: 0 }
+    const { order, queue, roles, faults } = this
+    const detection = tickTime * (config.syncLimit + 1)
+    this.handshakes = new Handshakes({ order, queue, roles, faults, expiryDelay: detection })
+    const counts = { unvalidated: 0, validated: 0, answered: 0, expired: 0, lostLocal: 0 }
     this.shared = { order: this.order, acknowledged: 0n, ...counts }
     if (schedule.recipes !== undefined)
       this.recipes = new RecipesInUse({
@@ -179,7 +182,7 @@ export class SimulatedEnsemble {
         story: this.story,
         queue: this.queue,
         tickTime,
-        grace: schedule.faults.every(({ fault }) => 'client' in fault) ? 0 : tickTime * (syncLimit + 1),
+        grace: (host, since) => (roles.isFaultlessSince(this.sidOf(host), since) ? 0 : detection),
         validate: (work) => this.validate(work),
       })
     if (isReadOnly)
@@ -260,6 +263,7 @@ export class SimulatedEnsemble {
     try {
       await this.queue.runUntil(time, () => {
         this.reached.record(this.members)
+        this.roles.endTerms(this.queue.now, this.overload !== undefined && this.administrator === undefined)
         this.overload?.check()
         return this.violation !== undefined
       })
@@ -301,12 +305,12 @@ export class SimulatedEnsemble {
 
       timeOut: random.pick(timeOuts),
       ...(this.liveness && { minPause: livenessKeys.tickTime }),
-      epochAt: (host) => this.servedEpochs.get(host) ?? 0,
-      mayRenew: (session) => this.mayRenew(session),
+      epochAt: (host) => this.roles.epochOf(this.sidOf(host)),
+      greeted: (host, greeting) => this.handshakes.sent(this.sidOf(host), greeting),
       sessionOpened: (asked, response) => {
         if (localSessions === true && asked.session === 0n)
           this.order.openLocal(response.sessionId, response.timeOut)
-        validateHandshake(this.order, asked, response, this.unclaimed.delete(response.sessionId))
+        this.handshakes.answered(asked, response)
       },
       historyOf: (session, connection) => {
         const history = new ClientHistory(session, this.shared, connection)
@@ -317,12 +321,8 @@ export class SimulatedEnsemble {
     }
   }
 
-  /** SESSION-53: a deposed leader doesn't know that its successor has ended a session. */
-  private mayRenew(session: SessionId): boolean {
-    const ended = this.endedInEpoch.get(session) ?? 0
-    const isUnaware = ({ server }: SimulatedMember, at: number) =>
-      server?.mode === 'leading' && (this.servedEpochs.get(this.hosts[at]!) ?? ended) < ended
-    return this.order.isAlive(session) || this.members.some(isUnaware)
+  private sidOf(host: string): number {
+    return this.hosts.indexOf(host) + 1
   }
 
   private appended(sid: bigint, transaction: Transaction, after: Zxid): void {
@@ -344,7 +344,7 @@ export class SimulatedEnsemble {
   }
 
   private established(sid: bigint, epoch: number, isLeader: boolean, data: EstablishedWith): void {
-    this.servedEpochs.set(this.hosts[Number(sid) - 1]!, epoch)
+    this.roles.established(this.member(Number(sid)), epoch, isLeader)
     this.validate(() => {
       this.proof?.established(this.member(Number(sid)), data)
       if (!isLeader) {

@@ -24,6 +24,8 @@ import type { Member } from '../../server/config/members.js'
 import { ClientPort } from './client-port.js'
 import { type ClockError, MachineClock } from './machine-clock.js'
 import type { SimulatedNetwork } from './network.js'
+import { DurableData } from './oracle/durable-data.js'
+import { maxSyncTime } from './oracle/injected-faults.js'
 
 /** A crash after which nothing is left that was not synced. */
 export const nothingKept = { part: () => 0 }
@@ -104,7 +106,7 @@ export class SimulatedMember {
   constructor(readonly options: SimulatedMemberOptions) {
     this.clock = new MachineClock(options.network.queue, this.clockError)
     this.kept = new KeptConfiguration(options.ensemble)
-    this.syncTime = options.random.pick([3, 3, 15, 60])
+    this.syncTime = options.random.pick([3, 3, 15, maxSyncTime])
   }
 
   get sid(): bigint {
@@ -327,13 +329,12 @@ export class SimulatedMember {
   }
 }
 
-/** The exception of BROADCAST-85. */
-export function isLeftOut({ server }: SimulatedMember, leader: SimulatedMember): boolean {
-  return (
-    server?.isStarted === true &&
-    server.core === undefined &&
-    server.epochs.accepted > leader.server!.epochs.current
-  )
+const durable = new DurableData()
+
+/** The exception of BROADCAST-85, by the epochs on both disks. */
+export function isLeftOut({ server, disk }: SimulatedMember, leader: SimulatedMember): boolean {
+  const isWaiting = server?.isStarted === true && server.core === undefined
+  return isWaiting && durable.epoch(disk, 'acceptedEpoch') > durable.epoch(leader.disk, 'currentEpoch')
 }
 
 /** The ensemble's configurations that a simulated machine has stored (BROADCAST-100). They survive crashes. */

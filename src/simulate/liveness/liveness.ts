@@ -171,6 +171,7 @@ export class Liveness {
   /** Compares all unfinished waits with their bounds. */
   check(): void {
     const { deadlines } = this
+    const { roles } = this.ensemble
     const { commit, expiry, readLag, lateReports, answer } = deadlines.bounds
     deadlines.observe(this.isLed)
     // A round of long writes waits for memory and for earlier writes first.
@@ -189,7 +190,7 @@ export class Liveness {
         probeTimeout +
           expiry +
           (probeLoads[kind].thinLink === 'down' ? readLag : 0) +
-          (this.isInQuorum(member) ? 0 : lateReports),
+          (this.isInQuorum(member) || roles.isFaultlessSince(Number(member.sid), at) ? 0 : lateReports),
         () =>
           `session ${formatHex(session)} of a dead client (${kind}) of server ${member.sid} doesn't expire`,
       )
@@ -242,7 +243,9 @@ export class Liveness {
     const place = this.probes.get(probe)!
     // WIRE-86, WIRE-92: other slow readers may hold the memory for replies until a reader's wait times out.
     const isStarved =
-      probeLoads[place.kind].thinLink === 'down' && queue.now - probe.waitsSince >= probeTimeout
+      probeLoads[place.kind].thinLink === 'down' &&
+      queue.now - probe.waitsSince >= probeTimeout &&
+      this.hasRivals(place.member, probe.waitsSince)
     if (this.isProtected(probe) && !isStarved)
       throw new Violation(
         'WIRE-92',
@@ -253,10 +256,25 @@ export class Liveness {
       this.dead.set(sessionId, { ...place, at: queue.now })
   }
 
+  /** Whether the schedule has given a server several clients that may hold its memory since some time. */
+  private hasRivals({ sid }: SimulatedMember, since: number): boolean {
+    const { schedule, queue } = this.ensemble
+    const counts = schedule.faults.map(({ at, fault }) =>
+      'count' in fault &&
+      fault.sid === Number(sid) &&
+      at <= queue.now &&
+      at + fault.for + this.deadlines.bounds.expiry >= since
+        ? fault.count
+        : 0,
+    )
+    return counts.reduce((sum, count) => sum + count, 0) > 1
+  }
+
   /** Whether neither a probe nor a fault justifies the end of its connection or its session. Slow uploads yield (WIRE-92). */
   private isProtected(probe: Probe): boolean {
     const { kind, member, core } = this.probes.get(probe)!
-    if (!probe.isOnTime || probe.isDead || probeLoads[kind].thinLink === 'up') return false
+    if (probe.sessionId === 0n || this.ensemble.handshakes.isAtRisk(probe.sessionId)) return false
+    if (probe.isDead || probeLoads[kind].thinLink === 'up') return false
     const isServed = this.isInQuorum(member) && core !== undefined && member.server?.core === core
     return isServed && this.isLed && this.ensemble.queue.now >= this.deadlines.stableSince
   }

@@ -6,6 +6,7 @@ import { Client } from '../../client/recording-client.js'
 import type { Limits } from '../../server/limits.js'
 import type { EnsembleClientOptions } from '../ensemble/ensemble-client.js'
 import type { ClientHistory } from '../ensemble/oracle/client-history.js'
+import type { Hello } from '../ensemble/oracle/handshake.js'
 import { Violation } from '../ensemble/oracle/violation.js'
 import type { SimulatedNetwork } from '../ensemble/network.js'
 import { minRate, probeTimeout } from './bounds.js'
@@ -29,8 +30,7 @@ export class Probe implements LinkListener {
   /** The time since which the server owes it bytes; Infinity if everything is answered. */
   waitsSince: number
   isDead = false
-  /** SESSION-27: whether its handshake has left most of its session's first timeout. */
-  isOnTime = false
+  private readonly hello: Hello
   private readonly client: Client
   private history: ClientHistory | undefined
   private sent = 0
@@ -46,6 +46,7 @@ export class Probe implements LinkListener {
   ) {
     this.client = new Client(link)
     this.waitsSince = options.queue.now
+    this.hello = options.greeted(link.peer, { timeOut: probeTimeout, session: 0n, hasPassword: true })
     void this.client.greet({ timeOut: probeTimeout })
   }
 
@@ -88,12 +89,8 @@ export class Probe implements LinkListener {
     const { name, queue, load, limits } = options
     switch (event.type) {
       case 'connected':
-        options.sessionOpened(
-          { timeOut: probeTimeout, session: 0n, hasPassword: true, wasAlive: false },
-          event.response,
-        )
+        options.sessionOpened(this.hello, event.response)
         this.history = options.historyOf(this.sessionId, 1)
-        this.isOnTime = queue.now - this.waitsSince < probeTimeout / 3
         this.ping()
         return this.send(load.setUp(`/${name}`, limits))
       case 'notification':

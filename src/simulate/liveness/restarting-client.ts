@@ -60,12 +60,7 @@ export class RestartingClient {
     const { options, session } = this
     const client = new Client(link)
     const { sessionId = 0n, passwd = client.passwd } = session?.granted ?? {}
-    const hello = {
-      timeOut: probeTimeout,
-      session: sessionId,
-      hasPassword: true,
-      wasAlive: options.mayRenew(sessionId),
-    }
+    const hello = options.greeted(link.peer, { timeOut: probeTimeout, session: sessionId, hasPassword: true })
     this.serial++
     session?.history.claims()
     void client.greet({

@@ -6,6 +6,7 @@ import { Client } from '../../client/recording-client.js'
 import type { Limits } from '../../server/limits.js'
 import type { EnsembleClientOptions } from '../ensemble/ensemble-client.js'
 import type { ClientHistory } from '../ensemble/oracle/client-history.js'
+import type { Hello } from '../ensemble/oracle/handshake.js'
 import { Violation } from '../ensemble/oracle/violation.js'
 import type { AbusiveLoad } from './abusive-loads.js'
 
@@ -19,8 +20,7 @@ const slowFrame = 300
 export class AbusiveClient implements LinkListener {
   /** Whether it has asked for the end of its session or its connection. */
   private isLeaving = false
-  /** SESSION-27: whether its handshake has used up much of its session's first timeout. */
-  private isLate = false
+  private readonly hello: Hello
   private readonly client: Client
   private history: ClientHistory | undefined
   private sent = 0
@@ -39,12 +39,13 @@ export class AbusiveClient implements LinkListener {
   ) {
     this.client = new Client(link)
     void this.client.greet({ timeOut })
-    options.queue.after(timeOut / 3, () => (this.isLate = this.history === undefined))
+    this.hello = options.greeted(link.peer, { timeOut, session: 0n, hasPassword: true })
   }
 
   /** Whether its session may expire, or its connection close, without a fault of the server. */
   get mayEnd(): boolean {
-    return this.isLeaving || this.isLate || this.load.mayBeClosed === true
+    const { mayBeClosed, reads } = this.load
+    return this.isLeaving || (mayBeClosed === true && (reads !== 'never' || this.isSetUp))
   }
 
   /** WIRE-86: whether it has waited so long that the server may close a connection that it doesn't read. */
@@ -88,7 +89,7 @@ export class AbusiveClient implements LinkListener {
     const { limits, options } = this
     switch (event.type) {
       case 'connected':
-        options.sessionOpened({ timeOut, session: 0n, hasPassword: true, wasAlive: false }, event.response)
+        options.sessionOpened(this.hello, event.response)
         this.history = options.historyOf(this.sessionId, 1)
         if (this.load.stallsInFrame === true) return this.stall()
         this.ping()

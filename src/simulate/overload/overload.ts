@@ -1,14 +1,15 @@
-/** Runs the abusive clients of a simulation, and validates memory, sessions and roles at every step (WIRE-84, WIRE-86, WIRE-87). */
+/** Runs the abusive clients of a simulation, and validates memory and sessions at every step (WIRE-84, WIRE-86). */
 import type { SessionId } from '../../../spec/vocabulary/index.js'
 import { weigh } from '../../core/tree/txn-size.js'
 import type { Transaction } from '../../core/tree/txn.js'
 import { formatHex } from '../../core/tree/zxid.js'
-import type { EnsembleServer } from '../../server/ensemble/ensemble-server.js'
 import { entryOverhead, type Limits } from '../../server/limits.js'
 import { clientPort } from '../ensemble/config-file.js'
 import type { EnsembleClientOptions } from '../ensemble/ensemble-client.js'
 import type { EventQueue } from '../ensemble/event-queue.js'
-import type { Fault, Schedule } from '../ensemble/fault.js'
+import type { Schedule } from '../ensemble/fault.js'
+import type { Handshakes } from '../ensemble/oracle/handshake.js'
+import type { Roles, Term } from '../ensemble/oracle/roles.js'
 import { Violation } from '../ensemble/oracle/violation.js'
 import type { SimulatedNetwork } from '../ensemble/network.js'
 import type { SimulatedMember } from '../ensemble/simulated-member.js'
@@ -16,7 +17,6 @@ import { endOfFaults } from '../liveness/phase.js'
 import { MemoryOracle } from './memory-oracle.js'
 import { AbusiveClient } from './abusive-client.js'
 import { type AbusiveKind, abusiveLoads } from './abusive-loads.js'
-import { maxPause, slowestDisk } from './small-limits.js'
 
 /** Milliseconds until an abusive client connects again. */
 const retry = 500
@@ -26,6 +26,8 @@ export interface Ensemble {
   readonly queue: EventQueue
   readonly network: SimulatedNetwork
   readonly members: readonly SimulatedMember[]
+  readonly roles: Roles
+  readonly handshakes: Handshakes
   newClientOptions(): EnsembleClientOptions
   validate(work: () => void): void
 }
@@ -34,24 +36,19 @@ export interface Ensemble {
 interface Connected {
   readonly kind: AbusiveKind
   readonly member: SimulatedMember
-  readonly server: EnsembleServer | undefined
+  readonly term: Term | undefined
 }
 
 export class Overload {
-  /** Whether no fault of the schedule justifies the end of a role, or of a live session. Otherwise only memory is validated. */
-  readonly isMild: boolean
-  private hasShed = false
   private readonly memory: MemoryOracle
   private readonly clients = new Map<AbusiveClient, Connected>()
-  private readonly serving = new WeakSet<EnsembleServer>()
 
   constructor(
     private readonly ensemble: Ensemble,
     readonly limits: Limits,
   ) {
-    const { faults, servers, observers } = ensemble.schedule
+    const { servers, observers } = ensemble.schedule
     ensemble.network.readSizes = { client: limits.outputChunk, server: limits.frame }
-    this.isMild = ensemble.schedule.liveness === undefined && faults.every(({ fault }) => isMild(fault))
     this.memory = new MemoryOracle(limits, servers + observers - 1)
   }
 
@@ -74,7 +71,7 @@ export class Overload {
           this.clients.delete(client)
           again()
         })
-        this.clients.set(client, { kind, member, server: member.server })
+        this.clients.set(client, { kind, member, term: ensemble.roles.termOf(Number(member.sid)) })
         queue.after(left(), () => client.retire())
         return client
       })
@@ -83,13 +80,7 @@ export class Overload {
 
   /** Called after every event. */
   check(): void {
-    for (const member of this.ensemble.members) {
-      const { server, sid } = member
-      this.memory.check(member)
-      if (server?.core !== undefined) this.serving.add(server)
-      else if (this.isMild && server !== undefined && this.serving.has(server) && !this.isShedding)
-        throw new Violation('WIRE-87', `server ${sid} has lost its role, although no fault justifies that`)
-    }
+    for (const member of this.ensemble.members) this.memory.check(member)
   }
 
   /** Each znode that a transaction changes has entries in the queues, even if the transaction doesn't name it. */
@@ -127,28 +118,8 @@ export class Overload {
       )
   }
 
-  /** BROADCAST-86: WIRE-87 yields once a member that a fault has slowed down runs into a timeout. */
-  private get isShedding(): boolean {
-    const { members, schedule } = this.ensemble
-    const isSlowed = schedule.faults.some(
-      ({ fault }) => fault.type === 'slowDisk' || fault.type === 'slowLearner',
-    )
-    return (this.hasShed ||=
-      isSlowed && members.some(({ server }) => server !== undefined && hasTimedOut(server)))
+  private isProtected(client: AbusiveClient, { term }: Connected): boolean {
+    const { roles, handshakes } = this.ensemble
+    return roles.isUndisturbed(term) && !client.mayEnd && !handshakes.isAtRisk(client.sessionId)
   }
-
-  private isProtected(client: AbusiveClient, { member, server }: Connected): boolean {
-    return this.isMild && member.server === server && !client.mayEnd && !this.isShedding
-  }
-}
-
-function hasTimedOut(server: EnsembleServer): boolean {
-  const { slowLearners, resignations } = server.metrics.quorum
-  return slowLearners.value + resignations.value > 0
-}
-
-function isMild(fault: Fault): boolean {
-  if (fault.type === 'slowDisk') return fault.factor <= slowestDisk
-  if (fault.type === 'pauseLeader') return fault.for <= maxPause
-  return ['rudeClients', 'slowLearner', 'stopLearner'].includes(fault.type)
 }

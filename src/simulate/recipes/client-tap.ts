@@ -10,6 +10,9 @@ import type { Hello } from '../ensemble/oracle/handshake.js'
 import { Violation } from '../ensemble/oracle/violation.js'
 
 export class ClientTap {
+  /** The host that has sent the last bytes. */
+  heardFrom = ''
+  private host = ''
   private reader: ConnectionReader | undefined
   private readonly messages: ProxiedMessage[] = []
   /** The number of the current connection, to distinguish requests. */
@@ -20,10 +23,11 @@ export class ClientTap {
   private watchesToSet: SetWatches[] = []
 
   constructor(
-    private readonly options: Pick<EnsembleClientOptions, 'historyOf' | 'mayRenew' | 'sessionOpened'>,
+    private readonly options: Pick<EnsembleClientOptions, 'historyOf' | 'greeted' | 'sessionOpened'>,
   ) {}
 
-  opened(): void {
+  opened(host: string): void {
+    this.host = host
     this.connections++
     this.watchesToSet = []
     this.reader = new ConnectionReader((message) => this.messages.push(message))
@@ -34,6 +38,7 @@ export class ClientTap {
   }
 
   received(bytes: Buffer): void {
+    this.heardFrom = this.host
     this.read('server', bytes)
   }
 
@@ -65,8 +70,7 @@ export class ClientTap {
   }
 
   private greets({ sessionId, timeOut }: ConnectRequest): void {
-    const wasAlive = sessionId !== 0n && this.options.mayRenew(sessionId)
-    this.asked = { timeOut, session: sessionId, hasPassword: true, wasAlive }
+    this.asked = this.options.greeted(this.host, { timeOut, session: sessionId, hasPassword: true })
     this.history?.claims()
   }
 

@@ -7,7 +7,7 @@ import { type ClientMachine, connectToAny } from '../ensemble/ensemble-client.js
 
 interface ProcessHostOptions extends ClientMachine {
   /** Called for each new connection. */
-  opened(): void
+  opened(host: string): void
   /** What the client sends, and what it gets from its current connection. */
   sent(bytes: Uint8Array): void
   received(bytes: Buffer): void
@@ -116,7 +116,7 @@ export class ProcessHost implements Runtime {
     if (number === this.connections) this.link = link
     else link.close()
     ifCurrent(() => {
-      this.options.opened()
+      this.options.opened(link.peer)
       this.connection.opened()
     })
     return {

@@ -31,6 +31,7 @@ class TimedOut extends Error {}
 export class RecipeClient implements EnsembleClient {
   private client: Client | undefined
   private readonly host: ProcessHost
+  readonly tap: ClientTap
   private held: readonly Held[] = []
   private isBusy = true
   isGone = false
@@ -43,10 +44,10 @@ export class RecipeClient implements EnsembleClient {
 
   constructor(private readonly options: RecipeClientOptions) {
     this.unfinished = new Set(options.recipes)
-    const tap = new ClientTap(options)
+    const tap = (this.tap = new ClientTap(options))
     this.host = new ProcessHost({
       ...options,
-      opened: () => tap.opened(),
+      opened: (host) => tap.opened(host),
       sent: (bytes) => options.validate(() => tap.sent(bytes)),
       received: (bytes) => options.validate(() => tap.received(bytes)),
     })
@@ -64,6 +65,10 @@ export class RecipeClient implements EnsembleClient {
     return this.client?.session.id ?? 0n
   }
 
+  get sessionTimeout(): number {
+    return this.client!.session.timeout
+  }
+
   /** Whether the client relies on a session. */
   reliesOn(session: bigint): boolean {
     return this.client?.session.id === session && this.client.session.lease.isValid
@@ -76,7 +81,7 @@ export class RecipeClient implements EnsembleClient {
 
   /** CLIENT-24: for how many milliseconds its lease may be wrong, if it began after a gap, and after this time. */
   unconfirmedLease(since: number): number {
-    return this.host.leaseResumedAt > since ? (this.client!.session.timeout * 2) / 3 : 0
+    return this.host.leaseResumedAt > since ? (this.sessionTimeout * 2) / 3 : 0
   }
 
   start(): void {

@@ -18,8 +18,8 @@ interface RecipesInUseOptions {
   readonly order: SpecOrder
   readonly story: Story
   readonly queue: EventQueue
-  /** Milliseconds for which a client may rely on a session that has ended. */
-  readonly grace: number
+  /** Milliseconds for which a host's client may rely on a session that has ended, after the faults since some time. */
+  grace(host: string, since: number): number
   readonly tickTime: number
   validate(work: () => void): void
 }
@@ -73,7 +73,9 @@ export class RecipesInUse {
     const relying = reliesOn()
     if (relying === undefined) return
     const { queue, validate, tickTime } = this.options
-    const grace = this.options.grace + relying.unconfirmedLease(queue.now - tickTime)
+    const since = queue.now - relying.sessionTimeout - tickTime
+    const grace =
+      this.options.grace(relying.tap.heardFrom, since) + relying.unconfirmedLease(queue.now - tickTime)
     queue.after(grace, () =>
       validate(() => {
         const client = reliesOn()

@@ -114,6 +114,14 @@ const mistakes: readonly OverloadMutant[] = [
     schedule: schedule(seeds.usual, slowLearner, abusive('longWrites', 10)),
   },
   {
+    id: 'leader-drops-every-learner',
+    file: 'src/server/ensemble/slow-learners.ts',
+    find: 'lag.ms > timeouts.learnerLag && !this.isNeeded(sid)',
+    replace: 'true',
+    rules: ['WIRE-87'],
+    schedule: schedule(seeds.usual, slowLearner),
+  },
+  {
     id: 'sessions-exceed-a-ping',
     file: 'src/server/ensemble/leader-link.ts',
     find: 'this.parts.limits.sessionsPerPing',

@@ -43,6 +43,8 @@ export interface Shared {
   answered: number
   /** Sessions that have expired. */
   expired: number
+  /** SESSION-92: how many of those were local when their clients tried to renew them. */
+  lostLocal: number
 }
 
 export class ClientHistory {
@@ -59,6 +61,10 @@ export class ClientHistory {
   private movedIn = 0
   /** Handshakes without an answer, which may still move the session to another server. */
   private unanswered = 0
+  /** Whether the session was local at its last handshake. */
+  private wasLocal = false
+  /** The epoch in which a write was rejected with SessionExpired. */
+  private expiredIn: number | undefined
   private lastWrite: Asked | undefined
   /** The xid of the last write that took effect. */
   private lastEffect = 0
@@ -98,6 +104,7 @@ export class ClientHistory {
   /** The client requests the session from a server. */
   claims(): void {
     this.unanswered++
+    this.wasLocal = this.shared.order.isLocal(this.session)
   }
 
   /** A server has rejected the session. */
@@ -126,7 +133,13 @@ export class ClientHistory {
         'SESSION-50',
         `${this.name}: ${this.text(xid)} gets SessionMoved from the server that the session moved to`,
       )
+    if (refusal === ErrorCode.SessionExpired) this.expiredIn = epochOf(zxid)
     if (refusal !== 0) return
+    if (this.expiredIn === epochOf(zxid) && this.end === undefined && asked.request.op !== 'closeSession')
+      throw new Violation(
+        'SESSION-51',
+        `${this.name}: ${this.text(xid)} takes effect, although the same leader has called its session expired`,
+      )
     // SESSION-54: a deposed leader still renews sessions, and its successor never hears of that.
     if (asked.leftIn !== undefined && asked.leftIn >= epochOf(zxid))
       throw new Violation(
@@ -159,6 +172,7 @@ export class ClientHistory {
   /** The session has expired. */
   expired(): void {
     this.shared.expired++
+    if (this.wasLocal) this.shared.lostLocal++
   }
 
   watchesSet(request: SetWatches, zxid: Zxid): void {

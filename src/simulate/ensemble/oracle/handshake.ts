@@ -1,24 +1,87 @@
 /** Checks a server's response to a connecting client. */
-import type { ConnectResponse, SessionId } from '../../../../spec/vocabulary/index.js'
+import type { ConnectResponse, SessionId, Zxid } from '../../../../spec/vocabulary/index.js'
 import { negotiate } from '../../../../spec/session/session-model.js'
-import { formatHex } from '../../../core/tree/zxid.js'
+import { epochOf, formatHex } from '../../../core/tree/zxid.js'
+import type { EventQueue } from '../event-queue.js'
+import type { InjectedFaults } from './injected-faults.js'
+import type { Roles } from './roles.js'
 import type { SpecOrder } from './spec-order.js'
 import { Violation } from './violation.js'
 
-/** A client's handshake, and the state of its session then. */
-export interface Hello {
+/** A client's handshake. */
+export interface Greeting {
   readonly timeOut: number
   /** 0 where it wants a new session. */
   readonly session: SessionId
   readonly hasPassword: boolean
-  /** Whether the session was alive to some leader when the client requested it. */
+}
+
+/** A handshake, and the state of its session then. */
+export interface Hello extends Greeting {
+  /** Whether the session was alive to the server's leader when the client requested it. */
   readonly wasAlive: boolean
+  readonly sentAt: number
+}
+
+interface HandshakesOptions {
+  readonly order: SpecOrder
+  readonly queue: Pick<EventQueue, 'now'>
+  readonly roles: Roles
+  readonly faults: InjectedFaults
+  /** The most milliseconds from a session's deadline until the commit of its expiry. */
+  readonly expiryDelay: number
+}
+
+/** Times the handshakes and the ends of sessions, which SESSION-27 and SESSION-53 relate. */
+export class Handshakes {
+  private readonly ends = new Map<SessionId, { readonly epoch: number; readonly at: number }>()
+  private readonly atRiskUntil = new Map<SessionId, number>()
+
+  constructor(private readonly options: HandshakesOptions) {}
+
+  /** SESSION-53: a deposed leader doesn't know that its successor has ended a session. */
+  sent(sid: number, greeting: Greeting): Hello {
+    const { order, queue, roles } = this.options
+    const { session } = greeting
+    const end = this.ends.get(session)
+    const wasAlive = order.isAlive(session) || (end !== undefined && roles.hasLeaderBefore(sid, end.epoch))
+    return { ...greeting, wasAlive, sentAt: queue.now }
+  }
+
+  answered(asked: Hello, response: ConnectResponse): void {
+    const { order, queue, expiryDelay } = this.options
+    const { sessionId, timeOut } = response
+    validateHandshake(order, asked, response, this.measureLife(sessionId, asked.sentAt) >= timeOut)
+    if (asked.session === 0n && queue.now - asked.sentAt >= timeOut / 3)
+      this.atRiskUntil.set(sessionId, queue.now + timeOut + expiryDelay)
+  }
+
+  ended(session: SessionId, zxid: Zxid): void {
+    this.ends.set(session, { epoch: epochOf(zxid), at: this.options.queue.now })
+  }
+
+  /** SESSION-27: whether a slow handshake has used up so much of a session's first timeout that it may expire now. */
+  isAtRisk(session: SessionId): boolean {
+    return this.options.queue.now <= (this.atRiskUntil.get(session) ?? -1)
+  }
+
+  /** The milliseconds from a time until a session's end, on the clock of the leader that ended it. */
+  private measureLife(session: SessionId, since: number): number {
+    const { faults, roles } = this.options
+    const end = this.ends.get(session)
+    if (end === undefined) return 0
+    const leader = roles.leaderOf(end.epoch)
+    const rates = faults
+      .affecting(leader, leader, since)
+      .map((fault) => (fault.type === 'clockRate' ? fault.rate : 1))
+    return (end.at - since) * Math.max(1, ...rates)
+  }
 }
 
 /** Throws a {@link Violation} for an answer that no rule allows. @param isLate whether the new session has expired before its answer (SESSION-27) */
 export function validateHandshake(
   order: SpecOrder,
-  asked: Hello,
+  asked: Omit<Hello, 'sentAt'>,
   response: ConnectResponse,
   isLate = false,
 ): void {

@@ -1,0 +1,105 @@
+/** WIRE-87: a running server loses its role only through a fault of its own, of its link to the leader, or with its leader or quorum. */
+import type { SimulatedMember } from '../simulated-member.js'
+import { type InjectedFaults, isMild } from './injected-faults.js'
+import { Violation } from './violation.js'
+
+/** A server's time as the leader, or as a learner of one leader. */
+export interface Term {
+  readonly member: SimulatedMember
+  readonly server: object
+  readonly epoch: number
+  /** The sid of the epoch's leader. */
+  readonly leader: number
+}
+
+export class Roles {
+  private readonly terms = new Map<number, Term>()
+  private readonly leaders = new Map<number, number>()
+  private readonly lastEpochs = new Map<number, number>()
+  private readonly endTimes = new Map<number, number>()
+
+  /** @param voters their number; they have the first sids */
+  constructor(
+    private readonly faults: InjectedFaults,
+    private readonly voters: number,
+  ) {}
+
+  established(member: SimulatedMember, epoch: number, isLeader: boolean): void {
+    const sid = Number(member.sid)
+    if (isLeader) this.leaders.set(epoch, sid)
+    this.lastEpochs.set(sid, epoch)
+    this.terms.set(sid, { member, server: member.server!, epoch, leader: this.leaderOf(epoch) })
+  }
+
+  leaderOf(epoch: number): number {
+    return this.leaders.get(epoch)!
+  }
+
+  /** Undefined while the server doesn't serve. */
+  termOf(sid: number): Term | undefined {
+    const term = this.terms.get(sid)
+    return term !== undefined && isServing(term) ? term : undefined
+  }
+
+  /** The last epoch in which a server has served. */
+  epochOf(sid: number): number {
+    return this.lastEpochs.get(sid) ?? 0
+  }
+
+  /** SESSION-53: whether a server may still ask a leader from before an epoch. */
+  hasLeaderBefore(sid: number, epoch: number): boolean {
+    return [...this.leaders.keys()].some((led) => this.epochOf(sid) <= led && led < epoch && this.isLed(led))
+  }
+
+  /** Whether a term lasts, and no fault keeps the reports of its sessions from the leader. */
+  isUndisturbed(term: Term | undefined): boolean {
+    if (term === undefined) return false
+    const sid = Number(term.member.sid)
+    return (
+      this.termOf(sid) === term &&
+      this.isCurrent(term) &&
+      this.faults.affecting(sid, term.leader).every(isMild)
+    )
+  }
+
+  /** Whether a server has served the current leader since some time, with no fault on either of them or between them. */
+  isFaultlessSince(sid: number, since: number): boolean {
+    const term = this.termOf(sid)
+    if (term === undefined || !this.isCurrent(term) || (this.endTimes.get(sid) ?? -Infinity) >= since)
+      return false
+    return [sid, term.leader].every((each) => this.faults.affecting(each, term.leader, since).length === 0)
+  }
+
+  /** Called after every event. @param needsCause whether an end without a cause throws a {@link Violation} */
+  endTerms(now: number, needsCause: boolean): void {
+    for (const [sid, term] of this.terms) {
+      if (isServing(term)) continue
+      this.terms.delete(sid)
+      this.endTimes.set(sid, now)
+      if (needsCause && term.member.server === term.server && !this.hasCause(sid, term))
+        throw new Violation('WIRE-87', `server ${sid} has lost its role, although no fault justifies that`)
+    }
+  }
+
+  private hasCause(sid: number, { epoch, leader }: Term): boolean {
+    const isFaulty = (each: number) =>
+      this.faults.affecting(each, leader).some(({ type }) => type !== 'clockRate')
+    if (isFaulty(sid)) return true
+    if (sid !== leader) return !this.isLed(epoch)
+    const followers = [...this.terms.keys()].filter(
+      (each) => each <= this.voters && this.termOf(each)?.epoch === epoch && !isFaulty(each),
+    )
+    return 2 * (1 + followers.length) <= this.voters
+  }
+
+  private isLed(epoch: number): boolean {
+    return this.termOf(this.leaderOf(epoch))?.epoch === epoch
+  }
+
+  private isCurrent({ epoch }: Term): boolean {
+    return this.isLed(epoch) && epoch === Math.max(...this.lastEpochs.values())
+  }
+}
+
+const isServing = ({ member, server }: Term): boolean =>
+  member.server === server && member.server.core !== undefined

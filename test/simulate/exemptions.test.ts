@@ -1,0 +1,118 @@
+/** Each exemption of the simulation needs its cause: the same symptom fails on another server, or at another time. */
+// runner: computes
+import test from 'ava'
+import type { Fault } from '../../src/simulate/ensemble/fault.js'
+import { Handshakes } from '../../src/simulate/ensemble/oracle/handshake.js'
+import { InjectedFaults } from '../../src/simulate/ensemble/oracle/injected-faults.js'
+import { Roles } from '../../src/simulate/ensemble/oracle/roles.js'
+import { isLeftOut } from '../../src/simulate/ensemble/simulated-member.js'
+import { SimulatedEnsemble } from '../../src/simulate/ensemble/simulated-ensemble.js'
+
+const tickTime = 500
+const timeOut = 3000
+const session = 7n
+const granted = { protocolVersion: 0, timeOut, sessionId: session, passwd: Buffer.alloc(16), readOnly: false }
+const greeting = { timeOut, session: 0n, hasPassword: true }
+const calm = { seed: 1, servers: 3, observers: 0, clients: 0, duration: 0, faults: [] }
+
+/** The oracles of three servers, of which the third leads in epoch 1. */
+function oracles(...injected: Fault[]) {
+  const queue = { now: 0 }
+  const faults = new InjectedFaults(queue, [1, 2, 3], { tickTime, syncLimit: 4 })
+  const roles = new Roles(faults, 3)
+  const members = [0n, 1n, 2n, 3n].map((sid) => ({ sid, server: { core: {} as object | undefined } }))
+  const serve = (epoch: number, ...sids: number[]) =>
+    sids.forEach((sid, at) => roles.established(members[sid] as never, epoch, at === 0))
+  const lose = (sid: number, at = queue.now) => {
+    members[sid]!.server.core = undefined
+    roles.endTerms((queue.now = at), true)
+  }
+  serve(1, 3, 1, 2)
+  for (const fault of injected) faults.add(fault)
+  const { order } = new SimulatedEnsemble(calm)
+  const handshakes = new Handshakes({ order, queue, roles, faults, expiryDelay: 1000 })
+  return { queue, faults, roles, handshakes, serve, lose }
+}
+
+const slowDisk = (sid: number): Fault => ({ type: 'slowDisk', sid, factor: 10, for: 5000 })
+const cut = (from: number, to: number): Fault => ({ type: 'cut', from, to, for: 5000 })
+const unjustified = { message: /no fault justifies that/ }
+
+test('WIRE-87: a fault justifies the end of a role only on its server, and only while it lasts', (t) => {
+  t.notThrows(() => oracles(slowDisk(1)).lose(1, 5000))
+  t.throws(() => oracles(slowDisk(1)).lose(1, 7000), unjustified)
+  t.throws(() => oracles(slowDisk(1)).lose(2), unjustified)
+  t.throws(() => oracles(slowDisk(1)).lose(3), unjustified)
+  t.throws(() => oracles(slowDisk(3)).lose(1), unjustified)
+  t.notThrows(() => oracles(cut(3, 1)).lose(1))
+  t.throws(() => oracles(cut(2, 1)).lose(1), unjustified)
+  const { faults, lose } = oracles(cut(3, 1))
+  faults.heal([1, 3])
+  t.throws(() => lose(1, 3 * tickTime), unjustified)
+})
+
+test('WIRE-87: a leader loses its role with its quorum, and learners with their leader', (t) => {
+  t.throws(() => oracles(cut(1, 3)).lose(3), unjustified)
+  t.notThrows(() => oracles(cut(1, 3), slowDisk(2)).lose(3))
+  const { lose } = oracles(slowDisk(3))
+  t.notThrows(() => [3, 1, 2].forEach((sid) => lose(sid)))
+})
+
+test('WIRE-86, CLIENT-22: a cut excuses only the sessions behind it, until it ends', (t) => {
+  const { roles, queue } = oracles(cut(1, 3))
+  const protectedSids = () => [1, 2, 3].filter((sid) => roles.isUndisturbed(roles.termOf(sid)))
+  t.deepEqual(protectedSids(), [2, 3])
+  queue.now = 7000
+  t.deepEqual(protectedSids(), [1, 2, 3])
+  t.false(roles.isFaultlessSince(1, 4000))
+  t.true(roles.isFaultlessSince(1, 6000))
+  t.true(roles.isFaultlessSince(2, 4000))
+})
+
+test('SESSION-53: only a deposed leader and its learners may renew an ended session', (t) => {
+  const { handshakes, serve, lose } = oracles()
+  const renew = (sid: number) => () =>
+    handshakes.answered(handshakes.sent(sid, { ...greeting, session }), granted)
+  serve(2, 2, 1)
+  handshakes.ended(session, 0x2_0000_0001n)
+  t.notThrows(renew(3))
+  t.throws(renew(1), { message: /after the session ended/ })
+  lose(3)
+  t.throws(renew(3), { message: /after the session ended/ })
+})
+
+function expireUnanswered(at: number, ...faults: Fault[]) {
+  const { handshakes, queue } = oracles(...faults)
+  const hello = handshakes.sent(1, greeting)
+  queue.now = at
+  handshakes.ended(session, 0x1_0000_0002n)
+  queue.now = 2 * timeOut
+  handshakes.answered(hello, granted)
+  return { handshakes, queue }
+}
+
+test('SESSION-27: a session may end before its handshake is answered only after its timeout', (t) => {
+  const fast = (sid: number): Fault => ({ type: 'clockRate', sid, rate: 1.1, for: 5000 })
+  t.notThrows(() => expireUnanswered(timeOut))
+  t.throws(() => expireUnanswered(timeOut - 100), { message: /does not exist/ })
+  t.notThrows(() => expireUnanswered(timeOut - 100, fast(3)))
+  t.throws(() => expireUnanswered(timeOut - 100, fast(1)), { message: /does not exist/ })
+})
+
+test('SESSION-27: a slow handshake excuses only the first timeout of its session', (t) => {
+  const { handshakes, queue } = expireUnanswered(timeOut)
+  t.true(handshakes.isAtRisk(session))
+  t.false(handshakes.isAtRisk(session + 1n))
+  queue.now += 2 * timeOut
+  t.false(handshakes.isAtRisk(session))
+})
+
+test('BROADCAST-85: a server that only claims a later epoch is not excused from serving', async (t) => {
+  const ensemble = new SimulatedEnsemble(calm)
+  ensemble.start()
+  await ensemble.runUntil(3000)
+  const claiming = { server: { isStarted: true, epochs: { accepted: 9 } }, disk: ensemble.member(1).disk }
+  t.false(isLeftOut(claiming as never, ensemble.member(3)))
+  ensemble.member(3).wipe()
+  t.true(isLeftOut(claiming as never, ensemble.member(3)))
+})
