@@ -10,6 +10,7 @@ import { connectClient } from '../../client/io/client-socket.js'
 import { type Client as OtherClient, connect } from '../../client/io/connect.js'
 import type { EmbeddedServer } from '../../server/io/embedded-server.js'
 import { freePort } from '../../base/io/free-ports.js'
+import { measureStalls } from '../suite/measure-stalls.js'
 import { waitUntil } from '../suite/wait-until.js'
 import type { ProxiedMessage } from '../../compare/traffic/proxied-message.js'
 import { DeviationError } from '../suite/oracle/deviation.js'
@@ -50,6 +51,7 @@ export class ClientStage {
   private readonly proxies: FaultProxy[] = []
   private readonly others: OtherClient[] = []
   private running: Adapter | undefined
+  private stopMeasuring: (() => number) | undefined
 
   constructor(readonly options: ClientStageOptions) {}
 
@@ -94,6 +96,7 @@ export class ClientStage {
   /** Starts the client without waiting for it. */
   launch(...proxies: readonly FaultProxy[]): void {
     const note = (line: string): void => void this.lines.push(line)
+    this.stopMeasuring ??= measureStalls()
     this.running = new Adapter(
       this.options.command,
       `${proxies.map(({ address }) => address).join(',')}${this.chroot}`,
@@ -282,6 +285,15 @@ export class ClientStage {
     const { calls, told } = this.adapter
     const readChanges = () => changesOf(readTransactions(this.first), (zxid) => this.values.showZxid(zxid))
     return new History({ calls, told, frames: this.log.seen, chroot: this.chroot, readChanges })
+  }
+
+  /** Returns the suite's longest stall since the client's launch, in milliseconds. */
+  finishMeasuring(): number {
+    // A server that waits for its disk is as silent as a process that doesn't run.
+    return this.allConnections.reduce(
+      (max, { maxDelay }) => Math.max(max, maxDelay),
+      this.stopMeasuring?.() ?? 0,
+    )
   }
 
   /** The client is not to blame for an answer or an event that the suite couldn't read. */

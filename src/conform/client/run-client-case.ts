@@ -23,17 +23,17 @@ const maxStall = 1000
 const silence = (2 / 3) * sessionTimeout
 const tries = 3
 
-/** A case in which the suite has stalled is run again. If it stalls each time, a failure counts as not tested. */
+export const suiteStalled = 'the suite itself stalled; run it on a less busy machine'
+
+/** A case in which the suite has stalled is run again. If it stalls each time, it has no verdict. */
 export async function runClientCase(each: ClientCase, options: ClientStageOptions): Promise<Outcome> {
   for (let tried = 1; ; tried++) {
-    const stopMeasuring = measureStalls()
     const stage = new ClientStage(options)
     let [stall, hasLeft] = [0, false]
-    // A server that waits for its disk is as silent as a process that doesn't run.
-    const outcome = await runOnce(each, stage).finally(async () => {
+    const outcome = await runOnce(each, stage).finally(() => {
       hasLeft = stage.connections.some(({ isLeftByClient }) => isLeftByClient)
-      await stage.clear()
-      stall = stage.allConnections.reduce((max, { maxDelay }) => Math.max(max, maxDelay), stopMeasuring())
+      stall = stage.finishMeasuring()
+      return stage.clear()
     })
     const { result, verdict, strayLine } = outcome
     // What the oracle finds doesn't depend on the time.
@@ -41,26 +41,7 @@ export async function runClientCase(each: ClientCase, options: ClientStageOption
     // Some clients leave sooner. The calls and events that they lose with the connection can hide a mistake.
     if (stall < (result.outcome === 'kept' && !hasLeft ? silence : maxStall)) return outcome
     if (tried < tries) continue
-    if (result.outcome !== 'broken') return outcome
-    return {
-      result: skipped(result.case, 'the suite itself stalled; run it on a less busy machine'),
-      strayLine,
-    }
-  }
-}
-
-/** @returns a function that ends the measurement, and returns the longest time in which this process didn't run its timers */
-function measureStalls(): () => number {
-  let [last, longest] = [performance.now(), 0]
-  const tick = (): number => {
-    longest = Math.max(longest, performance.now() - last)
-    last = performance.now()
-    return longest
-  }
-  const timer = setInterval(tick, 50)
-  return () => {
-    clearInterval(timer)
-    return tick()
+    return result.outcome === 'skipped' ? outcome : { result: skipped(result.case, suiteStalled), strayLine }
   }
 }
 

@@ -4,7 +4,7 @@ import { type Result, skipped } from '../suite/result.js'
 import type { ClientCase } from './client-case.js'
 import type { ClientStageOptions } from './client-stage.js'
 import { AdapterFault, expectedLines } from './io/adapter.js'
-import { type Outcome, runClientCase } from './run-client-case.js'
+import { type Outcome, runClientCase, suiteStalled } from './run-client-case.js'
 
 export interface ClientSuiteOptions extends ClientStageOptions, RunOptions {
   /** Called once if the adapter prints lines that the suite ignores. */
@@ -67,7 +67,7 @@ async function rehearse(options: ClientStageOptions): Promise<void> {
   const rehearsal = { name: 'the adapter answers a call', rules: [], file: '', run }
   const { result, verdict, strayLine } = await runClientCase(rehearsal, options)
   const isValidated = result.outcome === 'broken' && verdict === undefined
-  if (result.outcome === 'kept' || isValidated) return
+  if (result.outcome === 'kept' || isValidated || result.why === suiteStalled) return
   if (strayLine !== undefined) throw new AdapterFault(`${strayLine}\n${expectedLines}`)
   const lines = result.transcript.map((line) => `\n  ${line}`).join('')
   throw new AdapterFault(

@@ -1,0 +1,16 @@
+/** Measures for how long the suite's own process doesn't run. */
+
+/** @returns a function that ends the measurement, and returns the longest time in which this process didn't run its timers */
+export function measureStalls(): () => number {
+  let [last, longest] = [performance.now(), 0]
+  const tick = (): number => {
+    longest = Math.max(longest, performance.now() - last)
+    last = performance.now()
+    return longest
+  }
+  const timer = setInterval(tick, 50).unref()
+  return () => {
+    clearInterval(timer)
+    return tick()
+  }
+}
