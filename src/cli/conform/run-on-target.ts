@@ -73,6 +73,7 @@ async function launchUntilServing(
         const message = `${why}: ${target.outputOf(at + 1) || 'nothing'}`
         throw hasEnded() ? new ExitedAtStart(message) : new UnusableTarget(message)
       })
+      target.noteAnswer(at + 1)
       await disconnect(client)
     }
     return target

@@ -107,6 +107,8 @@ export class LaunchedTarget {
 
   hasEnded = (server: number): boolean => !this.servers[server - 1]!.isRunning
 
+  noteAnswer = (server: number): void => this.servers[server - 1]!.noteAnswer()
+
   /** Throws `BusyPort` if that is why a server doesn't run. */
   demandPorts(): void {
     for (const server of this.servers) server.demandPorts()

@@ -127,8 +127,12 @@ export class ProxiedEnsemble {
 
   readonly server = (name: number): RetriedProcess => this.servers[name - 1]!
 
-  status(name: number): Promise<ServerStatus | undefined> {
-    return statusOf(this.server(name).clientPort)
+  async status(name: number): Promise<ServerStatus | undefined> {
+    const server = this.server(name)
+    const status = await statusOf(server.clientPort)
+    // A server can answer on its client port before it has opened the others.
+    if (status?.mode !== undefined) server.noteAnswer()
+    return status
   }
 
   /** Starts a server and waits until it answers. False if it doesn't within the given number of milliseconds. */

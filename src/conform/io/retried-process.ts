@@ -18,6 +18,7 @@ export class RetriedProcess extends ServerProcess {
   /** The call of {@link start} that is in effect. */
   private run: { readonly until: number } | undefined
   private hasMetBusyPort = false
+  private hasAnswered = false
 
   /** @param ports all that the server listens on */
   constructor(
@@ -35,6 +36,7 @@ export class RetriedProcess extends ServerProcess {
     if (this.run !== undefined) return
     this.run = { until: performance.now() + maxWait }
     this.hasMetBusyPort = false
+    this.hasAnswered = false
     void this.startWhenFree()
   }
 
@@ -46,6 +48,11 @@ export class RetriedProcess extends ServerProcess {
   override stop(): Promise<void> {
     this.run = undefined
     return super.stop()
+  }
+
+  /** The server has answered the suite. Until its next start, its output can't excuse an exit. */
+  noteAnswer(): void {
+    this.hasAnswered = true
   }
 
   /** Throws {@link BusyPort} if that is why the server doesn't run. */
@@ -68,7 +75,8 @@ export class RetriedProcess extends ServerProcess {
 
   private async afterExit(): Promise<void> {
     const { run } = this
-    const isBusy = busyMessage.test(this.latestOutput) || !(await this.arePortsFree())
+    // Only the server can see that TIME_WAIT blocks its port, because Node binds with SO_REUSEADDR.
+    const isBusy = (!this.hasAnswered && busyMessage.test(this.latestOutput)) || !(await this.arePortsFree())
     if (run === undefined || this.run !== run) return
     if (!isBusy || performance.now() > run.until) return this.giveUp(isBusy)
     await sleep(pause)

@@ -184,6 +184,7 @@ export class Stage {
     if (vote !== undefined && this.isRunning) {
       if (!this.hasVoted) checkFirstVote(this.sid, vote, this.setup.isObserver)
       this.hasVoted = true
+      this.server.noteAnswer()
       return
     }
     if (this.hasVoted)

@@ -330,9 +330,12 @@ export class TargetServers {
     for (const [, { sessionId }] of opened) this.sessionIds.add(sessionId)
   }
 
-  private sessionOn(server: number, limit = startLimit * this.replyTimeout): Promise<Client> {
+  private async sessionOn(server: number, limit = startLimit * this.replyTimeout): Promise<Client> {
     const hasEnded = () => this.control?.hasEnded?.(server) ?? false
-    return connectWhenReady(this.addresses[server - 1]!, { hasEnded, replyTimeout: this.replyTimeout, limit })
+    const { replyTimeout } = this
+    const client = await connectWhenReady(this.addresses[server - 1]!, { hasEnded, replyTimeout, limit })
+    this.control?.noteAnswer?.(server)
+    return client
   }
 
   private dropClients(): void {

@@ -94,6 +94,8 @@ export interface ServerControl {
   readonly resume?: (server: number) => Promise<void>
   /** Whether the server has ended unexpectedly, as far as that is known. */
   readonly hasEnded?: (server: number) => boolean
+  /** @internal Called when a server has created a session. */
+  readonly noteAnswer?: (server: number) => void
   /** Ends all servers and starts them without data. Absent if the data must be kept. */
   readonly renew?: () => Promise<void>
   /** Adds lines to the zoo.cfg of all servers, for their later starts. They replace the lines of the previous call, and end with `renew`. */
