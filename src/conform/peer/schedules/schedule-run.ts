@@ -18,8 +18,9 @@ import { firstVote, joinLeader, dropLeader } from '../electing.js'
 import { LeaderConnection } from '../leader-connection.js'
 import { LearnerConnection } from '../learner-connection.js'
 import { ownVote, expectVote, visibleWrites, writesCode } from '../served.js'
-import { initLimit, type Stage } from '../stage.js'
+import { initLimit, type Stage, syncLimit } from '../stage.js'
 import type { Vote } from '../scripted-voter.js'
+import { measureStalls } from '../../suite/measure-stalls.js'
 import { holdsWithin } from '../../suite/wait-until.js'
 import { acceptEpoch, finishSynchronization, joinEpoch, logProposals, sendDiff } from '../synchronizing.js'
 import { nameOfWrite } from '../transactions.js'
@@ -50,11 +51,32 @@ export class ScheduleRun {
   choices = 0
   /** Why a deviation does not count. */
   excuse: string | undefined
+  /** The connections of the server's current role on which the suite was silent for longer than {@link maxDelay}. */
+  private readonly neglected = new Set<LearnerConnection | LeaderConnection>()
+  /** When the suite last sent its votes, by `performance.now()`. */
+  private electedAt = Infinity
 
   constructor(private readonly stage: Stage) {}
 
+  /** The shortest of the server's timeouts, in milliseconds. */
+  private get maxDelay(): number {
+    return syncLimit * this.stage.tickTime
+  }
+
   /** Throws {@link DeviationError} if the server deviates from the spec's. */
   async run(ensemble: ScheduledEnsemble): Promise<void> {
+    try {
+      await this.runTurns(ensemble)
+    } catch (error) {
+      // A timeout closes the neglected connection, and doesn't end the process.
+      if (!this.stage.isRunning) this.excuse = undefined
+      else if ([...this.neglected].some(({ isEnded }) => isEnded))
+        this.excuse = 'the machine was too slow for a verdict'
+      throw error
+    }
+  }
+
+  private async runTurns(ensemble: ScheduledEnsemble): Promise<void> {
     const { turns } = ensemble
     const { servers, history, down } = ensemble.initial
     if (history !== undefined) await installDisk(this.stage, history.disks[testedOf(servers) - 1]!)
@@ -110,16 +132,15 @@ export class ScheduleRun {
     await this.stage.pause(silenceMs)
     if (divergences.some(({ reaction }) => reaction !== undefined && reaction.sends.length > 0))
       await holdsWithin(() => this.hasUnread, longMoment)
-    const replyTimeout = (initLimit * this.stage.tickTime) / 2
     // A delay that shows on one connection can have ended another.
-    if ([...this.links.values()].some(({ lastSent }) => performance.now() - lastSent > replyTimeout))
-      this.excuse = 'the machine was too slow for a verdict'
+    for (const link of this.links.values())
+      if (performance.now() - link.lastSent > this.maxDelay) this.neglected.add(link)
     for (const [sid, { unread, isEnded }] of this.links) {
       if (unread !== undefined) {
         const name = nameOfMessage(unread)
         const known = ruleOfSent(divergences, sid, name)
         // A delay can't cause such a packet.
-        if (known !== undefined) this.excuse = undefined
+        if (known !== undefined) this.neglected.clear()
         const rule = known ?? ruleOfPacket[unread.type] ?? 'BROADCAST-67'
         throw new DeviationError(rule, `not-silent ${unread.type}`, `server ${sid} gets ${name}`, [
           'no packet is due',
@@ -166,7 +187,7 @@ export class ScheduleRun {
       case 'FOLLOWERINFO':
         // A server that does not lead refuses the connection.
         if (before.life !== 'leading') return
-        this.links.set(event.from, await this.follow(event.from, event))
+        this.links.set(event.from, await this.follow(event.from, event.acceptedEpoch, before))
         return
       default:
         return this.send(event as Packet & { readonly from: number })
@@ -175,16 +196,24 @@ export class ScheduleRun {
 
   private async follow(
     sid: number,
-    { acceptedEpoch }: { readonly acceptedEpoch: number },
+    acceptedEpoch: number,
+    leader: Turn['before'],
   ): Promise<LeaderConnection> {
     const { voter } = this.stage.first
     const votes = voter.newVotes.length
+    const needsQuorum = leader.life === 'leading' && leader.state !== 'broadcast'
+    const waited = needsQuorum ? performance.now() - this.electedAt : 0
+    const stopMeasuring = measureStalls()
     try {
       return await this.stage.other(sid).follow('ELECTION-47', { acceptedEpoch })
     } catch (error) {
-      if (voter.newVotes.length > votes)
+      // The time in which the server refuses the learner is no delay of the suite.
+      const hasCause = waited + stopMeasuring() > this.maxDelay || mayGiveUp(leader)
+      if (hasCause && voter.newVotes.length > votes)
         this.excuse = 'the elected server gave up before it accepted a learner'
       throw error
+    } finally {
+      stopMeasuring()
     }
   }
 
@@ -207,6 +236,7 @@ export class ScheduleRun {
     const own = await firstVote(stage)
     const { epoch, zxid } = views[leader - 1]!
     const vote = { leader: BigInt(leader), zxid: BigInt(zxid), peerEpoch: BigInt(epoch), round: own.round }
+    this.electedAt = performance.now()
     for (const { sid, voter } of stage.others) {
       const state = stateOf(sid, leader, world)
       if (state !== undefined) await voter.sendVote({ ...vote, state })
@@ -221,7 +251,9 @@ export class ScheduleRun {
     await this.expectPackets(turn)
     if (turn.isRefused) await this.expectRefusal(turn)
     await this.expectClosedConnections(turn)
-    if (turn.after.life === 'looking' && turn.before.life !== 'looking') await this.expectVote(turn)
+    if (turn.after.life !== 'looking' || turn.before.life === 'looking') return
+    await this.expectVote(turn)
+    this.neglected.clear()
   }
 
   private async expectPackets({ rules, sends, servers }: Turn): Promise<void> {
