@@ -136,7 +136,7 @@ export class CaseClient {
     }
   }
 
-  /** On a busy machine, the client may have been silent for so long that its session has expired. Results don't count then. */
+  /** On a busy machine, the client may have been silent for so long that its session has expired. */
   wasLate = false
   private isOver = false
 

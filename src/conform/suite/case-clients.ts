@@ -32,6 +32,8 @@ export class CaseClients {
   /** One for each connection, in the order of their creation. */
   readonly all: CaseClient[] = []
   private connections = 0
+  /** The sessions that {@link noteLateSessions} has found. */
+  private readonly late = new Set<bigint>()
   /** Sessions by the client that created them. */
   private readonly sessions = new Map<string, { readonly id: bigint; readonly passwd: Uint8Array }>()
 
@@ -62,17 +64,26 @@ export class CaseClients {
   }
 
   /**
-   * A session may be over though its client is to come back: since it lost its server, the others took longer to start, or to elect a leader,
-   * than its timeout.
+   * Records the sessions that may expire before their clients return, because a start or an election took longer than their timeouts.
    * @param isAbsent whether a client is not to come back
    */
-  areLate(isAbsent: (name: string) => boolean = () => false): boolean {
-    return this.all.some(({ name, isIgnored, isSilent, silence, client }) => {
-      const { sessionId, response } = client
-      const isLeft = isIgnored && !isSilent && this.spec.hasSession(sessionId)
-      if (!isLeft || silence < response!.timeOut || isAbsent(name)) return false
-      return this.all.findLast((each) => each.client.sessionId === sessionId)?.client === client
-    })
+  noteLateSessions(isAbsent: (name: string) => boolean = () => false): void {
+    for (const each of this.all) {
+      const { sessionId, response } = each.client
+      const isLeft = each.isIgnored && !each.isSilent && !isAbsent(each.name)
+      if (!this.spec.hasSession(sessionId)) this.late.delete(sessionId)
+      else if (isLeft && each.silence >= response!.timeOut && this.latestOf(sessionId) === each)
+        this.late.add(sessionId)
+    }
+  }
+
+  /** The last connection of each recorded session. */
+  get lateClients(): readonly CaseClient[] {
+    return [...this.late].map((id) => this.latestOf(id))
+  }
+
+  private latestOf(session: bigint): CaseClient {
+    return this.all.findLast(({ client }) => client.sessionId === session)!
   }
 
   /** WIRE-36: the first frame of a client with bytes that the rules don't allow. */

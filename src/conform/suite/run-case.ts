@@ -11,7 +11,7 @@ import { type CaseClients, lacksRole, newSession } from './case-clients.js'
 import { placed, placedRequest } from './case-paths.js'
 import { absentee } from './combinations/program.js'
 import { DeviationError, type Deviation, withSymptoms } from './oracle/deviation.js'
-import { earlyExpiry, expiryInPause } from './oracle/ended-sessions.js'
+import { earlyExpiry, expiryInPause, haveSurvived } from './oracle/ended-sessions.js'
 import { awaitExpiry, type ExpiryOptions } from './oracle/expiry.js'
 import { OutputComparison } from './oracle/output-comparison.js'
 import { refill, untilReaped } from './oracle/reaping.js'
@@ -27,9 +27,9 @@ import { raceSync } from './oracle/sync-race.js'
 
 export interface Outcome {
   readonly deviation: Deviation | undefined
-  /** Some of the target's replies may have been lost, so a deviation doesn't count. */
+  /** The suite or another client of the target may have caused the deviation, so the case is repeated. */
   readonly isUnclear?: boolean
-  /** A session may have expired before its client could reconnect ({@link CaseClients.areLate}), so a deviation doesn't count. */
+  /** A session has ended before its client could reconnect ({@link CaseClients.noteLateSessions}), so a deviation doesn't count. */
   readonly isLate?: boolean
   /** Why the case can't be run on this target. */
   readonly skipped?: string
@@ -73,7 +73,10 @@ export class CaseRun {
   /** The clients are on several servers, which may lag behind each other. */
   private readonly isSpread: boolean
   private isRunning = true
-  private isLate = false
+  /** The clients whose connections had ended before the current step. */
+  private closedEarlier: ReadonlySet<CaseClient> = new Set()
+  /** The clients whose sessions had ended before the current step. */
+  private endedEarlier: ReadonlySet<CaseClient> = new Set()
   /** The clients that had lost their connections when one server's start restored the quorum. */
   private beforeElection: readonly CaseClient[] = []
   /** The clients that were connected during a pause of the server. */
@@ -94,7 +97,7 @@ export class CaseRun {
     try {
       for (const step of this.of.steps) {
         line = step.line
-        this.isLate ||= this.clients.areLate((name) => this.isAbsent(name))
+        this.beginStep()
         await this.take(step)
       }
       line = undefined
@@ -105,10 +108,25 @@ export class CaseRun {
         return { deviation: undefined, skipped: error.message, transcript: [] }
       if (!(error instanceof DeviationError)) throw error
       this.comparison.transcribe(this.clients.all)
-      const isUnclear = this.clients.all.some((each) => each.isCutShort || each.wasLate)
+      const isCutShort = this.clients.all.some((each) => this.mayHaveLostReplies(each))
+      const unpinged = this.clients.all.filter((each) => each.wasLate && !this.endedEarlier.has(each))
       const deviation = withSymptoms(await this.explain(error), line)
-      return { deviation, isUnclear, isLate: this.isLate, transcript: this.transcript }
+      const isUnclear = isCutShort || !(await haveSurvived(unpinged, this.options))
+      const isLate = !(await haveSurvived(this.clients.lateClients, this.options))
+      return { deviation, isUnclear, isLate, transcript: this.transcript }
     }
+  }
+
+  private beginStep(): void {
+    const { clients, spec } = this
+    clients.noteLateSessions((name) => this.isAbsent(name))
+    this.closedEarlier = new Set(clients.all.filter(({ id }) => !spec.isOpen(id)))
+    this.endedEarlier = new Set(clients.all.filter(({ client }) => !spec.hasSession(client.sessionId)))
+  }
+
+  /** A reset is the suite's doing only if the current step makes the server close that connection. */
+  private mayHaveLostReplies(each: CaseClient): boolean {
+    return each.isCutShort && !each.isIgnored && !this.spec.isOpen(each.id) && !this.closedEarlier.has(each)
   }
 
   private isAbsent(client: string): boolean {
@@ -221,7 +239,7 @@ export class CaseRun {
     }
     if (this.isSpread && server !== undefined && !wereServing && areServing()) {
       // A leader that is slow to notice the loss of its quorum may have expired sessions until now.
-      this.isLate ||= this.clients.areLate()
+      this.clients.noteLateSessions()
       this.beforeElection = [...this.clients.all]
     }
     if (action === 'start' && !wereServing) for (const each of this.clients.all) each.countAsActive(began)

@@ -169,9 +169,11 @@ async function compareExchange(address: Address, asked: Exchange, replyTimeout: 
   const zxids = frames.slice(1).map((each) => headerOf(each).zxid)
   const isCounted = (asked.zxids ?? []).every((more, at) => zxids[at + 1]! - zxids[at]! === more)
   if (isCounted) return { wrong: undefined, transcript }
+  // Writes of other clients can only increase a step.
+  const isUnclear = asked.zxids!.every((more, at) => zxids[at + 1]! - zxids[at]! >= more)
   const allowed = [`increments of ${asked.zxids!.join(', ')}`]
   return {
-    wrong: { code: 'wrong-zxid-steps', why: `the zxids are ${zxids.join(', ')}`, allowed, isUnclear: true },
+    wrong: { code: 'wrong-zxid-steps', why: `the zxids are ${zxids.join(', ')}`, allowed, isUnclear },
     transcript,
   }
 }

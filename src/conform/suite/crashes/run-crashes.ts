@@ -8,6 +8,7 @@ import { holdsWithin } from '../wait-until.js'
 import { type CaseClients, newSession } from '../case-clients.js'
 import { placedRequest } from '../case-paths.js'
 import { DeviationError, deviationOf } from '../oracle/deviation.js'
+import { haveSurvived } from '../oracle/ended-sessions.js'
 import { OutputComparison } from '../oracle/output-comparison.js'
 import type { Outcome, CaseRunOptions } from '../run-case.js'
 import type { ParallelSpec } from '../oracle/parallel-spec.js'
@@ -28,7 +29,6 @@ export class CrashRun {
   private readonly comparison: OutputComparison
   private readonly transcript: string[] = []
   private readonly writers: Writers
-  private isLate = false
   /** For each crash that waited for a snapshot, whether one came. */
   private readonly snapshots: boolean[] = []
 
@@ -55,6 +55,7 @@ export class CrashRun {
       await this.crashOfAll()
       this.transcript.push('> the clients close their sessions')
       for (const client of names) await this.ask(client, 'closeSession')
+      this.clients.noteLateSessions() // forgets the closed sessions
       await this.compare('SERVICE-59')
       const outcome = { deviation: undefined, transcript: this.transcript }
       return this.takesNoSnapshots
@@ -63,7 +64,8 @@ export class CrashRun {
     } catch (error) {
       if (!(error instanceof DeviationError)) throw error
       const deviation = deviationOf(error, undefined)
-      return { deviation, isLate: this.isLate, transcript: this.transcript }
+      const isLate = !(await haveSurvived(this.clients.lateClients, this.options))
+      return { deviation, isLate, transcript: this.transcript }
     }
   }
 
@@ -153,7 +155,7 @@ export class CrashRun {
     const lost = names.map((name) => this.clients.latest(name)!)
     this.clients.drop()
     for (const each of lost) each.isIgnored = true
-    this.isLate ||= this.clients.areLate()
+    this.clients.noteLateSessions()
     const arrived = []
     // Earlier requests take effect before that, or never (SERVICE-55).
     for (const [at, client] of names.entries()) {

@@ -78,14 +78,27 @@ export function keptDeadline({ name, silence, client }: CaseClient): DeviationEr
 }
 
 /** SESSION-42: a server refuses an expired session. */
-export async function isExpired(
+export const isExpired = async (of: CaseClient, options: CaseClientsOptions): Promise<boolean> =>
+  (await renewSession(of, options)) === 0
+
+/** Whether all these sessions can be renewed, so that no expiry explains a deviation. Their clients lose their connections. */
+export async function haveSurvived(
+  all: readonly CaseClient[],
+  options: CaseClientsOptions,
+): Promise<boolean> {
+  for (const each of all) if (((await renewSession(each, options)) ?? 0) <= 0) return false
+  return true
+}
+
+/** Returns the timeout that a new connection of the session gets; undefined without an answer. */
+async function renewSession(
   { client, server }: CaseClient,
   { open, replyTimeout }: CaseClientsOptions,
-): Promise<boolean> {
+): Promise<number | undefined> {
   const { sessionId, passwd, response } = client
   const again = await open(server).catch(() => undefined)
   const answer = again?.greet({ sessionId, passwd, timeOut: response!.timeOut }).catch(() => undefined)
   const found = answer && (await withLimit(answer, replyTimeout))
   again?.destroy()
-  return found?.timeOut === 0
+  return found?.timeOut
 }

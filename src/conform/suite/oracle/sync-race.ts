@@ -2,7 +2,7 @@
  * SERVICE-33 under load. An idle follower has a write before any client can ask for it, so a `sync` that skips the leader only shows while
  * more writes are on their way.
  */
-import { ErrorCode, type Reply } from '../../../../spec/vocabulary/index.js'
+import { ErrorCode, type Reply, type Request } from '../../../../spec/vocabulary/index.js'
 import type { CaseClient } from '../case-client.js'
 import { DeviationError } from './deviation.js'
 
@@ -15,14 +15,14 @@ const data = Buffer.alloc(8192)
 /** The writer changes a znode. After each reply, the reader must find that version or a later one by `sync` and `exists`. */
 export async function raceSync(path: string, writer: CaseClient, reader: CaseClient): Promise<void> {
   const writeAndRead = async (): Promise<void> => {
-    const written = versionIn(await writer.askAside({ op: 'setData', path, data, version: -1 }))
-    const [synced, found] = await Promise.all([
-      reader.askAside({ op: 'sync', path }),
-      reader.askAside({ op: 'exists', path, watch: false }),
+    const written = versionIn(await ask(writer, { op: 'setData', path, data, version: -1 }))
+    const [, found] = await Promise.all([
+      ask(reader, { op: 'sync', path }),
+      ask(reader, { op: 'exists', path, watch: false }),
     ])
     const read = versionIn(found)
-    // Other cases report failed requests and lost connections.
-    if (written === undefined || read === undefined || synced?.err !== ErrorCode.Ok || read >= written) return
+    // The comparison of the outputs reports a lost connection.
+    if (written === undefined || read === undefined || read >= written) return
     throw new DeviationError(
       'SERVICE-33',
       'stale-after-sync',
@@ -36,6 +36,17 @@ export async function raceSync(path: string, writer: CaseClient, reader: CaseCli
     const results = await Promise.allSettled(Array.from({ length: burst }, writeAndRead))
     for (const result of results) if (result.status === 'rejected') throw result.reason
   }
+}
+
+async function ask(from: CaseClient, request: Request): Promise<Reply | undefined> {
+  const reply = await from.askAside(request)
+  if (reply === undefined || reply.err === ErrorCode.Ok) return reply
+  throw new DeviationError(
+    'SERVICE-22',
+    `fails-in-race ${request.op} ${reply.err}`,
+    `${request.op} of ${from.name} fails with error ${reply.err} while writes are pending`,
+    ['it succeeds'],
+  )
 }
 
 const versionIn = (reply: Reply | undefined): number | undefined =>

@@ -1,0 +1,103 @@
+/** A failure that happens once counts, unless the suite has seen a cause that explains it. */
+// runner: alone, large
+import { setTimeout as sleep } from 'node:timers/promises'
+import test, { type ExecutionContext } from 'ava'
+import { ErrorCode } from '../../../spec/vocabulary/index.js'
+import { parseCases } from '../../../src/conform/suite/case-file.js'
+import { readCases } from '../../../src/conform/suite/io/read-cases.js'
+import { runSuite } from '../../../src/conform/suite/run-suite.js'
+import { startServer } from '../../../src/server/io/embedded-server.js'
+import { type Alter, startAlteringProxy } from './altering-proxy.js'
+
+const parse = (...lines: string[]) =>
+  parseCases(['# SERVICE-22: a case', ...lines].join('\n'), 'own-cases.txt')
+const [create, read] = ['a: create /x data=marker', 'a: getData /x']
+const isRead = (reply: Buffer) => reply.includes('marker')
+const corrupt: Alter = (reply) => void reply.write('M', reply.indexOf('marker'))
+const shortTimeout = 4000
+
+/** Alters only the first reply that matches. */
+function once(matches: (reply: Buffer) => boolean, alter: Alter): Alter {
+  let isDone = false
+  return (reply) => {
+    if (isDone || !matches(reply)) return undefined
+    isDone = true
+    return alter(reply)
+  }
+}
+
+async function run(t: ExecutionContext, cases: ReturnType<typeof parse>, alter: Alter, startDelay = 0) {
+  const config = {
+    maxClientCnxns: 0,
+    tickTime: 200,
+    minSessionTimeout: shortTimeout,
+    maxSessionTimeout: 60_000,
+  }
+  const server = await startServer({ config })
+  const proxy = await startAlteringProxy(server.port, alter)
+  t.teardown(() => {
+    proxy.close()
+    return server.stop()
+  })
+  const control = { kill: () => server.kill(), start: () => sleep(startDelay).then(() => server.start()) }
+  const { results } = await runSuite({ host: '127.0.0.1', port: proxy.port }, cases, {
+    control,
+    destructive: true,
+  })
+  return results[0]!
+}
+
+test.serial('a reset of a connection that should stay open fails the case', async (t) => {
+  t.like(
+    await run(
+      t,
+      parse(create, read),
+      once(isRead, () => 'reset'),
+    ),
+    { outcome: 'broken' },
+  )
+})
+
+test.serial('a slow start excuses no failure if the session has survived', async (t) => {
+  const cases = parse(
+    'a: connect timeout=1',
+    create,
+    'server: kill',
+    'server: start',
+    'a: connect session=a timeout=1',
+    read,
+  )
+  t.like(await run(t, cases, once(isRead, corrupt), shortTimeout), { outcome: 'broken' })
+})
+
+test.serial('late pings excuse no failure if the session has survived', async (t) => {
+  const cases = parse('a: connect timeout=1', create, 'b: create /stall', 'wait 400', read)
+  const block = () => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, shortTimeout / 2 + 50)
+  const stall = once(
+    (reply) => reply.includes('/stall'),
+    () => void setTimeout(block, 100),
+  )
+  const fail = once(isRead, corrupt)
+  t.like(await run(t, cases, (reply) => stall(reply) ?? fail(reply)), { outcome: 'broken' })
+})
+
+for (const [title, offset, outcome] of [
+  ['a gap in the zxids can be the write of another client, so its case is repeated', 1n, 'kept'],
+  ['no other client explains a write without a zxid', -1n, 'broken'],
+] as const)
+  test.serial(title, async (t) => {
+    const cases = readCases().filter(({ name }) => name.includes('administrative request takes no zxid'))
+    const isLastWrite = (reply: Buffer) =>
+      reply.readInt32BE(0) === 9 && reply.readInt32BE(12) === ErrorCode.NoNode
+    const shift: Alter = (reply) => void reply.writeBigInt64BE(reply.readBigInt64BE(4) + offset, 4)
+    t.like(await run(t, cases, once(isLastWrite, shift)), { outcome })
+  })
+
+test.serial("a server can't avoid the race of sync by an error", async (t) => {
+  let replies = 0
+  // The first reply with the path is that of its creation.
+  const isSync = (reply: Buffer) => reply.includes('/raced') && ++replies > 1
+  const fail: Alter = (reply) => void reply.writeInt32BE(ErrorCode.SystemError, 12)
+  const { deviation } = await run(t, parse('a: create /raced', 'a: race b /raced'), once(isSync, fail))
+  t.is(deviation?.code, 'fails-in-race sync -1')
+})
