@@ -30,7 +30,10 @@ export class ServiceValidator {
     ConnectionId,
     { input: Extract<Input, { type: 'connect' }>; time: number; isGone: boolean }
   >()
-  private readonly expiredEarly = new Set<SessionId>()
+  /** Sessions that expired before their creation was committed, with the time of the expiry. */
+  private readonly expiredEarly = new Map<SessionId, number>()
+  /** On a leader: the connections whose session it has since confirmed to a learner (SESSION-54). */
+  private readonly superseded = new Set<ConnectionId>()
   private isStarted = false
   /** Zxid of the last write that clients may have seen. */
   private lastWrite = 0n
@@ -86,8 +89,8 @@ export class ServiceValidator {
       case 'giveUp':
         // The session's creation may wait for the disk or a quorum until after its timeout.
         if (!this.state.sessions.has(input.session) && (this.handshakes.size > 0 || this.role === 'leading'))
-          this.expiredEarly.add(input.session)
-        else this.giveUp(input.session)
+          this.expiredEarly.set(input.session, this.replay.time)
+        else this.replay.step({ type: 'giveUp', session: input.session, now: this.replay.time })
         return
       case 'revalidated':
         return this.revalidated(input)
@@ -122,6 +125,7 @@ export class ServiceValidator {
     this.isStarted = true
     this.handshakes.clear()
     this.expiredEarly.clear()
+    this.superseded.clear()
   }
 
   private compareRestart(zxid: bigint, tree: Tree): void {
@@ -161,11 +165,14 @@ export class ServiceValidator {
 
   /** SESSION-54: a leader confirms only sessions that are alive. */
   private renewed({ session, timeOut, isAlive }: Extract<Input, { type: 'renewed' }>): void {
+    this.requireEnsemble('SESSION-54', 'answers a learner')
     const existing = this.state.sessions.get(session)
     if (isAlive && existing?.givenUp !== false) {
       const why = existing === undefined ? 'does not exist' : 'has already expired'
       return this.replay.reject('SESSION-54', `session ${formatHex(session)} is reported alive, but ${why}`)
     }
+    for (const connection of this.state.connections.values())
+      if (isAlive && connection.session === session) this.superseded.add(connection.id)
     this.replay.state = isAlive
       ? renewSession(this.state, session, timeOut, this.replay.time)
       : applyRevalidation(this.state, session, false, timeOut, this.replay.time)
@@ -230,10 +237,11 @@ export class ServiceValidator {
     const grant = { sessionId: input.session, passwd: passwordOf(input.session) }
     this.replay.step({ ...handshake.input, grant, now: handshake.time })
     if (handshake.isGone) this.disconnect(connection)
-    if (this.expiredEarly.delete(input.session)) this.giveUp(input.session)
+    this.replayEarlyExpiry(input.session)
   }
 
   private writeElsewhere(input: Commit & { readonly txn: Txn }): void {
+    this.requireEnsemble('SERVICE-12', 'commits a write of another server')
     const { txn, session, zxid } = input
     const step = writeElsewhere(this.replay.service, this.state, input)
     this.replay.taken(
@@ -241,11 +249,18 @@ export class ServiceValidator {
       () => `${txn.op} ${formatHex(zxid)} of another server's client`,
       txn.op === 'closeSession',
     )
-    if (this.expiredEarly.delete(session)) this.giveUp(session)
+    this.replayEarlyExpiry(session)
   }
 
-  private giveUp(session: SessionId): void {
-    this.replay.step({ type: 'giveUp', session, now: this.replay.time })
+  /** SESSION-27: the timeout must have passed at the expiry, however late the creation is committed. */
+  private replayEarlyExpiry(session: SessionId): void {
+    const now = this.expiredEarly.get(session)
+    this.expiredEarly.delete(session)
+    if (now !== undefined) this.replay.step({ type: 'giveUp', session, now })
+  }
+
+  private requireEnsemble(rule: string, action: string): void {
+    if (this.role === undefined) this.replay.reject(rule, `a standalone server ${action}`)
   }
 
   private serveWrite(input: Commit & { readonly cause: 'request' }): void {
@@ -285,6 +300,11 @@ export class ServiceValidator {
 
   /** SESSION-52: such a request has no reply: its connection ends. */
   private refuseMoved(input: Commit, connection: Connection): void {
+    // A learner's trace doesn't show the move: its leader decides.
+    if (!isLearner(this.role) && !this.superseded.has(connection.id)) {
+      const why = `session ${formatHex(connection.session)} is reported as moved, but no other server has renewed it`
+      this.replay.reject('SESSION-51', why)
+    }
     this.replay.state = refuseMovedWrite(this.state, input, connection)
     if (connection.life === 'gone') return
     this.disconnect(connection.id)

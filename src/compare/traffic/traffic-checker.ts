@@ -174,7 +174,8 @@ export class TrafficChecker {
 
 /** WIRE-31 */
 function mayOvertake({ request }: SeenRequest, { err }: Reply): boolean {
-  return request?.op === 'auth' || request?.op === 'sasl' || err === ErrorCode.Unimplemented
+  if (request === undefined) return err === ErrorCode.Unimplemented
+  return request.op === 'auth' || request.op === 'sasl'
 }
 
 function statsOf({ result }: Reply): readonly Stat[] {

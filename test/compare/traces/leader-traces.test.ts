@@ -138,6 +138,20 @@ test('BROADCAST-27: a leader closes the connection of a learner that is ahead of
   t.is(closed, undefined)
 })
 
+test('BROADCAST-57, BROADCAST-67: an ACK of no proposal must be old, or end its own connection', async (t) => {
+  const acknowledging = (zxid: bigint, closed?: number) =>
+    ruleOf((leader, trace) => {
+      leader.establish()
+      leader.turn({ type: 'CLOSED', learner: { id: 3 } } as never, 'broadcast')
+      leader.rejoin(3)
+      if (closed !== undefined) trace.leaderClosed(closed)
+      leader.heard(3, { type: 'ACK', zxid })
+    })
+  t.is(await acknowledging(history), undefined)
+  t.is(await acknowledging(first, 3), undefined)
+  for (const closed of [undefined, 1]) t.regex((await acknowledging(first, closed)) ?? '', /is not allowed/)
+})
+
 test('BROADCAST-59: the reply to a sync goes to the learner that requested it', async (t) => {
   const rule = await ruleOf((leader) => {
     leader.establish()

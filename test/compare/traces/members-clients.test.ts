@@ -12,12 +12,12 @@ import { DataTree } from '../../../src/core/tree/data-tree.js'
 
 type Input = { readonly type: string } & Readonly<Record<string, unknown>>
 
-/** The rule that a server's events violate, with the reason; undefined if they are allowed. */
+/** The rule that a server's events violate, with the reason; undefined if they are allowed. An input's `at` sets its time. */
 async function ruleOf(...inputs: readonly Input[]): Promise<string | undefined> {
   const lines: string[] = []
   const tell = lineTracer('server.2', (line) => lines.push(line))
-  for (const [at, input] of inputs.entries())
-    tell({ time: 1000 + at, subsystem: 'service', instance: 'server', input })
+  for (const [index, { at, ...input }] of inputs.entries())
+    tell({ time: Number(at ?? 1000 + index), subsystem: 'service', instance: 'server', input })
   const { rejection } = await validateTrace(service, lines)
   return rejection && `${rejection.rule}: ${rejection.why}`
 }
@@ -27,7 +27,7 @@ const last = (1n << 32n) + 5n
 const zxid = (counter: number) => (2n << 32n) + BigInt(counter)
 const session = 7n
 
-const begins = (role: string, from = last): Input => ({
+const begins = (role: string | undefined, from = last): Input => ({
   type: 'start',
   settings: defaultSettings,
   role,
@@ -160,7 +160,38 @@ test('SERVICE-56: a leader renews a session that is active on another server', a
   t.regex((await ruleOf(begins('leading', zxid(0)), heard, givesUp)) ?? '', /^SERVICE-56/)
 })
 
-test('SESSION-52: a write of a moved session gets no reply, and its connection ends', async (t) => {
+test('SESSION-27: a session may expire before its creation is committed, but not before its timeout', async (t) => {
+  const commit = {
+    type: 'commit',
+    zxid: zxid(1),
+    time: 1000,
+    session: 8n,
+    cause: 'createSession',
+    connection: 1,
+  }
+  for (const creation of [commit, elsewhere(1, opens)]) {
+    const expiringAt = (at: number) =>
+      ruleOf(
+        begins('leading'),
+        greets(1, 0n),
+        { type: 'giveUp', session: 8n, at },
+        { ...creation, at: 20_000 },
+        { type: 'disconnect', connection: 1, at: 20_000 },
+      )
+    t.is(await expiringAt(10_000), undefined)
+    t.regex((await expiringAt(2000)) ?? '', /^SERVICE-56/)
+  }
+})
+
+test('SERVICE-12, SESSION-54: a standalone server can’t attribute a session’s end to another server', async (t) => {
+  const ends = elsewhere(1, { op: 'closeSession', paths: [] }, session)
+  for (const event of [ends, { type: 'renewed', session, timeOut: 4000, isAlive: false }]) {
+    t.is(await ruleOf(begins('leading'), event), undefined)
+    t.regex((await ruleOf(begins(undefined), event)) ?? '', /a standalone server/)
+  }
+})
+
+test('SESSION-51, SESSION-52: only a write of a moved session gets no reply, and its connection ends', async (t) => {
   const request = { op: 'delete', path: '/a', version: -1 }
   const refused: Input = {
     type: 'commit',
@@ -176,6 +207,13 @@ test('SESSION-52: a write of a moved session gets no reply, and its connection e
   const moved = [begins('following'), ...comes, asks(1, 2, request), refused]
   t.is(await ruleOf(...moved, { type: 'closed', connection: 1 }, stop), undefined)
   t.regex((await ruleOf(...moved, answers(1, zxid(1), ErrorCode.SessionMoved))) ?? '', /^SESSION-52/)
+
+  const writes = [greets(1), welcomes(1), asks(1, 2, request)]
+  const moves = { type: 'renewed', session, timeOut: 4000, isAlive: true }
+  t.is(await ruleOf(begins('leading'), ...writes, moves, refused), undefined)
+  // The session has never moved, or has returned.
+  for (const before of [[begins(undefined)], [begins('leading')], [begins('leading'), moves]])
+    t.regex((await ruleOf(...before, ...writes, refused)) ?? '', /^SESSION-51/)
 })
 
 test('SERVICE-70: a server begins its next role with everything that clients have seen', async (t) => {

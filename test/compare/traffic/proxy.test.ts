@@ -9,6 +9,7 @@ import { service } from '../../../spec/service/standard-service.js'
 import { ErrorCode } from '../../../spec/vocabulary/index.js'
 import { proxyWith } from '../../../src/cli/proxy/proxy-verb.js'
 import type { Output } from '../../../src/cli/terminal/output.js'
+import { TrafficChecker } from '../../../src/compare/traffic/traffic-checker.js'
 import { validateTrace } from '../../../src/compare/traces/validate-trace.js'
 import { request } from '../../../src/conform/suite/random-programs.js'
 import { connectClient, openClient } from '../../../src/client/io/client-socket.js'
@@ -111,6 +112,23 @@ test.serial('each kind of mistake is reported with its rule', async (t) => {
     if (reply.readInt32BE(0) === 3) reply.writeInt32BE(-110, 12) // getData: NodeExists
   }
   t.regex(await mistaken(impossible), /violation of SERVICE-22 .*getData can't fail with NodeExists/)
+})
+
+test('WIRE-31: Unimplemented may overtake a reply only if the request is of an unknown type', (t) => {
+  const violatedBy = (opcode: number, text?: string) => {
+    const checker = new TrafficChecker()
+    checker.take(1, { type: 'request', xid: 1, opcode: 3, request: parseRequest('exists /') })
+    checker.take(1, {
+      type: 'request',
+      xid: 2,
+      opcode,
+      ...(text === undefined ? {} : { request: parseRequest(text) }),
+    })
+    const reply = { xid: 2, zxid: -1n, err: ErrorCode.Unimplemented }
+    return checker.take(1, { type: 'reply', reply })[0]?.rule
+  }
+  t.is(violatedBy(999), undefined)
+  t.is(violatedBy(1, 'create /a'), 'SERVICE-12')
 })
 
 test('other protocols are forwarded and reported', async (t) => {
