@@ -60,7 +60,11 @@ export function outlastsSyncLimit(range: Range, holder: Scanned, reading: Readin
 /** A client gets its session when its creation is committed. Only a local session that becomes global doesn't wait (SESSION-96). */
 function usedSession(range: Range, holders: readonly Scanned[], reading: Reading): string | undefined {
   const created = new Set<bigint>()
+  let next = range.first
   for (const { header, txn } of transactionsIn(range, holders, reading)) {
+    // An unreadable record may be the request that made a session global.
+    if (header.zxid !== next) created.clear()
+    next = header.zxid + 1n
     if (txn.op === 'createSession') created.add(header.clientId)
     else if (created.delete(header.clientId) && !mayUpgrade(txn))
       return `the session ${formatHex(header.clientId)} was created and then used`
