@@ -2,10 +2,13 @@
 // runner: computes
 import test from 'ava'
 import { postmortem } from '../../src/postmortem/postmortem.js'
+import type { Txn } from '../../src/core/tree/txn.js'
+import { counterOf } from '../../src/core/tree/zxid.js'
+import { readLog } from '../../src/server/storage/log/log-reader.js'
 import { drawSchedule, faultTypes, type Size } from '../../src/simulate/ensemble/draw-schedule.js'
 import { noCompression } from '../../src/simulate/ensemble/simulated-member.js'
 import { firstSeed, isNight } from '../support/runs.js'
-import { copiesOf } from './simulated-copies.js'
+import { copiesOf, type Copy } from './simulated-copies.js'
 
 const seeds = Number(process.env['CLEAN_ENSEMBLES'] ?? (isNight ? 200 : 8))
 const first = Number(process.env['CLEAN_SEED'] ?? firstSeed(seeds))
@@ -25,16 +28,40 @@ const faults = [
   ['reconfigure', 'crash', 'split', 'isolate'],
 ] as const
 
-/** Whether each cause is one that no file can decide: a proposal that may be uncommitted, or a change before an epoch whose logs are purged. */
-function isUndecidable({ causes, open, epochs }: ReturnType<typeof postmortem>['report']): boolean {
-  const lacksLogs = epochs.some(({ transactions, loggedBy }) => transactions !== 0 && loggedBy.length === 0)
-  return (
-    causes.length > 0 &&
-    causes.every(
-      ({ zxid, doubt }) =>
-        open!.some((range) => range.first === zxid) || (lacksLogs && doubt?.endsWith('are purged') === true),
+function readLoggedZxids({ files }: Copy): ReadonlySet<bigint> {
+  const zxids = new Set<bigint>()
+  for (const { disk, logs } of files)
+    for (const name of disk.list(logs).filter((each) => each.startsWith('log.')))
+      readLog(disk, `${logs}/${name}`, (log) => {
+        if (!log.header()) return
+        for (let next = log.next(-1n); next.kind === 'record'; next = log.next(-1n))
+          zxids.add(next.transaction.header.zxid)
+      })
+  return zxids
+}
+
+function changedPaths(txn: Txn): readonly string[] {
+  if (txn.op === 'multi') return txn.txns.flatMap(changedPaths)
+  if (txn.op === 'closeSession') return txn.paths ?? []
+  return 'path' in txn && txn.op !== 'check' ? [txn.path] : []
+}
+
+/**
+ * Whether each cause is one that the files may not decide: a proposal that was never committed, or a change of a znode whose later
+ * change is in no log. The simulation's record and the files decide that, and not the report's explanation.
+ */
+function isUndecidable(causes: readonly { readonly zxid: bigint }[], copy: Copy): boolean {
+  if (causes.length === 0) return false
+  const logged = readLoggedZxids(copy)
+  const purged = copy.committed.filter(({ header }) => !logged.has(header.zxid))
+  return causes.every(({ zxid }) => {
+    const doubted = copy.committed.find(({ header }) => header.zxid === zxid)
+    if (doubted === undefined) return counterOf(zxid) > 0n
+    const paths = changedPaths(doubted.txn)
+    return purged.some(
+      ({ header, txn }) => header.zxid > zxid && changedPaths(txn).some((path) => paths.includes(path)),
     )
-  )
+  })
 }
 
 test('no copy of a simulated ensemble has a fault, and healed ensembles are clean but for unproven proposals', async (t) => {
@@ -45,15 +72,16 @@ test('no copy of a simulated ensemble has a fault, and healed ensembles are clea
   for (let seed = first; seed < first + (hasEachKind() ? seeds : 10 * seeds); seed++) {
     const at = Math.floor(seed / 2) % sizes.length
     const schedule = drawSchedule(seed, sizes[at]!, faults[at])
-    for await (const { files, isHealed } of copiesOf(schedule)) {
+    for await (const copy of copiesOf(schedule)) {
+      const { files, isHealed } = copy
       const { report, servers } = postmortem(files, { compression: noCompression, progress: () => {} })
       counts[report.verdict]++
       if (report.problems.length > 0) counts.torn++
       if (report.epochs.some(({ moments }) => moments.some(({ text }) => text.endsWith('was discarded'))))
         counts.discarding++
       if (servers.some(({ notables }) => notables.length > 0)) counts.changing++
-      const isUnproven = isUndecidable(report)
-      if (isHealed && isUnproven) counts.unproven++
+      const isUnproven = isHealed && isUndecidable(report.causes, copy)
+      if (isUnproven) counts.unproven++
       if (report.verdict === 'fault' || (isHealed && report.verdict !== 'clean' && !isUnproven))
         t.fail(`CLEAN_SEED=${seed}: ${report.sentence}`)
     }
@@ -69,10 +97,28 @@ test('SESSION-53: an ensemble heals after its deposed leader has renewed a sessi
   t.is(healed[0]?.report.verdict, 'clean')
 })
 
-test('a change that a purged epoch may have undone gets no verdict', async (t) => {
-  const healed = []
-  for await (const { files, isHealed } of copiesOf(drawSchedule(688_528, sizes[0]!, faults[0])))
-    if (isHealed) healed.push(postmortem(files, { compression: noCompression, progress: () => {} }).report)
-  t.is(healed[0]?.verdict, 'unknown')
-  t.true(isUndecidable(healed[0]!))
+test('SESSION-96: a damaged record after the upgrade of a local session is no sign of a commit', async (t) => {
+  for await (const { files } of copiesOf(drawSchedule(4, sizes[2]!, faults[2])))
+    t.not(postmortem(files, { compression: noCompression, progress: () => {} }).report.verdict, 'fault')
+})
+
+test('only a change that a purged transaction may have undone gets no verdict', async (t) => {
+  for await (const copy of copiesOf(drawSchedule(688_528, sizes[0]!, faults[0]))) {
+    if (!copy.isHealed) continue
+    const { verdict, causes } = postmortem(copy.files, {
+      compression: noCompression,
+      progress: () => {},
+    }).report
+    t.is(verdict, 'unknown')
+    t.true(isUndecidable(causes, copy))
+    t.false(
+      isUndecidable([...causes, copy.committed.at(-1)!.header], copy),
+      'the purge excuses no later write',
+    )
+    const logged = readLoggedZxids(copy)
+    const committed = copy.committed.filter(
+      ({ header }) => logged.has(header.zxid) || header.zxid <= causes[0]!.zxid,
+    )
+    t.false(isUndecidable(causes, { ...copy, committed }), 'the same report has no excuse without the purge')
+  }
 })

@@ -1,5 +1,6 @@
 /** Copies of the disks of a simulated ensemble with faults, as an operator makes them: server by server and file by file, while it runs. */
 import { silent } from '../../src/base/platform/logger.js'
+import type { Transaction } from '../../src/core/tree/txn.js'
 import type { ServerFiles } from '../../src/postmortem/files/server-files.js'
 import { readLine } from '../../src/postmortem/server-logs/read-line.js'
 import { emptyLog, type ServerLog } from '../../src/postmortem/server-logs/server-log.js'
@@ -15,10 +16,15 @@ import { lastDropped } from '../../src/server/storage/names.js'
 
 const folder = '/data/version-2'
 
+export interface Copy {
+  readonly files: ServerFiles[]
+  readonly isHealed: boolean
+  /** The simulation's own record of the committed transactions, in order. */
+  readonly committed: readonly Transaction[]
+}
+
 /** Copies during the faults, and a last one of a single moment after all servers serve again. */
-export async function* copiesOf(
-  schedule: Schedule,
-): AsyncGenerator<{ files: ServerFiles[]; isHealed: boolean }> {
+export async function* copiesOf(schedule: Schedule): AsyncGenerator<Copy> {
   const logs = new Map<bigint, ServerLog>()
   const loggerOf = (sid: bigint) => {
     const log = logs.set(sid, logs.get(sid) ?? emptyLog()).get(sid)!
@@ -30,7 +36,13 @@ export async function* copiesOf(
     return { ...silent, info: write, warn: write }
   }
   const ensemble: SimulatedEnsemble = new SimulatedEnsemble(schedule, { logger: loggerOf })
-  const { queue } = ensemble
+  const { queue, order } = ensemble
+  const committed: Transaction[] = []
+  const take = order.take.bind(order)
+  order.take = (transaction) => {
+    committed.push(transaction)
+    take(transaction)
+  }
   const random = new Random(schedule.seed, 99)
   const pauseUpTo = (max: number) => ensemble.runUntil(queue.now + random.below(max))
   const copyAll = async (pause: (max: number) => Promise<void>): Promise<ServerFiles[]> => {
@@ -53,13 +65,13 @@ export async function* copiesOf(
     if (leader !== undefined)
       applyFault(ensemble, { type: 'isolate', sid: Number(leader.sid), for: 1000 + random.below(5000) })
     await ensemble.runUntil(queue.now + 1000 + random.below(3000))
-    yield { files: await copyAll(pauseUpTo), isHealed: false }
+    yield { files: await copyAll(pauseUpTo), isHealed: false, committed }
   }
   healAll(ensemble)
   await recover(ensemble)
   // A violation stops the simulation, so the ensemble isn't healed.
   if (ensemble.violation !== undefined) throw ensemble.violation
-  yield { files: await copyAll(() => Promise.resolve()), isHealed: true }
+  yield { files: await copyAll(() => Promise.resolve()), isHealed: true, committed }
 }
 
 /** As `cp -r`: it lists a folder first. A file that grows meanwhile can end within a record. */
