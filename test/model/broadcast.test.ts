@@ -19,7 +19,14 @@ import { leaderPrograms, leaderScopes } from './broadcast/leader-programs.js'
 import { learnerRole } from './broadcast/learner-commands.js'
 import { learnerPrograms, learnerScopes } from './broadcast/learner-programs.js'
 import { schedules, serverExamples, serverPrograms } from './broadcast/server-programs.js'
-import { checkProgram, checkSchedule, type ServerProgram } from './broadcast/servers.js'
+import {
+  checkProgram,
+  checkSchedule,
+  everyone,
+  observer,
+  type ServerProgram,
+  Servers,
+} from './broadcast/servers.js'
 
 // Only the paths count for the coverage, so it doesn't depend on the seed.
 
@@ -59,6 +66,22 @@ test.serial(
     const examples = serverExamples.map((program): [ServerProgram] => [program])
     const property = fc.asyncProperty(serverPrograms, checkProgram)
     await t.notThrowsAsync(fc.assert(property, { examples, numRuns: examples.length + runs(30) }))
+  },
+)
+
+test.serial(
+  'BROADCAST-60: a connection that ends without an injected fault excuses no learner',
+  async (t) => {
+    const servers = new Servers(false)
+    await servers.start(everyone.map(() => [1, 'log']))
+    await servers.take(['run', everyone])
+    for (const sid of [1, 2, 3]) {
+      await servers.steered.cut(sid, observer)
+      await servers.steered.heal(sid, observer)
+    }
+    await t.throwsAsync(servers.take(['run', everyone]), {
+      message: /server 4 has left its role without a cause/,
+    })
   },
 )
 

@@ -9,7 +9,7 @@ import { localSessionMachine } from '../../spec/session/local-session-machine.js
 import { sessionMachine } from '../../spec/session/session-machine.js'
 import { sessionLifeMachine } from '../../src/core/session/session-life-machine.js'
 import { runs } from '../support/runs.js'
-import { compare } from './session/comparison.js'
+import { compare, Comparison } from './session/comparison.js'
 import { localSessionPaths, sessionPaths } from './session/paths.js'
 import { keepAlivePrograms, plainPrograms, programs, regressions } from './session/programs.js'
 import { standalonePrograms } from './session/standalone.js'
@@ -25,6 +25,21 @@ test.serial(
         await compare(program, coverage)
     })
     t.deepEqual(coverage.missed(sessionMachine, localSessionMachine, sessionLifeMachine), [])
+  },
+)
+
+test.serial(
+  'SESSION-53: a lagging learner may not list a session that it has not asked its leader for',
+  async (t) => {
+    const comparison = new Comparison('global', new TransitionCoverage())
+    await comparison.take({ type: 'elect', server: 1, keepsHeld: true })
+    await comparison.perform({ type: 'lag', server: 2 })
+    await comparison.perform({ type: 'connect', client: 'a', server: 1, timeOut: 10_000 })
+    const { real } = comparison
+    real.member(2).server!.core!.context.parts.sessions.learn(real.newestSession(1), 10_000, 0)
+    await t.throwsAsync(comparison.take({ type: 'tick' }), {
+      message: /but on the servers:[^]*server 2 has \[0x/,
+    })
   },
 )
 

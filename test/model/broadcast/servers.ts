@@ -16,6 +16,9 @@ import { txnAt } from './disks.js'
 /** A server has the first `length` transactions of epoch 1, in its snapshot or in its log. */
 type History = readonly [length: number, place: 'snapshot' | 'log']
 
+type Vote = readonly [epoch: number, zxid: bigint]
+const compareVotes = (one: Vote, other: Vote): number => one[0] - other[0] || Number(one[1] - other[1])
+
 /** Servers are named by their role in the last election, so that a command keeps its meaning when a program shrinks. */
 export type Who = 'leader' | 'first' | 'second' | 'observer'
 
@@ -33,11 +36,16 @@ const dataFolder = '/data/version-2'
 export const observer = 4
 export const everyone: readonly Who[] = ['leader', 'first', 'second', 'observer']
 
-class Servers {
+export class Servers {
   readonly steered: SteeredEnsemble
   private leader: Sid = 1
   /** The servers that have a cause to leave their present role. */
   private readonly mayLeave = new Set<Sid>()
+  /** The leader that each server has elected, until that leader's role ends. */
+  private readonly leaders = new Map<Sid, Sid>()
+  /** The learners that their leader may drop: they were ahead of it (BROADCAST-27), or stalled while its time passed (BROADCAST-62). */
+  private readonly droppable = new Set<Sid>()
+  private winningVote: Vote = [0, 0n]
 
   constructor(forceSnapshotSync: boolean) {
     this.steered = new SteeredEnsemble({ servers: 3, observers: 1, forceSnapshotSync })
@@ -68,9 +76,19 @@ class Servers {
       )
     const sid = this.sidOf(command[1])
     if (!steered.hasRole(sid)) return
+    if (command[0] === 'giveUp')
+      for (const [learner, leader] of this.leaders)
+        if (leader === sid && learner !== sid && this.isStalled(learner, leader)) this.droppable.add(learner)
     if (command[0] === 'write') await steered.request(sid)
     else if (command[0] !== 'failDisk') await steered[command[0]](sid)
     else if (steered.isWriting(sid)) await steered.failDisk(sid)
+  }
+
+  /** Whether the test holds back a learner's packets or its disk. */
+  private isStalled(learner: Sid, leader: Sid): boolean {
+    const { packets } = this.steered
+    const held = [...packets.waiting(leader, learner), ...packets.waiting(learner, leader)]
+    return held.length > 0 || this.steered.isWriting(learner)
   }
 
   private sidOf(who: Who): Sid {
@@ -103,7 +121,7 @@ class Servers {
   }
 
   /** BROADCAST-15, BROADCAST-63, BROADCAST-64: a server's vote is its epoch and the end of the history on its disk. */
-  private voteOf(sid: Sid): readonly [epoch: number, zxid: bigint] {
+  private voteOf(sid: Sid): Vote {
     const { epochs, tree } = this.steered.member(sid).server!
     const zxid = tree.lastProcessedZxid
     assert.ok(
@@ -133,15 +151,17 @@ class Servers {
     return false
   }
 
-  /** The spec's validators accept a disk error at any time. Here no disk fails unasked, so only these packets end a role. */
+  /** The spec's validators accept a disk error or a closed connection at any time. Here nothing fails unasked, so only these packets end a role. */
   private async deliver(from: Sid, to: Sid): Promise<void> {
     const { message } = this.steered.packets.waiting(from, to)[0]!
     const { disk, server } = this.steered.member(to)
     const snapshot = sorted('snapshot', disk.list(dataFolder)).at(-1)?.zxid ?? 0n
+    const isOrphan = !this.leaders.has(to) || (this.leaders.get(to) === from && !this.steered.hasRole(from))
     const isCause =
-      message === null || // BROADCAST-60
-      (message.type === 'LEADERINFO' && message.epoch < server!.epochs.accepted) || // BROADCAST-26
-      (message.type === 'TRUNC' && message.zxid < snapshot) // BROADCAST-41
+      message === null
+        ? isOrphan || this.droppable.has(to) // BROADCAST-60
+        : (message.type === 'LEADERINFO' && message.epoch < server!.epochs.accepted) || // BROADCAST-26
+          (message.type === 'TRUNC' && message.zxid < snapshot) // BROADCAST-41
     if (isCause) this.mayLeave.add(to)
     await this.steered.deliver(from, to)
   }
@@ -154,18 +174,23 @@ class Servers {
     const isLed = sids.includes(this.leader) && steered.stateOf(this.leader).startsWith('leading')
     if (isLed ? looking.length === 0 : voters.length < 2) return false
     if (!isLed) {
-      const [best] = voters.toSorted((a, b) => {
-        const [one, other] = [this.voteOf(a), this.voteOf(b)]
-        return other[0] - one[0] || Number(other[1] - one[1])
-      })
+      const [best] = voters.toSorted((a, b) => compareVotes(this.voteOf(b), this.voteOf(a)))
       this.leader = steered.elections.best(voters, voters[0])
       assert.equal(
         this.leader,
         best,
         `BROADCAST-15: server ${this.leader} has a better vote than server ${best}`,
       )
+      this.winningVote = this.voteOf(this.leader)
     }
-    for (const sid of looking) this.mayLeave.delete(sid)
+    for (const [sid, leader] of this.leaders) if (!steered.hasRole(leader)) this.leaders.delete(sid)
+    const isDiscovering = !isLed || steered.stateOf(this.leader).includes('discovery')
+    for (const sid of looking) {
+      this.mayLeave.delete(sid)
+      this.leaders.set(sid, this.leader)
+      if (isDiscovering && compareVotes(this.voteOf(sid), this.winningVote) > 0) this.droppable.add(sid)
+      else this.droppable.delete(sid)
+    }
     await steered.elect(this.leader, looking)
     return true
   }

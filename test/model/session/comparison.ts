@@ -30,8 +30,8 @@ export async function compare({ kind, commands }: Program, coverage: TransitionC
 /** A server closes a connection that has waited for 20 ticks (WIRE-92). The model of sessions lacks that limit, so stalls end before it. */
 const maxStalledTicks = 18
 
-class Comparison {
-  private readonly real: Ensemble
+export class Comparison {
+  readonly real: Ensemble
   private readonly spec: SessionEnsemble
   private readonly transcript: string[] = []
   /** Each client's latest connection, and the latest session that it was told. */
