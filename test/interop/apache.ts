@@ -184,3 +184,8 @@ async function walk(client: Client, path: string, tree: Record<string, unknown>)
     await walk(client, path === '/' ? `/${name}` : `${path}/${name}`, tree)
   }
 }
+
+/** Waits until the client's server has applied all earlier writes. Apache's leader may answer `sync` sooner (SERVICE-33), but not a failing write. */
+export async function catchUp(client: Client): Promise<void> {
+  await client.request({ op: 'delete', path: '/absent', version: -1 })
+}

@@ -6,7 +6,7 @@ import { execCommand, ServerProcess } from '../../src/base/io/server-process.js'
 import { connectClient } from '../../src/client/io/client-socket.js'
 import type { ApacheRelease } from '../../tools/install/apache-releases.js'
 import { cliPath } from '../support/cli.js'
-import { apacheRelease, releaseCommand, wholeTree } from './apache.js'
+import { apacheRelease, catchUp, releaseCommand, wholeTree } from './apache.js'
 import { ProcessEnsemble } from './process-ensemble.js'
 
 /** `apache` is the release under test. */
@@ -101,8 +101,7 @@ export class MixedEnsemble extends ProcessEnsemble {
       sids.map(async (sid) => {
         const port = this.clientPort(sid)
         const client = await connectClient({ port })
-        // A failing write waits for all earlier ones. Apache's leader may answer a sync before it has applied them.
-        await client.request({ op: 'delete', path: '/absent', version: -1 })
+        await catchUp(client)
         await client.close()
         const tree = await wholeTree(port)
         delete tree['/zookeeper/config']

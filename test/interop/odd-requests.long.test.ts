@@ -22,24 +22,26 @@ const lists: ReadonlySet<number> = new Set([
   OpCode.getEphemerals,
 ])
 
+const awaitedTypes = new Set<number>([OpCode.multi, OpCode.setACL])
+
 /**
- * Pipelines the requests, but waits for the reply to each multi. Until a createContainer in it is applied, Apache may treat the
- * znode as ephemeral (TREE-43), so its answers to the requests behind it would depend on the speed of its disk.
+ * Pipelines the requests, but waits for the reply to each multi and setACL. Until they are applied, Apache may treat a new container
+ * as ephemeral (TREE-43), and check the old ACL (ACL-61). So its later answers would depend on the speed of its disk.
  */
 async function converse(port: number, sent: readonly Buffer[]): Promise<Buffer[]> {
   const socket = await connectTo(port)
   const waiting = [...sent]
   /** @returns the xid of the last request that it sent */
-  const sendToNextMulti = () => {
+  const sendBurst = () => {
     const burst = waiting.splice(
       0,
-      1 + waiting.findIndex((each) => each.readInt32BE(8) === OpCode.multi) || Infinity,
+      1 + waiting.findIndex((each) => awaitedTypes.has(each.readInt32BE(8))) || Infinity,
     )
     if (burst.length > 0) socket.write(Buffer.concat(burst))
     return burst.at(-1)?.readInt32BE(4)
   }
   socket.write(hello())
-  let awaited = sendToNextMulti()
+  let awaited = sendBurst()
   const frames: Buffer[] = []
   let rest = Buffer.alloc(0)
   socket.on('data', (chunk) => {
@@ -48,7 +50,7 @@ async function converse(port: number, sent: readonly Buffer[]): Promise<Buffer[]
       const frame = rest.subarray(4, 4 + rest.readInt32BE(0))
       rest = rest.subarray(4 + frame.length)
       frames.push(frame)
-      if (frame.readInt32BE(0) === awaited) awaited = sendToNextMulti()
+      if (frame.readInt32BE(0) === awaited) awaited = sendBurst()
     }
   })
   // A reset ends the conversation too.

@@ -88,7 +88,8 @@ export class RecipeProcesses {
       this.reports.some((each) => each.type === 'finished' && each.name === name && each.recipe === recipe),
     )
     const client = this.client!
-    await client.sync()
+    // Unlike `sync` on Apache's leader, a write waits for all earlier ones (SERVICE-33).
+    await client.setData('/', '')
     const complaints = this.reports.flatMap((each) =>
       each.type === 'failed' ? [`${each.name}, ${each.recipe}: ${each.message}`] : [],
     )

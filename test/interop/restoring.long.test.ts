@@ -12,7 +12,7 @@ import { freePort } from '../../src/base/io/free-ports.js'
 import { backUpStopped, restoreStopped } from '../../src/server/io/disk/stopped-data.js'
 import { temporaryFolder } from '../support/folders.js'
 import { create } from '../support/requests.js'
-import { apacheRelease, isApacheInstalled, startApache, wholeTree } from './apache.js'
+import { apacheRelease, catchUp, isApacheInstalled, startApache, wholeTree } from './apache.js'
 import { MixedEnsemble } from './mixed-ensemble.js'
 import { ifInstalled, skipUnless } from '../support/skips.js'
 
@@ -32,7 +32,7 @@ async function names(ensemble: MixedEnsemble): Promise<string[]> {
   const all: string[] = []
   for (const sid of ensemble.sids) {
     const client = await clientOf(ensemble, sid)
-    await client.request({ op: 'sync', path: '/' })
+    await catchUp(client)
     await client.close()
     const paths = Object.keys(await wholeTree(ensemble.clientPort(sid)))
     all.push(paths.filter((path) => !path.startsWith('/zookeeper')).join(' '))

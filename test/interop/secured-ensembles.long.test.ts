@@ -10,7 +10,7 @@ import { isKdcInstalled, startKdc } from '../support/kdc.js'
 import { createWithData } from '../support/requests.js'
 import { jaasFile } from '../support/sasl-login.js'
 import { Secrets } from '../support/secrets.js'
-import { allowsDigestMd5, isApacheInstalled } from './apache.js'
+import { allowsDigestMd5, catchUp, isApacheInstalled } from './apache.js'
 import { MixedEnsemble, type Settings } from './mixed-ensemble.js'
 import { ifInstalled, rotate, skipMissing } from '../support/skips.js'
 
@@ -30,7 +30,7 @@ async function write(ensemble: MixedEnsemble, path: string, ...sids: readonly nu
   const created = await clients[0]!.request(createWithData(path))
   assert.equal(created.err, 0)
   for (const client of clients) {
-    await client.request({ op: 'sync', path })
+    await catchUp(client)
     const { result } = await client.request({ op: 'getData', path, watch: false })
     assert.equal(result?.op === 'getData' && result.data?.toString(), path)
     await client.close()

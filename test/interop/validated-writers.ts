@@ -3,6 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import type { Client, Hello } from '../../src/client/recording-client.js'
 import { connectClient, openClient } from '../../src/client/io/client-socket.js'
 import { create } from '../support/requests.js'
+import { catchUp } from './apache.js'
 
 interface Acknowledged {
   readonly path: string
@@ -105,7 +106,7 @@ async function inTime<T>(client: Client, answer: Promise<T>): Promise<T> {
   }
 }
 
-/** The zxid of each znode's creation, as a server knows it after `sync`. The server may still change its leader. */
+/** The zxid of each znode's creation, as a server knows it after all earlier writes. The server may still change its leader. */
 async function createdOn(port: number): Promise<ReadonlyMap<string, bigint>> {
   for (const end = Date.now() + 30_000; ; await sleep(200))
     try {
@@ -117,7 +118,7 @@ async function createdOn(port: number): Promise<ReadonlyMap<string, bigint>> {
 
 async function readCreated(port: number): Promise<ReadonlyMap<string, bigint>> {
   const client = await connectClient({ port, timeOut: 40_000 })
-  await client.request({ op: 'sync', path: folder })
+  await catchUp(client)
   const { result } = await client.request({ op: 'getChildren', path: folder, watch: false })
   const children = result?.op === 'getChildren' ? result.children : []
   const found = await Promise.all(
