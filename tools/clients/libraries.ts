@@ -13,7 +13,7 @@ export interface Library {
   readonly command: (folder: string) => string
   /** The rules that it breaks, as docs/findings.md has them. */
   readonly broken: readonly string[]
-  /** Rules that it breaks only when it loses a race. */
+  /** Rules that it breaks only when it loses a race. Only the night runs their cases, as a measurement. */
   readonly racy?: readonly string[]
 }
 

@@ -1,18 +1,20 @@
 /** `conform client` on released libraries: it finds their known faults, and no others. */
 // runner: alone
 import { existsSync } from 'node:fs'
+import { resolve } from 'node:path'
 import test from 'ava'
 import { ScratchFolder } from '../../../src/base/io/scratch-folder.js'
-import { validateLibrary } from '../../../tools/clients/validate-library.js'
+import { allClientCases } from '../../../src/conform/client/cases/index.js'
+import { runClientSuite } from '../../../src/conform/client/run-client-suite.js'
 import { libraries, type Library } from '../../../tools/clients/libraries.js'
 import { apacheJars, currentRelease } from '../../../tools/install/apache-releases.js'
 import { curatorFolder, goModules, python } from '../../../tools/install/client-libraries.js'
+import { isNight } from '../../support/runs.js'
 import { atNight, ifInstalled, rotate } from '../../support/skips.js'
 
 const folder = new ScratchFolder('adapters')
 test.after.always(() => folder.remove())
 
-/** It chooses CLIENT-84 too, unless the pause of that case ends its session. */
 const javaChooses = ['CLIENT-80', 'CLIENT-81', 'CLIENT-83', 'CLIENT-85']
 
 /** What `.ci/install` brings for a library, and a file of each part. The other libraries are installed by their tests. */
@@ -48,20 +50,28 @@ for (const [declare, library] of [
   )(`${name} breaks ${broken.join(', ') || 'no rule'}`, async (t) => {
     t.timeout(900_000)
     t.is(await library.prepare(folder.path), undefined)
-    const { results, choices } = await validateLibrary(library, folder.path)
+    // The pause of CLIENT-26 can end the session of Java's client before it chooses CLIENT-84.
+    const measured = name.includes('Java') ? ['CLIENT-26'] : racy
+    // Random programs have no rules. Whether one meets a library's mistake is a matter of timing.
+    const cases = allClientCases.filter(
+      ({ rules }) => rules.length > 0 && (isNight || !rules.some((rule) => measured.includes(rule))),
+    )
+    const command = library.command(folder.path).replaceAll('{adapters}', resolve('adapters'))
+    const results = await runClientSuite(cases, { command, replyTimeout: 15_000, atOnce: 8 })
     const failed = results.filter(({ outcome }) => outcome === 'broken')
-    const rules = new Set(failed.map(({ rule }) => rule!))
+    const violated = new Set(failed.map(({ deviation }) => deviation!.rule))
+    const chosen = new Set(results.flatMap(({ choices = [] }) => choices.map(({ rule }) => rule)))
     if (name === 'zoospec/client')
-      t.deepEqual([results.filter(({ outcome }) => outcome !== 'kept'), choices], [[], []])
-    if (name.includes('Java'))
-      t.deepEqual(
-        [...new Set(choices.map(({ rule }) => rule))].filter((rule) => rule !== 'CLIENT-84').toSorted(),
-        javaChooses,
-      )
+      t.deepEqual([results.filter(({ outcome }) => outcome !== 'kept'), [...chosen]], [[], []])
+    if (isNight) {
+      for (const rule of racy) t.log(`${rule}: ${violated.delete(rule) ? 'violated' : 'not seen'}`)
+      if (chosen.delete('CLIENT-84')) t.log('CLIENT-84: chosen')
+    }
+    if (name.includes('Java')) t.deepEqual([...chosen].toSorted(), javaChooses)
     t.deepEqual(
-      [...rules].filter((rule) => !racy.includes(rule)).toSorted(),
+      [...violated].toSorted(),
       broken,
-      failed.map((each) => JSON.stringify(each).slice(0, 600)).join('\n'),
+      failed.map((each) => `${each.case.name}: ${each.deviation!.why}`).join('\n'),
     )
   })
 }
