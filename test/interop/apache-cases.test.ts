@@ -1,7 +1,8 @@
 /** The conformance cases on Apache ZooKeeper: it passes all but those that docs/waivers lists. */
 import { join } from 'node:path'
 import test from 'ava'
-import { writes } from '../../spec/service/serve-requests.js'
+import type { Asked } from '../../spec/service/service-events.js'
+import { parentOf } from '../../spec/tree/paths.js'
 import { conformArguments } from '../../src/cli/conform/conform-arguments.js'
 import { findRoot } from '../../src/base/io/read-rules.js'
 import { type Case, serverActionsOf, serversOf } from '../../src/conform/suite/case.js'
@@ -13,12 +14,29 @@ import { apacheRelease, isApacheInstalled, startApache } from './apache.js'
 import { isNight, sampleOf } from '../support/runs.js'
 import { skipMissing } from '../support/skips.js'
 
+const sampledCombinations = 105
+
 /** ACL-61, SERVICE-22: Apache's answer to a write depends on whether it has applied a concurrent `setACL` or `closeSession`. */
+function dependsOn(request: Asked, pending: Asked): boolean {
+  if (request.op === 'multi') return request.ops.some((part) => dependsOn(part, pending))
+  if (pending.op === 'closeSession') return request.op === 'delete'
+  if (pending.op !== 'setACL') return false
+  if ('flags' in request || request.op === 'delete') return parentOf(request.path) === pending.path
+  return (
+    (request.op === 'setData' || request.op === 'setACL' || request.op === 'check') &&
+    request.path === pending.path
+  )
+}
+
 const racesInApache = ({ steps }: Case): boolean =>
   steps.some(({ commands }) => {
-    const ops = commands.flatMap((each) => (each.type === 'request' ? [each.request.op] : []))
-    if (ops.includes('closeSession') && (ops.includes('delete') || ops.includes('multi'))) return true
-    return ops.includes('setACL') && ops.filter((op) => op !== 'malformed' && writes.has(op)).length > 1
+    const sent = commands.filter((each) => each.type === 'request')
+    return sent.some((pending, at) =>
+      sent.some(
+        ({ client, request }, place) =>
+          (place > at || client !== pending.client) && dependsOn(request, pending.request),
+      ),
+    )
   })
 
 if (!isApacheInstalled) {
@@ -52,7 +70,12 @@ if (!isApacheInstalled) {
     ])
     const eligible = cases.filter((each) => isNight || !racesInApache(each))
     const written = eligible.filter(({ combination }) => combination === undefined)
-    const chosen = [...written, ...sampleOf(eligible.slice(written.length), 10)]
+    const combinations = eligible.slice(written.length)
+    const chosen = [
+      ...written,
+      ...sampleOf(combinations, Math.floor(combinations.length / sampledCombinations)),
+    ]
+    t.log(`${chosen.length} cases; ${cases.length - eligible.length} with a race are left to the night`)
     const { results } = await runSuite(addresses, chosen, { ...options, replyTimeout: 60_000 })
     for (const result of results) {
       const { case: one, outcome, deviation, why, transcript } = result
