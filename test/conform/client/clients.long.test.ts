@@ -59,19 +59,16 @@ for (const [declare, library] of [
     const command = library.command(folder.path).replaceAll('{adapters}', resolve('adapters'))
     const results = await runClientSuite(cases, { command, replyTimeout: 15_000, atOnce: 8 })
     const failed = results.filter(({ outcome }) => outcome === 'broken')
+    const details = failed.map((each) => `${each.case.name}: ${each.deviation!.why}`).join('\n')
     const violated = new Set(failed.map(({ deviation }) => deviation!.rule))
     const chosen = new Set(results.flatMap(({ choices = [] }) => choices.map(({ rule }) => rule)))
     if (name === 'zoospec/client')
-      t.deepEqual([results.filter(({ outcome }) => outcome !== 'kept'), [...chosen]], [[], []])
+      t.deepEqual([results.filter(({ outcome }) => outcome !== 'kept'), [...chosen]], [[], []], details)
     if (isNight) {
       for (const rule of racy) t.log(`${rule}: ${violated.delete(rule) ? 'violated' : 'not seen'}`)
       if (chosen.delete('CLIENT-84')) t.log('CLIENT-84: chosen')
     }
     if (name.includes('Java')) t.deepEqual([...chosen].toSorted(), javaChooses)
-    t.deepEqual(
-      [...violated].toSorted(),
-      broken,
-      failed.map((each) => `${each.case.name}: ${each.deviation!.why}`).join('\n'),
-    )
+    t.deepEqual([...violated].toSorted(), broken, details)
   })
 }
