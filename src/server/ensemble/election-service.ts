@@ -3,7 +3,6 @@ import { Election } from '../../core/election/election.js'
 import type { ElectionOptions } from '../../core/election/election-options.js'
 import type { ElectionEffect, ElectionInput } from '../../core/election/election-steps.js'
 import { ElectionConnections, type KnownPeers } from '../../core/election/election-connections.js'
-import { FailedCandidate } from '../../core/election/failed-candidate.js'
 import { withSharedNames, without } from '../../core/election/known-addresses.js'
 import { RepeatFilter } from '../../core/election/repeated-notifications.js'
 import type { Cancel, Clock } from '../../base/platform/clock.js'
@@ -96,7 +95,6 @@ class MemberElection implements ElectionService {
   private cancel: Cancel | undefined
   private stopWatching: Cancel | undefined
   private readonly repeated = new RepeatFilter()
-  private readonly failed: FailedCandidate
 
   constructor(
     private readonly options: ElectionServiceOptions,
@@ -107,7 +105,6 @@ class MemberElection implements ElectionService {
     const logger = (this.logger = new LimitedLogger(options.logger, options.clock))
     const own = configuration.memberOf(sid)!
     this.servers = serversOf(configuration)
-    this.failed = new FailedCandidate(sid, config.tickTime)
     this.connections = new ElectionConnections({
       sid,
       addresses: own.election,
@@ -116,9 +113,7 @@ class MemberElection implements ElectionService {
       connectTimeout: config.cnxTimeout,
       introductionTimeout: introductionTimeout(config),
       logger,
-      heard: (from, notification) => {
-        if (!this.failed.delay(from, notification, this.now())) this.hear(from, notification)
-      },
+      heard: (from, notification) => this.hear(from, notification),
       unreachable: (of) => this.tell({ type: 'UNREACHABLE', sid: of }),
     })
     const onAllIPs = config.quorumListenOnAllIPs
@@ -177,7 +172,6 @@ class MemberElection implements ElectionService {
         return trace?.electionStep(effect)
       case 'DECIDED':
         this.stopLooking()
-        this.failed.elected(effect.leader, this.now())
         return this.decided(effect.leader)
       case 'DESERTED':
         return this.deserted()
@@ -189,7 +183,6 @@ class MemberElection implements ElectionService {
     this.refreshNames()
     this.stopWatching = this.options.clock.every(checkInterval, () => {
       this.connections.tick(this.now())
-      for (const [from, notification] of this.failed.takeDue(this.now())) this.hear(from, notification)
       this.reconnectSilent()
       this.refreshNames()
       this.logger.tick()
@@ -204,12 +197,6 @@ class MemberElection implements ElectionService {
     this.lookingSince = this.now()
     this.nextWarning = firstWarning
     this.lastNotifications.clear()
-    const failed = this.failed.look(this.now())
-    if (failed !== undefined)
-      this.logger.info(
-        {},
-        `server ${failed} keeps winning without leading this server: its votes are delayed`,
-      )
     this.cancel ??= this.options.clock.every(tick, () => this.tell({ type: 'TICK' }))
     this.tell({ type: 'LOOK', history: { zxid, peerEpoch: BigInt(epoch) } })
   }
@@ -225,7 +212,6 @@ class MemberElection implements ElectionService {
   }
 
   established(epoch: number): void {
-    this.failed.established()
     this.tell({ type: 'ESTABLISHED', peerEpoch: BigInt(epoch) })
   }
 

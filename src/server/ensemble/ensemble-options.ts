@@ -25,6 +25,11 @@ export interface ElectionService {
 export interface EnsembleOutside extends Outside {
   readonly network: PeerNetwork
   /**
+   * A seam for tests that measure harm. It is asked whenever the member is about to resign, abstain or delay writes for a learner,
+   * none of which Apache does.
+   */
+  readonly mayIntervene?: (() => boolean) | undefined
+  /**
    * Opens the election port. Rejects if that fails. @param deserted called if this server leads, but has lost the votes
    * of its quorum (ELECTION-48)
    */

@@ -244,6 +244,21 @@ export class EnsembleServer implements MemberContext {
     this.role!.giveUp('the server stops')
   }
 
+  isReplaceable(): boolean {
+    return this.role!.health!.isReplaceable
+  }
+
+  resign(): void {
+    const why = 'its disk holds up the ensemble, and its followers are a quorum without it'
+    this.metrics.quorum.resignations.value++
+    this.options.logger.warn({ role: this.role!.name }, `this server resigns: ${why}`)
+    this.role!.giveUp(why)
+  }
+
+  abstain(): void {
+    this.search.withdraw()
+  }
+
   retire(): void {
     const role = this.role!
     this.outside.listener.stopAccepting()
@@ -258,7 +273,6 @@ export class EnsembleServer implements MemberContext {
     const { database, why, startsOver, nextLeader } = this.leaving!
     this.startsOver = startsOver === true
     this.options.logger.info({ role: this.role!.name }, `role ended: ${why}`)
-    this.search.roleEnded(this.role!)
     this.clients.end(this.role?.core)
     this.role = this.data.role = undefined
     this.settlingMs = 0
@@ -309,6 +323,7 @@ export class EnsembleServer implements MemberContext {
       aheadOfLeader: this.search.aheadOfLeader,
       limits: this.data.directory.limits,
       timeouts: this.data.directory.timeouts,
+      mayIntervene: this.mayIntervene,
       serve: (replicate) => this.clients.serve(this.role!, replicate),
       established: (epoch) => {
         this.data.mustBeOnDisk(makeZxid(epoch))
@@ -350,10 +365,11 @@ export class EnsembleServer implements MemberContext {
     this.clients.tick()
     this.data.directory.fsyncs.sample(passedMs)
     this.role?.tick(clock.elapsed(), passedMs)
-    this.resignIfStuck()
-    // BROADCAST-87: whatever has ended its role, its answers in elections are out of date.
-    if (this.settlingMs !== undefined && (this.settlingMs += passedMs) >= this.options.config.tickTime)
-      this.search.withdraw()
+    const isHeldUp =
+      this.settlingMs === undefined
+        ? this.role?.health?.isHeldUpByDisk === true
+        : (this.settlingMs += passedMs) >= this.options.config.tickTime
+    if (isHeldUp && this.mayIntervene()) this.step({ type: 'DISK_TIMEOUT' })
     const core = this.core ?? this.readOnly
     // SESSION-31: requests that arrived while the process was paused still count.
     afterArrivals(clock, () => {
@@ -364,21 +380,7 @@ export class EnsembleServer implements MemberContext {
     if (this.search.isInVain) this.step({ type: 'LOOKED_IN_VAIN' })
   }
 
-  /** BROADCAST-87: `settle` then waits for the disk, and so keeps this server out of elections. */
-  private resignIfStuck(): void {
-    const { role, search } = this
-    const { fsyncs, timeouts } = this.data.directory
-    if (role === undefined) return
-    const why =
-      fsyncs.pendingMs >= timeouts.fsync
-        ? `the disk is stuck: an fsync takes more than ${timeouts.fsync} ms`
-        : role.health?.failure
-    if (why === undefined || search.isWithdrawn) return
-    this.metrics.quorum.resignations.value++
-    this.options.logger.warn({ role: role.name }, `this server resigns: ${why}`)
-    search.withdraw(role.name === 'leading' ? timeouts.abstention : 0)
-    role.giveUp(why)
-  }
+  private readonly mayIntervene = (): boolean => this.outside.mayIntervene?.() ?? true
 
   private fail(error: unknown): void {
     if (!this.ending.failed(error)) return

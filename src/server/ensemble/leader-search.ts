@@ -5,8 +5,6 @@ import type { Availability } from '../metrics/availability.js'
 import type { ElectionService, EnsembleOptions, EnsembleOutside } from './ensemble-options.js'
 import { AheadOfLeader } from './ahead-of-leader.js'
 import type { MemberData } from './member-data.js'
-import type { Role } from './role.js'
-import { deriveTimeouts } from '../timeouts.js'
 
 /** SERVICE-80: the shortest search, in milliseconds, before the server serves reads. */
 const shortestSearch = 2000
@@ -25,11 +23,6 @@ export class LeaderSearch {
   /** When the search began, in milliseconds of a monotonic clock. */
   private began = 0
   private roleBegan = 0
-  /** Milliseconds that the next search waits; undefined while this server takes part in elections. */
-  private abstention: number | undefined
-  /** Whether its last role was that of a leader that timed out. */
-  private hasFailed = false
-  private abstainsUntil = -Infinity
   private endWait: Cancel = () => {}
 
   constructor(
@@ -49,20 +42,14 @@ export class LeaderSearch {
     return this.election !== undefined
   }
 
-  get isWithdrawn(): boolean {
-    return this.abstention !== undefined
-  }
-
-  /** BROADCAST-87: sends no notification until the next search. @param ms delays that search */
-  withdraw(ms = 0): void {
-    this.abstention ??= ms
+  /** BROADCAST-87: sends no notification until the next search. */
+  withdraw(): void {
     this.election!.withdraw?.()
   }
 
   /** BROADCAST-15 */
   begin({ tree, epochs }: MemberData): void {
     this.began = this.outside.clock.elapsed()
-    this.abstention = undefined
     this.availability.looks()
     const { nextLeader } = this
     this.nextLeader = undefined
@@ -84,24 +71,6 @@ export class LeaderSearch {
     this.roleBegan = this.outside.clock.elapsed()
   }
 
-  /**
-   * BROADCAST-87: a leader with slow links has the longest log, and would win every election. After its second failure in a row it
-   * stays out until its followers have timed out too.
-   */
-  roleEnded({ name, core, health }: Role): void {
-    const { config, logger } = this.options
-    const now = this.outside.clock.elapsed()
-    const initTime = config.initLimit * config.tickTime
-    const hasTimedOut = core === undefined ? now - this.roleBegan >= initTime : health?.isSuspect === true
-    const hadFailed = this.hasFailed
-    this.hasFailed = name === 'leading' && (hasTimedOut || this.isWithdrawn)
-    if (!hadFailed || !this.hasFailed) return
-    const ms = deriveTimeouts(config).longAbstention
-    logger.warn({}, `this server has failed to lead twice in a row: it stays out of elections for ${ms} ms`)
-    this.abstainsUntil = now + ms
-    this.withdraw()
-  }
-
   /** Resolves when the next search may begin after a role. @param nextLeader named by the last leader */
   async prepare(isObserver: boolean, nextLeader: bigint | undefined): Promise<void> {
     this.nextLeader = nextLeader
@@ -114,9 +83,7 @@ export class LeaderSearch {
     const rest = this.roleBegan + shortestRole - clock.elapsed()
     if (rest > 0) await pause(clock, rest)
     // ELECTION-64: observers wait at random, so that they don't all ask at once.
-    const wait = isObserver
-      ? Math.floor(random() * this.options.config.observerElectionDelayMs)
-      : Math.max(this.abstention ?? 0, this.abstainsUntil - clock.elapsed())
+    const wait = isObserver ? Math.floor(random() * this.options.config.observerElectionDelayMs) : 0
     if (wait > 0) await new Promise<void>((resolve) => (this.endWait = clock.every(wait, resolve)))
     this.endWait()
   }

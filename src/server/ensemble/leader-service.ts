@@ -87,10 +87,10 @@ export class LeaderService implements Role {
     })
     this.configuration = new LeaderConfiguration(parts.configuration, parts, this.leader)
     this.measured = new LeaderMetrics(parts)
-    this.health = new LeaderHealth(parts, this.leader)
     this.waits = new WaitMonitor(parts.metrics, parts.logger)
+    this.health = new LeaderHealth(parts, this.leader, this.waits)
     this.links = new LearnerLinks(parts, this.leader, this.loop, this.measured.acks, {
-      hasTimedOut: () => this.isTicking || this.health.isSuspect || this.health.failure !== undefined,
+      hasTimedOut: () => this.isTicking,
       flush: () => this.flush(),
       forwardedBy: (sid) => this.replication?.window.forwarded.of(sid) ?? 0,
     })
@@ -150,10 +150,9 @@ export class LeaderService implements Role {
     this.isTicking = true
     links.tick(passedMs)
     if (core !== undefined && replication !== undefined && !this.isOver) {
-      const { waitCause } = replication.window
       this.waits.sample(passedMs, replication.window)
-      this.health.sample(passedMs, waitCause === 'log', links.slow.isQuorumBehind)
-      links.slow.tick(passedMs, waitCause === 'learner')
+      this.health.sample(passedMs)
+      links.slow.tick(passedMs, this.waits.cause === 'learner')
       const delayed = (core.context.parts.sessions.delayedReports = links.delayedReports)
       if (delayed.size > 0) this.parts.metrics.reportWaits.value += Math.round(passedMs)
     }

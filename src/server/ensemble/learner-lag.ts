@@ -1,42 +1,39 @@
-/** BROADCAST-69: how far a serving learner is behind in time, on one connection. */
+/** Measures how a learner keeps up on one connection (BROADCAST-62, BROADCAST-69). */
 import type { Zxid } from '../../../spec/vocabulary/index.js'
-import type { ConnectedLearner, LeaderCore } from '../../core/broadcast/leader-core.js'
-import { QueueAge } from '../../base/collections/queue-age.js'
+import type { LeaderCore } from '../../core/broadcast/leader-core.js'
 
 export class LearnerLag {
   /** Bytes that were handed to the connection. */
   sent = 0
-  pings = 0
+  /**
+   * Milliseconds that UPTODATE may still spend behind other packets. For a learner that gains on the leader, that is less than
+   * NEWLEADER took. Undefined before NEWLEADER.
+   */
+  transitMs: number | undefined
   private read = 0
-  private answers = 0
   /** The last proposal of its synchronization, which it need not acknowledge. */
   private synchronized: Zxid | undefined
-  private readonly unread = new QueueAge<number>()
-  private readonly unanswered = new QueueAge<number>()
-  private readonly unacknowledged = new QueueAge<Zxid>()
+  /** The proposal that is being timed, and the follower's position when that began. */
+  private timed: { readonly zxid: Zxid; readonly logged: Zxid; readonly behind: Zxid; ms: number } | undefined
 
-  get ms(): number {
-    return Math.max(this.unread.ms, this.unanswered.ms, this.unacknowledged.ms)
-  }
-
-  /** A report that nobody has asked for answers no later PING. */
-  reported(): void {
-    this.answers = Math.min(this.answers + 1, this.pings)
-  }
-
-  /** @returns the bytes that it has read since the last sample */
-  sample(
-    passedMs: number,
-    unsent: number,
-    { isFollower, logged }: ConnectedLearner,
-    leader: LeaderCore,
-  ): number {
+  /** The bytes that it has read since the last call. */
+  takeRead(unsent: number): number {
     const before = this.read
-    const since = (this.synchronized ??= leader.lastProposed)
-    this.read = this.sent - unsent
-    this.unread.sample(passedMs, this.read, this.sent)
-    this.unanswered.sample(passedMs, this.answers, this.pings)
-    if (isFollower) this.unacknowledged.sample(passedMs, logged > since ? logged : since, leader.lastProposed)
-    return Math.max(0, this.read - before)
+    this.read = Math.max(before, this.sent - unsent)
+    return this.read - before
+  }
+
+  /** Whether a follower has left a proposal unacknowledged until the timeout, and hasn't gained on the commits meanwhile. */
+  hasFallenBehind(passedMs: number, timeout: number, logged: Zxid, leader: LeaderCore): boolean {
+    const { lastProposed, lastCommitted } = leader
+    const { timed } = this
+    const behind = lastCommitted - logged
+    if (timed !== undefined && logged < timed.zxid) {
+      if ((timed.ms += passedMs) < timeout) return false
+      if (logged === timed.logged || (behind > 0n && behind >= timed.behind)) return true
+    }
+    this.synchronized ??= lastProposed
+    if (lastProposed > this.synchronized) this.timed = { zxid: lastProposed, logged, behind, ms: 0 }
+    return false
   }
 }

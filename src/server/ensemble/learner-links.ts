@@ -41,6 +41,8 @@ interface LearnerLink extends WatchedLearner {
   readonly traffic: LearnerTraffic
   /** -1 until the learner has identified itself. */
   sid: bigint
+  /** Whether the rest of a report follows a full PING. Apache's learners send one PING of any length. */
+  splitsReports: boolean
   readonly slicer: TimeSlicer
   /** Undefined until the learner serves: before that it has no clients. */
   reports: SessionReports | undefined
@@ -125,6 +127,7 @@ export class LearnerLinks {
       stream: new QuorumPacketStream(limits.packet, Math.floor(limits.packet / minIdentity)),
       traffic: new LearnerTraffic(link, clock.now()),
       sid: -1n,
+      splitsReports: false,
       slicer: new TimeSlicer(clock, limits.timeSliceMs, () => this.takePackets(id, accepted)),
       brake: new RequestBrake(limits.forwardedAhead, () => this.host.forwardedBy(accepted.sid)),
       reports: undefined,
@@ -148,7 +151,6 @@ export class LearnerLinks {
         this.host.flush()
       },
       ended: (why = 'closed by the other side') => {
-        this.slow.disconnected(accepted)
         const { sid } = this.links.get(id) ?? {}
         if (sid !== undefined) {
           this.acks.forget(sid)
@@ -171,10 +173,10 @@ export class LearnerLinks {
     learner.link.send(this.encoded.bytes)
     learner.traffic.sends(message)
     learner.lag.sent += this.encoded.bytes.length
-    if (message.type === 'PING') learner.lag.pings++
+    if (message.type === 'NEWLEADER') learner.lag.transitMs = 0
     else if (message.type === 'UPTODATE') {
       const { clock, config, timeouts } = this.parts
-      learner.reports = new SessionReports(config.tickTime, timeouts.report, clock.steady())
+      learner.reports = new SessionReports(config.tickTime, timeouts.sync, clock.steady())
     }
     const { unsent } = learner.link
     if (unsent > this.parts.limits.learnerBacklog) this.loop.run(() => this.leader.backlog(id, unsent))
@@ -233,7 +235,7 @@ export class LearnerLinks {
   }
 
   /**
-   * BROADCAST-87: resets the connection after a timeout. With a normal close, a learner on a slow link would keep following
+   * BROADCAST-69: resets the connection after a timeout. With a normal close, a learner on a slow link would keep following
    * until it has read the socket's whole buffer.
    */
   private disconnect(link: Link): void {
@@ -275,12 +277,14 @@ export class LearnerLinks {
 
   private take(id: number, learner: LearnerLink, message: LearnerMessage): void {
     const { clock, limits } = this.parts
-    if ('sid' in message) learner.sid = message.sid
-    else if (message.type === 'ACK') this.acks.acknowledged(learner.sid, message.zxid)
-    // The rest of a report follows a full PING.
-    else if (message.type === 'PING' && message.touched.length !== limits.sessionsPerPing) {
-      learner.reports?.reported(clock.steady())
-      learner.lag.reported()
+    if ('sid' in message) {
+      learner.sid = message.sid
+      learner.splitsReports = message.dropsLog === true
+    } else if (message.type === 'ACK') this.acks.acknowledged(learner.sid, message.zxid)
+    else if (message.type === 'PING') {
+      learner.lag.transitMs = 0
+      if (!learner.splitsReports || message.touched.length !== limits.sessionsPerPing)
+        learner.reports?.reported(clock.steady())
     }
     learner.traffic.receives(message)
     this.loop.run(() => this.leader.received(id, message))

@@ -15,6 +15,11 @@ export interface MemberContext {
   /** Closes the clients' connections, and makes the data in memory equal to the disk. */
   settle(): void
   leaveRole(): void
+  /** Whether its followers are a quorum by themselves, and nothing waits for them. */
+  isReplaceable(): boolean
+  resign(): void
+  /** Sends no notification until it looks again. */
+  abstain(): void
   /** ENSEMBLE-60: leaves the role once its clients' writes are answered. */
   retire(): void
   close(): void
@@ -29,6 +34,8 @@ export type MemberEvent =
   | { type: 'LOOKED_IN_VAIN' }
   /** Leading or learning is over. */
   | { type: 'LEFT' }
+  /** Its disk has held up its writes as a leader, or its return to the election, for too long. */
+  | { type: 'DISK_TIMEOUT' }
   /** The data in memory equals the disk. */
   | { type: 'SETTLED' }
   | { type: 'STOP' }
@@ -99,7 +106,12 @@ export const memberMachine = setup({
               actions: ['look'],
               meta: { rule: ['BROADCAST-63', 'ENSEMBLE-42'] },
             },
+            DISK_TIMEOUT: { target: 'abstaining', actions: ['abstain'], meta: { rule: 'BROADCAST-87' } },
           },
+        },
+        // Its answers would name a leader that doesn't lead. Only its disk keeps it here.
+        abstaining: {
+          on: { SETTLED: { target: 'looking', actions: ['look'], meta: { rule: 'BROADCAST-87' } } },
         },
       },
     },
@@ -114,7 +126,28 @@ export const memberMachine = setup({
           meta: { rule: 'BROADCAST-66' },
         },
       },
-      states: { leading: {}, learning: {} },
+      states: {
+        leading: {
+          on: {
+            DISK_TIMEOUT: {
+              guard: 'isReplaceable',
+              target: 'resigning',
+              actions: ['abstain', 'resign'],
+              meta: { rule: 'BROADCAST-87' },
+            },
+          },
+        },
+        resigning: {
+          on: {
+            LEFT: {
+              target: '#member.withoutLeader.abstaining',
+              actions: ['settle'],
+              meta: { rule: 'BROADCAST-87' },
+            },
+          },
+        },
+        learning: {},
+      },
     },
     stopping: { on: { LEFT: { target: 'stopped', actions: ['close'] } } },
     failing: { on: { LEFT: { target: 'failed', actions: ['close'] } } },

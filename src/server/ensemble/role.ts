@@ -74,6 +74,8 @@ export interface RoleParts {
   readonly aheadOfLeader: AheadOfLeader
   readonly limits: Limits
   readonly timeouts: Timeouts
+  /** True, unless a test has switched the watchdogs off. */
+  readonly mayIntervene: () => boolean
   /** Clients are served from now on, with this replication. */
   serve(replicate: (proposer: ProposerParts) => Replication): ServerCore
   /** The leader's epoch is this server's (ELECTION-58). */
@@ -104,8 +106,8 @@ export interface Role {
   /** BROADCAST-87: its `LeaderHealth`, if it leads. */
   readonly health?: {
     readonly stall: string | undefined
-    readonly failure: string | undefined
-    readonly isSuspect: boolean
+    readonly isHeldUpByDisk: boolean
+    readonly isReplaceable: boolean
   }
   readonly heldBytes: RoleBytes
   start(): Promise<void>

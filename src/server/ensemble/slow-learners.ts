@@ -1,9 +1,8 @@
 /**
- * Decides whether a leader delays writes for a slow learner, or drops it (BROADCAST-69, BROADCAST-86).
+ * Decides whether a leader delays writes for a slow learner, or drops it (BROADCAST-69).
  *
- * Writes wait while a learner's send queue is full. That time adds to the learner's "debt", which shrinks while it keeps up.
- * Too much debt puts it on "probation": writes don't wait for it, and it is dropped when its queue reaches the memory limit. A
- * learner that the quorum needs is exempt. Debt and probation are kept by sid, so reconnecting doesn't reset them.
+ * Writes wait while a learner's send queue is full, so that it survives a burst. A leaky bucket limits that delay: waiting fills it,
+ * and reading one full queue empties it. Buckets are kept by sid, so reconnecting empties none.
  */
 import type { Link } from '../../base/platform/peer-network.js'
 import type { ConnectedLearner, LeaderCore } from '../../core/broadcast/leader-core.js'
@@ -21,12 +20,8 @@ export interface WatchedLearner {
 }
 
 export class SlowLearners {
-  /** Milliseconds that writes have waited, by sid. */
-  private readonly debts = new Map<bigint, number>()
-  /** Milliseconds that a learner still has to keep up, by sid. */
-  private readonly probations = new Map<bigint, number>()
-  /** Milliseconds for which a voter still counts as lagging, after it has disconnected with a lag. */
-  private readonly recoveries = new Map<bigint, number>()
+  /** The milliseconds in each bucket. */
+  private readonly delays = new Map<bigint, number>()
 
   constructor(
     private readonly parts: RoleParts,
@@ -42,26 +37,8 @@ export class SlowLearners {
     return false
   }
 
-  /** BROADCAST-87: whether the followers are a quorum by themselves, but too few of them keep up. The leader's links are then the likely cause. */
-  get isQuorumBehind(): boolean {
-    const { quorums } = this.parts.members
-    const followers = this.leader.learners.filter(({ isFollower }) => isFollower).map(({ sid }) => sid)
-    const timely = [...this.findTimely()].filter(
-      (sid) => !this.probations.has(sid) && !this.recoveries.has(sid),
-    )
-    return quorums.isQuorum(new Set(followers)) && !quorums.isQuorum(new Set(timely))
-  }
-
-  /** A new connection starts without lag. So followers that time out in turns would hide a leader's slow links. */
-  disconnected({ sid, lag }: WatchedLearner): void {
-    const { members, timeouts } = this.parts
-    if (lag.ms >= timeouts.quorumLag && members.quorums.isVoter(sid))
-      this.recoveries.set(sid, timeouts.learnerLag)
-  }
-
-  /** WIRE-84: called after each input, because no back pressure bounds the memory of a learner on probation. */
+  /** WIRE-84: called after each input, because nothing else bounds the memory of a learner that writes don't wait for. */
   enforceLimits(): void {
-    if (this.probations.size === 0) return
     const { learnerBacklog, oldVersions } = this.parts.limits
     for (const [id, { sid, link, snapshot }] of this.learners) {
       const bytes = Math.max(link.unsent, this.leader.keptBy(id))
@@ -72,55 +49,34 @@ export class SlowLearners {
 
   /** @param isDelaying whether writes wait for nothing but learners */
   tick(passedMs: number, isDelaying: boolean): void {
-    const learners = this.leader.learners.filter(({ id }) => this.learners.has(id))
-    // Observers without a number share a sid, and a quick one must not repay the debt of a slow one.
-    const full = learners.filter(({ id }) => this.isFull(id, this.learners.get(id)!))
-    for (const learner of learners) {
-      const { sid, isServing } = learner
-      const isFull = full.includes(learner)
-      const credit = isServing ? this.watch(learner, passedMs) : 0
-      if (isFull) this.charge(sid, (isDelaying ? passedMs : 0) - credit)
-      else if (isServing && !full.some((other) => other.sid === sid)) this.charge(sid, -passedMs - credit)
+    for (const learner of this.leader.learners) {
+      const watched = this.learners.get(learner.id)
+      if (watched === undefined) continue
+      this.charge(learner, watched, isDelaying ? passedMs : 0)
+      // While the leader doesn't read, late answers are its own fault.
+      if (!watched.brake.isOn()) this.watch(learner, watched.lag, passedMs)
     }
   }
 
-  /** Drops a serving learner that stays behind. @returns the milliseconds of delay that its reading has earned */
-  private watch(learner: ConnectedLearner, passedMs: number): number {
-    const { config, limits, timeouts } = this.parts
-    const { id, sid } = learner
-    const { link, lag, brake } = this.learners.get(id)!
-    // While the leader doesn't read, late answers are its own fault.
-    const read = lag.sample(brake.isOn() ? 0 : passedMs, link.unsent, learner, this.leader)
-    const countDown = (times: Map<bigint, number>, fullMs: number): void => {
-      const left = times.get(sid)
-      if (left !== undefined) setPositive(times, sid, lag.ms < config.tickTime ? left - passedMs : fullMs)
-    }
-    countDown(this.probations, timeouts.probation)
-    countDown(this.recoveries, timeouts.learnerLag)
-    if (lag.ms > timeouts.learnerLag && !this.isNeeded(sid)) {
-      const why = `server ${sid} is more than ${timeouts.learnerLag} ms behind`
-      this.beginProbation(sid, why)
-      this.drop(id, why)
-    }
-    // A follower that reads its full queue in a tick is healthy, and the next failure may need it. No failure needs an observer.
-    return learner.isFollower ? (read / limits.learnerLag) * config.tickTime : 0
+  private charge({ id, sid, isServing }: ConnectedLearner, learner: WatchedLearner, waitedMs: number): void {
+    const { stallMs, learnerLag } = this.parts.limits
+    const before = this.delays.get(sid) ?? 0
+    const read = learner.lag.takeRead(learner.link.unsent)
+    const added = before < stallMs && this.isFull(id, learner) ? waitedMs : 0
+    const delay = Math.max(0, before + added - (isServing ? (stallMs * read) / learnerLag : 0))
+    this.delays.set(sid, delay)
+    if (before < stallMs && delay >= stallMs) this.parts.metrics.slowLearners.value++
   }
 
-  private charge(sid: bigint, ms: number): void {
-    if (this.probations.has(sid)) return
-    const debt = (this.debts.get(sid) ?? 0) + ms
-    setPositive(this.debts, sid, debt)
-    if (debt >= this.parts.timeouts.learnerDelay && !this.isNeeded(sid))
-      this.beginProbation(sid, `server ${sid} has delayed writes by ${Math.round(debt)} ms`)
-  }
-
-  private beginProbation(sid: bigint, why: string): void {
-    const { logger, metrics, timeouts } = this.parts
-    if (this.probations.has(sid)) return
-    this.debts.delete(sid)
-    this.probations.set(sid, timeouts.probation)
-    metrics.slowLearners.value++
-    logger.warn({ learner: String(sid) }, `${why}: writes don't wait for it until it keeps up`)
+  private watch(learner: ConnectedLearner, lag: LearnerLag, passedMs: number): void {
+    const { id, sid, isServing, isFollower, logged } = learner
+    const { sync } = this.parts.timeouts
+    if (lag.transitMs === undefined) return
+    lag.transitMs += isServing ? -passedMs : passedMs
+    if (!isServing) return
+    if (lag.transitMs > 0) this.leader.progress(id) // BROADCAST-62
+    else if (isFollower && lag.hasFallenBehind(passedMs, sync, logged, this.leader))
+      this.drop(id, `server ${sid} is more than ${sync} ms behind`)
   }
 
   private isFull(id: number, { link, snapshot }: WatchedLearner): boolean {
@@ -129,26 +85,6 @@ export class SlowLearners {
   }
 
   private mayDelayWrites(sid: bigint): boolean {
-    return !this.probations.has(sid) || this.isNeeded(sid)
+    return (this.delays.get(sid) ?? 0) < this.parts.limits.stallMs && this.parts.mayIntervene()
   }
-
-  /** The leader, and its serving followers that don't lag. */
-  private findTimely(): ReadonlySet<bigint> {
-    const timely = new Set(this.leader.upToDate)
-    for (const { sid, lag } of this.learners.values())
-      if (lag.ms >= this.parts.timeouts.quorumLag) timely.delete(sid)
-    return timely
-  }
-
-  /** Whether the servers that keep up are no quorum without this one. */
-  private isNeeded(sid: bigint): boolean {
-    const { quorums } = this.parts.members
-    const others = [...this.findTimely()].filter((other) => other !== sid)
-    return quorums.isVoter(sid) && !quorums.isQuorum(new Set(others))
-  }
-}
-
-function setPositive(times: Map<bigint, number>, sid: bigint, ms: number): void {
-  if (ms > 0) times.set(sid, ms)
-  else times.delete(sid)
 }

@@ -30,7 +30,7 @@ export class QuorumMetrics extends MetricGroup {
   )
   readonly resignations = this.counter(
     'resignation_count',
-    'Roles that this server left because it was too slow',
+    'Times that this leader resigned because of its disk',
   )
   readonly slowLearners = this.counter(
     'slow_learner_count',

@@ -16,8 +16,9 @@ const descriptions: Readonly<Record<Exclude<Cause, 'batch'>, string>> = {
 }
 
 export class WaitMonitor {
-  private cause: Cause | undefined
-  private waited = 0
+  cause: Cause | undefined
+  /** Milliseconds for which the cause has stayed the same. */
+  waited = 0
 
   constructor(
     private readonly metrics: QuorumMetrics,

@@ -3,8 +3,6 @@ import type { Logger } from '../../base/platform/logger.js'
 import { QueueAge } from '../../base/collections/queue-age.js'
 
 export class FsyncWatch {
-  /** The duration of the last finished fsync, as far as samples have seen it. */
-  lastMs = 0
   private begun = 0
   private finished = 0
   private sampled = 0
@@ -31,7 +29,6 @@ export class FsyncWatch {
   }
 
   finish(): void {
-    this.lastMs = this.pendingMs
     this.finished++
   }
 

@@ -272,7 +272,7 @@ export class SteeredEnsemble {
   /** A server that ended its role reloads its data before it looks for a leader: one step in the spec. */
   private async settle(sid: number): Promise<void> {
     const { ensemble } = this
-    while (/\.(left|settling)$/.test(this.stateOf(sid)) && ensemble.violation === undefined) {
+    while (/\.(left|settling|abstaining)$/.test(this.stateOf(sid)) && ensemble.violation === undefined) {
       this.syncs.get(sid)?.shift()?.()
       await ensemble.runUntil(ensemble.queue.now + 1)
     }

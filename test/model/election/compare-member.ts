@@ -39,7 +39,7 @@ export const memberProgram: fc.Arbitrary<Program> = fc.oneof(
 /** Rejects at the first difference. */
 export async function compareMember(program: Program, reached: Reached): Promise<void> {
   const model = new MemberModel(program, reached)
-  // No scripted connection or leader times out, so ELECTION-39 and ELECTION-59 must not apply.
+  // No scripted connection times out, so ELECTION-39 must not apply.
   const { network, run } = await openMember(program.ensemble, { tickTime: 1_000_000 })
   for (const [at, command] of program.commands.entries()) {
     // A member looks only when it has no role.

@@ -38,8 +38,7 @@ for (const [role, sid] of Object.entries({ follower: 1, leader, observer: 4 }))
   test(`WIRE-84, BROADCAST-69: large writes wait for the slow disk of the ${role}, and short ones pass them`, async (t) => {
     const ensemble = await SmallEnsemble.start(1, 4)
     const [abusive, wellBehaved] = [await ensemble.client(leader), await ensemble.client(2)]
-    // Writes wait for an observer only until its timeout, however much it reads.
-    ensemble.fsyncMs[sid] = role === 'observer' ? 150 : 600
+    ensemble.fsyncMs[sid] = 600
     const flooded = flood(abusive)
     await ensemble.pass(300)
     t.deepEqual(await ensemble.finish(send(wellBehaved, [set(null), { op: 'sync', path: '/' }]), 100), [0])
@@ -73,7 +72,7 @@ test('BROADCAST-69, WIRE-85: a follower receives a snapshot during a flood, and 
   network.cut('server3', 'server1')
   const flooded = flood(client)
   const max = queue.happened + 20_000
-  await ensemble.pass(2500, () => queue.happened > max)
+  await ensemble.pass(0.75 * limits.stallMs, () => queue.happened > max)
   t.true(queue.happened <= max)
   t.is(server.serving, undefined)
   network.healAll()

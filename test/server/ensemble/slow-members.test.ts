@@ -1,8 +1,9 @@
-/** An ensemble with one member that is slow or stuck for good. All times are simulated. */
+/** An ensemble whose members are slow or stuck. All times are simulated. */
 // runner: large
 import test from 'ava'
 import { openAcl, type Request } from '../../../spec/vocabulary/index.js'
 import type { Client } from '../../../src/client/recording-client.js'
+import type { MemberData } from '../../../src/server/ensemble/member-data.js'
 import { deriveTimeouts } from '../../../src/server/timeouts.js'
 import { create } from '../../support/requests.js'
 import { config, limits, SmallEnsemble } from '../../support/simulation/small-ensemble.js'
@@ -22,33 +23,48 @@ const ignore = (writes: Promise<unknown>) => void writes.catch(() => {})
 const roles = (ensemble: SmallEnsemble) => [1, 2, 3].map((sid) => ensemble.server(sid).serving)
 const stall = (ensemble: SmallEnsemble) => ensemble.server(leader).core!.context.parts.inspection.stall()
 
+/** Writes at a steady rate until the connection ends. */
+function writeEvery(ensemble: SmallEnsemble, client: Client, ms: number, data = large) {
+  const done = { writes: 0 }
+  const next = () => {
+    if (client.isClosed) return
+    ignore(client.request({ op: 'setData', path: '/', data, version: -1 }).then(() => done.writes++))
+    ensemble.queue.after(ms, next)
+  }
+  next()
+  return done
+}
+
+const losses = /role ended|connection closed/
+
 for (const [role, sid] of Object.entries({ following: 1, observing: 4 })) {
-  test(`BROADCAST-69, BROADCAST-86: writes wait once for a slow server that is ${role}, however often it returns`, async (t) => {
+  test(`BROADCAST-69, BROADCAST-86: writes wait once for a slow server that is ${role}, and again once it has kept up`, async (t) => {
     const ensemble = await SmallEnsemble.start(1, 4)
     const client = await ensemble.client(leader)
-    const waited = () => ensemble.counted(leader, 'write_wait_learner_ms')
+    const counted = (name: string) => ensemble.counted(leader, name)
     const round = async () => {
-      ensemble.fsyncMs[sid] = timeouts.learnerDelay + 4 * tickTime
-      await ensemble.finish(write(client, 150), ensemble.fsyncMs[sid])
-      ensemble.fsyncMs[sid] = 1
-      await ensemble.pass(timeouts.learnerDelay + 8 * tickTime)
+      ensemble.network.setRate('server3', `server${sid}`, 100)
+      await ensemble.finish(write(client, 100), limits.stallMs + 2 * tickTime)
+      ensemble.network.healAll()
+      await ensemble.pass(8 * tickTime)
       t.is(ensemble.server(sid).serving as string, role)
     }
     for (let count = 0; count < 3; count++) await round()
-    t.is(ensemble.counted(leader, 'dropped_learner_count'), 3)
-    t.true(Math.abs(waited() - timeouts.learnerDelay) < tickTime, `${waited()}`)
-    t.is(ensemble.logged(/writes have waited .* for a learner/).length, 1)
+    t.is(counted('dropped_learner_count'), 3)
+    const waited = counted('write_wait_learner_ms')
+    t.true(Math.abs(waited - limits.stallMs) < tickTime, `${waited}`)
     t.true(ensemble.max.backlog! <= limits.learnerBacklog + 2 * limits.proposals)
-    await ensemble.pass(timeouts.probation)
+    await ensemble.finish(write(client, 30))
     await round()
-    t.is(ensemble.counted(leader, 'slow_learner_count'), 2)
+    t.true(counted('write_wait_learner_ms') > waited + limits.stallMs - tickTime)
+    t.true(counted('slow_learner_count') >= 2)
   })
 
-  test(`BROADCAST-87: a server that is ${role} leaves while its disk hangs`, async (t) => {
+  test(`BROADCAST-60: a server that is ${role} leaves while its disk hangs under load`, async (t) => {
     const ensemble = await SmallEnsemble.start(1, 4)
     ensemble.member(sid).hungFiles = 'all'
-    await ensemble.client(leader)
-    await ensemble.pass(timeouts.fsync + tickTime / 2)
+    await ensemble.finish(write(await ensemble.client(leader), 20))
+    await ensemble.pass(timeouts.sync + 2 * tickTime)
     t.falsy(ensemble.server(sid).serving)
     ensemble.member(sid).resumeDisk()
     await ensemble.pass(4 * tickTime)
@@ -56,12 +72,27 @@ for (const [role, sid] of Object.entries({ following: 1, observing: 4 })) {
   })
 }
 
-test('BROADCAST-69: a follower that stays behind is dropped, even if few bytes wait for it', async (t) => {
+test('BROADCAST-69: a follower that falls further behind is dropped, even if few bytes wait for it', async (t) => {
   const ensemble = await SmallEnsemble.start(1)
-  ensemble.fsyncMs[1] = 0.9 * timeouts.fsync
-  await ensemble.finish(write(await ensemble.client(leader), 1))
-  await ensemble.pass(timeouts.learnerLag + tickTime)
+  ensemble.network.setRate('server3', 'server1', 200)
+  writeEvery(ensemble, await ensemble.client(leader), 200, Buffer.alloc(100))
+  await ensemble.pass(3 * timeouts.sync)
   t.is(ensemble.logged(/connection closed: server 1 is more than \d+ ms behind/).length, 1)
+})
+
+test('BROADCAST-62, BROADCAST-69: a follower that gains on the leader joins, although its backlog outlasts syncLimit', async (t) => {
+  const ensemble = new SmallEnsemble()
+  const keys = { syncLimit: '4', initLimit: '60' }
+  for (const sid of [2, leader]) ensemble.add(sid, 1 << 20, keys)
+  await ensemble.pass(2000)
+  const client = await ensemble.client(leader)
+  await ensemble.finish(write(client, 30, (at) => create(`/n${at}`, 0, openAcl, large)))
+  ensemble.network.setRate('server3', 'server1', 10_000)
+  writeEvery(ensemble, client, 100, Buffer.alloc(500))
+  ensemble.add(1, 1 << 20, keys)
+  await ensemble.pass(50_000)
+  t.deepEqual(ensemble.logged(losses), [])
+  t.is(ensemble.server(1).serving, 'following')
 })
 
 /** Server 1 is sent a snapshot that doesn't arrive. */
@@ -82,7 +113,7 @@ async function stallSnapshot() {
 test('BROADCAST-86, WIRE-84: a stalled snapshot ends when it keeps too many old versions of znodes', async (t) => {
   const { ensemble, client } = await stallSnapshot()
   const deletions = write(client, 120, (at) => ({ op: 'delete', path: `/n${at}`, version: -1 }))
-  await ensemble.finish(deletions, timeouts.learnerDelay + 2 * tickTime)
+  await ensemble.finish(deletions, limits.stallMs + 2 * tickTime)
   t.is(ensemble.logged(/server 1 reads too slowly/).length, 1)
   await ensemble.pass(tickTime)
   t.is(ensemble.server(leader).heldBytes.oldVersions, 0)
@@ -97,84 +128,80 @@ test('SESSION-57: a session expires in time while its former server synchronizes
   t.is(sessions.count, 1)
 })
 
-test('BROADCAST-87: a leader whose disk hangs fails its probes, resigns, and follows when the disk returns', async (t) => {
+test('BROADCAST-87: a leader whose disk hangs commits until its memory is full, resigns, and follows when the disk returns', async (t) => {
   const ensemble = await SmallEnsemble.start(1)
   ensemble.member(leader).hungFiles = 'all'
-  await ensemble.client(1)
+  const client = await ensemble.client(2)
   t.is(stall(ensemble), undefined)
-  await ensemble.pass(timeouts.readiness + tickTime)
+  await ensemble.pass(2 * timeouts.sync)
   t.regex(stall(ensemble)!, /the disk is stuck/)
+  await ensemble.finish(write(client, 1), tickTime)
+  ignore(write(client, 150))
+  await ensemble.until('it resigns', () => ensemble.logged(/resigns/).length > 0, tickTime)
   // Server 1 notices the end later, so server 2 would find a quorum that names the old leader.
   ensemble.network.cut('server3', 'server1')
-  await ensemble.pass(timeouts.fsync - timeouts.readiness)
+  await ensemble.pass(tickTime)
   t.notRegex(ensemble.server(2).state, /following/)
   ensemble.network.healAll()
   await ensemble.pass(4 * tickTime)
   t.deepEqual(roles(ensemble), ['following', 'leading', undefined])
   ensemble.member(leader).resumeDisk()
-  await ensemble.pass(timeouts.abstention - 100)
-  t.regex(ensemble.server(leader).state, /settling/)
-  await ensemble.pass(2 * tickTime)
+  await ensemble.pass(tickTime)
   t.deepEqual(roles(ensemble), ['following', 'leading', 'following'])
   t.is(ensemble.counted(leader, 'resignation_count'), 1)
 })
 
-test('BROADCAST-87: a leader resigns if writes keep waiting for its slow disk', async (t) => {
+test('BROADCAST-87: a leader resigns if writes keep waiting for its snapshot', async (t) => {
   const ensemble = await SmallEnsemble.start(1)
-  const client = await ensemble.client(1)
-  ensemble.fsyncMs[leader] = 4 * tickTime
-  ignore(write(client, 150))
-  await ensemble.pass(timeouts.logDelay + 6 * tickTime)
-  t.is(ensemble.logged(/resigns: the disk is too slow/).length, 1)
-  t.true(roles(ensemble).slice(0, 2).includes('leading'))
-})
-
-test('BROADCAST-87: a server that is too slow to write its epoch wins one election only', async (t) => {
-  const ensemble = await SmallEnsemble.start(1)
-  ensemble.fsyncMs[leader] = timeouts.fsync + 100
-  ensemble.server(leader).leaveRole()
-  await ensemble.pass(timeouts.fsync + 6 * tickTime)
+  const client = await ensemble.client(leader)
+  const { data } = ensemble.server(leader) as unknown as { data: MemberData }
+  Object.defineProperty(data.directory, 'isSnapshotBehind', { value: true })
+  ignore(write(client, 5))
+  await ensemble.pass(timeouts.sync - tickTime)
+  t.deepEqual(ensemble.logged(losses), [])
+  await ensemble.pass(2 * tickTime)
   t.is(ensemble.counted(leader, 'resignation_count'), 1)
-  t.true(roles(ensemble).slice(0, 2).includes('leading'))
 })
 
-test('BROADCAST-87: a leader whose only follower pings and never acknowledges fails its probes, and resigns', async (t) => {
+test('BROADCAST-87: a server whose disk hangs while it writes its epoch wins one election only', async (t) => {
   const ensemble = new SmallEnsemble()
-  ensemble.add(2, undefined, { syncLimit: '1000' })
-  ensemble.add(leader)
-  await ensemble.pass(2000)
+  for (const sid of [1, 2, 3]) ensemble.add(sid, undefined, { initLimit: '30000' })
+  await ensemble.pass(100)
+  ensemble.member(leader).hungFiles = 'all'
+  await ensemble.pass(timeouts.sync + 4 * tickTime)
+  t.deepEqual(roles(ensemble), ['following', 'leading', undefined])
+})
+
+test('BROADCAST-87: a leader that the quorum needs stays, however often its disk stalls', async (t) => {
+  const ensemble = new SmallEnsemble()
+  for (const sid of [2, 3]) ensemble.add(sid, undefined, { initLimit: '30000' })
+  await ensemble.pass(100)
+  for (let count = 0; count < 3; count++) {
+    ensemble.member(leader).hungFiles = 'all'
+    await ensemble.pass(2 * timeouts.sync)
+    ensemble.member(leader).resumeDisk()
+    await ensemble.pass(tickTime)
+    writeEvery(ensemble, await ensemble.client(leader), 2 * tickTime)
+  }
+  t.deepEqual(ensemble.logged(/role ended/), [])
+})
+
+test('BROADCAST-69: a leader whose only follower pings and never acknowledges fails its probes, and drops it', async (t) => {
+  const ensemble = await SmallEnsemble.start()
   const client = await ensemble.client(leader)
   ensemble.member(2).hungFiles = 'all'
   ignore(write(client, 1))
-  await ensemble.pass(timeouts.commit - tickTime)
+  await ensemble.pass(timeouts.sync - tickTime)
   t.regex(stall(ensemble)!, /no quorum has acknowledged/)
   await ensemble.pass(2 * tickTime)
-  t.is(ensemble.logged(/resigns: a proposal is not committed/).length, 1)
+  t.is(ensemble.logged(/connection closed: server 2 is more than/).length, 1)
 })
 
-test('BROADCAST-87: a leader with thin links resigns, although each proposal commits in time', async (t) => {
+test('BROADCAST-87: equally slow disks cost no role', async (t) => {
   const ensemble = await SmallEnsemble.start(1)
-  const clients = [
-    await ensemble.client(leader),
-    await ensemble.client(leader),
-    await ensemble.client(leader),
-  ]
-  const rate = (1000 * limits.proposals) / (1.5 * timeouts.quorumLag)
-  for (const host of ['server1', 'server2']) ensemble.network.setRate('server3', host, rate)
-  for (const client of clients) ignore(write(client, 150))
-  await ensemble.pass(3 * timeouts.commit, () => ensemble.logged(/resigns/).length > 0)
-  t.is(ensemble.logged(/resigns: no quorum has kept up/).length, 1)
-})
-
-test('BROADCAST-86, BROADCAST-87: a server that can never establish its epoch doesn’t win every election', async (t) => {
-  const ensemble = new SmallEnsemble()
-  // Each fsync outlasts `initLimit`, but not its own `syncLimit`.
-  ensemble.add(leader, undefined, { syncLimit: '30' })
-  await ensemble.pass(100)
-  ensemble.fsyncMs[leader] = (config.initLimit + 0.5) * tickTime + 100
-  for (const sid of [1, 2]) ensemble.add(sid, undefined, { initLimit: '30' })
-  const isReplaced = () => roles(ensemble).slice(0, 2).includes('leading')
-  await ensemble.pass(3 * timeouts.longAbstention, isReplaced)
-  t.true(isReplaced())
-  t.is(ensemble.logged(/failed to lead twice/).length, 1)
+  const done = writeEvery(ensemble, await ensemble.client(leader), tickTime, Buffer.alloc(1))
+  for (const sid of [1, 2, 3]) ensemble.fsyncMs[sid] = 0.45 * timeouts.sync
+  await ensemble.pass(6 * timeouts.sync)
+  t.deepEqual(ensemble.logged(losses), [])
+  t.true(done.writes > 4 * config.syncLimit)
 })

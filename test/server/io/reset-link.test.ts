@@ -20,7 +20,7 @@ const encrypted = (pem: Buffer): SocketSecurity => ({
 })
 
 for (const kind of ['plain', 'TLS'])
-  test(`BROADCAST-87: a reset ends a ${kind} connection on both sides`, async (t) => {
+  test(`BROADCAST-69: a reset ends a ${kind} connection on both sides`, async (t) => {
     const pem = () => readFileSync(new Authority(temporaryFolder(t)).issue('server'))
     const network = new SocketPeerNetwork(undefined, kind === 'TLS' ? encrypted(pem()) : undefined)
     const address = { host: '127.0.0.1', port: await freePort() }

@@ -89,10 +89,10 @@ const mistakes: readonly LivenessMutant[] = [
     schedule: livenessExamples.slowUploads,
   },
   {
-    id: 'observer-counts-as-needed',
+    id: 'observer-awaited-forever',
     file: 'src/server/ensemble/slow-learners.ts',
-    find: 'quorums.isVoter(sid) && ',
-    replace: '!quorums.isVoter(sid) || ',
+    find: 'this.delays.set(sid, delay);',
+    replace: '',
     rules: ['WIRE-92', 'BROADCAST-86'],
     schedule: livenessExamples.slowObserver,
   },

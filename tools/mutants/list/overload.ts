@@ -116,7 +116,7 @@ const mistakes: readonly OverloadMutant[] = [
   {
     id: 'leader-drops-every-learner',
     file: 'src/server/ensemble/slow-learners.ts',
-    find: 'lag.ms > timeouts.learnerLag && !this.isNeeded(sid)',
+    find: 'isFollower && lag.hasFallenBehind(passedMs, sync, logged, this.leader)',
     replace: 'true',
     rules: ['WIRE-87'],
     schedule: schedule(seeds.usual, slowLearner),

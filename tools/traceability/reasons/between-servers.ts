@@ -87,8 +87,8 @@ export const betweenServers: readonly Reason[] = [
   },
   {
     rules: ['ELECTION-59'],
-    forms: ['machine'],
-    because: "it only delays notifications, which the machines' network does too",
+    forms: ['machine', 'code', 'test'],
+    because: 'it is obsolete',
   },
   {
     rules: ['ANSWERS-15'],
