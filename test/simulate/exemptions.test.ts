@@ -1,6 +1,7 @@
 /** Each exemption of the simulation needs its cause: the same symptom fails on another server, or at another time. */
 // runner: computes
 import test from 'ava'
+import { applyFault } from '../../src/simulate/ensemble/apply-fault.js'
 import type { Fault } from '../../src/simulate/ensemble/fault.js'
 import { Handshakes } from '../../src/simulate/ensemble/oracle/handshake.js'
 import { InjectedFaults } from '../../src/simulate/ensemble/oracle/injected-faults.js'
@@ -115,4 +116,27 @@ test('BROADCAST-85: a server that only claims a later epoch is not excused from 
   t.false(isLeftOut(claiming as never, ensemble.member(3)))
   ensemble.member(3).wipe()
   t.true(isLeftOut(claiming as never, ensemble.member(3)))
+})
+
+/** The milliseconds without a bound, in the 20 s after a fault. It begins when server 1 has elected server 3. */
+async function measureUnbounded(...faults: Fault[]): Promise<number> {
+  const ensemble = new SimulatedEnsemble({ ...calm, liveness: { quorum: [1, 2], socketBuffer: 256 } })
+  const { queue, liveness } = ensemble
+  ensemble.start()
+  await queue.runUntil(5000, () => ensemble.member(1).elected !== undefined)
+  for (const fault of faults) applyFault(ensemble, fault)
+  for (let second = 0; second < 20; second++) {
+    await ensemble.runUntil(queue.now + 1000)
+    liveness!.outages.sample()
+  }
+  return liveness!.outages.unboundedMs
+}
+
+test('BROADCAST-86: only a fault of the elected server’s links lifts the bound, and only while it lasts', async (t) => {
+  const thin = (sid: number): Fault => ({ type: 'thinLink', sid, direction: 'in', rate: 9000, for: 5500 })
+  t.is(await measureUnbounded(thin(3)), 5000)
+  t.is(await measureUnbounded(cut(1, 2)), 0)
+  t.is(await measureUnbounded({ type: 'hungDisk', sid: 3, files: 'all', for: 20_000 }), 0)
+  const interrupted = await measureUnbounded({ type: 'crash', sid: 3, kind: 'ordered', for: 20_000 })
+  t.true(interrupted > 0 && interrupted <= 12_000, `${interrupted}`)
 })

@@ -12,13 +12,11 @@ import { firstSeed, isNight, isSmall } from '../support/runs.js'
 
 const count = Number(process.env['LIVENESS_SEEDS'] ?? (isNight ? 40 : isSmall ? 1 : 4))
 
-const draw = (seed: number): Schedule =>
-  drawLivenessSchedule(seed, {
-    servers: seed % 2 === 1 ? 3 : 5,
-    observers: (seed >> 1) % 2,
-    clients: 4,
-    duration: 20_000,
-  })
+function draw(seed: number): Schedule {
+  const servers = [3, 3, 5, 2, 1, 3][seed % 6]!
+  const observers = servers === 1 ? 1 : Math.floor(seed / 6) % 2
+  return drawLivenessSchedule(seed, { servers, observers, clients: 4, duration: 20_000 })
+}
 
 for (let seed = firstSeed(count); seed < firstSeed(count) + count; seed++)
   test.serial(
@@ -27,11 +25,16 @@ for (let seed = firstSeed(count); seed < firstSeed(count) + count; seed++)
       const schedule = draw(seed)
       const { violation, liveness } = await runSchedule(schedule)
       t.is(violation, undefined, scheduleText(schedule))
-      t.true(Object.values(liveness!.waits).every((waits) => waits.count > 0))
+      t.true(liveness!.unboundedMs > 0 || Object.values(liveness!.waits).every((waits) => waits.count > 0))
     },
   )
 
-const calm: Schedule = { ...draw(1), liveness: { quorum: [1, 2], socketBuffer: 256 }, faults: [] }
+const calm: Schedule = {
+  ...draw(1),
+  duration: 20_000,
+  liveness: { quorum: [1, 2], socketBuffer: 256 },
+  faults: [],
+}
 const hang = (sid: number, time = 1000): Fault => ({ type: 'hungDisk', sid, files: 'log', for: time })
 
 test('only the faults that reach the liveness phase become permanent', (t) => {
@@ -52,8 +55,8 @@ test('BROADCAST-86: repeated elections extend a deadline by one failover at most
     deadlines.observe(true)
     deadlines.check('commit', 0, deadlines.bounds.commit, () => 'no commit')
   }
-  for (let tick = 0; tick < 29; tick++) electAndCheck()
-  t.throws(electAndCheck, { message: 'no commit within 29 ticks' })
+  for (let tick = 0; tick < 17; tick++) electAndCheck()
+  t.throws(electAndCheck, { message: 'no commit within 17 ticks' })
 })
 
 test('schedules with a liveness phase are read as they were written', (t) => {
@@ -66,5 +69,9 @@ test('a schedule is refused if its liveness phase is missing, or has no healthy 
   refuses({ liveness: undefined, faults: [{ at: 0, fault: hang(3) }] }, /hungDisk needs a liveness phase/)
   refuses({ liveness: { quorum: [1, 1], socketBuffer: 1 } }, /expected a majority of the voters/)
   refuses({ liveness: { quorum: [1, 2] } }, /socketBuffer is undefined/)
+  refuses(
+    { liveness: { ...calm.liveness, timing: { tickTime: 0 } } },
+    /timing.tickTime is 0; expected 100 to/,
+  )
   refuses({ faults: [{ at: 25_000, fault: hang(2) }] }, /hungDisk harms the healed quorum/)
 })

@@ -52,6 +52,9 @@ function describeLiveness(result: LivenessResult): readonly string[] {
     `quorum: ${list(quorum)}; permanent faults: ${list(faults)}; probes: ${list(probes)}`,
     `exercised: ${hungSyncs} hung fsyncs, ${droppedConnections} dropped connections, ${failedLookups} failed look-ups, ${reusedXids} reused xids, socket buffers of ${result.socketBuffer} bytes`,
     `timed: ${timed('rounds of writes', waits.commit)}, ${timed('expiries', waits.expiry)}, ${timed('replies', waits.answer)}`,
+    ...(result.unboundedMs > 0
+      ? [`not timed: ${result.unboundedMs / 1000} s, for which BROADCAST-86 gives no bound`]
+      : []),
   ]
 }
 

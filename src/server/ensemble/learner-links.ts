@@ -176,6 +176,7 @@ export class LearnerLinks {
     if (message.type === 'NEWLEADER') learner.lag.transitMs = 0
     else if (message.type === 'UPTODATE') {
       const { clock, config, timeouts } = this.parts
+      learner.lag.takeRead(learner.link.unsent) // its synchronization earns no delay of writes
       learner.reports = new SessionReports(config.tickTime, timeouts.sync, clock.steady())
     }
     const { unsent } = learner.link

@@ -1,10 +1,12 @@
 /** Draws a schedule of faults from a seed. */
 import { Random } from '../../base/random/random.js'
+import { deriveBounds, realTimings, tickTime, timingOf } from '../liveness/bounds.js'
 import { observationTime, sparesQuorum } from '../liveness/phase.js'
 import { probeKinds, probeLoads } from '../liveness/probe-loads.js'
 import { abusiveKinds, type AbusiveLoad, abusiveLoads } from '../overload/abusive-loads.js'
 import { drawLimits, maxPause, slowestDisk } from '../overload/small-limits.js'
 import type { Fault, Schedule, Timed } from './fault.js'
+import { maxSyncTime } from './oracle/injected-faults.js'
 
 /** The parameters that all runs of a search share. */
 export type Size = Omit<Schedule, 'seed' | 'faults' | 'liveness'>
@@ -168,7 +170,38 @@ export function drawLivenessSchedule(seed: number, size: Size, only?: readonly F
     ...drawLate(chosen, random.pick([800, 2000]), onset),
     ...drawLate(loadKinds, 3000, 2 * onset),
   ].sort((a, b) => a.at - b.at)
-  return { seed, ...size, liveness: { quorum, socketBuffer }, faults }
+  const liveness = { quorum, socketBuffer, timing: random.pick(realTimings) }
+  return prependOutages({ seed, ...size, liveness, faults }, random, only)
+}
+
+/** Begins a schedule with one fault that hits a server or all of them several times, and with the time to recover from it. */
+function prependOutages(schedule: Schedule, random: Random, only?: readonly Fault['type'][]): Schedule {
+  const timing = timingOf(schedule)
+  const timeout = timing.syncLimit * timing.tickTime
+  const span = timeout * random.pick([0.5, 1.5, 1.5, 3])
+  const factor = Math.ceil((timeout / maxSyncTime) * random.pick([0.5, 1, 2]))
+  const faults = (
+    [
+      { type: 'isolate' },
+      { type: 'hungDisk', files: random.pick(['log', 'all'] as const) },
+      { type: 'slowDisk', factor },
+      { type: 'crash', kind: random.pick(['kill', 'ordered'] as const) },
+    ] as const
+  ).filter(({ type }) => only?.includes(type) ?? true)
+  if (faults.length === 0) return schedule
+  const fault = random.pick(faults)
+  const sids = random.below(2) === 0 ? allSids(schedule) : [random.pick([1, schedule.servers])]
+  const period = span + tickTime * random.pick([1, 3])
+  const starts = Array.from({ length: 2 + random.below(3) }, (_, at) => calm + at * period)
+  const length = starts.at(-1)! + span + deriveBounds(schedule).oneFailover + 3 * tickTime
+  return {
+    ...schedule,
+    duration: length + schedule.duration,
+    faults: [
+      ...starts.flatMap((at) => sids.map((sid) => ({ at, fault: { ...fault, sid, for: span } }))),
+      ...schedule.faults.map((timed) => ({ ...timed, at: length + timed.at })),
+    ],
+  }
 }
 
 function drawFailures(

@@ -118,6 +118,15 @@ export interface LivenessPhase {
   readonly quorum: readonly number[]
   /** The bytes of each socket's send buffer. A larger one reports progress later. */
   readonly socketBuffer: number
+  /** The servers' timeouts. With them, outages before the phase are timed too. */
+  readonly timing?: Timing
+}
+
+/** As in `zoo.cfg`. */
+export interface Timing {
+  readonly tickTime: number
+  readonly initLimit: number
+  readonly syncLimit: number
 }
 
 export interface Timed {

@@ -2,8 +2,9 @@
 import { formatHex } from '../../core/tree/zxid.js'
 import { isDeepStrictEqual } from 'node:util'
 import { nodesOf } from '../../server/trace-start.js'
-import { tickTime } from '../liveness/bounds.js'
+import { sampleInterval } from '../liveness/bounds.js'
 import type { LivenessResult } from '../liveness/liveness.js'
+import { compareDowntime, type Downtime } from '../liveness/outages.js'
 import { extendFaults } from '../liveness/phase.js'
 import { maxPause } from '../overload/small-limits.js'
 import { applyFault, healAll, healQuorum } from './apply-fault.js'
@@ -61,16 +62,8 @@ export interface RunOptions extends Omit<EnsembleOptions, 'steering'> {
 export async function runSchedule(schedule: Schedule, options: RunOptions = {}): Promise<RunResult> {
   const ensemble = new SimulatedEnsemble(schedule, options)
   const { queue } = ensemble
-  ensemble.start()
-  options.prepare?.(ensemble)
-  if (ensemble.administrator !== undefined) copyFilesRegularly(ensemble)
-  for (const { at, fault } of extendFaults(schedule)) queue.after(at, () => applyFault(ensemble, fault))
-  for (let time = 0; time < schedule.duration && ensemble.violation === undefined;) {
-    time = Math.min(schedule.duration, time + 10_000)
-    await ensemble.runUntil(time)
-    options.progress?.(time)
-  }
-  await runLivenessPhase(ensemble)
+  await runFaults(ensemble, options)
+  await compareWithoutWatchdogs(ensemble)
   healAll(ensemble)
   const recovery = await recover(ensemble)
   await endOverload(ensemble)
@@ -111,6 +104,34 @@ export async function runSchedule(schedule: Schedule, options: RunOptions = {}):
   }
 }
 
+async function runFaults(ensemble: SimulatedEnsemble, options: RunOptions = {}): Promise<void> {
+  const { queue, schedule } = ensemble
+  ensemble.start()
+  options.prepare?.(ensemble)
+  if (ensemble.administrator !== undefined) copyFilesRegularly(ensemble)
+  for (const { at, fault } of extendFaults(schedule)) queue.after(at, () => applyFault(ensemble, fault))
+  for (let time = 0; time < schedule.duration && ensemble.violation === undefined;) {
+    time = Math.min(schedule.duration, time + 10_000)
+    await ensemble.runUntil(time)
+    options.progress?.(time)
+  }
+  await runLivenessPhase(ensemble)
+}
+
+/** Runs the faults again without the watchdogs. If none has acted, that would be the same run. */
+async function compareWithoutWatchdogs(ensemble: SimulatedEnsemble): Promise<void> {
+  const { schedule, hasIntervened, violation } = ensemble
+  if (schedule.liveness?.timing === undefined || !hasIntervened || violation !== undefined) return
+  const baseline = new SimulatedEnsemble(schedule, { hasWatchdogs: false })
+  // It may end early, at a violation that the watchdogs prevent.
+  await runFaults(baseline)
+  const measure = ({ queue, liveness }: SimulatedEnsemble): Downtime => ({
+    end: queue.now,
+    samples: liveness!.outages.samples,
+  })
+  ensemble.validate(() => compareDowntime(schedule, measure(ensemble), measure(baseline)))
+}
+
 /** Heals only a quorum, and checks that it makes progress beside the faults of the others. */
 async function runLivenessPhase(ensemble: SimulatedEnsemble): Promise<void> {
   const { liveness, queue, story } = ensemble
@@ -120,7 +141,7 @@ async function runLivenessPhase(ensemble: SimulatedEnsemble): Promise<void> {
   healQuorum(ensemble, quorum)
   liveness.begin()
   while (!liveness.isOver && ensemble.violation === undefined) {
-    await ensemble.runUntil(queue.now + tickTime / 2)
+    await ensemble.runUntil(queue.now + sampleInterval)
     ensemble.validate(() => liveness.check())
     liveness.endIfStable()
   }
@@ -153,6 +174,7 @@ async function untilServed(ensemble: SimulatedEnsemble): Promise<void> {
       clients.every((client) => client.isReady)
     )
   }
+  let hasRestarted = false
   while (!isServed() && ensemble.violation === undefined) {
     if (queue.now - begun > recoveryBound) {
       const states = members.map(({ sid, server }) => `server ${sid} ${server?.mode ?? 'down'}`)
@@ -161,6 +183,14 @@ async function untilServed(ensemble: SimulatedEnsemble): Promise<void> {
       return ensemble.fail(
         new Violation('BROADCAST-85', `${recoveryBound / 1000} s after the last fault: ${found}`),
       )
+    }
+    // An `initLimit` of hours can't be simulated, so an operator restarts a server that may wait for it.
+    if (queue.now - begun > recoveryBound / 3 && !hasRestarted) {
+      hasRestarted = true
+      for (const member of members.filter((each) => ensemble.liveness?.outages.isInterrupted(each))) {
+        member.crash('kill')
+        member.start()
+      }
     }
     await ensemble.runUntil(queue.now + 100)
   }

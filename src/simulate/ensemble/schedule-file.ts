@@ -1,4 +1,5 @@
 /** Reads and writes a schedule as JSON with one fault a line. */
+import { tickTime } from '../liveness/bounds.js'
 import { sparesQuorum } from '../liveness/phase.js'
 import { probeKinds } from '../liveness/probe-loads.js'
 import { abusiveKinds } from '../overload/abusive-loads.js'
@@ -10,6 +11,7 @@ import {
   type OverloadFault,
   type Schedule,
   type Timed,
+  type Timing,
 } from './fault.js'
 
 /** An invalid schedule file, with the place of the error. */
@@ -111,7 +113,7 @@ function readRecipes(value: unknown): readonly string[] {
 }
 
 function readPhase(value: unknown, servers: number): LivenessPhase {
-  const { quorum, socketBuffer } = record(value, '"liveness"')
+  const { quorum, socketBuffer, timing } = record(value, '"liveness"')
   const isVoter = (sid: unknown): sid is number => isWhole(sid) && sid >= 1 && sid <= servers
   if (!Array.isArray(quorum) || !quorum.every(isVoter) || 2 * new Set(quorum).size <= servers)
     throw new ScheduleError(
@@ -121,7 +123,21 @@ function readPhase(value: unknown, servers: number): LivenessPhase {
     throw new ScheduleError(
       `liveness.socketBuffer is ${JSON.stringify(socketBuffer)}; expected 1 or more bytes`,
     )
-  return { quorum, socketBuffer }
+  return { quorum, socketBuffer, ...(timing === undefined ? {} : { timing: readTiming(timing) }) }
+}
+
+function readTiming(value: unknown): Timing {
+  const given = record(value, 'liveness.timing')
+  const read = (key: keyof Timing, min: number, max: number) => {
+    const found = given[key]
+    if (isWhole(found) && found >= min && found <= max) return found
+    throw new ScheduleError(`liveness.timing.${key} is ${JSON.stringify(found)}; expected ${min} to ${max}`)
+  }
+  return {
+    tickTime: read('tickTime', 100, tickTime),
+    initLimit: read('initLimit', 1, 100_000),
+    syncLimit: read('syncLimit', 1, 20),
+  }
 }
 
 /** @throws ScheduleError if a fault doesn't fit the liveness phase, or needs one */

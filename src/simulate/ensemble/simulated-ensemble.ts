@@ -9,7 +9,7 @@ import { behaviourOf, sessionTimeouts } from '../../server/config/config.js'
 import { StorageError } from '../../server/storage/errors.js'
 import type { Transaction } from '../../core/tree/txn.js'
 import { deriveLimits } from '../../server/limits.js'
-import { livenessKeys } from '../liveness/bounds.js'
+import { livenessKeys, tickTime as livenessTick } from '../liveness/bounds.js'
 import { Liveness } from '../liveness/liveness.js'
 import { Overload } from '../overload/overload.js'
 import { drawLimits } from '../overload/small-limits.js'
@@ -61,6 +61,8 @@ export interface EnsembleOptions {
   readonly recipes?: Workloads
   /** Whether the servers' steps are compared with the proved protocol. Their disks must be empty at the start. */
   readonly followsProof?: boolean
+  /** With false, servers never resign, abstain or delay writes for a learner. */
+  readonly hasWatchdogs?: boolean
 }
 
 /** Streams of the seed; 1 is the schedule's. */
@@ -87,6 +89,8 @@ export class SimulatedEnsemble {
   private readonly turns = new Map<string, ServerValidator>()
   readonly reached = new Reached()
   readonly counts = { commits: 0, elections: 0 }
+  /** Whether a watchdog has acted. */
+  hasIntervened = false
   readonly shared: Shared
   private readonly commits: CommitOrder
   readonly active: ActiveMembers
@@ -107,7 +111,15 @@ export class SimulatedEnsemble {
 
   constructor(
     readonly schedule: Schedule,
-    { logger, steering, tracer, told, recipes = workloads, followsProof }: EnsembleOptions = {},
+    {
+      logger,
+      steering,
+      tracer,
+      told,
+      recipes = workloads,
+      followsProof,
+      hasWatchdogs = true,
+    }: EnsembleOptions = {},
   ) {
     this.tracer = tracer
     this.story = new Story(this.queue, told)
@@ -122,7 +134,7 @@ export class SimulatedEnsemble {
     const small = schedule.overload === true || liveness !== undefined ? drawLimits(seed) : undefined
     const keys = {
       ...small?.keys,
-      ...(liveness && livenessKeys),
+      ...(liveness && livenessKeys(schedule)),
       'readonlymode.enabled': isReadOnly,
       localSessionsEnabled: localSessions,
       ...(isChanging ? changingKeys : {}),
@@ -213,6 +225,7 @@ export class SimulatedEnsemble {
           random: new Random(seed, streams.members + sid),
           ensemble: ensemble!,
           scale: small?.scale,
+          mayIntervene: () => (this.hasIntervened = hasWatchdogs),
           config: { ...config, purgeInterval: 1 / 60 },
           ...(logger === undefined ? {} : { logger: logger(BigInt(sid)) }),
           ...(steering === undefined ? {} : { steering: steering.member(sid) }),
@@ -246,6 +259,7 @@ export class SimulatedEnsemble {
   start(): void {
     for (const member of this.members) member.start()
     this.reader?.start()
+    this.liveness?.watchOutages()
     for (let count = 0; count < this.schedule.clients; count++) this.addClient()
     if (this.administrator !== undefined) this.administrating = this.addClient(this.administrator)
   }
@@ -304,7 +318,7 @@ export class SimulatedEnsemble {
       hosts: this.hosts,
 
       timeOut: random.pick(timeOuts),
-      ...(this.liveness && { minPause: livenessKeys.tickTime }),
+      ...(this.liveness && { minPause: livenessTick }),
       epochAt: (host) => this.roles.epochOf(this.sidOf(host)),
       greeted: (host, greeting) => this.handshakes.sent(this.sidOf(host), greeting),
       sessionOpened: (asked, response) => {

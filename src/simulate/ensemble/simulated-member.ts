@@ -64,6 +64,7 @@ interface SimulatedMemberOptions {
   readonly ensemble: EnsembleConfig
   readonly config: Partial<ServerConfig>
   readonly scale?: Scale | undefined
+  readonly mayIntervene?: () => boolean
   readonly logger?: Logger
   readonly steering?: MemberSteering
   readonly appended: (sid: bigint, transaction: Transaction, after: Zxid) => void
@@ -84,6 +85,10 @@ interface SimulatedMemberOptions {
 export class SimulatedMember {
   readonly clockError: ClockError = { rate: 1, ahead: 0, skipped: 0 }
   server: EnsembleServer | undefined
+  /** The result of its process's last election. */
+  elected: { readonly leader: number; readonly at: number } | undefined
+  /** The time at which its last process ended. */
+  stoppedAt = -Infinity
   clientPort!: ClientPort
   disk = new SimulatedDisk()
   readonly kept: KeptConfiguration
@@ -154,7 +159,12 @@ export class SimulatedMember {
         compression: noCompression,
         process: simulatedProcess,
         network: peers.network,
-        elect: async (decided, deserted) => {
+        mayIntervene: this.options.mayIntervene,
+        elect: async (onDecided, deserted) => {
+          const decided = (leader: bigint) => {
+            this.elected = { leader: Number(leader), at: network.queue.now }
+            onDecided(leader)
+          }
           const steered = steering?.elect(decided)
           if (steered === undefined)
             return openElection(
@@ -263,7 +273,8 @@ export class SimulatedMember {
   }
 
   private leave(isOff: boolean): void {
-    this.server = undefined
+    this.server = this.elected = undefined
+    this.stoppedAt = this.options.network.queue.now
     this.crashIn = undefined
     this.clock.stop()
     this.options.network.leave(this.host, isOff)

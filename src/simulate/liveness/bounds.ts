@@ -1,13 +1,31 @@
 /** The timeouts of a run with a liveness phase, and the bounds that the rules derive from them. The server's own constants aren't used. */
 import type { Limits } from '../../server/limits.js'
-import type { Schedule } from '../ensemble/fault.js'
+import type { Schedule, Timing } from '../ensemble/fault.js'
 
-/** Milliseconds. WIRE-92 has no shorter ticks. */
+/** The milliseconds of a tick in bounds. BROADCAST-86 and WIRE-92 have no shorter ticks. */
 export const tickTime = 2000
-const initLimit = 5
-const syncLimit = 3
+export const sampleInterval = tickTime / 2
 
-export const livenessKeys = { tickTime, initLimit, syncLimit, maxSessionTimeout: 5 * tickTime }
+/** Settings that are in use: the official image's, Apache's sample, two that are common beside ClickHouse, and a quick one. */
+export const realTimings: readonly Timing[] = [
+  { tickTime, initLimit: 5, syncLimit: 2 },
+  { tickTime, initLimit: 10, syncLimit: 5 },
+  { tickTime, initLimit: 300, syncLimit: 10 },
+  { tickTime, initLimit: 30_000, syncLimit: 10 },
+  { tickTime: 200, initLimit: 10, syncLimit: 5 },
+]
+
+/** The part of a schedule that the bounds depend on. */
+export type Setting = Pick<Schedule, 'servers' | 'observers' | 'liveness'>
+
+export const timingOf = ({ liveness }: Setting): Timing =>
+  liveness?.timing ?? { tickTime, initLimit: 5, syncLimit: 3 }
+
+export const livenessKeys = (setting: Setting): Readonly<Record<string, number>> => ({
+  ...timingOf(setting),
+  minSessionTimeout: 2 * tickTime,
+  maxSessionTimeout: 5 * tickTime,
+})
 
 /** The session timeout of probes. */
 export const probeTimeout = 3 * tickTime
@@ -19,7 +37,8 @@ export const minRate = (limits: Limits): number => limits.outputChunk
 export interface Bounds {
   /** BROADCAST-86: until a write commits under a healthy leader. */
   readonly commit: number
-  /** BROADCAST-86: the time that failing leaders and the election can add. */
+  /** BROADCAST-86: the time that one failing leader can add, and all that may fail in the phase. */
+  readonly oneFailover: number
   readonly failover: number
   /** Until a server notices that a connection is silent. */
   readonly detection: number
@@ -33,13 +52,16 @@ export interface Bounds {
   readonly answer: number
 }
 
-export function deriveBounds({ servers, observers }: Pick<Schedule, 'servers' | 'observers'>): Bounds {
-  const faultyVoters = Math.floor((servers - 1) / 2)
-  const detection = (syncLimit + 1) * tickTime
+export function deriveBounds(setting: Setting): Bounds {
+  const timing = timingOf(setting)
+  const faultyVoters = Math.floor((setting.servers - 1) / 2)
+  const detection = timing.syncLimit * timing.tickTime + tickTime
+  // Both ends of a dropped election connection may have to notice it.
+  const oneFailover = 2 * detection + 4 * tickTime
   return {
-    commit: (4 + ((faultyVoters + observers) * syncLimit) / 3) * tickTime,
-    // Both ends of a dropped election connection may have to notice it.
-    failover: Math.max(1, faultyVoters) * 2 * (initLimit + syncLimit) * tickTime + 2 * detection,
+    commit: (4 + faultyVoters + setting.observers) * tickTime,
+    oneFailover,
+    failover: Math.max(1, faultyVoters) * oneFailover,
     detection,
     expiry: (6 + 2) * tickTime,
     readLag: 3 * tickTime,

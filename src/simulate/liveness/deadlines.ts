@@ -24,6 +24,7 @@ export class Deadlines {
   readonly bounds: Bounds
   private readonly faultTimes: readonly number[]
   private ledSince = Infinity
+  private excusedAt = 0
 
   constructor(
     schedule: Schedule,
@@ -38,8 +39,9 @@ export class Deadlines {
     return Math.max(this.ledSince, this.lastFault + this.bounds.detection)
   }
 
-  /** @param isLed whether the quorum follows a healthy leader */
-  observe(isLed: boolean): void {
+  /** @param isLed whether the quorum follows a healthy leader @param excusedAt the last time at which BROADCAST-86 gave no bound */
+  observe(isLed: boolean, excusedAt = this.excusedAt): void {
+    this.excusedAt = excusedAt
     this.ledSince = isLed ? Math.min(this.ledSince, this.queue.now) : Infinity
   }
 
@@ -49,7 +51,7 @@ export class Deadlines {
    */
   check(wait: Wait, since: number, bound: number, describe: () => string): void {
     const { now } = this.queue
-    const start = Math.max(since, this.lastFault)
+    const start = Math.max(since, this.lastFault, wait === 'answer' ? 0 : this.excusedAt)
     const failover =
       wait === 'answer' ? 0 : Math.min(Math.max(0, this.stableSince - start), this.bounds.failover)
     this.waits[wait].longest = Math.max(this.waits[wait].longest, toTicks(now - start))

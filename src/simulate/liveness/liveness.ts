@@ -10,8 +10,9 @@ import { Violation } from '../ensemble/oracle/violation.js'
 import { NameService } from '../ensemble/name-service.js'
 import { isLeftOut, type SimulatedMember } from '../ensemble/simulated-member.js'
 import type { Ensemble } from '../overload/overload.js'
-import { probeTimeout, tickTime } from './bounds.js'
+import { probeTimeout, sampleInterval, tickTime } from './bounds.js'
 import { Deadlines } from './deadlines.js'
+import { Outages } from './outages.js'
 import { endOfFaults, extendFaults, isLoad, sparesQuorum } from './phase.js'
 import { type ProbeKind, probeLoads } from './probe-loads.js'
 import { Probe } from './probe.js'
@@ -23,6 +24,8 @@ export interface LivenessResult extends LivenessPhase {
   readonly faults: readonly Fault['type'][]
   readonly probes: readonly ProbeKind[]
   readonly waits: Deadlines['waits']
+  /** The milliseconds for which BROADCAST-86 gave no bound. */
+  readonly unboundedMs: number
   readonly hungSyncs: number
   readonly droppedConnections: number
   readonly failedLookups: number
@@ -47,6 +50,7 @@ interface Writer {
 }
 
 export class Liveness {
+  readonly outages: Outages
   private end: number
   private readonly deadlines: Deadlines
   private readonly probes = new Map<Probe, Connected>()
@@ -66,6 +70,7 @@ export class Liveness {
     network.socketBuffer = phase.socketBuffer
     network.names = new NameService(queue)
     this.end = endOfFaults(schedule)
+    this.outages = new Outages(ensemble, phase.quorum)
     this.deadlines = new Deadlines(schedule, queue)
   }
 
@@ -79,6 +84,7 @@ export class Liveness {
       faults: [...new Set(faults.map(({ fault }) => fault.type))].sort(),
       probes: [...this.kinds].sort(),
       waits: this.deadlines.waits,
+      unboundedMs: this.outages.unboundedMs,
       hungSyncs: members.reduce((sum, { hungSyncs }) => sum + hungSyncs, 0),
       droppedConnections: network.dropped,
       failedLookups: network.names!.failures,
@@ -88,6 +94,20 @@ export class Liveness {
 
   get isOver(): boolean {
     return this.ensemble.queue.now >= this.end
+  }
+
+  /** Times the outages until the phase begins, with a writer at each voter. */
+  watchOutages(): void {
+    const { ensemble, outages } = this
+    const { members, queue, schedule } = ensemble
+    if (this.phase.timing === undefined) return
+    for (const member of members.slice(0, schedule.servers))
+      this.addProbe('shortWriter', member, schedule.duration, () => outages.written())
+    for (let at = sampleInterval; at < schedule.duration; at += sampleInterval)
+      queue.at(at, () => {
+        outages.sample()
+        ensemble.validate(() => outages.checkResumed())
+      })
   }
 
   /** Starts the probes that every phase has. */
@@ -173,7 +193,8 @@ export class Liveness {
     const { deadlines } = this
     const { roles } = this.ensemble
     const { commit, expiry, readLag, lateReports, answer } = deadlines.bounds
-    deadlines.observe(this.isLed)
+    this.outages.sample()
+    deadlines.observe(this.isLed, this.outages.excusedAt)
     // A round of long writes waits for memory and for earlier writes first.
     for (const { kind, member, dueAt } of this.writers)
       deadlines.check(
@@ -222,6 +243,7 @@ export class Liveness {
     const isExcused = (member: SimulatedMember) =>
       !this.isHealthy(leader) || (leader.isUp && isLeftOut(member, leader)) || this.cannotJoin(member)
     this.deadlines.waits.commit.count++
+    this.outages.written()
     for (const other of this.writers)
       if (other === writer || (other.kind === kind && isExcused(other.member)))
         other.dueAt = this.ensemble.queue.now + probeLoads[kind].maxRest

@@ -1,14 +1,14 @@
 /** The liveness phase of a schedule: its length, and the faults that it allows and makes permanent. */
 import type { Fault, Schedule, Timed } from '../ensemble/fault.js'
-import { deriveBounds, probeTimeout, tickTime } from './bounds.js'
+import { deriveBounds, probeTimeout, type Setting, tickTime } from './bounds.js'
 
 /** The faults of clients. They are load: they keep their own length, and extend no bound. */
 export const isLoad = (fault: Fault): boolean =>
   'client' in fault || ['rudeClients', 'probeClients', 'restartXids'].includes(fault.type)
 
 /** Milliseconds in which each bound can run out after the last fault. */
-export function observationTime(size: Pick<Schedule, 'servers' | 'observers'>): number {
-  const { failover, expiry, lateReports } = deriveBounds(size)
+export function observationTime(setting: Setting): number {
+  const { failover, expiry, lateReports } = deriveBounds(setting)
   return failover + probeTimeout + expiry + lateReports + tickTime
 }
 

@@ -9,6 +9,7 @@ import type { EnsembleClientOptions } from '../ensemble/ensemble-client.js'
 import type { EventQueue } from '../ensemble/event-queue.js'
 import type { Schedule } from '../ensemble/fault.js'
 import type { Handshakes } from '../ensemble/oracle/handshake.js'
+import type { InjectedFaults } from '../ensemble/oracle/injected-faults.js'
 import type { Roles, Term } from '../ensemble/oracle/roles.js'
 import { Violation } from '../ensemble/oracle/violation.js'
 import type { SimulatedNetwork } from '../ensemble/network.js'
@@ -26,6 +27,7 @@ export interface Ensemble {
   readonly queue: EventQueue
   readonly network: SimulatedNetwork
   readonly members: readonly SimulatedMember[]
+  readonly faults: InjectedFaults
   readonly roles: Roles
   readonly handshakes: Handshakes
   newClientOptions(): EnsembleClientOptions

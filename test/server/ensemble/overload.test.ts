@@ -38,7 +38,7 @@ for (const [role, sid] of Object.entries({ follower: 1, leader, observer: 4 }))
   test(`WIRE-84, BROADCAST-69: large writes wait for the slow disk of the ${role}, and short ones pass them`, async (t) => {
     const ensemble = await SmallEnsemble.start(1, 4)
     const [abusive, wellBehaved] = [await ensemble.client(leader), await ensemble.client(2)]
-    ensemble.fsyncMs[sid] = 600
+    ensemble.fsyncMs[sid] = role === 'leader' ? 600 : 300
     const flooded = flood(abusive)
     await ensemble.pass(300)
     t.deepEqual(await ensemble.finish(send(wellBehaved, [set(null), { op: 'sync', path: '/' }]), 100), [0])
@@ -172,7 +172,8 @@ test('WIRE-86, BROADCAST-59: a follower that reads nothing while its disk stalls
   const ensemble = await SmallEnsemble.start(1)
   const [abusive, quiet] = [await ensemble.client(leader), await ensemble.client(1, { timeOut: 1000 })]
   ensemble.fsyncMs[1] = 3000
-  const flooded = flood(abusive)
+  // That fills its log, but not the leader's memory.
+  const flooded = flood(abusive, 70)
   await ensemble.pass(2500)
   ensemble.fsyncMs[1] = 1
   t.deepEqual(await ensemble.finish(flooded), [0])

@@ -32,7 +32,29 @@ function schedule(faults: readonly Fault[], { observers = 0, socketBuffer = 256 
   }
 }
 
+/** All links fail twice, with an `initLimit` of hours. */
+const repeatedOutages: Schedule = {
+  ...schedule([]),
+  duration: 70_000,
+  liveness: {
+    quorum: [1, 2],
+    socketBuffer: 256,
+    timing: { tickTime: 2000, initLimit: 30_000, syncLimit: 2 },
+  },
+  faults: [5000, 25_000].flatMap((at) =>
+    sids.map((sid) => ({ at, fault: { type: 'isolate', sid, for: 6000 } })),
+  ),
+}
+
+/** All disks are slow, and no leader would be faster. */
+const slowDisks: Schedule = {
+  ...repeatedOutages,
+  faults: sids.map((sid) => ({ at: 5000, fault: { type: 'slowDisk', sid, factor: 30, for: 60_000 } })),
+}
+
 export const livenessExamples = {
+  repeatedOutages,
+  slowDisks,
   hungLeader: schedule([{ type: 'hungDisk', sid: 3, files: 'log', for: forever }]),
   slowObserver: schedule(
     [{ type: 'thinLink', sid: 4, direction: 'in', rate: 2048, for: forever }, probes('bulkWriter', 8)],
@@ -48,6 +70,22 @@ export const livenessExamples = {
 }
 
 const mistakes: readonly LivenessMutant[] = [
+  {
+    id: 'member-abstains-for-init-limit',
+    file: 'src/server/ensemble/leader-search.ts',
+    find: 'this.roleBegan + shortestRole',
+    replace: 'this.roleBegan + this.options.config.initLimit * this.options.config.tickTime',
+    rules: ['BROADCAST-86'],
+    schedule: repeatedOutages,
+  },
+  {
+    id: 'leader-resigns-for-any-slow-fsync',
+    file: 'src/server/ensemble/leader-health.ts',
+    find: 'if (!this.leader.isEstablished)',
+    replace: 'if (pendingMs > 0) return true; if (!this.leader.isEstablished)',
+    rules: ['BROADCAST-87'],
+    schedule: slowDisks,
+  },
   {
     id: 'waiting-client-never-silent',
     file: 'src/server/flow/flow-control.ts',

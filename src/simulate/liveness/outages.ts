@@ -1,0 +1,118 @@
+/** BROADCAST-86: times the outages of a run, and finds the causes for which the rule gives no bound. */
+import type { Fault, Schedule } from '../ensemble/fault.js'
+import { Violation } from '../ensemble/oracle/violation.js'
+import type { SimulatedMember } from '../ensemble/simulated-member.js'
+import type { Ensemble } from '../overload/overload.js'
+import { deriveBounds, sampleInterval, tickTime, timingOf } from './bounds.js'
+import { isLoad } from './phase.js'
+import { probeLoads } from './probe-loads.js'
+
+/** The milliseconds between a probe's writes that are no outage. */
+const usualGap = probeLoads.shortWriter.maxRest + tickTime / 2
+
+/** A run as far as it got. */
+export interface Downtime {
+  readonly end: number
+  /** The times of the samples without a recent write. */
+  readonly samples: readonly number[]
+}
+
+export class Outages {
+  readonly samples: number[] = []
+  /** The milliseconds for which no bound applied. */
+  unboundedMs = 0
+  /** The last time at which no bound applied. */
+  excusedAt = 0
+  private writtenAt = 0
+  private faultyAt = 0
+
+  constructor(
+    private readonly ensemble: Ensemble,
+    private readonly quorum: readonly number[],
+  ) {}
+
+  written(): void {
+    this.writtenAt = this.ensemble.queue.now
+  }
+
+  sample(): void {
+    const { members, queue } = this.ensemble
+    const quorum = members.filter(({ sid }) => this.quorum.includes(Number(sid)))
+    const leaders = quorum
+      .flatMap(({ elected }) => (elected ? [members[elected.leader - 1]!] : []))
+      .filter(({ isUp }) => isUp)
+    // Chance decides these, so they would blur the comparison of two runs.
+    const isUnlucky =
+      quorum.some((each) => this.isInterrupted(each)) || leaders.some((each) => this.isBadlyLinked(each))
+    if (!isUnlucky && queue.now - this.writtenAt > usualGap) this.samples.push(queue.now)
+    const isTooSlow = leaders.some(({ diskFactor, server }) => diskFactor > 1 && server!.core === undefined)
+    if (!isUnlucky && !isTooSlow) return
+    this.excusedAt = queue.now
+    this.unboundedMs += sampleInterval
+  }
+
+  /** Before the phase: writes resume whenever all faults have ended. */
+  checkResumed(): void {
+    const { faults, members, network, queue, schedule } = this.ensemble
+    const isFaulty = (member: SimulatedMember) =>
+      !member.isUp ||
+      members.some(({ sid }) => faults.affecting(Number(member.sid), Number(sid), queue.now).length > 0)
+    if (members.some(isFaulty) || network.names!.failing.size > 0) this.faultyAt = queue.now
+    const bound = deriveBounds(schedule).oneFailover + usualGap
+    if (queue.now - Math.max(this.faultyAt, this.excusedAt, this.writtenAt) > bound)
+      throw new Violation('BROADCAST-86', `all faults have ended, but no write commits within ${bound} ms`)
+  }
+
+  /** Whether a fault has hit a server's discovery or synchronization, so that it may wait for `initLimit`, as Apache does. */
+  isInterrupted(member: SimulatedMember): boolean {
+    const { faults, members, network, queue, schedule } = this.ensemble
+    const { elected, server } = member
+    const { initLimit, tickTime: tick } = timingOf(schedule)
+    if (elected === undefined || server === undefined || server.core !== undefined) return false
+    if (!/^(leading|following|observing)\./.test(server.state)) return false
+    // Discovery and synchronization each have that timeout.
+    if (queue.now - elected.at > 2 * (initLimit + 1) * tick) return false
+    // The votes that it has counted may be a tick old.
+    const since = elected.at - tickTime
+    // The leader waits for its quorum, so the fault of any voter counts, unless a cut has kept it out of this election.
+    const { host } = members[elected.leader - 1]!
+    const isOutside = (each: SimulatedMember) =>
+      network.isCut(each.host, host) && (each.elected?.at ?? -Infinity) < since
+    const involved = members.filter(
+      (each) => each === member || (each.sid <= schedule.servers && !isOutside(each)),
+    )
+    return involved.some(
+      ({ sid, stoppedAt }) =>
+        stoppedAt >= since || faults.affecting(Number(sid), elected.leader, since).some(isInterruption),
+    )
+  }
+
+  /** Whether a server's votes get out, but its links to the quorum are slow or partly cut. */
+  private isBadlyLinked(leader: SimulatedMember): boolean {
+    const { members, network } = this.ensemble
+    const others = members.filter((each) => each !== leader && each.isUp)
+    const { host } = leader
+    const isLinked = (other: SimulatedMember) =>
+      network.isIntact(host, other.host) && network.isIntact(other.host, host)
+    const isHeard = others.some((other) => !network.isCut(host, other.host))
+    return isHeard && !others.filter(({ sid }) => this.quorum.includes(Number(sid))).every(isLinked)
+  }
+}
+
+/** The watchdogs may cost one failover for each fault. @param baseline the same schedule without them */
+export function compareDowntime(schedule: Schedule, own: Downtime, baseline: Downtime): void {
+  // A fault of all members is one fault.
+  const starts = [...new Set(schedule.faults.filter(({ fault }) => !isLoad(fault)).map(({ at }) => at))]
+  for (const now of own.samples.filter((at) => at <= baseline.end)) {
+    const count = (times: readonly number[]) => times.filter((at) => at <= now).length
+    const [ms, usualMs] = [count(own.samples) * sampleInterval, count(baseline.samples) * sampleInterval]
+    if (ms > usualMs + count(starts) * deriveBounds(schedule).detection)
+      throw new Violation(
+        'BROADCAST-87',
+        `until ${now / 1000} s, writes stop for ${ms} ms, but only for ${usualMs} ms without the watchdogs`,
+      )
+  }
+}
+
+/** A disk delays only its own server, and a leader resigns for it (BROADCAST-87). */
+const isInterruption = ({ type }: Fault): boolean => !['hungDisk', 'slowDisk', 'clockRate'].includes(type)
