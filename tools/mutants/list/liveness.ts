@@ -49,7 +49,7 @@ const repeatedOutages: Schedule = {
 /** All disks are slow, and no leader would be faster. */
 const slowDisks: Schedule = {
   ...repeatedOutages,
-  faults: sids.map((sid) => ({ at: 5000, fault: { type: 'slowDisk', sid, factor: 30, for: 60_000 } })),
+  faults: sids.map((sid) => ({ at: 5000, fault: { type: 'slowDisk', sid, factor: 600, for: 60_000 } })),
 }
 
 export const livenessExamples = {
@@ -80,9 +80,10 @@ const mistakes: readonly LivenessMutant[] = [
   },
   {
     id: 'leader-resigns-for-any-slow-fsync',
-    file: 'src/server/ensemble/leader-health.ts',
-    find: 'if (!this.leader.isEstablished)',
-    replace: 'if (pendingMs > 0) return true; if (!this.leader.isEstablished)',
+    file: 'src/server/ensemble/ensemble-server.ts',
+    find: 'this.clients.tick();',
+    replace:
+      'this.clients.tick(); if (this.role?.health && this.data.directory.fsyncs.pendingMs > 500 && this.mayIntervene()) this.resign();',
     rules: ['BROADCAST-87'],
     schedule: slowDisks,
   },
