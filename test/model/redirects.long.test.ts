@@ -4,6 +4,7 @@
  */
 // runner: computes
 import test from 'ava'
+import type { AnyStateNode } from 'xstate'
 import { majority } from '../../spec/quorum/quorum.js'
 import { service } from '../../spec/service/standard-service.js'
 import { defaultSettings } from '../../spec/tree/default-settings.js'
@@ -18,6 +19,10 @@ import { SessionIds } from '../../src/core/session/session-ids.js'
 import { sessionLifeMachine } from '../../src/core/session/session-life-machine.js'
 import { SessionTracker } from '../../src/core/session/session-tracker.js'
 import { watchEntryMachine } from '../../src/core/watcher/watch-entry-machine.js'
+import { connectionMachine } from '../../src/server/connection/connection-machine.js'
+import { memberMachine } from '../../src/server/ensemble/member-machine.js'
+import { flowMachine } from '../../src/server/flow/flow-machine.js'
+import { lifeMachine } from '../../src/server/life/life-machine.js'
 import { proofSequences } from './acl/programs.js'
 import { askServer, situations } from './acl/situations.js'
 import { withTls } from './acl/samples.js'
@@ -29,6 +34,8 @@ import { learnerScopes } from './broadcast/learner-programs.js'
 import { fresh, hear, look, type Program, three, tick } from './election/commands.js'
 import { RealServer } from './election/compare-votes.js'
 import { findPaths } from './election/spec-paths.js'
+import { connectionProbes, flowProbes } from './server/client-probes.js'
+import { lifeProbes, memberProbes } from './server/life-probes.js'
 import { compare } from './session/comparison.js'
 import { localSessionPaths } from './session/paths.js'
 import { plainPrograms } from './session/programs.js'
@@ -107,6 +114,43 @@ test.serial('ACL: a redirect changes what a client may do after its proofs', asy
   t.deepEqual(await findUnnoticed([credentialsMachine], proofSequences.map(probeService)), [
     'credentials.addressOnly: PROVED #1 to superUser',
   ])
+})
+
+/** In `src/server`, a transition to a final state closes the sources of events, so its target hardly matters. */
+const isFinal = ({ type }: AnyStateNode): boolean => type === 'final'
+
+test.serial('server: a redirect changes how a standalone server starts or stops', async (t) => {
+  t.deepEqual(await findUnnoticed([lifeMachine], lifeProbes, isFinal), [])
+})
+
+test.serial("server: a redirect changes a member's roles, its part in elections, or its end", async (t) => {
+  t.deepEqual(await findUnnoticed([memberMachine], memberProbes, isFinal), [
+    // A learner gets no DISK_TIMEOUT.
+    'member.withoutLeader.looking: ELECTED #2 to leading',
+    // The election stays silent from `abstain` to `look`, whichever states lie between them.
+    'member.withoutLeader.settling: DISK_TIMEOUT #1 to settling',
+    // Both states wait for the role's end. The recorded failure decides how the server exits.
+    'member.withLeader: STOP #1 to failing',
+    'member.withLeader: FAIL #1 to stopping',
+    // These follow `abstain` too.
+    'member.withLeader.leading: DISK_TIMEOUT #1 to leading',
+    'member.withLeader.leading: DISK_TIMEOUT #1 to learning',
+    'member.withLeader.resigning: LEFT #1 to settling',
+  ])
+})
+
+test.serial("server: a redirect changes a connection's replies or its end", async (t) => {
+  // Only traces tell `closing` from `closed`.
+  const isSkipped = (target: AnyStateNode, other: AnyStateNode) =>
+    isFinal(target) || (target.key === 'closing' && isFinal(other))
+  t.deepEqual(await findUnnoticed([connectionMachine], connectionProbes, isSkipped), [])
+})
+
+test.serial('server: a redirect changes how long a connection waits', async (t) => {
+  // Each wait runs the machine anew, so `flowing` ends it like a final state.
+  const isSkipped = (target: AnyStateNode, other: AnyStateNode) =>
+    isFinal(target) || (target.key === 'flowing' && isFinal(other))
+  t.deepEqual(await findUnnoticed([flowMachine], flowProbes, isSkipped), [])
 })
 
 function probeService(actions: readonly Action[]): Probe {

@@ -35,14 +35,12 @@ export const lifeMachine = setup({
     starting: {
       on: {
         RECOVER: { target: 'recovering', actions: 'announceRecovering' },
-        STOP: { target: 'stopped' },
       },
     },
     recovering: {
       on: {
         RECOVERED: { target: 'serving', actions: 'announceServing' },
         FAIL: { target: 'failed', actions: 'reportFailure' },
-        STOP: { target: 'stopped' },
       },
     },
     serving: {

@@ -17,10 +17,14 @@ interface Run {
 /** A redirect can make a machine go round for ever. */
 const maxSteps = 20_000
 
-/** @returns redirects such as `watch.standard: REMOVE #1 to persistent` */
+/**
+ * @param isSkipped whether a redirect from one target to another is left out
+ * @returns redirects such as `watch.standard: REMOVE #1 to persistent`
+ */
 export async function findUnnoticed(
   machines: readonly AnyStateMachine[],
   probes: readonly Probe[],
+  isSkipped: (target: AnyStateNode, other: AnyStateNode) => boolean = () => false,
 ): Promise<readonly string[]> {
   const intact: Run[] = []
   for (const probe of probes) intact.push(await run(probe))
@@ -35,7 +39,11 @@ export async function findUnnoticed(
       if (await isNoticed(definition, target, runs.slice(0, 1)))
         throw new Error(`${name} differs with its own target`)
       for (const other of leavesOf(machine.root, () => {}))
-        if (other !== descend(target) && !(await isNoticed(definition, other, runs)))
+        if (
+          other !== descend(target) &&
+          !isSkipped(target, other) &&
+          !(await isNoticed(definition, other, runs))
+        )
           unnoticed.push(`${name} to ${other.key}`)
     }
   return unnoticed

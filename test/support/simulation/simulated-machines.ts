@@ -86,7 +86,7 @@ export class SimulatedMachines {
       clock.stop()
       this.network.leave(hostOf(sid), false)
     }
-    return { server: new Server(outside, { config, logger }), clock, kill }
+    return { server: new Server(outside, { config, logger }), clock, kill, listener: outside.listener }
   }
 
   member(sid: number): SimulatedMember {
