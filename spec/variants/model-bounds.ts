@@ -94,6 +94,7 @@ export const modelBounds = {
     'any-answer': 'boolean',
     'stop-on-disconnect': 'boolean',
   },
+  resignation: { servers: 'number', symmetry: 'boolean' },
   watcher: {
     connections: 'number',
     paths: 'number',

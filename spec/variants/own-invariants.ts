@@ -11,6 +11,7 @@ import type { ElectionWorld } from '../election/election-world.js'
 import type { All as ComposedState } from '../ensemble/composed-invariants.js'
 import type { Server } from '../ensemble/ensemble-server.js'
 import type { World } from '../ensemble/ensemble-world.js'
+import type { Voter as VoterWithDisk } from '../ensemble/resignation/resignation-world.js'
 import type { Invariant } from '../notation/invariant.js'
 import { type RecipeName, recipeNames } from '../recipes/recipe.js'
 import type { RecipeWorld } from '../recipes/recipe-world.js'
@@ -53,6 +54,7 @@ export interface ModelStates extends Readonly<Record<RecipeName, [world: RecipeW
   readonly service: [service: Service<Watches>]
   readonly session: Parameters<SessionInvariant['broken']>
   readonly lease: [world: LeaseWorld]
+  readonly resignation: [voters: readonly VoterWithDisk[]]
   readonly watcher: [watches: Watches]
   readonly tree: Parameters<TreeInvariant['broken']>
   /** The identities of each connection, and the znode's ACL. */
@@ -73,6 +75,7 @@ export const modelsWithInvariants = [
   'service',
   'session',
   'lease',
+  'resignation',
   'watcher',
   'tree',
   'acl',

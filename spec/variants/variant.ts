@@ -65,6 +65,7 @@ export const machineIds = [
   'permission',
   'queue',
   'readOnlyService',
+  'resignation',
   'restoration',
   'semaphore',
   'server',

@@ -11,6 +11,7 @@ import { followerMachine } from '../../spec/broadcast/follower-machine.js'
 import { leaderMachine } from '../../spec/broadcast/leader-machine.js'
 import { learnerHandlerMachine } from '../../spec/broadcast/learner-handler-machine.js'
 import { serverMachine } from '../../spec/ensemble/server-machine.js'
+import { resignationMachine } from '../../spec/ensemble/resignation/resignation-machine.js'
 import { electionMachine } from '../../spec/election/election-machine.js'
 import { restorationMachine } from '../../spec/restoration/restoration-machine.js'
 import { serviceMachineOver } from '../../spec/service/service-machine.js'
@@ -93,6 +94,7 @@ export const machines: readonly RegisteredMachine[] = [
   machineOf('spec/broadcast/follower-machine.ts', followerMachine),
   machineOf('spec/broadcast/learner-handler-machine.ts', learnerHandlerMachine),
   machineOf('spec/ensemble/server-machine.ts', serverMachine),
+  machineOf('spec/ensemble/resignation/resignation-machine.ts', resignationMachine),
   machineOf('spec/session/ensemble/session-server-machine.ts', sessionServerMachine),
   machineOf('spec/session/ensemble/lease-machine.ts', leaseMachine),
   machineOf('spec/answers/answers-machine.ts', answersMachine),

@@ -9,6 +9,7 @@ import { client, clientBounds } from './client-system.js'
 import { lease, leaseBounds } from './lease-system.js'
 import { modelWithChecks } from './variant-checks.js'
 import { recipeSystems } from './recipes/recipe-systems.js'
+import { resignation, resignationBounds } from './resignation-system.js'
 import { serviceBounds, service } from './service-system.js'
 import { sessionBounds, session, sessionsSeen } from './session-system.js'
 import { treeBounds, tree, treeSeen } from './tree-system.js'
@@ -56,6 +57,14 @@ export const subsystems: readonly Subsystem[] = [
     alsoRuns: ['session'],
     bounds: leaseBounds,
     assumes: "no process pauses, no clock drifts, and the client's own packets take no time",
+  },
+  {
+    ...withChecks('resignation', resignation, (voters) => [voters]),
+    about: 'voters that resign and abstain, with any number of stalled disks and outages',
+    machines: ['resignation'],
+    bounds: resignationBounds,
+    onlyMajorities: true,
+    assumes: 'an election is one step, and a slow disk can still establish an epoch',
   },
   {
     ...withChecks('watcher', watcher, watchesSeen),

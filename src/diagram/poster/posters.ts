@@ -73,6 +73,7 @@ export const posters: Readonly<Record<string, PosterStyle>> = {
   tls: { colour: 'client' },
   authentication: { colour: 'client' },
   server: { colour: 'looking' },
+  resignation: { colour: 'looking' },
   sessionServer: { colour: 'leading' },
   lease: { colour: 'client' },
   restoration: { colour: 'leading' },

@@ -56,6 +56,12 @@ const soon: readonly OwnInvariant[] = [
       said([...sessions].some(([id, { timeOut }]) => heard.has(id) && timeOut >= settings.minSessionTimeout)),
   },
   { model: 'lease', rule: 'OWN-30', name: 'no lease', broken: ({ client }) => said(client.context.left > 0) },
+  {
+    model: 'resignation',
+    rule: 'OWN-31',
+    name: 'nobody abstains',
+    broken: (voters) => said(voters.some(({ value }) => value === 'abstaining')),
+  },
   { model: 'watcher', rule: 'OWN-6', name: 'no watch', broken: ({ data }) => said(data.size > 0) },
   { model: 'tree', rule: 'OWN-7', name: 'no znode', broken: (tree) => said(tree.has('/a')) },
   {

@@ -15,7 +15,7 @@ import { variantFile } from '../../../tools/checkout.js'
 import { knownBugs } from '../../../tools/check/known-bugs.js'
 
 /** In scenarios the members stay, no time passes, and nobody restores a backup. */
-const ownModels = ['reconfiguration', 'restoration', 'lease']
+const ownModels = ['reconfiguration', 'restoration', 'lease', 'resignation']
 const ofClients: readonly string[] = ['client', ...recipeNames]
 const folder = join(findRoot(), 'spec', 'ensemble', 'scenarios')
 const files = readdirSync(folder).filter((name) => name.endsWith('.txt'))

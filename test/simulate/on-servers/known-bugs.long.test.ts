@@ -19,7 +19,14 @@ const all = keptCounterexamples()
 /** The mistake that was made in the server: its own scenario has to notice it. */
 const [, made] = /^same-as-(.*)$/.exec(process.env['ZOOSPEC_MUTANT'] ?? '') ?? []
 /** Those of recipes are mistakes of clients. Simulated servers can't begin like those of a reconfiguration, restore a backup, or follow a model's clock. */
-const ofOthers: readonly string[] = ['client', 'lease', 'reconfiguration', 'restoration', ...recipeNames]
+const ofOthers: readonly string[] = [
+  'client',
+  'lease',
+  'resignation',
+  'reconfiguration',
+  'restoration',
+  ...recipeNames,
+]
 const ofServers = all.filter((file) => !ofOthers.includes(readCounterexampleFile(file).request.model))
 const files =
   made === undefined

@@ -178,7 +178,7 @@ export const betweenServers: readonly Reason[] = [
     because: 'it limits memory, and the machines count no bytes',
   },
   {
-    rules: ['BROADCAST-86', 'BROADCAST-87'],
+    rules: ['BROADCAST-86'],
     forms: ['machine'],
     because: 'it sets deadlines, and the machines have no clock',
   },

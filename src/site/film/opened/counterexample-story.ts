@@ -150,6 +150,7 @@ const consequences: Readonly<Record<string, string>> = {
   'BROADCAST-80': 'a server can’t start again',
   'BROADCAST-81': 'a server restarts with data that never existed',
   'BROADCAST-82': 'a server gets a message that it can’t handle',
+  'BROADCAST-87': 'working servers get no leader',
   'CLIENT-62': 'writes take effect in the wrong order',
   'CLIENT-64': 'a client mixes two sessions up',
   'COUNTER-20': 'an addition counts twice',
