@@ -1,5 +1,5 @@
 /**
- * Decides whether a leader delays writes for a slow learner, or drops it (BROADCAST-69).
+ * Decides whether a leader delays writes for a slow learner, or drops it (BROADCAST-69, BROADCAST-86).
  *
  * Writes wait while a learner's send queue is full, so that it survives a burst. A leaky bucket limits that delay: waiting fills it,
  * and reading one full queue empties it. Buckets are kept by sid, so reconnecting empties none.

@@ -87,7 +87,7 @@ export const betweenServers: readonly Reason[] = [
   },
   {
     rules: ['ELECTION-59'],
-    forms: ['machine', 'code', 'test'],
+    forms: ['machine', 'code'],
     because: 'it is obsolete',
   },
   {
