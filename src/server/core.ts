@@ -56,7 +56,7 @@ export class ServerCore {
     this.slicer = new TimeSlicer(parts.clock, parts.limits.clientSliceMs, () => this.runTimeSlices())
     this.notifications = new Notifications(this.context, this.connections, this.writes)
     this.replies = new Replies(this.context, this.notifications, (id) => this.clientSessions.endLocal(id))
-    this.words = new WordAnswers(this.context)
+    this.words = new WordAnswers(this.context, () => this.flush())
     this.clientSessions = new ClientSessions(this.context, this.notifications, this.words)
     const requests = new RequestDispatch(this.context, this.replies, this.saslCompleted)
     this.flow = new FlowControl(this.context, this.notifications)

@@ -1,8 +1,8 @@
 /**
  * A running server's data directory: recovers the data, then writes the log and the snapshots.
  *
- * The order of calls is `open`, `recover`, `begin`, `follow`, and at the end `close` or `abandon`, and `release`. An
- * operator "declares" a server to be new with a file named `initialize`, which `begin` removes.
+ * The order of calls is `open`, `recover`, `begin`, `follow`, and at the end `close`, or `abandon` and `idle`, and then
+ * `release`. An operator "declares" a server to be new with a file named `initialize`, which `begin` removes.
  */
 import type { Zxid } from '../../spec/vocabulary/index.js'
 import type { Logger } from '../base/platform/logger.js'
@@ -146,6 +146,8 @@ export class DataDirectory {
   follow(tree: DataTree, sessions: () => readonly SessionEntry[]): void {
     const { outside, config, logger, metrics } = this.options
     const { snapCount, snapSizeLimitInKb, snapRetainCount } = config
+    // `close` wouldn't wait for a purge of the previous policy.
+    this.snapshots?.cancel()
     this.snapshots = new SnapshotPolicy({
       ...this.place,
       random: outside.random,
@@ -165,6 +167,7 @@ export class DataDirectory {
     this.snapshots.cancel()
     await this.log.close()
     await this.snapshots.idle()
+    await this.idle()
   }
 
   /** Begins a new log after `close`. */
@@ -176,6 +179,15 @@ export class DataDirectory {
   abandon(): void {
     this.snapshots.cancel()
     this.log.abandon()
+  }
+
+  /** Waits for the changes that other threads are making, so that the files can be read or handed over. */
+  async idle(): Promise<void> {
+    const { background } = this.options.outside.disk
+    if (background === undefined) return
+    this.fsyncs.begin()
+    await background.idle()
+    this.fsyncs.finish()
   }
 
   private newLog(): LogWriter {

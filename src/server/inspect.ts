@@ -19,7 +19,8 @@ import { figuresOf } from './metrics/figures.js'
 import { dataGauges, fileGauges, requestGauges, shownSize } from './metrics/gauges.js'
 import type { ServerMetrics } from './metrics/server-metrics.js'
 import type { Sizes } from './stats.js'
-import { type Folders, folderSizes } from './storage/folders.js'
+import { FolderUsage } from './storage/folder-usage.js'
+import type { Folders } from './storage/folders.js'
 import type { ClientPorts } from './client-ports.js'
 
 /** The data of a member of an ensemble, in addition to that of every server. */
@@ -51,15 +52,18 @@ export interface Location {
 export class ServerInspection implements Inspection {
   /** Apache's default, for `gtmk` and `stmk`. */
   traceMask = 0b100110010n
+  private readonly usage: FolderUsage
 
   constructor(
     private readonly coreOf: () => ServerCore,
     private readonly state: Database,
     private readonly sessions: SessionTracker,
-    private readonly outside: Pick<Outside, 'disk' | 'process'>,
+    private readonly outside: Pick<Outside, 'disk' | 'clock' | 'process'>,
     private readonly measured: ServerMetrics,
     private readonly location: Location,
-  ) {}
+  ) {
+    this.usage = new FolderUsage(outside, location.folders)
+  }
 
   /** The core is looked up late, because this object is built first, as one of its parts. */
   private get core(): ServerCore {
@@ -78,7 +82,9 @@ export class ServerInspection implements Inspection {
   nodeCount = () => shownSize(this.state.tree)
   connectionCount = () => this.core.connections.size
   environment = () => this.outside.process.environment()
-  directorySizes = () => folderSizes(this.outside.disk, this.location.folders)
+  measureFiles = () => this.usage.measure()
+  directorySizes = () => this.usage.sizes
+  lastSnapshot = () => this.usage.lastSnapshot
   watchSummary = () => this.state.watches.summary()
   ephemerals = () => [...this.state.tree.ephemerals]
   membership = () => this.location.member?.membership

@@ -136,6 +136,7 @@ export class Server implements RunningServer, LifeContext {
     this.timers.stop()
     this.directory.abandon()
     this.outside.listener.destroy()
+    await this.directory.idle()
     this.directory.release()
     await this.outside.listener.closed(0)
     this.ending.killed()

@@ -17,7 +17,7 @@ import { readSnapshot } from '../../src/server/storage/snapshot/read-snapshot.js
 import { writeSnapshot } from '../../src/server/storage/snapshot/snapshot-format.js'
 import { DataTree } from '../../src/core/tree/data-tree.js'
 import { crc32Of } from '../../src/core/tree/digest/crc32.js'
-import { filesOf, start } from '../support/data-directory.js'
+import { filesOf, start, snapshotWritten } from '../support/data-directory.js'
 import { temporaryFolder } from '../support/folders.js'
 import { create } from '../support/requests.js'
 
@@ -37,7 +37,10 @@ async function written(t: ExecutionContext, config: Partial<ServerConfig> = {}):
   const server = await start(dataDir, { snapCount: 8, preAllocSizeInKb: 64, ...config })
   const client = await connectClient({ port: server.port })
   await client.request(createSized('/a', 3))
-  for (let at = 0; at < 10; at++) await client.request(createSized(`/a/${at}`, 100 * at))
+  for (let at = 0; at < 10; at++) {
+    await client.request(createSized(`/a/${at}`, 100 * at))
+    await snapshotWritten(server)
+  }
   await client.request({ op: 'setData', path: '/a', data: Buffer.from('two'), version: -1 })
   await client.close()
   await server.stop()

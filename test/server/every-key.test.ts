@@ -36,6 +36,8 @@ function declareFor(key: string) {
   if (/Address$|httpHost$/.test(key)) return withSecondAddress(test)
   // The other tests would take up the time that these measure.
   if (/handshake/i.test(key)) return test.serial
+  // Its simulation would slow down each of the others' trips to the disk.
+  if (key === 'groupCommit.enabled') return test.serial
   if (key.startsWith('ssl.trustStore.password')) return withOpenSsl(test)
   return skipUnless(
     key !== 'clientTcpKeepAlive' || process.platform === 'linux',

@@ -37,6 +37,7 @@ function recorded(): { readonly lines: LogLine[]; readonly logger: Logger } {
 
 test('a full disk stops the server, and the last line of the log says so', async (t) => {
   const disk = new FullDisk()
+  Object.assign(disk, { background: undefined })
   const { lines, logger } = recorded()
   const config = { ...configOf(['preAllocSize=64']), dataDir: temporaryFolder(t), clientPort: 0 }
   const server = new Server({ ...outsideOf(config), disk }, { config, logger })

@@ -48,6 +48,8 @@ const server: Inspection = {
   membership: () => undefined,
   proposalSizes: () => undefined,
   environment: () => [['os.name', 'Linux']],
+  measureFiles: async () => {},
+  lastSnapshot: () => undefined,
   directorySizes: () => ({ snapshots: 12, logs: 34 }),
   metrics: () => [
     ['version', '3.8.0-test'],

@@ -139,7 +139,7 @@ test('SERVICE-70: a log that counts what came during a sync reports nothing as d
       fsync: (done: (error: null) => void) => void (endSync = () => done(null)),
     })
   const log = new broken.LogWriter({
-    disk: Object.assign(Object.create(disk) as Disk, { create }),
+    disk: Object.assign(Object.create(disk) as Disk, { create, background: undefined }),
     clock: Object.assign(Object.create(clock) as typeof clock, { soon: (run: () => void) => run() }),
     logger: silent,
     folder,

@@ -4,13 +4,13 @@ import test from 'ava'
 import { main } from '../../src/cli/status/status-verb.js'
 import { serverCommands } from '../../src/server/admin/server-commands.js'
 import type { ServedCommand } from '../../src/server/admin/command.js'
-import { FileDisk } from '../../src/server/io/disk/file-disk.js'
+import { ThreadedDisk } from '../../src/server/io/disk/threaded-disk.js'
 import { eventually } from '../support/until.js'
 import { create, run, say } from './keys/keyed-server.js'
 
 let disk = Promise.resolve()
-const createFile = Reflect.get(FileDisk.prototype, 'create')
-FileDisk.prototype.create = function (path) {
+const createFile = Reflect.get(ThreadedDisk.prototype, 'create')
+ThreadedDisk.prototype.create = function (path) {
   const file = createFile.call(this, path)
   const sync = file.fsync.bind(file)
   file.fsync = (done) => void disk.then(() => sync(done))

@@ -3,6 +3,7 @@ import { readdirSync } from 'node:fs'
 import type { ExecutionContext } from 'ava'
 import { openAcl } from '../../spec/vocabulary/index.js'
 import { connectClient } from '../../src/client/io/client-socket.js'
+import type { DataDirectory } from '../../src/server/data-directory.js'
 import { startServer, type StartOptions } from '../../src/server/io/server.js'
 import type { RunningServer } from '../../src/server/server.js'
 import { inFolder } from '../../src/server/storage/disk.js'
@@ -32,6 +33,10 @@ export async function refused(
   throw t.fail('the server started')
 }
 
+/** Waits for a snapshot that is being written: a stop would cancel it, and no other begins meanwhile. */
+export const snapshotWritten = (server: RunningServer): Promise<void> =>
+  (Reflect.get(server, 'directory') as DataDirectory).snapshots.idle()
+
 /** Creates znodes, one after the other. */
 export async function create(server: RunningServer, names: readonly string[]): Promise<void> {
   const client = await connectClient({ port: server.port })
@@ -39,6 +44,7 @@ export async function create(server: RunningServer, names: readonly string[]): P
     const data = Buffer.from(name)
     const reply = await client.request({ op: 'create', path: `/${name}`, data, acl: openAcl, flags: 0 })
     if (reply.err !== 0) throw new Error(`create /${name}: ${reply.err}`)
+    await snapshotWritten(server)
   }
   client.destroy()
 }

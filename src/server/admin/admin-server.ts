@@ -56,6 +56,7 @@ export class AdminServer {
     const { core } = server
     if (core === undefined) return result(name, { error: notServing })
     if (command.kind === 'served') {
+      if (command.showsFiles) await core.context.parts.inspection.measureFiles()
       const run = () => command.run(core.context.parts.inspection, server, parameters)
       return command.isLong ? longResult(name, run) : result(name, run())
     }

@@ -1,5 +1,4 @@
 /** The part of a server that the admin server needs. */
-import type { Zxid } from '../../../spec/vocabulary/index.js'
 import type { Backup } from '../backup/backup.js'
 import type { ServerConfig } from '../config/config.js'
 import type { ServerCore } from '../core.js'
@@ -13,8 +12,6 @@ export interface Administered {
   /** Undefined for a standalone server. */
   readonly member: MemberStatus | undefined
   readonly backup: Backup
-  /** The newest snapshot on disk, with its time in milliseconds since 1970. */
-  lastSnapshot(): { readonly zxid: Zxid; readonly time: number } | undefined
   /** The text of `zoo.cfg`; null without one. */
   readonly configurationText: string | null
   /** The process and its machine, as `envi` shows them. */

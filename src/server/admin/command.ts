@@ -23,6 +23,8 @@ export interface ServedCommand extends Named {
   readonly kind: 'served'
   /** Whether its result grows with connections, sessions or watches. */
   readonly isLong?: true
+  /** Whether the files are measured first. */
+  readonly showsFiles?: true
   run(served: Inspection, server: Administered, parameters: Parameters): Fields
 }
 

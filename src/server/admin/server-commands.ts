@@ -10,11 +10,14 @@ import { withoutSecrets } from './without-secrets.js'
 const served = (
   names: ServedCommand['names'],
   run: ServedCommand['run'],
-  options: Pick<ServedCommand, 'changes' | 'isLong'> = {},
+  options: Pick<ServedCommand, 'changes' | 'isLong' | 'showsFiles'> = {},
 ): ServedCommand => ({ kind: 'served', names, run, ...options })
 
 const listing = (names: ServedCommand['names'], run: ServedCommand['run']): ServedCommand =>
   served(names, run, { isLong: true })
+
+const withFiles = (names: ServedCommand['names'], run: ServedCommand['run']): ServedCommand =>
+  served(names, run, { showsFiles: true })
 
 const reset = (names: ServedCommand['names'], run: (server: Inspection) => void): ServedCommand =>
   served(
@@ -27,10 +30,10 @@ const reset = (names: ServedCommand['names'], run: (server: Inspection) => void)
   )
 
 export const serverCommands: readonly (ServedCommand | AnyTimeCommand)[] = [
-  served(['configuration', 'conf', 'config'], configuration),
+  withFiles(['configuration', 'conf', 'config'], configuration),
   reset(['connection_stat_reset', 'crst'], (server) => server.resetConnectionStats()),
   listing(['connections', 'cons'], (server) => connections(server, false)),
-  served(['dirs'], (server) => {
+  withFiles(['dirs'], (server) => {
     const { snapshots, logs } = server.directorySizes()
     return { datadir_size: snapshots, logdir_size: logs }
   }),
@@ -55,7 +58,7 @@ export const serverCommands: readonly (ServedCommand | AnyTimeCommand)[] = [
     initial_configuration: configurationText === null ? null : withoutSecrets(configurationText),
   })),
   served(['is_read_only', 'isro'], (server) => ({ read_only: server.mode() === readOnlyMode })),
-  served(['last_snapshot', 'lsnp'], (_, server) => {
+  withFiles(['last_snapshot', 'lsnp'], (server) => {
     const last = server.lastSnapshot()
     return {
       zxid: last === undefined ? 'ffffffffffffffff' : last.zxid.toString(16),
@@ -66,10 +69,13 @@ export const serverCommands: readonly (ServedCommand | AnyTimeCommand)[] = [
     Object.fromEntries(server.metrics().map(([name, value]) => [name, numberIn(value)])),
   ),
   served(['ruok'], () => ({})),
-  served(['server_stats', 'srvr'], serverStats),
+  withFiles(['server_stats', 'srvr'], serverStats),
   served(['set_trace_mask', 'stmk'], setTraceMask, { changes: true }),
   reset(['stat_reset', 'srst'], (server) => server.resetServerStats()),
-  listing(['stats', 'stat'], (server) => ({ ...serverStats(server), ...connections(server, true) })),
+  served(['stats', 'stat'], (server) => ({ ...serverStats(server), ...connections(server, true) }), {
+    isLong: true,
+    showsFiles: true,
+  }),
   {
     kind: 'anyTime',
     names: ['system_properties', 'sysp', 'sys_props'],

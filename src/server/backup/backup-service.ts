@@ -1,7 +1,8 @@
 /** Snapshots and restorations of a running server: one at a time, with errors that tell what to do. */
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 import type { Logger } from '../../base/platform/logger.js'
-import type { Disk } from '../storage/disk.js'
+import { inBackground } from '../storage/background-disk.js'
+import type { BackgroundDisk } from '../storage/disk.js'
 import { reasonOf } from '../storage/errors.js'
 import { zxidOf } from '../storage/names.js'
 import { type ReceivedSnapshot, receiveSnapshot } from '../storage/snapshot/receive-snapshot.js'
@@ -53,7 +54,7 @@ export class BackupService implements Backup {
     })
     if (file === undefined) throw new BackupError('unavailable', 'this server does not serve clients now')
     const name = file.slice(file.lastIndexOf('/') + 1)
-    const bytes = this.disk.size(file)
+    const { size: bytes } = await this.disk.stat(file)
     const zxid = zxidOf('snapshot', name)!
     this.logger.info({ file, zxid: formatHex(zxid), bytes }, 'snapshot taken for a backup')
     return { zxid, file, bytes }
@@ -90,7 +91,7 @@ export class BackupService implements Backup {
       logger.warn(about, 'a snapshot is restored; the earlier files are in the folder replaced.ZXID')
       return { zxid, znodes: tree.size }
     } finally {
-      this.disk.remove(draft)
+      await this.disk.remove(draft)
     }
   }
 
@@ -104,7 +105,7 @@ export class BackupService implements Backup {
     }
   }
 
-  private get disk(): Disk {
-    return this.directory.place.disk
+  private get disk(): BackgroundDisk {
+    return inBackground(this.directory.place.disk)
   }
 }

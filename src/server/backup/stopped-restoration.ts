@@ -55,9 +55,9 @@ export async function restoreStoppedServer(
   // RESTORATION-45: without the files, a start takes the epoch of the data.
   const isMember = epochs.areThere
   if (isMember) await epochs.writeAccepted(epochOf(zxid))
-  const finishEpoch = isMember ? await epochs.prepareCurrent(epochOf(zxid)) : () => {}
+  const finishEpoch = isMember ? await epochs.prepareCurrent(epochOf(zxid)) : undefined
   installRestored(disk, folders, draft)
-  finishEpoch()
+  await finishEpoch?.()
   return { zxid, znodes: tree.size }
 }
 

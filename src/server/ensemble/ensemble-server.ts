@@ -203,6 +203,7 @@ export class EnsembleServer implements MemberContext {
     await this.search.close()
     this.outside.listener.destroy()
     this.role?.giveUp('killed')
+    await this.data.directory.idle()
     this.data.directory.release()
     await this.outside.listener.closed(0)
     this.ending.killed()

@@ -4,6 +4,7 @@
  */
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 import type { DataTree } from '../../core/tree/data-tree.js'
+import { inBackground } from '../storage/background-disk.js'
 import { sorted } from '../storage/names.js'
 import { epochOf, formatHex, lastCounter, lastEpoch, makeZxid } from '../../core/tree/zxid.js'
 import type { Clock } from '../../base/platform/clock.js'
@@ -82,7 +83,7 @@ export class MemberBackup implements BackupHost {
         'there was another election meanwhile; nothing is restored, try again',
       )
     const ending = await this.roleAfter(() => data.restore(tree, draft)) // RESTORATION-21
-    if (ending !== 'stops' && ending !== 'late' && this.hasSnapshot(restored))
+    if (ending !== 'stops' && ending !== 'late' && (await this.hasSnapshot(restored)))
       return data.tree.lastProcessedZxid // RESTORATION-30
     throw ending === 'leads' ? this.unchanged(ending) : this.unknown(ending)
   }
@@ -103,9 +104,9 @@ export class MemberBackup implements BackupHost {
   }
 
   /** Whether the disk still has a restored snapshot: another leader's replaces it. */
-  private hasSnapshot(restored: Zxid): boolean {
+  private async hasSnapshot(restored: Zxid): Promise<boolean> {
     const { disk, folder } = this.data.directory.place
-    return sorted('snapshot', disk.list(folder)).some(({ zxid }) => zxid === restored)
+    return sorted('snapshot', await inBackground(disk).list(folder)).some(({ zxid }) => zxid === restored)
   }
 
   /** RESTORATION-31, RESTORATION-33 */

@@ -164,7 +164,9 @@ export class MemberData {
     const { snapshotSizeFactor: share } = this.options.config
     if (share < 0) return []
     const limit = share === 0 ? Infinity : Math.max(smallLog, this.tree.approximateDataSize * share)
-    const { folders, limits } = this.directory
+    const { folders, limits, fsyncs, snapshots } = this.directory
+    // This read blocks. During a purge, a file may vanish, such as the snapshot that reveals a gap in the log.
+    if (fsyncs.stall !== undefined || snapshots.isRemoving) return []
     return readLogFrom(this.options.outside.disk, folders, zxid, before, limit, limits.committedLog)
   }
 

@@ -54,6 +54,10 @@ export interface Inspection {
   /** The ensemble's members as text; undefined for a standalone server. */
   membership(): string | undefined
   environment(): readonly (readonly [string, string])[]
+  /** Updates `lastSnapshot`, `directorySizes`, and the sizes in `configuration`. */
+  measureFiles(): Promise<void>
+  /** The newest snapshot on disk, with its time in milliseconds since 1970. */
+  lastSnapshot(): { readonly zxid: Zxid; readonly time: number } | undefined
   directorySizes(): { readonly snapshots: number; readonly logs: number }
   /** Every figure of `mntr`. */
   metrics(): readonly Figure[]

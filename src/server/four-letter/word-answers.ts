@@ -14,8 +14,13 @@ const encoder = new TextEncoder()
 
 export class WordAnswers {
   private readonly inProgress = new Map<Client, Iterator<string, undefined>>()
+  private readonly awaitingDisk = new Set<Client>()
 
-  constructor(private readonly context: ServerContext) {}
+  /** @param flush ends an input of the server */
+  constructor(
+    private readonly context: ServerContext,
+    private readonly flush: () => void,
+  ) {}
 
   get size(): number {
     return this.inProgress.size
@@ -27,7 +32,7 @@ export class WordAnswers {
 
   /** Whether an answer is unfinished. Its connection is closed here, after the last chunk. */
   has(connection: Client): boolean {
-    return this.inProgress.has(connection)
+    return this.inProgress.has(connection) || this.awaitingDisk.has(connection)
   }
 
   begin(connection: Client): void {
@@ -42,6 +47,7 @@ export class WordAnswers {
         head.length < 12 ? '' : setTraceMask(inspection, head.readBigInt64BE(4)),
       )
     }
+    if (word === 'dirs' || word === 'conf') return void this.sendWithSizes(connection)
     if (!(word in listings)) return void this.send(connection, words[word]!(inspection))
     this.inProgress.set(connection, answerInChunks(word, inspection))
     this.sendChunk(connection)
@@ -57,12 +63,25 @@ export class WordAnswers {
 
   forget(connection: Client): void {
     this.inProgress.delete(connection)
+    this.awaitingDisk.delete(connection)
   }
 
   /** The server stops serving, so unfinished answers end where they are. */
   closeAll(): void {
-    for (const connection of this.inProgress.keys()) this.context.end(connection)
+    for (const connection of [...this.inProgress.keys(), ...this.awaitingDisk]) this.context.end(connection)
     this.inProgress.clear()
+    this.awaitingDisk.clear()
+  }
+
+  private async sendWithSizes(connection: Client): Promise<void> {
+    const { inspection } = this.context.parts
+    this.awaitingDisk.add(connection)
+    await inspection.measureFiles()
+    if (!this.awaitingDisk.delete(connection)) return
+    this.context.beginInput()
+    this.send(connection, words[connection.word]!(inspection))
+    this.context.end(connection)
+    this.flush()
   }
 
   private sendChunk(connection: Client): void {

@@ -19,7 +19,43 @@ export interface WriteFile {
   close(): void
 }
 
+export type Done = (error: Error | null) => void
+
+/**
+ * A new file. Its creation and its changes happen in order, at the latest with the next `flush`, `fsync` or `close`. A change
+ * may throw. If it fails later, all further ones are skipped, and each `flush` and `fsync` reports its error.
+ */
+export interface BackgroundFile {
+  /** The bytes must stay as they are until they are written. */
+  append(bytes: Uint8Array): void
+  resize(size: number): void
+  /** Makes the file's name durable. */
+  fsyncName(): void
+  /** Reports when the operating system has all changes. */
+  flush(done: Done): void
+  /** Reports when they are durable. */
+  fsync(done: Done): void
+  /** Never rejects. */
+  close(): Promise<void>
+}
+
+/** The calls of a serving server. None of them blocks. */
+export interface BackgroundDisk {
+  create(file: string): BackgroundFile
+  list(folder: string): Promise<readonly string[]>
+  /** A file's bytes, and its last change in milliseconds since 1970; both 0 if there is no such file. */
+  stat(file: string): Promise<{ readonly size: number; readonly time: number }>
+  /** Up to `length` bytes; none at the end of the file. */
+  read(file: string, from: number, length: number): Promise<Buffer>
+  rename(from: string, to: string): Promise<void>
+  remove(path: string): Promise<void>
+  fsyncFolder(folder: string): Promise<void>
+}
+
+/** These calls block, so they are for tools and for a server that doesn't serve. */
 export interface Disk {
+  /** Absent for a disk in memory. `idle` resolves when no change is under way. */
+  readonly background?: BackgroundDisk & { idle(): Promise<void> }
   /** Makes a folder, and those above it, unless it is there. */
   makeFolder(folder: string): void
   /** The names in a folder. */
@@ -54,9 +90,4 @@ export type Claim =
 /** The path of a file in a folder. */
 export function inFolder(folder: string, name: string): string {
   return `${folder}/${name}`
-}
-
-/** Resolves when all that was appended to a file is on disk. */
-export function fsynced(file: WriteFile): Promise<void> {
-  return new Promise((resolve, reject) => file.fsync((error) => (error === null ? resolve() : reject(error))))
 }

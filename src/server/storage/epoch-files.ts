@@ -59,10 +59,10 @@ export class EpochFiles {
    * Writes `currentEpoch.tmp`. If a crash comes before the end, Apache's server takes the epoch from there once its data are of that epoch,
    * and so does `load`. @returns ends it
    */
-  async prepareCurrent(epoch: number): Promise<() => void> {
+  async prepareCurrent(epoch: number): Promise<() => Promise<void>> {
     const finish = await prepareFile(this.disk, this.folder, names.current, String(epoch))
-    return () => {
-      finish()
+    return async () => {
+      await finish()
       this.current = epoch
     }
   }

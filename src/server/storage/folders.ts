@@ -85,10 +85,3 @@ function contentOf(disk: Disk, folder: string): string {
   })
   return found.length === 0 ? 'neither' : found.join(' and ')
 }
-
-/** The sizes of the folders' files in bytes. */
-export function folderSizes(disk: Disk, { snapshots, logs }: Folders): { snapshots: number; logs: number } {
-  const sizeOf = (folder: string) =>
-    disk.list(folder).reduce((sum, name) => sum + disk.size(inFolder(folder, name)), 0)
-  return { snapshots: sizeOf(snapshots), logs: sizeOf(logs) }
-}

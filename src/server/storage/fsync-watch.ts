@@ -1,4 +1,4 @@
-/** BROADCAST-87: notices an fsync of the log or of an epoch that doesn't return. A large snapshot's may take any time. */
+/** BROADCAST-87: notices a write or fsync of the log or of an epoch that doesn't return. A large snapshot's may take any time. */
 import type { Logger } from '../../base/platform/logger.js'
 import { QueueAge } from '../../base/collections/queue-age.js'
 
@@ -13,7 +13,7 @@ export class FsyncWatch {
     private readonly logger: Logger,
   ) {}
 
-  /** How long the current fsync has taken so far. */
+  /** How long the current fsync has taken so far, with the opening and the writes before it. */
   get pendingMs(): number {
     return this.finished === this.sampled ? this.age.ms : 0
   }

@@ -4,10 +4,12 @@
  */
 import { type Clock, nextTurn } from '../../base/platform/clock.js'
 import type { Compression } from '../../base/platform/compression.js'
+import { inBackground } from './background-disk.js'
 import { type Disk, inFolder } from './disk.js'
 import type { Folders } from './folders.js'
 import { lastDropped, logsAfter, sorted } from './names.js'
-import { Sealed, snapshotChunks } from './snapshot/read-snapshot.js'
+import { ReadAhead, Sealed } from './snapshot/read-snapshot.js'
+import { uncompressed } from './snapshot/snapshot-compression.js'
 import { isSnapshotHeader } from './snapshot/snapshot-format.js'
 
 interface PurgeOptions {
@@ -18,6 +20,8 @@ interface PurgeOptions {
   /** How many snapshots are kept. */
   readonly keep: number
   readonly isCancelled?: () => boolean
+  /** Called before the first file is removed. */
+  readonly onRemoving?: () => void
 }
 
 /** The paths that a purge has removed, and those of unreadable snapshots. */
@@ -28,8 +32,9 @@ interface Purged {
 }
 
 export async function purge(options: PurgeOptions): Promise<Purged> {
-  const { disk, folders } = options
-  const snapshots = sorted('snapshot', disk.list(folders.snapshots))
+  const { folders } = options
+  const disk = inBackground(options.disk)
+  const snapshots = sorted('snapshot', await disk.list(folders.snapshots))
   const keep = Math.max(1, options.keep)
   const unreadable: string[] = []
   let readable = 0
@@ -40,23 +45,21 @@ export async function purge(options: PurgeOptions): Promise<Purged> {
     if (await isReadableSnapshot(options, path)) readable++
     else unreadable.push(path)
   }
-  if (options.isCancelled?.() === true) return { removed: [], unreadable }
   const { zxid } = snapshots[oldest]!
-  const logs = sorted('log', disk.list(folders.logs))
+  const logs = sorted('log', await disk.list(folders.logs))
   const needed = new Set(logsAfter(logs, zxid).map(({ name }) => name))
-  const kept = new Set([folders.snapshots, folders.logs])
-  const dropped = [...kept].flatMap((folder) =>
-    disk
-      .list(folder)
-      .filter((name) => (lastDropped(name) ?? zxid) < zxid)
-      .map((name) => inFolder(folder, name)),
-  )
+  const dropped: string[] = []
+  for (const folder of new Set([folders.snapshots, folders.logs]))
+    for (const name of await disk.list(folder))
+      if ((lastDropped(name) ?? zxid) < zxid) dropped.push(inFolder(folder, name))
+  if (options.isCancelled?.() === true) return { removed: [], unreadable }
   const gone = [
     ...dropped,
     ...snapshots.slice(0, oldest).map(({ name }) => inFolder(folders.snapshots, name)),
     ...logs.filter(({ name }) => !needed.has(name)).map(({ name }) => inFolder(folders.logs, name)),
   ]
-  for (const file of gone) disk.remove(file)
+  options.onRemoving?.()
+  for (const file of gone) await disk.remove(file)
   return { removed: gone, unreadable }
 }
 
@@ -72,10 +75,12 @@ export async function isReadableSnapshot(check: SnapshotCheck, path: string): Pr
   const sealed = new Sealed()
   let isFirst = true
   try {
-    for (const chunk of sealed.contentOf(snapshotChunks(disk, path, compression))) {
+    const stored = new ReadAhead(disk, path)
+    await stored.fill()
+    for (const chunk of sealed.contentOf(uncompressed(path, stored, compression))) {
       if (isFirst && !isSnapshotHeader(chunk)) return false
       isFirst = false
-      await nextTurn(clock)
+      await Promise.all([stored.fill(), nextTurn(clock)])
     }
     sealed.check()
     return !isFirst

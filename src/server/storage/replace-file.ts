@@ -1,5 +1,6 @@
 /** Replaces a small file atomically. */
-import { type Disk, inFolder, fsynced } from './disk.js'
+import { fsynced, inBackground } from './background-disk.js'
+import { type Disk, inFolder } from './disk.js'
 
 /** The suffix of a file until it is complete. */
 const draftSuffix = '.tmp'
@@ -7,7 +8,7 @@ const draftSuffix = '.tmp'
 /** Resolves when it is durable. Rejects with the disk's error. */
 export async function replaceFile(disk: Disk, folder: string, name: string, text: string): Promise<void> {
   const finish = await prepareFile(disk, folder, name, text)
-  finish()
+  await finish()
 }
 
 /** Writes the draft of a file, durably. @returns replaces the file by it */
@@ -16,18 +17,19 @@ export async function prepareFile(
   folder: string,
   name: string,
   text: string,
-): Promise<() => void> {
+): Promise<() => Promise<void>> {
   const path = inFolder(folder, name)
-  const draft = disk.create(path + draftSuffix)
+  const background = inBackground(disk)
+  const draft = background.create(path + draftSuffix)
   try {
     draft.append(Buffer.from(text))
     await fsynced(draft)
   } finally {
-    draft.close()
+    await draft.close()
   }
-  return () => {
-    disk.rename(path + draftSuffix, path)
-    disk.fsyncFolder(folder)
+  return async () => {
+    await background.rename(path + draftSuffix, path)
+    await background.fsyncFolder(folder)
   }
 }
 

@@ -35,7 +35,7 @@ export async function run(
   const config = configOf([`dataDir=${dataDir}`, 'preAllocSize=64', ...lines])
   const server = await startServer({ config, dataDir, port: 0, host: '127.0.0.1', logger })
   t.teardown(() => server.kill())
-  const client = await connectClient({ port: server.port, timeOut: 8000 })
+  const client = await connectClient({ port: server.port, timeOut: 30_000 })
   return { server, dataDir, version: join(dataDir, 'version-2'), lines: logged, client }
 }
 

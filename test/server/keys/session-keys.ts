@@ -14,8 +14,8 @@ function transactionsOf(lines: readonly string[], ...requests: Request[]): numbe
 
 export const sessionKeys: Effects = {
   async tickTime(t) {
-    const { client } = await run(t, ['tickTime=5000'])
-    t.is(client.response?.timeOut, 10_000)
+    const { client } = await run(t, ['tickTime=16000'])
+    t.is(client.response?.timeOut, 32_000)
   },
   async initLimit(t) {
     t.true(offeredKeys.find(({ key }) => key === 'initLimit')!.about.endsWith('for ensembles.'))
@@ -24,8 +24,8 @@ export const sessionKeys: Effects = {
     t.true(offeredKeys.find(({ key }) => key === 'syncLimit')!.about.endsWith('for ensembles.'))
   },
   async minSessionTimeout(t) {
-    const { client } = await run(t, ['minSessionTimeout=9000'])
-    t.is(client.response?.timeOut, 9000)
+    const { client } = await run(t, ['minSessionTimeout=35000'])
+    t.is(client.response?.timeOut, 35_000)
   },
   async maxSessionTimeout(t) {
     const { client } = await run(t, ['maxSessionTimeout=7000'])

@@ -7,6 +7,7 @@ import { ErrorCode } from '../../../spec/vocabulary/index.js'
 import { silent } from '../../../src/base/platform/logger.js'
 import { connectClient } from '../../../src/client/io/client-socket.js'
 import { FileDisk } from '../../../src/server/io/disk/file-disk.js'
+import { ThreadedDisk } from '../../../src/server/io/disk/threaded-disk.js'
 import { nodeHash } from '../../../src/server/io/hash.js'
 import { SocketListener } from '../../../src/server/io/listener.js'
 import { nodeCompression } from '../../../src/server/io/disk/node-compression.js'
@@ -38,7 +39,7 @@ async function batchingTime(groupCommit: string): Promise<number> {
 /** The number of syncs during ten writes. */
 async function syncs(t: ExecutionContext, line: string): Promise<number> {
   let count = 0
-  class CountingDisk extends FileDisk {
+  class CountingDisk extends ThreadedDisk {
     override create(path: string) {
       const file = super.create(path)
       const sync = file.fsync.bind(file)
@@ -49,7 +50,7 @@ async function syncs(t: ExecutionContext, line: string): Promise<number> {
   const dataDir = temporaryFolder(t)
   const config = { ...configOf([line]), dataDir, clientPort: 0, clientPortAddress: '127.0.0.1' }
   const outside = {
-    disk: new CountingDisk(),
+    disk: Object.assign(new FileDisk(), { background: new CountingDisk() }),
     clock: new SystemClock(),
     listener: new SocketListener({ keepAlive: false }),
     random: Math.random,

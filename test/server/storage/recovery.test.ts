@@ -119,7 +119,6 @@ test('the snapshot before a damaged one is used, and the logs add the difference
   await server.stop()
   const version = join(dataDir, 'version-2')
   const snapshots = readdirSync(version).filter((name) => name.startsWith('snapshot.'))
-  // How many there are depends on the disk: none is begun while one is written.
   t.true(snapshots.length > 1, snapshots.join())
   const newest = snapshots.sort((a, b) => parseInt(b.slice(9), 16) - parseInt(a.slice(9), 16))[0]!
   const bytes = readFileSync(join(version, newest))

@@ -8,7 +8,7 @@ import { writeSnapshot } from '../../../src/server/storage/snapshot/snapshot-for
 import { SnapshotIntake } from '../../../src/server/storage/snapshot/snapshot-stream.js'
 import { DataTree } from '../../../src/core/tree/data-tree.js'
 import type { Txn } from '../../../src/core/tree/txn.js'
-import { filesOf, start } from '../../support/data-directory.js'
+import { filesOf, start, snapshotWritten } from '../../support/data-directory.js'
 import {
   contentOf,
   later,
@@ -79,6 +79,7 @@ test('ACL-25: znodes without an ACL are protected and logged, after further rest
     for (const request of asked) t.is((await client.request(request)).err, ErrorCode.NoAuth, request.op)
     t.is((await client.request({ op: 'getData', path: '/private/own', watch: false })).err, 0)
     client.destroy()
+    await snapshotWritten(server)
     await server.stop()
     t.true(filesOf('snapshot', dataDir).length > round + 1)
   }

@@ -1,5 +1,6 @@
 /** Turns node:http's requests and responses into the admin server's. */
-import { createReadStream, statSync } from 'node:fs'
+import { createReadStream } from 'node:fs'
+import { stat } from 'node:fs/promises'
 import type { IncomingMessage, RequestListener, ServerResponse } from 'node:http'
 import { TLSSocket } from 'node:tls'
 import { pipeline } from 'node:stream/promises'
@@ -51,7 +52,7 @@ async function respond(
   for (const [name, value] of Object.entries({ ...safety, ...headers, 'content-type': type }))
     response.setHeader(name, value)
   if (typeof body === 'string') response.setHeader('content-length', Buffer.byteLength(body))
-  else if ('file' in body) response.setHeader('content-length', statSync(body.file).size)
+  else if ('file' in body) response.setHeader('content-length', (await stat(body.file)).size)
   if (request.method === 'HEAD') response.end()
   else if (typeof body === 'string') response.end(body)
   else if ('file' in body) await pipeline(createReadStream(body.file), response)

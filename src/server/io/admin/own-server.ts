@@ -1,7 +1,5 @@
 /** A server in this process, as its admin server sees it. */
-import { readdirSync, statSync } from 'node:fs'
 import { hostname } from 'node:os'
-import { join, resolve } from 'node:path'
 import type { Administered } from '../../admin/administered.js'
 import { isSecret } from '../../admin/without-secrets.js'
 import type { Backup } from '../../backup/backup.js'
@@ -9,8 +7,6 @@ import type { ServerConfig } from '../../config/config.js'
 import { parseProperties } from '../../config/properties.js'
 import type { ServerCore } from '../../core.js'
 import type { MemberStatus } from '../../ensemble/member-status.js'
-import { foldersOf } from '../../storage/folders.js'
-import { sorted } from '../../storage/names.js'
 import { processInfo } from '../process-info.js'
 
 /** A standalone server, or a member of an ensemble. */
@@ -42,7 +38,6 @@ export function administered(
       return server.backup
     },
     environment: () => processInfo.environment(),
-    lastSnapshot: () => lastSnapshot(resolve(config.dataDir)),
     properties: () => [...processInfo.environment(), ...settings(configurationText ?? '')],
   }
 }
@@ -52,13 +47,6 @@ export function namesOf(server: OwnServer, { adminAddress }: ServerConfig): Read
   const members = [...(server.status?.members.values() ?? [])]
   const hosts = members.flatMap(({ quorum }) => quorum.map(({ host }) => host))
   return new Set([hostname(), adminAddress, ...hosts].map((name) => name.toLowerCase()))
-}
-
-function lastSnapshot(dataDir: string): ReturnType<Administered['lastSnapshot']> {
-  const { snapshots } = foldersOf(dataDir, null)
-  const last = sorted('snapshot', readdirSync(snapshots)).at(-1)
-  const stat = last && statSync(join(snapshots, last.name), { throwIfNoEntry: false })
-  return last && stat && { zxid: last.zxid, time: stat.mtimeMs }
 }
 
 /** Apache makes a system property of each line of `zoo.cfg`. */

@@ -1,4 +1,4 @@
-/** This machine's disk. File syncs are asynchronous; all other operations are synchronous. */
+/** This machine's disk. A serving server uses its `background`. */
 import {
   closeSync,
   fdatasync,
@@ -16,9 +16,12 @@ import {
 } from 'node:fs'
 import type { Claim, Disk, ReadFile, WriteFile } from '../../storage/disk.js'
 import { lockFolder } from './folder-lock.js'
+import { ThreadedDisk } from './threaded-disk.js'
 import { makeFolder } from '../../../base/io/make-folder.js'
 
 export class FileDisk implements Disk {
+  readonly background = new ThreadedDisk()
+
   makeFolder(folder: string): void {
     makeFolder(folder)
   }
@@ -104,38 +107,15 @@ function fsyncAt(path: string, flags: 'r' | 'r+'): void {
   }
 }
 
-/** Bytes of zeros that are written ahead of a file's content at a time. */
-const zeros = new Uint8Array(1 << 18)
-
 class OpenFile implements WriteFile {
-  private end = 0
-  private size = 0
-  /** The end of the bytes that have a place on the disk. */
-  private placed = 0
-
   constructor(private readonly fd: number) {}
 
   append(bytes: Uint8Array): void {
-    this.write(bytes, bytes.length)
-    this.end += bytes.length
-    if (this.end >= this.placed) this.place()
+    for (let at = 0; at < bytes.length;) at += writeSync(this.fd, bytes, at)
   }
 
   resize(size: number): void {
     ftruncateSync(this.fd, size)
-    this.size = size
-  }
-
-  /** Writes zeros over part of the rest: later syncs are quicker where the disk has nothing to allocate. */
-  private place(): void {
-    const count = Math.min(this.size - this.end, zeros.length)
-    if (count > 0) this.write(zeros, count)
-    this.placed = this.end + Math.max(count, 0)
-  }
-
-  private write(bytes: Uint8Array, count: number): void {
-    let at = 0
-    while (at < count) at += writeSync(this.fd, bytes, at, count - at, this.end + at)
   }
 
   fsync(done: (error: Error | null) => void): void {

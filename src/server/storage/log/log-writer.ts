@@ -10,7 +10,8 @@ import type { Clock } from '../../../base/platform/clock.js'
 import type { Logger } from '../../../base/platform/logger.js'
 import type { Transaction } from '../../../core/tree/txn.js'
 import { JuteWriter } from '../../../core/wire/index.js'
-import { type Disk, inFolder, type WriteFile } from '../disk.js'
+import { inBackground } from '../background-disk.js'
+import { type BackgroundFile, type Disk, inFolder } from '../disk.js'
 import { reasonOf, StorageError } from '../errors.js'
 import type { FsyncWatch } from '../fsync-watch.js'
 import { logHeader, writeRecord } from './log-format.js'
@@ -31,7 +32,7 @@ interface LogWriterOptions {
   readonly sizeLimit: number
   readonly syncWarningMs: number
   readonly fsyncs?: FsyncWatch
-  /** Reports the duration of an fsync, and the number of transactions that it made durable. */
+  /** Reports the duration of an fsync with its write, and the number of transactions that it made durable. */
   readonly onSynced?: ((ms: number, transactions: number) => void) | undefined
   /** Records up to this one are on disk. */
   readonly onDurable: (zxid: Zxid) => void
@@ -39,13 +40,23 @@ interface LogWriterOptions {
   readonly onFailure: (error: StorageError) => void
 }
 
+/** An fsync also reports the errors of the system calls before it. */
+const failedSteps: Readonly<Record<string, string>> = {
+  open: 'created',
+  write: 'written',
+  ftruncate: 'written',
+}
+
 export class LogWriter {
-  private file: WriteFile | undefined
+  private file: BackgroundFile | undefined
   /** The path of the file that was written last. */
   private path = ''
   private size = 0
   private allocated = 0
   private writer = new JuteWriter(1 << 16)
+  /** The buffer of the last write, which the disk reads until the next fsync has ended. It is `spare` after that. */
+  private lent: JuteWriter | undefined
+  private spare: JuteWriter | undefined
   /** The zxids of the first record that waits to be written, and of the last that was encoded. */
   private first: Zxid = 0n
   private appended: Zxid = 0n
@@ -54,7 +65,7 @@ export class LogWriter {
   private isFsyncing = false
   private isFailed = false
   /** Files that get no more records, and are not fsynced yet. */
-  private readonly retired: WriteFile[] = []
+  private readonly retired: BackgroundFile[] = []
   private idleWaiters: (() => void)[] = []
   /** Records since the last roll. */
   count = 0
@@ -97,7 +108,7 @@ export class LogWriter {
     this.count = 0
   }
 
-  /** Makes everything durable and closes the file. */
+  /** Makes everything durable, and begins to close the file. */
   async close(): Promise<void> {
     while (!this.isFailed && (this.isScheduled || this.isFsyncing || this.writer.position > 0)) {
       await new Promise<void>((resolve) => this.idleWaiters.push(resolve))
@@ -109,8 +120,8 @@ export class LogWriter {
   /** Closes the file as it is. */
   abandon(): void {
     this.isFailed = true
-    for (const file of this.retired.splice(0)) file.close()
-    this.file?.close()
+    for (const file of this.retired.splice(0)) void file.close()
+    void this.file?.close()
     this.file = undefined
   }
 
@@ -127,7 +138,7 @@ export class LogWriter {
     const old = this.retired[0]
     if (old !== undefined) {
       this.fsync(old, () => {
-        old.close()
+        void old.close()
         this.retired.shift()
         this.commit()
       })
@@ -141,20 +152,23 @@ export class LogWriter {
     else this.fsync(this.file, () => this.done(upTo))
   }
 
-  private fsync(file: WriteFile, then: () => void): void {
+  private fsync(file: BackgroundFile, then: () => void): void {
     const { forceSync, clock, logger, syncWarningMs, onSynced, fsyncs } = this.options
     const transactions = this.unsynced
     this.unsynced = 0
-    if (!forceSync) return then()
     // A process that was stopped has not waited for its disk.
     const waited = () => clock.elapsed() - (clock.stoodStill?.() ?? 0)
     const started = waited()
-    const { path } = this
+    const { path, lent } = this
+    this.lent = undefined
     fsyncs?.begin()
-    file.fsync((error) => {
+    file[forceSync ? 'fsync' : 'flush']((error) => {
       fsyncs?.finish()
       if (this.isFailed) return
-      if (error !== null) return this.fail('synced', error)
+      if (error !== null)
+        return this.fail(failedSteps[(error as { syscall?: string }).syscall ?? ''] ?? 'synced', error)
+      this.spare ??= lent
+      if (!forceSync) return then()
       const took = waited() - started
       onSynced?.(took, transactions)
       if (took > syncWarningMs) {
@@ -193,20 +207,22 @@ export class LogWriter {
       this.size += bytes.length
       this.written = this.appended
       // A buffer that has grown beyond 4 MiB is released.
-      if (bytes.length > 1 << 22) this.writer = new JuteWriter(1 << 16)
-      else this.writer.clear()
+      if (bytes.length <= 1 << 22) this.lent = this.writer
+      this.writer = this.spare ?? new JuteWriter(1 << 16)
+      this.writer.clear()
+      this.spare = undefined
     })
   }
 
-  private create(): WriteFile {
+  private create(): BackgroundFile {
     const { disk, folder } = this.options
     this.path = inFolder(folder, fileName('log', this.first))
-    const file = disk.create(this.path)
+    const file = inBackground(disk).create(this.path)
     const header = logHeader()
     file.append(header)
     this.size = header.length
     this.allocated = header.length
-    disk.fsyncFolder(folder)
+    file.fsyncName()
     return file
   }
 
@@ -218,7 +234,7 @@ export class LogWriter {
   }
 
   /** Grows the file ahead of its records, so that an fsync rarely has to note a new size. */
-  private grow(file: WriteFile, more: number): void {
+  private grow(file: BackgroundFile, more: number): void {
     const { preAllocSize } = this.options
     if (preAllocSize === 0 || this.size + more + 4096 < this.allocated) return
     this.allocated = Math.ceil((this.size + more + preAllocSize) / 4096) * 4096

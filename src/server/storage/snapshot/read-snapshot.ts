@@ -4,6 +4,7 @@ import type { Compression } from '../../../base/platform/compression.js'
 import type { DataTree, TreeOptions } from '../../../core/tree/data-tree.js'
 import { MarshallingError } from '../../../core/wire/index.js'
 import { adler32 } from '../adler32.js'
+import { inBackground } from '../background-disk.js'
 import type { Disk } from '../disk.js'
 import { uncompressed } from './snapshot-compression.js'
 import {
@@ -27,11 +28,11 @@ export function* snapshotChunks(disk: Disk, path: string, compression: Compressi
 }
 
 /** A file in chunks, each valid until the next one. */
-export function* fileChunks(disk: Disk, path: string): Generator<Buffer> {
+export function* fileChunks(disk: Disk, path: string, from = 0): Generator<Buffer> {
   const file = disk.open(path)
   try {
     const chunk = Buffer.allocUnsafeSlow(chunkSize)
-    for (let at = 0; ;) {
+    for (let at = from; ;) {
       const got = file.read(chunk, 0, chunkSize, at)
       if (got === 0) return
       yield chunk.subarray(0, got)
@@ -39,6 +40,39 @@ export function* fileChunks(disk: Disk, path: string): Generator<Buffer> {
     }
   } finally {
     file.close()
+  }
+}
+
+/** Far more chunks than a step of decompression consumes. */
+const chunksAhead = 8
+
+/** A file's chunks for a synchronous decoder, read in the background. The caller awaits `fill` before each step of the decoder. */
+export class ReadAhead implements Iterable<Buffer> {
+  private readonly chunks: Buffer[] = []
+  private at = 0
+  private isAtEnd = false
+
+  constructor(
+    private readonly disk: Disk,
+    private readonly path: string,
+  ) {}
+
+  async fill(): Promise<void> {
+    while (!this.isAtEnd && this.chunks.length < chunksAhead) {
+      const bytes = await inBackground(this.disk).read(this.path, this.at, chunksAhead * chunkSize)
+      for (let at = 0; at < bytes.length; at += chunkSize)
+        this.chunks.push(bytes.subarray(at, at + chunkSize))
+      this.at += bytes.length
+      this.isAtEnd = bytes.length === 0
+    }
+  }
+
+  *[Symbol.iterator](): Generator<Buffer> {
+    while (this.chunks.length > 0) yield this.chunks.shift()!
+    if (this.isAtEnd) return
+    // A damaged file can make the decoder consume any amount in one step.
+    this.isAtEnd = true
+    yield* fileChunks(this.disk, this.path, this.at)
   }
 }
 

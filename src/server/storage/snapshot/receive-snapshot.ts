@@ -2,8 +2,9 @@
 import type { Zxid } from '../../../../spec/vocabulary/index.js'
 import { nextTurn } from '../../../base/platform/clock.js'
 import type { DataTree, TreeOptions } from '../../../core/tree/data-tree.js'
+import { flushed, inBackground } from '../background-disk.js'
 import { inFolder } from '../disk.js'
-import { feed, fileChunks, newestZxid } from './read-snapshot.js'
+import { feed, newestZxid, ReadAhead } from './read-snapshot.js'
 import { uncompressedByContent } from './snapshot-compression.js'
 import { draftPrefix, type SnapshotPlace } from './snapshot-file.js'
 import { SnapshotIntake } from './snapshot-stream.js'
@@ -24,22 +25,27 @@ export async function receiveSnapshot(
 ): Promise<ReceivedSnapshot> {
   const path = inFolder(folder, `${draftPrefix}received`)
   try {
-    const file = disk.create(path)
+    const file = inBackground(disk).create(path)
     try {
-      for await (const chunk of bytes) file.append(chunk)
+      for await (const chunk of bytes) {
+        file.append(chunk)
+        await flushed(file)
+      }
     } finally {
-      file.close()
+      await file.close()
     }
     const intake = new SnapshotIntake(0n, options, Infinity, 'file')
-    const steps = feed(intake, uncompressedByContent(fileChunks(disk, path), compression))
+    const stored = new ReadAhead(disk, path)
+    await stored.fill()
+    const steps = feed(intake, uncompressedByContent(stored, compression))
     let step = steps.next()
-    for (; step.done !== true; step = steps.next()) await nextTurn(clock)
+    for (; step.done !== true; step = steps.next()) await Promise.all([stored.fill(), nextTurn(clock)])
     const { tree } = intake
     const { zxid = 0n, digest } = step.value
     const isMixture = digest !== undefined && digest.zxid > 0n && tree.digest?.value !== digest.digest
     // Older servers' snapshots have their zxid only in the file's name.
     return { tree, zxid: newestZxid(tree, zxid), isMixture: tree.digest !== undefined && isMixture }
   } finally {
-    disk.remove(path)
+    await inBackground(disk).remove(path)
   }
 }

@@ -2,7 +2,8 @@
 import { type Clock, nextTurn } from '../../../base/platform/clock.js'
 import type { Compression } from '../../../base/platform/compression.js'
 import type { DataTree } from '../../../core/tree/data-tree.js'
-import { type Disk, inFolder, fsynced } from '../disk.js'
+import { flushed, fsynced, inBackground } from '../background-disk.js'
+import { type Disk, inFolder } from '../disk.js'
 import { fileName } from '../names.js'
 import { compressed, type CompressionMethod, suffixOf } from './snapshot-compression.js'
 import { type SessionEntry, writeSnapshot } from './snapshot-format.js'
@@ -36,23 +37,24 @@ export async function saveSnapshot(
 ): Promise<string | undefined> {
   const name = fileName('snapshot', tree.lastProcessedZxid) + suffixOf(method)
   const draft = inFolder(folder, `tmp.${name}`)
-  const file = disk.create(draft)
+  const background = inBackground(disk)
+  const file = background.create(draft)
   let isWhole = false
   try {
     for (const chunk of compressed(writeSnapshot(tree, sessions, withZxid, memory), method, compression)) {
       file.append(chunk)
-      await nextTurn(clock)
+      await Promise.all([flushed(file), nextTurn(clock)])
       if (isCancelled()) return undefined
     }
     await fsynced(file)
     isWhole = !isCancelled()
   } finally {
-    file.close()
-    if (!isWhole) disk.remove(draft)
+    await file.close()
+    if (!isWhole) await background.remove(draft)
   }
   if (!isWhole) return undefined
   const path = inFolder(folder, prefix + name)
-  if (path !== draft) disk.rename(draft, path)
-  disk.fsyncFolder(folder)
+  if (path !== draft) await background.rename(draft, path)
+  await background.fsyncFolder(folder)
   return path
 }

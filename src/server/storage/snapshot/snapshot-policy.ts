@@ -23,6 +23,8 @@ interface SnapshotPolicyOptions extends SnapshotPlace {
 }
 
 export class SnapshotPolicy {
+  /** Whether a purge is removing files. */
+  isRemoving = false
   private running: Promise<void> | undefined
   private purging: Promise<void> | undefined
   private isCancelled = false
@@ -99,12 +101,15 @@ export class SnapshotPolicy {
     const { snapRetainCount: keep, logger } = this.options
     try {
       const isCancelled = () => this.isCancelled
-      const { removed: gone, unreadable } = await purge({ ...this.options, keep, isCancelled })
+      const onRemoving = () => void (this.isRemoving = true)
+      const { removed: gone, unreadable } = await purge({ ...this.options, keep, isCancelled, onRemoving })
       if (gone.length > 0) logger.info({ files: gone }, 'old files removed')
       if (unreadable.length > 0)
         logger.warn({ files: unreadable }, 'unreadable snapshots: the purge keeps other ones instead')
     } catch (error) {
       logger.warn({ err: error }, "can't remove old files")
+    } finally {
+      this.isRemoving = false
     }
   }
 }
