@@ -9,12 +9,15 @@ import { ProposalWindow } from '../../src/server/replication/proposal-window.js'
 import { EventQueue } from '../../src/simulate/ensemble/event-queue.js'
 import { MachineClock } from '../../src/simulate/ensemble/machine-clock.js'
 import { seed } from '../support/runs.js'
+import { inGate } from '../support/skips.js'
 
 interface World {
   readonly syncMs: number
   /** From the end of a sync to the commit. */
   readonly networkMs?: number
   readonly size?: number
+  /** The length of the run, in syncs. */
+  readonly syncs?: number
 }
 
 class Rig {
@@ -117,7 +120,7 @@ const paced =
 async function run(world: World, load: Load, adapts = true): Promise<Rig> {
   const rig = new Rig(world, adapts)
   load(rig)
-  await rig.queue.runUntil(1500 * world.syncMs, () => false)
+  await rig.queue.runUntil((world.syncs ?? 1500) * world.syncMs, () => false)
   return rig
 }
 
@@ -129,7 +132,7 @@ async function compare(world: World, load: Load) {
 
 test('clients that wait for each reply share one sync', async (t) => {
   for (const [clients, syncMs] of [
-    [2, 0.5],
+    [2, 1.5],
     [8, 2],
     [32, 10],
   ] as const) {
@@ -147,7 +150,8 @@ const neverHeld: Record<string, [World, Load]> = {
       paced(1, 101, false)(rig)
     },
   ],
-  'a fast disk': [{ syncMs: 0.3 }, waiting(8, within(0.03))],
+  'a fast disk': [{ syncMs: 0.5 }, waiting(8, within(0.03))],
+  'a disk as fast as the timer': [{ syncMs: 1 }, waiting(8, within(0.03))],
   'clients that think for longer than a sync': [{ syncMs: 2 }, waiting(8, within(10))],
   'distant followers': [{ syncMs: 2, networkMs: 10 }, waiting(8, within(0.2))],
   'long requests': [{ syncMs: 2, size: 100_000 }, waiting(8, within(0.2))],
@@ -179,9 +183,19 @@ test('a group waits one sync for a client that has left, to the next millisecond
 })
 
 test('gathering pauses if the expected clients often stay away', async (t) => {
-  const erratic = waiting(32, (rig) => within(rig.random.below(10) === 0 ? 10 : 0.05)(rig))
-  const { held, latencies } = await run({ syncMs: 0.5 }, erratic)
+  const erratic = waiting(32, (rig) => within(rig.random.below(10) === 0 ? 40 : 0.2)(rig))
+  const { held, latencies } = await run({ syncMs: 1.5 }, erratic)
   t.true(held > 0 && held < latencies.length / 2, `${held} of ${latencies.length}`)
+})
+
+inGate(test)('where groups don’t pay, trying them costs less than 1 % of the writes', async (t) => {
+  // A quarter of the clients return just too late for their group. The draws don't depend on the seed.
+  const mixed: Load = (rig) => {
+    const random = new Random(1)
+    waiting(16, (_, client) => (client % 4 === 1 ? 9 + 5 * random.part() : random.part()))(rig)
+  }
+  const { writes } = await compare({ syncMs: 10, networkMs: 8, syncs: 10_000 }, mixed)
+  t.true(writes > 0.99, `${writes}`)
 })
 
 test('one stalled sync hardly changes the time for which groups wait', (t) => {

@@ -19,8 +19,8 @@ import type { SessionId } from '../../../spec/vocabulary/index.js'
 import type { Cancel, Clock } from '../../base/platform/clock.js'
 import type { Batching } from './proposal-window.js'
 
-/** Milliseconds below which an fsync is too short to wait for anything. */
-const fastFsyncMs = 0.4
+/** Milliseconds below which an fsync is too short to wait for anything: the timer alone could cost more than a group saves. */
+const fastFsyncMs = 1.5
 /** Batching needs this share of prompt writes. */
 const minPromptShare = 0.75
 /** The weight of one write in the moving average of that share. */
@@ -29,9 +29,10 @@ const smoothing = 1 / 128
 const maxRequestLength = 16 << 10
 /**
  * Waiting can cost more than it saves, so `savedFsyncs` keeps a balance. It starts at `initial`, and is capped at `max`.
- * When it falls below 0, batching stops for `pause`. All values are multiples of an fsync's duration.
+ * When it falls below 0, batching pauses. Each failed attempt has a cost, so the pauses grow until the balance reaches `max`.
+ * All values are multiples of an fsync's duration.
  */
-const credit = { initial: 4, max: 16, maxLossPerGroup: 2, pause: 128 }
+const credit = { initial: 4, max: 16, maxLossPerGroup: 2, minPause: 128, maxPause: 2048 }
 /** Without batching, a client writes once in this many fsyncs. */
 const unbatchedFsyncs = 2
 /** Node has no shorter timer. A group that is complete doesn't wait for it. */
@@ -70,6 +71,7 @@ export class GroupCommit implements Batching {
   private savedFsyncs = credit.initial
   private releasedAt: number | undefined
   private pausedUntil = 0
+  private nextPause = credit.minPause
   /** The number of entries at the head of the queue whose group is complete. */
   private leftInGroup = 0
   private cancelTimer: Cancel | undefined
@@ -133,8 +135,10 @@ export class GroupCommit implements Batching {
     this.releasedAt = now
     const gain = Math.max(unbatchedFsyncs - fsyncsSinceLastGroup, -credit.maxLossPerGroup)
     this.savedFsyncs = Math.min(this.savedFsyncs + gain, credit.max)
+    if (this.savedFsyncs === credit.max) this.nextPause = credit.minPause
     if (this.savedFsyncs >= 0) return
-    this.pausedUntil = now + credit.pause * this.fsync.ms
+    this.pausedUntil = now + this.nextPause * this.fsync.ms
+    this.nextPause = Math.min(4 * this.nextPause, credit.maxPause)
     this.promptShare = 0
     this.savedFsyncs = credit.initial
     this.releasedAt = undefined
