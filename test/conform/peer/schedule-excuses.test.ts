@@ -26,13 +26,22 @@ const elected = turnOf({ type: 'ELECTED', leader: sid }, looking)
 const joins = turnOf({ type: 'FOLLOWERINFO', from: 1, acceptedEpoch: 0 })
 const givesUp = turnOf({ type: 'GIVE_UP' }, leading, looking)
 
+/** A learner joins a serving leader, whose only other learner is in this stage. */
+function joinsBeside(stage: string) {
+  const ensemble = { participants: [1, 2, 3], observers: [] }
+  const serving = { ...leading, state: 'broadcast', peer: { sid, ensemble, learners: [{ sid: 3, stage }] } }
+  return [elected, turnOf(joins.event, serving, serving)]
+}
+
 interface Situation {
-  /** The state of each learner's connection. The server refuses further learners, and votes again. */
+  /** The state of each learner's connection. The server refuses further learners. */
   readonly links?: readonly object[]
   readonly turns?: readonly object[]
   /** With 0, the suite is always late. */
   readonly tickTime?: number
   readonly isRunning?: boolean
+  /** Whether the server votes when it refuses a learner. */
+  readonly votesAgain?: boolean
 }
 
 /** Runs a schedule on a stubbed leader. Returns the code of the failure, or `excused`. */
@@ -41,12 +50,13 @@ async function runSchedule({
   turns = [elected, joins],
   tickTime = 60_000,
   isRunning = true,
+  votesAgain = true,
 }: Situation) {
   const waiting = [...links]
   const voter = { newVotes: [vote], expectVote: async () => vote, sendVote: async () => {} }
   const follow = async () => {
     if (waiting.length === 0) {
-      voter.newVotes.push(vote)
+      if (votesAgain) voter.newVotes.push(vote)
       throw new DeviationError('ELECTION-47', 'accepts-no-learner', '')
     }
     const link = { lastSent: performance.now(), isEnded: false, ...waiting.shift() }
@@ -92,6 +102,13 @@ const situations: readonly (readonly [title: string, situation: Situation, resul
   ],
   ['may give up before a late learner', { tickTime: 0 }, 'excused'],
   ['must accept a punctual learner', {}, 'accepts-no-learner'],
+  ['may give up without a quorum', { turns: joinsBeside('newLeader') }, 'excused'],
+  ['must not give up with a quorum', { turns: joinsBeside('uptodate') }, 'accepts-no-learner'],
+  [
+    'must accept a learner until it gives up',
+    { turns: joinsBeside('newLeader'), votesAgain: false },
+    'accepts-no-learner',
+  ],
 ]
 
 for (const [title, situation, result] of situations)
