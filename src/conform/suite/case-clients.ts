@@ -65,13 +65,19 @@ export class CaseClients {
 
   /**
    * Records the sessions that may expire before their clients return, because a start or an election took longer than their timeouts.
+   * Forgets those whose clients have returned.
    * @param isAbsent whether a client is not to come back
    */
   noteLateSessions(isAbsent: (name: string) => boolean = () => false): void {
     for (const each of this.all) {
       const { sessionId, response } = each.client
       const isLeft = each.isIgnored && !each.isSilent && !isAbsent(each.name)
-      if (!this.spec.hasSession(sessionId)) this.late.delete(sessionId)
+      const hasReturned =
+        this.late.has(sessionId) &&
+        this.latestOf(sessionId) === each &&
+        !each.isIgnored &&
+        !each.client.isClosed
+      if (hasReturned || !this.spec.hasSession(sessionId)) this.late.delete(sessionId)
       else if (isLeft && each.silence >= response!.timeOut && this.latestOf(sessionId) === each)
         this.late.add(sessionId)
     }

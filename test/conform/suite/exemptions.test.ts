@@ -70,6 +70,15 @@ test.serial('a slow start excuses no failure if the session has survived', async
   t.like(await run(t, cases, once(isRead, corrupt), shortTimeout), { outcome: 'broken' })
 })
 
+test.serial('a slow start excuses no end of a session whose client has returned', async (t) => {
+  const restart = ['server: kill', 'server: start', 'a: connect session=a timeout=1']
+  const cases = parse('a: connect timeout=1', create, ...restart, read, 'a: closeSession')
+  let hasRead = false
+  const isClose = (reply: Buffer) => (hasRead ||= isRead(reply)) && reply.readInt32BE(0) === 2
+  const fail: Alter = (reply) => void reply.writeInt32BE(ErrorCode.SystemError, 12)
+  t.like(await run(t, cases, once(isClose, fail), shortTimeout), { outcome: 'broken' })
+})
+
 test.serial('late pings excuse no failure if the session has survived', async (t) => {
   const cases = parse('a: connect timeout=1', create, 'b: create /stall', 'wait 400', read)
   const block = () => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, shortTimeout / 2 + 50)

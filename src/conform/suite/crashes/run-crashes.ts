@@ -178,6 +178,7 @@ export class CrashRun {
     this.spec.restart()
     for (const tell of arrived) await tell()
     await this.comparison.compare(this.clients.all, false)
+    this.clients.noteLateSessions() // forgets the renewed sessions
     await this.compare('SERVICE-70')
   }
 
