@@ -244,8 +244,11 @@ export class ClientStage {
 
   /** The result of a call that must succeed when the client has connected again. */
   async eventually(call: Call, rule: string, passing?: readonly unknown[]): Promise<unknown> {
+    const before = this.adapter.calls.length
     const answer = await this.lastingAnswer(call, rule, passing)
     if (answer.type === 'result') return answer.result
+    // CLIENT-33: an attempt whose answer was lost may have created the znode.
+    if (answer.error === ErrorCode.NodeExists && this.adapter.calls.length > before + 1) return undefined
     return this.deviates(
       rule,
       `call-fails ${call.op} ${masked(errorOf(answer))}`,

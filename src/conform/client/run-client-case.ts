@@ -62,7 +62,7 @@ async function runOnce(each: ClientCase, stage: ClientStage): Promise<Outcome> {
     verdict = validate(history, deviation === undefined)
     if (deviation ?? verdict.findings[0]) stage.skipIfGarbled()
     // The case has waited for a client that was free to stop.
-    if (deviation?.rule === 'CLIENT-66' && history.timedOutAt < Infinity && verdict.findings.length === 0)
+    if (deviation?.rule === 'CLIENT-66' && history.isTimedOutByFault && verdict.findings.length === 0)
       throw new SkippedCase('the client has ended its session by its own clock (CLIENT-85)')
     if (deviation !== undefined) throw deviation
   }

@@ -59,7 +59,10 @@ for (const [declare, library] of [
     const command = library.command(folder.path).replaceAll('{adapters}', resolve('adapters'))
     const results = await runClientSuite(cases, { command, replyTimeout: 15_000, atOnce: 8 })
     const failed = results.filter(({ outcome }) => outcome === 'broken')
-    const details = failed.map((each) => `${each.case.name}: ${each.deviation!.why}`).join('\n')
+    const details = results
+      .filter(({ outcome }) => outcome !== 'kept')
+      .map((each) => `${each.case.name}: ${each.deviation?.why ?? each.why}`)
+      .join('\n')
     const violated = new Set(failed.map(({ deviation }) => deviation!.rule))
     const chosen = new Set(results.flatMap(({ choices = [] }) => choices.map(({ rule }) => rule)))
     if (name === 'zoospec/client')

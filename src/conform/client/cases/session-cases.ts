@@ -206,6 +206,7 @@ export const sessionCases = clientCases('session-cases.ts', {
     await stage.start(await stage.proxy())
     const { latest } = stage
     stage.lines.push('  the process is paused')
+    latest.hasFault = true
     stage.adapter.signal('SIGSTOP')
     await stage.pause(0.8 * sessionTimeout)
     stage.adapter.signal('SIGCONT')

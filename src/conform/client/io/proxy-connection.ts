@@ -13,7 +13,7 @@ import {
   writeRequest,
 } from '../../../core/wire/index.js'
 import type { Frame } from '../oracle/history.js'
-import type { ServerValues } from '../server-values.js'
+import { type ServerValues, sessionTimeout } from '../server-values.js'
 import { clipped } from '../transcript.js'
 
 /**
@@ -75,6 +75,8 @@ export class ProxyConnection {
   purpose: 'word' | 'session' | undefined
   /** Whether the client got bytes that no server would send. */
   isGarbled = false
+  /** Whether the suite has injected a fault: its end, a frame that didn't pass as it was, a short timeout, or a pause of the client. */
+  hasFault: boolean
   /** When it ended, by `performance.now()`; undefined while it is open. */
   endedAt: number | undefined
 
@@ -85,9 +87,11 @@ export class ProxyConnection {
     private readonly log: ProxyLog,
   ) {
     this.number = log.connections.length + 1
+    this.hasFault = log.values.timeout < sessionTimeout
     this.sockets = { client, server }
     this.carry('client', server)
     this.carry('server', client)
+    server.on('close', () => (this.hasFault ||= this.endedAt === undefined && this.closer !== 'the client'))
     client.on('close', () => {
       this.endedAt = performance.now()
       this.note(`closed by ${this.closer ?? 'the client'}`)
@@ -114,6 +118,7 @@ export class ProxyConnection {
   inject(bytes: Buffer, what: string): void {
     this.note(`< ${what}`)
     this.isGarbled = true
+    this.hasFault = true
     this.sockets.client.write(bytes)
   }
 
@@ -144,6 +149,7 @@ export class ProxyConnection {
   cut(): void {
     this.closer ??= 'the server'
     this.isCut = true
+    this.hasFault = true
     this.sockets.client.destroy()
     this.sockets.server.destroy()
   }
@@ -202,6 +208,7 @@ export class ProxyConnection {
     const asked = answered?.message ?? message
     const request = asked.type === 'request' ? asked.request : undefined
     const fate = this.proxy.decide({ message, bytes, connection: this, request }) ?? 'pass'
+    this.hasFault ||= fate !== 'pass'
     const isReplaced = Buffer.isBuffer(fate)
     if (isReplaced) bytes = fate
     else if (typeof fate === 'object')

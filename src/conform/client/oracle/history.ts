@@ -23,6 +23,7 @@ export interface Frame {
   readonly connection: {
     readonly number: number
     readonly isGarbled: boolean
+    readonly hasFault?: boolean
     readonly endedAt?: number | undefined
   }
   readonly length: number
@@ -147,6 +148,15 @@ export class History {
   get timedOutAt(): number {
     const endedAt = this.conversations.find(endsSession)?.response!.at ?? Infinity
     return this.toldOf('Expired').find((at) => at < endedAt && this.isTimedOut(at)) ?? Infinity
+  }
+
+  /** Whether that end follows an injected fault, on the last connection that served the application or on a later one. */
+  get isTimedOutByFault(): boolean {
+    const { timedOutAt } = this
+    if (timedOutAt === Infinity) return false
+    const earlier = this.conversations.filter(({ at }) => at < timedOutAt)
+    const since = earlier.findLast(({ readUntil }) => readUntil > 0)?.at ?? 0
+    return earlier.some(({ at, connection }) => at >= since && connection.hasFault)
   }
 
   /** The least and the greatest zxid that the client can have seen last, before a connection. */

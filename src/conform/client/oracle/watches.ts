@@ -134,6 +134,8 @@ export class Watches {
     const all = recording.readChanges()
     const byPath = groupBy(all, ({ path }) => path)
     const removals = calls.filter(({ call, replies }) => call.op === 'removeWatches' && replies.length > 0)
+    // CLIENT-85: no handshake shows this end of a session.
+    const givenUpAt = this.history.isTimedOutByFault ? this.history.timedOutAt : 0
     return set.map((watch) => {
       const { id, kind, path, replies } = watch
       const removal = removals.find(
@@ -145,9 +147,9 @@ export class Watches {
       const changes = (kind === 'recursive' ? all.filter(isBelow) : (byPath.get(path) ?? [])).filter(
         ({ zxid }) => zxid > replies[0]!.reply.zxid && zxid <= (until ?? zxid),
       )
-      const hasExpired = conversations.some(
-        (each) => each.at > replies[0]!.conversation.at && endsSession(each),
-      )
+      const hasExpired =
+        replies[0]!.reply.at < givenUpAt ||
+        conversations.some((each) => each.at > replies[0]!.conversation.at && endsSession(each))
       const isAnswered = calls.find((each) => each.id === id)!.told !== undefined
       const isAlive = isAnswered && closedAt === Infinity && !hasExpired && removal === undefined
       return { ...watch, changes, isLeft: replies.at(-1)!.conversation !== this.last, isAlive }
