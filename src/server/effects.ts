@@ -15,8 +15,6 @@ export interface Transport {
    * @param isContinuation whether the bytes begin within a frame
    */
   send(id: ConnectionNumber, bytes: Uint8Array, isContinuation?: boolean): 'taken' | 'kept' | 'full'
-  /** The bytes of waiting output that the client's system has acknowledged since the last call. They show progress long before `drained`. */
-  takeAcknowledged?(id: ConnectionNumber): number
   /** Closes a connection after all sent bytes. */
   close(id: ConnectionNumber): void
   /** Ends a connection at once. */

@@ -130,7 +130,7 @@ export interface Limits {
   readonly timeSliceMs: number
   /** The number of notifications that one input, such as a commit, sends at once. Further changes wait for time slices. */
   readonly eventsAtOnce: number
-  /** How long a connection may make no progress while others wait for its memory. */
+  /** How long a client may take for a frame, or stay behind its notifications, while others wait for its memory. */
   readonly stallMs: number
   /**
    * WIRE-86: the server sees no pings on a socket that it has paused, so it touches the session itself. It does so for this
@@ -141,10 +141,8 @@ export interface Limits {
   readonly silenceMs: number
   /** WIRE-92: how long a connection may wait without progress, unless its session's timeout is longer. */
   readonly maxWaitMs: number
-  /** WIRE-92: the rate, in bytes a second, at which a client must read in order not to count as stalled. */
+  /** The rate, in bytes a second, at which a client must read the last output of a closed connection. */
   readonly minReadRate: number
-  /** The most time that a client gets for the bytes in its own receive buffer, or to catch up with its notifications. */
-  readonly maxReadLagMs: number
 }
 
 export function deriveLimits(
@@ -202,6 +200,5 @@ export function deriveLimits(
     silenceMs: stallMs,
     maxWaitMs: 20 * stallMs,
     minReadRate: unit / 16,
-    maxReadLagMs: 5 * stallMs,
   }
 }

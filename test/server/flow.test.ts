@@ -82,12 +82,22 @@ test('WIRE-86: a paused reader keeps its session between bursts that take it lon
   bench.stalled.add(1)
   bench.send(1, 1, ...times(5000, () => get('/0')))
   for (let burst = 0; burst < 4; burst++) {
-    bench.acknowledged.set(1, 16 * limits.minReadRate)
-    bench.pass(16_000)
+    bench.pass(20 * tick)
+    bench.drain(1)
   }
   t.deepEqual([[...bench.paused], bench.ended, bench.core.isIdle], [[1], [], true])
-  bench.pass(4 * tick)
+  bench.pass(timeout + 23 * tick)
   t.false(bench.core.isIdle)
+})
+
+test('WIRE-86: bytes that the server reads late give a reader no further time for its output', (t) => {
+  const bench = benchWith({ clients: 1 })
+  bench.stalled.add(1)
+  bench.send(1, 1, ...times(5000, () => get('/0')))
+  bench.pass(20 * tick)
+  bench.send(1, -2, ping)
+  bench.pass(timeout + 2 * tick)
+  t.deepEqual(bench.ended, [1])
 })
 
 test('SESSION-57: the waiting requests of a silent client do not keep its connection', (t) => {
@@ -112,20 +122,37 @@ for (const [cause, writes] of [
     t.true(Number(metric(bench, `max_${cause}_connection_wait_time`)) > 19 * tick)
   })
 
-test('WIRE-92: readers at the minimum rate keep their connections under memory pressure, without any drain', (t) => {
-  const bench = benchWith({ clients: 40, znodes: 41 })
-  for (const id of numbers(40)) {
+/** Each client has a full socket, and asks for a long znode of its own. The memory suffices for 32 of them. */
+function blockedReaders(clients: number): Bench {
+  const bench = benchWith({ clients, znodes: clients + 1 })
+  for (const id of numbers(clients)) {
     bench.stalled.add(id)
     bench.send(id, 1, get(`/${id}`))
   }
-  for (let burst = 0; burst < 3; burst++) {
-    for (const id of numbers(31, 2)) bench.acknowledged.set(id, 8 * limits.minReadRate)
-    passPinging(bench, 4)
+  return bench
+}
+
+test('WIRE-92: readers whose sockets seldom drain keep their connections, and so do those that wait for them', (t) => {
+  const bench = blockedReaders(33)
+  for (const round of numbers(8)) {
+    passPinging(bench, 1)
+    bench.pass(3 * tick)
+    if (round === 4) for (const id of numbers(32)) bench.drain(id)
   }
-  t.deepEqual(
-    bench.ended.filter((id) => id <= 32),
-    [1],
-  )
+  t.deepEqual([awaits(bench, 33), bench.ended], ['replies', []])
+})
+
+test('WIRE-81, WIRE-92: stalled readers are closed only as far as another client needs their memory', (t) => {
+  const bench = blockedReaders(32)
+  bench.connect(33)
+  passPinging(bench, 22)
+  bench.sent.clear()
+  bench.send(33, 1, ping, get('/0'))
+  bench.work()
+  t.deepEqual([bench.xids(33), bench.ended], [[-2], []])
+  bench.pass(tick)
+  t.deepEqual([bench.xids(33), bench.ended], [[-2, 2], [1]])
+  t.regex(bench.warnings[0]!, /^connection closed: .*limit "replies"/)
 })
 
 /** Client 1 reads steadily, but far less than the changes of client 2 produce. Its notifications fill the output. */
@@ -144,13 +171,22 @@ function laggingWatcher(): Bench {
   return bench
 }
 
-test('WIRE-92: a watcher that stays behind delays a long write for a tick, and a long read for five', (t) => {
+test('WIRE-92: a watcher that stays behind delays a long read for a tick', (t) => {
   const bench = laggingWatcher()
   bench.send(3, 1, get('/0'))
-  passPinging(bench, 2, () => bench.drain(1))
-  t.deepEqual([isTaken(bench, 2), bench.xids(3), bench.ended], [true, [], []])
-  passPinging(bench, 4, () => bench.drain(1))
+  passPinging(bench, 1, () => bench.drain(1))
+  t.deepEqual([bench.xids(3), bench.ended], [[], []])
+  passPinging(bench, 1, () => bench.drain(1))
   t.deepEqual([bench.xids(3)[0], bench.ended], [1, [1]])
+})
+
+test('WIRE-92: waiting notifications delay a long write for a tick at most', (t) => {
+  const bench = laggingWatcher()
+  bench.pass(tick)
+  t.false(isTaken(bench, 2))
+  // No time slice follows, so the notifications still wait.
+  bench.wait(1)
+  t.true(isTaken(bench, 2))
 })
 
 test('WIRE-92: incomplete frames hold only the memory of the bytes that have arrived', (t) => {

@@ -22,7 +22,7 @@ test('WIRE-84: a long answer waits for its reader, and stalled readers give way 
     bench.core.bytesReceived(id, Buffer.from('wchp'))
     bench.core.flush()
   }
-  bench.pass(2000)
+  bench.pass(40_000)
   bench.drain(1)
   t.deepEqual(
     [1, 2, last].map((id) => bench.sent.get(id)?.length),

@@ -91,22 +91,6 @@ test('WIRE-84: replies beyond all limits are sent one at a time, and delay no sh
   t.deepEqual([bench.xids(1), bench.xids(2), bench.ended], [[1], [1], []])
 })
 
-test('WIRE-81: stalled readers are closed only when another client waits for their memory', (t) => {
-  const bench = benchWith({ clients: 33, znodes: 33 })
-  for (const id of numbers(32)) {
-    bench.stalled.add(id)
-    bench.send(id, 1, get(`/${id}`))
-  }
-  bench.pass(limits.stallMs + 1)
-  bench.send(33, 1, ping, get('/0'))
-  bench.work()
-  t.deepEqual([bench.xids(33), bench.ended], [[-2], []])
-  bench.wait(1)
-  bench.work()
-  t.deepEqual(bench.xids(33), [-2, 2])
-  t.regex(bench.warnings[0]!, /^connection closed: .*limit "replies"/)
-})
-
 test('WIRE-84: long writes of many clients wait for the disk, and a short one passes them', (t) => {
   const bench = benchWith({ clients: 31 })
   for (const id of numbers(30)) bench.send(id, 1, set('/0', long))
@@ -185,6 +169,7 @@ test('WIRE-86: beyond the input that is read ahead, reading keeps a session', (t
   const bench = stalledReader(5000)
   t.true(bench.paused.has(1))
   t.true(survives(bench, () => bench.drain(1)))
+  bench.pass(limits.maxWaitMs)
   t.false(survives(bench))
 })
 

@@ -28,8 +28,6 @@ export class Bench {
   readonly ended: number[] = []
   /** Clients that don't read. */
   readonly stalled = new Set<number>()
-  /** The bytes that clients have read without a `drain`, until the core asks. */
-  readonly acknowledged = new Map<number, number>()
   readonly warnings: string[] = []
   readonly notes: string[] = []
   private readonly turns: (() => void)[] = []
@@ -55,11 +53,6 @@ export class Bench {
         if (!this.sent.has(id)) this.sent.set(id, [])
         this.sent.get(id)!.push(Buffer.from(bytes))
         return this.stalled.has(id) ? 'full' : 'taken'
-      },
-      takeAcknowledged: (id) => {
-        const bytes = this.acknowledged.get(id) ?? 0
-        this.acknowledged.delete(id)
-        return bytes
       },
       close: (id) => void this.ended.push(id),
       drop: (id) => void this.ended.push(id),

@@ -15,22 +15,19 @@ export class FlowState {
   /** The time without progress (WIRE-92), and without a sign of the client's life (WIRE-86). */
   idleMs = 0
   silentMs = 0
-  /** The time in which the client has not read. It is negative while the client may be reading its own receive buffer. */
-  unreadMs = 0
+  /** The time that its client has left to read the output that has filled its socket. */
+  readingMs = 0
   /** The time for which the server has been reading the incomplete frame. */
   frameMs = 0
   /** The bytes that it holds of the input memory that all connections share. */
   inputBytes = 0
 
-  /**
-   * Records a sign of life, which resets `silentMs`.
-   * @param extraMs a credit for the next silence: `silentMs` starts that far below 0, unless it is even lower already
-   */
-  heard(extraMs = 0): void {
-    this.silentMs = Math.min(this.silentMs, 0 - extraMs)
+  /** Records a sign of life. */
+  heard(): void {
+    this.silentMs = 0
   }
 
   reset(): void {
-    this.idleMs = this.silentMs = 0
+    this.idleMs = this.silentMs = this.readingMs = 0
   }
 }

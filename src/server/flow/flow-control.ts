@@ -10,7 +10,7 @@
  * Each connection's `flow` has four durations, which `tick` advances:
  * - `idleMs`: without progress.
  * - `silentMs`: without a sign of the client's life. `flow.heard()` resets it.
- * - `unreadMs`: with a full send buffer (`isBlocked`), and no sign that the client reads.
+ * - `readingMs`: left to read the output that has filled its socket. That time is no silence.
  * - `frameMs`: spent on receiving an incomplete request.
  */
 import { compile } from '../../core/machine/compile.js'
@@ -23,6 +23,9 @@ import { type FlowEvent, type FlowHost, flowMachine } from './flow-machine.js'
 import { InputMemory } from './input-memory.js'
 
 const machine = compile(flowMachine)
+
+/** The waits that last as long as this client, or those before it, take to read. */
+const pacedByClients: ReadonlySet<Cause> = new Set(['client', 'replies', 'hugeReply', 'listings'])
 
 export class FlowControl implements FlowHost {
   /** The waiting connections by cause, oldest first, and their number. */
@@ -94,21 +97,10 @@ export class FlowControl implements FlowHost {
     this.regulate(connection)
   }
 
-  /**
-   * Records that the client has read output. The server sees only TCP's acknowledgements, which come in bursts: the
-   * client's kernel accepts many bytes at once, and then none while the client works through them. That gap must not look
-   * like a stall.
-   *
-   * So the client gets a credit: the time to read these bytes at `minReadRate`. If that is 3 s, `unreadMs` restarts at
-   * -3000. Credits add up to at most `maxReadLagMs`. The part beyond `pauseGraceMs` is credited to `silentMs` too.
-   */
-  hasRead(connection: Client, bytes = 0): void {
-    const { flow } = connection
-    const { maxReadLagMs, minReadRate, pauseGraceMs } = this.limits
-    const burstMs = Math.ceil((1000 * bytes) / minReadRate)
-    flow.unreadMs = Math.max(-maxReadLagMs, Math.min(flow.unreadMs, 0) - burstMs)
-    flow.heard(Math.max(0, -flow.unreadMs - pauseGraceMs))
-    if (connection.awaits === 'client') flow.idleMs = 0
+  /** Records that a full socket has drained, which is the only sign that its client reads. */
+  hasRead({ awaits, flow }: Client): void {
+    flow.heard()
+    if (awaits === 'client') flow.idleMs = 0
   }
 
   tick(connections: Iterable<Client>): void {
@@ -140,13 +132,11 @@ export class FlowControl implements FlowHost {
     this.setWait(connection, isFreshCommit ? undefined : cause)
     if (cause === undefined) return flow.reset()
     flow.idleMs += elapsed
-    flow.silentMs += elapsed
-    if (connection.isBlocked) flow.unreadMs += elapsed
+    // The buffers of kernels and relays hold megabytes, so a steady reader's socket may not drain for a long time.
+    if (connection.isBlocked && !wasIdle) flow.readingMs = this.limits.maxWaitMs
+    if (flow.readingMs > 0) flow.readingMs -= elapsed
+    else flow.silentMs += elapsed
     if (gate.isOpen && flow.inputBytes > 0 && connection.backlog === undefined) flow.frameMs += elapsed
-    if (wasIdle && (connection.isBlocked || !gate.isOpen)) {
-      const bytes = this.context.parts.transport.takeAcknowledged?.(connection.id) ?? 0
-      if (bytes > 0) this.hasRead(connection, bytes)
-    }
     // The server can't see pings on a socket that it has paused. Without this touch, a live client's session could expire.
     if (!gate.isOpen && connection.isConnected && flow.silentMs <= this.limits.pauseGraceMs)
       this.context.touch(connection) // WIRE-86
@@ -170,15 +160,11 @@ export class FlowControl implements FlowHost {
     return connection.backlog !== undefined
   }
 
-  readsNothing({ connection }: FlowEvent): boolean {
-    return connection.flow.unreadMs > this.limits.stallMs && this.findContended(connection) !== undefined
-  }
-
-  /** The client may be reading, but has long been behind its watch notifications, whose memory others need. */
+  /** The client may be reading, but stays behind its watch notifications, whose memory others need. */
   lagsBehindEvents({ connection }: FlowEvent): boolean {
     return (
-      Math.min(connection.queue?.eventBytes ?? 0, connection.unsent) > this.limits.connectionOutput &&
-      this.waitedMs(connection) > this.limits.maxReadLagMs &&
+      Math.min(connection.queue?.eventBytes ?? 0, connection.unsent) > this.limits.shortReply &&
+      this.waitedMs(connection) > this.limits.stallMs &&
       this.findContended(connection) === 'replies'
     )
   }
@@ -204,8 +190,12 @@ export class FlowControl implements FlowHost {
     return isConnected && isKeptAlive && flow.silentMs > timeout + this.limits.silenceMs
   }
 
+  /** A wait for readers has no timeout, unless others need this connection's memory. */
   makesNoProgress({ connection }: FlowEvent): boolean {
-    return connection.flow.idleMs > Math.max(this.limits.maxWaitMs, connection.timeout)
+    return (
+      connection.flow.idleMs > Math.max(this.limits.maxWaitMs, connection.timeout) &&
+      (!pacedByClients.has(connection.awaits!) || this.findContended(connection) !== undefined)
+    )
   }
 
   becomesLong({ connection }: FlowEvent): boolean {
@@ -263,7 +253,9 @@ export class FlowControl implements FlowHost {
     )
   }
 
-  evictOverdue({ connection }: FlowEvent): void {
+  evictOverdue(event: FlowEvent): void {
+    const { connection } = event
+    if (connection.isBlocked && this.findContended(connection) !== undefined) return this.evictReader(event)
     this.evict(connection, 'maxWaitMs', `it has waited ${connection.flow.idleMs} ms without progress`)
   }
 
@@ -279,7 +271,7 @@ export class FlowControl implements FlowHost {
     if (word !== '') return othersAwait('listings') ? 'listings' : undefined
     if (othersAwait('hugeReply') && queue?.hasHugeReply === true) return 'hugeReply'
     const isOutputAwaited = othersAwait('replies') || this.notifications.isBlocked
-    if (isOutputAwaited && unsent > 0 && this.context.output.bytes > this.limits.replies / 2) return 'replies'
+    if (isOutputAwaited && unsent > 0 && this.context.output.bytes >= this.limits.replies) return 'replies'
     return flow.inputBytes > 0 && this.input.isNeededBy('any') ? 'input' : undefined
   }
 

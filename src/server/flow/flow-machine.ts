@@ -19,7 +19,7 @@ export interface FlowEvent {
 }
 
 type Condition = 'needsClient' | 'needsCommit' | 'needsTimeSlice' | 'hasBacklog' | 'becomesLong'
-type Timeout = 'readsNothing' | 'lagsBehindEvents' | 'sendsTooSlowly' | 'isSilentTooLong' | 'makesNoProgress'
+type Timeout = 'lagsBehindEvents' | 'sendsTooSlowly' | 'isSilentTooLong' | 'makesNoProgress'
 type Eviction = 'evictReader' | 'evictSender' | 'evictSilent' | 'evictOverdue'
 type Action = 'enqueue' | 'dequeue' | 'retry' | 'logCause' | 'recordWait'
 
@@ -53,10 +53,9 @@ export const flowMachine = setup({
         // A connection can hold memory in any wait, so all waits have all timeouts.
         TICK: [
           // The client is slow, and other connections wait for the memory that this one holds.
-          { guard: 'readsNothing', target: 'evicted', actions: 'evictReader', meta: { rule: 'WIRE-81' } },
           { guard: 'lagsBehindEvents', target: 'evicted', actions: 'evictReader', meta: { rule: 'WIRE-92' } },
           { guard: 'sendsTooSlowly', target: 'evicted', actions: 'evictSender', meta: { rule: 'WIRE-92' } },
-          // It has waited too long, whatever the cause.
+          // It has waited too long.
           { guard: 'isSilentTooLong', target: 'evicted', actions: 'evictSilent', meta: { rule: 'WIRE-86' } },
           { guard: 'makesNoProgress', target: 'evicted', actions: 'evictOverdue', meta: { rule: 'WIRE-92' } },
           { guard: 'becomesLong', actions: 'logCause' },

@@ -10,7 +10,6 @@ import { guardFiles } from './open-files.js'
 import { javaAddress } from './java-address.js'
 import type { Resolve } from '../../base/platform/peer-network.js'
 import { MovablePort } from './movable-port.js'
-import { SendQueues } from './send-queues.js'
 import { separateWrites, writeFrames } from './tls/frame-records.js'
 import type { SecureClients } from './tls/secure-clients.js'
 import { clearTimeout, elapsed, setImmediate, setTimeout } from '../../base/io/real-time.js'
@@ -55,15 +54,11 @@ export class SocketListener implements Listener {
   private endingBytes = 0
   private readonly limits: Limits
   private readonly refusals: RepeatLimit
-  private readonly sendQueues: SendQueues
 
   constructor(private readonly options: ListenerOptions) {
     const { keepAlive, resolve, unifies = false, logger = silent } = options
     this.limits = options.limits ?? deriveLimits(defaultConfig())
     this.refusals = new RepeatLimit((fields, message) => logger.warn(fields, message))
-    this.sendQueues = new SendQueues(this.limits, (error) =>
-      this.warn(undefined, `can't measure the progress of slow readers: ${String(error)}`),
-    )
     const admits = guardFiles('clients', (peer, why) => this.warn(peer, `connection refused: ${why}`))
     // It bounds both what a paused socket reads ahead, and what waits in a socket before it counts as full.
     const highWaterMark = this.limits.connectionInput
@@ -141,11 +136,6 @@ export class SocketListener implements Listener {
     // All bytes are in the system's buffer, so the caller may reuse its own.
     if (waiting === 0) return 'taken'
     return socket.writableNeedDrain ? 'full' : 'kept'
-  }
-
-  takeAcknowledged(id: ConnectionNumber): number {
-    const socket = this.sockets.get(id)
-    return socket === undefined ? 0 : this.sendQueues.take(socket)
   }
 
   close(id: ConnectionNumber): void {

@@ -3,7 +3,6 @@ import { ignoreEvents } from '../../base/platform/connect-first.js'
 import type { Link, LinkListener, PeerNetwork, PeerPort } from '../../base/platform/peer-network.js'
 import type { ConnectionNumber } from '../../server/effects.js'
 import type { Inbound, Listener } from '../../server/outside.js'
-import { End } from './connection.js'
 
 export class ClientPort implements Listener {
   private inbound!: Inbound
@@ -82,11 +81,6 @@ export class ClientPort implements Listener {
     while (length - kept[0]!.length >= link.unsent) length -= kept.shift()!.length
     this.kept.set(id, kept)
     return link.unsent < this.highWaterMark ? 'kept' : 'full'
-  }
-
-  takeAcknowledged(id: ConnectionNumber): number {
-    const link = this.links.get(id)
-    return link instanceof End ? link.takeAcknowledged() : 0
   }
 
   close(id: ConnectionNumber): void {

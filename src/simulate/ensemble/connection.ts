@@ -92,7 +92,6 @@ export class End implements Link {
   private isSending = false
   private isClosing = false
   private hasOverflowed = false
-  private measured = 0
 
   constructor(
     private readonly connection: Connection,
@@ -131,13 +130,6 @@ export class End implements Link {
     if (!this.isPaused) return
     this.isPaused = false
     this.other.deliverLater()
-  }
-
-  /** How far its queue has shrunk since the last call, as long as bytes wait in it. */
-  takeAcknowledged(): number {
-    const before = this.measured
-    this.measured = this.queued
-    return this.queued === 0 ? 0 : Math.max(0, before - this.queued)
   }
 
   end(): void {

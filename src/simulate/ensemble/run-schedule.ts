@@ -22,6 +22,8 @@ const aftermath = 3000
 const afterLoad = 5000
 /** Milliseconds in which the sessions of lost clients must expire. */
 const expiryBound = 15_000
+/** WIRE-86: milliseconds before that, in which a lost client with a full socket may count as reading. */
+const readLagBound = 40_000
 
 export interface RunResult {
   readonly violation: Violation | undefined
@@ -221,11 +223,17 @@ async function settle(ensemble: SimulatedEnsemble): Promise<void> {
   const { queue, clients } = ensemble
   for (const client of clients) client.stopLoad()
   ensemble.reader?.stop()
+  const end = queue.now + readLagBound
+  while (ensemble.members.some(hasSlowReader) && queue.now < end && !ensemble.violation)
+    await ensemble.runUntil(queue.now + 1000)
   const begun = queue.now
   await ensemble.runUntil(begun + expiryBound)
   while (ensemble.recipes?.isFinished === false && queue.now < begun + recoveryBound && !ensemble.violation)
     await ensemble.runUntil(queue.now + 1000)
 }
+
+const hasSlowReader = ({ server }: SimulatedMember): boolean =>
+  [...(server?.core?.connections.values() ?? [])].some(({ flow }) => flow.readingMs > 0)
 
 /** Checks that all servers have the spec's tree. */
 export function compareTrees({ order, members }: SimulatedEnsemble): void {

@@ -64,7 +64,7 @@ export function deriveBounds(setting: Setting): Bounds {
     failover: Math.max(1, faultyVoters) * oneFailover,
     detection,
     expiry: (6 + 2) * tickTime,
-    readLag: 3 * tickTime,
+    readLag: 20 * tickTime,
     lateReports: 2 * detection,
     answer: (20 + 1) * tickTime,
   }

@@ -217,7 +217,7 @@ export class Liveness {
       )
     for (const [probe, { kind, member, server }] of this.probes)
       if (server === undefined || member.server !== server) probe.die(false)
-      else
+      else if (!this.waitsForRivals(probe))
         deadlines.check(
           'answer',
           probe.waitsSince,
@@ -232,6 +232,7 @@ export class Liveness {
     const { stableSince, bounds } = this.deadlines
     if (queue.now < Math.max(stableSince, ...schedule.faults.map(({ at }) => at)) + bounds.answer + tickTime)
       return
+    if ([...this.dead.values()].some(({ kind }) => probeLoads[kind].thinLink === 'down')) return
     this.end = queue.now
     for (const probe of this.probes.keys()) probe.die(true)
   }
@@ -263,11 +264,8 @@ export class Liveness {
     const { order, queue } = this.ensemble
     const { sessionId } = probe
     const place = this.probes.get(probe)!
-    // WIRE-86, WIRE-92: other slow readers may hold the memory for replies until a reader's wait times out.
-    const isStarved =
-      probeLoads[place.kind].thinLink === 'down' &&
-      queue.now - probe.waitsSince >= probeTimeout &&
-      this.hasRivals(place.member, probe.waitsSince)
+    // WIRE-86: the server may not have read its pings meanwhile.
+    const isStarved = this.waitsForRivals(probe) && queue.now - probe.waitsSince >= probeTimeout
     if (this.isProtected(probe) && !isStarved)
       throw new Violation(
         'WIRE-92',
@@ -278,6 +276,12 @@ export class Liveness {
       this.dead.set(sessionId, { ...place, at: queue.now })
   }
 
+  /** WIRE-92: whether other slow readers may hold the memory for a reader's replies. That wait has no timeout. */
+  private waitsForRivals(probe: Probe): boolean {
+    const { kind, member } = this.probes.get(probe)!
+    return probeLoads[kind].thinLink === 'down' && this.hasRivals(member, probe.waitsSince)
+  }
+
   /** Whether the schedule has given a server several clients that may hold its memory since some time. */
   private hasRivals({ sid }: SimulatedMember, since: number): boolean {
     const { schedule, queue } = this.ensemble
@@ -285,7 +289,7 @@ export class Liveness {
       'count' in fault &&
       fault.sid === Number(sid) &&
       at <= queue.now &&
-      at + fault.for + this.deadlines.bounds.expiry >= since
+      at + fault.for + this.deadlines.bounds.answer >= since
         ? fault.count
         : 0,
     )

@@ -145,7 +145,6 @@ const waits: readonly (readonly [Parameters<typeof benchWith>[0], ...Step[]])[] 
   ],
   [{ globalOutstandingLimit: 0 }, writes(2), pass(15_000)],
   [{}, write, passPinging(2 * limits.maxWaitMs)],
-  [{ clients: 3 }, fillWithEvents, passPinging(2 * limits.maxWaitMs)],
   [{ clients: 3 }, fillWithEvents, passPinging(2 * limits.maxWaitMs, (bench) => bench.drain(1))],
   [{ clients: 20 }, fillWithFrames, pass(3 * limits.stallMs)],
 ]

@@ -46,14 +46,7 @@ test('WIRE-84: a pipelined request waits for the answer before it, and too many 
 
 test('WIRE-84: long answers are computed as they are read, and a stalled reader gives way to one that waits', async (t) => {
   const reasons: string[] = []
-  // For a while, the clients read too little for a `drain`.
-  let slowReads = 20 * maxListings
-  const measure = () => ({ take: () => (slowReads-- > 0 ? 1 : 0) })
-  const answers = new LongAnswers(
-    { stallMs: 50, minReadRate: 1000, maxReadLagMs: 250 },
-    measure,
-    (_, reason) => reasons.push(reason),
-  )
+  const answers = new LongAnswers(50, (_, reason) => reasons.push(reason))
   let [begun, finished] = [0, 0]
   function* huge(): Generator<string> {
     begun++
@@ -69,6 +62,5 @@ test('WIRE-84: long answers are computed as they are read, and a stalled reader 
   t.deepEqual(reasons, [])
   t.true((await ask(port, '/polite')).text === `${chunk}end`)
   t.regex(reasons[0]!, /has not read its answer for 50 ms/)
-  t.true(slowReads < 0)
   t.is(finished, 0)
 })

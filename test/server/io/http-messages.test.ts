@@ -16,11 +16,7 @@ test('a command that takes long keeps its connection, and shows clients that pre
     answer,
     null,
     (error) => t.fail(String(error)),
-    new LongAnswers(
-      { stallMs: 1000, minReadRate: 1, maxReadLagMs: 0 },
-      () => ({ take: () => 0 }),
-      () => {},
-    ),
+    new LongAnswers(1000, () => {}),
   )
   const server = createServer((request, response) => {
     request.socket.setTimeout(idle)

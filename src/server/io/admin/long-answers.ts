@@ -6,17 +6,15 @@ import type { ServerResponse } from 'node:http'
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { chunkLength } from '../../../base/collections/lazily.js'
 import { type OnExcess, peerOf } from './one-at-a-time.js'
-import { type Limits, maxListings } from '../../limits.js'
-import type { SendQueues } from '../send-queues.js'
+import { maxListings } from '../../limits.js'
 
 export class LongAnswers {
   private inProgress = 0
   private readonly waiting = new Set<() => void>()
 
-  /** @param measure returns a meter for one client, which sees progress long before `drain` */
+  /** @param maxWaitMs WIRE-92: how long a socket may stay full while other answers wait */
   constructor(
-    private readonly limits: Pick<Limits, 'stallMs' | 'minReadRate' | 'maxReadLagMs'>,
-    private readonly measure: () => Pick<SendQueues, 'take'>,
+    private readonly maxWaitMs: number,
     private readonly onExcess: OnExcess,
   ) {}
 
@@ -58,7 +56,7 @@ export class LongAnswers {
 
   private async write(response: ServerResponse, chunk: string): Promise<void> {
     if (response.destroyed || response.write(chunk)) return
-    const timer = this.watch(response)
+    const timer = setInterval(() => this.stalled(response), this.maxWaitMs)
     await new Promise<void>((resolve) => {
       const end = (): void => {
         response.off('drain', end).off('close', end)
@@ -69,26 +67,12 @@ export class LongAnswers {
     clearInterval(timer)
   }
 
-  /** WIRE-92: a client's TCP acknowledges bytes in bursts, so the client gets the time to read them at the minimum rate. */
-  private watch(response: ServerResponse): NodeJS.Timeout {
-    const { stallMs, minReadRate, maxReadLagMs } = this.limits
-    const meter = this.measure()
-    const interval = stallMs / 4
-    let leftMs = stallMs
-    return setInterval(() => {
-      const readMs = (1000 * meter.take(response.req.socket)) / minReadRate
-      leftMs -= interval
-      if (readMs > 0) leftMs = Math.min(Math.max(leftMs, stallMs) + readMs, stallMs + maxReadLagMs)
-      if (leftMs <= 0) this.stalled(response)
-    }, interval)
-  }
-
   private stalled(response: ServerResponse): void {
     if (this.waiting.size === 0) return
     const limit = `only ${maxListings} long answers are sent at a time`
     this.onExcess(
       peerOf(response.req.socket),
-      `it has not read its answer for ${this.limits.stallMs} ms, and ${limit}`,
+      `it has not read its answer for ${this.maxWaitMs} ms, and ${limit}`,
     )
     response.destroy()
   }

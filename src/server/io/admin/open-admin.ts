@@ -15,7 +15,6 @@ import { TlsContext } from '../tls/tls-context.js'
 import { statusOf } from '../../../base/io/four-letter-words.js'
 import { listenerFor } from './http-messages.js'
 import { type HttpOptions, type HttpPort, openHttpPort } from './http-port.js'
-import { SendQueues } from '../send-queues.js'
 import { LongAnswers } from './long-answers.js'
 import { oneAtATime, type OnExcess } from './one-at-a-time.js'
 import { administered, namesOf, type OwnServer } from './own-server.js'
@@ -38,21 +37,13 @@ export async function openAdmin(
   const port = config.adminPort === -1 ? (config.clientPort === 0 ? 0 : usualPort) : config.adminPort
   const history = new History()
   const refusals = new RepeatLimit((fields, message) => logger.warn(fields, message))
-  const limits = deriveLimits(config)
-  const cannotMeasure = (error: unknown): void =>
-    refusals.write(
-      'progress',
-      performance.now(),
-      {},
-      `admin server: can't measure the progress of slow readers: ${String(error)}`,
-    )
   const onExcess: OnExcess = (peer, reason) =>
     refusals.write(kindOf(reason), performance.now(), { peer }, `admin server: connection closed: ${reason}`)
   const listener = listenerFor(
     answers(server, config, logger, configurationText, history),
     config.x509SuperUser,
     (error) => logger.error({ err: error }, 'admin server: a request failed'),
-    new LongAnswers(limits, () => new SendQueues(limits, cannotMeasure), onExcess),
+    new LongAnswers(deriveLimits(config).maxWaitMs, onExcess),
   )
   try {
     const tls = await tlsOf(config, logger)
