@@ -64,8 +64,7 @@ export class NameCache {
       this.answers.set(host, answer)
       return answer
     } catch (error) {
-      // The name was deleted, so its address may belong to another ensemble by now.
-      if ((error as { code?: unknown }).code === 'ENOTFOUND') this.answers.delete(host)
+      // Even ENOTFOUND may be an outage: glibc reports only the result of the last source in nsswitch.conf.
       const last = this.answers.get(host)
       if (last === undefined) throw error
       this.warn(host, reasonOf(error), last)

@@ -141,8 +141,8 @@ const mistakes: readonly LivenessMutant[] = [
   {
     id: 'failed-lookup-clears-the-cache',
     file: 'src/server/ensemble/name-cache.ts',
-    find: "error.code === 'ENOTFOUND'",
-    replace: 'true',
+    find: 'this.warn(host, reasonOf(error), last);',
+    replace: 'this.answers.delete(host); throw error;',
     rules: ['BROADCAST-86'],
     schedule: livenessExamples.noLookups,
   },
