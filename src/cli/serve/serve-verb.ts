@@ -6,6 +6,7 @@ import { checkTls, takeClientAddress } from '../../server/config/client-addresse
 import type { ServerConfig } from '../../server/config/config.js'
 import type { EnsembleConfig } from '../../server/config/ensemble-config.js'
 import { ConfigError, type ReadConfig, setKey } from '../../server/config/read-config.js'
+import { abandonLookups } from '../../server/io/abandon-lookups.js'
 import type { OwnServer } from '../../server/io/admin/own-server.js'
 import { outliveReaders } from '../../server/io/log-stream.js'
 import { consoleLogger } from '../../server/io/logger.js'
@@ -87,6 +88,7 @@ async function run(args: ServeArguments, logger: Logger, places: Map<string, str
     return await untilStopped(server, signal ?? nextSignal(), config, logger, file)
   } finally {
     trace?.close()
+    abandonLookups()
   }
 }
 
