@@ -137,8 +137,9 @@ export const writeTo =
 export function unblockTerminals(): void {
   if (process.platform === 'win32') return
   for (const stream of [process.stdout, process.stderr]) {
-    const { _handle: handle } = stream as { _handle?: { setBlocking?(blocks: boolean): void } }
-    if (stream.isTTY) handle?.setBlocking?.(false)
+    const { _handle: handle } = stream as { _handle?: { fd?: number; setBlocking?(blocks: boolean): void } }
+    // Node reopens a terminal under a new descriptor. If it may not, as after `su`, other programs share the mode.
+    if (stream.isTTY && handle?.fd !== stream.fd) handle?.setBlocking?.(false)
   }
 }
 

@@ -61,3 +61,17 @@ onTerminal('a server answers while Ctrl-S has stopped its terminal, and logs aft
   keyboard.write('\x11')
   await logUntil(/HTTP/)
 })
+
+onTerminal('a terminal that the server may not reopen stays blocking for other programs', (t) => {
+  const module = new URL('../../../src/server/io/log-stream.js', import.meta.url).href
+  const program = `import(${JSON.stringify(module)}).then(({ unblockTerminals }) => {
+    const info = fs.openSync('/proc/self/fdinfo/0')
+    fs.fchmodSync(1, 0)
+    if (process.getuid() === 0) process.setuid(65534)
+    unblockTerminals()
+    const flags = parseInt(/flags:\\s*(\\d+)/.exec(fs.readFileSync(info, 'utf8'))[1], 8)
+    console.log(flags & fs.constants.O_NONBLOCK ? 'non-blocking' : 'blocking')
+  })`
+  const command = [process.execPath, '-e', program].map(shellWord).join(' ')
+  t.is(String(spawnSync('script', ['-qc', command, '/dev/null']).stdout).trim(), 'blocking')
+})
