@@ -1,8 +1,8 @@
-/** Answers HTTP requests: Apache's commands, and the status page. */
+/** Answers HTTP requests: Apache's commands, the readiness check, and the status page. */
 import { type Id } from '../../../spec/vocabulary/index.js'
 import type { Logger } from '../../base/platform/logger.js'
 import type { ServerCore } from '../core.js'
-import { notServing } from '../four-letter/format-answer.js'
+import { notServing, readOnlyMode } from '../four-letter/format-answer.js'
 import type { Administered } from './administered.js'
 import { type AdminRequest, type AdminResponse, plainText } from './admin-message.js'
 import { backupCommands } from './backup-commands.js'
@@ -73,8 +73,18 @@ export class AdminServer {
 
   private async page(request: AdminRequest, path: string, parameters: Parameters): Promise<AdminResponse> {
     if (request.method !== 'GET' && request.method !== 'HEAD') return plainText(405, 'Use GET')
+    if (path === '/ready') return this.readiness()
     const page = await this.options.page(path, parameters)
     return page ?? plainText(404, `Page not found. The commands are at ${this.commandUrl}`)
+  }
+
+  /** Probes read only the status, which is 200 for Apache's commands even without a quorum. */
+  private readiness(): AdminResponse {
+    const served = this.options.server.core?.context.parts.inspection
+    if (served === undefined) return plainText(503, notServing)
+    const stall = served.stall()
+    if (stall !== undefined) return plainText(503, `${notServing}: ${stall}`)
+    return plainText(served.mode() === readOnlyMode ? 503 : 200, served.mode())
   }
 
   private get commandUrl(): string {

@@ -1,6 +1,7 @@
 /** Each command of the admin server answers with Apache's fields, and says why where it can't. */
 import test from 'ava'
 import { connectClient } from '../../../src/client/io/client-socket.js'
+import { readOnlyMode } from '../../../src/server/four-letter/format-answer.js'
 import { adminFor, ask } from '../../support/admin.js'
 import { create } from '../../support/requests.js'
 import { serveFor } from '../../support/server.js'
@@ -113,4 +114,18 @@ test('snapshot and restore demand a client with all permissions on the root', as
   t.is(await status('ip'), 403)
   t.true(![401, 403].includes(await status('digest ann:secret')))
   await client.close()
+})
+
+test('/ready answers 200 only while the server can commit', async (t) => {
+  const { core, config, backup } = (await serveFor(t)).server
+  const server = { core, config, backup }
+  const { inspection } = core.context.parts
+  const port = await adminFor(t, server)
+  t.like(await ask(port, '/ready'), { status: 200, text: 'standalone\n' })
+  inspection.stall = () => 'the disk is stuck'
+  t.like(await ask(port, '/ready'), { status: 503 })
+  Object.assign(inspection, { stall: () => undefined, mode: () => readOnlyMode })
+  t.like(await ask(port, '/ready'), { status: 503, text: `${readOnlyMode}\n` })
+  Object.assign(server, { core: undefined })
+  t.like(await ask(port, '/ready'), { status: 503 })
 })
