@@ -1,4 +1,4 @@
-/** A TCP relay between clients and their server, which loses, cuts or rewrites traffic. */
+/** A TCP relay between clients and their server, which loses, slows, cuts or rewrites traffic. */
 import { once } from 'node:events'
 import { createConnection, createServer, type Server, type Socket } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -18,18 +18,23 @@ export class Relay {
   readonly address: string
   /** What is sent gets lost, in both directions or only answers. No connection ends. */
   isSilent: boolean | 'answers' = false
+  /** The bytes a second at which each connection carries answers. */
+  rate = Infinity
+  /** Resolves when the network works again. */
+  private outage: Promise<void> | undefined
   private readonly clients = new Set<Socket>()
 
   private constructor(
     private readonly listener: Server,
     readonly port: number,
+    readonly target: number,
   ) {
     this.address = `127.0.0.1:${port}`
   }
 
   static async to(target: number, options: RelayOptions = {}): Promise<Relay> {
     const { listener = createServer({ noDelay: true }) } = options
-    const relay = new Relay(listener, await listen(listener))
+    const relay = new Relay(listener, await listen(listener), target)
     const event = listener instanceof TlsServer ? 'secureConnection' : 'connection'
     listener.on(event, (client: Socket) => relay.carry(client, target, options))
     return relay
@@ -48,6 +53,11 @@ export class Relay {
     this.isSilent = false
   }
 
+  /** Delays all bytes and closes for a while, as TCP does during an outage. */
+  async hold(ms: number): Promise<void> {
+    await (this.outage = sleep(ms).then(() => (this.outage = undefined)))
+  }
+
   close(): void {
     this.cut()
     this.listener.close()
@@ -61,14 +71,22 @@ export class Relay {
   private carry(client: Socket, target: number, { answersTo, onServerClose }: RelayOptions): void {
     const server = createConnection({ port: target, host: '127.0.0.1', noDelay: true })
     const answer = answersTo?.(client) ?? ((bytes: Buffer) => client.write(bytes))
+    const pass = (step: () => unknown) => void (this.outage?.then(step) ?? step())
     this.clients.add(client)
-    client.on('data', (bytes) => void (this.isSilent === true || server.write(bytes)))
-    server.on('data', (bytes) => void (this.isSilent !== false || answer(bytes)))
+    client.on('data', (bytes) => pass(() => this.isSilent === true || server.write(bytes)))
+    server.on('data', (bytes) => pass(() => this.isSilent !== false || answer(bytes)))
+    server.on('data', ({ length }) => {
+      if (this.rate === Infinity) return
+      server.pause()
+      setTimeout(() => server.resume(), (1000 * length) / this.rate)
+    })
     for (const socket of [client, server]) socket.on('error', () => {}) // 'close' follows
-    server.on('close', () => (onServerClose === undefined ? client.destroy() : onServerClose(client)))
+    server.on('close', () =>
+      pass(() => (onServerClose === undefined ? client.destroy() : onServerClose(client))),
+    )
     client.on('close', () => {
       this.clients.delete(client)
-      server.destroy()
+      pass(() => server.destroy())
     })
   }
 }

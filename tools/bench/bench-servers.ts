@@ -10,6 +10,7 @@ import { hasApache } from './contenders.js'
 import { benchDisks } from './disks/bench-disks.js'
 import { diskTable } from './disks/disk-table.js'
 import { benchEnsembles } from './ensemble-rounds.js'
+import { benchFaults, faultTable } from './faults/bench-faults.js'
 import { benchGrowth } from './growth/bench-growth.js'
 import { growthTable } from './growth/growth-table.js'
 import { benchLarge } from './large-rounds.js'
@@ -22,7 +23,7 @@ import { type Row, rows, table } from './report.js'
 import { type BenchOptions, runRounds } from './rounds.js'
 import { benchTls } from './tls-rounds.js'
 
-const help = `npm run bench -- [ensemble | disks | large | proxy | clients | tls | growth | neighbours | overload] [options]
+const help = `npm run bench -- [ensemble | disks | large | proxy | clients | tls | growth | neighbours | overload | faults] [options]
   ensemble          three servers of each in place of one: loads, a killed leader, a follower far behind, memory
   disks             writes with syncs of 0.5, 2 and 10 ms, on one server and three; needs Linux and gcc
   large             a million znodes: start, memory, the longest read during a snapshot
@@ -33,6 +34,8 @@ const help = `npm run bench -- [ensemble | disks | large | proxy | clients | tls
                     Its options are --only, for rows whose name contains TEXT, and --json
   neighbours        the latency of a quiet client beside each kind of rude client
   overload          three servers with 512 MB each take all rude clients for --seconds (600); ends with 1 if they don't hold
+  faults            the longest gap between writes, and the lost sessions, under a dozen faults; needs Linux and gcc.
+                    Its options are --only, --zoospec-only, --json, and --jobs N for the rows that run side by side (4)
   --quick           one round, short loads, cold servers, a tenth of the sessions and znodes
   --rounds N        rounds of each contender (5; disks and neighbours: 3)
   --seconds N       how long each load is measured (3; disks and neighbours: 1)
@@ -40,12 +43,23 @@ const help = `npm run bench -- [ensemble | disks | large | proxy | clients | tls
   --warm-up N       further seconds that a load runs before each round (0.1; clients: 2)
   --processes N     generator processes that share a load (2 with one request outstanding, else 1)
   --only TEXT       only loads whose name contains TEXT; memory and start are measures of their own. Of ensembles: only
-                    rows whose name contains TEXT; what is measured after the loads still runs them first
+                    rows whose name contains TEXT; what is measured after the loads still runs them first. May be repeated
   --zoospec-only    without Apache
   --json            the rows and every round's values, as JSON on standard output
 `
 
-const subjects = ['ensemble', 'disks', 'large', 'proxy', 'clients', 'tls', 'growth', 'neighbours', 'overload']
+const subjects = [
+  'ensemble',
+  'disks',
+  'large',
+  'proxy',
+  'clients',
+  'tls',
+  'growth',
+  'neighbours',
+  'overload',
+  'faults',
+]
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -56,7 +70,8 @@ const { values, positionals } = parseArgs({
     'warm-up': { type: 'string' },
     'max-warm-up': { type: 'string' },
     processes: { type: 'string' },
-    only: { type: 'string' },
+    jobs: { type: 'string' },
+    only: { type: 'string', multiple: true },
     'zoospec-only': { type: 'boolean', default: false },
     remember: { type: 'boolean', default: false },
     json: { type: 'boolean', default: false },
@@ -83,7 +98,7 @@ async function main(): Promise<void> {
   if (!hasApache && what !== 'clients' && what !== 'growth' && what !== 'overload')
     say(`Apache ZooKeeper ${currentRelease} is not installed (.ci/install java): zoospec is measured alone`)
   const { only, quick } = values
-  const isAsked = (name: string) => only === undefined || name.includes(only)
+  const isAsked = (name: string) => only === undefined || only.some((text) => name.includes(text))
   const usual = ['disks', 'neighbours'].includes(what ?? '')
     ? { rounds: 3, seconds: 1 }
     : { rounds: 5, seconds: 3 }
@@ -120,6 +135,10 @@ async function measure(
   isAsked: (name: string) => boolean,
 ): Promise<void> {
   if (what === 'disks') return print(await benchDisks(plan, isAsked), diskTable)
+  if (what === 'faults') {
+    const jobs = Math.ceil(number(values.jobs, 'jobs', 4))
+    return print(await benchFaults({ ...plan, jobs }, isAsked), faultTable)
+  }
   if (what === 'neighbours') return print(await benchNeighbours(plan, isAsked), withoutCeiling)
   if (what === 'overload') {
     const measureMs = number(values.seconds, 'seconds', values.quick ? 20 : 600) * 1000

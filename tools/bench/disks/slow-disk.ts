@@ -1,4 +1,4 @@
-/** Delays the syncs of any program, by preloading `slow-sync.c`. Needs Linux and gcc. */
+/** Delays the syncs and log writes of any program, by preloading `slow-sync.c`. Needs Linux and gcc. */
 import { spawnSync } from 'node:child_process'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -13,23 +13,35 @@ export class SlowDisk {
   /** The variables of a process that uses this disk. */
   readonly variables: Readonly<Record<string, string>>
   private readonly durationFile: string
+  /** The durations of a sync and of a write. */
+  private readonly microseconds = new Uint32Array(2)
 
   /** Compiles the library into a folder. The disk has no delay at first. */
   constructor(folder: string) {
     if (!canSlowDisks()) throw new Error('slow disks need Linux and gcc: run .ci/install debian')
     const library = join(folder, 'slow-sync.so')
-    const compiled = spawnSync('gcc', ['-O2', '-shared', '-fPIC', '-o', library, source], {
+    const compiled = spawnSync('gcc', ['-O2', '-shared', '-fPIC', '-o', library, source, '-ldl'], {
       encoding: 'utf8',
     })
     if (compiled.status !== 0) throw new Error(`gcc can't compile ${source}:\n${compiled.stderr}`)
     this.durationFile = join(folder, 'sync-duration')
-    writeFileSync(this.durationFile, Uint32Array.of(0))
+    writeFileSync(this.durationFile, this.microseconds)
     // With io_uring, some versions of Node sync without the C library.
     this.variables = { LD_PRELOAD: library, SLOW_SYNC_FILE: this.durationFile, UV_USE_IO_URING: '0' }
   }
 
   /** Takes effect in running processes too. */
   setSyncMs(ms: number): void {
-    writeFileSync(this.durationFile, Uint32Array.of(ms * 1000), { flag: 'r+' })
+    this.setDuration(0, ms)
+  }
+
+  /** Delays each write to a transaction log. */
+  setWriteMs(ms: number): void {
+    this.setDuration(1, ms)
+  }
+
+  private setDuration(at: number, ms: number): void {
+    this.microseconds[at] = ms * 1000
+    writeFileSync(this.durationFile, this.microseconds, { flag: 'r+' })
   }
 }

@@ -1,13 +1,19 @@
-/* A preloaded library that makes each fsync and fdatasync last at least the microseconds in the file $SLOW_SYNC_FILE. */
+/*
+ * A preloaded library that slows a disk. The file $SLOW_SYNC_FILE has two numbers of microseconds: the least duration of
+ * each fsync and fdatasync, and the delay of each write to a transaction log.
+ */
 #define _GNU_SOURCE
+#include <dlfcn.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 #include <sys/mman.h>
 #include <sys/prctl.h>
 #include <sys/syscall.h>
+#include <sys/uio.h>
 #include <time.h>
 #include <unistd.h>
 
@@ -17,7 +23,7 @@ static const volatile uint32_t *microseconds;
 __attribute__((constructor)) static void map_duration(void) {
   const char *path = getenv("SLOW_SYNC_FILE");
   int fd = path == NULL ? -1 : open(path, O_RDONLY);
-  microseconds = mmap(NULL, sizeof *microseconds, PROT_READ, MAP_SHARED, fd, 0);
+  microseconds = mmap(NULL, 2 * sizeof *microseconds, PROT_READ, MAP_SHARED, fd, 0);
   if (microseconds == MAP_FAILED) {
     perror("slow-sync: can't map $SLOW_SYNC_FILE");
     exit(1);
@@ -40,3 +46,23 @@ static int sync_slowly(long call, int fd) {
 
 int fsync(int fd) { return sync_slowly(SYS_fsync, fd); }
 int fdatasync(int fd) { return sync_slowly(SYS_fdatasync, fd); }
+
+static void delay_write(int fd) {
+  if (microseconds == NULL || microseconds[1] == 0) return;
+  char link[32], path[4096] = "";
+  snprintf(link, sizeof link, "/proc/self/fd/%d", fd);
+  if (readlink(link, path, sizeof path - 1) > 0 && strstr(path, "/log.") != NULL) usleep(microseconds[1]);
+}
+
+#define DELAYED(name, parameters, arguments)          \
+  ssize_t name parameters {                           \
+    static ssize_t(*real) parameters;                 \
+    if (real == NULL) real = dlsym(RTLD_NEXT, #name); \
+    delay_write(fd);                                  \
+    return real arguments;                            \
+  }
+
+DELAYED(write, (int fd, const void *bytes, size_t size), (fd, bytes, size))
+DELAYED(pwrite64, (int fd, const void *bytes, size_t size, off64_t at), (fd, bytes, size, at))
+DELAYED(writev, (int fd, const struct iovec *parts, int count), (fd, parts, count))
+DELAYED(pwritev64, (int fd, const struct iovec *parts, int count, off64_t at), (fd, parts, count, at))

@@ -3,12 +3,12 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { type Client, connect, type Session } from '../../../src/client/io/connect.js'
 
 export const wellBehavedFolder = '/polite'
-const sessionTimeout = 10_000
 const pauseMs = 200
 
 export class WellBehavedClient {
   /** The names of its znodes. */
   readonly acknowledged: string[] = []
+  readonly acknowledgedAt: number[] = []
   failed = 0
   longestMs = 0
   private readonly session: Session
@@ -23,7 +23,7 @@ export class WellBehavedClient {
     this.writing = this.write()
   }
 
-  static async start(port: number): Promise<WellBehavedClient> {
+  static async start(port: number, sessionTimeout = 10_000): Promise<WellBehavedClient> {
     const client = await connect(`127.0.0.1:${port}`, { sessionTimeout })
     await client.create(`${wellBehavedFolder}/${port}`, '', { ephemeral: true, parents: true })
     return new WellBehavedClient(client, String(port))
@@ -53,6 +53,7 @@ export class WellBehavedClient {
       try {
         await this.client.create(`${wellBehavedFolder}/${name}`, '', { signal })
         this.acknowledged.push(name)
+        this.acknowledgedAt.push(performance.now())
       } catch {
         if (!signal.aborted) this.failed++
       }
