@@ -5,6 +5,8 @@ import type { ConnectionNumber } from '../../server/effects.js'
 import type { Inbound, Listener } from '../../server/outside.js'
 
 export class ClientPort implements Listener {
+  /** The open connections whose sockets have been full. */
+  readonly slowReaders = new Set<ConnectionNumber>()
   private inbound!: Inbound
   private readonly links = new Map<ConnectionNumber, Link>()
   private readonly inbounds = new Map<ConnectionNumber, Inbound>()
@@ -80,7 +82,9 @@ export class ClientPort implements Listener {
     let length = kept.reduce((sum, each) => sum + each.length, 0)
     while (length - kept[0]!.length >= link.unsent) length -= kept.shift()!.length
     this.kept.set(id, kept)
-    return link.unsent < this.highWaterMark ? 'kept' : 'full'
+    if (link.unsent < this.highWaterMark) return 'kept'
+    this.slowReaders.add(id)
+    return 'full'
   }
 
   close(id: ConnectionNumber): void {
@@ -116,6 +120,7 @@ export class ClientPort implements Listener {
       drained: () => tell((inbound) => inbound.drained(id)),
       ended: () => {
         this.links.delete(id)
+        this.slowReaders.delete(id)
         this.kept.delete(id)
         tell((inbound) => inbound.connectionClosed(id))
         this.inbounds.delete(id)

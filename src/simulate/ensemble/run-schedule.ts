@@ -224,16 +224,13 @@ async function settle(ensemble: SimulatedEnsemble): Promise<void> {
   for (const client of clients) client.stopLoad()
   ensemble.reader?.stop()
   const end = queue.now + readLagBound
-  while (ensemble.members.some(hasSlowReader) && queue.now < end && !ensemble.violation)
+  while (ensemble.members.some(({ clientPort }) => clientPort.slowReaders.size > 0) && queue.now < end && !ensemble.violation)
     await ensemble.runUntil(queue.now + 1000)
   const begun = queue.now
   await ensemble.runUntil(begun + expiryBound)
   while (ensemble.recipes?.isFinished === false && queue.now < begun + recoveryBound && !ensemble.violation)
     await ensemble.runUntil(queue.now + 1000)
 }
-
-const hasSlowReader = ({ server }: SimulatedMember): boolean =>
-  [...(server?.core?.connections.values() ?? [])].some(({ flow }) => flow.readingMs > 0)
 
 /** Checks that all servers have the spec's tree. */
 export function compareTrees({ order, members }: SimulatedEnsemble): void {
