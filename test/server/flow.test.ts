@@ -122,7 +122,7 @@ for (const [cause, writes] of [
     t.true(Number(metric(bench, `max_${cause}_connection_wait_time`)) > 19 * tick)
   })
 
-/** Each client has a full socket, and asks for a long znode of its own. The memory suffices for 32 of them. */
+/** Each client has a full socket, and asks for a long znode of its own. The memory suffices for 32 of them, and the reserve for 8. */
 function blockedReaders(clients: number): Bench {
   const bench = benchWith({ clients, znodes: clients + 1 })
   for (const id of numbers(clients)) {
@@ -133,13 +133,13 @@ function blockedReaders(clients: number): Bench {
 }
 
 test('WIRE-92: readers whose sockets seldom drain keep their connections, and so do those that wait for them', (t) => {
-  const bench = blockedReaders(33)
+  const bench = blockedReaders(41)
   for (const round of numbers(8)) {
     passPinging(bench, 1)
     bench.pass(3 * tick)
-    if (round === 4) for (const id of numbers(32)) bench.drain(id)
+    if (round === 4) for (const id of numbers(40)) bench.drain(id)
   }
-  t.deepEqual([awaits(bench, 33), bench.ended], ['replies', []])
+  t.deepEqual([awaits(bench, 41), bench.ended], ['replies', []])
 })
 
 test('WIRE-81, WIRE-92: stalled readers are closed only as far as another client needs their memory', (t) => {
@@ -147,12 +147,21 @@ test('WIRE-81, WIRE-92: stalled readers are closed only as far as another client
   bench.connect(33)
   passPinging(bench, 22)
   bench.sent.clear()
-  bench.send(33, 1, ping, get('/0'))
+  bench.send(33, 1, ping, get('/0'), ping)
   bench.work()
   t.deepEqual([bench.xids(33), bench.ended], [[-2], []])
   bench.pass(tick)
-  t.deepEqual([bench.xids(33), bench.ended], [[-2, 2], [1]])
+  t.deepEqual([bench.xids(33), bench.ended], [[-2, 2, -2], [1]])
   t.regex(bench.warnings[0]!, /^connection closed: .*limit "replies"/)
+})
+
+test('WIRE-92: a single long read doesn’t wait for stalled readers', (t) => {
+  const bench = blockedReaders(32)
+  bench.connect(33)
+  bench.sent.clear()
+  bench.send(33, 1, get('/0'))
+  bench.work()
+  t.deepEqual([bench.xids(33), bench.ended], [[1], []])
 })
 
 /** Client 1 reads steadily, but far less than the changes of client 2 produce. Its notifications fill the output. */

@@ -103,8 +103,25 @@ export class Admission {
     const expected = weight + reply + (readsList(type) ? limits.shortReply / 2 : 0)
     if (!isClear && connection.outstandingBytes + expected > limits.connectionOutput) return 'commit'
     if (reply > limits.hugeReply && this.mustWait(connection, 'hugeReply')) return 'hugeReply'
-    if (reply > limits.shortReply && this.mustWait(connection, 'replies')) return 'replies'
+    if (
+      reply > limits.shortReply &&
+      this.mustWait(connection, 'replies') &&
+      !this.mayPass(connection, frame, reply)
+    )
+      return 'replies'
     return isClear ? weight : this.admitKept(connection, expected)
+  }
+
+  /** WIRE-92: a client that asks for one znode at a time doesn't wait for slow readers, as long as a reserve lasts. */
+  private mayPass({ backlog, isBlocked }: Client, { bytes, end }: Frame, reply: number): boolean {
+    const { frame, replies, notifications } = this.limits
+    const isLast = end === bytes.length && (backlog?.bytes ?? 0) <= bytes.length + entryOverhead
+    return (
+      isLast &&
+      !isBlocked &&
+      reply <= frame &&
+      this.context.output.bytes + reply < (replies + notifications) / 2
+    )
   }
 
   /**

@@ -224,7 +224,11 @@ async function settle(ensemble: SimulatedEnsemble): Promise<void> {
   for (const client of clients) client.stopLoad()
   ensemble.reader?.stop()
   const end = queue.now + readLagBound
-  while (ensemble.members.some(({ clientPort }) => clientPort.slowReaders.size > 0) && queue.now < end && !ensemble.violation)
+  while (
+    ensemble.members.some(({ clientPort }) => clientPort.slowReaders.size > 0) &&
+    queue.now < end &&
+    !ensemble.violation
+  )
     await ensemble.runUntil(queue.now + 1000)
   const begun = queue.now
   await ensemble.runUntil(begun + expiryBound)
