@@ -47,7 +47,7 @@ const rare: Readonly<Record<string, readonly [seed: number, lostWrites: number, 
   'a log is deleted in an epoch whose end is purged': [524_930_028, 0, 'server 5 lacks 0x300000018'],
   'no member’s log reaches back to a server that ran standalone': [
     524_931_349,
-    36,
+    38,
     'server 2 lists no members',
   ],
   'a server has lost its logs in an epoch without transactions': [

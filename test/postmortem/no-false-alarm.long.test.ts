@@ -3,7 +3,7 @@
 import test from 'ava'
 import { postmortem } from '../../src/postmortem/postmortem.js'
 import type { Txn } from '../../src/core/tree/txn.js'
-import { counterOf } from '../../src/core/tree/zxid.js'
+import { counterOf, epochOf } from '../../src/core/tree/zxid.js'
 import { readLog } from '../../src/server/storage/log/log-reader.js'
 import { drawSchedule, faultTypes, type Size } from '../../src/simulate/ensemble/draw-schedule.js'
 import { noCompression } from '../../src/simulate/ensemble/simulated-member.js'
@@ -47,8 +47,9 @@ function changedPaths(txn: Txn): readonly string[] {
 }
 
 /**
- * Whether each cause is one that the files may not decide: a proposal that was never committed, or a change of a znode whose later
- * change is in no log. The simulation's record and the files decide that, and not the report's explanation.
+ * Whether each cause is one that the files may not decide: a proposal that was never committed, a change of a znode whose later
+ * change is in no log, or a write of an epoch that no log has.
+ * The simulation's record and the files decide that, and not the report's explanation.
  */
 function isUndecidable(causes: readonly { readonly zxid: bigint }[], copy: Copy): boolean {
   if (causes.length === 0) return false
@@ -58,9 +59,11 @@ function isUndecidable(causes: readonly { readonly zxid: bigint }[], copy: Copy)
     const doubted = copy.committed.find(({ header }) => header.zxid === zxid)
     if (doubted === undefined) return counterOf(zxid) > 0n
     const paths = changedPaths(doubted.txn)
-    return purged.some(
-      ({ header, txn }) => header.zxid > zxid && changedPaths(txn).some((path) => paths.includes(path)),
-    )
+    const isInEpoch = (other: bigint) => epochOf(other) === epochOf(zxid)
+    const later = purged.filter(({ header }) => header.zxid > zxid)
+    // Then no file shows where the commits of that epoch end.
+    if (![...logged].some(isInEpoch) && later.some(({ header }) => isInEpoch(header.zxid))) return true
+    return later.some(({ txn }) => changedPaths(txn).some((path) => paths.includes(path)))
   })
 }
 
