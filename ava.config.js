@@ -27,6 +27,7 @@ if (process.env['ZOOSPEC_BUILT'] === undefined) {
 
 /** The files that take the most time, the longest first: so none of them runs alone at the end while a processor idles. */
 const longest = [
+  'programs.long',
   'corners.long',
   'communicating-long-',
   'careless-clients.long',

@@ -29,7 +29,8 @@ test.after.always(async () => {
   removeFolder(folder)
 })
 
-test('a wrong error is reported with its rule, in every format', async (t) => {
+// Suites and the server share one event loop, so concurrent tests would use up each other's timeouts.
+test.serial('a wrong error is reported with its rule, in every format', async (t) => {
   const files = ['junit', 'tap', 'html'].map((format) => join(folder, format))
   const flags = ['junit', 'tap', 'html'].flatMap((format, at) => [`--${format}`, files[at]!])
   const { code, text } = await runConform(`127.0.0.1:${(await broken).port}`, '--only', 'TREE-49', ...flags)
@@ -44,7 +45,7 @@ test('a wrong error is reported with its rule, in every format', async (t) => {
   t.regex(html!, /TREE-49, must/)
 })
 
-test('--compare shows the difference to a conformant server', async (t) => {
+test.serial('--compare shows the difference to a conformant server', async (t) => {
   const good = `127.0.0.1:${(await server).port}`
   t.is((await runConform(good, '--only', 'TREE-49')).code, 0)
   const { code, text } = await runConform(good, '--only', 'TREE-49', '--compare', `${(await broken).port}`)
@@ -52,7 +53,7 @@ test('--compare shows the difference to a conformant server', async (t) => {
   t.regex(text, /conforms\n.*violates TREE-49/)
 })
 
-test('a waived deviation is reported and does not fail the run', async (t) => {
+test.serial('a waived deviation is reported and does not fail the run', async (t) => {
   const waivers = join(folder, 'waived.txt')
   writeFileSync(waivers, 'TREE-49: our clients ask for it\n')
   const { code, text } = await runConform(
@@ -69,7 +70,7 @@ test('a waived deviation is reported and does not fail the run', async (t) => {
   t.is(results.find(({ waived }) => waived !== undefined)?.waived, 'our clients ask for it')
 })
 
-test('random programs find the mistake too, and are shortened', async (t) => {
+test.serial('random programs find the mistake too, and are shortened', async (t) => {
   const address = { host: '127.0.0.1', port: (await broken).port }
   const result = await visitTarget(address, {}, (visit) =>
     runRandomPrograms(visit, { seed: 1, milliseconds: 60_000 }),
@@ -80,7 +81,7 @@ test('random programs find the mistake too, and are shortened', async (t) => {
   t.true(lines.length <= 8, lines.join('\n'))
 })
 
-test('random programs continue after a waived deviation', async (t) => {
+test.serial('random programs continue after a waived deviation', async (t) => {
   const address = { host: '127.0.0.1', port: (await broken).port }
   const waivers = new Map([...rules().keys()].map((rule) => [rule, 'we know']))
   const result = await visitTarget(address, {}, (visit) =>
@@ -89,14 +90,14 @@ test('random programs continue after a waived deviation', async (t) => {
   t.is(result.outcome, 'kept')
 })
 
-test('without a played case there is no verdict and no success', async (t) => {
+test.serial('without a played case there is no verdict and no success', async (t) => {
   const flags = ['--only', 'a TTL node may be sequential', '--without', 'ttl']
   const { code, text } = await runConform(`${(await server).port}`, ...flags)
   t.is(code, 2)
   t.regex(text, /: incomplete\. 0 cases passed, 0 failed, 1 skipped/)
 })
 
-test('an unreachable server gets a message and no verdict', async (t) => {
+test.serial('an unreachable server gets a message and no verdict', async (t) => {
   const { code, text } = await runConform('127.0.0.1:1')
   t.is(code, 2)
   t.regex(text, /^127\.0\.0\.1:1: .*ECONNREFUSED/)
@@ -105,7 +106,7 @@ test('an unreachable server gets a message and no verdict', async (t) => {
   await t.throwsAsync(runConform('2181', '--only', 'NOSUCH-1'), { message: /no case has "NOSUCH-1"/ })
 })
 
-test('an unreadable file of cases is reported with line and reason', (t) => {
+test.serial('an unreadable file of cases is reported with line and reason', (t) => {
   const wrong = (text: string) => t.throws(() => parseCases(text, 'own.txt')).message
   t.is(wrong('a: create /x'), 'own.txt:1: a command before the first heading')
   t.regex(wrong('# TREE-41: x\na: fly /x'), /^own\.txt:2: unknown operation "fly"/)
@@ -113,10 +114,13 @@ test('an unreadable file of cases is reported with line and reason', (t) => {
   t.regex(wrong('# TREE-41: x\n  create /x'), /^own\.txt:2: an indented line must follow a request/)
 })
 
-test('SESSION-62: a server that leaves connections open is reported, and does not delay the suite', async (t) => {
-  await using proxy = await startAlteringProxy((await server).port, () => {}, false)
-  const flags = ['--only', 'closeSession is answered', '--reply-timeout', '1']
-  const { code, text } = await runConform(`${proxy.port}`, ...flags)
-  t.is(code, 1)
-  t.regex(text, /MUST SESSION-62/)
-})
+test.serial(
+  'SESSION-62: a server that leaves connections open is reported, and does not delay the suite',
+  async (t) => {
+    await using proxy = await startAlteringProxy((await server).port, () => {}, false)
+    const flags = ['--only', 'closeSession is answered', '--reply-timeout', '1']
+    const { code, text } = await runConform(`${proxy.port}`, ...flags)
+    t.is(code, 1)
+    t.regex(text, /MUST SESSION-62/)
+  },
+)
