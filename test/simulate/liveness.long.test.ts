@@ -1,12 +1,25 @@
 /** The server makes progress in one small schedule for each kind of endless wait. */
 // runner: computes
 import test from 'ava'
+import { drawLivenessSchedule } from '../../src/simulate/ensemble/draw-schedule.js'
 import type { Schedule } from '../../src/simulate/ensemble/fault.js'
 import { runSchedule } from '../../src/simulate/ensemble/run-schedule.js'
 import { livenessExamples } from '../../tools/mutants/list/liveness.js'
 
 /** Drawn schedules that have found a fault. */
 const regressions: Record<string, Schedule> = {
+  starvedReaderWithBufferedReplies: drawLivenessSchedule(910037, {
+    servers: 3,
+    observers: 0,
+    clients: 4,
+    duration: 20000,
+  }),
+  starvedReadersInTurns: drawLivenessSchedule(910194, {
+    servers: 3,
+    observers: 1,
+    clients: 4,
+    duration: 20000,
+  }),
   slowLeaderWithFullSockets: {
     seed: 731041,
     servers: 3,

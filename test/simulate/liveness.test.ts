@@ -7,7 +7,7 @@ import { runSchedule } from '../../src/simulate/ensemble/run-schedule.js'
 import { readSchedule, scheduleText } from '../../src/simulate/ensemble/schedule-file.js'
 import { tickTime } from '../../src/simulate/liveness/bounds.js'
 import { Deadlines } from '../../src/simulate/liveness/deadlines.js'
-import { endOfFaults, extendFaults } from '../../src/simulate/liveness/phase.js'
+import { endOfFaults, extendFaults, observationTime } from '../../src/simulate/liveness/phase.js'
 import { firstSeed, isNight, isSmall } from '../support/runs.js'
 
 const count = Number(process.env['LIVENESS_SEEDS'] ?? (isNight ? 40 : isSmall ? 1 : 4))
@@ -25,7 +25,9 @@ for (let seed = firstSeed(count); seed < firstSeed(count) + count; seed++)
       const schedule = draw(seed)
       const { violation, liveness } = await runSchedule(schedule)
       t.is(violation, undefined, scheduleText(schedule))
-      t.true(liveness!.unboundedMs > 0 || Object.values(liveness!.waits).every((waits) => waits.count > 0))
+      // A leader with thin links may commit nothing in the whole phase.
+      const isUnbounded = liveness!.unboundedMs > observationTime(schedule) / 2
+      t.true(isUnbounded || Object.values(liveness!.waits).every((waits) => waits.count > 0))
     },
   )
 

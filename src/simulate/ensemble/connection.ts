@@ -80,6 +80,8 @@ export class End implements Link {
   other!: End
   /** Its program has exited. */
   isGone = false
+  /** The time at which its program has last sent bytes. */
+  sentAt = 0
   private listener: LinkListener | undefined
   private readonly queue: Item[] = []
   private queued = 0
@@ -117,6 +119,7 @@ export class End implements Link {
   send(bytes: Uint8Array): void {
     if (this.isOver || this.isClosing || bytes.length === 0) return
     this.put(Buffer.from(bytes))
+    this.sentAt = this.connection.network.queue.now
     this.queued += bytes.length
     if (!this.hasOverflowed) this.fillBuffer()
     if (this.unsent > 0) this.hasOverflowed = true

@@ -265,7 +265,7 @@ export class Liveness {
     const { sessionId } = probe
     const place = this.probes.get(probe)!
     // WIRE-86: the server may not have read its pings meanwhile.
-    const isStarved = this.waitsForRivals(probe) && queue.now - probe.waitsSince >= probeTimeout
+    const isStarved = this.waitsForRivals(probe) && queue.now - probe.unservedSince >= probeTimeout
     if (this.isProtected(probe) && !isStarved)
       throw new Violation(
         'WIRE-92',

@@ -4,6 +4,7 @@ import type { Link, LinkListener } from '../../base/platform/peer-network.js'
 import type { ClientEvent } from '../../client/recorded-events.js'
 import { Client } from '../../client/recording-client.js'
 import type { Limits } from '../../server/limits.js'
+import type { End } from '../ensemble/connection.js'
 import type { EnsembleClientOptions } from '../ensemble/ensemble-client.js'
 import type { ClientHistory } from '../ensemble/oracle/client-history.js'
 import type { Hello } from '../ensemble/oracle/handshake.js'
@@ -52,6 +53,13 @@ export class Probe implements LinkListener {
 
   get sessionId(): SessionId {
     return this.client.sessionId
+  }
+
+  /** Like `waitsSince`, but bytes that it reads late from the socket's buffer are no service. */
+  get unservedSince(): number {
+    return this.waitsSince === Infinity
+      ? Infinity
+      : Math.min(this.waitsSince, (this.link as End).other.sentAt)
   }
 
   /** @param isSilent whether its machine dies too, so that the connection stays open for the server */
