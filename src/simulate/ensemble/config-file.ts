@@ -1,5 +1,7 @@
 /** The `zoo.cfg` of simulated servers. */
 import { digestOf } from '../../../spec/acl/acl-model.js'
+import type { Settings } from '../../../spec/tree/tree-types.js'
+import { behaviourOf, type ServerConfig, sessionTimeouts } from '../../server/config/config.js'
 
 export const clientPort = 2181
 
@@ -40,4 +42,22 @@ export function configFile(
     ...others,
   }
   return [...Object.entries(keys).map(([key, value]) => `${key}=${value}`), ...lines].join('\n')
+}
+
+/** The same configuration for the spec. */
+export function specSettings(config: ServerConfig): Settings {
+  const { min, max } = sessionTimeouts(config)
+  const { skipAcl, extendedTypes, enforceQuota, superDigest, tickTime, reconfigEnabled } = config
+  return {
+    skipAcl,
+    extendedTypes,
+    enforceQuota,
+    superDigest,
+    tickTime,
+    reconfigEnabled,
+    ...behaviourOf(config),
+    neverUsedInterval: config.containerMaxNeverUsedIntervalMs,
+    minSessionTimeout: min,
+    maxSessionTimeout: max,
+  }
 }

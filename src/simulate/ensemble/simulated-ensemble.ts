@@ -5,7 +5,6 @@ import type { Logger } from '../../base/platform/logger.js'
 import { Random } from '../../base/random/random.js'
 import type { EstablishedWith } from '../../server/ensemble/role.js'
 import { readConfig } from '../../server/config/read-config.js'
-import { behaviourOf, sessionTimeouts } from '../../server/config/config.js'
 import { StorageError } from '../../server/storage/errors.js'
 import type { Transaction } from '../../core/tree/txn.js'
 import { deriveLimits } from '../../server/limits.js'
@@ -16,7 +15,7 @@ import { drawLimits } from '../overload/small-limits.js'
 import { RecipesInUse } from '../recipes/recipes-in-use.js'
 import { type Workloads, workloads } from '../recipes/workloads.js'
 import { Administrator } from './administrator.js'
-import { changingKeys, configFile, password } from './config-file.js'
+import { changingKeys, configFile, password, specSettings } from './config-file.js'
 import type { EnsembleClient, EnsembleClientOptions } from './ensemble-client.js'
 import { EventQueue } from './event-queue.js'
 import type { Schedule } from './fault.js'
@@ -146,21 +145,9 @@ export class SimulatedEnsemble {
     const limits = deriveLimits(config, small?.scale)
     if (small !== undefined) this.overload = new Overload(this, limits)
     if (liveness !== undefined) this.liveness = new Liveness(this, liveness, limits)
-    const { min, max } = sessionTimeouts(config)
     this.active = new ActiveMembers(ensemble!)
-    const { skipAcl, extendedTypes, enforceQuota, superDigest, tickTime, reconfigEnabled } = config
-    this.settings = {
-      skipAcl,
-      extendedTypes,
-      enforceQuota,
-      superDigest,
-      tickTime,
-      reconfigEnabled,
-      ...behaviourOf(config),
-      neverUsedInterval: config.containerMaxNeverUsedIntervalMs,
-      minSessionTimeout: min,
-      maxSessionTimeout: max,
-    }
+    const { tickTime } = config
+    this.settings = specSettings(config)
     this.order = new SpecOrder({
       settings: { ...this.settings, localSessions, localSessionsUpgrading: true },
       maxTransactionLength: limits.transaction,
@@ -203,7 +190,6 @@ export class SimulatedEnsemble {
         queue: this.queue,
         random: chance,
         hosts: this.hosts,
-
         order: this.order,
         validate: (work) => this.validate(work),
       })
@@ -316,7 +302,6 @@ export class SimulatedEnsemble {
       queue: this.queue,
       random,
       hosts: this.hosts,
-
       timeOut: random.pick(timeOuts),
       ...(this.liveness && { minPause: livenessTick }),
       epochAt: (host) => this.roles.epochOf(this.sidOf(host)),
@@ -411,6 +396,5 @@ const timeOuts = [4000, 4000, 1500, 100, 60_000]
  */
 const clientsTraced = 12
 
-function describe(error: unknown): string {
-  return error instanceof Error ? (error.stack ?? error.message) : String(error)
-}
+const describe = (error: unknown): string =>
+  error instanceof Error ? (error.stack ?? error.message) : String(error)

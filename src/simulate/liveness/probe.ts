@@ -94,7 +94,7 @@ export class Probe implements LinkListener {
 
   private handle(event: ClientEvent): void {
     const { options } = this
-    const { name, queue, load, limits } = options
+    const { name, load, limits } = options
     switch (event.type) {
       case 'connected':
         options.sessionOpened(this.hello, event.response)
