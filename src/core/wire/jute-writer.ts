@@ -151,7 +151,8 @@ export class JuteWriter {
   /** A copy of the content. Clears the writer. */
   take(): Buffer {
     const copy = Buffer.allocUnsafeSlow(this.position)
-    this.bytes.copy(copy, 0, 0, this.position)
+    // Node 26.15 can abort in `Buffer.copy` into a short new buffer.
+    copy.set(this.bytes.subarray(0, this.position))
     this.position = 0
     return copy
   }

@@ -35,6 +35,7 @@ const copied = [
     'file-time',
     'yield-processor',
     'seed-properties',
+    'without-fast-calls',
     'runs',
     'skips',
     'take-turns',
