@@ -8,6 +8,12 @@ import { livenessExamples } from '../../tools/mutants/list/liveness.js'
 
 /** Drawn schedules that have found a fault. */
 const regressions: Record<string, Schedule> = {
+  starvedReaderOfFiveServers: drawLivenessSchedule(910268, {
+    servers: 5,
+    observers: 1,
+    clients: 4,
+    duration: 20000,
+  }),
   starvedReaderWithBufferedReplies: drawLivenessSchedule(910037, {
     servers: 3,
     observers: 0,
