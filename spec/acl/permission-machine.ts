@@ -9,7 +9,7 @@
 import { setup } from 'xstate'
 import { named } from '../notation/named.js'
 import { type Acl, Perms, type Request } from '../vocabulary/index.js'
-import { type AclContext, guards as aclGuards } from './acl-machine.js'
+import { type AclContext, decide, guards as aclGuards } from './acl-machine.js'
 
 export interface PermissionContext extends AclContext {
   /** The ACL that decides, and the bits of `Perms` of which the request needs one. */
@@ -27,11 +27,18 @@ export interface PermissionEvent {
 
 const { when, does } = named<PermissionContext, PermissionEvent>()
 const is = (...ops: readonly Request['op'][]) => when((_, { op }) => ops.includes(op))
-/** Reuses a guard of `acl-machine.ts`. Those read the ACL and the needed permissions from an event, `JUDGE`. */
-const passes = (check: keyof typeof aclGuards) =>
-  when((context) =>
-    aclGuards[check]({ context, event: { type: 'JUDGE', acl: context.acl, perms: context.perms } }),
-  )
+
+// The machine `acl` decides whether an ACL permits a client. The guards here ask it, and tell its reasons apart.
+const exemptions = ['aclIsSkipped', 'listIsEmpty', 'clientIsSuper'] as const
+const question = ({ acl, perms }: PermissionContext) => ({ type: 'JUDGE', acl, perms }) as const
+const holds = (reason: keyof typeof aclGuards, context: PermissionContext) =>
+  aclGuards[reason]({ context, event: question(context) })
+const permits = (context: PermissionContext) => decide(context, question(context)) === 'permitted'
+const passes = (reason: (typeof exemptions)[number]) =>
+  when((context) => holds(reason, context) && permits(context))
+const entriesDecide = (context: PermissionContext) =>
+  !exemptions.some((reason) => holds(reason, context)) || holds('someEntryPermits', context)
+
 const lookUp = (perms: number, on: 'znode' | 'parent') => does((_, event) => ({ perms, acl: event[on] }))
 
 const rule = 'ACL-50'
@@ -60,7 +67,7 @@ export const permissionMachine = setup({
     aclIsSkipped: passes('aclIsSkipped'),
     listIsEmpty: passes('listIsEmpty'),
     clientIsSuper: passes('clientIsSuper'),
-    someEntryPermits: passes('someEntryPermits'),
+    someEntryPermits: when((context) => entriesDecide(context) && permits(context)),
   },
   actions: {
     needCreateOnParent: lookUp(Perms.CREATE, 'parent'),
@@ -73,7 +80,7 @@ export const permissionMachine = setup({
 }).createMachine({
   id: 'permission',
   description: 'Which permission a request needs, and who has it',
-  context: ({ input }) => ({ ...input, acl: [], perms: 0 }),
+  context: ({ input: { identities, settings } }) => ({ identities, settings, acl: [], perms: 0 }),
   initial: 'request',
   states: {
     request: {

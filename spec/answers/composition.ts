@@ -62,6 +62,10 @@ const withClients: Table<ServiceEvent['type'] | ServiceOutput['type']> = {
   makeGlobal: null,
   giveUp: null,
   reap: null,
+  skip: null,
+  report: null,
+  moved: null,
+  restart: null,
 }
 
 /** `submodels.ts` */
@@ -86,6 +90,8 @@ const withinService: Table<keyof Submodels<unknown> | AclEvent['type']> = {
   noWatches: null,
   negotiate: null,
   isOverdue: null,
+  session: null,
+  isPermitted: null,
 }
 
 /** `answering-server.ts` */

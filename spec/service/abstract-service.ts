@@ -11,6 +11,7 @@ import { readOnlyMachineOver } from './read-only-machine.js'
 import type { Submodels } from './submodels.js'
 import { isToBeGlobal, waitsToOwn } from './local-sessions.js'
 import { next } from './serve-requests.js'
+import { isOverdue } from './serve-sessions.js'
 import type { Service } from './service-state.js'
 
 /** The result of an event. */
@@ -108,10 +109,10 @@ function stepped(submodels: Submodels<unknown>, machine: AnyStateMachine): Stepp
       else events.push({ type: 'serve', connection: id, now })
       if (life === 'gone') events.push({ type: 'abandon', connection: id, now })
     }
-    for (const { id, heard, timeOut, givenUp } of state.sessions.values()) {
-      if (givenUp) events.push({ type: 'expire', session: id, now })
-      else if (submodels.isOverdue(heard, timeOut, now, state.settings))
-        events.push({ type: 'giveUp', session: id, now })
+    for (const { id: session, givenUp } of state.sessions.values()) {
+      const giveUp = { type: 'giveUp', session, now } as const
+      if (givenUp) events.push({ type: 'expire', session, now })
+      else if (isOverdue(state, giveUp, submodels)) events.push(giveUp)
     }
     for (const path of submodels.reapable(state.tree, now, state.settings))
       events.push({ type: 'reap', path, now })
@@ -158,7 +159,9 @@ function refusal(state: Service, event: ServiceEvent): { rule: string; why: stri
     }
     case 'reap':
       return { rule: 'SERVICE-60', why: `${event.path} is neither an empty container nor past its time` }
-    case 'tick':
-      return { rule: 'SERVICE-15', why: 'time always passes' }
+    case 'skip':
+      return { rule: 'SERVICE-20', why: `the last zxid is 0x${state.zxid.toString(16)} already` }
+    default:
+      return { rule: event.type === 'moved' ? 'SESSION-51' : 'SERVICE-15', why: 'no transition takes it' }
   }
 }

@@ -53,11 +53,11 @@ export function isToBeGlobal(service: Service, { session }: { readonly session: 
 }
 
 /** SESSION-96: the creation of the global session is a write, before the request that needs it. */
-export function makeGlobal(service: Service, { session: id, now }: On<'makeGlobal'>): Service {
+export function makeGlobal(service: Service, { session: id, isUnnumbered, now }: On<'makeGlobal'>): Service {
   const evaluation: Evaluation = { tree: service.tree, err: 0, changes: [], rule: 'SESSION-96' }
   const session = service.sessions.get(id)!
   return {
-    ...commit(service, id, evaluation, now),
+    ...(isUnnumbered ? service : commit(service, id, evaluation, now)),
     sessions: put(service.sessions, id, { ...session, isLocal: false }),
     outputs: [],
     rules: ['SESSION-96'],

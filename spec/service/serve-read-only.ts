@@ -3,11 +3,10 @@
  * doesn't change, and its own.
  */
 import { ErrorCode, OpCode, type Reply } from '../vocabulary/index.js'
-import type { ServiceOutput } from './service-events.js'
-import { hangUp, next, say, take, writes } from './serve-requests.js'
+import { next, say, serveCloseSession, take, writes } from './serve-requests.js'
 import {
   canRenew as canRenewAny,
-  goneFrom,
+  expire as expireAny,
   isOverdue as isAnyOverdue,
   type On,
   openSession,
@@ -15,9 +14,8 @@ import {
   refuseSession as refuse,
   renewSession as renew,
 } from './serve-sessions.js'
-import { type Service, without } from './service-state.js'
+import type { Service } from './service-state.js'
 import type { Submodels } from './submodels.js'
-import { success } from './take-request.js'
 
 const refusedCodes: ReadonlySet<number> = new Set(
   [...writes, 'sync' as const].flatMap((op) => (op === 'malformed' ? [] : [OpCode[op]])),
@@ -38,8 +36,8 @@ export const turnAway = (service: Service, event: On<'connect'>): Service => ({
   rules: [wantsWrites(service, event) ? 'SESSION-48' : 'SESSION-49'],
 })
 
-export const canRenew = (service: Service, event: On<'connect'>): boolean =>
-  isLocal(service, event.request.sessionId) && canRenewAny(service, event)
+export const canRenew: typeof canRenewAny = (service, event, submodels) =>
+  isLocal(service, event.request.sessionId) && canRenewAny(service, event, submodels)
 
 /** SERVICE-85: the ensemble's sessions don't expire here. */
 export const isOverdue = (service: Service, event: On<'giveUp'>, submodels: Submodels<unknown>): boolean =>
@@ -76,20 +74,11 @@ export function refuseWrite(service: Service, event: On<'serve'>): Service {
 
 /** SERVICE-84: no write and no zxid. */
 export function closeSession(service: Service, event: On<'serve'>, submodels: Submodels<unknown>): Service {
-  const { from, waiting, rest } = take(service, event)
-  const reply = success(waiting, service, { op: 'closeSession' })
-  const left = hangUp(say(rest, from, reply, ['SERVICE-84']), from, submodels)
-  return { ...left, sessions: without(left.sessions, from.session) }
+  const { zxid, history } = service
+  return { ...serveCloseSession(service, event, submodels), zxid, history, rules: ['SERVICE-84'] }
 }
 
-/** SERVICE-84 */
-export function expire(service: Service, event: On<'expire'>, submodels: Submodels<unknown>): Service {
-  const { connection } = service.sessions.get(event.session)!
-  const left = connection === null ? service : goneFrom(service, connection, submodels)
-  const outputs: ServiceOutput[] = connection === null ? [] : [{ type: 'closed', connection }]
-  const sessions = without(left.sessions, event.session)
-  return { ...left, now: event.now, sessions, outputs, rules: ['SERVICE-84'] }
-}
+export const expire: typeof expireAny = (...given) => ({ ...expireAny(...given), rules: ['SERVICE-84'] })
 
 /** SESSION-18: the handshake's answer contains the kind of server. */
 function readOnly(service: Service): Service {

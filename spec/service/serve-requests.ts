@@ -3,13 +3,14 @@
  * `spec/tree` defines its effect on the tree; this file gives it its place in the order.
  */
 import { ErrorCode, OpCode, Xid, type Reply, type Request, type Result } from '../vocabulary/index.js'
+import { specAccess } from '../tree/access-control.js'
 import type { Evaluation } from '../tree/tree-types.js'
 import type { Asked, ConnectionId, Malformed, ServiceOutput } from './service-events.js'
 import { outcomeOfMalformed } from './malformed.js'
 import type { Fired } from '../watcher/watcher-model.js'
 import type { Submodels } from './submodels.js'
 import { hangUp, replyOf, say, success, take } from './take-request.js'
-import { commit, endSession, notify, type On } from './serve-sessions.js'
+import { closeSession, commit, endSession, noSubmodels, notify, type On, touch } from './serve-sessions.js'
 import { type Connection, type Service, type Waiting, put } from './service-state.js'
 
 export { hangUp, replyOf, say, take } from './take-request.js'
@@ -154,7 +155,8 @@ export function serveWhoAmI(service: Service, event: On<'serve'>): Service {
 }
 
 /** SERVICE-33: later requests see everything that was committed before it was served. */
-export function serveSync(service: Service, event: On<'serve'>): Service {
+export function serveSync(service: Service, event: On<'serve'>, submodels = noSubmodels): Service {
+  if (isDenied(service, event, submodels)) return deny(service, event)
   const { from, waiting, rest } = take(service, event)
   const { path } = waiting.request as Extract<Request, { op: 'sync' }>
   return say(rest, from, success(waiting, service, { op: 'sync', path }), ['SERVICE-33'])
@@ -167,9 +169,11 @@ export function serveCloseSession(
   submodels: Submodels<unknown>,
 ): Service {
   const { from, waiting, rest } = take(service, event)
-  const ended = endSession(rest, from.session, event.now, submodels)
-  const reply = success(waiting, ended, { op: 'closeSession' })
-  return hangUp(say(ended, from, reply, ['SERVICE-57', ...ended.rules]), from, submodels)
+  const session = service.sessions.get(from.session)
+  const reply = (ended: Service) =>
+    say(ended, from, success(waiting, ended, { op: 'closeSession' }), ['SERVICE-57', ...ended.rules])
+  if (session !== undefined) return closeSession(rest, session, submodels, reply)
+  return hangUp(reply(endSession(rest, from.session, event.now, submodels)), from, submodels)
 }
 
 /** SERVICE-43: requests about watches; their notifications come before their reply. */
@@ -178,6 +182,7 @@ export function serveWatchRequest(
   event: On<'serve'>,
   submodels: Submodels<unknown>,
 ): Service {
+  if (isDenied(service, event, submodels)) return deny(service, event)
   const { from, waiting, rest } = take(service, event)
   const request = waiting.request as Request
   if (from.life === 'gone') return { ...rest, rules: ['SERVICE-55'] }
@@ -231,6 +236,7 @@ export function serveWrite(service: Service, event: On<'serve'>, submodels: Subm
 
 /** SERVICE-25: a read is evaluated on the current tree; then its watch is set, for later writes (WATCHER-43). */
 export function serveRead(service: Service, event: On<'serve'>, submodels: Submodels<unknown>): Service {
+  if (isDenied(service, event, submodels)) return deny(service, event)
   const { from, waiting, rest } = take(service, event)
   const evaluation = evaluate(service, from, waiting, event, service.zxid, submodels)
   const request = waiting.request as Request
@@ -262,22 +268,20 @@ export function abandon(service: Service, { connection, now }: On<'abandon'>): S
 }
 
 /** SERVICE-11, SERVICE-14, SERVICE-23: a request waits for its connection's earlier ones; its arrival renews the session (SESSION-25). */
-export function enqueue(service: Service, event: On<'request'>): Service {
+export function enqueue(service: Service, event: On<'request'>, submodels = noSubmodels): Service {
   const { connection, xid, request, finding, now } = event
   const from = service.connections.get(connection)!
   const session = service.sessions.get(from.session)
   const waiting: Waiting = { xid, request, isLate: session?.givenUp === true, ...(finding && { finding }) }
-  return {
+  const queued: Service = {
     ...service,
     now,
     connections: put(service.connections, connection, { ...from, waiting: [...from.waiting, waiting] }),
-    sessions:
-      session === undefined || request.op === 'auth' || request.op === 'sasl'
-        ? service.sessions
-        : put(service.sessions, session.id, { ...session, heard: Math.max(now, session.heard) }),
     outputs: [],
     rules: ['SERVICE-11', 'SERVICE-14'],
   }
+  const isTouch = session !== undefined && request.op !== 'auth' && request.op !== 'sasl'
+  return isTouch ? touch(queued, session, submodels) : queued
 }
 
 /** SERVICE-60: the service's own write, which can find that the node may no longer be deleted. */
@@ -300,6 +304,21 @@ export function evaluateReaping(
 }
 
 // --- helpers ---
+
+/** ACL-50: the machine `permission` also decides the requests for which the tree has no checks. */
+function isDenied(
+  { tree, connections, settings }: Service,
+  event: On<'serve'>,
+  submodels: Submodels<unknown>,
+): boolean {
+  const { session: sessionId, identities, waiting } = connections.get(event.connection)!
+  const request = waiting[0]!.request as Request
+  if (request.op !== 'sync' && request.op !== 'getEphemerals' && !watchRequests.has(request.op)) return false
+  const { isPermitted = specAccess.isPermitted } = submodels
+  return !isPermitted({ tree, request, by: { sessionId, identities }, settings })
+}
+
+const deny = failing(ErrorCode.NoAuth, 'ACL-50')
 
 /** Evaluates on the tree that all earlier writes have produced, at one time (SERVICE-22). */
 function evaluate(

@@ -1,16 +1,32 @@
 /**
- * How connections begin and end, and sessions with them: handshake, renewal, loss, expiry. Rules SERVICE-50 to SERVICE-59.
+ * Sends handshakes, touches, lost connections and ends to the machine `session`, and performs the effects that it orders. Rules
+ * SERVICE-50 to SERVICE-59.
  */
 import { KeeperState, type ConnectResponse, type SessionId, type Zxid } from '../vocabulary/index.js'
+import type { SessionEvents } from '../session/session-machine.js'
 import type { Evaluation } from '../tree/tree-types.js'
-import type { ConnectionId, ServiceEvent, ServiceOutput } from './service-events.js'
+import type { ConnectionId, On, ServiceEvent } from './service-events.js'
 import type { Submodels } from './submodels.js'
 import { type Connection, type Service, type Session, put, without } from './service-state.js'
+import {
+  namedSession,
+  newRecord,
+  noPassword,
+  type SessionStep,
+  specSession,
+  stepExpiry,
+  stepOpening,
+  stepRenewal,
+  stepSession,
+  toRecord,
+} from './step-session.js'
 
-/** One kind of {@link ServiceEvent}. */
-export type On<T extends ServiceEvent['type']> = Extract<ServiceEvent, { type: T }>
+export type { On }
 
-const noPassword = new Uint8Array(16)
+type Parts = Submodels<unknown>
+
+/** Variants may omit the submodels where the spec's machine has no effect on tree or watches. */
+export const noSubmodels = {} as Parts
 
 /** The client has seen a later write than this service knows of (SERVICE-54). An epoch's first zxid is no write (SERVICE-62). */
 export const isClientAhead = (
@@ -24,16 +40,10 @@ export const isClientAhead = (
 
 export const asksForNewSession = (_: Service, { request }: On<'connect'>): boolean => request.sessionId === 0n
 
-/** The session is alive and its end isn't decided, and the client knows its password (SERVICE-51). Identities don't count (AUTHENTICATION-11). */
-export function canRenew(service: Service, { request }: On<'connect'>): boolean {
-  const session = service.sessions.get(request.sessionId)
-  return (
-    session !== undefined &&
-    !session.givenUp &&
-    sameBytes(session.passwd, request.passwd) &&
-    !isClosing(service, session.id)
-  )
-}
+/** SERVICE-51: the machine accepts the handshake, and no `closeSession` waits. Identities don't count (AUTHENTICATION-11). */
+export const canRenew = (service: Service, event: On<'connect'>, submodels = noSubmodels): boolean =>
+  !isClosing(service, event.request.sessionId) &&
+  welcomes(stepRenewal(service, namedSession(service, event), event, submodels))
 
 /** Whether a session's `closeSession` has arrived and waits. */
 export function isClosing(service: Service, id: SessionId): boolean {
@@ -44,162 +54,194 @@ export function isClosing(service: Service, id: SessionId): boolean {
 }
 
 /** SERVICE-54: closed without an answer. */
-export function refuseAhead(service: Service, event: On<'connect'>): Service {
-  const { connection, now } = event
-  return {
-    ...service,
-    now,
-    connections: put(service.connections, connection, { ...newcomer(0n, event), life: 'gone' }),
-    outputs: [{ type: 'closed', connection }],
-    rules: ['SERVICE-54'],
-  }
-}
+export const refuseAhead = (service: Service, event: On<'connect'>): Service =>
+  turnAway(begin(service, event, 'SERVICE-54'), event)
 
 /** SERVICE-50: a session's creation is a write. */
-export function createSession(
-  service: Service,
-  event: On<'connect'>,
-  submodels: Submodels<unknown>,
-): Service {
+export function createSession(service: Service, event: On<'connect'>, submodels: Parts): Service {
   const evaluation: Evaluation = { tree: service.tree, err: 0, changes: [], rule: 'SERVICE-50' }
-  const written = commit(service, event.grant.sessionId, evaluation, event.now)
+  const written = event.isUnnumbered ? service : commit(service, event.grant.sessionId, evaluation, event.now)
   return openSession({ ...written, rules: ['SERVICE-50'] }, event, submodels)
 }
 
-/** A new session on a new connection. */
+/** A new session on a new connection. It is touched at its write's place in the order (SESSION-27). */
 export function openSession(
   service: Service,
   event: On<'connect'>,
-  submodels: Submodels<unknown>,
+  submodels: Parts,
   isLocal = false,
 ): Service {
-  const { connection, request, now, grant } = event
-  const timeOut = submodels.negotiate(request.timeOut, service.settings)
-  const session: Session = {
-    id: grant.sessionId,
-    passwd: grant.passwd,
-    timeOut,
-    created: timeOut,
-    heard: now, // SESSION-27: the time of the write's place in the order
-    connection,
-    givenUp: false,
-    seen: service.zxid,
-    ...(isLocal ? { isLocal } : {}),
-  }
-  return {
-    ...service,
-    now,
-    sessions: put(service.sessions, session.id, session),
-    connections: put(service.connections, connection, newcomer(session.id, event)),
-    outputs: [{ type: 'connected', connection, response: welcome(session, event) }],
-  }
+  const step = stepOpening(service, event, submodels)
+  const { sessionId: id, passwd } = event.grant
+  const session = newRecord(id, passwd, step.context.timeOut, event.now, service.zxid)
+  const connections = put(service.connections, event.connection, newcomer(id, event))
+  const opening = { ...service, now: event.now, outputs: [], connections }
+  return perform(opening, isLocal ? { ...session, isLocal } : session, step, submodels, { handshake: event })
 }
 
 /** SERVICE-51: the same session on a new connection, and SERVICE-53: its earlier connection is closed. */
-export function renewSession(service: Service, event: On<'connect'>, submodels: Submodels<unknown>): Service {
-  const { connection, request, now } = event
-  const old = service.sessions.get(request.sessionId)!
-  const moved = leaveEarlier(service, request.sessionId, submodels)
-  const session: Session = {
-    ...old,
-    timeOut: submodels.negotiate(request.timeOut, service.settings),
-    heard: now,
-    connection,
+export function renewSession(service: Service, event: On<'connect'>, submodels: Parts): Service {
+  const session = namedSession(service, event)
+  let step = stepRenewal(service, session, event, submodels)
+  if (!welcomes(step)) {
+    // A variant's guard has overruled the machine, so the session is renewed as an open one with this password.
+    const state = session.connection === null ? 'detached' : 'attached'
+    step = stepRenewal(service, { ...session, state, passwd: event.request.passwd }, event, submodels)
   }
-  return {
-    ...moved,
-    now,
-    sessions: put(service.sessions, session.id, session),
-    connections: put(moved.connections, connection, newcomer(session.id, event)),
-    outputs: [...moved.outputs, { type: 'connected', connection, response: welcome(session, event) }],
-    rules: moved.outputs.length > 0 ? ['SERVICE-51', 'SERVICE-53'] : ['SERVICE-51'],
-  }
+  const rules = session.connection === null ? ['SERVICE-51'] : ['SERVICE-51', 'SERVICE-53']
+  const renewed = perform(begin(service, event, ...rules), session, step, submodels, { handshake: event })
+  const left = event.isMoving ? service.sessions.get(session.id)?.connection : null
+  return typeof left === 'number' ? goneFrom(renewed, left, submodels) : renewed
 }
 
-/** SERVICE-52: the session doesn't exist, or the password is wrong: refused and closed. The session's current connection is closed too. */
-export function refuseSession(
-  service: Service,
-  event: On<'connect'>,
-  submodels: Submodels<unknown>,
-): Service {
-  const { connection, request, now } = event
-  const left = leaveEarlier(service, request.sessionId, submodels)
-  const response = welcome({ timeOut: 0, id: 0n, passwd: noPassword }, event)
-  return {
-    ...left,
-    now,
-    connections: put(left.connections, connection, { ...newcomer(0n, event), life: 'gone' }),
-    outputs: [...left.outputs, { type: 'connected', connection, response }, { type: 'closed', connection }],
-    rules: ['SERVICE-52'],
+/** SERVICE-52: refused and closed. The session's connection to this server is closed too. */
+export function refuseSession(service: Service, event: On<'connect'>, submodels: Parts): Service {
+  const session = namedSession(service, event)
+  const refusing = begin(service, event, 'SERVICE-52')
+  if (!event.isMoving && !isClosing(service, session.id)) {
+    const step = stepRenewal(service, session, event, submodels)
+    if (!welcomes(step)) return perform(refusing, session, step, submodels, { handshake: event })
   }
+  return refuse(close(refusing, session.connection, submodels), event)
 }
 
-/** SERVICE-16, SERVICE-55: a connection is lost; its session continues, its watches don't (SERVICE-44). */
-export function lose(
-  service: Service,
-  { connection, now }: On<'disconnect'>,
-  submodels: Submodels<unknown>,
-): Service {
-  return { ...goneFrom(service, connection, submodels), now, outputs: [], rules: ['SERVICE-55'] }
+/** SERVICE-16, SERVICE-55: a connection is lost, and its watches with it (SERVICE-44). */
+export const lose = (service: Service, event: On<'disconnect'>, submodels: Parts): Service =>
+  goneFrom(begin(service, event, 'SERVICE-55'), event.connection, submodels)
+
+/** SESSION-25. The clocks of two servers can differ, and the later touch counts. */
+export function touch(service: Service, session: Session, submodels: Parts): Service {
+  const now = Math.max(service.now, session.heard)
+  const step = stepSession(service.settings, session, { type: 'TOUCH', now }, submodels)
+  return perform(service, session, step, submodels, { now })
 }
 
-/** The session has been silent for its timeout (SERVICE-56). */
-export function isOverdue(
-  service: Service,
-  { session: id, now }: On<'giveUp'>,
-  submodels: Submodels<unknown>,
-): boolean {
+/** The machine finds that the session has been silent for too long (SERVICE-56). */
+export function isOverdue(service: Service, { session: id, now }: On<'giveUp'>, submodels: Parts): boolean {
   const session = service.sessions.get(id)
-  if (session === undefined || session.givenUp) return false
-  return submodels.isOverdue(session.heard, session.timeOut, now, service.settings)
+  return session !== undefined && stepExpiry(service, session, now, submodels) !== null
 }
 
-/** SERVICE-56: nothing renews the session from now on. */
-export function giveUp(service: Service, { session: id, now }: On<'giveUp'>): Service {
-  const session = service.sessions.get(id)!
+/** SERVICE-56. If a variant's guard gives up a session that is not overdue, the machine closes it. */
+export function giveUp(service: Service, event: On<'giveUp'>, submodels = noSubmodels): Service {
+  const session = service.sessions.get(event.session)!
+  const step =
+    stepExpiry(service, session, event.now, submodels) ??
+    stepSession(service.settings, session, { type: 'CLOSE' }, submodels)
+  return perform(begin(service, event, 'SERVICE-56'), session, step, submodels)
+}
+
+/** SERVICE-56: the connection is closed last (SESSION-34), so it is still notified of its ephemerals (WATCHER-71). */
+export const expire = (service: Service, event: On<'expire'>, submodels: Parts): Service =>
+  closeSession(begin(service, event, 'SERVICE-56'), service.sessions.get(event.session)!, submodels)
+
+/** Asks the machine to close a session, and commits the closeSession that it has ordered. */
+export function closeSession(
+  service: Service,
+  session: Session,
+  submodels: Parts,
+  reply?: Occasion['reply'],
+): Service {
+  const closing = session.givenUp && !reply ? service : send(service, session, { type: 'CLOSE' }, submodels)
+  const ordered = closing.sessions.get(session.id)
+  if (ordered?.givenUp !== true) return closing
+  const step = stepSession(service.settings, ordered, { type: 'ENDED' }, submodels)
+  return perform(closing, { ...ordered, givenUp: false }, step, submodels, { isCommit: true, reply })
+}
+
+/** A closeSession transaction that the machine has not ordered, such as that of a session that has already ended. */
+export function endSession(service: Service, id: SessionId, now: number, submodels: Parts): Service {
+  const ended = { ...service, now, sessions: without(service.sessions, id), rules: [] }
+  return commitEnd(ended, service.sessions.get(id) ?? { id }, true, submodels)
+}
+
+/** The service at the start of a step. */
+export const begin = (service: Service, { now }: ServiceEvent, ...rules: string[]): Service => ({
+  ...service,
+  now,
+  outputs: [],
+  rules,
+})
+
+/** Sends an event to a session's machine, and performs its effects. */
+export function send(service: Service, session: Session, event: SessionEvents, submodels: Parts): Service {
+  const step = stepSession(service.settings, session, event, submodels)
+  // SESSION-72: an uncommitted closeSession is lost with its leader.
+  return perform(
+    service,
+    event.type === 'NEW_LEADER' ? { ...session, givenUp: false } : session,
+    step,
+    submodels,
+  )
+}
+
+// --- the effects ---
+
+/** The part of the service's step that the machine's event doesn't carry. */
+interface Occasion {
+  readonly handshake?: On<'connect'>
+  /** The time of a touch, if it is not that of the step. */
+  readonly now?: number
+  /** The closeSession transaction takes effect. */
+  readonly isCommit?: boolean
+  /** Answers the client's `closeSession`, after its notifications and before its connection closes. */
+  readonly reply?: ((service: Service) => Service) | undefined
+}
+
+function perform(
+  before: Service,
+  session: Session,
+  step: SessionStep,
+  submodels: Parts,
+  occasion: Occasion = {},
+): Service {
+  if (step === null) return before
+  const { handshake, now = before.now, isCommit, reply } = occasion
+  const orders = (effect: string) => step.transition.actions.includes(effect)
+  const after = toRecord(orders('orderCloseSession') ? { ...session, givenUp: true } : session, step, now)
+  let service = store(before, after, step, submodels)
+  if (isCommit || orders('deleteEphemerals'))
+    service = commitEnd(service, session, orders('deleteEphemerals'), submodels)
+  if (reply) service = reply(service)
+  if (orders('closeEarlierConnection')) service = close(service, session.connection, submodels)
+  if (handshake && orders('welcome')) service = answer(service, after, handshake)
+  if (handshake && orders('refuse')) service = refuse(service, handshake)
+  return orders('closeConnection') ? close(service, session.connection, submodels) : service
+}
+
+/** The service forgets a session that has ended. Its own rules describe the spec's machine, so only a changed one adds any. */
+function store(
+  service: Service,
+  session: Session,
+  step: NonNullable<SessionStep>,
+  submodels: Parts,
+): Service {
+  const hasEnded = /^ended(\.|$)/.test(step.value)
+  const isChanged = (submodels.session ?? specSession) !== specSession
   return {
     ...service,
-    now,
-    sessions: put(service.sessions, id, { ...session, givenUp: true }),
-    outputs: [],
-    rules: ['SERVICE-56'],
+    sessions: hasEnded ? without(service.sessions, session.id) : put(service.sessions, session.id, session),
+    rules: isChanged ? [...service.rules, ...step.transition.rules] : service.rules,
   }
-}
-
-/**
- * SERVICE-56: ends a session that was silent for too long, with a write, like a `closeSession`. Its connection is closed
- * afterwards (SESSION-34), so it is still notified of its ephemerals (WATCHER-71).
- */
-export function expire(
-  service: Service,
-  { session, now }: On<'expire'>,
-  submodels: Submodels<unknown>,
-): Service {
-  const ended = endSession({ ...service, outputs: [] }, session, now, submodels)
-  const { connection } = service.sessions.get(session)!
-  const isOpen = connection !== null && service.connections.get(connection)?.life === 'open'
-  const closed: ServiceOutput[] = isOpen ? [{ type: 'closed', connection }] : []
-  const left = connection === null ? ended : goneFrom(ended, connection, submodels)
-  return { ...left, outputs: [...ended.outputs, ...closed], rules: ['SERVICE-56', ...ended.rules] }
 }
 
 /** SERVICE-57, SERVICE-59: a session's end deletes its ephemerals in one write, without checking permissions (ACL-60). */
-export function endSession(
+function commitEnd(
   service: Service,
-  id: SessionId,
-  now: number,
-  submodels: Submodels<unknown>,
+  { id, isLocal }: Pick<Session, 'id' | 'isLocal'>,
+  deletes: boolean,
+  submodels: Parts,
 ): Service {
+  const { tree, zxid, now, rules } = service
   // SESSION-94: it owns no znodes, and no other server knows it.
-  if (service.sessions.get(id)?.isLocal === true)
-    return { ...service, now, sessions: without(service.sessions, id), rules: ['SESSION-94'] }
-  const evaluation = submodels.closeSession(service.tree, id, { zxid: service.zxid + 1n, now })
-  const after = notify(commit(service, id, evaluation, now), evaluation, submodels)
-  return {
-    ...after,
-    sessions: without(after.sessions, id),
-    rules: [evaluation.rule, ...after.rules],
-  }
+  if (isLocal === true) return { ...service, rules: [...rules, 'SESSION-94'] }
+  const deletion = submodels.closeSession(tree, id, { zxid: zxid + 1n, now })
+  const evaluation = deletes ? deletion : { ...deletion, tree, changes: [] }
+  return notify(
+    { ...commit(service, id, evaluation, now), rules: [...rules, evaluation.rule] },
+    evaluation,
+    submodels,
+  )
 }
 
 /** Adds a write, even a failed one, to the order (SERVICE-20). */
@@ -245,28 +287,48 @@ export function notify(service: Service, evaluation: Evaluation, submodels: Subm
   return { ...service, watches, outputs, rules: [...service.rules, ...rules] }
 }
 
-/** A connection is lost: its watches end, and its session has no connection (SERVICE-44, SERVICE-55). */
-export function goneFrom(service: Service, id: ConnectionId, submodels: Submodels<unknown>): Service {
+/** A connection is lost: its watches end (SERVICE-44), and its session's machine learns of it (SERVICE-55). */
+export function goneFrom(service: Service, id: ConnectionId, submodels: Parts): Service {
   const connection = service.connections.get(id)
   if (connection === undefined) return service
   const session = service.sessions.get(connection.session)
-  return {
+  const gone: Service = {
     ...service,
     watches: submodels.forget(service.watches, id),
     connections: put(service.connections, id, { ...connection, life: 'gone' }),
-    sessions:
-      session?.connection === id
-        ? put(service.sessions, session.id, { ...session, connection: null })
-        : service.sessions,
+  }
+  return session?.connection === id ? send(gone, session, { type: 'DISCONNECT' }, submodels) : gone
+}
+
+/** The service closes a connection after its last output. */
+export function close(service: Service, connection: ConnectionId | null, submodels: Parts): Service {
+  if (connection === null || service.connections.get(connection)?.life !== 'open') return service
+  return goneFrom(
+    { ...service, outputs: [...service.outputs, { type: 'closed', connection }] },
+    connection,
+    submodels,
+  )
+}
+
+function answer(service: Service, session: Parameters<typeof welcome>[0], handshake: On<'connect'>): Service {
+  const { connection } = handshake
+  return {
+    ...service,
+    connections: put(service.connections, connection, newcomer(session.id, handshake)),
+    outputs: [...service.outputs, { type: 'connected', connection, response: welcome(session, handshake) }],
   }
 }
 
-/** Closes the session's previous connection (SERVICE-53). */
-function leaveEarlier(service: Service, id: SessionId, submodels: Submodels<unknown>): Service {
-  const earlier = service.sessions.get(id)?.connection ?? null
-  if (earlier === null) return { ...service, outputs: [] }
-  return { ...goneFrom(service, earlier, submodels), outputs: [{ type: 'closed', connection: earlier }] }
-}
+const refuse = (service: Service, handshake: On<'connect'>): Service =>
+  turnAway(answer(service, { id: 0n, timeOut: 0, passwd: noPassword }, handshake), handshake)
+
+const turnAway = (service: Service, handshake: On<'connect'>): Service => ({
+  ...service,
+  connections: put(service.connections, handshake.connection, { ...newcomer(0n, handshake), life: 'gone' }),
+  outputs: [...service.outputs, { type: 'closed', connection: handshake.connection }],
+})
+
+const welcomes = (step: SessionStep): boolean => step?.transition.actions.includes('welcome') === true
 
 /** Initially only its client's address is known, and its certificate (ACL-12). */
 export function newcomer(
@@ -289,8 +351,4 @@ export function welcome(
     passwd: session.passwd,
     ...(request.readOnly === undefined ? {} : { readOnly: false }),
   }
-}
-
-function sameBytes(a: Uint8Array, b: Uint8Array): boolean {
-  return a.length === b.length && a.every((byte, at) => byte === b[at])
 }

@@ -12,6 +12,7 @@ import type {
   Reply,
   Request,
   SessionId,
+  Zxid,
 } from '../vocabulary/index.js'
 
 export type { Finding }
@@ -46,6 +47,10 @@ export type ServiceEvent =
       /** By TLS: the identities that the client's certificate proves (TLS-30, TLS-31). */
       readonly certified?: readonly Id[]
       readonly grant: { readonly sessionId: SessionId; readonly passwd: Bytes }
+      /** The session's connection is to another server, which this handshake can't close (SESSION-44). */
+      readonly isMoving?: boolean
+      /** The zxid of the session's creation is unknown: a later `skip` passes over it. */
+      readonly isUnnumbered?: boolean
       readonly now: number
     }
   /** A request arrives; it waits for its connection's earlier ones. */
@@ -73,13 +78,29 @@ export type ServiceEvent =
   /** Time passes; nothing else happens. */
   | { readonly type: 'tick'; readonly now: number }
   /** The service makes a local session global that asks for an ephemeral (SESSION-96). */
-  | { readonly type: 'makeGlobal'; readonly session: SessionId; readonly now: number }
+  | {
+      readonly type: 'makeGlobal'
+      readonly session: SessionId
+      readonly isUnnumbered?: boolean
+      readonly now: number
+    }
   /** The service gives up an overdue session: from now on it can't be renewed. */
   | { readonly type: 'giveUp'; readonly session: SessionId; readonly now: number }
   /** A session that was given up ends. */
   | { readonly type: 'expire'; readonly session: SessionId; readonly now: number }
   /** The service deletes an empty container, or a TTL node whose time has passed. */
   | { readonly type: 'reap'; readonly path: string; readonly now: number }
+  /** The zxids up to this one change nothing here: an epoch leaves them out, or they belong to unseen clients. */
+  | { readonly type: 'skip'; readonly zxid: Zxid; readonly now: number }
+  /** Another server reports that a session has moved there, or is active there, with this timeout (SESSION-54). */
+  | { readonly type: 'report'; readonly session: SessionId; readonly timeOut: number; readonly now: number }
+  /** The leader refuses a connection's oldest write, because its session has moved to another server (SESSION-51). */
+  | { readonly type: 'moved'; readonly connection: ConnectionId; readonly now: number }
+  /** The service starts again from its disk. `isPartial`: other servers continue, and keep their local sessions. */
+  | { readonly type: 'restart'; readonly isPartial?: boolean; readonly now: number }
+
+/** One kind of {@link ServiceEvent}. */
+export type On<T extends ServiceEvent['type']> = Extract<ServiceEvent, { type: T }>
 
 /** The service's outputs, in the order in which a connection sees them. */
 export type ServiceOutput =

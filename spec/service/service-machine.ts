@@ -1,12 +1,13 @@
 /**
- * The service as a machine: one abstract ZooKeeper with n sessions. Three regions are independent: connections, requests, and
- * time. The context is the whole state (`service-state.ts`); every transition belongs to one rule.
+ * The service as a machine: one abstract ZooKeeper with n sessions. Four regions are independent: connections, requests, time,
+ * and servers. The context is the whole state (`service-state.ts`); every transition belongs to one rule.
  */
 import { setup, type SnapshotFrom } from 'xstate'
 import { named } from '../notation/named.js'
 import type { ServiceEvent } from './service-events.js'
 import type { Submodels } from './submodels.js'
 import * as local from './local-sessions.js'
+import * as ensemble from './serve-ensemble.js'
 import * as reconfig from './serve-reconfig.js'
 import * as requests from './serve-requests.js'
 import * as sessions from './serve-sessions.js'
@@ -58,6 +59,8 @@ export function serviceMachineOver(submodels: Submodels<unknown>, initial: Servi
       hasNothingToReap: when<'reap'>(
         (service, { path, now }) => requests.evaluateReaping(service, path, now, submodels).err !== 0,
       ),
+      isLaterZxid: when<'skip'>(ensemble.isLaterZxid),
+      hasWaitingWrite: when<'moved'>(ensemble.hasWaitingWrite),
     },
     actions: {
       refuseAhead: does<'connect'>(sessions.refuseAhead),
@@ -89,6 +92,10 @@ export function serviceMachineOver(submodels: Submodels<unknown>, initial: Servi
       giveUp: does<'giveUp'>(sessions.giveUp),
       expire: does<'expire'>(sessions.expire),
       reap: does<'reap'>(requests.reap),
+      skipZxids: does<'skip'>(ensemble.skip),
+      touchElsewhere: does<'report'>(ensemble.touchElsewhere),
+      refuseMoved: does<'moved'>(ensemble.refuseMoved),
+      restartService: does<'restart'>(ensemble.restart),
     },
   }).createMachine({
     id: 'service',
@@ -154,6 +161,19 @@ export function serviceMachineOver(submodels: Submodels<unknown>, initial: Servi
                 { guard: 'isReapable', actions: 'reap', meta: { rule: 'SERVICE-60' } },
                 { guard: 'hasNothingToReap', actions: 'reap', meta: { rule: 'SERVICE-61' } },
               ],
+            },
+          },
+        },
+      },
+      servers: {
+        initial: 'running',
+        states: {
+          running: {
+            on: {
+              skip: [{ guard: 'isLaterZxid', actions: 'skipZxids', meta: { rule: 'SERVICE-20' } }],
+              report: [{ actions: 'touchElsewhere', meta: { rule: 'SESSION-54' } }],
+              moved: [{ guard: 'hasWaitingWrite', actions: 'refuseMoved', meta: { rule: 'SESSION-52' } }],
+              restart: [{ actions: 'restartService', meta: { rule: 'SERVICE-70' } }],
             },
           },
         },

@@ -47,7 +47,7 @@ export interface Session {
   readonly seen: Zxid
   /** Only its own server knows it (SESSION-90, SERVICE-83). */
   readonly isLocal?: boolean
-  /** The state of a variant's machine `session`, unless `givenUp` and `connection` imply it. */
+  /** The state of its machine, unless `givenUp` and `connection` imply it. */
   readonly state?: string
 }
 

@@ -1,26 +1,54 @@
-/** ZooKeeper as specified: the service over the models of the neighbouring folders. */
+/**
+ * The composition: one service from the machines of sessions, access control and watches, over the tree. The checker, the
+ * scenarios, the model tests and the conformance suite all step it. A variant passes its machines to `compose`.
+ */
+import { accessControl, type AccessMachines } from '../tree/access-control.js'
 import { authenticate } from '../acl/acl-model.js'
-import { mayBeExpired, negotiate } from '../session/session-model.js'
-import { closeSession, emptyTree, evaluate, reapable } from '../tree/tree-model.js'
+import type { Stepper } from '../notation/stepper.js'
+import type { sessionMachine } from '../session/session-machine.js'
+import { mayBeExpired, negotiate } from '../session/timeouts.js'
+import { findRefusal, type Validator } from '../tree/check-order.js'
+import { closeSession, emptyTree, evaluateBy, reapable } from '../tree/tree-model.js'
 import { effectFor, fire, forget, mayHear, noWatches, watch, type Watches } from '../watcher/watcher-model.js'
 import type { Submodels } from './submodels.js'
 import { abstractService, readOnlyServiceOver } from './abstract-service.js'
+import { specSession } from './step-session.js'
 
-export const standardSubmodels: Submodels<Watches> = {
-  evaluate,
-  emptyTree,
-  closeSession,
-  reapable,
-  noWatches,
-  watch: (watches, connection, request, err, tree, settings) =>
-    watch(watches, connection, request, err, (path) => tree.get(path), effectFor(settings), settings),
-  fire: (watches, change, settings) => fire(watches, change, effectFor(settings)),
-  mayHear,
-  forget,
-  authenticate,
-  negotiate,
-  isOverdue: mayBeExpired,
+/** Machines that replace the spec's. */
+export interface Machines extends AccessMachines {
+  readonly session?: Stepper<typeof sessionMachine> | undefined
 }
+
+export function compose(machines: Machines = {}): Submodels<Watches> {
+  const { isPermitted, withAcl } = accessControl(machines)
+  const validate: Validator = (kind, asked) => findRefusal(kind, { isPermitted, ...asked })
+  return {
+    // The machine `session` decides each handshake, touch, loss of a connection and end.
+    session: machines.session ?? specSession,
+    negotiate,
+    isOverdue: mayBeExpired,
+
+    // The machine `permission` decides each request. It asks `acl`, which also decides identities and new ACLs.
+    isPermitted,
+    authenticate: (scheme, auth, known, settings) => authenticate(scheme, auth, known, withAcl(settings)),
+    mayHear: (change, identities, settings) => mayHear(change, identities, withAcl(settings)),
+
+    // The tree applies the requests that pass its checks.
+    evaluate: (tree, request, by, at, settings) =>
+      evaluateBy(validate, tree, request, by, at, withAcl(settings)),
+    emptyTree,
+    closeSession,
+    reapable,
+
+    noWatches,
+    watch: (watches, connection, request, err, tree, settings) =>
+      watch(watches, connection, request, err, (path) => tree.get(path), effectFor(settings), settings),
+    fire: (watches, change, settings) => fire(watches, change, effectFor(settings)),
+    forget,
+  }
+}
+
+export const standardSubmodels = compose()
 
 /** The abstract ZooKeeper. */
 export const service = abstractService(standardSubmodels as Submodels<unknown>)

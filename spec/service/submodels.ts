@@ -2,6 +2,9 @@
  * The functions that the service calls: tree, ACL, watches, session rules. `standard-service.ts` binds them to the models of
  * the neighbouring folders; a variant can bind others.
  */
+import type { Stepper } from '../notation/stepper.js'
+import type { sessionMachine } from '../session/session-machine.js'
+import type { Check } from '../tree/checks.js'
 import type { Bytes, Id, SessionId, Request, Zxid } from '../vocabulary/index.js'
 import type { Change, Evaluate, Evaluation, Settings, Tree, ZnodeChange } from '../tree/tree-types.js'
 import type { Fired } from '../watcher/watcher-model.js'
@@ -20,6 +23,10 @@ export interface Watched<W> {
 
 /** The submodels, over a representation `W` of the watches. */
 export interface Submodels<W> {
+  /** The machine of each session; the spec's by default. */
+  readonly session?: Stepper<typeof sessionMachine>
+  /** The decision of the machine `permission`; the spec's by default. */
+  readonly isPermitted?: Check
   readonly evaluate: Evaluate
   readonly emptyTree: (settings: Settings) => Tree
   /** Deletes a session's ephemerals. */

@@ -1,7 +1,7 @@
 /** Takes a connection's next request, replies to it, and closes the connection. Rules SERVICE-12, SERVICE-30, SERVICE-55. */
 import { ErrorCode, type Reply, type Result } from '../vocabulary/index.js'
 import type { Evaluation } from '../tree/tree-types.js'
-import { goneFrom, type On } from './serve-sessions.js'
+import { close, type On } from './serve-sessions.js'
 import { type Connection, type Service, type Waiting, put } from './service-state.js'
 import type { Submodels } from './submodels.js'
 
@@ -56,7 +56,5 @@ export function say(service: Service, from: Connection, reply: Reply, rules: rea
 
 /** The service closes a connection after its last output. */
 export function hangUp(service: Service, from: Connection, submodels: Submodels<unknown>): Service {
-  if (from.life === 'gone') return service
-  const gone = goneFrom(service, from.id, submodels)
-  return { ...gone, outputs: [...service.outputs, { type: 'closed', connection: from.id }] }
+  return close(service, from.id, submodels)
 }

@@ -18,8 +18,11 @@ export function passwordOf(id: SessionId): Bytes {
   for (let at = 0; at < 16; at += 4) {
     seed = (seed * multiplier + increment) & mask
     // The upper 32 of the 48 bits, least significant byte first.
-    const word = seed >> 16n
-    for (let byte = 0; byte < 4; byte++) password[at + byte] = Number((word >> BigInt(8 * byte)) & 0xffn)
+    const word = Number(seed >> 16n)
+    for (let byte = 0; byte < 4; byte++) password[at + byte] = (word >>> (8 * byte)) & 0xff
   }
   return password
 }
+
+export const isSamePassword = (a: Bytes, b: Bytes): boolean =>
+  a.length === b.length && a.every((byte, at) => byte === b[at])

@@ -8,7 +8,18 @@
  */
 import { type Invariant, statement } from '../notation/invariant.js'
 import type { SessionId } from '../vocabulary/index.js'
-import type { Session, Sessions, SessionSettings } from './session-model.js'
+import type { SessionContext } from './session-machine.js'
+import type { SessionSettings } from './timeouts.js'
+
+/** A session, from its createSession transaction to its closeSession transaction (SESSION-10). */
+export interface Session extends Omit<SessionContext, 'settings'> {
+  /** The number of its client's server, if that is known (SESSION-50). */
+  readonly owner: number | null
+  /** Its end is decided but not applied yet: it can't be touched, used or renewed (SESSION-32). */
+  readonly closing: boolean
+}
+
+export type Sessions = ReadonlyMap<SessionId, Session>
 
 /** When each session was last touched. Milliseconds. */
 export type Heard = ReadonlyMap<SessionId, number>

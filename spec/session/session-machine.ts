@@ -1,6 +1,6 @@
 /**
  * A session's life on its server, from its handshake to the transaction that ends it.
- * The empty actions are effects, which the caller performs by name: `welcome` accepts a handshake, and `orderCloseSession`
+ * The empty actions are effects, which the service performs by name: `welcome` accepts a handshake, and `orderCloseSession`
  * proposes that transaction.
  *
  * In `meta`, `rule` names a rule of the spec's README. `way` tells the diagrams whether a transition is on the normal path
@@ -10,7 +10,7 @@
 import { assign, setup } from 'xstate'
 import { named } from '../notation/named.js'
 import type { Bytes, SessionId } from '../vocabulary/index.js'
-import { passwordOf } from './password.js'
+import { isSamePassword, passwordOf } from './password.js'
 import { endOfTick, negotiate, type SessionSettings } from './timeouts.js'
 
 /** A client's connection, numbered by the caller. */
@@ -105,7 +105,7 @@ export const sessionMachine = setup({
   },
   guards: {
     hasConnection: ({ context }) => context.connection !== null,
-    passwordIsRight: when<'RENEW'>(({ id }, { passwd }) => passwordOf(id).join() === passwd.join()),
+    passwordIsRight: when<'RENEW'>(({ id }, { passwd }) => isSamePassword(passwordOf(id), passwd)),
     isOverdue: when<'CHECK_EXPIRY'>(({ expiresAt }, { now }) => now >= expiresAt),
   },
   actions: {
@@ -119,7 +119,7 @@ export const sessionMachine = setup({
       expiresAt: endOfTick(now + timeOut, settings.tickTime),
       connection: null,
     })),
-    detach: assign({ connection: null }),
+    detach: assign(() => ({ connection: null })),
     takeOver: does<'RENEW'>(({ settings }, handshake) => shakeHands(handshake, settings)),
     welcome: nothing,
     refuse: nothing,

@@ -1,24 +1,15 @@
 /** The checks of requests for the tree, one function each. `check-order.ts` has their order. */
-import { fixup, permits } from '../acl/acl-model.js'
-import { CreateMode, ErrorCode, Perms, type AskedAcl, type Request } from '../vocabulary/index.js'
+import { specAccess } from './access-control.js'
+import { fixup } from '../acl/acl-model.js'
+import { CreateMode, ErrorCode, type AskedAcl, type Request } from '../vocabulary/index.js'
 import { createdPath, hasTtlMode } from './creation-modes.js'
 import { maxTtl, sessionOf } from './owners.js'
 import { isPath, parentOf, specialPaths } from './paths.js'
 import { exceedsQuota } from './quota.js'
 import { at, childrenOf } from './stat.js'
-import type { At, Reaping, Requester, Settings, Tree, Znode } from './tree-types.js'
+import type { Asked, At, Check, Znode } from './tree-types.js'
 
-/** A request with everything that its checks need. */
-export interface Asked {
-  readonly tree: Tree
-  readonly request: Request | Reaping
-  readonly by: Requester
-  readonly settings: Settings
-  /** The tree whose counts decide about quotas, if it is another: for a part of a multi the one before the multi (TREE-92). */
-  readonly counted?: Tree
-  /** Replaces the checks of ACL-50, if a variant changes the machine `permission`. */
-  readonly isPermitted?: Check
-}
+export type { Asked, Check }
 
 /** A request at its place in the order. */
 export interface Case extends Asked {
@@ -26,8 +17,6 @@ export interface Case extends Asked {
   /** How the parts of a multi end, if a variant's machine has evaluated them. */
   readonly parts?: 'done' | 'failed' | 'unreadable'
 }
-
-export type Check = (asked: Asked) => boolean
 
 /** The fields of requests, for those that have them. */
 interface Fields {
@@ -47,9 +36,16 @@ const is =
 
 const nodeOf = (asked: Asked): Znode | undefined => at(asked.tree, fields(asked).path)
 const parentNode = (asked: Asked): Znode | undefined => at(asked.tree, parentOf(fields(asked).path)!)
-const may = (asked: Asked, node: Znode | undefined, perms: number): boolean =>
-  node !== undefined &&
-  (asked.isPermitted?.(asked) ?? permits(node.acl, perms, asked.by.identities, asked.settings))
+/** Asks the machine `permission` (ACL-50). A variant can use a check for another request, which is then asked as the first of `ops`. */
+const may =
+  (exists: Check, ...ops: readonly Asked['request']['op'][]): Check =>
+  (asked) => {
+    const { request, isPermitted = specAccess.isPermitted } = asked
+    const own = ops.includes(request.op)
+      ? asked
+      : { ...asked, request: { ...request, op: ops[0] } as Request }
+    return exists(asked) && isPermitted(own)
+  }
 const matches = (version: number, current: number | undefined): boolean =>
   version === -1 || version === current
 const isOfSession = (asked: Asked, node: Znode | undefined): boolean =>
@@ -104,19 +100,20 @@ export const parentIsNoEphemeral: Check = (asked) => !isOfSession(asked, parentN
 export const isNoEphemeral: Check = (asked) => !isOfSession(asked, nodeOf(asked))
 export const hasNoChildren: Check = (asked) => childrenOf(asked.tree, fields(asked).path).length === 0
 
-// ACL-50: the needed permission, and the znode that it concerns.
-export const mayCreate: Check = (asked) => may(asked, parentNode(asked), Perms.CREATE)
-export const mayDelete: Check = (asked) => may(asked, parentNode(asked), Perms.DELETE)
-export const mayWrite: Check = (asked) => may(asked, nodeOf(asked), Perms.WRITE)
-export const mayAdmin: Check = (asked) => may(asked, nodeOf(asked), Perms.ADMIN)
-export const mayRead: Check = (asked) => may(asked, nodeOf(asked), Perms.READ)
-export const mayReadIt: Check = (asked) =>
-  may(asked, nodeOf(asked), isGetAcl(asked) ? Perms.READ | Perms.ADMIN : Perms.READ)
-
-/** TREE-72: the permission for `exists`, which early releases of 3.8 don't check. */
-export const mayLook: Check = (asked) =>
-  asked.isPermitted?.(asked) ??
-  (asked.settings.existsNeedsRead !== true || may(asked, nodeOf(asked), Perms.READ))
+export const mayCreate = may(parentExists, 'create', 'create2', 'createContainer', 'createTTL')
+export const mayDelete = may(parentExists, 'delete')
+export const mayWrite = may(nodeExists, 'setData')
+export const mayAdmin = may(nodeExists, 'setACL')
+export const mayRead = may(nodeExists, 'check')
+export const mayReadIt = may(
+  nodeExists,
+  'getData',
+  'getChildren',
+  'getChildren2',
+  'getAllChildrenNumber',
+  'getACL',
+)
+export const mayLook = may(nodeExists, 'exists')
 
 export const versionMatches: Check = (asked) => matches(fields(asked).version, nodeOf(asked)?.version)
 export const aversionMatches: Check = (asked) => matches(fields(asked).version, nodeOf(asked)?.aversion)

@@ -86,6 +86,20 @@ export interface Reaping {
   readonly path: string
 }
 
+/** A request with everything that its checks need. */
+export interface Asked {
+  readonly tree: Tree
+  readonly request: Request | Reaping
+  readonly by: Requester
+  readonly settings: Settings
+  /** The tree whose counts decide about quotas, if it is another: for a part of a multi the one before the multi (TREE-92). */
+  readonly counted?: Tree
+  /** The decision of the machine `permission`; the spec's by default. */
+  readonly isPermitted?: Check
+}
+
+export type Check = (asked: Asked) => boolean
+
 /** A change that can fire watches. */
 export interface Change {
   readonly type: 'created' | 'deleted' | 'dataChanged' | 'childrenChanged'

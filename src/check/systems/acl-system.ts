@@ -4,6 +4,7 @@
  */
 import { aclMachine, type AclContext, type AclEvent, type Client } from '../../../spec/acl/acl-machine.js'
 import { authenticate, digestOf, fixup } from '../../../spec/acl/acl-model.js'
+import { permissionInvariant } from '../../../spec/acl/permission-invariants.js'
 import type { Variant } from '../../../spec/variants/variant.js'
 import { Perms, type Acl, type Id } from '../../../spec/vocabulary/index.js'
 import { Coverage } from '../coverage/coverage.js'
@@ -19,6 +20,7 @@ import {
 import type { Model, TracedEvent } from '../model/model.js'
 import { canonical } from '../values/canonical.js'
 import { aclDifferences, decideAlike } from './acl/acl-differences.js'
+import { checkRequests } from './acl/permission-checks.js'
 import { formatAcl, formatPerms } from './format-codes.js'
 import { brokenOf, rulesOf, statement, type Broken, type Statement } from './statements.js'
 
@@ -103,7 +105,14 @@ const deserved = statement('ACL-23', 'an identity that is permitted matches an e
 const growing = statement('ACL-12', 'identities are added, and never taken away')
 const listed = statement('ACL-40', 'a list that is given has an entry')
 const resolved = statement('ACL-44', 'a list that is given names no scheme auth, and no unknown one')
-const statements: readonly Statement[] = [decideAlike, deserved, growing, listed, resolved]
+const statements: readonly Statement[] = [
+  decideAlike,
+  deserved,
+  growing,
+  listed,
+  resolved,
+  permissionInvariant,
+]
 
 /** The model within bounds, with the spec's machine or a variant's. */
 export function acl(
@@ -156,6 +165,7 @@ export function acl(
       const broken = [
         ...(variant ? aclDifferences(contextOf(state, action), eventOf(state, action), own, example) : []),
         ...judged(state, action, decision, done),
+        ...(action.kind === 'judge' ? checkRequests(contextOf(state, action), state.acl, action.perms) : []),
       ]
       return { ...(symmetry ? sorted(done) : done), broken }
     },

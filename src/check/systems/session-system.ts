@@ -2,13 +2,18 @@
  * The model `session`: a machine for each session. A variant's steps are compared with the spec's. Time passes in half ticks,
  * until some ticks after a session is overdue, so the number of states is finite.
  */
-import { sessionInvariants, sessionStepInvariants } from '../../../spec/session/session-invariants.js'
+import {
+  type Session,
+  sessionInvariants,
+  type Sessions,
+  sessionStepInvariants,
+} from '../../../spec/session/session-invariants.js'
 import {
   sessionMachine,
   type SessionContext,
   type SessionInput,
 } from '../../../spec/session/session-machine.js'
-import type { Session, Sessions, SessionSettings } from '../../../spec/session/session-model.js'
+import type { SessionSettings } from '../../../spec/session/timeouts.js'
 import { type Variant } from '../../../spec/variants/variant.js'
 import type { PureState } from '../../core/machine/compile-pure.js'
 import { Coverage } from '../coverage/coverage.js'

@@ -1,10 +1,6 @@
 /** Checks a trace file for `zoospec trace check`: accepts it, or reports the first event that no rule allows. */
 import type { AbstractService } from '../../../spec/service/abstract-service.js'
-import type { ServiceEvent } from '../../../spec/service/service-events.js'
-import type { Service } from '../../../spec/service/service-state.js'
 import { TraceFormatError } from '../../server/trace/trace-codec.js'
-import { compilePure, type PureMachine } from '../../core/machine/compile-pure.js'
-import { withOneState } from '../../core/machine/compile-steady.js'
 import { explain, explainJson } from './format-rejection.js'
 import { validateTrace, type Verdict } from './validate-trace.js'
 
@@ -26,7 +22,7 @@ export async function traceCheckWith(
     options.write(`${options.json ? JSON.stringify(json) : text}\n`)
   let verdict: Verdict
   try {
-    verdict = await validateTrace(compiledService(service), lines, options.progress)
+    verdict = await validateTrace(service, lines, options.progress)
   } catch (error) {
     if (!(error instanceof TraceFormatError)) throw error
     const { line, message } = error
@@ -52,31 +48,4 @@ export async function traceCheckWith(
   }
   print({ accepted: true, events, ...reached }, `accepted: ${events} events${summary}`)
   return 0
-}
-
-/**
- * The spec's service with a compiled machine, for millions of steps. xstate's own machine explains the steps that no rule allows.
- * A faster service with the same results.
- */
-function compiledService(service: AbstractService): AbstractService {
-  const one = withOneState(service.machine)
-  if (one === null) return service
-  const machine = compilePure(one) as unknown as PureMachine<Service, ServiceEvent>
-  const [only] = machine.values
-  return {
-    ...service,
-    step(state, event) {
-      const taken = machine.step(only!, state, event)
-      if (taken === null) return service.step(state, event)
-      const { actions, rules } = taken.transition
-      const { outputs, rules: decided } = taken.context
-      return {
-        ok: true,
-        state: taken.context,
-        outputs,
-        rules: decided,
-        transition: `${event.type}:${actions[0] ?? ''}:${rules[0] ?? ''}`,
-      }
-    },
-  }
 }

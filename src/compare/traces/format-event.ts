@@ -76,12 +76,18 @@ export function formatEvent(event: ServiceEvent): string {
     case 'serve':
     case 'disconnect':
     case 'abandon':
+    case 'moved':
       return `${event.type} connection ${event.connection}`
     case 'expire':
     case 'giveUp':
+    case 'report':
       return `${event.type} session ${formatHex(event.session)}`
     case 'reap':
       return `reap ${event.path}`
+    case 'skip':
+      return `skip to zxid ${formatHex(event.zxid)}`
+    case 'restart':
+      return 'restart'
     case 'tick':
       return 'time passes'
   }

@@ -3,11 +3,12 @@
  * spec serves such a write on an invented connection; it must have the transaction's result, and it triggers watches here.
  */
 import { CreateMode, type MultiOp, type Request, type SessionId } from '../../../spec/vocabulary/index.js'
-import type { AbstractService, Step } from '../../../spec/service/abstract-service.js'
+import type { Step } from '../../../spec/service/abstract-service.js'
 import type { ServiceOutput } from '../../../spec/service/service-events.js'
 import type { Connection, Service, Session } from '../../../spec/service/service-state.js'
 import { passwordOf } from '../../../spec/session/password.js'
 import type { Txn } from '../../core/tree/txn.js'
+import type { ServiceDriver } from '../service-driver.js'
 import { formatError } from './format-event.js'
 import { idleSession } from './recovered-state.js'
 import type { Commit } from './trace-inputs.js'
@@ -26,18 +27,12 @@ const reconfig: Request = {
 
 /** Applies a write of another server's client. The leader has checked permissions and quotas. */
 export function writeElsewhere(
-  service: AbstractService,
-  state: Service,
+  driver: ServiceDriver,
   { zxid, time: now, session, txn, err, configuration }: Commit & { readonly txn: Txn },
 ): Step {
-  if (txn.op === 'createSession') return createElsewhere(service, state, session, txn.timeOut, now)
-  if (txn.op === 'deleteContainer') return service.step(state, { type: 'reap', path: txn.path, now })
-  const known = state.sessions.get(session)
-  if (txn.op === 'closeSession' && known !== undefined) {
-    // The leader has decided whether its client closed the session or it expired.
-    const ending = put(state, { ...known, givenUp: true })
-    return service.step(ending, { type: 'expire', session, now })
-  }
+  const { state } = driver
+  if (txn.op === 'createSession') return createElsewhere(driver, session, txn.timeOut, now)
+  if (txn.op === 'deleteContainer') return driver.tryStep(state, { type: 'reap', path: txn.path, now })
   // SESSION-51: a client may have ended a session that was over already.
   if (hasFailed(txn) || txn.op === 'closeSession') {
     const history = { zxid, time: now, session, err: err ?? 0, tree: state.tree, before: null }
@@ -51,7 +46,7 @@ export function writeElsewhere(
   const settings = { ...state.settings, enforceQuota: false, reconfigEnabled: true }
   const joined = { ...state, settings, connections: new Map(state.connections).set(elsewhere, asking) }
   const serve = { type: 'serve', connection: elsewhere, now } as const
-  const step = service.step(joined, configuration === undefined ? serve : { ...serve, configuration })
+  const step = driver.tryStep(joined, configuration === undefined ? serve : { ...serve, configuration })
   if (!step.ok) return step
   const refusal = step.outputs.map(errorIn).find((each) => each !== 0)
   if (refusal !== undefined)
@@ -74,15 +69,10 @@ function errorIn(output: ServiceOutput): number {
 }
 
 /** A client whose session was renewed here before its creation arrived keeps its connection. */
-function createElsewhere(
-  service: AbstractService,
-  state: Service,
-  id: SessionId,
-  timeOut: number,
-  now: number,
-): Step {
+function createElsewhere(driver: ServiceDriver, id: SessionId, timeOut: number, now: number): Step {
+  const { state } = driver
   const earlier = state.sessions.get(id)
-  const step = service.step(
+  const step = driver.tryStep(
     { ...state, connections: new Map() },
     {
       type: 'connect',
@@ -99,37 +89,9 @@ function createElsewhere(
   return { ...step, outputs: [], state: put({ ...step.state, connections: state.connections }, session) }
 }
 
-/** SESSION-53: applies the leader's reply about a session that a client of this server continues. */
-export function applyRevalidation(
-  state: Service,
-  id: SessionId,
-  isAlive: boolean,
-  timeOut: number,
-  now: number,
-): Service {
-  const known = state.sessions.get(id)
-  if (!isAlive) return known === undefined ? state : put(state, { ...known, givenUp: true })
-  return known === undefined ? put(state, idleSession(id, timeOut, now)) : state
-}
-
-/** SERVICE-14: another server has received requests of a session. An expired session stays expired. */
-export function renewSession(state: Service, id: SessionId, timeOut: number, now: number): Service {
-  const known = state.sessions.get(id)
-  if (known === undefined || known.givenUp) return state
-  return put(state, { ...known, timeOut, heard: Math.max(known.heard, now) })
-}
-
-/** SESSION-51, SESSION-52: a write of a moved session changes nothing, and its connection gets no more output. */
-export function refuseMovedWrite(
-  state: Service,
-  { zxid, time, session, err = 0 }: Commit,
-  connection: Connection,
-): Service {
-  const connections = new Map(state.connections)
-  connections.set(connection.id, { ...connection, waiting: connection.waiting.slice(1) })
-  const history = { zxid, time, session, err, tree: state.tree, before: null }
-  return { ...state, now: time, zxid, connections, history, outputs: [], rules: ['SESSION-51'] }
-}
+/** SESSION-53: the leader can confirm a session whose creation has not reached this server. */
+export const withSession = (state: Service, id: SessionId, timeOut: number, now: number): Service =>
+  state.sessions.has(id) ? state : put(state, idleSession(id, timeOut, now))
 
 function put(state: Service, session: Session): Service {
   return { ...state, sessions: new Map(state.sessions).set(session.id, session) }
@@ -142,8 +104,6 @@ function hasFailed(txn: Txn): boolean {
 /** A client's request that results in a transaction, with full paths and the existing versions. */
 function rebuildRequest(txn: Txn): Request {
   switch (txn.op) {
-    case 'closeSession':
-      return { op: 'closeSession' }
     case 'setACL':
       return { op: 'setACL', path: txn.path, acl: txn.acl, version: txn.version - 1 }
     case 'multi':

@@ -1,4 +1,5 @@
 /** Converts the recovered state in a server's `start` event to an initial state of the spec's service. */
+import { newRecord } from '../../../spec/service/step-session.js'
 import { passwordOf } from '../../../spec/session/password.js'
 import type { Session } from '../../../spec/service/service-state.js'
 import type { Tree } from '../../../spec/tree/tree-types.js'
@@ -20,8 +21,7 @@ export function recovered({ zxid, sessions, nodes }: Extract<Input, { type: 'sta
 
 /** A session without a connection, whose timeout begins now. */
 export function idleSession(id: SessionId, timeOut: number, now: number): Session {
-  const passwd = passwordOf(id)
-  return { id, passwd, timeOut, created: timeOut, heard: now, connection: null, givenUp: false, seen: 0n }
+  return newRecord(id, passwordOf(id), timeOut, now)
 }
 
 /** Whether a server has recovered the tree that it had, in any order. */

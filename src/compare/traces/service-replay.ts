@@ -4,32 +4,28 @@
  */
 import type { AbstractService, Step } from '../../../spec/service/abstract-service.js'
 import { isUnproved, isWriteRequest } from '../../../spec/service/serve-requests.js'
-import type {
-  Asked,
-  ConnectionId,
-  ServiceEvent,
-  ServiceOutput,
-} from '../../../spec/service/service-events.js'
-import type { Service } from '../../../spec/service/service-state.js'
+import type { Asked, ConnectionId, ServiceOutput } from '../../../spec/service/service-events.js'
 import type { Settings } from '../../../spec/tree/tree-types.js'
+import { endsSession, ServiceDriver, type TakenStep } from '../service-driver.js'
 import { ExpectedOutputs, type Mismatch, explainUnwatched } from './expected-output.js'
 import { formatEvent, formatOutput } from './format-event.js'
 import { Rejected } from './rejection.js'
 import type { Coverage } from './rule-coverage.js'
 
-export class ServiceReplay {
-  /** After the events so far. */
-  state: Service
+export class ServiceReplay extends ServiceDriver {
   /** When the event happened that is replayed. */
   time = 0
   readonly expected = new ExpectedOutputs()
 
   constructor(
-    readonly service: AbstractService,
+    service: AbstractService,
     settings: Settings,
     private readonly coverage?: Coverage,
   ) {
-    this.state = service.initial(settings)
+    super(service, service.initial(settings), {
+      stepped: (step, before, event) => this.expect(step, endsSession(before, event)),
+      refused: (rule, why, event) => this.reject(rule, `${formatEvent(event)}: ${why}`),
+    })
   }
 
   /** Starts the server with its recovered state. */
@@ -38,15 +34,15 @@ export class ServiceReplay {
     this.expected.clear()
   }
 
-  step(event: ServiceEvent, unordered = false): void {
-    this.taken(this.service.step(this.state, event), () => formatEvent(event), unordered)
+  /** Adopts the step of another server's write. `what` names it. */
+  adopt(step: Step, what: string): void {
+    if (!step.ok) return this.reject(step.rule, `${what}: ${step.why}`)
+    this.state = step.state
+    this.expect(step, false)
   }
 
-  /** Adopts a step that was computed elsewhere. `what` names it. */
-  taken(step: Step, what: () => string, unordered: boolean): void {
-    if (!step.ok) return this.reject(step.rule, `${what()}: ${step.why}`, this.possible())
+  private expect(step: TakenStep, unordered: boolean): void {
     this.coverage?.record(step)
-    this.state = step.state
     this.expected.add(step.outputs, step.rules, unordered)
   }
 

@@ -15,7 +15,7 @@ import { isSame } from './compare-outputs.js'
 import type { Coverage } from './rule-coverage.js'
 import type { TraceEvent } from '../../server/trace/trace-event.js'
 import type { Txn } from '../../core/tree/txn.js'
-import { renewSession, refuseMovedWrite, applyRevalidation, writeElsewhere } from './other-servers.js'
+import { withSession, writeElsewhere } from './other-servers.js'
 import { type Commit, decided, type Input, readInput } from './trace-inputs.js'
 import { isSameTree, recovered } from './recovered-state.js'
 import { Rejected, type Rejection } from './rejection.js'
@@ -98,7 +98,7 @@ export class ServiceValidator {
         return this.renewed(input)
       case 'heard':
         for (const { session, timeOut } of input.sessions)
-          this.replay.state = renewSession(this.state, session, timeOut, this.replay.time)
+          this.replay.step({ type: 'report', session, timeOut, now: this.replay.time })
         return
       case 'connected':
       case 'notification':
@@ -158,7 +158,8 @@ export class ServiceValidator {
       )
     this.handshakes.delete(connection)
     const { sessionId, timeOut } = handshake.input.request
-    this.replay.state = applyRevalidation(this.state, sessionId, isAlive, timeOut, this.replay.time)
+    if (isAlive) this.replay.state = withSession(this.state, sessionId, timeOut, this.replay.time)
+    else this.replay.giveUp(sessionId)
     this.replay.step({ ...handshake.input, grant: noGrant, now: this.replay.time })
     if (handshake.isGone) this.disconnect(connection)
   }
@@ -173,9 +174,8 @@ export class ServiceValidator {
     }
     for (const connection of this.state.connections.values())
       if (isAlive && connection.session === session) this.superseded.add(connection.id)
-    this.replay.state = isAlive
-      ? renewSession(this.state, session, timeOut, this.replay.time)
-      : applyRevalidation(this.state, session, false, timeOut, this.replay.time)
+    if (isAlive) this.replay.step({ type: 'report', session, timeOut, now: this.replay.time })
+    else this.replay.giveUp(session)
   }
 
   private commit(input: Commit): void {
@@ -193,7 +193,7 @@ export class ServiceValidator {
       this.replay.reject('SERVICE-20', `zxid ${formatHex(zxid)} follows ${formatHex(last)}`, [
         `a write with zxid ${formatHex(next)}`,
       ])
-    if (next !== last + 1n) this.replay.state = { ...this.state, zxid: next - 1n }
+    this.replay.skipTo(next - 1n)
   }
 
   private applyWrite(input: Commit): void {
@@ -205,7 +205,7 @@ export class ServiceValidator {
         // The trace may lack the `giveUp` event.
         if (this.state.sessions.get(session)?.givenUp === false)
           this.replay.step({ type: 'giveUp', session, now })
-        return this.replay.step({ type: 'expire', session, now }, true)
+        return this.replay.step({ type: 'expire', session, now })
       case 'reap':
         return this.replay.step({ type: 'reap', path: input.path, now })
       case 'elsewhere':
@@ -215,15 +215,15 @@ export class ServiceValidator {
     }
   }
 
-  private compareResult({ zxid, err }: Commit): void {
+  private compareResult({ zxid, err, isMoved }: Commit): void {
     const { history, rules } = this.state
     if (history?.zxid !== zxid)
       return this.replay.reject('SERVICE-20', `zxid ${formatHex(zxid)} belongs to no write`)
-    if (err !== undefined && history.err !== err) {
+    if (err !== undefined && isMoved !== true && history.err !== err) {
       const rule = rules.find((id) => !id.startsWith('SERVICE-')) ?? rules[0] ?? 'SERVICE-22'
       this.replay.reject(rule, `the write returned ${formatError(err)}`, [formatError(history.err)])
     }
-    this.replay.state = { ...this.state, history: { ...history, before: null } } // earlier trees are not needed
+    this.replay.dropHistory()
   }
 
   private createSession(input: Commit & { readonly cause: 'createSession' }): void {
@@ -243,12 +243,15 @@ export class ServiceValidator {
   private writeElsewhere(input: Commit & { readonly txn: Txn }): void {
     this.requireEnsemble('SERVICE-12', 'commits a write of another server')
     const { txn, session, zxid } = input
-    const step = writeElsewhere(this.replay.service, this.state, input)
-    this.replay.taken(
-      step,
-      () => `${txn.op} ${formatHex(zxid)} of another server's client`,
-      txn.op === 'closeSession',
-    )
+    if (txn.op === 'closeSession' && this.state.sessions.has(session)) {
+      // The leader has decided whether its client closed the session or it expired.
+      this.replay.giveUp(session)
+      this.replay.step({ type: 'expire', session, now: input.time })
+    } else
+      this.replay.adopt(
+        writeElsewhere(this.replay, input),
+        `${txn.op} ${formatHex(zxid)} of another server's client`,
+      )
     this.replayEarlyExpiry(session)
   }
 
@@ -279,10 +282,9 @@ export class ServiceValidator {
     }
     if (input.isMoved === true) return this.refuseMoved(input, connection)
     if (input.err === ErrorCode.BadArguments) this.allowTooLong(connection)
-    const unordered = waiting.request.op === 'closeSession'
     const serve = { type: 'serve', connection: id, now: input.time } as const
     const isReconfig = waiting.request.op === 'reconfig'
-    this.replay.step(isReconfig ? { ...serve, configuration: decided(input) } : serve, unordered)
+    this.replay.step(isReconfig ? { ...serve, configuration: decided(input) } : serve)
   }
 
   /** TREE-89: the connection's oldest write is refused, if it is long enough for that. */
@@ -305,19 +307,15 @@ export class ServiceValidator {
       const why = `session ${formatHex(connection.session)} is reported as moved, but no other server has renewed it`
       this.replay.reject('SESSION-51', why)
     }
-    this.replay.state = refuseMovedWrite(this.state, input, connection)
-    if (connection.life === 'gone') return
-    this.disconnect(connection.id)
-    this.replay.expected.add([{ type: 'closed', connection: connection.id }], ['SESSION-52'], false)
+    if (connection.life === 'open') this.replay.expected.forget(connection.id)
+    this.replay.step({ type: 'moved', connection: connection.id, now: input.time })
   }
 
   private disconnect(connection: ConnectionId): void {
     this.replay.expected.forget(connection)
     const handshake = this.handshakes.get(connection)
     if (handshake !== undefined) handshake.isGone = true
-    else if (this.state.connections.get(connection)?.life === 'open') {
-      this.replay.step({ type: 'disconnect', connection, now: this.replay.time })
-    }
+    else this.replay.disconnect(connection, this.replay.time)
   }
 }
 

@@ -8,4 +8,7 @@ export const beyond: Readonly<Record<string, string>> = {
   'connect:openLocalSession:SESSION-90': 'a standalone server has no local sessions',
   'makeGlobal:makeGlobal:SESSION-96': 'a standalone server has no local sessions',
   'serve:refuseToOwn:SESSION-97': 'a standalone server has no local sessions',
+  'skip:skipZxids:SERVICE-20': 'a standalone server has no epochs',
+  'report:touchElsewhere:SESSION-54': 'a standalone server gets no reports',
+  'moved:refuseMoved:SESSION-52': "a standalone server's sessions don't move",
 }

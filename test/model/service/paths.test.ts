@@ -105,6 +105,22 @@ test.serial(
     take({ type: 'reap', path: '/nothing', now: 9000 })
     t.is(state.tree, before)
     t.is(state.zxid, 3n)
+    t.false(service.step(state, { type: 'skip', zxid: 2n, now: 9000 }).ok)
+    take({ type: 'skip', zxid: 7n, now: 9000 })
+    take({
+      type: 'connect',
+      connection: 2,
+      request: hello,
+      address: '',
+      grant: { ...grant, sessionId: 6n },
+      now: 9000,
+    })
+    take({ type: 'report', session: 6n, timeOut: 5000, now: 9500 })
+    t.like(state.sessions.get(6n), { timeOut: 5000, heard: 9500, connection: 2 })
+    t.false(service.step(state, { type: 'moved', connection: 2, now: 9500 }).ok)
+    take(ask(2, 'create /a'))
+    take({ type: 'moved', connection: 2, now: 9500 })
+    t.deepEqual([state.zxid, state.tree, state.outputs], [9n, before, [{ type: 'closed', connection: 2 }]])
     for (const scenario of ofMembers)
       await runScenario(scenario, new SpecWorld(service, defaultSettings, (step) => alone.record(step)))
     t.deepEqual(

@@ -3,13 +3,14 @@
  * with the transcript up to there. The core has no tracer, so it takes its fast path for reads.
  */
 import type { SteppedService } from '../../../spec/service/abstract-service.js'
-import type { ServiceEvent } from '../../../spec/service/service-events.js'
+import type { ServiceOutput } from '../../../spec/service/service-events.js'
 import type { Service } from '../../../spec/service/service-state.js'
 import { passwordOf } from '../../../spec/session/password.js'
 import type { Settings } from '../../../spec/tree/tree-types.js'
 import type { ConnectRequest, Id, Request } from '../../../spec/vocabulary/index.js'
 import { Client } from '../../../src/client/recording-client.js'
 import { parseRequest } from '../../../src/compare/scenario/scenario-command.js'
+import { ServiceDriver } from '../../../src/compare/service-driver.js'
 import type { ServerConfig } from '../../../src/server/config/config.js'
 import type { ServerCore } from '../../../src/server/core.js'
 import { Bench } from '../../support/bench.js'
@@ -50,22 +51,24 @@ interface Connection {
 }
 
 export class Lockstep {
-  state: Service
+  private readonly driver: ServiceDriver
   private readonly bench: Bench
   private readonly connections: Connection[] = []
   private readonly names = new Map<bigint, string>()
   private readonly transcript: string[] = []
 
   /** @param settings the spec's form of `config` */
-  constructor(
-    private readonly service: SteppedService,
-    settings: Settings,
-    config: Partial<ServerConfig> = {},
-  ) {
+  constructor(service: SteppedService, settings: Settings, config: Partial<ServerConfig> = {}) {
     const { tickTime, minSessionTimeout, maxSessionTimeout } = settings
     const release = settings.existsNeedsRead === true ? '3.9' : null
     this.bench = new Bench({ tickTime, minSessionTimeout, maxSessionTimeout, release, ...config })
-    this.state = service.initial(settings, { now: this.bench.now })
+    this.driver = new ServiceDriver(service, service.initial(settings, { now: this.bench.now }), {
+      stepped: ({ outputs }) => this.expect(outputs),
+    })
+  }
+
+  get state(): Service {
+    return this.driver.state
   }
 
   get core(): ServerCore {
@@ -127,7 +130,7 @@ export class Lockstep {
     this.names.set(client.sessionId, name)
     const grant = { sessionId: client.sessionId, passwd: passwordOf(client.sessionId) }
     const { now } = this.bench
-    this.step({
+    this.driver.step({
       type: 'connect',
       connection: id,
       request,
@@ -145,10 +148,9 @@ export class Lockstep {
       this.transcript.push(`${name}: ${typeof each === 'string' ? each : JSON.stringify(each)}`)
       const request = typeof each === 'string' ? parseRequest(each) : each
       void client.request(request)
-      if (this.state.connections.get(id)?.life !== 'open') continue
+      if (!this.driver.isOpen(id)) continue
       unanswered.push(request.op)
-      this.step({ type: 'request', connection: id, xid: 1, request, now })
-      this.step({ type: 'serve', connection: id, now })
+      this.driver.call(id, 1, request, now)
     }
     this.exchange(connection)
   }
@@ -158,7 +160,7 @@ export class Lockstep {
     client.ended()
     expected.push({ type: 'closed' })
     this.core.connectionClosed(id)
-    this.step({ type: 'disconnect', connection: id, now: this.bench.now })
+    this.driver.step({ type: 'disconnect', connection: id, now: this.bench.now })
   }
 
   /** Delivers a client's bytes, syncs the log, and delivers the server's output. */
@@ -175,11 +177,8 @@ export class Lockstep {
     }
   }
 
-  private step(event: ServiceEvent): void {
-    const step = this.service.step(this.state, event)
-    if (!step.ok) throw new Error(`${event.type}: ${step.why} (${step.rule})`)
-    this.state = step.state
-    for (const output of step.outputs) {
+  private expect(outputs: readonly ServiceOutput[]): void {
+    for (const output of outputs) {
       const { expected, unanswered } = this.connections[output.connection - 1]!
       expected.push(output.type === 'reply' ? { ...output, op: unanswered.shift()! } : output)
     }

@@ -6,6 +6,7 @@ import type { SteppedService, Step } from '../../../spec/service/abstract-servic
 import { readOnlyService } from '../../../spec/service/standard-service.js'
 import { passwordOf } from '../../../spec/session/password.js'
 import type { Command } from '../../../src/compare/scenario/scenario-command.js'
+import { ServiceDriver } from '../../../src/compare/service-driver.js'
 import type { Seen } from './format-reply.js'
 import { SessionNaming } from './session-names.js'
 import { scenarioStart, withSetting } from './scenario-settings.js'
@@ -15,15 +16,13 @@ import type { WorldOutput, World } from './scenario-world.js'
 type OnStep = (step: Step, before: Service, event: ServiceEvent) => void
 
 export class SpecWorld implements World {
-  state: Service
   readonly start = undefined as number | undefined
   /** Names of sessions in the order in which they should expire, where the rules allow several. */
   expiryOrder: readonly string[] = []
   private readonly naming = new SessionNaming()
   private now = scenarioStart
   private settings: Settings
-  /** The current service. */
-  private service: SteppedService
+  private driver: ServiceDriver
   private readonly onStep: OnStep | undefined
   private readonly current = new Map<string, ConnectionId>()
   private readonly clients = new Map<ConnectionId, string>()
@@ -38,10 +37,13 @@ export class SpecWorld implements World {
     settings: Settings,
     onStep?: OnStep,
   ) {
-    this.service = whole
     this.onStep = onStep
     this.settings = settings
-    this.state = whole.initial(settings, { now: this.now })
+    this.driver = this.drive(whole)
+  }
+
+  get state(): Service {
+    return this.driver.state
   }
 
   get names(): ReadonlyMap<bigint, string> {
@@ -60,22 +62,22 @@ export class SpecWorld implements World {
     switch (command.type) {
       case 'set':
         this.settings = withSetting(this.settings, command.key, command.value)
-        this.state = this.service.initial(this.settings, { now: this.now })
+        this.driver = this.drive(this.driver.service)
         return
       case 'connect':
         return this.connect(command)
       case 'disconnect':
-        this.disconnect(this.connectionOf(command.client))
+        this.driver.disconnect(this.connectionOf(command.client), this.now)
         return
       case 'request': {
         const connection = this.connectionOf(command.client)
-        if (this.state.connections.get(connection)?.life !== 'open') return // its client can't send anything
+        if (!this.driver.isOpen(connection)) return // its client can't send anything
         const xid = ++this.xid
         this.operations.get(connection)!.push(command.request.op)
-        this.step({ type: 'request', connection, xid, request: command.request, now: this.now })
-        for (const event of this.service.allowed(this.state, this.now))
-          if (event.type === 'makeGlobal') this.step(event)
-        this.step({ type: 'serve', connection, now: this.now })
+        this.driver.step({ type: 'request', connection, xid, request: command.request, now: this.now })
+        for (const event of this.driver.service.allowed(this.state, this.now))
+          if (event.type === 'makeGlobal') this.driver.step(event)
+        this.driver.step({ type: 'serve', connection, now: this.now })
         return
       }
       case 'wait':
@@ -83,11 +85,11 @@ export class SpecWorld implements World {
         this.endOverdue()
         return
       case 'reap':
-        for (const event of this.service.allowed(this.state, this.now))
-          if (event.type === 'reap') this.step(event)
+        for (const event of this.driver.service.allowed(this.state, this.now))
+          if (event.type === 'reap') this.driver.step(event)
         return
       case 'restart':
-        return this.restart(this.service)
+        return this.restart(this.driver.service)
       case 'lose-quorum':
         return this.restart(readOnlyService)
       case 'find-quorum':
@@ -102,7 +104,7 @@ export class SpecWorld implements World {
     this.operations.set(connection, [])
     const asked = command.session === undefined ? 0n : this.naming.of(command.session)
     const grant = (0x100n << 48n) + ++this.sessions
-    this.step({
+    this.driver.step({
       type: 'connect',
       connection,
       address: '127.0.0.1',
@@ -120,44 +122,37 @@ export class SpecWorld implements World {
     if (this.state.sessions.has(grant)) this.naming.given(command.client, grant)
   }
 
-  private disconnect(connection: ConnectionId): void {
-    if (this.state.connections.get(connection)?.life !== 'open') return
-    this.step({ type: 'disconnect', connection, now: this.now })
-  }
-
   /** Ends the sessions that are overdue. */
   private endOverdue(): void {
-    this.step({ type: 'tick', now: this.now })
-    for (const event of this.service.allowed(this.state, this.now))
-      if (event.type === 'giveUp') this.step(event)
-    const ending = this.service.allowed(this.state, this.now).filter((event) => event.type === 'expire')
+    this.driver.step({ type: 'tick', now: this.now })
+    for (const event of this.driver.service.allowed(this.state, this.now))
+      if (event.type === 'giveUp') this.driver.step(event)
+    const ending = this.driver.service
+      .allowed(this.state, this.now)
+      .filter((event) => event.type === 'expire')
     const rank = ({ session }: { session: bigint }): number =>
       this.expiryOrder.indexOf(this.names.get(session) ?? '')
-    for (const event of ending.sort((a, b) => rank(a) - rank(b))) this.step(event)
+    for (const event of ending.sort((a, b) => rank(a) - rank(b))) this.driver.step(event)
   }
 
   /** Starts another server, or the same one again, with the data on disk. */
   private restart(service: SteppedService): void {
     this.now++ // a restart takes a moment
-    const { tree, zxid } = this.state
-    const sessions = new Map(
-      [...this.state.sessions.values()]
-        .filter(({ isLocal }) => isLocal !== true) // SESSION-93, SERVICE-84
-        .map((each) => [each.id, { ...each, timeOut: each.created, heard: this.now, connection: null }]),
-    )
-    for (const { id, life } of this.state.connections.values()) {
-      if (life === 'open') this.tell({ type: 'closed', connection: id })
-    }
-    this.service = service
-    this.state = service.initial(this.settings, { now: this.now, tree, zxid, sessions })
+    const restarting = this.drive(this.whole, this.state)
+    restarting.step({ type: 'restart', now: this.now })
+    this.driver = this.drive(service, restarting.state)
   }
 
-  private step(event: ServiceEvent): void {
-    const step = this.service.step(this.state, event)
-    if (!step.ok) throw new Error(`${event.type}: ${step.why} (${step.rule})`)
-    this.onStep?.(step, this.state, event)
-    this.state = step.state
-    for (const output of step.outputs) this.tell(output)
+  private drive(
+    service: SteppedService,
+    state = service.initial(this.settings, { now: this.now }),
+  ): ServiceDriver {
+    return new ServiceDriver(service, state, {
+      stepped: (step, before, event) => {
+        this.onStep?.(step, before, event)
+        for (const output of step.outputs) this.tell(output)
+      },
+    })
   }
 
   private tell(output: ServiceOutput): void {

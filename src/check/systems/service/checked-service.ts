@@ -12,7 +12,7 @@ import type { Coverage } from '../../coverage/coverage.js'
 import { coveredSteady } from '../../coverage/covered-steps.js'
 import { MachineFailure } from '../../coverage/pure-steps.js'
 import type { Invariant } from '../../model/model.js'
-import { accessByMachines } from '../varied/by-acl.js'
+import { accessByMachines } from '../varied/varied-machines.js'
 import { ImpossibleStep } from '../varied/by-tree.js'
 import { comparisons, variedService } from '../varied/varied-service.js'
 import { unexcused } from '../replaced-rules.js'
@@ -29,6 +29,7 @@ import {
   serviceDifferences,
   type Sides,
 } from './service-differences.js'
+import { checkSessions, sessionStatements } from './sessions.js'
 import { replyIn, servedIn, type Taken } from './taken.js'
 import { findChanges } from './tree-changes.js'
 
@@ -41,6 +42,12 @@ const restated: Readonly<Record<string, string>> = {
   'SERVICE-14': 'SESSION-25',
   'SERVICE-44': 'WATCHER-81',
   'WATCHER-36': 'WATCHER-80',
+}
+
+/** A variant that replaces one of these rules may end a session early, or take an end back (SESSION-83). */
+const lifting: Readonly<Record<string, readonly string[]>> = {
+  'SESSION-81': ['SERVICE-56'],
+  'SESSION-83': ['SERVICE-52', 'SERVICE-55', 'SERVICE-56', 'SESSION-41', 'SESSION-46'],
 }
 
 export class CheckedService {
@@ -74,6 +81,7 @@ export class CheckedService {
     this.own = ownStepInvariants(variant)
     this.statements = [
       ...guarantees,
+      ...sessionStatements,
       takesEffect,
       ...watchStatements,
       ...permissionStatements,
@@ -140,6 +148,7 @@ export class CheckedService {
     const changes = findChanges(before, after)
     const broken = [
       ...brokenGuarantees(taken),
+      ...checkSessions(taken).filter(({ rule }) => !lifting[rule]?.some((each) => this.replaces(each))),
       ...checkNotifications(taken, changes, this.submodels, !isNew),
       ...(isNew ? checkBookkeeping({ before, after, changes, zxid, settings }) : []),
     ]

@@ -2,7 +2,7 @@
 import type { Evaluate, Evaluation } from '../../../../spec/tree/tree-types.js'
 import type { Variant } from '../../../../spec/variants/variant.js'
 import type { Request } from '../../../../spec/vocabulary/index.js'
-import { accessByMachines } from '../varied/by-acl.js'
+import { accessByMachines } from '../varied/varied-machines.js'
 import { bookkeepingStatements, checkBookkeeping } from '../service/bookkeeping.js'
 import { checkPermissions, findReads, findWrites, permissionStatements } from '../service/permissions.js'
 import { findChanges } from '../service/tree-changes.js'

@@ -12,7 +12,7 @@ import { ErrorCode } from '../../../../spec/vocabulary/index.js'
 import { MachineFailure } from '../../coverage/pure-steps.js'
 import { formatRequest } from '../tree/format-tree.js'
 import { type Evaluators, treeDifferences } from '../tree/tree-differences.js'
-import { accessByMachines } from './by-acl.js'
+import { accessByMachines } from './varied-machines.js'
 import { changes, type Observers, report, variedMachine } from './varied-steps.js'
 
 /** The machine doesn't decide a request, or grants one that can't take effect, such as the deletion of a missing znode. */
@@ -76,12 +76,10 @@ export function evaluateByMachines(
     return applyUnchecked(asked, rule)
   }
 
-  const permission = isPermitted && { isPermitted }
   // Both sides have the variant's access control, which reports its own differences.
   const sides: Evaluators = {
-    variant: (tree, request, by, at, settings) =>
-      evaluate({ tree, request, by, at, settings, ...permission }),
-    spec: (...args) => evaluateBy((kind, asked) => findRefusal(kind, { ...asked, ...permission }), ...args),
+    variant: (tree, request, by, at, settings) => evaluate({ tree, request, by, at, settings, isPermitted }),
+    spec: (...args) => evaluateBy((kind, asked) => findRefusal(kind, { ...asked, isPermitted }), ...args),
   }
   return (tree, request, by, at, settings) => {
     const args: Parameters<Evaluate> = [tree, request, by, at, withAcl(settings)]

@@ -1,10 +1,14 @@
 /** The service over a variant's machines of the tree, of access control, of watches and of sessions, for any settings. */
+import { accessControl } from '../../../../spec/tree/access-control.js'
 import { permissionMachine } from '../../../../spec/acl/permission-machine.js'
 import { abstractService } from '../../../../spec/service/abstract-service.js'
 import type { ServiceMachine } from '../../../../spec/service/service-machine.js'
-import { serviceMachine, standardSubmodels as spec } from '../../../../spec/service/standard-service.js'
+import {
+  compose,
+  serviceMachine,
+  standardSubmodels as spec,
+} from '../../../../spec/service/standard-service.js'
 import type { Submodels } from '../../../../spec/service/submodels.js'
-import { sessionMachine } from '../../../../spec/session/session-machine.js'
 import { treeMachine } from '../../../../spec/tree/tree-machine.js'
 import type { Variant } from '../../../../spec/variants/variant.js'
 import { watchTables38Machine } from '../../../../spec/watcher/watch-tables-38-machine.js'
@@ -16,11 +20,10 @@ import { agree, openAlike } from '../session/session-differences.js'
 import type { Statement } from '../statements.js'
 import { sameDecision } from '../tree/tree-differences.js'
 import { sameTold, sameWatches } from '../watcher/watch-differences.js'
-import { accessByMachines, withPermissions } from './by-acl.js'
 import { submodelsWithRequests, withNewWrites } from './by-requests.js'
-import { withSessions } from './by-session.js'
 import { evaluateByMachines } from './by-tree.js'
 import { watchesByMachine } from './by-watches.js'
+import { variedAccess, variedSession } from './varied-machines.js'
 import { changes, type Observers } from './varied-steps.js'
 
 /** The statements of all differences that `onDifference` can get. */
@@ -42,27 +45,16 @@ export interface VariedService {
 
 export function variedService(variant: Variant | undefined, observers: Observers = {}): VariedService {
   if (variant === undefined) return { submodels: spec, machine: serviceMachine }
-  const access = accessByMachines(variant, observers)
-  const { withAcl } = access
+  const access = variedAccess(variant, observers)
   const changed: Submodels<Watches> = {
-    ...spec,
-    evaluate: changes(variant, treeMachine, permissionMachine)
-      ? evaluateByMachines(variant, observers, access)
-      : (tree, request, by, at, settings) => spec.evaluate(tree, request, by, at, withAcl(settings)),
-    mayHear: (change, identities, settings) => spec.mayHear(change, identities, withAcl(settings)),
-    authenticate: (scheme, auth, known, settings) =>
-      spec.authenticate(scheme, auth, known, withAcl(settings)),
+    ...compose({ ...access, session: variedSession(variant, observers) }),
+    // The rules that a changed permission replaces are those of the tree's transitions.
+    ...(changes(variant, treeMachine, permissionMachine) && {
+      evaluate: evaluateByMachines(variant, observers, accessControl(access)),
+    }),
     ...(changes(variant, watchTablesMachine, watchTables38Machine) && watchesByMachine(variant, observers)),
   }
   const submodels = submodelsWithRequests(changed, variant.requests)
-  const parts = submodels as Submodels<unknown>
-  const machine = withPermissions(
-    withNewWrites(abstractService(parts).machine, variant.requests),
-    parts,
-    access,
-  )
-  return {
-    submodels,
-    machine: changes(variant, sessionMachine) ? withSessions(machine, parts, variant, observers) : machine,
-  }
+  const { machine } = abstractService(submodels as Submodels<unknown>)
+  return { submodels, machine: withNewWrites(machine, variant.requests) }
 }

@@ -1,6 +1,8 @@
 /** A variant's machine as a part of the service. */
-import type { AnyStateMachine, EventFrom } from 'xstate'
+import type { AnyStateMachine, ContextFrom, EventFrom } from 'xstate'
+import type { MachineState, Stepper } from '../../../../spec/notation/stepper.js'
 import type { Variant } from '../../../../spec/variants/variant.js'
+import type { PureStep } from '../../../core/machine/compile-pure.js'
 import type { Coverage } from '../../coverage/coverage.js'
 import { coveredMachine, uncountedMachine } from '../../coverage/covered-steps.js'
 import type { Broken } from '../statements.js'
@@ -34,6 +36,33 @@ export function variedMachine<Machine extends AnyStateMachine>(
     start(input: unknown, event: EventFrom<Machine>) {
       const { value, context } = initial(input)
       return step(value, context, event)
+    },
+  }
+}
+
+/** `input` is that of the machine's last start. */
+type Comparison<Machine extends AnyStateMachine> = (
+  before: MachineState<ContextFrom<Machine>> & { readonly input: unknown },
+  event: EventFrom<Machine>,
+  step: PureStep<ContextFrom<Machine>> | null,
+) => readonly Broken[]
+
+/** A variant's machine that reports the differences of each step; undefined if the variant doesn't change it. */
+export function comparedMachine<Machine extends AnyStateMachine>(
+  machine: Machine,
+  variant: Variant | undefined,
+  observers: Observers,
+  compare: Comparison<Machine>,
+): Stepper<Machine> | undefined {
+  if (!changes(variant, machine)) return undefined
+  const own = variedMachine(machine, variant, observers)
+  let input: unknown
+  return {
+    initial: (given) => own.initial((input = given)),
+    step(value, context, event) {
+      const step = own.step(value, context, event)
+      report(observers, () => compare({ value, context, input }, event, step))
+      return step
     },
   }
 }

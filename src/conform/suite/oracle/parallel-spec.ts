@@ -14,10 +14,11 @@ import { permits } from '../../../../spec/acl/acl-model.js'
 import type { AbstractService } from '../../../../spec/service/abstract-service.js'
 import { isToBeGlobal } from '../../../../spec/service/local-sessions.js'
 import type { Asked, ConnectionId, ServiceEvent } from '../../../../spec/service/service-events.js'
-import type { Service, Session } from '../../../../spec/service/service-state.js'
+import type { Service } from '../../../../spec/service/service-state.js'
 import { isWriteRequest } from '../../../../spec/service/serve-requests.js'
 import { ttlOf } from '../../../../spec/tree/owners.js'
 import type { Settings, Tree, Znode } from '../../../../spec/tree/tree-types.js'
+import { endsSession, ServiceDriver, type TakenStep } from '../../../compare/service-driver.js'
 import { ExpectedOutputs } from '../../../compare/traces/expected-output.js'
 import { formatHex } from '../../../core/tree/zxid.js'
 import { formatEvent } from '../../../compare/traces/format-event.js'
@@ -53,13 +54,15 @@ export class ParallelSpec {
   hasFailedWrite = false
   /** The requests since {@link begin}, in the order in which the target has served them. */
   readonly served: Served[] = []
-  private state: Service
+  private readonly driver: ServiceDriver
+  /** The last zxid that each session's client has been shown, or has named in its handshake. */
+  private readonly seen = new Map<bigint, Zxid>()
   private readonly firstTree: Tree
   /** The last write that was answered before the requests that are under way were sent. */
   private answered = 0n
 
   constructor(
-    private readonly service: AbstractService,
+    service: AbstractService,
     private readonly initial: InitialState,
     private readonly coverage?: Coverage,
   ) {
@@ -70,7 +73,16 @@ export class ParallelSpec {
       return [path, { ...node, ctime: time, mtime: time }]
     })
     this.firstTree = new Map([...service.initial(settings).tree, ...made])
-    this.state = service.initial(settings, { zxid, tree: this.firstTree, now: this.times.next() })
+    const first = service.initial(settings, { zxid, tree: this.firstTree, now: this.times.next() })
+    this.driver = new ServiceDriver(service, first, {
+      stepped: (step, before, event) => this.expect(step, before, event),
+      refused: (rule, why, event) =>
+        new DeviationError(rule, `impossible-step ${event.type}`, `${formatEvent(event)}: ${why}`),
+    })
+  }
+
+  private get state(): Service {
+    return this.driver.state
   }
 
   /** The last zxid that any client of the case has seen. */
@@ -90,28 +102,22 @@ export class ParallelSpec {
   ): void {
     const { sessionId = 0n, passwd = new Uint8Array(16) } = response ?? {}
     const { address } = this.initial
-    const { zxid } = this.state
-    if (left !== undefined) {
-      if (sessionId !== 0n) this.disconnect(left)
-      else this.changeSession(request.sessionId, { connection: null }) // SESSION-41: it is not harmed
-    }
-    this.step({
+    if (left !== undefined && sessionId !== 0n) this.disconnect(left)
+    this.driver.step({
       type: 'connect',
       connection,
       request,
       address,
       grant: { sessionId, passwd },
+      isMoving: left !== undefined,
+      isUnnumbered: true,
       now: this.now(),
     })
-    // No client sees the zxid of a session's creation, and a local session has none.
-    this.state = { ...this.state, zxid }
-    if (left !== undefined && sessionId === 0n) this.changeSession(request.sessionId, { connection: left })
-    this.changeSession(sessionId, { seen: request.lastZxidSeen })
+    this.seen.set(sessionId, request.lastZxidSeen)
   }
 
   disconnect(connection: ConnectionId): void {
-    if (this.state.connections.get(connection)?.life === 'open')
-      this.step({ type: 'disconnect', connection, now: this.now() })
+    this.driver.disconnect(connection, this.now())
     this.expected.forget(connection)
   }
 
@@ -119,10 +125,11 @@ export class ParallelSpec {
   request(connection: ConnectionId, xid: number, request: Asked, reply: Reply | undefined): void {
     if (request.op === 'deleteContainer' && (reply === undefined || reply.err === ErrorCode.Unimplemented))
       return this.refuseByClosing(connection, xid, reply !== undefined)
-    this.step({ type: 'request', connection, xid, request, now: this.now() })
+    this.driver.step({ type: 'request', connection, xid, request, now: this.now() })
     const { zxid = 0n, err } = reply ?? {}
     const { session } = this.state.connections.get(connection)!
-    if (isToBeGlobal(this.state, { session })) this.makeGlobal(session)
+    if (isToBeGlobal(this.state, { session }))
+      this.driver.step({ type: 'makeGlobal', session, isUnnumbered: true, now: this.now() })
     // SESSION-94
     const isLocalEnd = request.op === 'closeSession' && this.state.sessions.get(session)?.isLocal === true
     const isWrite = isWriteRequest(request) && !isLocalEnd
@@ -130,7 +137,7 @@ export class ParallelSpec {
       return this.serveLagging(connection, request, zxid)
     this.hasFailedWrite ||= isWrite && reply !== undefined && hasFailed(reply)
     if (zxid > 0n) this.adoptZxid(request, isWrite, zxid, err)
-    this.step({ type: 'serve', connection, now: this.now() }, request.op === 'closeSession')
+    this.driver.step({ type: 'serve', connection, now: this.now() })
   }
 
   /** Marks the time at which requests are sent, which a `sync` among them refers to. */
@@ -143,17 +150,15 @@ export class ParallelSpec {
   /** Expires the session of a silent client, with the zxid of that write if it is known. */
   expire(session: bigint, zxid: Zxid | undefined): void {
     if (zxid !== undefined) this.adoptDeletion(zxid, 'TREE-85', 'with the session of its owner')
-    // The client has been silent for a long time.
-    this.changeSession(session, { heard: -this.state.sessions.get(session)!.timeOut })
-    this.step({ type: 'giveUp', session, now: this.now() })
-    this.step({ type: 'expire', session, now: this.now() }, true)
+    this.driver.giveUp(session)
+    this.driver.step({ type: 'expire', session, now: this.now() })
   }
 
   /** Applies the target's deletion of a znode, with the zxid of that write if it is known. */
   reap(path: string, zxid: Zxid): void {
     this.adoptDeletion(zxid, 'SERVICE-60', 'when it is reaped')
     // The spec's clock only counts writes, so the wait for a time to live is added.
-    this.step({ type: 'reap', path, now: this.now() + this.ttlOf(path) })
+    this.driver.step({ type: 'reap', path, now: this.now() + this.ttlOf(path) })
   }
 
   /** TREE-87: when a znode's time to live ends; undefined if it has none. */
@@ -166,23 +171,13 @@ export class ParallelSpec {
 
   /** SERVICE-70: after a crash, the server still has everything that clients have seen, and their sessions. */
   restart(): void {
-    const { settings, tree, zxid } = this.state
-    const now = this.now()
-    const sessions = new Map(
-      [...this.state.sessions].map(([id, each]) => [
-        id,
-        { ...each, timeOut: each.created, heard: now, connection: null },
-      ]),
-    )
-    const restarted = this.service.initial(settings, { now, tree, zxid, sessions })
-    // After the crash of one server, the others may still lag behind.
-    this.state = { ...restarted, history: this.state.history }
+    this.driver.step({ type: 'restart', isPartial: true, now: this.now() })
     this.expected.clear()
   }
 
   /** The last write that a session's client was shown. */
   seenBy(session: bigint): Zxid {
-    return this.state.sessions.get(session)?.seen ?? 0n
+    return this.hasSession(session) ? (this.seen.get(session) ?? 0n) : 0n
   }
 
   /** A session is neither closed nor expired. */
@@ -210,7 +205,7 @@ export class ParallelSpec {
   }
 
   isOpen(connection: ConnectionId): boolean {
-    return this.state.connections.get(connection)?.life === 'open'
+    return this.driver.isOpen(connection)
   }
 
   /** SERVICE-20, SERVICE-24, SERVICE-30: a reply contains the zxid of the last write; the reply to a write, its own. */
@@ -226,14 +221,7 @@ export class ParallelSpec {
           ? `a ${err === ErrorCode.Ok ? '' : 'failed '}write has no zxid of its own`
           : 'a read returns older data than an earlier reply',
       )
-    this.state = { ...this.state, zxid: isWrite ? zxid - 1n : zxid }
-  }
-
-  /** SESSION-96: no client sees the zxid of this write. */
-  private makeGlobal(session: bigint): void {
-    const { zxid } = this.state
-    this.step({ type: 'makeGlobal', session, now: this.now() })
-    this.state = { ...this.state, zxid }
+    this.driver.skipTo(isWrite ? zxid - 1n : zxid)
   }
 
   /** The target's own deletions are writes too. Only the parent's Stat shows their zxids (TREE-50). */
@@ -246,14 +234,13 @@ export class ParallelSpec {
         [`the zxid of its deletion, ${formatHex(this.state.zxid + 1n)} or more`],
         `deleting a znode ${when} does not update its parent's pzxid`,
       )
-    this.state = { ...this.state, zxid: pzxid - 1n }
+    this.driver.skipTo(pzxid - 1n)
   }
 
   /** SERVICE-25: a read on a server that may lag behind, but not behind what its client has seen, nor behind a `sync`. */
   private serveLagging(connection: ConnectionId, request: Asked, zxid: Zxid): void {
     const isSync = request.op === 'sync'
-    const session = this.state.sessions.get(this.state.connections.get(connection)!.session)
-    const min = isSync ? this.answered : (session?.seen ?? 0n)
+    const min = isSync ? this.answered : this.seenBy(this.state.connections.get(connection)!.session)
     if (zxid < min)
       throw new DeviationError(
         isSync ? 'SERVICE-33' : 'SERVICE-24',
@@ -261,16 +248,12 @@ export class ParallelSpec {
         `${request.op} returns zxid ${formatHex(zxid)}, but ${isSync ? 'an earlier write has' : 'its client has already seen'} ${formatHex(min)}`,
         [`a zxid of ${formatHex(min)} or more`],
       )
-    const { tree } = this.state
-    const newest = this.state.zxid
-    this.state = { ...this.state, zxid, tree: this.treeAt(zxid) }
-    this.step({ type: 'serve', connection, now: this.now() })
-    this.state = { ...this.state, zxid: newest, tree }
+    this.driver.serveAt({ zxid, tree: this.treeAt(zxid) }, connection, this.now())
   }
 
   /** TREE-88: the server closes the connection, with or without the reply to an unknown type. */
   private refuseByClosing(connection: ConnectionId, xid: number, isAnswered: boolean): void {
-    this.step({ type: 'disconnect', connection, now: this.now() })
+    this.driver.step({ type: 'disconnect', connection, now: this.now() })
     const reply = { xid, zxid: -1n, err: ErrorCode.Unimplemented }
     if (isAnswered) this.expected.add([{ type: 'reply', connection, reply }], ['TREE-88'], false)
     this.expected.add([{ type: 'closed', connection }], ['TREE-88'], false)
@@ -288,30 +271,16 @@ export class ParallelSpec {
     return Number(ttlOf(tree.get(path)?.ephemeralOwner ?? 0n, settings) ?? 0n)
   }
 
-  private changeSession(id: bigint, change: Partial<Session>): void {
-    const found = this.state.sessions.get(id)
-    if (found === undefined) return
-    this.state = { ...this.state, sessions: new Map(this.state.sessions).set(id, { ...found, ...change }) }
-  }
-
-  private step(event: ServiceEvent, unordered = false): void {
-    const step = this.service.step(this.state, event)
-    if (!step.ok)
-      throw new DeviationError(
-        step.rule,
-        `impossible-step ${event.type}`,
-        `${formatEvent(event)}: ${step.why}`,
-      )
+  private expect(step: TakenStep, before: Service, event: ServiceEvent): void {
+    const { outputs, rules } = step
     this.coverage?.record(step)
-    if (event.type === 'serve')
-      this.served.push({
-        before: this.state,
-        connection: event.connection,
-        outputs: step.outputs,
-        rules: step.rules,
-      })
-    this.state = step.state
-    this.expected.add(step.outputs, step.rules, unordered)
+    this.expected.add(outputs, rules, endsSession(before, event))
+    if (event.type !== 'serve') return
+    this.served.push({ before, connection: event.connection, outputs, rules })
+    const { session } = before.connections.get(event.connection)!
+    for (const output of outputs)
+      if (output.type === 'reply' && output.reply.zxid > this.seenBy(session))
+        this.seen.set(session, output.reply.zxid)
   }
 
   private now(): number {

@@ -1,6 +1,6 @@
 /** Checks a server's response to a connecting client. */
 import type { ConnectResponse, SessionId, Zxid } from '../../../../spec/vocabulary/index.js'
-import { negotiate } from '../../../../spec/session/session-model.js'
+import { negotiate } from '../../../../spec/session/timeouts.js'
 import { epochOf, formatHex } from '../../../core/tree/zxid.js'
 import type { EventQueue } from '../event-queue.js'
 import type { InjectedFaults } from './injected-faults.js'

@@ -17,10 +17,10 @@ import type { ServiceEvent, ServiceOutput } from '../../../../spec/service/servi
 import { makeGlobal } from '../../../../spec/service/local-sessions.js'
 import type { Connection, Service } from '../../../../spec/service/service-state.js'
 import { reap } from '../../../../spec/service/serve-requests.js'
-import { service, serviceMachine, standardSubmodels } from '../../../../spec/service/standard-service.js'
+import { service, standardSubmodels } from '../../../../spec/service/standard-service.js'
 import type { Submodels } from '../../../../spec/service/submodels.js'
 import { reapable } from '../../../../spec/tree/tree-model.js'
-import { steady } from '../../../core/machine/compile-steady.js'
+import { ServiceDriver } from '../../../compare/service-driver.js'
 import { formatHex } from '../../../core/tree/zxid.js'
 import { mayBeTooLong, refusedWrite } from '../../../../spec/tree/transaction-length.js'
 import type { Transaction, Txn } from '../../../core/tree/txn.js'
@@ -32,7 +32,7 @@ const kept = 2000
 const address = '127.0.0.1'
 /** The most writes that may be proposed while a leader looks for znodes to delete. */
 const outstanding = 200
-const stepService = steady(serviceMachine)
+const refused = (rule: string, why: string, { type }: ServiceEvent) => new Violation(rule, `${type}: ${why}`)
 
 /** A fictitious connection that watches the whole tree, and may read it. Its events are a write's changes. */
 const spectator: Connection = {
@@ -65,8 +65,7 @@ interface SpecOrderOptions {
   readonly ended: (session: SessionId, zxid: Zxid) => void
 }
 
-export class SpecOrder {
-  state: Service
+export class SpecOrder extends ServiceDriver {
   readonly commits = new Commits()
   /** States by zxid, ascending: the newest is {@link state}. */
   private readonly states: Service[] = []
@@ -79,15 +78,14 @@ export class SpecOrder {
 
   constructor(private readonly options: SpecOrderOptions) {
     const connections = new Map([[spectator.id, spectator]])
-    this.state = { ...service.initial(options.settings), watches: watchingAll, connections }
+    super(service, { ...service.initial(options.settings), watches: watchingAll, connections }, { refused })
     this.states.push(this.state)
   }
 
   /** The next transaction of the order. */
   take(transaction: Transaction): void {
     const { header, txn } = transaction
-    // Times of two leaders may differ, and epochs leave zxids out: neither is the service's business here.
-    this.state = { ...this.state, zxid: header.zxid - 1n, now: 0 }
+    this.skipTo(header.zxid - 1n)
     if (txn.op === 'createSession') this.begin(header.clientId)
     if (txn.op === 'createSession' && this.isLocal(header.clientId))
       // The request that needs it follows, and is rejected if this one is missing (SESSION-96).
@@ -97,10 +95,10 @@ export class SpecOrder {
         now: header.time,
       })
     else if (txn.op === 'createSession') this.open(header.clientId, txn.timeOut, header.time)
-    else if (header.clientId === 0n && txn.op === 'error') this.pass(header.zxid) // nothing was left to reap
+    else if (header.clientId === 0n && txn.op === 'error') this.skipTo(header.zxid) // nothing was left to reap
     else if (isRefused(txn)) {
       this.options.ordered(header.clientId, header.cxid, refusalOf(txn), header.zxid)
-      this.pass(header.zxid)
+      this.skipTo(header.zxid)
     } else if (txn.op === 'deleteContainer') this.reap(txn.path, header.time)
     else this.write(transaction)
     if (this.state.zxid !== header.zxid)
@@ -113,7 +111,7 @@ export class SpecOrder {
         `${txn.op} ${formatHex(header.zxid)} has error ${err}, not ${history.err}`,
       )
     this.commits.add(header.zxid, eventsOf(this.state.outputs), txn.op === 'closeSession')
-    this.state = { ...this.state, history: null, outputs: [] }
+    this.dropHistory()
     this.forgetIfEnded(header.clientId, header.zxid)
     this.states.push(this.state)
     if (this.states.length > kept) this.states.shift()
@@ -148,18 +146,16 @@ export class SpecOrder {
       own === undefined || state.sessions.has(session)
         ? state.sessions
         : new Map(state.sessions).set(session, own)
-    const then = { ...state, connections, sessions, now: 0 }
-    const { replies } = this.serve(then, connection, xid, request, state.now)
-    return replies[0]
+    const then = new ServiceDriver(service, { ...state, connections, sessions }, { refused })
+    then.call(connection, xid, request, state.now)
+    return repliesOf(then.state.outputs)[0]
   }
 
   /** A client authenticates before any other request. */
   authenticate(session: SessionId, request: AuthRequest): void {
     this.credentials.set(session, request)
     const connection = this.connections.get(session)
-    if (connection === undefined) return
-    const { now } = this.state
-    this.state = { ...this.serve({ ...this.state, now: 0 }, connection, 0, request, now).state, outputs: [] }
+    if (connection !== undefined) this.call(connection, 0, request, this.state.now)
   }
 
   /** Whether a session was created, and has not ended. */
@@ -206,11 +202,9 @@ export class SpecOrder {
    */
   private reap(path: string, now: number): void {
     const event = { type: 'reap', path, now } as const
-    const after = stepService(this.state, event)
     const { settings } = this.state
     const wasDue = (state: Service) => reapable(state.tree, now, settings).includes(path)
-    if (after !== null) this.state = after
-    else if (this.states.slice(-outstanding).some(wasDue))
+    if (!this.tryStep(this.state, event).ok && this.states.slice(-outstanding).some(wasDue))
       this.state = reap(this.state, event, standardSubmodels as Submodels<unknown>)
     else this.step(event)
   }
@@ -220,7 +214,8 @@ export class SpecOrder {
     const request = this.options.requestOf(clientId, cxid)
     // SESSION-51: whether there still is a session is not checked where its client ends it.
     const isRequested = cxid !== 0 || request?.op === 'closeSession'
-    if (txn.op === 'closeSession' && isRequested && !this.state.sessions.has(clientId)) return this.pass(zxid)
+    if (txn.op === 'closeSession' && isRequested && !this.state.sessions.has(clientId))
+      return this.skipTo(zxid)
     if (txn.op === 'closeSession' && request?.op !== 'closeSession') return this.expire(clientId, time)
     // SESSION-95: to a leader, a global session that has just ended may be another server's local one.
     const hasEnded = this.options.settings.localSessions && !this.connections.has(clientId)
@@ -233,9 +228,8 @@ export class SpecOrder {
       )
     this.options.ordered(clientId, cxid, 0, zxid)
     const served = this.isTooLong(txn, request, connection) ? refusedWrite : request
-    const { state, replies } = this.serve(this.state, connection, cxid, served, time, decidedBy(txn))
-    this.state = state
-    for (const reply of replies) this.options.served(clientId, reply)
+    this.call(connection, cxid, served, time, served.op === 'reconfig' ? decidedBy(txn) : undefined)
+    for (const reply of repliesOf(this.state.outputs)) this.options.served(clientId, reply)
     if (hasEnded) this.forget(clientId)
   }
 
@@ -261,48 +255,10 @@ export class SpecOrder {
   }
 
   private expire(session: SessionId, now: number): void {
-    const found = this.state.sessions.get(session)
-    if (found === undefined)
+    if (!this.isAlive(session))
       throw new Violation('SESSION-40', `session ${formatHex(session)} ends, but does not exist`)
-    // The time of its client's last message is not checked here.
-    const sessions = new Map(this.state.sessions).set(session, { ...found, heard: -found.timeOut })
-    this.state = { ...this.state, sessions }
-    this.step({ type: 'giveUp', session, now })
+    this.giveUp(session)
     this.step({ type: 'expire', session, now })
-  }
-
-  /** @param configuration the ensemble's answer to a `reconfig` */
-  private serve(
-    from: Service,
-    connection: number,
-    xid: number,
-    request: Request,
-    now: number,
-    configuration?: Bytes | number,
-  ) {
-    const asked = this.stepFrom(from, { type: 'request', connection, xid, request, now })
-    const serve = { type: 'serve', connection, now } as const
-    const isReconfig = request.op === 'reconfig' && configuration !== undefined
-    const state = this.stepFrom(asked, isReconfig ? { ...serve, configuration } : serve)
-    return { state, replies: repliesOf(state.outputs) }
-  }
-
-  private step(event: ServiceEvent): void {
-    this.state = this.stepFrom(this.state, event)
-  }
-
-  private stepFrom(from: Service, event: ServiceEvent): Service {
-    const after = stepService(from, event)
-    if (after !== null) return after
-    const refusal = service.step(from, event)
-    throw refusal.ok
-      ? new Error(`the compiled service refuses ${event.type}`)
-      : new Violation(refusal.rule, `${event.type}: ${refusal.why}`)
-  }
-
-  /** A write that changes nothing. */
-  private pass(zxid: Zxid): void {
-    this.state = { ...this.state, zxid }
   }
 }
 

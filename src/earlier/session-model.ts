@@ -1,37 +1,16 @@
-/**
- * The sessions of a server as a map. The machine (`session-machine.ts`) decides what happens to each; time is an argument. The
- * service applies a session's end to the tree and the watches.
- *
- * The map stores no machine state. `step` derives `attached`, `detached` or `closing` from a session's fields. The
- * machine's `opening` is skipped, and a session that has ended is absent.
- */
-import { initialTransition, transition } from 'xstate'
-import { changedMap } from '../notation/changed-map.js'
-import { ErrorCode, type Bytes, type SessionId } from '../vocabulary/index.js'
-import {
-  type ConnectionId,
-  type SessionContext,
-  type SessionEvents,
-  sessionMachine,
-} from './session-machine.js'
-import type { SessionSettings } from './timeouts.js'
+/** `zoospec/spec/session/{model,session-model}`: a map of sessions, each stepped by the machine `session`. */
+import { changedMap } from '../../spec/notation/changed-map.js'
+import { ErrorCode, type Bytes, type SessionId } from '../../spec/vocabulary/index.js'
+import { specSession } from '../../spec/service/step-session.js'
+import type { Session, Sessions } from '../../spec/session/session-invariants.js'
+import type { ConnectionId, SessionContext, SessionEvents } from '../../spec/session/session-machine.js'
+import type { SessionSettings } from '../../spec/session/timeouts.js'
 
-export type { ConnectionId } from './session-machine.js'
-export * from './timeouts.js'
+export type { ConnectionId, Session, Sessions }
+export * from '../../spec/session/timeouts.js'
 
 /** A server, by its number in the ensemble (`myid`). */
 export type ServerId = number
-
-/** A session, from its createSession transaction to its closeSession transaction (SESSION-10). */
-export interface Session extends Omit<SessionContext, 'settings'> {
-  /** Its owner, once known: the server that its client is connected to. Always the same in standalone mode (SESSION-50). */
-  readonly owner: ServerId | null
-  /** Its end is decided but not applied yet: it can't be touched, used or renewed (SESSION-32). */
-  readonly closing: boolean
-}
-
-/** The sessions of a server. */
-export type Sessions = ReadonlyMap<SessionId, Session>
 
 export const noSessions: Sessions = new Map()
 
@@ -54,7 +33,7 @@ export function open(
   now: number,
   settings: SessionSettings,
 ): Sessions {
-  const [{ context }] = initialTransition(sessionMachine, { id, settings, asked: timeOut, connection, now })
+  const { context } = specSession.initial({ id, settings, asked: timeOut, connection, now })
   // A new session has no owner yet, and isn't closing.
   return put(sessions, context, null, false)
 }
@@ -81,12 +60,10 @@ function step(
   const state = session.closing ? 'closing' : session.connection === null ? 'detached' : 'attached'
   // Only handshakes and touches read the settings.
   const context = { ...session, settings } as SessionContext
-  const before = sessionMachine.resolveState({ value: state, context })
-  const [taken] = sessionMachine.getTransitionData(before, event)
-  if (taken === undefined) return undefined
-  const [after] = transition(sessionMachine, before, event)
+  const after = specSession.step(state, context, event)
+  if (after === null) return undefined
   const changed = put(sessions, after.context, session.owner, after.value === 'closing')
-  return { sessions: changed, rule: taken.meta!.rule }
+  return { sessions: changed, rule: after.transition.rules[0]! }
 }
 
 /** Touches a session (SESSION-25); undefined if it doesn't exist or its end is decided (SESSION-32). */
