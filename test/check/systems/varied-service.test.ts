@@ -1,7 +1,9 @@
 /** The service steps by a variant's machines: by their guards, and by their actions. */
 import test from 'ava'
 import { assign } from 'xstate'
-import { serviceMachine } from '../../../spec/service/standard-service.js'
+import { abstractService } from '../../../spec/service/abstract-service.js'
+import type { Submodels } from '../../../spec/service/submodels.js'
+import { serviceMachine, standardSubmodels } from '../../../spec/service/standard-service.js'
 import { apacheSettings } from '../../../spec/tree/default-settings.js'
 import { chain, patch, provide, type Variant } from '../../../spec/variants/index.js'
 import { errorName, openAcl } from '../../../spec/vocabulary/index.js'
@@ -87,4 +89,17 @@ test('a session ends only if an action orders it', (t) => {
   })
   t.is(run(closing('detach', 'orderCloseSession'), ...lines), 'NoNode, SESSION-46')
   t.is(run(closing('detach'), ...lines), 'Ok, SESSION-46')
+})
+
+test("a guard of service overrules the session's machine, and so does a submodel's timeout", (t) => {
+  const timeOuts = (machine: typeof serviceMachine, ...lines: string[]) =>
+    runProgram(steady(machine), { settings: apacheSettings, lines })
+      .flat()
+      .flatMap((output) => (output.type === 'connected' ? output.response.timeOut : []))
+  const renewing = (answer: boolean) => serviceMachine.provide({ guards: { canRenew: () => answer } })
+  const [open, renew] = ['a: connect', 'a: connect session=a']
+  t.deepEqual(timeOuts(renewing(false), open, renew).map(Boolean), [true, false])
+  t.deepEqual(timeOuts(renewing(true), open, `${renew} password=wrong`).map(Boolean), [true, true])
+  const { machine } = abstractService({ ...(standardSubmodels as Submodels<unknown>), negotiate: () => 7 })
+  t.deepEqual(timeOuts(machine, open, renew), [7, 7])
 })

@@ -2,6 +2,7 @@
  * Checks each step of the service: the spec's invariants, those of the tree, and the rules about single steps.
  * `client-watches.ts` checks what depends on earlier steps.
  */
+import { isClosing } from '../../../../spec/service/serve-sessions.js'
 import { invariants, stepInvariants } from '../../../../spec/service/service-invariants.js'
 import type { Service } from '../../../../spec/service/service-state.js'
 import { treeInvariants, treeStepInvariants } from '../../../../spec/tree/tree-invariants.js'
@@ -212,10 +213,4 @@ export function brokenGuarantees(taken: Taken): readonly Broken[] {
     if (found !== null) broken.push({ rule: guarantee.rule, name: guarantee.name, found })
   }
   return broken
-}
-
-function isClosing({ connections }: Service, id: bigint): boolean {
-  return [...connections.values()].some(
-    ({ session, waiting }) => session === id && waiting.some(({ request }) => request.op === 'closeSession'),
-  )
 }
