@@ -2,6 +2,8 @@
 // runner: computes, large
 import test from 'ava'
 import fc from 'fast-check'
+import { keepAll, keepLater } from '../../../src/server/storage/log/keep-dropped.js'
+import { ManualClock } from '../../support/manual-clock.js'
 import { truncateLog } from '../../../src/server/storage/log/truncate-log.js'
 import {
   contentOf,
@@ -127,4 +129,16 @@ test('BROADCAST-35, BROADCAST-41: TRUNC to the beginning of an epoch leaves noth
   const disk = diskWith(history, oneFolder, [0])
   t.true(truncateLog(disk, oneFolder, zxidAt(2, 0)))
   t.deepEqual(found(disk, oneFolder), { zxids: [old], last: old })
+})
+
+test('BROADCAST-41, BROADCAST-45: the copies of dropped transactions survive a loss of power', async (t) => {
+  for (const keep of [keepLater, keepAll])
+    for (const { history, snapshots, folders } of fc.sample(
+      cutHistory.filter((each) => each.history.zxids.length > 0),
+      3,
+    )) {
+      const disk = diskWith(history, folders, snapshots)
+      const { kept } = (await keep({ disk, clock: new ManualClock(), folders }, 0n))!
+      t.deepEqual(contentOf(disk.afterCrash({ part: () => 0 }, 'ordered'), kept), contentOf(disk, kept))
+    }
 })

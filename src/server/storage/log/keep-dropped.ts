@@ -124,6 +124,9 @@ async function keep(
   try {
     disk.makeFolder(folder)
     await write(folder)
+    // The originals are removed next.
+    for (const name of disk.list(folder)) disk.fsyncFile(inFolder(folder, name))
+    for (const each of [folder, folders.snapshots]) disk.fsyncFolder(each)
   } catch (error) {
     kept = `no file (${reasonOf(error)})`
   }
