@@ -22,7 +22,10 @@ function barrierProgram(client: AskingClient): Program<BarrierContext> {
         place = undefined
       }
     },
-    ended: () => (place = undefined),
+    ended(t) {
+      t.not(place?.isHeld, true)
+      place = undefined
+    },
     compare(t, { value }, about) {
       t.is(place !== undefined, value === 'in', about)
     },

@@ -20,7 +20,7 @@ import { AskingClient } from '../../client/recipes/asking-client.js'
 export interface Program<Context> {
   call(name: string): void
   /** The session has ended. */
-  ended?(): void
+  ended?(t: ExecutionContext): void
   /** Compares what the application sees with the machine. */
   compare(t: ExecutionContext, client: SpecClient<Context>, about: string): void
 }
@@ -95,7 +95,7 @@ export async function besideSpec<Context>(
         programs[at]!.call(step.call)
       } else if (step.kind === 'learn') {
         code[at]!.endSession()
-        programs[at]!.ended?.()
+        programs[at]!.ended?.(t)
       } else if (step.kind === 'notice') code[at]!.noticeDeletion()
       else if (served.answer !== null) code[at]!.answer(code[at]!.outcomeOf(served.answer, before.next))
       await setImmediate()

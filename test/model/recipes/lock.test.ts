@@ -26,7 +26,10 @@ function lockProgram(client: AskingClient): Program<LockContext> {
       else void lock.release()
       if (name === 'RELEASE') lock = undefined
     },
-    ended: () => (lock = undefined),
+    ended(t) {
+      t.not(lock?.isHeld, true)
+      lock = undefined
+    },
     compare(t, { value, context }, about) {
       t.is(
         lock?.isHeld ? lock.token : undefined,

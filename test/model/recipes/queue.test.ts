@@ -32,7 +32,10 @@ function queueProgram(client: AskingClient): Program<QueueContext> {
         item = undefined
       }
     },
-    ended: () => (item = undefined),
+    ended(t) {
+      t.not(item?.isHeld, true)
+      item = undefined
+    },
     compare(t, { value, context }, about) {
       t.is(item !== undefined, value === 'handling', about)
       const { put, perhapsPut, finished, perhapsFinished } = context

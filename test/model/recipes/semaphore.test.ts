@@ -25,7 +25,10 @@ function leaseProgram(client: AskingClient): Program<SemaphoreContext> {
       else void held.release()
       if (name === 'RELEASE') held = undefined
     },
-    ended: () => (held = undefined),
+    ended(t) {
+      t.not(held?.isHeld, true)
+      held = undefined
+    },
     compare(t, { value }, about) {
       t.is(held?.isHeld === true, value === 'holding', about)
     },

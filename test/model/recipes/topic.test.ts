@@ -12,15 +12,17 @@ test('TOPIC-10 to TOPIC-30: the code asks for what the machine’s state says, a
     const recipes = client as unknown as RecipeClient
     const marks = new Marks(recipes, client.newId)
     const topic = new Topic(recipes, '/topic', client.newId, marks)
+    let [ends, gaps] = [0, 0]
     return {
       call(name) {
         if (name === 'PUBLISH') topic.publish('').catch(() => {})
         else if (name === 'CLEAN') topic.clean().catch(() => {})
         else
           void topic.subscribe().then(async (events) => {
-            for await (const event of events) t.true(event === null || event.length === 0)
+            for await (const event of events) t.true(event === null ? ++gaps <= ends : event.length === 0)
           })
       },
+      ended: () => void ends++,
       compare() {},
     }
   })

@@ -3,6 +3,7 @@
  * machine's notifications, and the server has the watch exactly if the machine says so.
  */
 // runner: computes, large
+import assert from 'node:assert/strict'
 import test from 'ava'
 import { passwordOf } from '../../../spec/session/password.js'
 import { ErrorCode, EventType, openAcl, Perms, type Request } from '../../../spec/vocabulary/index.js'
@@ -52,7 +53,9 @@ class Life {
   }
 
   read(op: 'exists' | 'getData' | 'getChildren'): void {
-    this.tell({ type: 'READ', op, err: this.ask({ op, path: this.path, watch: true }) })
+    const err = this.node === undefined ? ErrorCode.NoNode : ErrorCode.Ok
+    assert.equal(this.ask({ op, path: this.path, watch: true }), err)
+    this.tell({ type: 'READ', op, err })
   }
 
   add(mode: number): void {
@@ -123,6 +126,7 @@ class Life {
     this.connection = ++connections
     bench.greet(this.connection, { sessionId: this.session, passwd: passwordOf(this.session) })
     this.isConnected = !bench.ended.includes(this.connection)
+    assert.equal(this.isConnected, after === 0, 'only a late owner loses its session')
     bench.sent.clear()
     if (!this.isConnected) return this.tell({ type: 'EXPIRED' })
     const list = (kind: WatchKind) => (this.machine.context.kind === kind ? [this.path] : [])
