@@ -45,7 +45,9 @@ export async function traceCheckWith(
   const reached = {
     transitions: Object.fromEntries(coverage.transitions),
     rules: Object.fromEntries(coverage.rules),
+    unchecked: Object.fromEntries(coverage.unchecked),
   }
-  print({ accepted: true, events, ...reached }, `accepted: ${events} events${summary}`)
+  const unchecked = [...coverage.unchecked].map(([what, times]) => `\nnot checked: ${what} (${times})`)
+  print({ accepted: true, events, ...reached }, `accepted: ${events} events${summary}${unchecked.join('')}`)
   return 0
 }

@@ -93,6 +93,7 @@ export class LeaderValidator {
         this.reject(`${formatValue(input)} is not allowed in state ${spec.value}`, [this.formatStages()])
     }
     if (input.type === 'ACKEPOCH') this.useLog(committedLog)
+    if (after !== 'left') this.countUnexplained(closed)
     this.checkClosed(closed)
     if (isClosed) this.lose(learner)
     if (after !== spec.value) this.reject(`${input.type} leads to state ${String(after)}`, [spec.value])
@@ -183,6 +184,12 @@ export class LeaderValidator {
     }
     for (const gone of closes) due.delete(gone)
     this.ending = closes
+  }
+
+  private countUnexplained(closed: readonly number[]): void {
+    for (const connection of closed)
+      if (!this.ending.includes(this.sids.get(connection) ?? NaN))
+        this.coverage?.recordUnchecked('why a leader dropped a learner')
   }
 
   /** The server has closed the connections that the spec closes, and all connections when its role ends. */

@@ -6,6 +6,7 @@ type Fields = Readonly<Record<string, string>>
 
 const zxid: Fields = { zxid: 'bigint' }
 const epoch: Fields = { epoch: 'number' }
+const timeouts: Fields = { tickTime: 'number', initLimit: 'number', syncLimit: 'number' }
 
 const ensemble: Fields = { member: 'number', voters: 'object', observers: 'object', groups: 'object' }
 
@@ -102,6 +103,7 @@ export function checkMemberEvent({ subsystem, input, vars }: TraceEvent): void {
       `unknown ${subsystem} event ${input.type}; expected one of ${Object.keys(known).join(', ')}`,
     )
   checkFields(input, input.type, needed)
+  if (input.timeouts !== undefined) checkFields({ ...input.timeouts }, 'timeouts', timeouts)
   for (const list of [input.voters, input.observers, input.groups, input.committed, vars?.sent, vars?.closed])
     if (list !== undefined && !(Array.isArray(list) && list.every((each) => each !== null)))
       throw new TraceInputError(`${input.type} needs a list, found another value`)

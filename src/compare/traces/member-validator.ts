@@ -9,10 +9,12 @@ import { checkMemberEvent } from './member-inputs.js'
 import { LearnerValidator } from './learner-validator.js'
 import type { Rejection } from './rejection.js'
 import type { Coverage } from './rule-coverage.js'
+import { StatedReasons } from './stated-reasons.js'
 
 export class MemberValidator {
   private readonly election: ElectionValidator
   private readonly learner: LearnerValidator
+  private readonly reasons: StatedReasons
   /** A new one for each BEGIN event. */
   private leader: LeaderValidator | undefined
   private ensemble: EnsembleInput | undefined
@@ -21,6 +23,7 @@ export class MemberValidator {
   constructor(private readonly coverage?: Coverage) {
     this.election = new ElectionValidator(coverage)
     this.learner = new LearnerValidator(coverage)
+    this.reasons = new StatedReasons(coverage)
   }
 
   /** Checks an event. Throws `TraceInputError` if it is malformed. */
@@ -35,8 +38,9 @@ export class MemberValidator {
     if (input.type === 'ENSEMBLE' || input.type === 'RECONFIGURED')
       this.ensemble = input as unknown as EnsembleInput
     if (subsystem === 'election') return this.election.accept(event)
-    if (subsystem === 'learner') return this.learner.accept(event)
-    if (subsystem === 'leader') return this.acceptOfLeader(event)
+    if (subsystem === 'learner') return this.learner.accept(event) ?? this.reasons.accept(event)
+    if (subsystem === 'leader') return this.acceptOfLeader(event) ?? this.reasons.accept(event)
+    if (input.type === 'LATE') this.coverage?.recordUnchecked('whether a handshake was overdue')
     return checkTransition(event)
   }
 

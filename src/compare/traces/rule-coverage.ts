@@ -17,6 +17,12 @@ export class Coverage {
   readonly transitions = new Map<string, number>()
   /** How often each rule decided. */
   readonly rules = new Map<string, number>()
+  /** How often the server did something for a reason that its trace can't confirm. */
+  readonly unchecked = new Map<string, number>()
+
+  recordUnchecked(what: string): void {
+    count(this.unchecked, what)
+  }
 
   record(step: Step): void {
     if (!step.ok) return
@@ -40,6 +46,7 @@ export class Coverage {
   add(other: Coverage): void {
     for (const [name, times] of other.transitions) count(this.transitions, name, times)
     for (const [rule, times] of other.rules) count(this.rules, rule, times)
+    for (const [what, times] of other.unchecked) count(this.unchecked, what, times)
   }
 
   /** A summary in a few lines, with everything that was not reached. */

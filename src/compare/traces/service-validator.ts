@@ -41,7 +41,11 @@ export class ServiceValidator {
   private role: Extract<Input, { type: 'start' }>['role']
   private epoch = 0
 
-  constructor(service: AbstractService, settings: Settings, coverage?: Coverage) {
+  constructor(
+    service: AbstractService,
+    settings: Settings,
+    private readonly coverage?: Coverage,
+  ) {
     this.replay = new ServiceReplay(service, settings, coverage)
   }
 
@@ -105,8 +109,9 @@ export class ServiceValidator {
       case 'reply':
         return this.replay.checkOutput(input)
       case 'closed':
-        if (!this.replay.closes(input.connection)) this.disconnect(input.connection)
-        return
+        if (this.replay.closes(input.connection)) return
+        this.coverage?.recordUnchecked("why a server closed a client's connection") // SERVICE-16
+        return this.disconnect(input.connection)
       case 'disconnect':
         return this.disconnect(input.connection)
       case 'stop':

@@ -60,6 +60,7 @@ export class LeaderService implements Role {
       // Only if it is set.
       { ...start, ...(config.forceSnapshotSync ? { forceSnapSync: true } : {}) },
       data.committedLog.toArray().map(({ header }) => header.zxid),
+      config,
     )
     const options: LeaderOptions = {
       ...start,

@@ -49,7 +49,7 @@ export class LearnerService implements Role, LeaderListener {
       lastZxid: data.tree.lastProcessedZxid,
       startsOver,
     }
-    parts.trace?.learnerBegins({ ...start, leader, reconfigEnabled: config.reconfigEnabled })
+    parts.trace?.learnerBegins({ ...start, leader, reconfigEnabled: config.reconfigEnabled }, config)
     const own = {
       ...start,
       sid: members.sid,

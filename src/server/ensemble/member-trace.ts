@@ -5,7 +5,7 @@ import type { LeaderEvent } from '../../core/broadcast/leader-event.js'
 import type { ElectionEvent } from '../../core/election/election-event.js'
 import type { ElectionEffect, SentNotification } from '../../core/election/election-steps.js'
 import type { Vote } from '../../core/election/vote.js'
-import type { Tracer, TraceEvent } from '../trace/trace-event.js'
+import type { Timeouts, Tracer, TraceEvent } from '../trace/trace-event.js'
 import type { LeaderMessage, LearnerMessage } from '../../core/wire/peer/quorum-message.js'
 import { newConfiguration, type Transaction } from '../../core/tree/txn.js'
 import { ConfigError } from '../config/config-error.js'
@@ -77,11 +77,11 @@ export class MemberTrace {
   // Broadcast
 
   /** A role begins with this data. */
-  learnerBegins(start: LearnerStart): void {
+  learnerBegins(start: LearnerStart, config?: Timeouts): void {
     this.sent.learner.length = 0
     const { lastZxid: zxid, leader, ...rest } = start
     const sids = { member: Number(this.sid), leader: Number(leader) }
-    this.trace('learner', { type: 'BEGIN', ...sids, zxid, ...rest })
+    this.trace('learner', { type: 'BEGIN', ...sids, zxid, ...rest, ...(config && timeoutsIn(config)) })
   }
 
   learnerSent(message: LearnerMessage): void {
@@ -94,7 +94,11 @@ export class MemberTrace {
   }
 
   /** `committed`: the zxids of the leader's committed log, oldest first. */
-  leaderBegins({ lastZxid: zxid, ...rest }: LeaderStart, committed: readonly Zxid[]): void {
+  leaderBegins(
+    { lastZxid: zxid, ...rest }: LeaderStart,
+    committed: readonly Zxid[],
+    config?: Timeouts,
+  ): void {
     this.sent.leader.length = 0
     this.closed = []
     this.trace('leader', {
@@ -103,6 +107,7 @@ export class MemberTrace {
       zxid,
       ...rest,
       committed: runsOf(committed),
+      ...(config && timeoutsIn(config)),
     })
   }
 
@@ -168,6 +173,10 @@ function listOf({ members, groups, weights }: EnsembleConfig): Plain {
     ),
   }
 }
+
+const timeoutsIn = ({ tickTime, initLimit, syncLimit }: Timeouts): Plain => ({
+  timeouts: { tickTime, initLimit, syncLimit },
+})
 
 const voteOf = ({ leader, zxid, peerEpoch }: Vote): Plain => ({
   leader: Number(leader),

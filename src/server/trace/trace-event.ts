@@ -46,5 +46,12 @@ export interface TraceEvent {
   readonly rule?: string
 }
 
+/** A member's settings, which its BEGIN events may have. */
+export interface Timeouts {
+  readonly tickTime: number
+  readonly initLimit: number
+  readonly syncLimit: number
+}
+
 /** Called for each event. Absent without a trace, so that it costs nothing. */
 export type Tracer = (event: Omit<TraceEvent, 'seq' | 'server'>) => void

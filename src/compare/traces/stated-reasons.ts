@@ -1,0 +1,46 @@
+/** Compares a member's timeouts with the times of its own trace, and counts the ends whose reasons one trace can't show. */
+import type { Timeouts, TraceEvent } from '../../server/trace/trace-event.js'
+import type { Rejection } from './rejection.js'
+import type { Coverage } from './rule-coverage.js'
+
+const leaderPackets = new Set([
+  ...['LEADERINFO', 'DIFF', 'TRUNC', 'SNAP', 'NEWLEADER', 'UPTODATE', 'PING', 'SYNC', 'REVALIDATE'],
+  ...['PROPOSAL', 'COMMIT', 'INFORM', 'COMMITANDACTIVATE', 'INFORMANDACTIVATE'],
+])
+
+export class StatedReasons {
+  private timeouts: Timeouts | undefined
+  /** When the role began, or a learner last heard from its leader. */
+  private waitsSince = 0
+
+  constructor(private readonly coverage?: Coverage) {}
+
+  /** Checks an event of a leader or a learner. */
+  accept(event: TraceEvent): Rejection | undefined {
+    const { subsystem, input, time, before, after } = event
+    const isLearner = subsystem === 'learner'
+    if (input.type === 'BEGIN') this.timeouts = input.timeouts as Timeouts | undefined
+    if (input.type === 'BEGIN' || (isLearner && leaderPackets.has(input.type))) this.waitsSince = time
+    if (after !== 'left' || before === 'left') return undefined
+    // An established leader also gives up for learners that lag, however recently it has heard them.
+    if (input.type === 'HALF_TICK' && this.timeouts !== undefined && (isLearner || before !== 'broadcast'))
+      return this.checkTimeout(event, this.timeouts)
+    if (['HALF_TICK', 'GIVE_UP', 'LOG_FAILED'].includes(input.type))
+      this.coverage?.recordUnchecked(`why a ${subsystem} gave up`)
+    return undefined
+  }
+
+  private checkTimeout(event: TraceEvent, timeouts: Timeouts): Rejection | undefined {
+    const { subsystem, instance, time, before } = event
+    const limit = before === 'broadcast' ? 'syncLimit' : 'initLimit'
+    const waited = Math.ceil(time - this.waitsSince)
+    // A server counts ticks, and the first one can come at once.
+    if (waited >= (timeouts[limit] - 1) * timeouts.tickTime) return undefined
+    return {
+      event,
+      rule: subsystem === 'learner' ? 'BROADCAST-60' : 'BROADCAST-62',
+      why: `${subsystem} ${instance}: it times out after ${waited} ms`,
+      allowed: [`a timeout after ${limit}, which is ${timeouts[limit] * timeouts.tickTime} ms`],
+    }
+  }
+}
