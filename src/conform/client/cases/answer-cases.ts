@@ -92,12 +92,7 @@ export const answerCases = clientCases('answer-cases.ts', {
       return bytes.subarray(0, bytes.length / 2)
     })
     const call = stage.adapter.call(read)
-    await stage.until(
-      'CLIENT-66',
-      'no-request',
-      'the client sends the request',
-      () => latest.isGarbled || undefined,
-    )
+    await stage.until('CLIENT-66', 'no-request', 'the client sends the request', () => latest.garbledAt)
     latest.cut()
     await stage.answer(call)
     await stage.eventually(read, 'CLIENT-35')

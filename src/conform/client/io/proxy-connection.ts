@@ -73,8 +73,8 @@ export class ProxyConnection {
   readonly number: number
   /** What the client uses it for: a four-letter word, or a session. Undefined before its first bytes. */
   purpose: 'word' | 'session' | undefined
-  /** Whether the client got bytes that no server would send. */
-  isGarbled = false
+  /** When the client first got bytes that no server would send. */
+  garbledAt: number | undefined
   /** Whether the suite has injected a fault: its end, a frame that didn't pass as it was, a short timeout, or a pause of the client. */
   hasFault: boolean
   /** When it ended, by `performance.now()`; undefined while it is open. */
@@ -117,7 +117,7 @@ export class ProxyConnection {
   /** Sends bytes to the client that no server has sent. @param what for the transcript */
   inject(bytes: Buffer, what: string): void {
     this.note(`< ${what}`)
-    this.isGarbled = true
+    this.garbledAt ??= performance.now()
     this.hasFault = true
     this.sockets.client.write(bytes)
   }
@@ -213,7 +213,7 @@ export class ProxyConnection {
     if (isReplaced) bytes = fate
     else if (typeof fate === 'object')
       [message, bytes] = [{ type: 'reply', reply: fate }, encode((writer) => writeReply(writer, fate))]
-    this.isGarbled ||= isReplaced && from === 'server'
+    if (isReplaced && from === 'server') this.garbledAt ??= performance.now()
     const isLost = fate === 'drop' || fate === 'cut' || (isReplaced && from === 'server')
     const at = performance.now()
     const frame = { message, connection: this, length: original.length - 4, isLost, answered, at }

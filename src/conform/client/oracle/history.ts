@@ -22,7 +22,7 @@ export interface Frame {
   readonly message: ProxiedMessage
   readonly connection: {
     readonly number: number
-    readonly isGarbled: boolean
+    readonly garbledAt?: number | undefined
     readonly hasFault?: boolean
     readonly endedAt?: number | undefined
   }
@@ -157,6 +157,18 @@ export class History {
     const earlier = this.conversations.filter(({ at }) => at < timedOutAt)
     const since = earlier.findLast(({ readUntil }) => readUntil > 0)?.at ?? 0
     return earlier.some(({ at, connection }) => at >= since && connection.hasFault)
+  }
+
+  /** Whether garbled bytes may have stopped the library at some time of an interval. A result from a later connection shows that it works. */
+  isGarbledDuring(from: number, to = from): boolean {
+    return this.conversations.some(
+      ({ connection: { garbledAt = Infinity } }) =>
+        garbledAt <= to &&
+        !this.calls.some(
+          ({ told, replies: [first] }) =>
+            told && first && told.at < from && first.conversation.at > garbledAt,
+        ),
+    )
   }
 
   /** The least and the greatest zxid that the client can have seen last, before a connection. */

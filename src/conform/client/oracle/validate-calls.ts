@@ -92,20 +92,19 @@ export const validateResults: Check = (history) => {
 /** Each error that the client makes itself has a cause. */
 export const validateOwnErrors: Check = (history) => {
   const { calls, conversations, closedAt } = history
-  const garbled = conversations.find(({ connection }) => connection.isGarbled)
-  // After these a library can be closed, and has errors of its own.
-  const stoppedAt = Math.min(closedAt, garbled?.at ?? Infinity)
   const endedAt = conversations.find(endsSession)?.response!.at ?? Infinity
   const { timedOutAt } = history
   // A call can fail before the end is reported.
   const isExpired = (at: number): boolean =>
     at >= Math.min(endedAt, timedOutAt) || (timedOutAt < Infinity && history.isTimedOut(at))
-  for (const { id, call, needed, told, sent, replies } of calls) {
+  for (const { id, call, at, needed, told, sent, replies } of calls) {
     if (
       told?.answer.type !== 'error' ||
       replies.length > 0 ||
       isOfServers(told.answer) ||
-      told.at > stoppedAt
+      // A closed library has errors of its own.
+      told.at > closedAt ||
+      history.isGarbledDuring(at, told.at)
     )
       continue
     const { error } = told.answer

@@ -63,24 +63,17 @@ export const validateSessions: Check = (history) => {
   // A client may have missed a welcome or a refusal, so several sessions can be its own.
   const own = new Map<bigint, Uint8Array | undefined>([[0n, undefined]])
   const readOnly = new Set<bigint>()
+  const spare = new Set<bigint>()
   for (const conversation of history.conversations) {
     const { handshake, response, connection } = conversation
     const { sessionId, passwd, lastZxidSeen } = handshake
     const where = `connection ${connection.number}`
     const held = [...own.keys()].map((id) => (id === 0n ? 'a new session' : `session ${formatHex(id)}`))
-    // CLIENT-71 lets a client that accepts read-only servers ask for a second session.
-    if (
-      sessionId === 0n &&
-      !own.has(0n) &&
-      handshake.readOnly !== true &&
-      !history.isTimedOut(conversation.at)
-    )
-      return finding(
-        'CLIENT-16',
-        'session-abandoned',
-        `${where} asks for a new session`,
-        `${held.at(-1)}, which still exists`,
-      )
+    if ((sessionId === 0n || spare.has(sessionId)) && !own.has(0n) && !history.isTimedOut(conversation.at)) {
+      const abandoned = findAbandonment(conversation, held[0]!)
+      if (abandoned !== undefined) return abandoned
+      if (isWritable(conversation)) spare.add(response!.sessionId)
+    }
     if (readOnly.has(sessionId) && isWritable(conversation))
       return finding(
         'CLIENT-70',
@@ -114,11 +107,21 @@ export const validateSessions: Check = (history) => {
     if (response === undefined) continue
     if (response.readOnly === true) readOnly.add(response.sessionId)
     else {
-      if (conversation.readUntil > 0) own.clear()
+      if (conversation.readUntil > 0) for (const each of [own, spare]) each.clear()
       own.set(response.sessionId, isWelcomed(conversation) ? response.passwd : undefined)
     }
   }
   return undefined
+}
+
+/** CLIENT-71: a client that accepts read-only servers may ask for a second session, but must leave if a server with a quorum grants it. */
+function findAbandonment(conversation: Conversation, own: string): ReturnType<Check> {
+  const { connection, handshake, readUntil } = conversation
+  const [where, allowed] = [`connection ${connection.number}`, `${own}, which still exists`]
+  if (handshake.readOnly !== true)
+    return finding('CLIENT-16', 'session-abandoned', `${where} asks for a new session`, allowed)
+  if (!isWritable(conversation) || readUntil === 0) return undefined
+  return finding('CLIENT-70', 'session-abandoned', `${where} serves calls in a second session`, allowed)
 }
 
 /** A refusal has no sign of a read-only server, but such a server refuses no session of its own. */
@@ -149,7 +152,7 @@ export const validateExpiry: Check = (history) => {
   const ends = conversations.filter(endsSession)
   const firstCause = Math.min(closedAt, ends[0]?.response!.at ?? Infinity)
   const isEarly = (at: number): boolean => at < Math.min(firstCause, history.timedOutAt)
-  if (reports.some(isEarly) && !conversations.some(({ connection }) => connection.isGarbled))
+  if (reports.some((at) => isEarly(at) && !history.isGarbledDuring(at)))
     return finding(
       'CLIENT-16',
       'invented-expiry',
