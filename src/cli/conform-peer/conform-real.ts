@@ -56,7 +56,7 @@ export async function conformReal(servers: number, flags: PeerFlags, output: Out
       printOutcome(each, outcome, result, output)
     else if (outcome.broken === null)
       output.write(
-        `all rules hold: ${name}, of whose ${scenario.steps.length} steps the servers took ${outcome.matched}\n`,
+        `no violation: ${name}, of whose ${scenario.steps.length} steps the servers took ${outcome.matched}\n`,
       )
   }
   const seconds = (performance.now() - began) / 1000
@@ -84,7 +84,9 @@ export async function runUntilBroken(
   let outcome = await run()
   for (let left = tries - 1; left > 0 && outcome.broken === null; left--) {
     const again = await run()
-    if (again.broken !== null || again.matched > outcome.matched) outcome = again
+    const inAnyRun = (key: 'exited' | 'restarted') => [...new Set([...outcome[key], ...again[key]])]
+    const chosen = again.broken !== null || again.matched > outcome.matched ? again : outcome
+    outcome = { ...chosen, exited: inAnyRun('exited'), restarted: inAnyRun('restarted') }
   }
   return { outcome, result: scenarioResult(file, outcome, (performance.now() - began) / 1000) }
 }

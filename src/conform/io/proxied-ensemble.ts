@@ -48,6 +48,8 @@ export class ProxiedEnsemble {
   private servers: readonly RetriedProcess[] = []
 
   readonly sids: readonly number[]
+  /** The servers that the suite has restarted because they didn't serve. */
+  readonly restarted = new Set<number>()
 
   private constructor(
     private readonly options: ProxiedEnsembleOptions,

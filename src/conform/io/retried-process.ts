@@ -15,6 +15,8 @@ const busyMessage = /address already in use|EADDRINUSE/i
 
 /** It starts when its ports are free, and again if it exits over one of them. It counts as running meanwhile. */
 export class RetriedProcess extends ServerProcess {
+  /** How often it has exited by itself, and not over a busy port. */
+  exits = 0
   /** The call of {@link start} that is in effect. */
   private run: { readonly until: number } | undefined
   private hasMetBusyPort = false
@@ -86,6 +88,7 @@ export class RetriedProcess extends ServerProcess {
   private giveUp(hasMetBusyPort: boolean): void {
     this.run = undefined
     this.hasMetBusyPort = hasMetBusyPort
+    if (!hasMetBusyPort) this.exits++
   }
 
   private async arePortsFree(): Promise<boolean> {

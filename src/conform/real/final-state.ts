@@ -25,10 +25,26 @@ export async function checkFinalState(
   const left = await ephemeralLeft(ensemble, writers, names)
   if (left !== undefined) return left
   await ensemble.killAll()
-  const after = await checkServers(ensemble, writers, names)
+  const exits = names.map((name) => ensemble.server(name).exits)
+  const after = (await checkServers(ensemble, writers, names)) ?? findExit(ensemble, names, exits)
   return (
     after && { ...after, code: `after-crash ${after.code!}`, found: `after a crash of all, ${after.found}` }
   )
+}
+
+/** The servers were equal at their crash, and no packet is held, so nothing explains a further exit. */
+function findExit(
+  ensemble: ProxiedEnsemble,
+  names: readonly number[],
+  earlier: readonly number[],
+): BrokenRule | undefined {
+  const name = names.find((each, at) => ensemble.server(each).exits > earlier[at]!)
+  if (name === undefined) return undefined
+  return {
+    rule: 'BROADCAST-80',
+    code: 'exits-by-itself',
+    found: `server ${name} exits, and needs another start`,
+  }
 }
 
 async function checkServers(

@@ -64,7 +64,10 @@ export async function untilServing(
     if (now < changed + restartAfter) continue
     changed = now
     await Promise.all(silent.map((name) => ensemble.server(name).kill()))
-    for (const name of silent) ensemble.server(name).start()
+    for (const name of silent) {
+      ensemble.restarted.add(name)
+      ensemble.server(name).start()
+    }
   }
 }
 

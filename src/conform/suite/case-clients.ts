@@ -20,6 +20,8 @@ export interface CaseClientsOptions {
   readonly serverWith: (role: Role) => Promise<number | undefined>
   /** The target has several servers, whether the case names them or not. */
   readonly isEnsemble: boolean
+  /** Whether a server has kept its role, and has now applied all earlier writes. */
+  readonly isServing: (server: number) => Promise<boolean>
   /** Time limit for answers, in milliseconds. */
   readonly replyTimeout: number
   /** The request that only tests whether the server answers. */
@@ -31,9 +33,11 @@ export interface CaseClientsOptions {
 export class CaseClients {
   /** One for each connection, in the order of their creation. */
   readonly all: CaseClient[] = []
+  /** The closed handshakes whose cause the suite couldn't observe. */
+  readonly unchecked: string[] = []
   private connections = 0
-  /** The sessions that {@link noteLateSessions} has found. */
-  private readonly late = new Set<bigint>()
+  /** The sessions that {@link noteLateSessions} has found, and whether a client could notice their end. */
+  private readonly late = new Map<bigint, boolean>()
   /** Sessions by the client that created them. */
   private readonly sessions = new Map<string, { readonly id: bigint; readonly passwd: Uint8Array }>()
 
@@ -79,13 +83,18 @@ export class CaseClients {
         !each.client.isClosed
       if (hasReturned || !this.spec.hasSession(sessionId)) this.late.delete(sessionId)
       else if (isLeft && each.silence >= response!.timeOut && this.latestOf(sessionId) === each)
-        this.late.add(sessionId)
+        this.late.set(
+          sessionId,
+          this.late.get(sessionId) === true || this.spec.ephemeralOf(sessionId) !== undefined,
+        )
     }
   }
 
-  /** The last connection of each recorded session. */
+  /** The last connection of each recorded session that had ephemerals, was asked for, or is due to expire. No other can explain a failure. */
   get lateClients(): readonly CaseClient[] {
-    return [...this.late].map((id) => this.latestOf(id))
+    return [...this.late.keys()]
+      .map((id) => this.latestOf(id))
+      .filter(({ client, isSilent }) => isSilent || this.late.get(client.sessionId))
   }
 
   private latestOf(session: bigint): CaseClient {
@@ -134,6 +143,7 @@ export class CaseClients {
       passwd: asked === undefined || wanted.wrongPassword ? new Uint8Array(16) : asked.passwd,
       readOnly: false,
     }
+    if (this.late.has(hello.sessionId)) this.late.set(hello.sessionId, true)
     const earlier = this.all.filter(({ client }) => !client.isClosed && client.sessionId === asked?.id)
     const { made, response } = await this.openConnection(name, server, hello, wanted.seen <= 0n)
     const isWelcome = response !== undefined && response.timeOut > 0
@@ -184,16 +194,35 @@ export class CaseClients {
     for (const { client } of this.all) client.destroy()
   }
 
-  /** SESSION-47: a server that knows less than the client turns it away until it knows as much. */
+  /** Whether a server may lack a write that concerns a handshake: the client's last zxid (SESSION-47), a lost write, or its session's end. */
+  private mayLag(server: number, { sessionId, lastZxidSeen }: ConnectRequest): boolean {
+    if (sessionId !== 0n && (!this.spec.hasSession(sessionId) || this.latestOf(sessionId).isIgnored))
+      return true
+    const hasShown = (each: CaseClient) =>
+      each.server === server &&
+      !each.isIgnored &&
+      each.client.heard('reply').some(({ reply }) => reply.zxid >= lastZxidSeen)
+    return lastZxidSeen > 0n && !this.all.some(hasShown)
+  }
+
+  /** A member of an ensemble may close handshakes while it has no role, and once more if it may have lagged. */
   private async openConnection(name: string, server: number, hello: ConnectRequest, mayKnow: boolean) {
-    const { replyTimeout, isEnsemble, probe } = this.options
+    const { replyTimeout, isEnsemble, isServing, probe } = this.options
     const id = ++this.connections
     const mayWait = isEnsemble && mayKnow
     const began = performance.now()
+    let mayLag = mayWait && this.mayLag(server, hello)
+    const mayRetry = async (): Promise<boolean> => {
+      if (!mayWait || performance.now() - began > replyTimeout) return false
+      if (!(await isServing(server))) return true
+      if (!mayLag) return false
+      mayLag = false
+      this.unchecked.push(`whether the server lagged when it closed the handshake of ${name}`)
+      return true
+    }
     for (;;) {
-      const isLast = !mayWait || performance.now() - began > replyTimeout
-      const client = await this.options.open(server).catch((error: Error) => {
-        if (isLast)
+      const client = await this.options.open(server).catch(async (error: Error) => {
+        if (!(await mayRetry()))
           throw new DeviationError(
             'SERVICE-10',
             `cannot-connect ${name} ${codeOf(error)}`,
@@ -206,7 +235,7 @@ export class CaseClients {
           client.destroy() // no other client has seen it yet
           throw error
         })
-        if (response !== undefined || isLast) {
+        if (response !== undefined || !(await mayRetry())) {
           this.all.push(made)
           return { made, response }
         }

@@ -173,11 +173,14 @@ export class CasesOnTarget {
     // A combination names its servers by their roles.
     const rounds = stopsAll || each.combination !== undefined ? 1 : addresses.length
     let seconds = 0
+    const unchecked: string[] = []
     for (let first = 0; ; first++) {
       const isLast = first === rounds - 1
       const { result, isClean } = await this.runFrom(each, { first, isLast })
       seconds += result.seconds
-      if (isLast || !isClean || result.outcome !== 'kept') return { result: { ...result, seconds }, isClean }
+      unchecked.push(...(result.unchecked ?? []))
+      if (isLast || !isClean || result.outcome !== 'kept')
+        return { result: { ...result, seconds, ...(unchecked.length > 0 && { unchecked }) }, isClean }
     }
   }
 
@@ -252,6 +255,7 @@ export class CasesOnTarget {
       folders: () =>
         servers.all.flatMap((server) => this.options.control?.dataFolderOf?.(numberOf(server)) ?? []),
       areServing: () => servers.areServing,
+      isServing: (server) => servers.isServing(numberOf(server)),
       catchUp: () => servers.areCommitting(),
       statOf: (path) => suiteRoot.statOf(path),
       survey: (path, server) =>
@@ -289,6 +293,7 @@ export class CasesOnTarget {
       transcript: transcript.map(own),
       decided: [...steps.rules.keys()],
       seconds,
+      ...(clients.unchecked.length > 0 && { unchecked: clients.unchecked }),
       ...(variant?.hasDiffered() === true && { differsFromSpec: true as const }),
     }
     if (outcome.skipped !== undefined) return { result: skipped(each, outcome.skipped), isClean }

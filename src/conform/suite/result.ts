@@ -20,6 +20,8 @@ export interface Result {
   readonly transcript: readonly string[]
   /** The rules that decided the spec's steps in this case. */
   readonly decided: readonly string[]
+  /** What the suite has tolerated in this case without knowing its cause. The verdict doesn't cover it. */
+  readonly unchecked?: readonly string[]
   /** What a generated schedule made the server do, and after which faults. */
   readonly steps?: readonly string[]
   /** What the target chose where a rule with MAY leaves the choice. */

@@ -43,6 +43,25 @@ test('BROADCAST-41, 58: three processes follow two-trees.txt and end with one tr
   )
 })
 
+/** Server 2 exits at one of its starts. It has two before the steps of this scenario, and one after the final crash. */
+const runWithExit = (start: number) =>
+  run(
+    `echo >>{dir}/starts; [ {sid} = 2 ] && [ $(wc -l <{dir}/starts) -eq ${start} ] && exit 1; ${own}`,
+    ...['--real', '3', '--scenario', 'docs/bugs/zookeeper-4394.txt'],
+  )
+
+test('the report names a server that has exited', async (t) => {
+  const { code, text } = await runWithExit(1)
+  t.is(code, 0, text)
+  t.regex(text, /^not checked in zookeeper-4394.txt: why server \d exited by itself$/m)
+})
+
+test('BROADCAST-80: a server that exits once without a fault fails', async (t) => {
+  const { code, text } = await runWithExit(3)
+  t.is(code, 1, text)
+  t.regex(text, /BROADCAST-80\n +after a crash of all, server \d exits, and needs another start/)
+})
+
 test('the output of a failed command is reported', async (t) => {
   const { code, aside } = await run('echo "no jar" >&2; exit 1', '--real', '3')
   t.is(code, 2)

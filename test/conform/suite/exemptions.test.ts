@@ -7,6 +7,7 @@ import { parseCases } from '../../../src/conform/suite/case-file.js'
 import { readCases } from '../../../src/conform/suite/io/read-cases.js'
 import { runSuite } from '../../../src/conform/suite/run-suite.js'
 import { startServer } from '../../../src/server/io/embedded-server.js'
+import { Relay } from '../../support/relay.js'
 import { type Alter, startAlteringProxy } from './altering-proxy.js'
 
 const parse = (...lines: string[]) =>
@@ -26,7 +27,13 @@ function once(matches: (reply: Buffer) => boolean, alter: Alter): Alter {
   }
 }
 
-async function run(t: ExecutionContext, cases: ReturnType<typeof parse>, alter: Alter, startDelay = 0) {
+async function run(
+  t: ExecutionContext,
+  cases: ReturnType<typeof parse>,
+  alter: Alter,
+  startDelay = 0,
+  lateness = 0,
+) {
   const config = {
     maxClientCnxns: 0,
     tickTime: 200,
@@ -39,7 +46,14 @@ async function run(t: ExecutionContext, cases: ReturnType<typeof parse>, alter: 
     proxy.close()
     return server.stop()
   })
-  const control = { kill: () => server.kill(), start: () => sleep(startDelay).then(() => server.start()) }
+  let starts = 0
+  const control = {
+    kill: () => server.kill(),
+    start: () =>
+      sleep(startDelay)
+        .then(() => server.start())
+        .then(() => sleep(starts++ === 0 ? lateness : 0)),
+  }
   const { results } = await runSuite({ host: '127.0.0.1', port: proxy.port }, cases, {
     control,
     destructive: true,
@@ -78,6 +92,58 @@ test.serial('a slow start excuses no end of a session whose client has returned'
   const fail: Alter = (reply) => void reply.writeInt32BE(ErrorCode.SystemError, 12)
   t.like(await run(t, cases, once(isClose, fail), shortTimeout), { outcome: 'broken' })
 })
+
+for (const [title, flags, outcome] of [
+  ['a session that a slow start has lost excuses no failure of another client', '', 'broken'],
+  ['a case is repeated if a slow start has lost a session with an ephemeral', ' mode=ephemeral', 'kept'],
+] as const)
+  test.serial(title, async (t) => {
+    const cases = parse(
+      'a: connect timeout=1',
+      create + flags,
+      'server: kill',
+      'server: start',
+      'b: getData /x',
+    )
+    const alter = flags === '' ? once(isRead, corrupt) : () => {}
+    t.like(await run(t, cases, alter, 0, shortTimeout + 600), { outcome })
+  })
+
+/** Runs a case on one server with two addresses. It closes the first handshakes with a timeout of 7777 ms. */
+async function closeHandshakes(t: ExecutionContext, times: number, ...lines: string[]) {
+  const server = await startServer({ config: { maxClientCnxns: 0 } })
+  const relay = await Relay.to(server.port, {
+    answersTo: (client) => (bytes) => {
+      const isMarked = client.bytesWritten === 0 && bytes.length >= 12 && bytes.readInt32BE(8) === 7777
+      return isMarked && times-- > 0 ? client.end() : client.write(bytes)
+    },
+    onServerClose: (client) => client.end(),
+  })
+  t.teardown(() => {
+    relay.close()
+    return server.stop()
+  })
+  const address = { host: '127.0.0.1', port: relay.port }
+  return (await runSuite([address, address], parse(...lines))).results[0]!
+}
+
+test.serial(
+  'SESSION-47: a serving member may close a handshake only if it may lag, and only once',
+  async (t) => {
+    const renew = (server: number) => [
+      create,
+      'a: disconnect',
+      `a: connect session=a timeout=7777 server=${server}`,
+    ]
+    t.like(await closeHandshakes(t, 1, 'a: connect timeout=7777'), { outcome: 'broken' })
+    t.like(await closeHandshakes(t, 1, ...renew(1)), { outcome: 'broken' })
+    t.like(await closeHandshakes(t, 2, ...renew(2)), { outcome: 'broken' })
+    t.like(await closeHandshakes(t, 1, ...renew(2)), {
+      outcome: 'kept',
+      unchecked: ['whether the server lagged when it closed the handshake of a'],
+    })
+  },
+)
 
 test.serial('late pings excuse no failure if the session has survived', async (t) => {
   const cases = parse('a: connect timeout=1', create, 'b: create /stall', 'wait 400', read)

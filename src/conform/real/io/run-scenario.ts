@@ -44,6 +44,9 @@ export interface Outcome extends Followed {
   readonly sids: readonly number[]
   /** How much later the servers' epochs are than the scenario's. */
   readonly epochsAhead: number
+  /** The servers that have exited by themselves, and those that the suite has restarted because they didn't serve. */
+  readonly exited: readonly number[]
+  readonly restarted: readonly number[]
 }
 
 /**
@@ -112,6 +115,8 @@ export async function runScenario(
       ...(await followPath(path, postponed(path), servers, taken)),
       sids,
       epochsAhead: past.epochsAhead,
+      exited: ensemble.names.filter((name) => ensemble.server(name).exits > 0),
+      restarted: [...ensemble.restarted],
     }
   } finally {
     await ensemble.close()

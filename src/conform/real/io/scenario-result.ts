@@ -11,14 +11,30 @@ const checked = [
 ]
 
 /** The case has the file's name and no rules, so a waiver has to name the violated one. */
-export function scenarioResult(file: string, { steps, broken }: Outcome, seconds: number): Result {
+export function scenarioResult(
+  file: string,
+  { steps, broken, exited, restarted }: Outcome,
+  seconds: number,
+): Result {
+  const unmatched = steps.flatMap(({ match }, at) => (match.as === 'same' ? [] : [at + 1]))
   const transcript = steps.map(({ text, match }) =>
     match.as === 'same' ? text : `${text} (not so: ${match.why})`,
   )
+  const undecided = [
+    ...(exited.length > 0 ? ['BROADCAST-80'] : []),
+    ...(exited.length + restarted.length > 0 ? ['BROADCAST-85'] : []),
+  ]
   const common = {
     case: headingOf({ name: basename(file), rules: [], file }),
     transcript,
-    decided: checked,
+    decided: checked.filter((rule) => !undecided.includes(rule)),
+    unchecked: [
+      ...(unmatched.length === 0
+        ? []
+        : [`the steps that the servers didn't take as written: ${unmatched.join(', ')}`]),
+      ...exited.map((name) => `why server ${name} exited by itself`),
+      ...restarted.map((name) => `whether server ${name} would have served without a restart`),
+    ],
     seconds,
   }
   if (broken === null) return { ...common, outcome: 'kept' }

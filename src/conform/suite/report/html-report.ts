@@ -142,8 +142,10 @@ const formatTitle = ({ rule, text: found, example }: Cause): string =>
 
 function notTestedOf({ notTested }: Report): string[] {
   if (notTested === undefined) return []
-  const { of, rules: ids, features } = notTested
-  const lists = [features, ids].map((names) => `<p>${text(names.join(', '))}</p>`).join('')
+  const { of, rules: ids, features, unchecked = [] } = notTested
+  const lists = [features, ids, ...unchecked.map((each) => [each])]
+    .map((names) => `<p>${text(names.join(', '))}</p>`)
+    .join('')
   return [`<details><summary>Not tested: ${ids.length} of ${of} rules</summary>${lists}</details>`]
 }
 

@@ -11,6 +11,8 @@ export interface NotTested {
   readonly rules: readonly string[]
   /** Names of `--without`, then pages of the spec, then sections of other pages, such as `session: Local sessions`. */
   readonly features: readonly string[]
+  /** What passed cases have left unchecked, each after the name of its case. */
+  readonly unchecked?: readonly string[]
 }
 
 /** The folder of a rule's page below `spec/`. */
@@ -39,10 +41,14 @@ export function findNotTested(results: readonly Result[]): NotTested {
   }
   const pages = untouched(binding, pageOf)
   const ofOtherPages = binding.filter((rule) => !pages.includes(pageOf(rule)))
+  const unchecked = results
+    .filter((each) => each.outcome === 'kept')
+    .flatMap((each) => (each.unchecked ?? []).map((text) => `${each.case.name}: ${text}`))
   return {
     of: binding.length,
     rules: binding.map(({ id }) => id).filter((id) => !tested.has(id)),
     features: [...unusedFeatures(results, outcome), ...pages, ...untouched(ofOtherPages, sectionOf)],
+    ...(unchecked.length > 0 && { unchecked }),
   }
 }
 

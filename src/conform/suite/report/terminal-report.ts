@@ -118,7 +118,10 @@ function baselineLines({ results, absent = 0 }: Report): readonly string[] {
   ]
 }
 
-function notTestedLines({ of, rules, features }: NotTested, width: number): readonly string[] {
+function notTestedLines(
+  { of, rules, features, unchecked = [] }: NotTested,
+  width: number,
+): readonly string[] {
   const pages = rules.map((id) => id.replace(/-\d+$/, ''))
   const counts = [...new Set(pages)].map(
     (page) => [page, pages.filter((each) => each === page).length] as const,
@@ -129,6 +132,10 @@ function notTestedLines({ of, rules, features }: NotTested, width: number): read
   return [
     ...line(`${rules.length} of ${of} rules (--json has all)`, counts.length > 1 ? byPage : rules),
     ...line(numbered(features.length, 'feature'), features),
+    ...limited(
+      unchecked.map((each) => `not checked in ${each}`),
+      maxRelated,
+    ),
   ]
 }
 

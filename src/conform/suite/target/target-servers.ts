@@ -171,6 +171,12 @@ export class TargetServers {
     return found.every(Boolean)
   }
 
+  /** Whether a server commits a write of the suite's own client. Then it has kept its role, and has applied all earlier writes. */
+  async isServing(server: number): Promise<boolean> {
+    const client = this.connections.get(server)
+    return client !== undefined && (await this.commits.isCommitting(client)) && !client.isClosed
+  }
+
   /**
    * Checks that all running servers answer and commit. If one doesn't, restarts it if possible, or waits until its user does. Undefined if
    * all do.
