@@ -1,7 +1,10 @@
 /** Each exemption of the simulation needs its cause: the same symptom fails on another server, or at another time. */
 // runner: computes
 import test from 'ava'
+import { readConfigText } from '../../src/server/config/dynamic-config.js'
 import { applyFault } from '../../src/simulate/ensemble/apply-fault.js'
+import { memberLine } from '../../src/simulate/ensemble/config-file.js'
+import { ActiveMembers } from '../../src/simulate/ensemble/oracle/active-members.js'
 import type { Fault } from '../../src/simulate/ensemble/fault.js'
 import { Handshakes } from '../../src/simulate/ensemble/oracle/handshake.js'
 import { InjectedFaults } from '../../src/simulate/ensemble/oracle/injected-faults.js'
@@ -16,12 +19,20 @@ const granted = { protocolVersion: 0, timeOut, sessionId: session, passwd: Buffe
 const greeting = { timeOut, session: 0n, hasPassword: true }
 const calm = { seed: 1, servers: 3, observers: 0, clients: 0, duration: 0, faults: [] }
 
+const voter = (sid: number) => memberLine(sid, 'participant')
+const configure = (version: bigint, lines: readonly string[]) => ({
+  ...readConfigText(lines.join('\n'), 'members'),
+  version,
+})
+
 /** The oracles of three servers, of which the third leads in epoch 1. */
 function oracles(...injected: Fault[]) {
   const queue = { now: 0 }
   const faults = new InjectedFaults(queue, [1, 2, 3], { tickTime, syncLimit: 4 })
-  const roles = new Roles(faults, 3)
-  const members = [0n, 1n, 2n, 3n].map((sid) => ({ sid, server: { core: {} as object | undefined } }))
+  const kept = { active: configure(0n, [1, 2, 3].map(voter)) }
+  const active = new ActiveMembers(kept.active)
+  const roles = new Roles(faults, active)
+  const members = [0n, 1n, 2n, 3n].map((sid) => ({ sid, kept, server: { core: {} as object | undefined } }))
   const serve = (epoch: number, ...sids: number[]) =>
     sids.forEach((sid, at) => roles.established(members[sid] as never, epoch, at === 0))
   const lose = (sid: number, at = queue.now) => {
@@ -32,7 +43,7 @@ function oracles(...injected: Fault[]) {
   for (const fault of injected) faults.add(fault)
   const { order } = new SimulatedEnsemble(calm)
   const handshakes = new Handshakes({ order, queue, roles, faults, expiryDelay: 1000 })
-  return { queue, faults, roles, handshakes, serve, lose }
+  return { queue, faults, roles, handshakes, serve, lose, active, kept }
 }
 
 const slowDisk = (sid: number): Fault => ({ type: 'slowDisk', sid, factor: 10, for: 5000 })
@@ -57,6 +68,23 @@ test('WIRE-87: a leader loses its role with its quorum, and learners with their 
   t.notThrows(() => oracles(cut(1, 3), slowDisk(2)).lose(3))
   const { lose } = oracles(slowDisk(3))
   t.notThrows(() => [3, 1, 2].forEach((sid) => lose(sid)))
+})
+
+test('WIRE-87: a change of members ends only the roles that it changes, and only once', (t) => {
+  const change = (...lines: string[]) => {
+    const made = oracles({ type: 'reconfigure', voters: [], observers: [], moved: [] })
+    made.active.leads(3n, (made.kept.active = configure(1n, lines)))
+    return made
+  }
+  const demoted = [memberLine(1, 'observer'), voter(2), voter(3)]
+  for (const sid of [2, 3]) t.throws(() => change(...demoted).lose(sid), unjustified)
+  const { lose, serve } = change(...demoted)
+  t.notThrows(() => lose(1))
+  serve(1, 3, 1)
+  t.throws(() => lose(1), unjustified)
+  t.notThrows(() => change(voter(1), voter(2)).lose(1))
+  t.notThrows(() => change(voter(1), voter(2), memberLine(3, 'participant', true)).lose(1))
+  t.notThrows(() => change(voter(3), voter(4)).lose(3))
 })
 
 test('WIRE-86, CLIENT-22: a cut excuses only the sessions behind it, until it ends', (t) => {

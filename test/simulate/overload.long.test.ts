@@ -1,7 +1,7 @@
 /** A simulated ensemble holds under overload, and the simulation finds each mistake in the server's limits. */
 // runner: computes
 import test from 'ava'
-import { drawSchedule } from '../../src/simulate/ensemble/draw-schedule.js'
+import { drawSchedule, faultTypes } from '../../src/simulate/ensemble/draw-schedule.js'
 import { runSchedule } from '../../src/simulate/ensemble/run-schedule.js'
 import { readSchedule, scheduleText } from '../../src/simulate/ensemble/schedule-file.js'
 import { importMutated } from '../../tools/mutants/import-mutated.js'
@@ -39,6 +39,29 @@ test.serial('WIRE-87: slow faults do not excuse a leader that drops every learne
   const run = await loadBroken(overloadMutants.find(({ id }) => id === 'leader-drops-every-learner')!)
   for (const seed of [1, 3, 4]) t.is((await run(drawSchedule(seed, size))).violation?.rule, 'WIRE-87')
 })
+
+test.serial(
+  'WIRE-87: changes of members excuse the roles that they end, and no leader that drops every learner',
+  async (t) => {
+    const drawn = drawSchedule(3, size, ['reconfigure'])
+    const schedule = { ...drawn, faults: drawn.faults.filter(({ fault }) => fault.type === 'reconfigure') }
+    const { violation, reconfigurations } = await runSchedule(schedule)
+    t.is(violation, undefined)
+    t.true(reconfigurations > 0)
+    const run = await loadBroken(overloadMutants.find(({ id }) => id === 'leader-drops-every-learner')!)
+    t.is((await run(schedule)).violation?.rule, 'WIRE-87')
+  },
+)
+
+for (const [seed, servers, only, situation] of [
+  [18, 4, faultTypes(), 'a pending configuration needs the vote of an observer'],
+  [43, 3, ['reconfigure'], 'a learner joins a leader that hands over'],
+] as const)
+  test.serial(`WIRE-87: a role may end if ${situation}`, async (t) => {
+    const drawn = drawSchedule(seed, { ...size, servers, clients: 1 }, only)
+    const faults = drawn.faults.filter(({ fault }) => fault.type !== 'rudeClients')
+    t.is((await runSchedule({ ...drawn, faults })).violation, undefined)
+  })
 
 test('a schedule with overload is read as it was written, and its faults need the small limits', (t) => {
   const schedule = drawSchedule(1, size)

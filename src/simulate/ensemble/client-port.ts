@@ -34,6 +34,11 @@ export class ClientPort implements Listener {
     return max
   }
 
+  /** The clients for which output waits in the server's memory, because their sockets are full. */
+  get backlogged(): readonly string[] {
+    return [...this.links.values()].filter(({ unsent }) => unsent > 0).map(({ peer }) => peer)
+  }
+
   async listen(inbound: Inbound, port: number): Promise<number> {
     this.serve(inbound)
     return this.move(port)

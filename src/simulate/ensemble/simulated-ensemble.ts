@@ -141,11 +141,11 @@ export class SimulatedEnsemble {
     }
     const { config, ensemble } = readConfig(configFile(sids, servers, keys), 'zoo.cfg')
     this.faults = new InjectedFaults(this.queue, sids, config)
-    this.roles = new Roles(this.faults, servers)
+    this.active = new ActiveMembers(ensemble!)
+    this.roles = new Roles(this.faults, this.active)
     const limits = deriveLimits(config, small?.scale)
     if (small !== undefined) this.overload = new Overload(this, limits)
     if (liveness !== undefined) this.liveness = new Liveness(this, liveness, limits)
-    this.active = new ActiveMembers(ensemble!)
     const { tickTime } = config
     this.settings = specSettings(config)
     this.order = new SpecOrder({
@@ -263,7 +263,7 @@ export class SimulatedEnsemble {
     try {
       await this.queue.runUntil(time, () => {
         this.reached.record(this.members)
-        this.roles.endTerms(this.queue.now, this.overload !== undefined && this.administrator === undefined)
+        this.roles.endTerms(this.queue.now, this.overload !== undefined)
         this.overload?.check()
         return this.violation !== undefined
       })
@@ -328,6 +328,7 @@ export class SimulatedEnsemble {
     this.validate(() => {
       this.proof?.appended(this.member(Number(sid)), transaction)
       this.overload?.weigh(this.member(Number(sid)), transaction)
+      this.active.appended(transaction)
       this.commits.appended(sid, transaction, after)
     })
   }
@@ -390,10 +391,7 @@ export class SimulatedEnsemble {
 
 /** Requested session timeouts in milliseconds. Some get longer ones, some shorter ones. */
 const timeOuts = [4000, 4000, 1500, 100, 60_000]
-/**
- * On every twelfth seed, clients' requests and replies are checked for each server too, which takes half as long as all
- * other checks.
- */
+/** On every twelfth seed, each server's requests and replies are checked too. That takes half as long as all other checks. */
 const clientsTraced = 12
 
 const describe = (error: unknown): string =>

@@ -191,7 +191,7 @@ export class Liveness {
   /** Compares all unfinished waits with their bounds. */
   check(): void {
     const { deadlines } = this
-    const { roles } = this.ensemble
+    const { roles, queue } = this.ensemble
     const { commit, expiry, readLag, lateReports, answer } = deadlines.bounds
     this.outages.sample()
     deadlines.observe(this.isLed, this.outages.excusedAt)
@@ -217,13 +217,15 @@ export class Liveness {
       )
     for (const [probe, { kind, member, server }] of this.probes)
       if (server === undefined || member.server !== server) probe.die(false)
-      else if (!this.waitsForRivals(probe))
+      else {
+        if (this.waitsForRivals(probe)) probe.blockedAt = queue.now
         deadlines.check(
           'answer',
-          probe.waitsSince,
+          Math.max(probe.waitsSince, probe.blockedAt),
           answer,
           () => `server ${member.sid} neither answers nor closes a client (${kind})`,
         )
+      }
   }
 
   /** Ends the phase early, once the longest bound has run out under one healthy leader. */
@@ -265,7 +267,8 @@ export class Liveness {
     const { sessionId } = probe
     const place = this.probes.get(probe)!
     // WIRE-86: the server may not have read its pings meanwhile.
-    const isStarved = this.waitsForRivals(probe) && queue.now - probe.unservedSince >= probeTimeout
+    const isStarved =
+      probe.blockedAt >= probe.unservedSince && queue.now - probe.unservedSince >= probeTimeout
     if (this.isProtected(probe) && !isStarved)
       throw new Violation(
         'WIRE-92',
@@ -276,10 +279,14 @@ export class Liveness {
       this.dead.set(sessionId, { ...place, at: queue.now })
   }
 
-  /** WIRE-92: whether other slow readers may hold the memory for a reader's replies. That wait has no timeout. */
+  /** WIRE-92: whether other slow readers hold the memory for a reader's replies now. Its timeout begins after that. */
   private waitsForRivals(probe: Probe): boolean {
     const { kind, member } = this.probes.get(probe)!
-    return probeLoads[kind].thinLink === 'down' && this.hasRivals(member, probe.waitsSince)
+    return (
+      probeLoads[kind].thinLink === 'down' &&
+      this.hasRivals(member, probe.waitsSince) &&
+      member.clientPort.backlogged.some((name) => name !== probe.name)
+    )
   }
 
   /** Whether the schedule has given a server several clients that may hold its memory since some time. */

@@ -30,6 +30,8 @@ const pingReplySize = 20
 export class Probe implements LinkListener {
   /** The time since which the server owes it bytes; Infinity if everything is answered. */
   waitsSince: number
+  /** The last time at which other readers held memory that its replies may need. */
+  blockedAt = -Infinity
   isDead = false
   private readonly hello: Hello
   private readonly client: Client
@@ -49,6 +51,10 @@ export class Probe implements LinkListener {
     this.waitsSince = options.queue.now
     this.hello = options.greeted(link.peer, { timeOut: probeTimeout, session: 0n, hasPassword: true })
     void this.client.greet({ timeOut: probeTimeout })
+  }
+
+  get name(): string {
+    return this.options.name
   }
 
   get sessionId(): SessionId {

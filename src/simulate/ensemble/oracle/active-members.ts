@@ -1,4 +1,6 @@
 /** The configurations of a simulated ensemble: each leader has the last one, and all follow one another (RECONFIGURATION-80). */
+import { isDeepStrictEqual } from 'node:util'
+import type { Zxid } from '../../../../spec/vocabulary/index.js'
 import { readConfigText } from '../../../server/config/dynamic-config.js'
 import {
   configText,
@@ -13,17 +15,34 @@ export class ActiveMembers {
   /** The number of committed changes. */
   changes = 0
   private before: EnsembleConfig | undefined
+  /** All configurations that have become active after the first. */
+  private readonly later: EnsembleConfig[] = []
+  /** Pending and previous configurations, each with the last write that needs its quorum (RECONFIGURATION-21). */
+  private needed: { readonly config: EnsembleConfig; readonly until: Zxid }[] = []
+  private lastProposed = 0n
 
   /** @param active at the start */
   constructor(private active: EnsembleConfig) {}
 
+  /** Some server has appended a transaction to its log. */
+  appended(transaction: Transaction): void {
+    const { zxid } = transaction.header
+    if (zxid <= this.lastProposed) return
+    this.lastProposed = zxid
+    const config = parseChange(transaction)
+    if (config !== undefined) this.needed.push({ config, until: zxid })
+  }
+
   /** The next transaction of the order. */
   committed(transaction: Transaction): void {
     this.before = undefined
-    const text = newConfiguration(transaction)
-    if (text === undefined) return
-    this.changes++
-    this.follow(readConfigText(Buffer.from(text).toString(), 'the reconfiguration'))
+    const config = parseChange(transaction)
+    if (config !== undefined) {
+      this.changes++
+      this.needed.push({ config: this.active, until: this.lastProposed })
+      this.follow(config)
+    }
+    this.needed = this.needed.filter(({ until }) => until > transaction.header.zxid)
   }
 
   /** A leader is established, and with it the last configuration that it has seen (RECONFIGURATION-42). */
@@ -43,10 +62,35 @@ export class ActiveMembers {
     return [this.before, this.active].flatMap((each) => (each === undefined ? [] : [verifierOf(each).voters]))
   }
 
+  /** RECONFIGURATION-35: whether some servers are a majority of each configuration that their leader needs. */
+  isQuorum(sids: readonly number[]): boolean {
+    return [this.active, ...this.needed.map(({ config }) => config)].every((config) => {
+      const { voters } = verifierOf(config)
+      return 2 * sids.filter((sid) => voters.has(BigInt(sid))).length > voters.size
+    })
+  }
+
+  /** RECONFIGURATION-31, RECONFIGURATION-33: whether a change after some configuration has replaced a server's leader, or changed its role. */
+  displaces(sid: bigint, leader: bigint, since: EnsembleConfig): boolean {
+    const observes = ({ members }: EnsembleConfig) => members.get(sid)?.role === 'observer'
+    const keepsLeader = ({ members }: EnsembleConfig) =>
+      members.get(leader)?.role === 'participant' &&
+      isDeepStrictEqual(members.get(leader)!.quorum, since.members.get(leader)?.quorum)
+    return this.later
+      .filter((config) => versionOf(config) >= versionOf(since))
+      .some((config) => observes(config) !== observes(since) || !keepsLeader(config))
+  }
+
   private follow(next: EnsembleConfig): void {
+    this.later.push(next)
     this.before = this.active
     this.active = next
   }
+}
+
+function parseChange(transaction: Transaction): EnsembleConfig | undefined {
+  const text = newConfiguration(transaction)
+  return text === undefined ? undefined : readConfigText(Buffer.from(text).toString(), 'the reconfiguration')
 }
 
 const versionOf = ({ version = 0n }: EnsembleConfig): bigint => version

@@ -1,5 +1,7 @@
-/** WIRE-87: a running server loses its role only through a fault of its own, of its link to the leader, or with its leader or quorum. */
+/** WIRE-87: a running server loses its role only through a fault of its own, of its link to the leader, with its leader or quorum, or by a change of members. */
+import type { EnsembleConfig } from '../../../server/config/ensemble-config.js'
 import type { SimulatedMember } from '../simulated-member.js'
+import type { ActiveMembers } from './active-members.js'
 import { type InjectedFaults, isMild } from './injected-faults.js'
 import { Violation } from './violation.js'
 
@@ -10,6 +12,8 @@ export interface Term {
   readonly epoch: number
   /** The sid of the epoch's leader. */
   readonly leader: number
+  /** The server's stored configuration when the term began. */
+  readonly config: EnsembleConfig
 }
 
 export class Roles {
@@ -18,17 +22,22 @@ export class Roles {
   private readonly lastEpochs = new Map<number, number>()
   private readonly endTimes = new Map<number, number>()
 
-  /** @param voters their number; they have the first sids */
   constructor(
     private readonly faults: InjectedFaults,
-    private readonly voters: number,
+    private readonly active: ActiveMembers,
   ) {}
 
   established(member: SimulatedMember, epoch: number, isLeader: boolean): void {
     const sid = Number(member.sid)
     if (isLeader) this.leaders.set(epoch, sid)
     this.lastEpochs.set(sid, epoch)
-    this.terms.set(sid, { member, server: member.server!, epoch, leader: this.leaderOf(epoch) })
+    this.terms.set(sid, {
+      member,
+      server: member.server!,
+      epoch,
+      leader: this.leaderOf(epoch),
+      config: member.kept.active,
+    })
   }
 
   leaderOf(epoch: number): number {
@@ -81,15 +90,18 @@ export class Roles {
     }
   }
 
-  private hasCause(sid: number, { epoch, leader }: Term): boolean {
+  private hasCause(sid: number, term: Term): boolean {
+    const { epoch, leader } = term
+    const isDisplaced = ({ member, config }: Term) =>
+      this.active.displaces(member.sid, BigInt(leader), config)
     const isFaulty = (each: number) =>
-      this.faults.affecting(each, leader).some(({ type }) => type !== 'clockRate')
-    if (isFaulty(sid)) return true
-    if (sid !== leader) return !this.isLed(epoch)
+      this.faults.affecting(each, leader).some(({ type }) => type !== 'clockRate' && type !== 'reconfigure')
+    if (isFaulty(sid) || isDisplaced(term)) return true
+    if (sid !== leader) return !this.isLed(epoch) || isDisplaced(this.termOf(leader)!)
     const followers = [...this.terms.keys()].filter(
-      (each) => each <= this.voters && this.termOf(each)?.epoch === epoch && !isFaulty(each),
+      (each) => this.termOf(each)?.epoch === epoch && !observes(this.termOf(each)!) && !isFaulty(each),
     )
-    return 2 * (1 + followers.length) <= this.voters
+    return !this.active.isQuorum([sid, ...followers])
   }
 
   private isLed(epoch: number): boolean {
@@ -100,6 +112,9 @@ export class Roles {
     return this.isLed(epoch) && epoch === Math.max(...this.lastEpochs.values())
   }
 }
+
+/** An observer acknowledges nothing, even if a pending configuration gives it a vote. */
+const observes = ({ member, config }: Term): boolean => config.members.get(member.sid)?.role === 'observer'
 
 const isServing = ({ member, server }: Term): boolean =>
   member.server === server && member.server.core !== undefined
