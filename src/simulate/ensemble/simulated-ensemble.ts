@@ -371,8 +371,7 @@ export class SimulatedEnsemble {
       if (event.seq === 1) this.turns.set(event.server, new ServerValidator(service, this.settings))
       const rejection = this.turns.get(event.server)?.accept(event)
       if (rejection === undefined) return
-      const { rule, why, allowed } = rejection
-      throw new Violation(rule, `${why}; the spec allows ${allowed.join(', ')}`)
+      throw new Violation(rejection.rule, `${rejection.why}; the spec allows ${rejection.allowed.join(', ')}`)
     })
   }
 

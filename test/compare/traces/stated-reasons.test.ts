@@ -63,6 +63,6 @@ test('the verdict names the reasons that a trace can not confirm', async (t) => 
   t.regex(text, /^not checked: why a leader dropped a learner/m)
   t.regex(text, /^not checked: why a server closed a client's connection/m)
   t.notRegex(text, /why a learner/)
-  const untimed = events.map(({ input: { timeouts: _, ...input }, ...rest }) => ({ ...rest, input }))
+  const untimed = events.map((each) => ({ ...each, input: { ...each.input, timeouts: undefined } }))
   t.regex(await check(untimed), /^not checked: why a learner gave up \(2\)$/m)
 })
