@@ -135,7 +135,7 @@ export function giveUp(service: Service, event: On<'giveUp'>, submodels = noSubm
 export const expire = (service: Service, event: On<'expire'>, submodels: Parts): Service =>
   closeSession(begin(service, event, 'SERVICE-56'), service.sessions.get(event.session)!, submodels)
 
-/** Asks the machine to close a session, and commits the closeSession that it has ordered. */
+/** Asks the machine to close a session, and commits the closeSession that it has ordered (SESSION-60, SESSION-61). */
 export function closeSession(
   service: Service,
   session: Session,
@@ -330,7 +330,7 @@ const turnAway = (service: Service, handshake: On<'connect'>): Service => ({
 
 const welcomes = (step: SessionStep): boolean => step?.transition.actions.includes('welcome') === true
 
-/** Initially only its client's address is known, and its certificate (ACL-12). */
+/** Initially only its client's address is known, and its certificate (ACL-12). A session brings nothing along (SESSION-45). */
 export function newcomer(
   session: SessionId,
   { connection, address, certified = [] }: On<'connect'>,
