@@ -7,8 +7,8 @@ import { specAccess } from '../tree/access-control.js'
 import type { Evaluation } from '../tree/tree-types.js'
 import type { Asked, ConnectionId, Malformed, ServiceOutput } from './service-events.js'
 import { outcomeOfMalformed } from './malformed.js'
-import type { Fired } from '../watcher/watcher-model.js'
-import type { Submodels } from './submodels.js'
+import type { MayRead } from '../watcher/watcher-model.js'
+import { type Submodels, withhold } from './submodels.js'
 import { hangUp, replyOf, say, success, take } from './take-request.js'
 import { closeSession, commit, endSession, noSubmodels, notify, type On, touch } from './serve-sessions.js'
 import { type Connection, type Service, type Waiting, put } from './service-state.js'
@@ -186,15 +186,17 @@ export function serveWatchRequest(
   const { from, waiting, rest } = take(service, event)
   const request = waiting.request as Request
   if (from.life === 'gone') return { ...rest, rules: ['SERVICE-55'] }
-  const { watches, notifications, err, rule } = submodels.watch(
+  const mayRead = mayHearMissed(service, submodels)
+  const watched = submodels.watch(
     service.watches,
     from.id,
     request,
     0,
     service.tree,
     service.settings,
+    mayRead,
   )
-  const heard = notifications.filter((fired) => mayHearMissed(service, fired, submodels))
+  const { watches, notifications: heard, hasWithheld, err, rule } = withhold(watched, mayRead)
   const outputs: ServiceOutput[] = heard.map(({ connection, event: watcherEvent }) => ({
     type: 'notification',
     connection,
@@ -203,24 +205,18 @@ export function serveWatchRequest(
   const reply: Reply = { xid: waiting.xid, zxid: service.zxid, err }
   const done = err === ErrorCode.Ok ? { ...reply, result: { op: request.op } as Result } : reply
   const rules = heard.length > 0 ? ['SERVICE-43', rule] : [rule]
-  const withheld = heard.length < notifications.length ? ['WATCHER-67'] : []
+  const withheld = hasWithheld ? ['WATCHER-67'] : []
   return say({ ...rest, watches, outputs }, from, done, [...rules, ...withheld])
 }
 
 /** WATCHER-67: a missed change needs the permission that a change of the current znode needs. */
-function mayHearMissed(
-  { tree, connections, settings }: Service,
-  { connection, event: { path } }: Fired,
-  submodels: Submodels<unknown>,
-): boolean {
-  const acl = tree.get(path)?.acl
-  if (acl === undefined || settings.missedNeedsRead !== true) return true
-  return submodels.mayHear(
-    { type: 'dataChanged', path, acl },
-    connections.get(connection)!.identities,
-    settings,
-  )
-}
+export const mayHearMissed =
+  ({ tree, connections, settings }: Service, { mayHear }: Pick<Submodels<unknown>, 'mayHear'>): MayRead =>
+  (connection, path) => {
+    const acl = tree.get(path)?.acl
+    if (acl === undefined || settings.missedNeedsRead !== true) return true
+    return mayHear({ type: 'dataChanged', path, acl }, connections.get(connection)!.identities, settings)
+  }
 
 /**
  * SERVICE-20, SERVICE-21: a write is evaluated at its place in the order; then come its notifications (WATCHER-40, WATCHER-41),

@@ -6,7 +6,7 @@ import { KeeperState, type ConnectResponse, type SessionId, type Zxid } from '..
 import type { SessionEvents } from '../session/session-machine.js'
 import type { Evaluation } from '../tree/tree-types.js'
 import type { ConnectionId, On, ServiceEvent } from './service-events.js'
-import type { Submodels } from './submodels.js'
+import { type Submodels, withhold } from './submodels.js'
 import { type Connection, type Service, type Session, put, without } from './service-state.js'
 import {
   namedSession,
@@ -268,11 +268,11 @@ export function notify(service: Service, evaluation: Evaluation, submodels: Subm
   const outputs = [...service.outputs]
   const rules: string[] = []
   for (const change of evaluation.changes) {
-    const fired = submodels.fire(watches, change, service.settings)
+    const mayRead = (connection: ConnectionId) =>
+      submodels.mayHear(change, service.connections.get(connection)!.identities, service.settings)
+    const fired = withhold(submodels.fire(watches, change, service.settings, mayRead), mayRead)
     watches = fired.watches
     for (const { connection, event } of fired.notifications) {
-      const { identities } = service.connections.get(connection)!
-      if (!submodels.mayHear(change, identities, service.settings)) continue
       outputs.push({
         type: 'notification',
         connection,
@@ -282,7 +282,7 @@ export function notify(service: Service, evaluation: Evaluation, submodels: Subm
         },
       })
     }
-    if (fired.notifications.length > 0) rules.push(fired.rule)
+    if (fired.notifications.length > 0 || fired.hasWithheld) rules.push(fired.rule)
   }
   return { ...service, watches, outputs, rules: [...service.rules, ...rules] }
 }

@@ -9,7 +9,16 @@ import type { sessionMachine } from '../session/session-machine.js'
 import { mayBeExpired, negotiate } from '../session/timeouts.js'
 import { findRefusal, type Validator } from '../tree/check-order.js'
 import { closeSession, emptyTree, evaluateBy, reapable } from '../tree/tree-model.js'
-import { effectFor, fire, forget, mayHear, noWatches, watch, type Watches } from '../watcher/watcher-model.js'
+import {
+  checkWatches,
+  effectFor,
+  fire,
+  forget,
+  mayHear,
+  noWatches,
+  watch,
+  type Watches,
+} from '../watcher/watcher-model.js'
 import type { Submodels } from './submodels.js'
 import { abstractService, readOnlyServiceOver } from './abstract-service.js'
 import { specSession } from './step-session.js'
@@ -17,10 +26,13 @@ import { specSession } from './step-session.js'
 /** Machines that replace the spec's. */
 export interface Machines extends AccessMachines {
   readonly session?: Stepper<typeof sessionMachine> | undefined
+  /** The step of `watchLife` in the tables of a release. */
+  readonly watches?: typeof effectFor | undefined
 }
 
 export function compose(machines: Machines = {}): Submodels<Watches> {
   const { isPermitted, withAcl } = accessControl(machines)
+  const { watches: effect = effectFor } = machines
   const validate: Validator = (kind, asked) => findRefusal(kind, { isPermitted, ...asked })
   return {
     // The machine `session` decides each handshake, touch, loss of a connection and end.
@@ -40,11 +52,14 @@ export function compose(machines: Machines = {}): Submodels<Watches> {
     closeSession,
     reapable,
 
+    // The machine `watchLife` decides when each watch is set, notifies and ends. The tables decide which watches coexist.
     noWatches,
-    watch: (watches, connection, request, err, tree, settings) =>
-      watch(watches, connection, request, err, (path) => tree.get(path), effectFor(settings), settings),
-    fire: (watches, change, settings) => fire(watches, change, effectFor(settings)),
-    forget,
+    watch: (watches, id, request, err, tree, settings, mayRead) =>
+      request.op === 'checkWatches'
+        ? checkWatches(watches, id, request.path, request.type, settings, effect(settings))
+        : watch(watches, id, request, err, (path) => tree.get(path), effect(settings), settings, mayRead),
+    fire: (watches, change, settings, mayRead) => fire(watches, change, effect(settings), mayRead),
+    forget: (watches, id) => forget(watches, id, effect()),
   }
 }
 

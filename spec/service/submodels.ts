@@ -7,7 +7,7 @@ import type { sessionMachine } from '../session/session-machine.js'
 import type { Check } from '../tree/checks.js'
 import type { Bytes, Id, SessionId, Request, Zxid } from '../vocabulary/index.js'
 import type { Change, Evaluate, Evaluation, Settings, Tree, ZnodeChange } from '../tree/tree-types.js'
-import type { Fired } from '../watcher/watcher-model.js'
+import type { Fired, MayRead } from '../watcher/watcher-model.js'
 import type { ConnectionId } from './service-events.js'
 
 export type { Fired }
@@ -19,6 +19,17 @@ export interface Watched<W> {
   readonly err: number
   /** The rule that decided. */
   readonly rule: string
+  /** Whether a notification was withheld for lack of READ. Absent if the submodel leaves that to the service. */
+  readonly hasWithheld?: boolean
+}
+
+/** Withholds the notifications that lack READ, unless the submodel has decided that. */
+export function withhold<W>(watched: Watched<W>, mayRead: MayRead): Watched<W> {
+  if (watched.hasWithheld !== undefined) return watched
+  const notifications = watched.notifications.filter(({ connection, event }) =>
+    mayRead(connection, event.path),
+  )
+  return { ...watched, notifications, hasWithheld: notifications.length < watched.notifications.length }
 }
 
 /** The submodels, over a representation `W` of the watches. */
@@ -46,9 +57,10 @@ export interface Submodels<W> {
     err: number,
     tree: Tree,
     settings?: Settings,
+    mayRead?: MayRead,
   ) => Watched<W>
   /** The notifications of a change, and the tables without the watches that it uses up. */
-  readonly fire: (watches: W, change: Change, settings?: Settings) => Watched<W>
+  readonly fire: (watches: W, change: Change, settings?: Settings, mayRead?: MayRead) => Watched<W>
   /** Whether a client may be notified of a change. */
   readonly mayHear: (change: ZnodeChange, identities: readonly Id[], settings: Settings) => boolean
   /** A connection's watches end with it. */

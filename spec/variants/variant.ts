@@ -75,6 +75,7 @@ export const machineIds = [
   'tls',
   'topic',
   'tree',
+  'watchLife',
   'watcher',
   'watches',
   'wire',

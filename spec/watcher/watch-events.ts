@@ -13,8 +13,8 @@ export type WatcherEvents =
   /** A read with its watch flag set has a result: an {@link ErrorCode}. */
   | { readonly type: 'EXISTS' | 'GET_DATA' | 'GET_CHILDREN'; readonly err: number }
   | { readonly type: 'ADD_WATCH'; readonly mode: number }
-  /** A change, at the path itself or below it. */
-  | { readonly type: Changed; readonly at: 'here' | 'below' }
+  /** A change, at the path itself or below it. `isReadable` is false if the client may not READ the znode. */
+  | { readonly type: Changed; readonly at: 'here' | 'below'; readonly isReadable?: boolean }
   | { readonly type: 'REMOVE_WATCHES'; readonly kind: number }
   /**
    * An entry of `setWatches`, by which a reconnected client restores a watch. `relativeZxid` is the last zxid that the client
@@ -24,6 +24,7 @@ export type WatcherEvents =
       readonly type: 'SET_DATA' | 'SET_EXIST' | 'SET_CHILD'
       readonly relativeZxid: Zxid
       readonly node: { readonly mzxid: Zxid; readonly pzxid: Zxid } | undefined
+      readonly isReadable?: boolean
     }
   | { readonly type: 'SET_PERSISTENT' | 'SET_RECURSIVE' | 'CONNECTION_LOST' }
 
@@ -66,6 +67,14 @@ export const notifications = {
   tellDataChanged: EventType.NodeDataChanged,
   tellDeleted: EventType.NodeDeleted,
   tellChildrenChanged: EventType.NodeChildrenChanged,
+}
+
+/** The notification of each kind of change. */
+export const eventTypes = {
+  created: EventType.NodeCreated,
+  deleted: EventType.NodeDeleted,
+  dataChanged: EventType.NodeDataChanged,
+  childrenChanged: EventType.NodeChildrenChanged,
 }
 
 export interface Transition {

@@ -1,6 +1,6 @@
 /**
- * The life of one watch as its client sees it, over all connections of the session. It combines the server's tables
- * (`watch-tables-machine.ts`) with a client that sets its watches again after a reconnection (WATCHER-60).
+ * The life of one watch as its client sees it, over all connections of the session. The service steps it for each watch
+ * (`watch-lives.ts`), and the checker compares it with the server's tables (`watch-tables-machine.ts`).
  * The `tell…` actions stand for notifications.
  *
  * In `meta`, `rule` names a rule of the spec's README. `way` tells the diagrams whether a transition is on the normal path

@@ -8,8 +8,10 @@
 import { type Invariant, statement } from '../notation/invariant.js'
 import { EventType } from '../vocabulary/index.js'
 import type { Change } from '../tree/tree-types.js'
+import { eventTypes } from './watch-events.js'
 import { waitsFor } from './watch-halves.js'
-import { tableIn, tableNames } from './watch-tables.js'
+import { plainMode, type WatchLives } from './watch-lives.js'
+import { type Mode, type Modes, tableIn, tableNames } from './watch-tables.js'
 import { modeIn, type ConnectionId, type Fired, type Watches } from './watcher-model.js'
 
 /** An invariant of the tables. */
@@ -81,12 +83,31 @@ export const firingInvariants: readonly FiringInvariant[] = [
   ),
 ]
 
-const eventTypes: Readonly<Record<Change['type'], EventType>> = {
-  created: EventType.NodeCreated,
-  deleted: EventType.NodeDeleted,
-  dataChanged: EventType.NodeDataChanged,
-  childrenChanged: EventType.NodeChildrenChanged,
-}
+/**
+ * Invariants of a watch that the server has dropped, although its client still has it by the machine `watchLife`. `told` are
+ * the step's notifications to that client about that path.
+ */
+export const dropInvariants: readonly Invariant<[mode: Mode, told: readonly number[]]>[] = [
+  statement(
+    'WATCHER-11',
+    'no persistent watch is dropped silently',
+    (mode, told) =>
+      !plainMode(mode).startsWith('persistent') || told.includes(EventType.PersistentWatchRemoved),
+  ),
+  statement(
+    'SERVICE-47',
+    'no one-time watch is dropped silently',
+    (mode, told) => plainMode(mode).startsWith('persistent') || told.length > 0,
+  ),
+]
+
+export const endsWithSession = statement<[lives: WatchLives, modes: Modes]>(
+  'WATCHER-71',
+  'a watch ends with its session, without a notification',
+  (lives, modes) =>
+    lives.endsSilently(modes, { type: 'CLOSE' }) &&
+    lives.endsSilently(modes, { type: 'CONNECTION_LOST' }, { type: 'EXPIRED' }),
+)
 
 export const returnInvariants: readonly ReturnInvariant[] = [
   statement(

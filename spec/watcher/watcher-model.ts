@@ -3,7 +3,7 @@
  * notifications in order, the error, and the id of the rule that decided.
  * The parameter `effect` is the step function for one connection's watches on one path. It takes their `modes` (the
  * watch in each table) and an event. It returns the new modes, and in `tells` the event types to notify. Each release has its
- * own (`effectFor`). The default, `effectOf`, is that of Apache 3.8,
+ * own (`effectFor`), which steps the machine `watchLife`. The default, `effectOf`, is the tables of Apache 3.8 alone,
  * which programs and traces without a release expect.
  *
  * Apache 3.8 stores a persistent or recursive watch in two "halves", a data watch and a child watch, which a client can
@@ -37,6 +37,7 @@ import {
 } from './watch-tables.js'
 import type { EffectOf, WatcherEvents } from './watch-events.js'
 import { removeHalf, resetHalves, splitModes } from './watch-halves.js'
+import { standardLife, WatchLives } from './watch-lives.js'
 import { effectOf } from './watch-transitions.js'
 import { watchesEffect } from './watch-tables-machine.js'
 
@@ -58,7 +59,12 @@ export interface Watched {
   readonly err: number
   /** The rule that decided. */
   readonly rule: string
+  /** Whether a notification was withheld for lack of READ. Absent if the step had no {@link MayRead}. */
+  readonly hasWithheld?: boolean
 }
+
+/** Whether a connection may READ the znode that a notification would name (WATCHER-39, WATCHER-67). */
+export type MayRead = (connection: ConnectionId, path: string) => boolean
 
 /** A znode's zxids, which `setWatches` compares; undefined if the node doesn't exist. */
 export type ZxidsOf = (path: string) => { readonly mzxid: Zxid; readonly pzxid: Zxid } | undefined
@@ -75,9 +81,12 @@ export type WatchSettings = Pick<Settings, 'keepsWatchesByMode' | 'findsAnyWatch
 /** The watcher types that Apache 3.8 knows. */
 const typesOf38: readonly number[] = [WatcherType.children, WatcherType.data, WatcherType.any]
 
+const inFourTables = new WatchLives(standardLife, watchesEffect)
+const inTwoTables = new WatchLives(standardLife, effectOf)
+
 /** The step function of a release: 3.9 or 3.8. */
 export const effectFor = ({ keepsWatchesByMode }: WatchSettings = {}): EffectOf =>
-  keepsWatchesByMode === true ? watchesEffect : effectOf
+  (keepsWatchesByMode === true ? inFourTables : inTwoTables).effect
 
 /** Applies an event to one connection's watches on one path. */
 function applyEvent(
@@ -149,7 +158,13 @@ const changes = {
  * The notifications of a change, and the tables without the watches that it uses up (WATCHER-34 to WATCHER-37), even those of
  * clients that may not be notified (WATCHER-39).
  */
-export function fire(watches: Watches, { type, path }: Change, effect = effectOf): Watched {
+export function fire(
+  watches: Watches,
+  { type, path }: Change,
+  effect = effectOf,
+  mayRead?: MayRead,
+): Watched {
+  let hasWithheld = false
   let next = watches
   let rule: string | undefined
   // WATCHER-35: a connection is notified once, however many of its watches the event reaches.
@@ -159,15 +174,24 @@ export function fire(watches: Watches, { type, path }: Change, effect = effectOf
     for (const connection of watchersOf(watches, at)) {
       // A watch that has lost its half for this kind of change is `skipped`: it doesn't fire, and stays as it is.
       const { reached, skipped } = splitModes(next, at, connection, { type })
-      const { modes, tells, rules } = effect(reached, event)
+      const withRead = effect(reached, event)
+      const { modes, tells } =
+        mayRead?.(connection, path) === false ? effect(reached, { ...event, isReadable: false }) : withRead
       next = withModes(next, at, connection, { ...modes, ...skipped })
       for (const each of tells)
         notified.set(`${connection} ${each}`, { connection, event: eventOf(each, path) })
-      if (tells.length > 0) rule ??= rules[0]
+      if (withRead.tells.length > 0) rule ??= withRead.rules[0]
+      hasWithheld ||= tells.length < withRead.tells.length
     }
   }
   const notifications = [...notified.values()].sort((a, b) => a.connection - b.connection)
-  return { watches: next, notifications, err: ErrorCode.Ok, rule: rule ?? 'WATCHER-34' }
+  return {
+    watches: next,
+    notifications,
+    err: ErrorCode.Ok,
+    rule: rule ?? 'WATCHER-34',
+    ...(mayRead && { hasWithheld }),
+  }
 }
 
 /** Whether a client may be notified of a change: it may read the znode (WATCHER-39). */
@@ -249,6 +273,7 @@ export function setWatches(
   },
   zxidsOf: ZxidsOf,
   effect = effectOf,
+  mayRead?: MayRead,
 ): Watched {
   const { relativeZxid } = asked
   const lists = [
@@ -259,15 +284,29 @@ export function setWatches(
     ['SET_RECURSIVE', asked.persistentRecursiveWatches ?? []],
   ] as const
   let next = watches
+  let hasWithheld = false
   const notifications: Fired[] = []
   for (const [type, paths] of lists) {
     for (const path of paths) {
-      const after = applyEvent(next, connection, path, { type, relativeZxid, node: zxidsOf(path) }, effect)
+      const event = { type, relativeZxid, node: zxidsOf(path) }
+      const unreadable = { ...event, isReadable: false }
+      const withRead = applyEvent(next, connection, path, event, effect)
+      const after =
+        mayRead?.(connection, path) === false
+          ? applyEvent(next, connection, path, unreadable, effect)
+          : withRead
+      hasWithheld ||= after.notifications.length < withRead.notifications.length
       next = after.watches
       notifications.push(...after.notifications)
     }
   }
-  return { watches: next, notifications, err: ErrorCode.Ok, rule: 'WATCHER-60' }
+  return {
+    watches: next,
+    notifications,
+    err: ErrorCode.Ok,
+    rule: 'WATCHER-60',
+    ...(mayRead && { hasWithheld }),
+  }
 }
 
 /** A connection's watches end with it (WATCHER-70). */
@@ -287,6 +326,7 @@ export function watch(
   zxidsOf: ZxidsOf,
   effect = effectOf,
   settings: WatchSettings = {},
+  mayRead?: MayRead,
 ): Watched {
   switch (request.op) {
     case 'exists':
@@ -298,7 +338,7 @@ export function watch(
       return addWatch(watches, connection, request.path, request.mode, effect)
     case 'setWatches':
     case 'setWatches2':
-      return setWatches(watches, connection, request, zxidsOf, effect)
+      return setWatches(watches, connection, request, zxidsOf, effect, mayRead)
     case 'checkWatches':
       return checkWatches(watches, connection, request.path, request.type, settings)
     case 'removeWatches':

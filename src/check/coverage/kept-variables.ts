@@ -8,6 +8,7 @@ const kept: Readonly<Record<string, readonly string[] | 'known'>> = {
   restoration: [],
   watcher: [],
   watches: [],
+  watchLife: ['kind'],
   service: 'known',
 }
 

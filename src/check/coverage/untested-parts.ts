@@ -3,7 +3,7 @@ import type { Covered, TransitionCount } from './coverage.js'
 import { formatTransition } from './format-transition.js'
 
 /** Their models choose requests from samples. In an ensemble, transitions for faults beyond the bounds are expected to stay untaken. */
-const clientFacing = ['acl', 'permission', 'service', 'session', 'tree', 'watcher', 'watches']
+const clientFacing = ['acl', 'permission', 'service', 'session', 'tree', 'watcher', 'watches', 'watchLife']
 
 /** Whether a variant differs from the spec, and no part of it is untested. True without a variant. */
 export const isExercised = (covered: Covered): boolean =>

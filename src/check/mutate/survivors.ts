@@ -503,6 +503,11 @@ export const survivors: readonly Survivor[] = [
 
   ...clientSurvivors,
   ...recipeSurvivors,
+  ...because('equivalent', 'the transition changes nothing')('watchLife/noWatch.READ#4/remove'),
+  ...because(
+    'equivalent',
+    'other modes are refused before (WATCHER-26)',
+  )('watchLife/noWatch.ADD_WATCH#2/drop-guard'),
   ...restorationSurvivors,
   ...answersSurvivors,
 ]

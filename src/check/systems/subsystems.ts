@@ -39,7 +39,7 @@ export const subsystems: readonly Subsystem[] = [
     },
     about: 'one abstract ZooKeeper with several sessions',
     machines: ['service', 'tree', 'permission'],
-    alsoRuns: ['acl', 'session', 'watches', 'watcher'],
+    alsoRuns: ['acl', 'session', 'watchLife', 'watches', 'watcher'],
     finalPass: { sessions: 2, requests: 2 },
     checksInvariantsOf: ['tree'],
     bounds: serviceBounds,
@@ -69,7 +69,7 @@ export const subsystems: readonly Subsystem[] = [
   {
     ...withChecks('watcher', watcher, watchesSeen),
     about: 'watches and notifications; the machine is compared with the plain model',
-    machines: ['watches', 'watcher'],
+    machines: ['watches', 'watcher', 'watchLife'],
     bounds: watcherBounds,
   },
   {

@@ -1,13 +1,9 @@
 /**
- * The model `watcher`: the watches of several connections on several paths. The machine decides each event, which is compared
- * with the spec. The invariants of spec/watcher hold too.
+ * The model `watcher`: the watches of several connections on several paths. `watchLife` decides each event, which is compared
+ * with the spec's tables. The invariants of spec/watcher hold too.
  */
 import type { Variant } from '../../../spec/variants/variant.js'
-import {
-  firingInvariants,
-  returnInvariants,
-  watcherInvariants,
-} from '../../../spec/watcher/watcher-invariants.js'
+import { returnInvariants, watcherInvariants } from '../../../spec/watcher/watcher-invariants.js'
 import { modesOf, noModes, setIn, type Modes, type Watches } from '../../../spec/watcher/watch-tables.js'
 import type { EffectOf } from '../../../spec/watcher/watch-events.js'
 import type { Fired } from '../../../spec/watcher/watcher-model.js'
@@ -23,7 +19,9 @@ import { Coverage } from '../coverage/coverage.js'
 import type { Model } from '../model/model.js'
 import { brokenOf, rulesOf, type Broken, type Statement, violationsOf } from './statements.js'
 import { awaitedAfter, isAway, missedBy, setAgain } from './watcher/away-client.js'
-import { changeOracle, stillNotifies, tablesOf } from './watcher/validate-change.js'
+import { effectStatements } from './watcher/effect-checks.js'
+import { variedLife } from './watcher/varied-life.js'
+import { changeOracle, tablesOf } from './watcher/validate-change.js'
 import type { PlainWatch } from './watcher/plain-watch.js'
 import { watchRelease } from './watcher/watch-release.js'
 import { sameTold, sameWatches } from './watcher/watch-differences.js'
@@ -71,14 +69,7 @@ interface Outcome {
   readonly different: readonly Broken[]
 }
 
-const statements: readonly Statement[] = [
-  sameWatches,
-  sameTold,
-  ...watcherInvariants,
-  ...firingInvariants,
-  stillNotifies,
-  ...returnInvariants,
-]
+const statements: readonly Statement[] = [sameWatches, sameTold, ...watcherInvariants, ...effectStatements]
 
 /** The model within bounds, with the spec's machine or a variant's. */
 export function watcher(
@@ -93,7 +84,7 @@ export function watcher(
     ...(size['two-tables'] ? watchActionsOf38 : watchActions),
     ...(variant !== undefined && size['further-samples'] ? furtherWatchActions : []),
   ]
-  const effects = effectsOf(release, coverage)
+  const effects = effectsOf(release, variedLife(variant, coverage), coverage)
   const validateChange = changeOracle(effects.added, release.expected)
   const fresh = places.map(() => noModes)
 
@@ -105,6 +96,13 @@ export function watcher(
       const found = effectOf(modes, event)
       found.rules.forEach((rule) => rules.add(rule))
       different.push(...found.differences)
+      // The model has no ACLs, so each step is also compared for a client without READ.
+      if (
+        effectOf === effects.take &&
+        !release.isChanged &&
+        ('at' in event || ('node' in event && event.node))
+      )
+        different.push(...effectOf(modes, { ...event, isReadable: false }).differences)
       return found
     }
     let tables = tablesOf(state.watches)

@@ -3,7 +3,7 @@ import type { AnyStateMachine } from 'xstate'
 import { machines } from '../../diagram/machines.js'
 
 /** No model runs these, so a variant of one would change nothing. Tests compare them with the models and the server. */
-const compared: readonly string[] = ['identities', 'watchLife', 'keeperState']
+const compared: readonly string[] = ['identities', 'keeperState']
 
 export const specMachines: readonly AnyStateMachine[] = machines
   .filter(({ layer, machine }) => layer === 'spec' && !compared.includes(machine.id))

@@ -17,6 +17,7 @@ import { type NewRequest, provide, type Variant } from '../../../spec/variants/i
 import { ErrorCode, openAcl, Perms, type Request } from '../../../spec/vocabulary/index.js'
 import { findUntested } from '../../../src/check/coverage/untested-parts.js'
 import { checkAdditions } from '../../../src/check/io/variant-additions.js'
+import { isComparison } from '../../../src/check/model/model.js'
 import { ModelWalk } from '../../../src/check/replay/model-walk.js'
 import {
   alice,
@@ -290,8 +291,8 @@ for (const [machine, guards, rule] of [
   ['watcher', { succeedsOrNoNode: () => false }, 'WATCHER-21'],
 ] as const)
   test(`a difference of the machine ${machine} shows in the service`, (t) => {
-    const [first] = walk({ machines: { [machine]: provide({ guards }) } }, 'data watches').broken()
-    t.regex(first!.found, new RegExp(`^${rule} is changed`))
+    const broken = walk({ machines: { [machine]: provide({ guards }) } }, 'data watches').broken()
+    t.regex(broken.find(isComparison)!.found, new RegExp(`^${rule} is changed`))
   })
 
 test('a new request is untested until it succeeds', (t) => {

@@ -44,7 +44,8 @@ for (const id of new Set(systems.flatMap(({ machines }) => machines)))
     const bounds = Object.fromEntries(defaults.map(([name, usual]) => [name, smallest[name] ?? usual]))
     const request = { model: system.name, bounds }
     const result = await check(system.make(bounds, variantOf(id, change)), { request, maxStates: 60 })
-    if (id === 'session') t.regex(JSON.stringify(result.violations), /can't keep the variable added/)
+    if (id === 'session' || id === 'watchLife')
+      t.regex(JSON.stringify(result.violations), /can't keep the variable added/)
     else t.deepEqual([result.violations, [...seen]], [[], ['[]']])
   })
 

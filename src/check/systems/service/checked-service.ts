@@ -15,11 +15,12 @@ import type { Invariant } from '../../model/model.js'
 import { accessByMachines } from '../varied/varied-machines.js'
 import { ImpossibleStep } from '../varied/by-tree.js'
 import { comparisons, variedService } from '../varied/varied-service.js'
+import { effectStatements } from '../watcher/effect-checks.js'
 import { unexcused } from '../replaced-rules.js'
 import { type Broken, ownStatement, ownViolations, type Statement, takesEffect } from '../statements.js'
 import { bookkeepingStatements, checkBookkeeping } from './bookkeeping.js'
 import { brokenGuarantees, statements as guarantees } from './guarantees.js'
-import { checkNotifications, watchStatements } from './notifications.js'
+import { checkNotifications, findDropped, watchStatements } from './notifications.js'
 import { ownStepInvariants } from './own-steps.js'
 import { checkPermissions, findReads, findWrites, permissionStatements } from './permissions.js'
 import {
@@ -89,6 +90,7 @@ export class CheckedService {
       ...this.own.map(ownStatement),
       ...comparisons,
       sameStep,
+      ...effectStatements,
     ]
     for (const rule of decidingRules) coverage.specRules.add(rule)
     coverage.expectRequests(Object.keys(variant?.requests ?? {}))
@@ -150,6 +152,7 @@ export class CheckedService {
       ...brokenGuarantees(taken),
       ...checkSessions(taken).filter(({ rule }) => !lifting[rule]?.some((each) => this.replaces(each))),
       ...checkNotifications(taken, changes, this.submodels, !isNew),
+      ...(!isNew && this.isChanged(taken.event) ? findDropped(taken, changes, this.submodels) : []),
       ...(isNew ? checkBookkeeping({ before, after, changes, zxid, settings }) : []),
     ]
     const served = servedIn(taken)

@@ -1,14 +1,18 @@
 /** Compares the changes of the tree in a step with its notifications, for every kind of watch. */
+import { mayHearMissed } from '../../../../spec/service/serve-requests.js'
+import type { Service } from '../../../../spec/service/service-state.js'
 import type { Submodels } from '../../../../spec/service/submodels.js'
 import type { Change, ZnodeChange } from '../../../../spec/tree/tree-types.js'
-import { EventType } from '../../../../spec/vocabulary/index.js'
+import { ErrorCode, EventType, type Request } from '../../../../spec/vocabulary/index.js'
+import { modeIn, tableIn, type Watches } from '../../../../spec/watcher/watch-tables.js'
+import { dropInvariants } from '../../../../spec/watcher/watcher-invariants.js'
 import type { Fired } from '../../../../spec/watcher/watcher-model.js'
-import { type Broken, type Statement, statement } from '../statements.js'
+import { type Broken, type Statement, statement, violationsOf } from '../statements.js'
 import { formatEvent, formatOwner } from './format-service.js'
-import { listWatches, notificationsIn, servedIn, type Taken } from './taken.js'
+import { listWatches, notificationsIn, replyIn, servedIn, type Taken } from './taken.js'
 
 /** The variant's machines decide which watches fire, and who may read. They are compared with the spec's elsewhere. */
-type Watching = Pick<Submodels<unknown>, 'fire' | 'mayHear'>
+type Watching = Pick<Submodels<unknown>, 'watch' | 'fire' | 'mayHear'>
 
 const notified: Readonly<Record<Change['type'], Statement>> = {
   created: statement('WATCHER-30', 'a creation notifies its watchers'),
@@ -138,15 +142,69 @@ function findSurplus(
   })
 }
 
+/** The watches that some changes leave. */
+const fireAll = (
+  { watches, connections, settings }: Service,
+  changes: readonly ZnodeChange[],
+  { fire, mayHear }: Watching,
+) =>
+  changes.reduce(
+    (left, change) =>
+      fire(left, change, settings, (id) => mayHear(change, connections.get(id)!.identities, settings))
+        .watches,
+    watches,
+  )
+
+/** The watches that clients have after a step, by the reply and the watch machines, and that the server lacks. */
+export function findDropped(
+  taken: Taken,
+  changes: readonly ZnodeChange[],
+  watching: Watching,
+): readonly Broken[] {
+  const { before, event, after } = taken
+  const request = servedIn(taken)?.request as Request | undefined
+  const err = replyIn(after)?.err
+  let record = fireAll(before, changes, watching)
+  const mayRead = mayHearMissed(before, watching)
+  if (event.type === 'serve' && request && err !== undefined && (err === ErrorCode.Ok || 'watch' in request))
+    record = watching.watch(
+      record,
+      event.connection,
+      request,
+      err,
+      before.tree,
+      before.settings,
+      mayRead,
+    ).watches
+  if (record === after.watches) return []
+  return listWatches(record).flatMap(({ table, path, connection, mode }) => {
+    const isKept = modeIn(tableIn(after.watches as Watches, table), path, connection) !== undefined
+    if (isKept || after.connections.get(connection)?.life !== 'open') return []
+    // Its client has asked for a removal, or a change that the client may not see has used it up.
+    const isAsked =
+      request?.op === 'removeWatches' && event.type === 'serve' && event.connection === connection
+    if (isAsked || (mode === 'standard' && (after.tree !== before.tree || !mayRead(connection, path))))
+      return []
+    const told = notificationsIn(after).filter(
+      (each) => each.connection === connection && each.event.path === path,
+    )
+    const found = () =>
+      `${formatOwner(connection)} has a ${table} watch on ${path} by watchLife, and the server has none`
+    return violationsOf(
+      dropInvariants,
+      found,
+      mode,
+      told.map((each) => each.event.type),
+    )
+  })
+}
+
 function findWrongWatches(
   { before, event, after }: Taken,
-  changes: readonly Change[],
-  { fire }: Watching,
+  changes: readonly ZnodeChange[],
+  watching: Watching,
 ): readonly Broken[] {
-  const expected = changes.reduce(
-    (watches, change) => fire(watches, change, before.settings).watches,
-    before.watches,
-  )
+  const expected = fireAll(before, changes, watching)
   if (expected === after.watches) return []
   // A request that changes no znode may be about its client's own watches.
   const own = changes.length === 0 && event.type === 'serve' ? event.connection : undefined

@@ -1,30 +1,35 @@
-/** Watches by a variant's machine `watches` or `watcher`. */
-import type { Submodels } from '../../../../spec/service/submodels.js'
+/** The service's watches, with each step of their machines compared and checked against their invariants. */
 import type { Variant } from '../../../../spec/variants/variant.js'
 import type { EffectOf } from '../../../../spec/watcher/watch-events.js'
-import { checkWatches, fire, forget, watch, type Watches } from '../../../../spec/watcher/watcher-model.js'
+import { effectFor } from '../../../../spec/watcher/watcher-model.js'
 import { Coverage } from '../../coverage/coverage.js'
+import { variedLife } from '../watcher/varied-life.js'
 import { effectsOf } from '../watcher/watch-effects.js'
-import { watchRelease } from '../watcher/watch-release.js'
+import { type WatchRelease, watchRelease } from '../watcher/watch-release.js'
 import type { Observers } from './varied-steps.js'
 
 export function watchesByMachine(
-  variant: Variant,
+  variant: Variant | undefined,
   { coverage = new Coverage(), onDifference }: Observers,
-): Pick<Submodels<Watches>, 'watch' | 'fire' | 'forget'> {
-  coverage.expectDifference()
-  const { take } = effectsOf(watchRelease(variant), coverage)
-  const effect: EffectOf = (modes, event) => {
-    const own = take(modes, event)
-    for (const difference of own.differences) onDifference?.(difference)
-    return own
+): typeof effectFor {
+  const life = variedLife(variant, coverage)
+  const effectIn = (release: WatchRelease): EffectOf => {
+    const { take } = effectsOf(release, life, release.isChanged ? coverage : new Coverage())
+    return (modes, event) => {
+      const own = take(modes, event)
+      for (const broken of [...own.differences, ...own.violations()]) onDifference?.(broken)
+      return own
+    }
   }
-  return {
-    watch: (watches, connection, request, err, tree, settings) =>
-      request.op === 'checkWatches'
-        ? checkWatches(watches, connection, request.path, request.type, settings, effect)
-        : watch(watches, connection, request, err, (path) => tree.get(path), effect, settings),
-    fire: (watches, change) => fire(watches, change, effect),
-    forget: (watches, connection) => forget(watches, connection, effect),
+  const release = watchRelease(variant)
+  // The run without a variant checks the unchanged machines.
+  if (variant !== undefined && !release.isChanged && !life.isChanged) return effectFor
+  const effect = effectIn(release)
+  if (release.isChanged) {
+    coverage.expectDifference()
+    return () => effect
   }
+  const of38 = effectIn(watchRelease(variant, true))
+  // The end of a connection has no settings, and is the same in both releases.
+  return (settings) => (settings === undefined ? effectFor() : settings.keepsWatchesByMode ? effect : of38)
 }

@@ -3,17 +3,11 @@ import { accessControl } from '../../../../spec/tree/access-control.js'
 import { permissionMachine } from '../../../../spec/acl/permission-machine.js'
 import { abstractService } from '../../../../spec/service/abstract-service.js'
 import type { ServiceMachine } from '../../../../spec/service/service-machine.js'
-import {
-  compose,
-  serviceMachine,
-  standardSubmodels as spec,
-} from '../../../../spec/service/standard-service.js'
+import { compose } from '../../../../spec/service/standard-service.js'
 import type { Submodels } from '../../../../spec/service/submodels.js'
 import { treeMachine } from '../../../../spec/tree/tree-machine.js'
 import type { Variant } from '../../../../spec/variants/variant.js'
-import { watchTables38Machine } from '../../../../spec/watcher/watch-tables-38-machine.js'
 import type { Watches } from '../../../../spec/watcher/watcher-model.js'
-import { watchTablesMachine } from '../../../../spec/watcher/watch-tables-machine.js'
 import { decideAlike } from '../acl/acl-differences.js'
 import { permitAlike } from '../acl/permission-differences.js'
 import { agree, openAlike } from '../session/session-differences.js'
@@ -44,17 +38,17 @@ export interface VariedService {
 }
 
 export function variedService(variant: Variant | undefined, observers: Observers = {}): VariedService {
-  if (variant === undefined) return { submodels: spec, machine: serviceMachine }
+  const watches = watchesByMachine(variant, observers)
   const access = variedAccess(variant, observers)
   const changed: Submodels<Watches> = {
-    ...compose({ ...access, session: variedSession(variant, observers) }),
+    ...compose({ ...access, watches, session: variant && variedSession(variant, observers) }),
     // The rules that a changed permission replaces are those of the tree's transitions.
-    ...(changes(variant, treeMachine, permissionMachine) && {
-      evaluate: evaluateByMachines(variant, observers, accessControl(access)),
-    }),
-    ...(changes(variant, watchTablesMachine, watchTables38Machine) && watchesByMachine(variant, observers)),
+    ...(variant &&
+      changes(variant, treeMachine, permissionMachine) && {
+        evaluate: evaluateByMachines(variant, observers, accessControl(access)),
+      }),
   }
-  const submodels = submodelsWithRequests(changed, variant.requests)
+  const submodels = submodelsWithRequests(changed, variant?.requests)
   const { machine } = abstractService(submodels as Submodels<unknown>)
-  return { submodels, machine: withNewWrites(machine, variant.requests) }
+  return { submodels, machine: withNewWrites(machine, variant?.requests) }
 }

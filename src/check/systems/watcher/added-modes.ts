@@ -11,6 +11,7 @@ import {
   withModes,
 } from '../../../../spec/watcher/watch-tables.js'
 import type { EffectOf } from '../../../../spec/watcher/watch-events.js'
+import { plainMode } from '../../../../spec/watcher/watch-lives.js'
 import { tablesIn, type WatchRelease } from './watch-release.js'
 import { changes, happen, paths, watchActions, type WatcherStep } from './watcher-steps.js'
 
@@ -64,6 +65,8 @@ export class AddedModes {
   private watchesIn(table: Table, mode: string): readonly Mode[] {
     const possible = this.specModes(table).filter((each) => each !== 'none') as Mode[]
     if (!this.has(table, mode)) return possible.filter((each) => each === mode)
+    if (!this.release.isChanged || plainMode(mode) !== mode)
+      return [possible.find((each) => each === plainMode(mode)) ?? possible[0]!]
     const held = this.heldIn(table).get(mode)
     if (held?.lasting === null && !held.hasStandard) return []
     const watches = possible.filter((each) =>

@@ -17,7 +17,7 @@ export interface TakenEffect extends Effect {
   readonly taken: readonly Transition[]
 }
 
-interface ComparedStep {
+export interface ComparedStep {
   readonly before: Modes
   readonly event: WatcherEvents
   readonly found: TakenEffect
@@ -38,11 +38,12 @@ export function watchDifferences(
     format: (effect: Effect) => string,
   ): Broken => {
     const [own, usual] = [rulesIn(tables, found), rulesIn(tables, expected)]
-    const decided = usual.length > 0 ? usual : rulesOfEvent(spec, tables, event)
+    const ofRead = isUnreadable(event) ? ['at' in event ? 'WATCHER-39' : 'WATCHER-67'] : []
+    const decided = [...ofRead, ...(usual.length > 0 ? usual : rulesOfEvent(spec, tables, event))]
     const difference = {
       variant: { outcome: format(found), rules: own },
       spec: { outcome: format(expected), rules: decided },
-      example: `${formatEvent(event)}, with ${formatWatches(before)}`,
+      example: formatStep(before, event),
     }
     return differs(same, difference, [
       ...decided,
@@ -60,11 +61,19 @@ export function watchDifferences(
   return [...inTables, differsIn(tables.length > 0 ? tables : tableNames, sameTold, formatTells)]
 }
 
+export const isUnreadable = (event: WatcherEvents): boolean => 'isReadable' in event && !event.isReadable
+
+export const formatStep = (before: Modes, event: WatcherEvents): string =>
+  `${formatEvent(event)}${isUnreadable(event) ? ' without READ' : ''}, with ${formatWatches(before)}`
+
+export const formatEffect = (effect: Effect): string =>
+  `${formatWatches(effect.modes)}, ${formatTells(effect)}`
+
 const modeIn = (modes: Modes, table: TableName): string => modes[table] ?? 'none'
 
 /** A transition outside the tables concerns them all. */
 const concerns = (tables: readonly string[], { source: { path } }: Transition): boolean =>
-  path.length < 2 || tables.includes(path[1]!)
+  path[0] !== 'watching' || path.length < 2 || tables.includes(path[1]!)
 
 const rulesIn = (tables: readonly TableName[], { taken }: TakenEffect): readonly string[] => [
   ...new Set(taken.filter((each) => concerns(tables, each)).flatMap(({ meta }) => rulesOf(meta))),

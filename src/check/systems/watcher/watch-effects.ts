@@ -1,7 +1,8 @@
-/** The effects of the watcher's machine, the spec's or a variant's. Each is computed once, and compared with the spec's. */
+/** The effects of the watch machines, the spec's or a variant's. Each is computed once, and compared with the spec's tables. */
 import { isSameValue } from '../../../core/machine/same-value.js'
 import { type AnyStateMachine, initialTransition, pathToStateValue, type StateValue } from 'xstate'
 import { type Effect, notifications, type WatcherEvents } from '../../../../spec/watcher/watch-events.js'
+import { WatchLives } from '../../../../spec/watcher/watch-lives.js'
 import { type Modes, noModes, setIn, type TableName } from '../../../../spec/watcher/watch-tables.js'
 import { stepByXstate } from '../../../core/machine/by-xstate.js'
 import { refuseLostVariables } from '../../coverage/kept-variables.js'
@@ -10,12 +11,16 @@ import { impure, MachineFailure } from '../../coverage/pure-steps.js'
 import type { Coverage } from '../../coverage/coverage.js'
 import type { Broken } from '../statements.js'
 import { AddedModes } from './added-modes.js'
-import { type TakenEffect, watchDifferences } from './watch-differences.js'
+import { checkEffect, checkEnd, checkRecord } from './effect-checks.js'
+import type { LifeSteps, VariedLife } from './varied-life.js'
+import { isUnreadable, type TakenEffect, watchDifferences } from './watch-differences.js'
 import { tablesIn, type WatchRelease } from './watch-release.js'
 
 interface ComparedEffect extends Effect {
-  /** An added mode is compared as the watches that it stands for. */
+  /** From the spec's tables and the client's record. An added mode is compared as the watches that it stands for. */
   readonly differences: readonly Broken[]
+  /** For a model that doesn't check the invariants of changes and reconnections on whole tables. */
+  violations(): readonly Broken[]
 }
 
 type ComparedEffectOf = (modes: Modes, event: WatcherEvents) => ComparedEffect
@@ -30,40 +35,54 @@ interface Effects {
 
 interface Computed {
   readonly effect: ComparedEffect
-  /** The transitions that the machine takes. */
+  /** The transitions that the variant's tables take, and the spec's. */
   readonly own: readonly Transition[]
-  /** The transitions of both machines, if a variant's step is not the spec's. */
-  readonly differing?: readonly Transition[]
+  readonly usual: readonly Transition[]
+  readonly lifeSteps: LifeSteps
+  readonly differs: boolean
 }
 
-/** The machine as functions with a cache: it has few states, and its context never changes. */
-export function effectsOf(release: WatchRelease, coverage: Coverage): Effects {
+interface Machines {
+  readonly release: WatchRelease
+  readonly added: AddedModes
+  readonly life: VariedLife
+  readonly lives: WatchLives
+}
+
+/** The machines as functions with a cache, since they have few states. @param coverage counts the transitions of the tables */
+export function effectsOf(release: WatchRelease, life: VariedLife, coverage: Coverage): Effects {
   coverage.add(release.usual, release.machine)
   refuseNewTables(release)
   const added = new AddedModes(release, (modes, event) => effectBy(release.machine, modes, event))
+  // Made in the first step, where the check reports a machine that fails.
+  let lives: WatchLives | undefined
   const known = new Map<string, Computed>()
   const computed = (modes: Modes, event: WatcherEvents): Computed => {
-    const key = `${modes.data} ${modes.child} ${modes.persistent} ${modes.recursive} ${keyOf(event)}`
+    const key = keyOf(modes, event) + (isUnreadable(event) ? ' unreadable' : '')
     let kept = known.get(key)
-    if (kept === undefined) known.set(key, (kept = compute(release, added, modes, event)))
+    lives ??= new WatchLives(life, release.expected)
+    if (kept === undefined) known.set(key, (kept = compute({ release, added, life, lives }, modes, event)))
     return kept
   }
   return {
     added,
     preview: (modes, event) => computed(modes, event).effect,
     take(modes, event) {
-      const { effect, own, differing } = computed(modes, event)
+      const { effect, own, usual, lifeSteps, differs } = computed(modes, event)
       for (const taken of own) coverage.take(taken)
-      if (differing !== undefined) coverage.differ(differing)
+      if (differs && release.isChanged) coverage.differ([...own, ...usual])
+      lifeSteps.count(differs)
       return effect
     },
   }
 }
 
-function keyOf(event: WatcherEvents): string {
-  if (!('node' in event)) return Object.values(event).join(' ')
+function keyOf({ data, child, persistent, recursive }: Modes, event: WatcherEvents): string {
+  const modes = `${data} ${child} ${persistent} ${recursive}`
+  if ('at' in event) return `${modes} ${event.type} ${event.at}`
+  if (!('node' in event)) return `${modes} ${Object.values(event).join(' ')}`
   const { type, relativeZxid, node } = event
-  return `${type} ${relativeZxid} ${node?.mzxid} ${node?.pzxid}`
+  return `${modes} ${type} ${relativeZxid} ${node?.mzxid} ${node?.pzxid}`
 }
 
 /** The models would lose the state of another table. */
@@ -76,33 +95,61 @@ function refuseNewTables({ machine, usual }: WatchRelease): void {
     )
 }
 
-function compute(release: WatchRelease, added: AddedModes, before: Modes, event: WatcherEvents): Computed {
-  const { machine, usual } = release
-  const found = effectBy(machine, before, event)
-  const isChanged = machine !== usual
-  // The effect is cached, so a random one would go unnoticed later. Each transition occurs with one watch or none.
-  const repetitions = setIn(before).length <= 1 ? 10 : 1
-  for (let left = isChanged ? repetitions : 0; left > 0; left--)
-    if (!isSameEffect(found, effectBy(machine, before, event)))
-      throw new MachineFailure(`machine ${machine.id}, ${event.type}: ${impure}`)
+function compute({ release, added, life, lives }: Machines, before: Modes, event: WatcherEvents): Computed {
+  const { machine, usual, isChanged } = release
   const inSpec = added.inSpec(before)
-  const { taken } = isChanged ? effectBy(usual, inSpec, event) : found
-  const expected = { ...release.expected(inSpec, event), taken }
-  const differences = watchDifferences(usual, added, { before, event, found, expected })
-  // The spec also names a rule whose guard fails, and xstate doesn't.
-  const rules = found.rules.length > 0 ? found.rules : expected.rules
+  const expected = usualEffect(usual, inSpec, event)
+  const byTables = isChanged ? pureEffectBy(machine, before, event) : expected
+  const differences: Broken[] = []
+  let record!: Effect
+  const lifeSteps = life.observe(() => {
+    const held = isChanged ? inSpec : before
+    record = lives.effect(held, event)
+    if (event.type === 'CONNECTION_LOST') differences.push(...checkEnd(lives, held))
+  })
+  const found = isChanged ? byTables : { ...record, taken: lifeSteps.changed }
+  const step = { before, event, found, expected }
+  // The tables ignore READ, so their step with it has shown every difference.
+  if (!isChanged || !isUnreadable(event)) differences.push(...watchDifferences(usual, added, step))
+  if (isChanged) differences.push(...checkRecord(added, step, record, life.isChanged))
   const usesAdded = [before, found.modes].flatMap(setIn).some((watch) => added.has(...watch))
-  const isOwnStep = differences.length > 0 || (usesAdded && !isSameValue(setIn(before), setIn(found.modes)))
+  let violations: readonly Broken[] | undefined
   return {
     effect: {
       modes: found.modes,
       tells: found.tells,
-      rules,
+      // The spec also names a rule whose guard fails, and xstate doesn't.
+      rules: byTables.rules.length > 0 ? byTables.rules : record.rules,
       differences,
+      violations: () => (violations ??= checkEffect(added, release.expected, step)),
     },
-    own: found.taken,
-    ...(isChanged && isOwnStep && { differing: [...found.taken, ...taken] }),
+    own: byTables.taken,
+    usual: expected.taken,
+    lifeSteps,
+    differs: differences.length > 0 || (usesAdded && !isSameValue(setIn(before), setIn(found.modes))),
   }
+}
+
+const usualEffects = new Map<string, TakenEffect>()
+
+/** xstate is slow, so all models share the steps of the spec's tables, with and without READ. */
+function usualEffect(usual: AnyStateMachine, modes: Modes, event: WatcherEvents): TakenEffect {
+  const key = `${usual.id} ${keyOf(modes, event)}`
+  if (!usualEffects.has(key)) usualEffects.set(key, effectBy(usual, modes, event))
+  return heard(usualEffects.get(key)!, event)
+}
+
+/** WATCHER-39, WATCHER-67 */
+const heard = (effect: TakenEffect, event: WatcherEvents): TakenEffect =>
+  isUnreadable(event) ? { ...effect, tells: [] } : effect
+
+/** The effect is cached, so a random one would go unnoticed later. Each transition occurs with one watch or none. */
+function pureEffectBy(machine: AnyStateMachine, before: Modes, event: WatcherEvents): TakenEffect {
+  const found = effectBy(machine, before, event)
+  for (let left = setIn(before).length <= 1 ? 10 : 1; left > 0; left--)
+    if (!isSameEffect(found, effectBy(machine, before, event)))
+      throw new MachineFailure(`machine ${machine.id}, ${event.type}: ${impure}`)
+  return heard(found, event)
 }
 
 const isSameEffect = (one: Effect, other: Effect): boolean =>

@@ -12,7 +12,9 @@ export interface WatchRelease {
   /** The spec's machine, and the variant's. */
   readonly usual: AnyStateMachine
   readonly machine: AnyStateMachine
-  /** The spec's effect. */
+  /** Whether the variant changes the tables. Then they take the server's steps, and `watchLife` is only the client's record. */
+  readonly isChanged: boolean
+  /** The effect of the spec's tables. */
   readonly expected: EffectOf
 }
 
@@ -21,6 +23,7 @@ export const tablesIn = (machine: AnyStateMachine) => machine.root.states['watch
 
 export function watchRelease(variant: Variant | undefined, hasTwoTables = false): WatchRelease {
   const changesWatches = variant?.machines[watchTablesMachine.id] !== undefined
+  const isChanged = changesWatches || variant?.machines[watchTables38Machine.id] !== undefined
   if (hasTwoTables && changesWatches)
     throw new InputError(
       '--two-tables runs the machine watcher, but the variant changes watches; leave out the flag',
@@ -30,8 +33,14 @@ export function watchRelease(variant: Variant | undefined, hasTwoTables = false)
       usual: watchTablesMachine,
       machine: varied(watchTablesMachine, variant),
       expected: watchesEffect,
+      isChanged,
     }
   if (changesWatches)
     throw new MachineFailure('the machines watches and watcher describe two releases; change one of them')
-  return { usual: watchTables38Machine, machine: varied(watchTables38Machine, variant), expected: effectOf }
+  return {
+    usual: watchTables38Machine,
+    machine: varied(watchTables38Machine, variant),
+    expected: effectOf,
+    isChanged,
+  }
 }

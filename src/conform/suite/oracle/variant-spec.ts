@@ -10,7 +10,7 @@ import { eventsApart } from '../../../check/variants/changed-events.js'
 import { variedService } from '../../../check/systems/varied/varied-service.js'
 import { isSameValue } from '../../../core/machine/same-value.js'
 
-const testedMachines = ['tree', 'acl', 'permission', 'watches', 'watcher', 'session', 'service']
+const testedMachines = ['tree', 'acl', 'permission', 'watches', 'watcher', 'watchLife', 'session', 'service']
 
 /** The other events of these machines decide when sessions and znodes end, which the suite measures by the spec's clocks. */
 const testedEvents: readonly (readonly [AnyStateMachine, readonly string[]])[] = [

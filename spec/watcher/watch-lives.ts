@@ -1,0 +1,161 @@
+/**
+ * Steps the machine `watchLife` for each watch of one connection on one path. It decides whether a watch is set, what it
+ * notifies, and when it ends. The machine of the tables decides where a watch is kept, which watch it replaces, and which
+ * watches a removal or a lost connection concerns.
+ */
+import { type MachineState, type Stepper, stepper } from '../notation/stepper.js'
+import { AddWatchMode, ErrorCode, type EventType } from '../vocabulary/index.js'
+import { type EffectOf, eventTypes, notifications, type WatcherEvents } from './watch-events.js'
+import { waitsFor } from './watch-halves.js'
+import {
+  type WatchKind,
+  type WatchLifeContext,
+  type WatchLifeEvent,
+  watchLifeMachine,
+} from './watch-life-machine.js'
+import { type Mode, type Modes, noModes, setIn, type TableName } from './watch-tables.js'
+
+export interface Life extends Stepper<typeof watchLifeMachine> {
+  isFinal(value: string): boolean
+}
+
+type Watch = MachineState<WatchLifeContext>
+
+export const standardLife: Life = {
+  ...stepper(watchLifeMachine),
+  isFinal: (value) => watchLifeMachine.states[value]?.type === 'final',
+}
+
+/** For each kind of watch: its mode, and a request that sets it. */
+const kinds = {
+  data: { mode: 'standard', setBy: { type: 'GET_DATA', err: ErrorCode.Ok } },
+  exist: { mode: 'standard', setBy: { type: 'EXISTS', err: ErrorCode.NoNode } },
+  child: { mode: 'standard', setBy: { type: 'GET_CHILDREN', err: ErrorCode.Ok } },
+  persistent: { mode: 'persistent', setBy: { type: 'ADD_WATCH', mode: AddWatchMode.persistent } },
+  recursive: {
+    mode: 'persistentRecursive',
+    setBy: { type: 'ADD_WATCH', mode: AddWatchMode.persistentRecursive },
+  },
+} as const
+
+const reads = { EXISTS: 'exists', GET_DATA: 'getData', GET_CHILDREN: 'getChildren' } as const
+export const changeTypes = {
+  CREATED: 'created',
+  DATA_CHANGED: 'dataChanged',
+  DELETED: 'deleted',
+  CHILDREN_CHANGED: 'childrenChanged',
+} as const
+const restored: Readonly<Partial<Record<WatcherEvents['type'], WatchKind>>> = {
+  SET_DATA: 'data',
+  SET_EXIST: 'exist',
+  SET_CHILD: 'child',
+  SET_PERSISTENT: 'persistent',
+  SET_RECURSIVE: 'recursive',
+}
+
+export class WatchLives {
+  private readonly unset: Watch
+  /** The state of each kind of watch when it is set. A table stores it as the watch's mode, and any other as `state:kind`. */
+  private readonly fresh = {} as Record<WatchKind, Watch>
+
+  constructor(
+    private readonly life: Life,
+    private readonly tables: EffectOf,
+  ) {
+    this.unset = life.initial()
+    for (const kind of Object.keys(kinds) as WatchKind[]) {
+      const set = this.step(this.unset, translate(kinds[kind].setBy))
+      // `setWatches` can name a watch that no request sets.
+      const value = kinds[kind].mode === 'standard' ? 'oneTimeWatch' : 'persistentWatch'
+      this.fresh[kind] = set.context.kind === kind && this.isSet(set) ? set : { value, context: { kind } }
+    }
+  }
+
+  readonly effect: EffectOf = (modes, event) => {
+    const inTables = this.tables(modes, event)
+    if (event.type === 'CONNECTION_LOST') return inTables
+    const own = translate(event)
+    const tells = new Set<EventType>()
+    const after = { ...modes }
+    if (own.type === 'CHANGE' || own.type === 'REMOVE_WATCHES') {
+      const isHere = (change: string) => own.type === 'CHANGE' && own.at === 'here' && own.change === change
+      for (const [table, mode] of setIn(modes)) {
+        if (own.type === 'CHANGE' ? isOtherHalf(table, mode, own.change) : inTables.modes[table] === mode)
+          continue
+        const watch = this.step(this.load(table, mode, !isHere('created')), own, tells)
+        after[table] = this.store(table, watch, !isHere('deleted'))
+      }
+    } else {
+      const kind = restored[event.type]
+      const before = kind ? this.step(this.fresh[kind], { type: 'CONNECTION_LOST' }) : this.unset
+      const exists = 'err' in own ? own.err !== ErrorCode.NoNode : 'node' in own && own.node !== undefined
+      Object.assign(after, this.place(this.step(before, own, tells), modes, exists))
+    }
+    return { modes: after, tells: [...tells], rules: inTables.rules }
+  }
+
+  /** Whether some events end each of the watches, without a notification. */
+  endsSilently(modes: Modes, ...events: readonly WatchLifeEvent[]): boolean {
+    const tells = new Set<EventType>()
+    const left = setIn(modes).map(([table, mode]) =>
+      events.reduce((watch, event) => this.step(watch, event, tells), this.load(table, mode, true)),
+    )
+    return tells.size === 0 && !left.some((watch) => this.isSet(watch))
+  }
+
+  /** Adds the step's notifications to `tells`. */
+  private step(watch: Watch, event: WatchLifeEvent, tells?: Set<EventType>): Watch {
+    const after = this.life.step(watch.value, watch.context, event)
+    for (const action of after?.transition.actions ?? []) {
+      if (action in notifications) tells?.add(notifications[action as keyof typeof notifications])
+      if (action === 'tellChange' && event.type === 'CHANGE') tells?.add(eventTypes[event.change])
+    }
+    return after ?? watch
+  }
+
+  private isSet({ value, context }: Watch): boolean {
+    return context.kind !== null && value !== this.unset.value && !this.life.isFinal(value)
+  }
+
+  /** The tables with a new watch. */
+  private place(watch: Watch, modes: Modes, exists: boolean): Modes {
+    if (!this.isSet(watch)) return modes
+    const { setBy } = kinds[watch.context.kind!]
+    const after = { ...this.tables(modes, setBy).modes }
+    for (const [table, mode] of setIn(this.tables(noModes, setBy).modes))
+      if (after[table] === mode) after[table] = this.store(table, watch, exists)
+    return after
+  }
+
+  /** @param exists whether the znode exists. That tells a data watch from an exist watch, which share a table */
+  private load(table: TableName, mode: string, exists: boolean): Watch {
+    const [value, kind] = mode.split(':') as [string, WatchKind?]
+    if (kind !== undefined) return { value, context: { kind } }
+    if (mode === 'persistent') return this.fresh.persistent
+    if (mode === 'persistentRecursive') return this.fresh.recursive
+    return this.fresh[table === 'data' && !exists ? 'exist' : table]
+  }
+
+  private store(table: TableName, watch: Watch, exists: boolean): Mode | 'none' {
+    if (!this.isSet(watch)) return 'none'
+    const { kind } = watch.context
+    const { mode } = kinds[kind!]
+    const { value, context } = this.load(table, mode, exists)
+    return value === watch.value && context.kind === kind ? mode : (`${watch.value}:${kind}` as Mode)
+  }
+}
+
+/** The mode of the watch in a table's entry. */
+export const plainMode = (stored: string): string => kinds[stored.split(':')[1] as WatchKind]?.mode ?? stored
+
+/** WATCHER-90: Apache 3.8 keeps a persistent watch in two tables, and each half gets only the changes of its table. */
+const isOtherHalf = (table: TableName, mode: Mode, type: keyof typeof eventTypes): boolean =>
+  (table === 'data' || table === 'child') && plainMode(mode) !== 'standard' && !waitsFor(table, { type })
+
+/** An event of the tables as a single watch gets it. */
+function translate(event: WatcherEvents): WatchLifeEvent {
+  if ('err' in event) return { type: 'READ', op: reads[event.type], err: event.err }
+  if ('mode' in event || 'kind' in event) return event
+  if ('at' in event) return { isReadable: true, ...event, type: 'CHANGE', change: changeTypes[event.type] }
+  return { relativeZxid: 0n, node: undefined, isReadable: true, ...event, type: 'RECONNECTED' }
+}
