@@ -10,6 +10,7 @@ import type {
   Notification,
   On,
 } from '../../../spec/election/election-types.js'
+import type { StepElection } from '../../../spec/election/step-election.js'
 import { isSameVote } from '../../../spec/election/vote.js'
 import { formatServer, formatVote, tellNotified } from '../../../spec/election/format-election.js'
 import { hierarchical, majority, type QuorumSystem, type Sid, weighted } from '../../../spec/quorum/quorum.js'
@@ -41,8 +42,8 @@ interface ExecutedElection {
 }
 
 /** Throws a {@link ScenarioError} for an invalid or impossible command. */
-export function playElection(scenario: Scenario): ExecutedElection {
-  const run = new Run()
+export function playElection(scenario: Scenario, step?: StepElection): ExecutedElection {
+  const run = new Run(step)
   const blocks = scenario.blocks.map(({ commands, line }) => {
     const lines = commands.flatMap((text, at) => {
       try {
@@ -75,6 +76,8 @@ class Run {
   private locals: readonly ElectionLocal[] = []
   private world!: ElectionWorld
   readonly steps: ElectionStep[] = []
+
+  constructor(private readonly stepElection: StepElection | undefined) {}
 
   get processes(): readonly string[] {
     return this.running.servers.map(({ sid }) => `server ${sid}`)
@@ -131,7 +134,7 @@ class Run {
     const sids = [...this.voters, ...this.observers].sort((a, b) => a - b)
     const histories = sids.map((sid) => this.has.get(sid) ?? { zxid: 0, peerEpoch: 0 })
     const { capacity } = this
-    this.network = electionNetwork({ ensemble, histories, capacity, repeats: false })
+    this.network = electionNetwork({ ensemble, histories, capacity, repeats: false }, this.stepElection)
     const { locals, world } = this.network.initial()
     this.locals = locals
     this.world = world
