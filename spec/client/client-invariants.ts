@@ -1,6 +1,7 @@
 /** What holds for a client in every reachable state. */
 import { type Invariant, statement } from '../notation/invariant.js'
 import type { ClientWorld } from './client-world.js'
+import { isWithin } from '../notation/is-within.js'
 
 export const clientInvariants: readonly Invariant<[world: ClientWorld]>[] = [
   {
@@ -26,7 +27,8 @@ export const clientInvariants: readonly Invariant<[world: ClientWorld]>[] = [
   statement(
     'CLIENT-64',
     'nothing of a session is shown before the end of the last one is reported',
-    ({ value, context, connection }) => value !== 'connected' || context.relied === connection?.session,
+    ({ value, context, connection }) =>
+      !isWithin(value, 'connected') || context.relied === connection?.session,
   ),
   statement(
     'CLIENT-65',

@@ -2,7 +2,13 @@
  * One client and its service: connections that break, sessions that end, and servers that lag behind (SERVICE-25). Each step may take any
  * time, so every run includes pauses of client, server and network.
  */
-import { type ClientContext, type ClientEvents, type ClientRequest, newClient } from './client-machine.js'
+import {
+  type ClientContext,
+  type ClientEvents,
+  clientMachine,
+  type ClientRequest,
+  newClient,
+} from './client-machine.js'
 
 export interface Connection {
   /** The session that the server has welcomed: 0 before that, -1 for one that only a read-only server knows (SERVICE-83). */
@@ -82,26 +88,33 @@ const opening: Connection = { session: 0, zxid: 0, answers: [], isUsed: false, i
 const underway = ({ context, connection }: ClientWorld): readonly ClientRequest[] =>
   connection === null ? [] : context.sent.slice(connection.answers.length)
 
-/** The steps that a world allows, without a limit on requests. */
-export function stepsOf(world: ClientWorld): readonly ClientStep[] {
+/** Whether the client's machine handles an event in its current state. */
+type Handles = (event: ClientEvents) => boolean
+
+/** The steps that a world allows, without a limit on requests. @param handles by default, the spec's machine decides */
+export function stepsOf(
+  world: ClientWorld,
+  handles: Handles = (event) => clientMachine.resolveState(world).can(event),
+): readonly ClientStep[] {
   const { value, context, connection, late, abandoned, living } = world
   const steps: ClientStep[] = late.length > 0 ? [{ kind: 'serve late' }] : []
   if (abandoned.length > 0) steps.push({ kind: 'serve abandoned' })
   if (value === 'closed') return steps
   steps.push({ kind: 'ask', isWrite: true }, { kind: 'ask', isWrite: false })
   for (const { number } of context.waiting) steps.push({ kind: 'cancel', number })
-  if (value !== 'closing') steps.push({ kind: 'close' })
-  if (value === 'waiting') steps.push({ kind: 'attempt' })
+  if (handles({ type: 'CLOSE' })) steps.push({ kind: 'close' })
+  if (handles({ type: 'ATTEMPT' })) steps.push({ kind: 'attempt' })
   // CLIENT-85: the timeout is taken to be longer than a write is under way. The session itself may still exist.
-  if (value === 'waiting' && context.session !== 0 && late.length === 0) steps.push({ kind: 'time out' })
-  if (value === 'expired') steps.push({ kind: 'report' })
-  if (value === 'connected' || value === 'readOnly') steps.push({ kind: 'resume' })
+  const isWriting = late.length > 0 || underway(world).some(({ isWrite }) => isWrite)
+  if (context.session !== 0 && !isWriting && handles({ type: 'TIMED_OUT' })) steps.push({ kind: 'time out' })
+  if (handles({ type: 'REPORTED' })) steps.push({ kind: 'report' })
+  if (handles({ type: 'RESUMED' })) steps.push({ kind: 'resume' })
   if (living !== 0) steps.push({ kind: 'expire' })
-  return connection === null ? steps : [...steps, { kind: 'lose' }, ...stepsOn(connection, world)]
+  return connection === null ? steps : [...steps, { kind: 'lose' }, ...stepsOn(connection, world, handles)]
 }
 
-function stepsOn(connection: Connection, world: ClientWorld): readonly ClientStep[] {
-  const { value, context, writes, living } = world
+function stepsOn(connection: Connection, world: ClientWorld, handles: Handles): readonly ClientStep[] {
+  const { context, writes, living } = world
   const zxidsFrom = (first: number): readonly number[] =>
     Array.from({ length: writes.length + 1 - first }, (_, at) => first + at)
   if (connection.session === 0) {
@@ -118,7 +131,7 @@ function stepsOn(connection: Connection, world: ClientWorld): readonly ClientSte
   if (connection.session !== living && connection.session !== -1) return steps
   const [next] = underway(world)
   if (next === undefined)
-    return value === 'closing' ? [...steps, { kind: 'serve', zxid: connection.zxid }] : steps
+    return handles({ type: 'ENDED' }) ? [...steps, { kind: 'serve', zxid: connection.zxid }] : steps
   const shown = next.isWrite ? [writes.length + 1] : zxidsFrom(connection.zxid)
   return [...steps, ...shown.map((zxid) => ({ kind: 'serve', zxid }) as const)]
 }
@@ -211,7 +224,7 @@ export function serve(
       }
     }
     case 'time out':
-      return { world, event: { type: 'TIMED_OUT' } }
+      return { world: { ...world, connection: null }, event: { type: 'TIMED_OUT' } }
     case 'resume':
       return { world, event: { type: 'RESUMED' } }
     case 'refuse identity':

@@ -23,6 +23,7 @@ import {
   zxidOf,
 } from './vote.js'
 import { formatVote } from './format-election.js'
+import { isWithin } from '../notation/is-within.js'
 
 /** An invariant of one server's state. */
 export type ServerInvariant = Invariant<[server: Server, local: ElectionLocal, order?: VoteOrder]>
@@ -45,7 +46,7 @@ export type PairInvariant = Invariant<[one: ElectionLocal, other: ElectionLocal]
 export type WholeInvariant = Invariant<[servers: readonly Server[], locals: readonly ElectionLocal[]]>
 
 const hasSettled = ({ value }: ElectionLocal): boolean =>
-  value === 'following' || value === 'leading' || value === 'observing'
+  isWithin(value, 'following') || isWithin(value, 'leading') || isWithin(value, 'observing')
 
 /** A changed vote order could be right only for the few histories of a bounded model. So ELECTION-89 also tests it on these. */
 const sampleHistories = [1, 2].flatMap((peerEpoch) =>
@@ -89,7 +90,8 @@ export const serverInvariants: readonly ServerInvariant[] = [
     name: 'a server that waits is supported by a quorum',
     broken(server, local) {
       const context = { ...local, server, outbox: [] }
-      if (local.value !== 'looking.settling' || isEnough(context, supportersOfProposal(context))) return null
+      if (!isWithin(local.value, 'looking.settling') || isEnough(context, supportersOfProposal(context)))
+        return null
       const sids = supportersOfProposal(context).map(({ sid }) => sid)
       return `server ${server.sid} waits with the support of [${sids.join(' ')}]`
     },
@@ -101,7 +103,7 @@ export const serverInvariants: readonly ServerInvariant[] = [
       if (!hasSettled(local) || local.vote === null) return null
       const { leader } = local.vote
       const expectedRole = leader === server.sid ? 'leading' : server.isVoter ? 'following' : 'observing'
-      if (local.value === expectedRole && server.voters.includes(leader)) return null
+      if (isWithin(local.value, expectedRole) && server.voters.includes(leader)) return null
       return `server ${server.sid} is ${local.value} and has settled on ${leader}`
     },
   },
@@ -134,7 +136,7 @@ export const knownInvariants: readonly KnownInvariant[] = [
       const { value, vote, round, received } = local
       // This justifies settling without the wait. Once a server has this round's vote of every voter, no channel to it may
       // hold a better one. The check ends when a leader is established, because that changes the histories.
-      if (value !== 'looking.settling' || vote === null || world.established > 0) return null
+      if (!isWithin(value, 'looking.settling') || vote === null || world.established > 0) return null
       const others = server.voters.filter((sid) => sid !== server.sid)
       const hasVoted = (sid: Sid) => received.some(({ from, state }) => from === sid && state === 'looking')
       if (!server.isVoter || !others.every(hasVoted)) return null
@@ -191,10 +193,10 @@ export const wholeInvariants: readonly WholeInvariant[] = [
     name: 'at most one server leads and is followed by a quorum',
     broken(servers, locals) {
       const followed = servers.filter(({ sid, ensemble }, at) => {
-        if (locals[at]!.value !== 'leading') return false
+        if (!isWithin(locals[at]!.value, 'leading')) return false
         const followers = servers.filter((_, process) => {
           const { value, vote } = locals[process]!
-          return (value === 'following' || value === 'leading') && vote?.leader === sid
+          return (isWithin(value, 'following') || isWithin(value, 'leading')) && vote?.leader === sid
         })
         return isQuorumOfAll(
           ensemble.quorums,

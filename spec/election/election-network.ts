@@ -14,11 +14,12 @@ import { isQuorumOfAll, type Sid } from '../quorum/quorum.js'
 import { serverName } from '../quorum/server-name.js'
 import type { BrokenByStep, ElectionWorld } from './election-world.js'
 import { brokenByStep } from './election-invariants.js'
-import { type ElectionLocal, firstLocal, isLooking, ownEvents, queued, stepLocal } from './process-state.js'
+import { type ElectionLocal, firstLocal, isLooking, queued, stepLocal, timeoutsOf } from './process-state.js'
 import { formatAction, type ElectionWorldAction } from './format-election-step.js'
 import { stepElection, type StepElection } from './step-election.js'
 import type { ElectionEvent, Ensemble, History, Send, Server, Vote } from './election-types.js'
 import { serverOf } from './vote.js'
+import { isWithin } from '../notation/is-within.js'
 
 /** The members of an election, and their initial state. */
 export interface ElectionSetup {
@@ -92,11 +93,11 @@ export function electionNetwork(setup: ElectionSetup, step: StepElection = stepE
   const everyPair = <Value>(value: Value) => sids.map(() => sids.map(() => value))
 
   const isUp = ({ value }: ElectionView): boolean => value !== 'stopped'
-  const leads = (view: ElectionView): boolean => view.value === 'leading'
+  const leads = (view: ElectionView): boolean => isWithin(view.value, 'leading')
   const followersOf = (leader: Sid, views: readonly ElectionView[]): readonly Sid[] =>
     sids.filter((_, process) => {
       const { value, vote } = views[process]!
-      return (value === 'following' || value === 'leading') && vote?.leader === leader
+      return (isWithin(value, 'following') || isWithin(value, 'leading')) && vote?.leader === leader
     })
   const isFollowed = (leader: Sid, views: readonly ElectionView[]): boolean =>
     leads(views[processOf.get(leader)!]!) && isQuorumOfAll(ensemble.quorums, followersOf(leader, views))
@@ -108,7 +109,7 @@ export function electionNetwork(setup: ElectionSetup, step: StepElection = stepE
   function hasCause(process: number, views: readonly ElectionView[]): boolean {
     const { value, vote } = views[process]!
     if (value === 'stopped' || isLooking({ value }) || vote === null) return false
-    if (value === 'leading') return !isFollowed(vote.leader, views)
+    if (isWithin(value, 'leading')) return !isFollowed(vote.leader, views)
     const leader = processOf.get(vote.leader)
     return leader === undefined || !leads(views[leader]!)
   }
@@ -197,7 +198,7 @@ export function electionNetwork(setup: ElectionSetup, step: StepElection = stepE
         broken: null,
       },
     }),
-    events: (_, local) => ownEvents(local),
+    events: (process, local) => timeoutsOf(step, servers[process]!, local),
     step(process, local, event) {
       const server = servers[process]!
       const taken = stepLocal(step, server, local, event)

@@ -50,7 +50,20 @@ export function stepLocal(
   return { local: localOf(taken.value, taken.context), sends: taken.sends, rules: taken.rules }
 }
 
-/** The timeouts that can fire in a server's state. */
+const timeouts: readonly ElectionEvent[] = [{ type: 'SETTLE' }, { type: 'RESEND' }]
+
+/** A timeout can fire wherever the machine handles it. */
+export function timeoutsOf(
+  step: StepElection,
+  server: Server,
+  local: ElectionLocal,
+): readonly ElectionEvent[] {
+  const { value, ...known } = local
+  const state = { value, context: { ...known, server, outbox: [] } }
+  return timeouts.filter((event) => step.can?.(state, event) ?? step(state, event) !== null)
+}
+
+/** @deprecated Use {@link timeoutsOf}, which knows the states of a variant too. */
 export function ownEvents({ value }: ElectionLocal): readonly ElectionEvent[] {
   if (value === 'looking.settling') return [{ type: 'SETTLE' }]
   return value === 'looking.collecting' ? [{ type: 'RESEND' }] : []

@@ -23,6 +23,8 @@ export interface ElectionStep extends ElectionState {
 /** Returns null if no transition accepts the event in this state. */
 export interface StepElection {
   (state: ElectionState, event: ElectionEvent): ElectionStep | null
+  /** Whether a transition accepts the event, without taking it. */
+  readonly can?: (state: ElectionState, event: ElectionEvent) => boolean
   /** A server's first state, if a variant may change it. */
   readonly first?: (server: Server) => ElectionState
   /** The order of votes, if a variant may change it. */
@@ -78,8 +80,8 @@ function rulesIn(transition: { readonly meta?: unknown } | undefined): string[] 
 
 /** Converts `looking.settling` to xstate's `{ looking: 'settling' }`. `dotted` is the inverse. */
 function nested(path: string): StateValue {
-  const [outer = '', inner] = path.split('.')
-  return inner === undefined ? outer : { [outer]: inner }
+  const [outer = '', ...inner] = path.split('.')
+  return inner.length === 0 ? outer : { [outer]: nested(inner.join('.')) }
 }
 
 function dotted(value: StateValue): string {

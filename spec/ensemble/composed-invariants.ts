@@ -44,7 +44,8 @@ const ofSteps: readonly Invariant<[World]>[] = Object.entries(stepRules).map(([r
 /** The state of a server's life that corresponds to its election's state. */
 function lifeOf({ election: { value } }: ComposedLocal): string {
   if (isLooking({ value })) return 'looking'
-  return value === 'observing' ? 'following' : value
+  const outer = value.split('.')[0]!
+  return outer === 'observing' ? 'following' : outer
 }
 
 const agreeing: Invariant<[Each]> = {

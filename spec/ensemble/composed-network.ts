@@ -3,7 +3,7 @@
  * election, where ensemble-network.ts has one step. Everything else is from ensemble-network.ts.
  */
 import type { Packet } from '../broadcast/broadcast-types.js'
-import { firstLocal, ownEvents, queued } from '../election/process-state.js'
+import { firstLocal, queued, timeoutsOf } from '../election/process-state.js'
 import type { StepElection } from '../election/step-election.js'
 import type { Notification, Server as Voter } from '../election/election-types.js'
 import { serverOf } from '../election/vote.js'
@@ -81,7 +81,7 @@ export function composedNetwork(machines: Machines, stepElection: StepElection, 
     },
 
     events: (process: number, { election, server }: ComposedLocal): readonly ComposedEvent[] => [
-      ...(ownEvents(election) as readonly ComposedEvent[]),
+      ...(timeoutsOf(stepElection, voters[process]!, election) as readonly ComposedEvent[]),
       ...broadcast.events(process, server),
     ],
     arrival(from: number, lane: number, message: Message): ComposedEvent {

@@ -10,14 +10,13 @@ import { counterOf, epochOf, follows, formatZxid, lastCounter } from '../broadca
 import type { Server } from './ensemble-server.js'
 import { sidsWhere, type View, type World } from './ensemble-world.js'
 import { serverName } from '../quorum/server-name.js'
+import { isWithin } from '../notation/is-within.js'
 
 /** Whether a server answers reads with what it has applied. */
 export const isServing = (server: Server): boolean =>
   (server.life === 'leading' || server.life === 'following') && isWithin(server.state, 'broadcast')
 
-/** The state, or one of its substates: variants can add these. */
-export const isWithin = (state: string, outer: string): boolean =>
-  state === outer || state.startsWith(`${outer}.`)
+export { isWithin }
 
 const showTxns = (txns: readonly Txn[]): string =>
   txns.length === 0

@@ -1,6 +1,7 @@
 /** Several clients of a recipe, and the service that they use: writes in one order, and reads that may show an older state (SERVICE-25). */
 import { type Answer, type Change, type Data, lastNumber, type Request } from './request.js'
 import { childrenOf, find, numberText, seen, written, type Znode, type Znodes, zero } from './znodes.js'
+import { isWithin } from '../notation/is-within.js'
 
 export interface RecipeClient<Context> {
   /** The state of its machine. */
@@ -108,7 +109,10 @@ export function stepsOfOperator<Context>(
   client: number,
   watchesOwnIn: string | undefined,
 ): readonly RecipeStep[] {
-  const canDelete = clients[client]!.value === watchesOwnIn && now.some((znode) => isOwnedBy(znode, client))
+  const canDelete =
+    watchesOwnIn !== undefined &&
+    isWithin(clients[client]!.value, watchesOwnIn) &&
+    now.some((znode) => isOwnedBy(znode, client))
   return canDelete ? [{ kind: 'delete', client }] : []
 }
 

@@ -4,6 +4,7 @@ import { lastCounter, makeZxid, type Sid, type Zxid } from '../broadcast/zxid.js
 import type { Event, Stepper } from '../ensemble/ensemble-server.js'
 import { none, type View, type World, type WorldStep } from '../ensemble/ensemble-world.js'
 import type { RestorationContext, RestorationEvent } from './restoration-machine.js'
+import { isWithin } from '../notation/is-within.js'
 
 export interface RestoringWorld extends World {
   /** The newest restoration. */
@@ -47,9 +48,9 @@ export function restorations(
   return views.flatMap(({ life, isServing, acceptedEpoch: epoch }, at): readonly RestoringStep[] => {
     const server = at + 1
     const { restoration } = world
-    const isUnderWay = restoration?.state === 'requested' && restoration.server === server
-    if (life !== 'leading' || !isServing || (restoration !== null && !isUnderWay)) return []
-    const taken = machine.step('requested', { backupEpoch }, { type: 'LEADS', epoch })
+    if (life !== 'leading' || !isServing || (restoration !== null && restoration.server !== server)) return []
+    const leads = { type: 'LEADS', epoch } as const
+    const taken = machine.step(restoration?.state ?? 'requested', { backupEpoch }, leads)
     if (taken === null) return []
     const step = {
       ...none,
@@ -57,13 +58,23 @@ export function restorations(
       rules: taken.transition.rules,
     }
     const begun: Restoration = { server, backupEpoch, state: taken.value, request: 0, zxid: 0 }
-    if (taken.value === 'endingEpoch')
+    if (isWithin(taken.value, 'endingEpoch'))
       return [
         {
           ...step,
           world: { ...world, restoration: begun },
           events: [{ process: at, event: { type: 'END_EPOCH', backupEpoch } }],
           text: `server ${server} ends its epoch, because the backup is of epoch ${backupEpoch}`,
+        },
+      ]
+    // The data is replaced once, by the last LEADS of a row.
+    if (restoration?.request || machine.can(taken.value, { backupEpoch }, leads))
+      return [
+        {
+          ...step,
+          world: { ...world, restoration: { ...(restoration ?? begun), state: taken.value } },
+          events: [],
+          text: `server ${server} continues its restoration`,
         },
       ]
     const txn = { zxid: makeZxid(epoch, lastCounter), request: world.requests + 1 }

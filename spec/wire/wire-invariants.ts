@@ -1,6 +1,7 @@
 /** Invariants of a connection, for every reachable state. */
 import { type Invariant, statement } from '../notation/invariant.js'
 import type { WireContext } from './wire-machine.js'
+import { isWithin } from '../notation/is-within.js'
 
 /** An invariant of a connection: its state and its history. */
 export type WireInvariant = Invariant<[state: string, context: WireContext]>
@@ -15,7 +16,8 @@ export const wireInvariants: readonly WireInvariant[] = [
     'WIRE-90',
     'a connection is connected once its handshake is answered, not before',
     (state, { answered }) =>
-      !['awaitingHandshake', 'establishing', 'revalidating'].includes(state) || !answered,
+      !['awaitingHandshake', 'establishing', 'revalidating'].some((outer) => isWithin(state, outer)) ||
+      !answered,
   ),
   statement(
     'WIRE-91',
@@ -25,6 +27,6 @@ export const wireInvariants: readonly WireInvariant[] = [
   statement(
     'WIRE-91',
     'a session is closed after all that was asked before has been answered',
-    (state, { outstanding }) => (state !== 'closing' && state !== 'closed') || outstanding === 0,
+    (state, { outstanding }) => (!isWithin(state, 'closing') && state !== 'closed') || outstanding === 0,
   ),
 ]

@@ -5,6 +5,7 @@
  * shows that abstention does no harm, and not that it helps. A server that stays down is like one that abstains with a stalled disk.
  */
 import type { ResignationContext, ResignationEvent } from './resignation-machine.js'
+import { isWithin } from '../../notation/is-within.js'
 
 /** A slow disk works, and can establish an epoch. But under load it always causes DISK_TIMEOUT. */
 const disks = ['fast', 'slow', 'stalled'] as const
@@ -28,7 +29,7 @@ interface Machine {
 }
 
 const inState = (voters: readonly Voter[], ...values: readonly string[]): readonly Voter[] =>
-  voters.filter(({ value }) => values.includes(value))
+  voters.filter(({ value }) => values.some((outer) => isWithin(value, outer)))
 const isFaster = (one: Voter, other: Voter): boolean => disks.indexOf(one.disk) < disks.indexOf(other.disk)
 const works = ({ disk }: Voter): boolean => disk !== 'stalled'
 
@@ -51,7 +52,7 @@ export function resignationWorld(machine: Machine, quorum: number) {
         if (voter.disk === 'fast') return null
         return { type: 'DISK_TIMEOUT', ready: followers.filter((each) => isFaster(each, voter)).length }
       case 'epochTimeout':
-        return voter.value === 'leading' && !works(voter)
+        return isWithin(voter.value, 'leading') && !works(voter)
           ? { type: 'DISK_TIMEOUT', ready: followers.length }
           : null
       case 'outage':
@@ -70,7 +71,10 @@ export function resignationWorld(machine: Machine, quorum: number) {
 
   /** Whether a quorum with working disks has a leader among them, whom no timeout will remove. */
   function isServed(voters: readonly Voter[]): boolean {
-    const timeout = { kind: 'diskTimeout', at: voters.findIndex(({ value }) => value === 'leading') } as const
+    const timeout = {
+      kind: 'diskTimeout',
+      at: voters.findIndex(({ value }) => isWithin(value, 'leading')),
+    } as const
     return hasLeader(voters.filter(works)) && (!allows(voters, timeout) || hasLeader(next(voters, timeout)))
   }
 

@@ -13,6 +13,7 @@ import { Coverage } from '../coverage/coverage.js'
 import { coveredMachine } from '../coverage/covered-steps.js'
 import { type BoundOptions, type BoundValues, withDefaults } from '../model/model-options.js'
 import type { Model } from '../model/model.js'
+import { isWithin } from '../../../spec/notation/is-within.js'
 
 export const clientBounds = {
   requests: { default: 3, about: 'requests of the application' },
@@ -47,7 +48,7 @@ export function client(
     processes: [],
     initial: () => [{ ...firstWorld, ...machine.initial() }],
     actions: (world) =>
-      stepsOf(world).filter(
+      stepsOf(world, (event) => machine.can(world.value, world.context, event)).filter(
         ({ kind }) => (kind !== 'ask' || world.asked < requests) && (kind !== 'time out' || expiresItself),
       ),
     next: (world, step) => stepped(world, step).world,
@@ -57,7 +58,8 @@ export function client(
       rule: 'CLIENT-66',
       name: 'every request gets an answer',
       holds: ({ value, context }) =>
-        value === 'closed' || (value === 'connected' && context.waiting.length + context.sent.length === 0),
+        value === 'closed' ||
+        (isWithin(value, 'connected') && context.waiting.length + context.sent.length === 0),
       isFault: (step, world) =>
         step.kind === 'greet'
           ? step.session !== 'asked'

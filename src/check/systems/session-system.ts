@@ -27,7 +27,10 @@ import {
   idOf,
   settings,
   formatAction,
+  tick,
   ticksAfterDeadline,
+  toHalfTicks,
+  toMs,
   type SessionAction,
   type SessionStep,
 } from './session/session-steps.js'
@@ -113,7 +116,7 @@ export function session(
       throw new Error(
         `the clock of the model session stops ${ticksAfterDeadline} tick after a session is overdue, and this change waits longer`,
       )
-    return [...(isIn('opening', known) ? [] : renewals), ...(isIn('ended', known) ? [] : others)].filter(
+    return [...renewals, ...others].filter(
       (action) => machine.can(known.value, context, eventOf(action, now)) || ignored(state, action) !== null,
     )
   }
@@ -158,7 +161,7 @@ export function session(
       const text = () => formatAction(action)
       if (action.kind === 'open') {
         const { asked, connection } = action
-        const input: SessionInput = { id: idOf(at), settings, asked, connection, now }
+        const input: SessionInput = { id: idOf(at), settings, asked: toMs(asked), connection, now: toMs(now) }
         const first = machine.initial(input)
         return validated(state, action, first, [], isChanged ? openingDifferences(input, first, text) : [])
       }
@@ -209,13 +212,13 @@ const outside: readonly SessionAction['kind'][] = ['renew', 'touch', 'disconnect
 /** They say that a session outlives a wrong password, and its connection. A variant that replaces one may end the session there. */
 const survivalRules = ['SESSION-41', 'SESSION-46']
 
-const timeOuts = [settings.minSessionTimeout, settings.maxSessionTimeout]
+const timeOuts = [settings.minSessionTimeout, settings.maxSessionTimeout].map(toHalfTicks)
 
 /** Longer than any change waits. */
-const muchLater = 1000 * settings.tickTime
+const muchLater = 1000 * tick
 
 /** The least value of `overdueIn`: the clock stops there. */
-const latest = (phase: number): number => -(phase + ticksAfterDeadline * settings.tickTime)
+const latest = (phase: number): number => -(phase + ticksAfterDeadline * tick)
 
 type Move = Exclude<SessionAction, { kind: 'pass' }>
 
@@ -241,7 +244,15 @@ function validated(
   const isEndLost = action.kind === 'new leader' && isOver(known)
   if (!isEndLost)
     broken.push(
-      ...violationsOf(sessionStepInvariants, text, before, seen[0], epoch + state.phase, cause, heardBefore),
+      ...violationsOf(
+        sessionStepInvariants,
+        text,
+        before,
+        seen[0],
+        toMs(epoch + state.phase),
+        cause,
+        heardBefore,
+      ),
     )
   broken.push(...violationsOf(effectInvariants, text, known, actions, after.machines[action.session]!))
   return { ...after, broken }
@@ -265,7 +276,14 @@ function stateAfter(
     kind === 'renew' ? actions.includes('welcome') : ['open', 'touch', 'new leader'].includes(kind)
   return {
     phase,
-    machines: machines.with(at, { value, timeOut, overdueIn, connection, isOrdered, isEmptied }),
+    machines: machines.with(at, {
+      value,
+      timeOut: toHalfTicks(timeOut),
+      overdueIn,
+      connection,
+      isOrdered,
+      isEmptied,
+    }),
     silent: hears || isEnding ? silent.with(at, 0) : silent,
     broken: [],
   }
@@ -279,11 +297,11 @@ function tracedSession(known: PlainSession | null) {
 }
 
 const overdueAt = (expiresAt: number, phase: number): number =>
-  Math.max(latest(phase), expiresAt - epoch - phase)
+  Math.max(latest(phase), toHalfTicks(expiresAt - toMs(epoch + phase)))
 
 /** Half a tick later. */
 function passed(state: SessionState): SessionState {
-  const phase = (state.phase + 1) % settings.tickTime
+  const phase = (state.phase + 1) % tick
   const later = (overdueIn: number): number => Math.max(latest(phase), overdueIn - 1)
   return {
     phase,
@@ -302,7 +320,13 @@ function machineState({ machines, phase }: SessionState, at: number): PureState<
   const { value, timeOut, overdueIn, connection } = machines[at]!
   return {
     value,
-    context: { id: idOf(at), settings, timeOut, expiresAt: epoch + phase + overdueIn, connection },
+    context: {
+      id: idOf(at),
+      settings,
+      timeOut: toMs(timeOut),
+      expiresAt: toMs(epoch + phase + overdueIn),
+      connection,
+    },
   }
 }
 
@@ -317,6 +341,6 @@ export function sessionsSeen(
     const closing = isIn('closing', machine)
     sessions.set(id, { id, timeOut, expiresAt, connection, owner: null, closing })
   })
-  const heard = new Map(state.silent.map((each, at) => [idOf(at), epoch + state.phase - each]))
+  const heard = new Map(state.silent.map((each, at) => [idOf(at), toMs(epoch + state.phase - each)]))
   return [sessions, settings, heard]
 }

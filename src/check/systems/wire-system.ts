@@ -17,6 +17,7 @@ import {
   type Statement,
   violationsOf,
 } from './statements.js'
+import { isWithin } from '../../../spec/notation/is-within.js'
 
 export const wireBounds = {
   outstanding: { default: 5, min: 1, about: 'requests waiting for a reply' },
@@ -200,12 +201,13 @@ function validated(before: WireState, actions: readonly string[], after: WireSta
   const isAnswer = sent.every((name) => answers.has(name))
   if (sent.length > 0 && !before.answered && !isAnswer)
     broken.push({ ...early, found: `${sent.join()} before the handshake was answered` })
-  if (sent.length > 0 && (before.value === 'closing' || before.value === 'closed'))
+  if (sent.length > 0 && (isWithin(before.value, 'closing') || before.value === 'closed'))
     broken.push({ ...early, found: `${sent.join()} when ${before.value}` })
   if (before.answered && sent.some((name) => answers.has(name))) broken.push({ ...once, found: sent.join() })
   if (after.outstanding !== after.owed && after.value !== 'closed')
     broken.push({ ...counted, found: `${after.outstanding} outstanding, ${after.owed} owed` })
-  if (after.value === 'closing' && after.owed > 0) broken.push({ ...notLost, found: `${after.owed} replies` })
+  if (isWithin(after.value, 'closing') && after.owed > 0)
+    broken.push({ ...notLost, found: `${after.owed} replies` })
   if (before.isLeaving && actions.includes('take'))
     broken.push({ ...leaving, found: `taken when ${before.value}` })
   return broken

@@ -1,7 +1,7 @@
 /** The spec's machines in compiled form, which the checker and the validators run instead of xstate's slower transitions. */
 import type { ContextFrom, EventFrom } from 'xstate'
 import type { ElectionMachine } from '../../../spec/election/election-machine.js'
-import type { Server } from '../../../spec/election/election-types.js'
+import type { ElectionEvent, Server } from '../../../spec/election/election-types.js'
 import type { ElectionState, StepElection } from '../../../spec/election/step-election.js'
 import { compilePure, firstContext, type PureMachine } from '../../core/machine/compile-pure.js'
 
@@ -13,7 +13,7 @@ export function compiledElection(machine: ElectionMachine): StepElection {
 
 /** The same of a machine that is compiled. */
 export function electionStep(
-  pure: Pick<PureMachine<ContextFrom<ElectionMachine>, EventFrom<ElectionMachine>>, 'step'> & {
+  pure: Pick<PureMachine<ContextFrom<ElectionMachine>, EventFrom<ElectionMachine>>, 'step' | 'can'> & {
     initial(server: Server): ElectionState
   },
 ): StepElection {
@@ -28,5 +28,8 @@ export function electionStep(
       rules: taken.transition.rules,
     }
   }
-  return Object.assign(step, { first: (server: Server) => pure.initial(server) })
+  return Object.assign(step, {
+    first: (server: Server) => pure.initial(server),
+    can: ({ value, context }: ElectionState, event: ElectionEvent) => pure.can(value, context, event),
+  })
 }

@@ -115,5 +115,8 @@ function changedRules({ type }: SessionEvents, found: Noticed, expected: Noticed
   const ofEvent = transitions.filter(({ event }) => event === type).flatMap(({ rules }) => rules)
   if (expected.rules.length === 0) return [...found.rules, ...ofEvent]
   if (found.effects.includes('refuse')) return [...found.rules, ...expected.rules]
-  return [...expected.rules, ...found.rules.filter((rule) => !ofEvent.includes(rule))]
+  const rules = [...expected.rules, ...found.rules.filter((rule) => !ofEvent.includes(rule))]
+  // SESSION-26 chooses the timeout of a touch.
+  const isOtherTimeout = type === 'TOUCH' && found.variables['timeout'] !== expected.variables['timeout']
+  return isOtherTimeout ? [...rules, 'SESSION-26'] : rules
 }

@@ -26,7 +26,12 @@ export type SessionStep = Exclude<SessionAction, { kind: 'pass' | 'open' }>
 
 /** Ticks for which the clock goes on after a session is overdue, for changes that wait longer. */
 export const ticksAfterDeadline = 1
-export const settings = { tickTime: 2, minSessionTimeout: 2, maxSessionTimeout: 4 }
+/** States and actions count half ticks. The machine and the invariants get milliseconds, as on a server. */
+const halfTick = 1000
+export const toMs = (halfTicks: number): number => Math.round(halfTicks * halfTick)
+export const toHalfTicks = (ms: number): number => ms / halfTick
+export const tick = 2
+export const settings = { tickTime: toMs(tick), minSessionTimeout: toMs(2), maxSessionTimeout: toMs(4) }
 /** Requested timeouts: too short, and too long. */
 export const asked = [1, 9] as const
 /** The start of a tick, far from 0. */
@@ -36,11 +41,12 @@ const wrong = new Uint8Array(16)
 export const idOf = (session: number): bigint => BigInt(session + 1)
 
 /** The machine's event. */
-export function eventOf(action: SessionStep, now: number): SessionEvents {
+export function eventOf(action: SessionStep, time: number): SessionEvents {
+  const now = toMs(time)
   switch (action.kind) {
     case 'renew': {
       const passwd = action.isRight ? passwordOf(idOf(action.session)) : wrong
-      return { type: 'RENEW', passwd, asked: action.asked, connection: action.connection, now }
+      return { type: 'RENEW', passwd, asked: toMs(action.asked), connection: action.connection, now }
     }
     case 'touch':
       return { type: 'TOUCH', now }
@@ -49,7 +55,7 @@ export function eventOf(action: SessionStep, now: number): SessionEvents {
     case 'learner silent':
       return { type: 'LEARNER_SILENT', connection: action.connection }
     case 'new leader':
-      return { type: 'NEW_LEADER', timeOut: action.timeOut, now }
+      return { type: 'NEW_LEADER', timeOut: toMs(action.timeOut), now }
     case 'created':
       return { type: 'CREATED' }
     case 'disconnect':
