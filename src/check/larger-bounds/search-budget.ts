@@ -34,8 +34,8 @@ export function budgetFor(model: string, own: CheckResult, places: number): Sear
   return { states: Math.ceil(half / stepsPerState), walkSteps: half / (walksPerBounds * Math.max(1, places)) }
 }
 
-/** With one more request, a larger run of `service` would take more than 20 s. */
-const maxOwnStepsOfService = 25_000
+/** With one more request, a larger run of `service` would take more than 20 s. Up to 15,000 of these steps vary arguments, and don't multiply. */
+const maxOwnStepsOfService = 40_000
 
 /**
  * Each walk of `service` would set up all scenes again, and the beginning of a larger run only repeats the variant's own. So it gets

@@ -166,6 +166,18 @@ for (const [rule, field, path, request] of [
     t.deepEqual(rulesAfter(wrong, '/a has a soft quota', 'mine /a'), [rule])
   })
 
+test('TREE-20: a changed write keeps the books too, whatever rule it replaces', (t) => {
+  const forgetful = named<Service, ServiceEvent>().does<'serve'>((service, event) => {
+    const after = serveWrite(service, event, submodels)
+    if (after.tree.size >= service.tree.size) return after
+    return { ...after, tree: changed(after.tree, ['/a/b', service.tree.get('/a/b')!]) }
+  })
+  const machines = { service: provide({ actions: { serveWrite: forgetful } }) }
+  t.deepEqual(rulesAfter({ machines, replaces: ['TREE-50'] }, 'no watches', 'delete /a/b/c version -1'), [
+    'TREE-20',
+  ])
+})
+
 test('TREE-40: a new write adds nothing to a used-up quota', (t) => {
   const unlimited = adding((tree, { path }, { by, at, settings }) =>
     bySpec(tree, create(`${path}/y`), by, at, { ...settings, enforceQuota: false }),
@@ -346,7 +358,7 @@ test('the service checks a change of each subsystem, unless --model names anothe
 })
 
 inGate(test)('the spec violates nothing with any request in any scene', async (t) => {
-  const { violations, exhausted, covered } = await explore(modelOf({}, 1))
+  const { violations, exhausted, covered } = await explore(modelOf({ machines: { tree: provide({}) } }, 1))
   t.deepEqual([violations, exhausted], [[], true])
   t.regex(covered.sent!.join(), /scenes.*addWatch/)
 })

@@ -1,6 +1,7 @@
 /** The corpus of protocol changes, and a test for each. */
 import test from 'ava'
 import { check } from '../../../src/check/io/explore-space.js'
+import { addedStates } from './corpus/added-states.js'
 import { answered } from './corpus/answers.js'
 import { type Case, variantOf } from './corpus/case.js'
 import { clients } from './corpus/clients.js'
@@ -9,6 +10,7 @@ import { sabotaged } from './corpus/failing-functions.js'
 import { faults } from './corpus/faults.js'
 import { onceMore } from './corpus/once-more.js'
 import { ownWays } from './corpus/own-ways.js'
+import { proposals } from './corpus/proposals.js'
 import { recipes } from './corpus/recipes.js'
 import { safeFollowers } from './corpus/safe-followers.js'
 import { safeLeaders } from './corpus/safe-leaders.js'
@@ -33,6 +35,8 @@ export const corpus: readonly Case[] = [
   ...answered,
   ...onceMore,
   ...ownWays,
+  ...addedStates,
+  ...proposals,
 ]
 
 /** Every fifth of those that take a moment: for the quick tests. */

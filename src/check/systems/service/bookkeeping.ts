@@ -1,4 +1,4 @@
-/** A new request can edit znodes directly. Checks that it updates their versions, counts and quotas as the spec's writes do. */
+/** A new or changed request can edit znodes directly. Checks that it updates their versions, counts and quotas as the spec's writes do. */
 import { parentOf } from '../../../../spec/tree/paths.js'
 import { counting, countName, exceedsQuota, quotaFor } from '../../../../spec/tree/quota.js'
 import type { Change, Settings, Tree } from '../../../../spec/tree/tree-types.js'
@@ -12,8 +12,9 @@ const cversion = statement('TREE-22', 'a znode counts every child that was ever 
 const pzxid = statement('TREE-20', 'pzxid is the zxid of the last change of children')
 const counted = statement('TREE-93', 'a write updates the counts of its quota')
 const limited = statement('TREE-40', 'nothing is added to a used-up hard quota')
+const resolved = statement('ACL-44', 'no stored ACL has an entry of the scheme auth')
 
-export const bookkeepingStatements = [version, aversion, cversion, pzxid, counted, limited]
+export const bookkeepingStatements = [version, aversion, cversion, pzxid, counted, limited, resolved]
 
 interface Write {
   readonly before: Tree
@@ -30,6 +31,8 @@ function checkStats({ before, after, changes, zxid }: Write): readonly Broken[] 
   const broken: Broken[] = []
   for (const [path, is] of after) {
     const was = before.get(path)
+    if (is.acl.some(({ id }) => id.scheme === 'auth'))
+      broken.push({ ...resolved, found: `the ACL of ${path} has one` })
     if (was?.czxid !== is.czxid) continue
     const has = (type: Change['type']) => changes.some((each) => each.type === type && each.path === path)
     const children = (type: Change['type']) =>

@@ -128,7 +128,11 @@ export class CheckedService {
     const differences = this.isChanged(taken.event) ? this.compare(taken, isNew) : this.differences
     if (this.options.onlyCompares) return differences
     if (isNew) this.recordNew(taken)
-    const violations = this.violations(taken, isNew).filter(({ rule }) => !this.replaces(restated[rule]))
+    // The spec's answer is no measure for a step that `replaces` excuses.
+    const isOwn = isNew || (differences.length > 0 && !this.isViolated(differences))
+    const violations = this.violations(taken, isNew, isOwn).filter(
+      ({ rule }) => !this.replaces(restated[rule]),
+    )
     const broken = [...violations, ...ownViolations(this.own, taken)]
     // A violated rule says more than the difference of a whole step.
     return this.isViolated(broken)
@@ -144,7 +148,7 @@ export class CheckedService {
     return [...this.differences, ...serviceDifferences(taken, expected, this.sides)]
   }
 
-  private violations(taken: Taken, isNew: boolean): readonly Broken[] {
+  private violations(taken: Taken, isNew: boolean, isOwn: boolean): readonly Broken[] {
     const { tree: before, settings } = taken.before
     const { tree: after, zxid } = taken.after
     const changes = findChanges(before, after)
@@ -153,7 +157,7 @@ export class CheckedService {
       ...checkSessions(taken).filter(({ rule }) => !lifting[rule]?.some((each) => this.replaces(each))),
       ...checkNotifications(taken, changes, this.submodels, !isNew),
       ...(!isNew && this.isChanged(taken.event) ? findDropped(taken, changes, this.submodels) : []),
-      ...(isNew ? checkBookkeeping({ before, after, changes, zxid, settings }) : []),
+      ...(isOwn ? checkBookkeeping({ before, after, changes, zxid, settings }) : []),
     ]
     const served = servedIn(taken)
     // A variant with other permissions states them for the spec's requests, and the comparison checks those.
@@ -162,7 +166,7 @@ export class CheckedService {
     const isRead = this.variant?.requests?.[served.request.op]?.kind === 'read'
     const accesses = [
       ...findWrites(taken, served, changes),
-      ...(isNew ? findReads(taken, served, replyIn(taken.after), isRead) : []),
+      ...(isOwn ? findReads(taken, served, replyIn(taken.after), isRead) : []),
     ]
     return [...broken, ...checkPermissions(taken, served, accesses, this.withAcl(settings))]
   }

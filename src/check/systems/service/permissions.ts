@@ -88,7 +88,7 @@ export function findWrites(
   return accesses
 }
 
-/** The znodes whose data, name or digests a new request shows to its client, who didn't send them. */
+/** The znodes whose data, name or digests a new or changed request shows to its client, who didn't send them. */
 export function findReads(
   { before, after }: TreeStep,
   { request, by }: Served,

@@ -67,14 +67,22 @@ export function serviceDifferences(taken: Taken, expected: Service | null, sides
 /** The variant takes no step where the spec takes this one. */
 export const refusedStep = (bySpec: Taken): Broken => differ(bySpec, 'no step', 'a step', bySpec.after.rules)
 
-function differ(taken: Taken, variant: string, spec: string, rules: readonly string[]): Broken {
+/** @param refusing the rules by which the variant refuses a request that the spec serves */
+function differ(
+  taken: Taken,
+  variant: string,
+  spec: string,
+  rules: readonly string[],
+  refusing: readonly string[] = [],
+): Broken {
   // The hint names the first rule, and those of the service cover the most.
   const narrowFirst = [...new Set([...rules.filter((rule) => !rule.startsWith('SERVICE-')), ...rules])]
-  return differs(sameStep, {
-    variant: { outcome: variant, rules: [] },
+  const difference = {
+    variant: { outcome: variant, rules: refusing },
     spec: { outcome: spec, rules: narrowFirst },
     example: formatCause(taken),
-  })
+  }
+  return differs(sameStep, difference, [...narrowFirst, ...refusing])
 }
 
 const isWatchRule = (rule: string): boolean => rule.startsWith('WATCHER-')
@@ -116,7 +124,16 @@ function inAnswer(taken: Taken, expected: Service, sides: Sides): readonly Broke
   const [own, usual] = [format(after), format(expected)]
   const detail = own !== usual ? '' : isSameTree ? ' with other fields' : ' with another tree'
   const rules = expected.rules.filter((rule) => !isWatchRule(rule))
-  return [differ(taken, own + detail, usual, rules.length > 0 ? rules : expected.rules)]
+  const isRefused = Boolean(replyIn(after)?.err) && replyIn(expected)?.err === ErrorCode.Ok
+  return [
+    differ(
+      taken,
+      own + detail,
+      usual,
+      rules.length > 0 ? rules : expected.rules,
+      isRefused ? after.rules : [],
+    ),
+  ]
 }
 
 /** A request to the tree differs by the same rules, whichever machine the variant changes. */

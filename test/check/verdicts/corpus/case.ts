@@ -12,6 +12,7 @@ export interface Case {
   /** Bounds that are not the default ones. */
   readonly bounds: Bounds
   readonly machines: Variant['machines']
+  readonly requests?: Variant['requests']
   readonly invariants?: readonly OwnInvariant[]
   readonly replaces?: readonly string[]
   readonly verdict: Exclude<Verdict, 'found nothing' | 'unfinished'>
@@ -23,12 +24,13 @@ export interface Case {
   readonly isLong?: true
 }
 
-export const variantOf = ({ change, machines, invariants, replaces }: Case): Variant => ({
+export const variantOf = ({ change, machines, requests, invariants, replaces }: Case): Variant => ({
   id: change.toLowerCase().replace(/[^a-z0-9]+/g, '-'),
   title: change,
   forbidden: [],
   bounds: {},
   machines,
+  ...(requests === undefined ? {} : { requests }),
   ...(invariants === undefined ? {} : { invariants }),
   ...(replaces === undefined ? {} : { replaces }),
 })

@@ -21,6 +21,10 @@ export const bytes = (text: string): Uint8Array => new TextEncoder().encode(text
 export const alice: Id = { scheme: 'digest', id: digestOf(bytes('alice:secret')) }
 export const superPassword = bytes('super:secret')
 
+export const isAbsolute = (value: unknown): value is string =>
+  typeof value === 'string' && value.startsWith('/')
+
+export const permissions = [Perms.READ, Perms.WRITE, Perms.CREATE, Perms.DELETE, Perms.ADMIN]
 export const forAnyone = (perms: number): readonly Acl[] => [{ perms, id: { scheme: 'world', id: 'anyone' } }]
 export const onlyFor = (id: Id): readonly Acl[] => [{ perms: Perms.ALL, id }]
 const open = forAnyone(Perms.ALL)
@@ -162,6 +166,25 @@ export const rareRequests: readonly Asked[] = [
     op: 'malformed' as const,
     opcode,
   })),
+]
+
+/** A sample of each of the spec's operations on znodes and watches, for `arguments.ts` to vary. */
+export const specSamples: readonly Request[] = [
+  create('/a/b/y'),
+  { ...create('/a/b/y'), op: 'create2' },
+  { ...create('/a/b/y', CreateMode.container), op: 'createContainer' },
+  { ...create('/a/b/y', CreateMode.persistentWithTTL), op: 'createTTL', ttl: 1n },
+  remove('/a/b/c'),
+  setData('/a/b'),
+  setAcl('/a/b', open),
+  multi(check('/a/b', 0)),
+  multi(create('/a/b/y')),
+  multi(remove('/a/b/c')),
+  multi(setData('/a/b')),
+  ...otherReads,
+  ...Object.values(AddWatchMode).map((mode) => addWatch('/a/b', mode)),
+  { op: 'checkWatches', path: '/a/b', type: WatcherType.any },
+  { op: 'removeWatches', path: '/a/b', type: WatcherType.any },
 ]
 
 /** The requests of the first client. */

@@ -13,6 +13,7 @@ export interface Reaching {
   readonly move: string
   /** Whether it needs no follow-up for that. */
   readonly isDirect: boolean
+  readonly differs: boolean
   /** The operation and the rules that decided. */
   readonly kind: string
   /** Moves that differ from the spec count most, then those that change the state. */
@@ -50,7 +51,7 @@ export class Probe {
     const { differs, taken } = reaching
     const rules = new Set(taken.flatMap(({ after }) => after.rules))
     const kind = [move.kind === 'request' ? move.request.op : move.kind, differs, ...rules].join()
-    return { kind, isDirect: first.reaches, weight: 2 * Number(differs) + Number(isChange) }
+    return { kind, differs, isDirect: first.reaches, weight: 2 * Number(differs) + Number(isChange) }
   }
 
   private observe(

@@ -1,7 +1,10 @@
 /** The scenes of a variant with their moves, and the moves that a search combines. */
+import { sampleRequests } from '../../../../../spec/variants/new-requests.js'
+import type { Request } from '../../../../../spec/vocabulary/index.js'
 import type { Variant } from '../../../../../spec/variants/variant.js'
 import { isSameValue } from '../../../../core/machine/same-value.js'
-import { buildCatalogue, buildShortCatalogue, rareRequests } from './catalogue.js'
+import { buildValues, varyEach, varyPairs } from './arguments.js'
+import { buildCatalogue, buildShortCatalogue, rareRequests, specSamples } from './catalogue.js'
 import { choose, Probe, type Reaching } from './choice.js'
 import { faultsOf, formatMove, type Move, rareMoves, sends } from './moves.js'
 import { buildScenes, type Scene } from './scenes.js'
@@ -13,16 +16,28 @@ interface Choice {
   /** The moves that reach the change in some scene. */
   readonly reaching: readonly string[]
   readonly chosen: readonly Reaching[]
+  /** The operations in which the variant differs from the spec. */
+  readonly changedOps: ReadonlySet<string>
+}
+
+/** The moves that a sample adds to the catalogue, with one other argument and with two. */
+interface Variations {
+  readonly op: string
+  readonly singles: readonly string[]
+  readonly pairs: readonly string[]
 }
 
 /** Descriptions abbreviate long data, so different moves with the same one get a mark. */
+function register(described: Map<string, Move>, move: Move): string {
+  let text = formatMove(move)
+  while (!isSameValue(described.get(text) ?? move, move)) text += "'"
+  described.set(text, move)
+  return text
+}
+
 export function byDescription(moves: readonly Move[]): Moves {
   const described = new Map<string, Move>()
-  for (const move of moves) {
-    let text = formatMove(move)
-    while (!isSameValue(described.get(text) ?? move, move)) text += "'"
-    described.set(text, move)
-  }
+  for (const move of moves) register(described, move)
   return described
 }
 
@@ -30,7 +45,11 @@ export class Repertoire {
   readonly scenes: readonly Scene[]
   readonly all: Moves
   private readonly usual: Moves
-  /** Undefined until a search needs the choice: most mistakes show before. */
+  private readonly withRare: Moves
+  /** The variations of the variant's samples, and of the spec's. */
+  private readonly own: readonly Variations[]
+  private readonly ofSpec: readonly Variations[]
+  /** Undefined until a search needs the choice. */
   private choice: Choice | undefined
 
   constructor(
@@ -43,20 +62,41 @@ export class Repertoire {
     ]).flat()
     this.scenes = buildScenes(sessions, variant)
     this.usual = byDescription(moves)
-    this.all = byDescription([...moves, ...sends(0, ...rareRequests), ...rareMoves])
+    this.withRare = byDescription([...moves, ...sends(0, ...rareRequests), ...rareMoves])
+    const all = new Map(this.withRare)
+    const { requests, samples = {}, machines = {} } = variant ?? {}
+    const values = buildValues(sessions, samples.paths)
+    const add = (varied: readonly Request[]) =>
+      sends(0, ...varied)
+        .map((move) => register(all, move))
+        .filter((move) => !this.usual.has(move))
+    const vary = (sample: Request): Variations => ({
+      op: sample.op,
+      singles: add([sample, ...varyEach(sample, values)]),
+      pairs: add(varyPairs(sample, values)),
+    })
+    this.own = [...sampleRequests(requests), ...(samples.requests ?? [])].map(vary)
+    // The machine `session` sees no arguments.
+    this.ofSpec = Object.keys(machines).some((id) => id !== 'session') ? specSamples.map(vary) : []
+    this.all = all
   }
 
-  /** The moves that a search takes after some others. A run has chosen moves, and any one other in the first two places. */
+  /**
+   * The moves that a search takes after some others. A run has chosen moves, and any one other in the first two places.
+   * A run with a variation has two moves.
+   */
   movesAfter(scene: Scene, earlier: readonly string[]): readonly string[] {
-    if (earlier.length === 0) return [...this.movesOf(scene).keys()]
+    if (earlier.length === 0) return [...this.movesOf(scene).keys(), ...this.variationsIn(scene)]
     this.choice ??= this.findChoice()
     const chosen = this.choice.chosen.filter((each) => each.scene === scene).map(({ move }) => move)
+    if (!earlier.every((move) => this.withRare.has(move))) return earlier.length === 1 ? chosen : []
     const others = new Set(earlier.filter((move) => !chosen.includes(move)))
     if (others.size > 1) return []
     const repeated = [...chosen, ...others]
     if (earlier.length > 1) return repeated
-    if (others.size === 0) return [...repeated, ...this.usual.keys()]
-    return scene.hasPairs ? [...repeated, ...this.choice.reaching] : repeated
+    const varied = this.own.flatMap(({ singles }) => singles)
+    if (others.size === 0) return [...repeated, ...this.usual.keys(), ...varied]
+    return scene.hasPairs ? [...repeated, ...this.choice.reaching, ...varied] : repeated
   }
 
   /** The lines of the report. */
@@ -66,7 +106,7 @@ export class Repertoire {
     )
     const chosen = new Set(this.choice?.chosen.map(({ move }) => move.replace('client 1 asks: ', '')))
     return [
-      `${this.all.size} requests and faults in ${this.scenes.length} scenes (see "What clients send" in the reference of variants): ${[...ops].join(', ')}`,
+      `${this.withRare.size} requests and faults in ${this.scenes.length} scenes (see "What clients send" in the reference of variants): ${[...ops].join(', ')}`,
       ...(chosen.size === 0
         ? []
         : [`chosen for longer runs, since they reach the change: ${[...chosen].join('; ')}`]),
@@ -74,7 +114,19 @@ export class Repertoire {
   }
 
   private movesOf({ catalogue = 'usual' }: Scene): Moves {
-    return catalogue === 'none' ? new Map() : this[catalogue]
+    return catalogue === 'none' ? new Map() : catalogue === 'all' ? this.withRare : this.usual
+  }
+
+  /** New and changed requests vary in every scene. The others vary with the rare requests, since a change may show only then. */
+  private variationsIn({ catalogue }: Scene): readonly string[] {
+    if (catalogue === 'none') return []
+    const isChanged = ({ op }: Variations) => (this.choice ??= this.findChoice()).changedOps.has(op)
+    const changed = [...this.own, ...this.ofSpec.filter(isChanged)]
+    if (catalogue !== 'all') return changed.flatMap(({ singles }) => singles)
+    return [
+      ...[...this.own, ...this.ofSpec].flatMap(({ singles }) => singles),
+      ...changed.flatMap(({ pairs }) => pairs),
+    ]
   }
 
   private findChoice(): Choice {
@@ -84,7 +136,11 @@ export class Repertoire {
     const reaching = [...this.usual.keys()].filter(
       (move) => found.length === 0 || found.some((each) => each.isDirect && each.move === move),
     )
-    return { chosen: choose(found), reaching }
+    const changedOps = found
+      .filter(({ isDirect, differs }) => isDirect && differs)
+      .map(({ move }) => this.all.get(move)!)
+      .flatMap((move) => (move.kind === 'request' ? move.request.op : []))
+    return { chosen: choose(found), reaching, changedOps: new Set(changedOps) }
   }
 }
 

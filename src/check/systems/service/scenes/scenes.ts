@@ -20,7 +20,9 @@ import {
   bytes,
   create,
   forAnyone,
+  isAbsolute,
   onlyFor,
+  permissions,
   setAcl,
   setData,
   superPassword,
@@ -99,8 +101,6 @@ export function buildScenes(
   return [...new Map(scenes.map((scene) => [scene.name, scene])).values()]
 }
 
-const isAbsolute = (value: unknown): value is string => typeof value === 'string' && value.startsWith('/')
-
 /** Each kind of watch has scenes of its own, since one notification stands for all watches of a client (WATCHER-35). */
 function withWatches(paths: readonly string[], last: number): readonly Addition[] {
   const onPath: Readonly<Record<string, (path: string) => Request>> = {
@@ -147,9 +147,7 @@ function withAcls(
     identities: identity ? [identity] : [],
     setup: [...sends(0, setAcl(path, acl)), ...watching],
   })
-  const lacking = [Perms.READ, Perms.WRITE, Perms.CREATE, Perms.DELETE, Perms.ADMIN].map((perm) =>
-    forAnyone(Perms.ALL & ~perm),
-  )
+  const lacking = permissions.map((perm) => forAnyone(Perms.ALL & ~perm))
   const byAddress = [
     { perms: Perms.READ, id: { scheme: 'ip', id: '127.0.0.0/8' } },
     ...onlyFor({ scheme: 'ip', id: '10.0.0.1' }),
