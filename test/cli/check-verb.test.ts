@@ -299,9 +299,10 @@ test('models that run the changed machines too check a variant within small boun
     [
       ['lease', 1],
       ['lamp', 1],
+      ['large', 2],
     ],
   )
-  t.regex(output.text(), /\n {2}not run {6}large, which runs the changed machines too: --model large\n/)
+  t.notRegex(output.text(), /not run/)
   const named = kept()
   await checkWith({ ...small, models }, ['--variant', file, '--model', 'lease'], named, never)
   t.regex(named.text(), /\n {2}not run {6}lamp, large, which run the changed machines too/)

@@ -10,7 +10,6 @@ import { rules } from '../../base/io/read-rules.js'
 import { didYouMean, InputError } from '../model/input-error.js'
 import { checkAdditions, type Wrong } from './variant-additions.js'
 import { importFile } from './source-file.js'
-import { checkedRules } from '../systems/checked-rules.js'
 import { refusalOf } from '../variants/refused-changes.js'
 import { specMachines } from '../variants/spec-machines.js'
 
@@ -34,22 +33,16 @@ export async function loadVariant(
   } catch (error) {
     throw new InputError(`${path}: ${(error as Error).message}`, { cause: error })
   }
-  checkRules('forbidden', variant.forbidden, path)
-  checkRules('replaces', variant.replaces ?? [], path)
-  const unasked = (variant.replaces ?? []).find((rule) => !checkedRules().includes(rule))
-  if (unasked !== undefined)
-    throw new InputError(
-      `${path}: replaces names ${unasked}, which has no invariant and decides no compared step; remove it, and the check names each rule that the variant changes`,
-    )
+  checkForbidden(variant.forbidden, path)
   return variant
 }
 
-function checkRules(field: string, named: readonly string[], path: string): void {
+function checkForbidden(named: readonly string[], path: string): void {
   const known = [...rules().keys()]
   const wrong = named.find((rule) => !known.includes(rule))
   if (wrong !== undefined)
     throw new InputError(
-      `${path}: ${field} names ${wrong}, but the spec has no such rule${didYouMean(wrong, known)}`,
+      `${path}: forbidden names ${wrong}, but the spec has no such rule${didYouMean(wrong, known)}`,
     )
 }
 

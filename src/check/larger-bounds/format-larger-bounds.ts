@@ -10,13 +10,19 @@ import type { Ahead, Beyond, Difference, ExploredCorner } from './reached-bounds
 
 type Rows = readonly (readonly [name: string, value: string])[]
 
+/** Formats the flags with which a user gets to some bounds. */
+export type Hint = (bounds: Bounds) => string
+
+const hintFrom =
+  (from: Bounds): Hint =>
+  (bounds) =>
+    flagsBeyond(bounds, from)
+
 /** The rows `excluded` and `next` of a summary. */
-export function formatBeyond({ leftOut, next }: Beyond, bounds: Bounds): Rows {
+export function formatBeyond({ leftOut, next }: Beyond, from: Bounds, hint = hintFrom(from)): Rows {
   return [
     ...(leftOut.length === 0 ? [] : [['excluded', leftOut.join(', ')] as const]),
-    ...(next === null
-      ? []
-      : [['next', `${flagsBeyond(next.bounds, bounds)}: ${formatEstimate(next)}`] as const]),
+    ...(next === null ? [] : [['next', `${hint(next.bounds)}: ${formatEstimate(next)}`] as const]),
   ]
 }
 
@@ -24,7 +30,11 @@ const formatEstimate = ({ states, seconds }: Estimated): string =>
   `about ${amount(Number(states.toPrecision(1)))} states, ${duration(seconds)}`
 
 /** The rows `beyond` and `budget`. */
-export function formatAhead({ tried, explored, begun, broken, overBudget }: Ahead, from: Bounds): Rows {
+export function formatAhead(
+  { tried, explored, begun, broken, overBudget }: Ahead,
+  from: Bounds,
+  hint = hintFrom(from),
+): Rows {
   if (broken !== null) return []
   const searched = [
     ...(explored.length === 0 ? [] : [`at ${flagsOfAll(explored, from)}`]),
@@ -37,7 +47,7 @@ export function formatAhead({ tried, explored, begun, broken, overBudget }: Ahea
   const beyond: Rows = tried.length + searched.length === 0 ? [] : [['beyond', nothing]]
   if (!overBudget?.states.length) return beyond
   const walks = overBudget.walks.length === 0 ? '' : `, and walks at ${overBudget.walks.length} of these`
-  const left = `left out states at ${flagsOfAll(overBudget.states, from)}${walks}. These flags, or --raise-bounds, explore them`
+  const left = `left out states at ${overBudget.states.map(hint).join('; ')}${walks}. These flags, or --raise-bounds, explore them`
   return [...beyond, ['budget', left]]
 }
 
@@ -45,12 +55,16 @@ const flagsOfAll = (all: readonly Bounds[], from: Bounds): string =>
   all.map((bounds) => flagsBeyond(bounds, from)).join('; ')
 
 /** The row `try`. */
-export function formatDifference({ exercise, tried }: Difference, from: Bounds): string {
+export function formatDifference(
+  { exercise, tried }: Difference,
+  from: Bounds,
+  hint = hintFrom(from),
+): string {
   if (exercise === null)
     return tried.length === 0
       ? 'larger bounds of your choice: random walks at the next ones took too long or too much memory'
       : `nothing found: random walks at these bounds show no difference either: ${flagsOfAll(tried, from)}`
-  return `${flagsBeyond(exercise.bounds, from)}: the variant differs from the spec there`
+  return `${hint(exercise.bounds)}: the variant differs from the spec there`
 }
 
 /** The table of corners, with its head; empty without corners. The columns are the bounds that all corners name. */

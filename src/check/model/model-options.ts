@@ -46,14 +46,14 @@ export const furtherSamples = {
 export interface ModelOption {
   readonly name: string
   readonly about: string
-  /** Ids of the machines it runs: a variant of one of them is checked by it. */
+  /** Ids of the machines that it is made for. It checks a variant of one of them first. */
   readonly machines: readonly string[]
-  /** Machines that it runs too, and that smaller models check first. */
-  readonly alsoRuns?: readonly string[]
+  /** Whether it runs a machine, perhaps only as a part of its world. */
+  readonly contains?: (machine: string) => boolean
   /** Present if it checks every change that it runs, after smaller models. It follows their bounds of these names up to these values. */
   readonly finalPass?: Readonly<Record<string, number>>
   readonly bounds: BoundOptions
-  /** Whether a variant uses this model only if it is named: smaller models run the same machines. */
+  /** Whether a variant's bounds are for this model only if it is named: smaller models run the same machines. */
   readonly onlyByName?: true
   /** What the model takes for granted, for readers of a verdict. */
   readonly assumes?: string
@@ -70,12 +70,17 @@ export interface ModelOption {
 }
 
 /** Whether a variant's change of a machine takes effect in a model. */
-export const runs = ({ machines, alsoRuns = [] }: ModelOption, machine: string): boolean =>
-  machines.includes(machine) || alsoRuns.includes(machine)
+export const runs = ({ machines, contains }: ModelOption, machine: string): boolean =>
+  machines.includes(machine) || contains?.(machine) === true
 
 /** Whether `--model` accepts a model for a variant. */
-export const runsAllOf = (model: ModelOption, { machines }: VariantParts): boolean =>
-  Object.keys(machines).every((machine) => runs(model, machine))
+export const runsAllOf = (model: ModelOption, { machines, quorums, requests }: VariantParts): boolean =>
+  Object.keys(machines).every((machine) => runs(model, machine)) &&
+  (quorums === undefined || (hasQuorums(model) && !model.onlyMajorities)) &&
+  (requests === undefined || runs(model, 'tree'))
+
+export const hasQuorums = ({ machines }: ModelOption): boolean =>
+  machines.includes('leader') || machines.includes('election')
 
 /** Whether a model checks variants of these machines by default. */
 export function runsChanged({ machines, onlyByName }: ModelOption, changed: readonly string[]): boolean {
@@ -177,7 +182,12 @@ export function elsewhere(
     const left = leftBy(each)
     return left.machines.length + left.rules.length === 0
   }
-  return isWhole(model) ? null : { ...leftBy(model), whole: models.find(isWhole)?.name ?? null }
+  return isWhole(model)
+    ? null
+    : {
+        ...leftBy(model),
+        whole: models.find((each) => isWhole(each) && runsAllOf(each, variant))?.name ?? null,
+      }
 }
 
 /** Whether a model can check invariants about the states of another. */

@@ -11,6 +11,7 @@ import {
   formatAhead,
   formatBeyond,
   formatDifference,
+  type Hint,
 } from '../larger-bounds/format-larger-bounds.js'
 import type { LargerBounds } from '../larger-bounds/reached-bounds.js'
 import { alignColumns, wrapWords } from '../../base/text/wrap-lines.js'
@@ -18,6 +19,7 @@ import { amount, bytes, formatProbability, duration } from '../../base/text/form
 import { formatWithinProof, type WithinProof } from '../proof/within-proof.js'
 import type { Elsewhere } from '../model/model-options.js'
 import type { Look } from '../../base/text/colors.js'
+import { flagsBeyond } from '../larger-bounds/raise-bounds.js'
 
 /** Additions to a result. The field names are those of `--json`. */
 export interface Beside extends LargerBounds {
@@ -30,6 +32,10 @@ export interface Beside extends LargerBounds {
   readonly assumes?: string
   /** Models that run the variant's machines too, and were not asked to check it. */
   readonly notRun?: readonly string[]
+  /** The first of them that `--model` accepts for the variant. */
+  readonly runnable?: string
+  /** The model's bounds with `--model`. Present if hints at other bounds work only with that flag. */
+  readonly byName?: ModelRequest['bounds']
   /** Models in which no event occurs that the variant handles differently. */
   readonly untested?: readonly string[]
   /** Decisions with the variant's own quorums, and those that majorities still make. */
@@ -84,6 +90,8 @@ export function summaryRows(
     proof,
     withoutFaults,
     notRun = [],
+    runnable,
+    byName,
     untested = [],
   }: Beside = {},
 ): readonly SummaryRow[] {
@@ -105,6 +113,8 @@ export function summaryRows(
   const corners = alignColumns(cornerTable(ahead?.corners ?? [], request)).join('\n')
   const repeat = ahead?.repeat
   const isOwn = repeat === undefined
+  const hint: Hint | undefined =
+    byName && ((bounds) => `--model ${request.model} ${flagsBeyond(bounds, byName)}`.trim())
   const isStuck = result.violations.some(({ violation }) => violation.kind === 'goal')
   const rows: readonly (readonly [name: string, value: string | false | undefined])[] = [
     ['repeat', !isOwn && `add ${repeat} to the command`],
@@ -119,15 +129,15 @@ export function summaryRows(
     ['cluster', result.cluster && formatEffort(result.cluster)],
     ['assumed', assumes],
     ...(result.covered.sent ?? []).map((line) => ['requests', line] as const),
-    ...(beyond === undefined || !isOwn ? [] : formatBeyond(beyond, request.bounds)),
+    ...(beyond === undefined || !isOwn ? [] : formatBeyond(beyond, request.bounds, hint)),
     ['corners', corners !== '' && corners],
     ['fixed', fixed],
-    ...(ahead === undefined ? [] : formatAhead(ahead, request.bounds)),
+    ...(ahead === undefined ? [] : formatAhead(ahead, request.bounds, hint)),
     ['variant', isOwn && result.covered.exercised !== undefined && formatExercised(result)],
     ...(isOwn && result.verdict === 'not exercised' ? findUntested(result.covered) : []).map(
       (line) => ['untested', line] as const,
     ),
-    ['try', isOwn && exercise !== undefined && formatDifference({ exercise, tried }, request.bounds)],
+    ['try', isOwn && exercise !== undefined && formatDifference({ exercise, tried }, request.bounds, hint)],
     ...((isOwn ? formatCovered(result.covered) : undefined) ?? []).map(
       (line, at) => [at === 0 ? 'transitions' : '', line] as const,
     ),
@@ -138,7 +148,7 @@ export function summaryRows(
     ['skipped', result.verdict === 'found nothing' && 'goals: random walks can not check them'],
     ...(result.covered.excused ?? []).map((each) => ['excused', formatExcused(each)] as const),
     ['elsewhere', elsewhere && formatElsewhere(elsewhere)],
-    ['not run', notRun.length > 0 && formatNotRun(notRun)],
+    ['not run', notRun.length > 0 && formatNotRun(notRun, runnable)],
     ['not run', untested.length > 0 && `${untested.join(', ')}: the events of the change never occur there`],
     ['reductions', reductions.length === 0 ? 'none' : reductions.join('; ')],
     ['collisions', `${formatProbability(collision)} (probability that two states were counted as one)`],
@@ -181,8 +191,8 @@ function formatHalfQuorums({ own, usual }: NonNullable<Beside['halfQuorums']>): 
   return `partly changed: the variant has its own quorums for ${list(own)}; majorities still decide ${list(usual)}. The field quorums changes all of them`
 }
 
-const formatNotRun = (models: readonly string[]): string =>
-  `${models.join(', ')}, which ${models.length === 1 ? 'runs' : 'run'} the changed machines too: --model ${models[0]}`
+const formatNotRun = (models: readonly string[], runnable: string | undefined): string =>
+  `${models.join(', ')}, which ${models.length === 1 ? 'runs' : 'run'} the changed machines too${runnable ? `: --model ${runnable}` : ''}`
 
 /** What the verdict does not cover. */
 function formatElsewhere({ machines, rules, whole }: Elsewhere): string {

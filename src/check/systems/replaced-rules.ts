@@ -23,7 +23,7 @@ export function unexcused(
     const { rule, name } = each
     if (isComparison(each)) {
       const { changes = [rule] } = each.difference ?? {}
-      // A variant's transitions can name rules of its own, which it can't replace.
+      // A rule of the spec tells a reader more than one of the variant's own.
       const changed = changes.find((id) => coverage?.specRules.has(id)) ?? changes[0]!
       return { rule, name, found: withHint(changed, each) }
     }

@@ -5,7 +5,7 @@ import { majority } from '../../../spec/quorum/quorum.js'
 import { serverOf } from '../../../spec/election/vote.js'
 import type { Variant } from '../../../spec/variants/variant.js'
 import type { ModelRequest } from '../model/counterexample.js'
-import type { ModelOption, BoundOptions, BoundValues } from '../model/model-options.js'
+import { type BoundOptions, type BoundValues, defaultsOf, type ModelOption } from '../model/model-options.js'
 import { refinementName } from '../proof/within-proof.js'
 import { networkSpace } from '../spaces/network-space.js'
 import type { AnyNetwork } from '../spaces/network-values.js'
@@ -279,6 +279,17 @@ const alone = ({ make, ...option }: Subsystem): System => ({
   make: (bounds, variant) => spaceOfModel(make(bounds as BoundValues, variant)),
 })
 
+/** A model contains a machine if it counts the transitions of a variant of that machine. */
+function withContents(system: System): System {
+  const known = new Map<string, boolean>()
+  function contains(id: string): boolean {
+    const variant: Variant = { id, title: id, forbidden: [], bounds: {}, machines: { [id]: (same) => same } }
+    const { transitions } = system.make(defaultsOf(system), variant).coverage()
+    return transitions.some(({ machine }) => machine === id)
+  }
+  return { ...system, contains: (id) => known.get(id) ?? known.set(id, contains(id)).get(id)! }
+}
+
 const all: System[] = [
   ensembleSystem,
   broadcastAlone,
@@ -288,7 +299,7 @@ const all: System[] = [
   restorationSystem,
   ...subsystems.map(alone),
   answersSystem,
-]
+].map(withContents)
 
 export const systems: readonly System[] = all
 

@@ -28,8 +28,10 @@ export function beyondOf(run: CompleteRun, plan: CheckPlan, { ahead, exercise }:
 /** Whether a variant for other models is also checked by this one, within small bounds. */
 export const isFurtherModel = (
   { request, model }: { readonly request: ModelRequest; readonly model: ModelOption | undefined },
-  { requests, variant }: CheckPlan,
-): boolean => variant !== undefined && model?.small !== undefined && requests[0]!.model !== request.model
+  { requests, remaining = [], variant }: CheckPlan,
+): boolean =>
+  remaining.some((each) => each.model === request.model) ||
+  (variant !== undefined && model?.small !== undefined && requests[0]!.model !== request.model)
 
 /** Searches beyond a variant's runs. Every model has its cheap passes before any has the dear ones, and a violation ends all. */
 export async function searchModels(

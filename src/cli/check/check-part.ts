@@ -78,7 +78,7 @@ export async function checkPart(
         if (transition.taken > 0) reached.add(formatTransition(transition))
       }
     const isWhole =
-      checked.length === slice.requests.length &&
+      checked.length >= slice.requests.length &&
       checked.every(({ result }) => result.verdict !== 'unfinished')
     const findings = checked.flatMap((each) => findingsOf(each, folder))
     if (isWhole) record.ran(findings)

@@ -13,10 +13,12 @@ import type { ModelOption } from '../../check/model/model-options.js'
 import { readMerged } from '../part/merged-report.js'
 import { UsageError } from '../usage.js'
 import type { CheckFlags } from './check-syntax.js'
-import { givenVariant, modelRequests } from './model-requests.js'
+import { givenVariant, modelRequests, remainingRequests } from './model-requests.js'
 
 export interface CheckPlan {
   readonly requests: readonly ModelRequest[]
+  /** Runs that follow if the variant passes `requests`. They can refute it, and have no search beyond their bounds. */
+  readonly remaining?: readonly ModelRequest[]
   readonly variant?: Variant
   readonly options: CheckOptions
   readonly out: string | undefined
@@ -56,7 +58,9 @@ async function planCheck(flags: CheckFlags, models: readonly ModelOption[]): Pro
   const { checkpoint, depth, states, 'max-memory': memory } = flags
   return {
     requests,
-    ...(variant === undefined ? {} : { variant }),
+    ...(variant === undefined
+      ? {}
+      : { variant, remaining: remainingRequests(flags, models, variant, asked) }),
     options: {
       walk: flags.walk,
       ...(flags.guided ? { guided: true } : {}),

@@ -94,8 +94,11 @@ async function checkPlan(
   const began = performance.now()
   const checked = await new ModelChecks(on, plan, shown, output, signal).checkAll()
   const results = checked.map(({ result }) => result)
-  if (!plan.json) showTotal(plan, results, (performance.now() - began) / 1000, output)
-  const missing = plan.requests.slice(results.length).map(({ model }) => model)
+  const isRefuted = results.some(({ violations }) => violations.length > 0)
+  const planned = [...plan.requests, ...(plan.remaining ?? [])]
+  const requests = isRefuted ? planned.slice(0, Math.max(plan.requests.length, results.length)) : planned
+  if (!plan.json) showTotal({ ...plan, requests }, results, (performance.now() - began) / 1000, output)
+  const missing = requests.slice(results.length).map(({ model }) => model)
   const verdicts = [...jointVerdicts(results), ...missing.map((): Verdict => 'unfinished')]
   const code = exitCodeOf(verdicts, changedBy(plan, on.models))
   const verdict = verdicts.find((each) => exitCodeOf([each]) === code)!

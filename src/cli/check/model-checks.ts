@@ -10,7 +10,13 @@ import type { CompleteRun } from '../../check/io/search-larger-bounds.js'
 import type { LargerBounds } from '../../check/larger-bounds/reached-bounds.js'
 import type { ModelRequest } from '../../check/model/counterexample.js'
 import { isFinalPass } from '../../check/model/final-pass.js'
-import { alsoRunning, defaultsOf, elsewhere, type ModelOption } from '../../check/model/model-options.js'
+import {
+  alsoRunning,
+  defaultsOf,
+  elsewhere,
+  type ModelOption,
+  runsAllOf,
+} from '../../check/model/model-options.js'
 import type { Beside } from '../../check/report/format-result.js'
 import { type ProgressLine, progressLine } from '../../check/report/progress-line.js'
 import { neverTests } from '../../check/variants/changed-events.js'
@@ -20,6 +26,7 @@ import { beyondOf, checkLargerBounds, isFurtherModel, searchModels } from './che
 import type { Checked } from './check-part.js'
 import type { CheckPlan } from './check-plan.js'
 import { proofOf } from './check-proof.js'
+import { unflaggedBounds } from './model-requests.js'
 import type { ShownRuns } from './shown-runs.js'
 
 /** A model's run within its own bounds. */
@@ -69,6 +76,10 @@ export class ModelChecks {
       const searched = await searchModels(this.on, waiting.filter(isComplete), plan, signal, this.say)
       this.isViolated ||= [...searched.values()].some(({ ahead }) => ahead?.broken)
       for (const run of waiting) await this.conclude(run, searched.get(run.request))
+      for (const request of plan.remaining ?? []) {
+        if (signal.aborted || this.checked.some(({ result }) => result.violations.length > 0)) break
+        await this.conclude(await this.explore(request))
+      }
       return this.checked
     } finally {
       this.clearLine()
@@ -118,10 +129,11 @@ export class ModelChecks {
     const onProgress = this.progressOf(request)
     const main = isComplete(run) && !isFurtherModel(run, plan) ? run : undefined
     const result = searched === undefined ? run.result : this.afterSearch(run.result, searched)
-    if (request.model === 'ensemble') this.say(request.model, 'comparing with the proof')
+    const isCompared = !isFurtherModel(run, plan)
+    if (isCompared && request.model === 'ensemble') this.say(request.model, 'comparing with the proof')
     // A step of the unchanged spec that leaves the proof is no excuse, so this engine doesn't compare with the spec.
     const comparing = { on: this.given, plan, output, signal, onProgress }
-    const proof = model && (await proofOf({ request, model, result }, comparing))
+    const proof = model && isCompared ? await proofOf({ request, model, result }, comparing) : undefined
     this.clearLine()
     const larger = searched ?? (main && { beyond: beyondOf(main, plan) })
     const kept = [
@@ -157,11 +169,17 @@ export class ModelChecks {
     const notRun = isMain ? uncheckedIn(plan, variant, on.models, 'not chosen') : []
     const untested = isMain ? uncheckedIn(plan, variant, on.models, 'no event') : []
     const left = model && variant && elsewhere(variant, model, on.models)
+    const runnable = on.models.find((each) => notRun.includes(each.name) && runsAllOf(each, variant!))
+    // Flags of bounds don't reach a further model, and a final pass limits them.
+    const isLater = !isMain || (model?.finalPass && plan.requests[0]!.model !== model.name)
+    const needsName = model && variant && isLater && runsAllOf(model, variant)
     const half = variant && halfQuorums(variant)
     return {
       ...(left ? { elsewhere: left } : {}),
       ...(half ? { halfQuorums: half } : {}),
       ...(notRun.length === 0 ? {} : { notRun }),
+      ...(runnable && { runnable: runnable.name }),
+      ...(needsName && { byName: unflaggedBounds(model, variant) }),
       ...(untested.length === 0 ? {} : { untested }),
       ...(model?.assumes === undefined ? {} : { assumes: model.assumes }),
       ...before,
@@ -194,13 +212,13 @@ function withoutFaults(request: ModelRequest, { bounds }: ModelOption): ModelReq
 
 /** Models that run the variant's machines too and don't check it: those that could, or those in which no changed event occurs. */
 const uncheckedIn = (
-  { requests }: CheckPlan,
+  { requests, remaining = [] }: CheckPlan,
   variant: Variant,
   models: readonly ModelOption[],
   because: 'not chosen' | 'no event',
 ): readonly string[] =>
   alsoRunning(
     variant,
-    requests.map(({ model }) => model),
+    [...requests, ...remaining].map(({ model }) => model),
     models.filter((model) => neverTests(model, variant) === (because === 'no event')),
   ).map(({ name }) => name)

@@ -15,6 +15,8 @@ import {
   changedMachines,
   type ModelOption,
   modelsFor,
+  hasQuorums,
+  runsAllOf,
   runsChanged,
   runs,
 } from '../../check/model/model-options.js'
@@ -50,23 +52,53 @@ export function modelRequests(
     )
   const all =
     variant === undefined || flags.model !== undefined ? chosen : withFinalPass(chosen, variant, models)
-  const requests = requestsFor(all, models, given, variant, flags.variant).map((request) =>
+  const requests = requestsFor(all, models, given, variant, flags).map((request) =>
     withinFinalPass(request, chosen, models),
   )
   const isNamed = flags.model !== undefined || variant?.bounds['model'] !== undefined
-  const isWhole = !longRuns.some((name) => flags.given.has(name))
-  return variant === undefined || isNamed || !isWhole
+  return variant === undefined || isNamed || isLongRun(flags)
     ? requests
-    : [...requests, ...smallRequests(variant, flags.variant!, requests, models)]
+    : [...requests, ...smallRequests(variant, flags, requests, models)]
 }
 
 /** Flags of runs that are meant for the variant's own models only. */
 const longRuns = ['walk', 'cluster', 'checkpoint', 'depth', 'states']
+const isLongRun = ({ given }: ModelFlags): boolean => longRuns.some((name) => given.has(name))
+
+/** The last runs of a check: one in each remaining model that contains a changed machine, at bounds that take seconds. */
+export function remainingRequests(
+  flags: ModelFlags,
+  models: readonly ModelOption[],
+  variant: Variant | undefined,
+  requests: readonly ModelRequest[],
+): readonly ModelRequest[] {
+  // Quorums are written for one number of servers.
+  if (variant === undefined || variant.quorums || flags.model !== undefined || isLongRun(flags)) return []
+  const changed = Object.keys(variant.machines)
+  const chosen = requests.map(({ model }) => model)
+  const fits = (model: ModelOption): boolean =>
+    !neverTests(model, variant) &&
+    // Half of a change can be wrong alone. But a model that borrows a machine checks what no other model does.
+    (runsAllOf(model, variant) || changed.some((id) => runs(model, id) && !model.machines.includes(id))) &&
+    ownChecks(variant).every((own) => own.model === model.name || !canCheck(model, own)) &&
+    !(flags.given.has('no-beyond') && hasQuorums(model))
+  return alsoRunning({ machines: variant.machines }, chosen, models)
+    .filter(fits)
+    .map((model) => smallRequest(model, variant, flags))
+}
+
+/** A variant that depends on the names of servers does so in every model. */
+function smallRequest(option: ModelOption, variant: Variant, flags: ModelFlags): ModelRequest {
+  const isAsymmetric = flags.given.has('no-symmetry') || variant.bounds['symmetry'] === false
+  const { small = option.onlyByName && { servers: 2 } } = option
+  const bounds = knownTo(option, { ...small, ...(isAsymmetric && { symmetry: false }) })
+  return { model: option.name, bounds: { ...defaultsOf(option), ...bounds }, variant: flags.variant! }
+}
 
 /** The same variant in models that run its machines too, within their small bounds. */
 function smallRequests(
   variant: Variant,
-  file: string,
+  flags: ModelFlags,
   requests: readonly ModelRequest[],
   models: readonly ModelOption[],
 ): readonly ModelRequest[] {
@@ -74,9 +106,7 @@ function smallRequests(
   if (ownChecks(variant).length > 0) return []
   const chosen = requests.map(({ model }) => model)
   return alsoRunning(variant, chosen, models).flatMap((option) =>
-    option.small === undefined || neverTests(option, variant)
-      ? []
-      : [{ model: option.name, bounds: { ...defaultsOf(option), ...option.small }, variant: file }],
+    option.small === undefined || neverTests(option, variant) ? [] : [smallRequest(option, variant, flags)],
   )
 }
 
@@ -137,23 +167,22 @@ function runningAll(
   variant: Variant | undefined,
   models: readonly ModelOption[],
 ): ModelOption {
-  const changed = Object.keys(variant?.machines ?? {})
-  const missing = changed.filter((machine) => !runs(model, machine))
-  const counts = model.machines.some((machine) => machine === 'leader' || machine === 'election')
-  if (variant?.quorums !== undefined && !counts)
+  if (variant === undefined) return model
+  const refuse = (reason: string): never => {
+    const others = models.filter((other) => runsAllOf(other, variant)).map(({ name }) => name)
+    const hint = others.length === 0 ? 'no model runs all of its machines' : `use ${others.join(' or ')}`
+    throw new UsageError(`${reason}; ${hint}`)
+  }
+  if (variant.quorums !== undefined && !hasQuorums(model))
     throw new UsageError(`the model ${model.name} has no quorums, which the variant ${variant.id} changes`)
-  if (variant?.requests !== undefined && !runs(model, 'tree'))
-    throw new UsageError(
-      `the clients of the model ${model.name} can't send the new requests of ${variant.id}; use tree or service`,
+  if (variant.requests !== undefined && !runs(model, 'tree'))
+    refuse(`the clients of the model ${model.name} can't send the new requests of ${variant.id}`)
+  const missing = Object.keys(variant.machines).filter((machine) => !runs(model, machine))
+  if (missing.length > 0)
+    refuse(
+      `the model ${model.name} does not run the machine ${missing.join(', ')}, which the variant ${variant.id} changes`,
     )
-  if (missing.length === 0) return model
-  const others = models.filter(({ machines }) => changed.every((machine) => machines.includes(machine)))
-  throw new UsageError(
-    `the model ${model.name} does not run the machine ${missing.join(', ')}, which the variant ${variant?.id} changes; ` +
-      (others.length === 0
-        ? 'no model runs all of its machines'
-        : `use ${others.map(({ name }) => name).join(' or ')}`),
-  )
+  return model
 }
 
 /** Bounds given by flags, for any model. */
@@ -172,7 +201,7 @@ function requestsFor(
   models: readonly ModelOption[],
   given: Bounds,
   variant: Variant | undefined,
-  variantFile: string | undefined,
+  { model: named, variant: variantFile }: ModelFlags,
 ): ModelRequest[] {
   const known = boundsOf(chosen)
   for (const name of Object.keys(given)) {
@@ -183,7 +212,9 @@ function requestsFor(
   const shown = Object.entries(variant?.bounds ?? {}).filter(([name]) => name !== 'model')
   // A model that is asked for by name may have other bounds than the one that the variant thinks of.
   const changed = Object.keys(variant?.machines ?? {})
-  const meant = boundsOf([...chosen, ...models.filter((model) => runsChanged(model, changed))])
+  const meant = boundsOf(
+    named === undefined ? [...chosen, ...models.filter((model) => runsChanged(model, changed))] : models,
+  )
   for (const [name] of shown)
     if (!Object.hasOwn(meant, name)) {
       const names = Object.keys(meant)

@@ -88,12 +88,6 @@ const broken: readonly (readonly [what: string, text: string, message: RegExp])[
     made('', "forbidden: ['SESSION' + '-3111']"),
     /-3111, but the spec has no such rule; did you mean SESSION-/,
   ],
-  ['replaced', made('', "replaces: ['BROADCAST-52']"), /-52, which has no invariant/],
-  [
-    'no rule',
-    made('', "replaces: ['BROADCAST' + '-7777']"),
-    /replaces names .*, but the spec has no such rule; did you/,
-  ],
   [
     'invariant',
     made('', "invariants: [{ model: 'ensmble', rule: 'X', name: 'x', broken: () => null }]"),
