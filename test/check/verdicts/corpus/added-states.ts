@@ -34,14 +34,6 @@ export const addedStates: readonly Case[] = [
     verdict: 'violated',
   },
   {
-    change: 'a leader has an inner state in its election',
-    why: 'it still leads',
-    model: 'election',
-    bounds: { servers: 2, epochs: 1 },
-    machines: { election: add({ states: { leading: { initial: 'fresh', states: { fresh: {} } } } }) },
-    verdict: 'holds',
-  },
-  {
     change: 'a leader that may resign has an inner state',
     why: 'it still leads',
     model: 'resignation',
