@@ -1,4 +1,5 @@
 /** Loads a variant's file and validates it before anything is explored: its fields, its rule ids, and each change on its machine. */
+import { readFileSync } from 'node:fs'
 import { StateMachine, type AnyStateMachine } from 'xstate'
 import { changedProtocol } from '../../../spec/proof/protocol.js'
 import { zab } from '../../../spec/proof/zab-lemmas.js'
@@ -7,6 +8,7 @@ import { acceptEarlierStates } from '../../../spec/variants/earlier-names.js'
 import { modelsWithInvariants } from '../../../spec/variants/own-invariants.js'
 import { isFields } from '../values/canonical.js'
 import { rules } from '../../base/io/read-rules.js'
+import { decodeText } from '../../base/text/decode-text.js'
 import { didYouMean, InputError } from '../model/input-error.js'
 import { checkAdditions, type Wrong } from './variant-additions.js'
 import { importFile } from './source-file.js'
@@ -33,16 +35,28 @@ export async function loadVariant(
   } catch (error) {
     throw new InputError(`${path}: ${(error as Error).message}`, { cause: error })
   }
-  checkForbidden(variant.forbidden, path)
+  checkRules('forbidden', variant.forbidden, path)
+  checkRules(
+    'replaces',
+    variant.replaces?.filter((rule) => !rules().has(rule) && !isOwnRule(rule, path)) ?? [],
+    path,
+  )
   return variant
 }
 
-function checkForbidden(named: readonly string[], path: string): void {
+/** A variant's own rule has a prefix of its own, or its file uses it outside `replaces` too. Any other unknown id is a typo. */
+function isOwnRule(rule: string, path: string): boolean {
+  const prefix = rule.replace(/\d+[a-z]?$/, '').toUpperCase()
+  const hasOwnPrefix = ![...rules().keys()].some((id) => id.startsWith(prefix))
+  return hasOwnPrefix || decodeText(readFileSync(path), path).split(rule).length > 2
+}
+
+function checkRules(field: string, named: readonly string[], path: string): void {
   const known = [...rules().keys()]
   const wrong = named.find((rule) => !known.includes(rule))
   if (wrong !== undefined)
     throw new InputError(
-      `${path}: forbidden names ${wrong}, but the spec has no such rule${didYouMean(wrong, known)}`,
+      `${path}: ${field} names ${wrong}, but the spec has no such rule${didYouMean(wrong, known)}`,
     )
 }
 

@@ -34,8 +34,12 @@ export class ShownRuns {
     const departure = beside.proof?.departure
     const counterexamples = [...violationsIn(result), ...(departure ? [departure] : [])]
     const saved = await saveViolations(this.on, counterexamples, this.plan, this.written)
-    if (this.plan.json) output.write(`${summaryJson(request, result, beside)}\n`)
-    else {
+    if (this.plan.json) {
+      // Programs expect one line for each of the variant's own models, so another model gets one only if it objects.
+      const isRemaining = this.plan.remaining?.some(({ model }) => model === request.model)
+      const passes = result.verdict === 'holds' || result.verdict === 'not exercised'
+      if (!isRemaining || !passes) output.write(`${summaryJson(request, result, beside)}\n`)
+    } else {
       output.write(`${formatResult(request, result, output.look, beside)}\n`)
       printViolations(saved, this.violations, output)
     }

@@ -89,6 +89,11 @@ const broken: readonly (readonly [what: string, text: string, message: RegExp])[
     /-3111, but the spec has no such rule; did you mean SESSION-/,
   ],
   [
+    'no rule',
+    made('', "replaces: ['BROADCAST' + '-7777']"),
+    /replaces names .*, but the spec has no such rule; did you/,
+  ],
+  [
     'invariant',
     made('', "invariants: [{ model: 'ensmble', rule: 'X', name: 'x', broken: () => null }]"),
     /invariants\[0\]\.model must be one of ensemble, .*, found "ensmble"/,
