@@ -163,7 +163,8 @@ function findBetterSupporter(
   ...[server, local, world, processOf, order = compareVotes]: Parameters<KnownInvariant['broken']>
 ): string | null {
   const { vote } = local
-  if (!hasSettled(local) || vote === null || world.established > 0) return null
+  // A looking voter can answer an observer with the vote of an earlier round (ELECTION-62).
+  if (!server.isVoter || !hasSettled(local) || vote === null || world.established > 0) return null
   // A supporter that was already following or leading has only reported its leader, and hasn't compared votes.
   for (const { sid, isLooking: voted } of local.supporters) {
     const first = { leader: sid, ...world.histories[processOf(sid)]! }
@@ -215,6 +216,7 @@ export const stepRules: Readonly<Record<string, string>> = {
   'ELECTION-80': 'no step makes a proposal worse',
   'ELECTION-81': 'no step takes a round back',
   'ELECTION-88': 'every notification that arrives is handled by a rule',
+  'ELECTION-55': 'no server joins a leader that has not announced itself',
 }
 
 /** The violation of a step of one server (ELECTION-80, ELECTION-81), or null. */
@@ -239,5 +241,21 @@ export function brokenByStep(
       rule: 'ELECTION-80',
       found: `the proposal of server ${sid} goes from ${formatVote(before.vote)} to ${formatVote(after.vote)}`,
     }
-  return null
+  return findUnannouncedLeader(sid, before, event, after)
+}
+
+/** A server that settles on another leader than its own proposal, by the word of a server that has settled, joins that leader. */
+function findUnannouncedLeader(
+  sid: Sid,
+  before: ElectionLocal,
+  event: ElectionEvent,
+  after: ElectionLocal,
+): BrokenByStep | null {
+  if (event.type !== 'NOTIFICATION' || event.state === 'looking' || !isLooking(before) || !hasSettled(after))
+    return null
+  const leader = after.vote?.leader
+  const heard = [event, ...before.received, ...before.established]
+  const hasAnnounced = heard.some(({ from, state }) => from === leader && state === 'leading')
+  if (hasAnnounced || leader === sid || leader === before.vote?.leader) return null
+  return { rule: 'ELECTION-55', found: `server ${sid} joins ${leader}, which has not told it that it leads` }
 }

@@ -11,7 +11,7 @@ import type { Change } from '../tree/tree-types.js'
 import { eventTypes } from './watch-events.js'
 import { waitsFor } from './watch-halves.js'
 import { plainMode, type WatchLives } from './watch-lives.js'
-import { type Mode, type Modes, tableIn, tableNames } from './watch-tables.js'
+import { type Mode, type Modes, setIn, tableIn, tableNames } from './watch-tables.js'
 import { modeIn, type ConnectionId, type Fired, type Watches } from './watcher-model.js'
 
 /** An invariant of the tables. */
@@ -82,6 +82,17 @@ export const firingInvariants: readonly FiringInvariant[] = [
       }),
   ),
 ]
+
+/** An invariant of any step of one connection's watches on one path, whichever event makes them notify. */
+export const usedUpByNotifying = statement<[before: Modes, after: Modes, told: readonly number[]]>(
+  'WATCHER-80',
+  'a standard watch that has notified is gone',
+  (before, after, told) => {
+    const [had, has] = [setIn(before), setIn(after)]
+    const areStandard = [...had, ...has].every(([, mode]) => mode === 'standard')
+    return told.length === 0 || !areStandard || has.length === 0 || has.length < had.length
+  },
+)
 
 /**
  * Invariants of a watch that the server has dropped, although its client still has it by the machine `watchLife`. `told` are

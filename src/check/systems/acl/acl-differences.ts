@@ -28,7 +28,9 @@ export function aclDifferences(
   if (value === variant.outcome) return []
   const spec = { outcome: value, rules: transition.rules }
   const schemes = event.type === 'PROVE' ? [] : (event.acl ?? []).map(({ id }) => id.scheme)
-  const rules = changedRules(event, variant, spec)
+  // ACL-24 only says whom an entry matches, so it can't excuse a permission that no entry has.
+  const lacksBit = event.type === 'JUDGE' && event.acl.every(({ perms }) => (perms & event.perms) === 0)
+  const rules = changedRules(event, variant, spec).filter((rule) => !(lacksBit && rule === 'ACL-24'))
   const applying = rules.filter((rule) => !(rule in schemeOfRule) || schemes.includes(schemeOfRule[rule]!))
   return [differs(decideAlike, { variant, spec, example: example() }, applying.length > 0 ? applying : rules)]
 }

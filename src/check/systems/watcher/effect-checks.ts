@@ -9,6 +9,7 @@ import {
   endsWithSession,
   firingInvariants,
   returnInvariants,
+  usedUpByNotifying,
 } from '../../../../spec/watcher/watcher-invariants.js'
 import { type Broken, type Statement, statement, violationsOf } from '../statements.js'
 import type { AddedModes } from './added-modes.js'
@@ -25,7 +26,15 @@ export const effectStatements: readonly Statement[] = [
   ...dropInvariants,
   agree,
   endsWithSession,
+  usedUpByNotifying,
 ]
+
+/** An entry of `setWatches` notifies for itself, and leaves the connection's earlier watches alone. */
+export function checkUsedUp({ before, event, found }: ComparedStep): readonly Broken[] {
+  if (!('at' in event) && setIn(before).length > 0) return []
+  const describe = () => `${formatStep(before, event)}: ${formatEffect(found)}`
+  return violationsOf([usedUpByNotifying], describe, before, found.modes, found.tells)
+}
 
 export const checkEnd = (lives: WatchLives, modes: Modes): readonly Broken[] =>
   violationsOf(

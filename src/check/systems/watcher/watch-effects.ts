@@ -11,7 +11,7 @@ import { impure, MachineFailure } from '../../coverage/pure-steps.js'
 import type { Coverage } from '../../coverage/coverage.js'
 import type { Broken } from '../statements.js'
 import { AddedModes } from './added-modes.js'
-import { checkEffect, checkEnd, checkRecord } from './effect-checks.js'
+import { checkEffect, checkEnd, checkRecord, checkUsedUp } from './effect-checks.js'
 import type { LifeSteps, VariedLife } from './varied-life.js'
 import { isUnreadable, type TakenEffect, watchDifferences } from './watch-differences.js'
 import { tablesIn, type WatchRelease } from './watch-release.js'
@@ -112,6 +112,7 @@ function compute({ release, added, life, lives }: Machines, before: Modes, event
   // The tables ignore READ, so their step with it has shown every difference.
   if (!isChanged || !isUnreadable(event)) differences.push(...watchDifferences(usual, added, step))
   if (isChanged) differences.push(...checkRecord(added, step, record, life.isChanged))
+  differences.push(...checkUsedUp(step))
   const usesAdded = [before, found.modes].flatMap(setIn).some((watch) => added.has(...watch))
   let violations: readonly Broken[] | undefined
   return {

@@ -1,8 +1,10 @@
-/** New and changed requests whose mistakes show only with other arguments than their samples. */
+/** Proposals whose mistakes show only with other arguments than their samples, or hide behind the rules that they replace. */
+import type { aclMachine } from '../../../../spec/acl/acl-machine.js'
+import type { electionMachine } from '../../../../spec/election/election-machine.js'
 import type { treeMachine } from '../../../../spec/tree/tree-machine.js'
 import type { Tree, Znode } from '../../../../spec/tree/tree-types.js'
 import { changed } from '../../../../spec/tree/znode-map.js'
-import { type NewRequest, newRequest, provide } from '../../../../spec/variants/index.js'
+import { add, type NewRequest, newRequest, provide } from '../../../../spec/variants/index.js'
 import { ErrorCode, openAcl, Perms } from '../../../../spec/vocabulary/index.js'
 import type { Case } from './case.js'
 
@@ -49,7 +51,81 @@ const moving = (overlooks: string) =>
     },
   })
 
+function childSeesData(target?: string) {
+  const DATA_CHANGED = {
+    guard: 'isHere',
+    actions: 'tellDataChanged',
+    meta: { rule: 'WATCHER-31' },
+    ...(target && { target }),
+  }
+  const watches = add({
+    states: { watching: { states: { child: { states: { standard: { on: { DATA_CHANGED } } } } } } },
+  })
+  return {
+    model: 'watcher',
+    bounds: { connections: 1 },
+    machines: { watches },
+    replaces: ['WATCHER-31'],
+    isLong: true,
+  } as const
+}
+
+const matchingAll = (readsBits: boolean) => ({
+  ...inService,
+  replaces: ['ACL-24'],
+  machines: {
+    acl: provide<typeof aclMachine>({
+      guards: {
+        someEntryPermits: ({ event }) =>
+          event.type === 'JUDGE' && event.acl.some(({ perms }) => !readsBits || (perms & event.perms) !== 0),
+      },
+    }),
+  },
+})
+
 export const proposals: readonly Case[] = [
+  {
+    ...childSeesData('none'),
+    change: 'a change of data uses up a child watch',
+    why: 'it still fires once',
+    verdict: 'holds',
+  },
+  {
+    ...childSeesData(),
+    change: 'a child watch reports changes of data, and stays',
+    why: 'it fires again',
+    verdict: 'violated',
+    rule: 'WATCHER-80',
+  },
+  {
+    ...matchingAll(true),
+    change: 'each entry matches every client',
+    why: 'it grants only its permissions',
+    verdict: 'holds',
+  },
+  {
+    ...matchingAll(false),
+    change: 'each entry grants everything',
+    why: 'that is more than another match',
+    verdict: 'violated',
+  },
+  {
+    change: 'a server joins on the word of one follower',
+    why: 'that leader may have crashed',
+    model: 'election',
+    bounds: {},
+    isLong: true,
+    replaces: ['ELECTION-54', 'ELECTION-82'],
+    machines: {
+      election: provide<typeof electionMachine>({
+        guards: {
+          isDecidedOutside: ({ event }) => event.type === 'NOTIFICATION' && event.state === 'following',
+        },
+      }),
+    },
+    verdict: 'violated',
+    rule: 'ELECTION-55',
+  },
   {
     ...inService,
     change: 'a move is a deletion and a creation',
