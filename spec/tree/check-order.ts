@@ -1,4 +1,4 @@
-/** The checks of each request in the order of the rules, which the machine and the model follow: the first that fails decides. */
+/** The checks of each request in the order of the rules, which the machine and the model follow: the first that fails decides (TREE-14). */
 import { ErrorCode } from '../vocabulary/index.js'
 import * as checks from './checks.js'
 import type { Asked } from './checks.js'

@@ -1,6 +1,7 @@
 /** Builds the site's pages from the repository's files. A pure function: files in, files out. */
 import { overviewFile } from '../diagram/overview/overviews.js'
 import { escape } from '../diagram/svg.js'
+import { formatLabel } from '../base/rules/rule-clauses.js'
 import type { SpecIndex, IndexedRule, Place, PlaceKind } from '../base/rules/spec-index.js'
 import {
   drawingsOf,
@@ -256,7 +257,7 @@ const kinds: Readonly<Record<PlaceKind, readonly [one: string, more: string]>> =
 }
 
 /** The notes below a rule: how real servers differ, and the code, tests and scenarios that carry the rule. */
-function ruleNotes({ places, transitions, without, otherwise }: IndexedRule): string {
+function ruleNotes({ clauses, places, transitions, without, otherwise }: IndexedRule): string {
   const notes = otherwise.map(
     ({ server, does }) => `<p class="otherwise"><b>${escape(server)}</b> ${escape(does)}</p>\n`,
   )
@@ -276,7 +277,7 @@ function ruleNotes({ places, transitions, without, otherwise }: IndexedRule): st
     .filter((kind) => places[kind].length > 0)
     .map((kind) => `${places[kind].length} ${kinds[kind][places[kind].length === 1 ? 0 : 1]}`)
   const taken = transitions.length === 0 ? '' : ` data-transitions="${transitions.length}"`
-  return `${notes.join('')}<details class="carried"${taken}><summary>${counted.join(', ')}</summary>
+  return `${notes.join('')}<details class="carried"${taken}><summary>${[...clauses.map(formatLabel), counted.join(', ')].join(' · ')}</summary>
 <dl>${rows.map(([name, what]) => `<dt>${name}</dt><dd>${what}</dd>`).join('\n')}</dl>
 </details>
 `

@@ -1,6 +1,7 @@
 /** Renders a page of Markdown as HTML. Each rule is a section with its id as anchor, and each mentioned id links to its rule. */
 import { Marked, type Tokens } from 'marked'
 import { escape } from '../diagram/svg.js'
+import { ruleOfClause } from '../base/rules/rule-clauses.js'
 import { readSpecPage } from '../base/rules/spec-page.js'
 
 export interface Rendering {
@@ -83,8 +84,8 @@ function ruleSection(id: string, html: string, { belowRule, linkOfPath }: Render
 
 /** Links each rule id in the text of some HTML. */
 export const linkIds = (html: string, { linkOf }: Pick<Rendering, 'linkOf'>): string =>
-  replaceInText(html, /\b[A-Z]+-\d+\b/g, (id) => {
-    const to = linkOf(id)
+  replaceInText(html, /\b[A-Z]+-\d+[a-z]?\b/g, (id) => {
+    const to = linkOf(ruleOfClause(id))
     return to === undefined ? id : `<a class="id" href="${to}">${id}</a>`
   })
 

@@ -31,7 +31,7 @@ export function indexSpec(
     paths.map((path) => ({ path, line: lineOf(id, textOf.get(path)!) }))
   return {
     format: 'zoospec-spec/1',
-    rules: rules.map(({ id, files: named }): IndexedRule => {
+    rules: rules.map(({ id, files: named, clauses, notes, deviations }): IndexedRule => {
       const { path, line, heading, text } = texts.get(id)!
       return {
         id,
@@ -39,6 +39,9 @@ export function indexSpec(
         heading,
         place: { path, line },
         text,
+        clauses,
+        notes,
+        deviations,
         transitions: transitions.get(id) ?? [],
         places: Object.fromEntries(
           forms.map((form) => [form, placesOf(id, named[form])]),

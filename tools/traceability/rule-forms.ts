@@ -2,6 +2,7 @@
  * Finds the forms of each rule by its id: the prose that defines it, and the machines, code, tests and scenarios that name it.
  * Pure: files in, findings out.
  */
+import { parseRule, type RuleParts } from '../../src/base/rules/rule-clauses.js'
 import { readSpecPage } from '../../src/base/rules/spec-page.js'
 
 /** A file's path, relative to the checkout, and its text. */
@@ -14,7 +15,7 @@ export interface SourceFile {
 export const forms = ['machine', 'code', 'test', 'scenario', 'case'] as const
 export type Form = (typeof forms)[number]
 
-export interface Rule {
+export interface Rule extends RuleParts {
   readonly id: string
   /** The rule's first words. */
   readonly text: string
@@ -57,12 +58,12 @@ const server = /^src\/(base\/(io|platform|sasl|tls)|client|core|server(?!\/(admi
 /** Reads the files of a checkout. Ids with an unknown prefix are ignored. */
 export function traceRules(files: readonly SourceFile[]): Traceability {
   const sorted = files.toSorted(inPageOrder)
-  const defined = new Map<string, { text: string; paths: string[] }>()
+  const defined = new Map<string, { parts: RuleParts; paths: string[] }>()
   for (const { path, text } of sorted) {
     if (!/^spec\/.*README\.md$/.test(path)) continue
-    for (const { id, text: words } of readSpecPage(text).rules) {
-      const found = defined.get(id)
-      if (found === undefined) defined.set(id, { text: firstWords(words), paths: [path] })
+    for (const rule of readSpecPage(text).rules) {
+      const found = defined.get(rule.id)
+      if (found === undefined) defined.set(rule.id, { parts: parseRule(rule), paths: [path] })
       else found.paths.push(path)
     }
   }
@@ -87,11 +88,12 @@ export function traceRules(files: readonly SourceFile[]): Traceability {
     }
   }
 
-  const rules = [...defined].map(([id, { text, paths }]): Rule => {
+  const rules = [...defined].map(([id, { parts, paths }]): Rule => {
     const named = (form: Form) => uses.get(id)?.get(form) ?? []
     return {
       id,
-      text,
+      ...parts,
+      text: firstWords(parts.clauses[0]!.text),
       prose: paths[0] ?? '',
       files: {
         machine: named('machine'),
@@ -131,9 +133,10 @@ export function staleReasons({ rules }: Traceability, explained: readonly Explai
  * The forms that a rule lacks. Each rule needs a machine, code and a test, and a conformance case if clients can observe it.
  * Scenarios and cases count as tests, because both run on the spec and the server.
  */
-function lacksOf({ id, files }: Rule): readonly Form[] {
+function lacksOf({ id, files, clauses }: Rule): readonly Form[] {
+  const needsCase = seenOutside.has(familyOf(id)) || clauses.some((clause) => clause.class === 'Essential')
   return forms.filter((form) => {
-    if (form === 'scenario' || (form === 'case' && !seenOutside.has(familyOf(id)))) return false
+    if (form === 'scenario' || (form === 'case' && !needsCase)) return false
     return (
       files[form].length === 0 &&
       (form !== 'test' || (files.scenario.length === 0 && files.case.length === 0))
@@ -189,7 +192,7 @@ function rank(family: string): number {
   return at === -1 ? families.length : at
 }
 
-function firstWords(text: string): string {
+export function firstWords(text: string): string {
   const [flat = ''] = text.split('\n', 1)
   if (flat.length <= 100) return flat
   return `${flat.slice(0, 100).replace(/\s+\S*$/, '')} …`

@@ -1,6 +1,8 @@
 /** The site's page on traceability: the forms of each rule, and the missing ones. */
+import { plainText } from '../../src/site/render-markdown.js'
 import {
   familyOf,
+  firstWords,
   forms,
   holesOf,
   type Explained,
@@ -35,6 +37,21 @@ export function traceabilityPage({ rules }: Traceability, explained: readonly Ex
         ...forms.map((form) => String(some.filter(({ files }) => files[form].length > 0).length)),
         String(some.filter((rule) => holesOf(rule, explained).length > 0).length),
       ]),
+    ),
+    '## Checklist',
+    "Each requirement with its level and its [class](../spec/README.md#conformance-classes). Apache's deviations are those of the whole rule.",
+    table(
+      ['requirement', 'level', 'class', 'text', 'Apache'],
+      rules.flatMap(({ clauses, deviations }) =>
+        clauses.map((each, at) => {
+          const isFirstOfClass = at === clauses.findIndex((other) => other.class === each.class)
+          const texts = [
+            firstWords(plainText(each.text.split('\n')[0]!)),
+            isFirstOfClass ? plainText(deviations.join(' ')) : '',
+          ]
+          return [each.id, each.level, each.class ?? '', ...texts.map(cell)]
+        }),
+      ),
     ),
     '## Incomplete rules',
     `${withHoles.length} of ${rules.length} rules lack a machine, code, a test or a case without a reason.`,

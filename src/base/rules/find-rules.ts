@@ -15,7 +15,9 @@ export interface Found {
 /** @param asked an id, a name, a number of an error, or words that a rule must have, all of them */
 export function findRules({ rules, rows }: SpecIndex, asked: string): Found {
   const word = asked.trim().replace(/^KeeperException\./, '')
-  const rule = rules.find(({ id }) => id === word.toUpperCase())
+  const rule = rules.find((each) =>
+    [each, ...each.clauses].some(({ id }) => id.toUpperCase() === word.toUpperCase()),
+  )
   if (rule !== undefined) return { rows: [], rules: [rule] }
   const about = rowsAbout(rows, word)
   // A number is an error's: rules mention it by its name.

@@ -3,6 +3,7 @@ import { markdownLines } from '../text/markdown-lines.js'
 import type { Look } from '../text/colors.js'
 import { cutTo, padTo, wrapWords } from '../text/wrap-lines.js'
 import type { Found } from './find-rules.js'
+import { classes, formatLabel } from './rule-clauses.js'
 import type { IndexedRow, IndexedRule, IndexedTransition, Place, PlaceKind } from './spec-index.js'
 import { isPlainWord, singular, wordPattern } from './word-patterns.js'
 
@@ -50,8 +51,8 @@ function byRelevance(rules: readonly IndexedRule[], word: string): readonly Inde
   return rules.toSorted((a, b) => rank(a) - rank(b))
 }
 
-function formatFirstWords({ id, text }: IndexedRule, { width, paint }: Look): string {
-  const [line = ''] = markdownLines(text.split(/\n\n|\n\|/)[0]!, 10_000)
+function formatFirstWords({ id, clauses }: IndexedRule, { width, paint }: Look): string {
+  const [line = ''] = markdownLines(clauses[0]!.text.split(/\n\n|\n\|/)[0]!, 10_000)
   return `  ${paint.rule(padTo(id, 13))}  ${cutTo(line, width - 17)}`
 }
 
@@ -69,7 +70,10 @@ function formatRow({ place, heading, cells }: IndexedRow, { width, paint }: Look
 
 /** A whole rule: its text, its transitions and the code that implements it. */
 function formatRule(rule: IndexedRule, { width, paint }: Look): string {
-  const { id, heading, place, text, transitions, places, without, otherwise } = rule
+  const { id, heading, place, clauses, notes, transitions, places, without, otherwise } = rule
+  const text = clauses
+    .map((each) => (each.id === id ? each.text : `(${each.id.at(-1)!}) ${each.text}`))
+    .join('\n\n')
   const row = (name: string, lines: readonly string[]) =>
     lines.map((line, number) => `  ${paint.faint(padTo(number === 0 ? name : '', 11))}  ${line}`)
   const wrapped = (words: string) => wrapWords(words, width - 15)
@@ -77,6 +81,13 @@ function formatRule(rule: IndexedRule, { width, paint }: Look): string {
     `${paint.rule(id)}  ${paint.strong(heading)}  ${paint.faint(at(place))}`,
     ...markdownLines(text, width - 2).map((line) => (line === '' ? '' : `  ${line}`)),
     '',
+    ...row(
+      'requires',
+      clauses.flatMap((each) =>
+        wrapped(`${formatLabel(each)}${each.class ? `: ${classes[each.class]}` : ''}`),
+      ),
+    ),
+    ...notes.flatMap((note) => row('note', markdownLines(note, width - 15))),
     ...row(
       'transitions',
       transitions.flatMap((each) => wrapped(formatTransition(each))),

@@ -1,4 +1,5 @@
 /** The written spec and the names of its rules as one object, for `zoospec explain` and the pages in a browser. */
+import type { RuleParts } from './rule-clauses.js'
 
 /** Forms of a rule besides its text. */
 export type PlaceKind = 'machine' | 'code' | 'test' | 'scenario' | 'case'
@@ -25,7 +26,7 @@ export interface IndexedTransition {
   readonly target: string
 }
 
-export interface IndexedRule {
+export interface IndexedRule extends RuleParts {
   readonly id: string
   /** `session`: the folder of its page in `spec/`. */
   readonly subsystem: string

@@ -13,6 +13,8 @@ export interface RuleText extends Placed {
   readonly id: string
   /** Markdown without the id: every paragraph, list, table and code block, each paragraph on one line. */
   readonly text: string
+  /** The conformance class of its section, or else of its page. */
+  readonly defaultClass?: string
 }
 
 export interface TableRow extends Placed {
@@ -33,7 +35,8 @@ export function readSpecPage(text: string): SpecPage {
   let heading = ''
   let header: readonly string[] | null = null
   let isCode = false
-  for (const [at, line] of plainLines(text).entries()) {
+  const page = plainLines(text)
+  for (const [at, line] of page.entries()) {
     const [, title] = (!isCode && /^#+ (.*)/.exec(line)) || []
     const [, id, words = ''] = (!isCode && /^\*\*([A-Z]+-\d+)\*\*[ \t]*(.*)/.exec(line)) || []
     if (line.startsWith('```')) isCode = !isCode
@@ -52,10 +55,17 @@ export function readSpecPage(text: string): SpecPage {
     parts: parts.map(({ id, lines }) => ({ ...(id !== undefined && { id }), markdown: lines.join('\n') })),
     rules: parts.flatMap(({ id, lines, line, heading: under }) => {
       if (id === undefined) return []
-      return [{ id, text: unwrapped(lines), line, heading: under }]
+      const defaultClass = classAt(page, line)
+      return [{ id, text: unwrapped(lines), line, heading: under, ...(defaultClass && { defaultClass }) }]
     }),
     rows,
   }
+}
+
+/** The last line `*Class: NAME.*` before a line: in its section, or before the page's first section. */
+function classAt(page: readonly string[], line: number): string | undefined {
+  const sections = page.slice(0, line).join('\n').split(/^## /m)
+  return [...`${sections[0]!}\n${sections.at(-1)!}`.matchAll(/^\*Class: (\w+)\.\*$/gm)].at(-1)?.[1]
 }
 
 const plainLines = (text: string): readonly string[] =>
@@ -64,14 +74,14 @@ const plainLines = (text: string): readonly string[] =>
     .split('\n')
     .map((line) => line.trimEnd())
 
-/** Joins the lines of each paragraph and list item; tables and code blocks don't change. */
+/** Joins the lines of each paragraph and list item; tables, notes and code blocks don't change. */
 function unwrapped(lines: readonly string[]): string {
   const joined: string[] = []
   let isCode = false
   let isOpen = false
   for (const line of lines) {
     const isFence = line.startsWith('```')
-    const stands = isFence || isCode || line.trim() === '' || line.startsWith('|')
+    const stands = isFence || isCode || line.trim() === '' || /^[|>]/.test(line)
     if (isOpen && !stands && !/^(- |\d+\. )/.test(line)) joined.push(`${joined.pop()!} ${line.trim()}`)
     else joined.push(isCode ? line : line.trimEnd())
     if (isFence) isCode = !isCode

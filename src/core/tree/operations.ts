@@ -83,6 +83,7 @@ export class Operations {
 
   create(op: Extract<MultiOp, { flags: number }>, by: Requester, place: Place): MultiTxnPart {
     const { flags } = op
+    // TREE-14: the checks of each operation follow the order of the rules.
     if (!isKnownMode(flags)) refuse(ErrorCode.BadArguments) // TREE-30
     const ttl = op.op === 'createTTL' ? op.ttl : -1n
     if (isTtlMode(flags)) {

@@ -1,11 +1,13 @@
 /** The scripts of all pages: sidebar, marked transitions, enlarged drawings, sources in place, search. */
 import { enlargeDrawings } from './enlarge-drawing.js'
+import { filterChecklist } from './filter-checklist.js'
 import { markTransitions } from './mark-transitions.js'
 import { openFlows } from './open-flows.js'
 import { search } from './search.js'
 
 markTransitions()
 enlargeDrawings()
+filterChecklist()
 openFlows()
 openPlaces()
 search()

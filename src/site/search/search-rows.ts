@@ -74,6 +74,8 @@ function pageRows(
     const [, level, anchor = '', inner = '', body = ''] = /^<h(\d)(?: id="(.*?)")?>(.*?)<\/h\d>([^]*)/.exec(
       section,
     )!
+    // The checklist repeats the rules.
+    if (anchor === 'checklist' && page === 'traceability.html') continue
     const heading = visibleText(inner)
     const about = level === '1' ? title : `${title} › ${heading}`
     const rest = body

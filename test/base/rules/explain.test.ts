@@ -122,7 +122,7 @@ test('a term begins with its meaning and its own rules, and bytes come last', (t
 test('other words: the rules that have all of them', (t) => {
   t.deepEqual(idsOf('ephemeral closeSession'), [
     'SESSION-33',
-    'SESSION-72',
+    'SESSION-62',
     'WIRE-50',
     'SERVICE-57',
     'FILES-21',
@@ -141,4 +141,12 @@ test('--json has it for programs', (t) => {
   const { rules } = JSON.parse(explain('TREE-38', '--json').text) as ReturnType<typeof findRules>
   t.is(rules[0]?.subsystem, 'tree')
   t.true(rules[0]!.transitions.length > 0)
+})
+
+test('a clause leads to its rule, which shows each level and class, and its notes', (t) => {
+  const { text } = explain('wire-53b')
+  t.regex(
+    text,
+    /^WIRE-53 [^]*\n {2}requires +\(a\) SHOULD, Exact: .*\n +\(b\) MUST, Client: .*\n {2}note +Deviation: Apache/,
+  )
 })

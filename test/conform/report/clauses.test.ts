@@ -1,31 +1,32 @@
 /** A case is validated by the clause that it tests, whatever else its rule says. */
-import { readdirSync, readFileSync } from 'node:fs'
 import test from 'ava'
 import { rules } from '../../../src/base/io/read-rules.js'
+import { parseRule } from '../../../src/base/rules/rule-clauses.js'
 import { allPeerCases } from '../../../src/conform/peer/cases/index.js'
-import { readCases } from '../../../src/conform/suite/io/read-cases.js'
-import { levelOf, testedClauses } from '../../../src/conform/suite/oracle/clauses.js'
+import { clauseOf, levelOf, testedClauses } from '../../../src/conform/suite/oracle/clauses.js'
 import { DeviationError } from '../../../src/conform/suite/oracle/deviation.js'
 import { untilReaped } from '../../../src/conform/suite/oracle/reaping.js'
 import type { Stat } from '../../../spec/vocabulary/index.js'
 import { fails, report } from './runs.js'
 
-test('each rule with a SHOULD that a suite names has its tested clause in clauses.ts', (t) => {
-  const files = readdirSync('src/conform', { recursive: true, encoding: 'utf8' })
-  const code = files
-    .filter((file) => file.endsWith('.ts') && !file.endsWith('clauses.ts'))
-    .map((file) => readFileSync(`src/conform/${file}`, 'utf8').replaceAll(/\/\*[^]*?\*\/|\/\/ .*/g, ''))
-  const named = new Set([
-    ...code.join().match(/\b[A-Z]+-\d+/g)!,
-    ...readCases().flatMap((each) => each.rules),
-  ])
-  const recommending = [...named].filter((id) => rules().get(id)?.text.includes('SHOULD'))
-  t.deepEqual(Object.keys(testedClauses).sort(), recommending.sort())
+test('each clause that a failure can name exists', (t) => {
+  const ids = [...rules().values()].flatMap((rule) => parseRule(rule).clauses.map(({ id }) => id))
+  t.deepEqual(
+    Object.keys(testedClauses).filter((id) => !ids.includes(id)),
+    [],
+  )
 })
 
-test('the rules still have the words of their tested clauses', (t) => {
-  for (const [id, { words }] of Object.entries(testedClauses))
-    t.true(rules().get(id)!.text.includes(words), id)
+test("a failure has the level and the class of its clause, and a server's is no client's", (t) => {
+  t.like(clauseOf(fails('WIRE-53: a case')), { id: 'WIRE-53a', level: 'SHOULD', class: 'Exact' })
+  t.like(clauseOf({ ...fails('WIRE-53: a case'), suite: 'client' }), { level: 'MUST', class: 'Client' })
+  const classWith = (code: string) => clauseOf(fails('SERVICE-20: a case', 'x', { code }))?.class
+  t.deepEqual(['zxid-reused write', 'zxid-reused error'].map(classWith), ['Essential', 'Exact'])
+})
+
+test("BROADCAST-41, BROADCAST-43: a defence against what Apache's servers send is binding", (t) => {
+  t.is(report([fails('BROADCAST-41: a case', 'x', { code: 'exits' })]).code, 1)
+  t.is(report([fails('BROADCAST-43: a case', 'x', { code: 'acknowledged' })]).code, 1)
 })
 
 test('BROADCAST-36: a proposal that is left out fails the run, though the rule has a SHOULD', (t) => {
@@ -43,8 +44,8 @@ test('SERVICE-60: only a late deletion is a deviation from its SHOULD', async (t
     checkInterval: -5000, // overdue at once
     catchUp: () => Promise.resolve(),
   })
-  const { rule, message } = await t.throwsAsync(never, { instanceOf: DeviationError })
-  t.is(levelOf(fails('TREE-86: a case', message, { rule })), 'should')
+  const { rule, code, message } = await t.throwsAsync(never, { instanceOf: DeviationError })
+  t.is(levelOf(fails('TREE-86: a case', message, { rule, code })), 'should')
   t.is(levelOf(fails('TREE-86: a case', 'the deletion has an old zxid', { rule })), 'must')
 })
 
@@ -59,13 +60,11 @@ test('WIRE-54: only the answer to its check is recommended, under whichever rule
 test('a defence against what no correct peer or client sends is recommended, and the rest of its rule is binding', (t) => {
   const levels = (name: string, codes: readonly string[], more = {}) =>
     codes.map((code) => levelOf(fails(name, 'x', { code, ...more }))).join()
-  for (const id of [38, 43, 47, 55, 67])
+  for (const id of [38, 47, 55, 67])
     t.is(levels(`BROADCAST-${id}: a case`, ['not-refused COMMIT', 'closed']), 'should,must')
   const named = (text: string) => allPeerCases.find(({ name }) => name.includes(text))!.name
   t.is(levels(named('own sid is refused'), ['stays-open']), 'should')
-  t.is(levels(named('no participant is accepted'), ['stays-open']), 'must')
-  t.is(levels(named('does not stop the server'), ['exits']), 'should')
-  t.is(levels('BROADCAST-41: a case', ['exits']), 'must')
+  t.is(levels(named('no participant is accepted'), ['closed']), 'must')
   const ofNullPath = [
     'wrong-error create BadArguments MarshallingError',
     'wrong-error create Ok MarshallingError',

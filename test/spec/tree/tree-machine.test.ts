@@ -60,7 +60,7 @@ function run(
   return tree
 }
 
-inGate(test)('TREE-30 to TREE-88: machine and model decide alike, by the same rule', (t) => {
+inGate(test)('TREE-14, TREE-30 to TREE-88: machine and model decide alike, by the same rule', (t) => {
   fc.assert(
     fc.property(walk, (steps) => {
       run(steps, (before, { err, rule }, at, who, asked) =>

@@ -41,7 +41,7 @@ test('a rule is traced to the files that name it, by form', (t) => {
     rules.map(({ id }) => id),
     [a, b, c],
   )
-  t.deepEqual(rules[0], {
+  t.like(rules[0], {
     id: a,
     text: 'A node MUST be where it is.',
     prose: 'spec/tree/README.md',
@@ -66,6 +66,19 @@ test('a rule that lacks machine, code, test or case is a hole; prose, mutants an
   t.true(page.includes(`| ${b} | 0 | 1 | 0 | 0 | 0 |`))
   t.regex(page, /2 of 3 rules lack/)
   t.true(page.includes(`| ${b} | machine, test, case | A second MUST. |`))
+})
+
+test('an Essential rule needs a case on any page, and the checklist has its deviation', (t) => {
+  const id = rule('QUORUM', 9991)
+  const traced = (name: string) =>
+    traceRules([
+      { path: 'spec/quorum/README.md', text: `**${id}** *${name}.* It counts.\n\n> Deviation: None do.` },
+    ])
+  t.deepEqual(
+    ['Peer', 'Essential'].map((name) => holesOf(traced(name).rules[0]!).includes('case')),
+    [false, true],
+  )
+  t.true(traceabilityPage(traced('Peer'), []).includes(`| ${id} | MUST | Peer | It counts. | None do. |`))
 })
 
 test('a scenario is a test; a test may name a run of rules', (t) => {
