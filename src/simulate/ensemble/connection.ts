@@ -82,6 +82,7 @@ export class End implements Link {
   isGone = false
   /** The time at which its program has last sent bytes. */
   sentAt = 0
+  private receivedAt = 0
   private listener: LinkListener | undefined
   private readonly queue: Item[] = []
   private queued = 0
@@ -102,6 +103,11 @@ export class End implements Link {
 
   get peer(): string {
     return this.other.host
+  }
+
+  /** The time at which its program last had input. While it doesn't read, it still has earlier input to process. */
+  get heardAt(): number {
+    return this.isPaused && !this.isOver ? this.connection.network.queue.now : this.receivedAt
   }
 
   get unsent(): number {
@@ -131,6 +137,7 @@ export class End implements Link {
 
   resume(): void {
     if (!this.isPaused) return
+    this.receivedAt = this.heardAt
     this.isPaused = false
     this.other.deliverLater()
   }
@@ -250,7 +257,7 @@ export class End implements Link {
     const length = isOverdue ? readable : network.chunkOf(readable)
     if (length < whole.length) this.queue.unshift(whole.subarray(length))
     this.release(length)
-    this.connection.activeAt = network.queue.now
+    this.connection.activeAt = other.receivedAt = network.queue.now
     this.busyUntil = network.queue.now + (1000 * length) / rate
     other.listener!.received(whole.subarray(0, length))
     if (this.queued === this.buffered && this.hasOverflowed && !this.isOver) {

@@ -93,6 +93,11 @@ export class SimulatedNetwork implements Wires {
     else this.rates.set(`${from} ${to}`, rate)
   }
 
+  /** Both ends of all connections between servers. */
+  get serverEnds(): readonly End[] {
+    return [...this.connections].flatMap(({ ends }) => (ends.every(({ host }) => isServer(host)) ? ends : []))
+  }
+
   /** Silently drops a server's connections to other servers, if they have been idle for some milliseconds. */
   drop(host: string, idle: number): void {
     for (const connection of this.connections) {

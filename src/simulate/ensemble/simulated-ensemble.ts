@@ -29,7 +29,8 @@ import { DurableData } from './oracle/durable-data.js'
 import { ProofSteps } from './oracle/proof-steps.js'
 import { DurableQuorum } from './oracle/durable-quorum.js'
 import { SpecOrder } from './oracle/spec-order.js'
-import { Violation } from './oracle/violation.js'
+import { Timeliness } from './oracle/timeliness.js'
+import { describe, Violation } from './oracle/violation.js'
 import { service } from '../../../spec/service/standard-service.js'
 import { ServerValidator } from '../../compare/traces/server-validator.js'
 import type { TraceEvent } from '../../server/trace/trace-event.js'
@@ -103,6 +104,8 @@ export class SimulatedEnsemble {
   readonly faults: InjectedFaults
   readonly roles: Roles
   readonly handshakes: Handshakes
+  /** Undefined in a steered run, whose timeouts are steps. */
+  private readonly timeliness: Timeliness | undefined
   private readonly hosts: readonly string[]
   private readonly settings: Settings
   private clientsBegun = 0
@@ -143,10 +146,10 @@ export class SimulatedEnsemble {
     this.faults = new InjectedFaults(this.queue, sids, config)
     this.active = new ActiveMembers(ensemble!)
     this.roles = new Roles(this.faults, this.active)
+    if (steering === undefined) this.timeliness = new Timeliness(this.network, this.roles, config)
     const limits = deriveLimits(config, small?.scale)
     if (small !== undefined) this.overload = new Overload(this, limits)
     if (liveness !== undefined) this.liveness = new Liveness(this, liveness, limits)
-    const { tickTime } = config
     this.settings = specSettings(config)
     this.order = new SpecOrder({
       settings: { ...this.settings, localSessions, localSessionsUpgrading: true },
@@ -168,7 +171,7 @@ export class SimulatedEnsemble {
       },
     })
     const { order, queue, roles, faults } = this
-    const detection = tickTime * (config.syncLimit + 1)
+    const detection = config.tickTime * (config.syncLimit + 1)
     this.handshakes = new Handshakes({ order, queue, roles, faults, expiryDelay: detection })
     const counts = { unvalidated: 0, validated: 0, answered: 0, expired: 0, lostLocal: 0 }
     this.shared = { order: this.order, acknowledged: 0n, ...counts }
@@ -180,7 +183,7 @@ export class SimulatedEnsemble {
         order: this.order,
         story: this.story,
         queue: this.queue,
-        tickTime,
+        tickTime: config.tickTime,
         grace: (host, since) => (roles.isFaultlessSince(this.sidOf(host), since) ? 0 : detection),
         validate: (work) => this.validate(work),
       })
@@ -265,6 +268,7 @@ export class SimulatedEnsemble {
         this.reached.record(this.members)
         this.roles.endTerms(this.queue.now, this.overload !== undefined)
         this.overload?.check()
+        this.timeliness?.check(this.members)
         return this.violation !== undefined
       })
     } catch (error) {
@@ -295,7 +299,6 @@ export class SimulatedEnsemble {
     const number = ++this.clientsBegun
     const name = `client${number}`
     const random = new Random(this.schedule.seed, streams.clients + number)
-    const { localSessions } = this.schedule
     return {
       name,
       network: this.network.of(name),
@@ -307,7 +310,7 @@ export class SimulatedEnsemble {
       epochAt: (host) => this.roles.epochOf(this.sidOf(host)),
       greeted: (host, greeting) => this.handshakes.sent(this.sidOf(host), greeting),
       sessionOpened: (asked, response) => {
-        if (localSessions === true && asked.session === 0n)
+        if (this.schedule.localSessions === true && asked.session === 0n)
           this.order.openLocal(response.sessionId, response.timeOut)
         this.handshakes.answered(asked, response)
       },
@@ -392,6 +395,3 @@ export class SimulatedEnsemble {
 const timeOuts = [4000, 4000, 1500, 100, 60_000]
 /** On every twelfth seed, each server's requests and replies are checked too. That takes half as long as all other checks. */
 const clientsTraced = 12
-
-const describe = (error: unknown): string =>
-  error instanceof Error ? (error.stack ?? error.message) : String(error)

@@ -10,3 +10,7 @@ export class Violation extends Error {
     super(what)
   }
 }
+
+/** An unexpected error, as the text of a violation. */
+export const describe = (error: unknown): string =>
+  error instanceof Error ? (error.stack ?? error.message) : String(error)
