@@ -18,7 +18,10 @@ import {
   compareVotes,
   firstVote,
   isBetter,
+  isJoining,
   isSameVote,
+  nobody,
+  orderIn,
   type VoteOrder,
   zxidOf,
 } from './vote.js'
@@ -60,7 +63,7 @@ export const serverInvariants: readonly ServerInvariant[] = [
     broken(server, local, order = compareVotes) {
       if (!isLooking(local) || local.vote === null) return null
       const first = firstVote(server, local.own)
-      if (order(local.vote, first) >= 0) return null
+      if (orderIn(server.ensemble, order)(local.vote, first) >= 0) return null
       return `server ${server.sid} proposes ${formatVote(local.vote)} and has ${formatVote(first)}`
     },
   },
@@ -81,7 +84,10 @@ export const serverInvariants: readonly ServerInvariant[] = [
     broken(server, local) {
       if (!hasSettled(local)) return null
       const sids = local.supporters.map(({ sid }) => sid)
-      if (isQuorumOfAll(server.ensemble.quorums, sids)) return null
+      // RECONFIGURATION-44: joining servers that have all settled needs no quorum of a pending configuration.
+      const hasJoined = local.supporters.every((each) => !each.isLooking)
+      const { quorums } = server.ensemble
+      if (isQuorumOfAll(hasJoined ? quorums.slice(0, 1) : quorums, sids)) return null
       return `server ${server.sid} is ${local.value} with the support of [${sids.join(' ')}]`
     },
   },
@@ -127,7 +133,8 @@ export const knownInvariants: readonly KnownInvariant[] = [
   {
     rule: 'ELECTION-83',
     name: 'a leader has at least what those had that voted for it',
-    broken: findBetterSupporter,
+    broken: (server, local, world, processOf, order) =>
+      findBetterSupporter(server, local, world, processOf, orderIn(server.ensemble, order)),
   },
   {
     rule: 'ELECTION-49',
@@ -167,7 +174,7 @@ function findBetterSupporter(
   if (!server.isVoter || !hasSettled(local) || vote === null || world.established > 0) return null
   // A supporter that was already following or leading has only reported its leader, and hasn't compared votes.
   for (const { sid, isLooking: voted } of local.supporters) {
-    const first = { leader: sid, ...world.histories[processOf(sid)]! }
+    const first = firstVote({ ...server, sid, isVoter: true }, world.histories[processOf(sid)]!)
     if (voted && order(vote, first) < 0)
       return `server ${server.sid} has settled on ${formatVote(vote)} with the vote of ${formatVote(first)}`
   }
@@ -221,7 +228,7 @@ export const stepRules: Readonly<Record<string, string>> = {
 
 /** The violation of a step of one server (ELECTION-80, ELECTION-81), or null. */
 export function brokenByStep(
-  { sid }: Server,
+  server: Server,
   before: ElectionLocal,
   event: ElectionEvent,
   after: ElectionLocal,
@@ -229,14 +236,27 @@ export function brokenByStep(
   order = compareVotes,
 ): BrokenByStep | null {
   if (event.type === 'CRASH') return null
+  const { sid, ensemble } = server
+  // ELECTION-27: nobody has counted this server's vote, so it may leave its round for that of a looking voter.
+  const joinsVoter =
+    before.vote?.leader === nobody &&
+    isJoining(server) &&
+    event.type === 'NOTIFICATION' &&
+    event.state === 'looking' &&
+    after.round === event.round
   // `rules` are those that the step applied. A server that joins an established ensemble adopts even an earlier round.
-  if (after.round < before.round && !rules.includes('ELECTION-54'))
+  if (after.round < before.round && !rules.includes('ELECTION-54') && !joinsVoter)
     return {
       rule: 'ELECTION-81',
       found: `the round of server ${sid} goes from ${before.round} back to ${after.round}`,
     }
   const staysInRound = isLooking(before) && isLooking(after) && before.round === after.round
-  if (staysInRound && before.vote !== null && after.vote !== null && order(after.vote, before.vote) < 0)
+  if (
+    staysInRound &&
+    before.vote !== null &&
+    after.vote !== null &&
+    orderIn(ensemble, order)(after.vote, before.vote) < 0
+  )
     return {
       rule: 'ELECTION-80',
       found: `the proposal of server ${sid} goes from ${formatVote(before.vote)} to ${formatVote(after.vote)}`,

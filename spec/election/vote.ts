@@ -39,15 +39,17 @@ export function compareVotes(one: Vote, other: Vote): number {
   return compareHistories(one, other) || one.leader - other.leader
 }
 
-/**
- * Whether a vote wins over another: it is greater, and its leader has weight (ELECTION-13, ELECTION-14). With the same history, a
- * leader of the active configuration wins over one that is only pending (ELECTION-26).
- */
+/** An order of votes in an ensemble: with the same history, an active voter wins over one that is only pending (ELECTION-26). */
+export const orderIn =
+  (ensemble: Ensemble, order = compareVotes): VoteOrder =>
+  (one, other) => {
+    const rank = ({ leader }: Vote) => Number(isActive({ sid: leader, ensemble }))
+    return (compareHistories(one, other) === 0 && rank(one) - rank(other)) || order(one, other)
+  }
+
+/** Whether a vote wins over another: it is greater, and its leader has weight (ELECTION-13, ELECTION-14). */
 export function isBetter({ ensemble }: Server, vote: Vote, than: Vote, order = compareVotes): boolean {
-  if (!canLead(ensemble, vote.leader)) return false
-  const [isVoteActive, isOtherActive] = [vote, than].map(({ leader }) => isActive({ sid: leader, ensemble }))
-  const isSameHistory = vote.peerEpoch === than.peerEpoch && vote.zxid === than.zxid
-  return isSameHistory && isVoteActive !== isOtherActive ? isVoteActive === true : order(vote, than) > 0
+  return canLead(ensemble, vote.leader) && orderIn(ensemble, order)(vote, than) > 0
 }
 
 /** Whether two votes are for the same leader with the same history. */

@@ -6,6 +6,7 @@ import { serverInvariants } from '../../../spec/election/election-invariants.js'
 import { assign } from 'xstate'
 import { majority, type QuorumSystem, weighted } from '../../../spec/quorum/quorum.js'
 import { followRound, joinRound } from '../../../spec/election/election-actions.js'
+import { isLagging } from '../../../spec/election/election-guards.js'
 import { type ElectionMachine, electionMachine } from '../../../spec/election/election-machine.js'
 import { boundedElection, type ElectionBounds } from '../../../src/check/systems/bounded-election.js'
 import type { ElectionContext, ElectionEvent, On } from '../../../spec/election/election-types.js'
@@ -41,6 +42,13 @@ const three = {
   histories: have(0, 0, 0),
   rounds: 1,
   lapses: 0,
+}
+
+/** A reconfig is adding server 2. */
+const growing = {
+  ...bounds,
+  ensemble: { quorums: [majority([1]), majority([1, 2])], observers: [] },
+  crashes: 1,
 }
 
 interface Wrong {
@@ -106,6 +114,18 @@ const wrong: readonly Wrong[] = [
     says: /the round of server \d goes from 2 back to 1/,
   },
   {
+    rule: 'ELECTION-81',
+    name: 'a pending voter joins an earlier round after it has voted',
+    machine: electionMachine.provide({
+      guards: {
+        isLagging: told((context, heard) => context.server.sid === 1 && isLagging(context, heard)),
+        isOfLaterRound: told(({ round }, { state, round: other }) => state === 'looking' && other !== round),
+      },
+    }),
+    within: growing,
+    says: /the round of server 2 goes from 2 back to 1/,
+  },
+  {
     rule: 'ELECTION-82',
     name: 'the wait begins with any vote',
     machine: electionMachine.provide({ guards: { hasQuorum: () => true } }),
@@ -119,6 +139,15 @@ const wrong: readonly Wrong[] = [
     }),
     within: three,
     says: /server 3 is following with the support of \[2\]/,
+  },
+  {
+    rule: 'ELECTION-82',
+    name: 'an election ends without a quorum of the pending configuration',
+    machine: electionMachine.provide({
+      actions: { settle: does(() => ({ supporters: [{ sid: 1, isLooking: true }] })) },
+    }),
+    within: growing,
+    says: /ing with the support of \[1\]/,
   },
   {
     rule: 'ELECTION-83',
@@ -179,6 +208,20 @@ for (const { rule, name, machine, within, says } of wrong) {
     t.true((broken?.path.length ?? 0) > 0)
   })
 }
+
+test('ELECTION-26, ELECTION-27, ELECTION-81: all invariants hold while a voter is being added', (t) => {
+  const compiled = compiledElection(electionMachine)
+  for (const histories of [have(1, 0), have(0, 0), have(0, 1)]) {
+    let stepsBack = 0
+    const network = boundedElection({ ...growing, histories }, (state, event) => {
+      const step = compiled(state, event)
+      if (step?.rules.includes('ELECTION-34') && step.context.round < state.context.round) stepsBack++
+      return step
+    })
+    t.like(explore(network), { broken: null, stuck: null })
+    t.true(stepsBack > 0)
+  }
+})
 
 test('ELECTION-87: is broken when what was dropped is never told again', (t) => {
   const silent = electionMachine.provide({ actions: { tellAll: assign({ outbox: [] }) } })

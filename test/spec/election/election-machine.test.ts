@@ -239,6 +239,8 @@ test('ELECTION-62: an observer is answered at once, by a server that looks with 
   told(t, after(five, 1, ...settled, asks), 'ELECTION-62', '6 following 3 1')
   told(t, after(five, 1, ...settled, look(), asks), 'ELECTION-62', '6 looking 3 2')
   told(t, after(three, 1, start(), says(9, 'looking', vote(9))), 'ELECTION-62', '9 looking 1 1') // a stranger
+  const withoutObservers = { ...five, observers: [] }
+  told(t, after(withoutObservers, 1, ...settled, look(), asks), 'ELECTION-62', '6 looking 1 2')
 })
 
 test('ELECTION-63: an observer that has settled answers, too', (t) => {
