@@ -32,17 +32,27 @@ function asksToOwn(request: Asked | undefined): boolean {
   return (request?.op === 'create' || request?.op === 'create2') && isEphemeral(request)
 }
 
+/** SESSION-97: such a request makes no session global, but needs a global one. */
+const isEphemeralContainer = (request: Asked | undefined): boolean =>
+  request?.op === 'createContainer' && isEphemeral(request)
+
+/** A connection's next request, if its session is local. */
+function nextLocalRequest(service: Service, connection: number): Asked | undefined {
+  const waiting = next(service, connection)
+  if (service.settings.localSessions !== true || waiting === undefined || waiting.isLate) return undefined
+  const session = service.sessions.get(service.connections.get(connection)!.session)
+  return session?.isLocal === true ? waiting.request : undefined
+}
+
 /** Whether a connection's next request waits until its session is global (SESSION-96). */
 export function waitsToOwn(service: Service, connection: number): boolean {
-  const waiting = next(service, connection)
-  if (service.settings.localSessions !== true || waiting === undefined || waiting.isLate) return false
-  const session = service.sessions.get(service.connections.get(connection)!.session)
-  return session?.isLocal === true && asksToOwn(waiting.request)
+  return asksToOwn(nextLocalRequest(service, connection))
 }
 
 /** SESSION-97: whether the session can't become global. */
 export const mayNotOwn = (service: Service, { connection }: On<'serve'>): boolean =>
-  service.settings.localSessionsUpgrading !== true && waitsToOwn(service, connection)
+  (service.settings.localSessionsUpgrading !== true && waitsToOwn(service, connection)) ||
+  isEphemeralContainer(nextLocalRequest(service, connection))
 
 /** Whether a local session has asked for an ephemeral. */
 export function isToBeGlobal(service: Service, { session }: { readonly session: bigint }): boolean {
@@ -67,6 +77,7 @@ export function makeGlobal(service: Service, { session: id, isUnnumbered, now }:
 /** SESSION-97: a write that fails, and takes its zxid. */
 export function refuseToOwn(service: Service, event: On<'serve'>, submodels: Submodels<unknown>): Service {
   const request = next(service, event.connection)!.request as Request
+  if (isEphemeralContainer(request)) return failing(ErrorCode.SessionExpired, 'SESSION-97')(service, event)
   if (request.op !== 'multi') return failing(ErrorCode.EphemeralOnLocalSession, 'SESSION-97')(service, event)
   // TREE-81: earlier parts may fail first.
   const at = request.ops.findIndex(isEphemeral)

@@ -116,3 +116,18 @@ test('TREE-82: a create2 in a multi answers the Stat, and flags are read first, 
   t.deepEqual(results({ multiKeepsTypes: false }, part, { ...part, flags: 9 }), ['error', 'error'])
   t.is(results({}, part, { ...part, flags: 9 }), ErrorCode.MarshallingError)
 })
+
+test('SESSION-97: a local session creates no container with the flags of an ephemeral', (t) => {
+  const odd = { op: 'createContainer', path: '/a', data: null, acl: openAcl, flags: 1 } as const
+  t.deepEqual(told({}, odd), [])
+  for (const localSessionsUpgrading of [false, true])
+    t.deepEqual(
+      told(
+        { localSessions: true, localSessionsUpgrading },
+        odd,
+        { ...odd, op: 'createTTL', ttl: 1n },
+        { ...odd, flags: 4 },
+      ),
+      [`error ${ErrorCode.SessionExpired}`, `error ${ErrorCode.BadArguments}`],
+    )
+})
