@@ -2,7 +2,7 @@
 // runner: computes, large
 import test from 'ava'
 import { compareHistories, serverOf, type VoteOrder } from '../../../spec/election/vote.js'
-import { serverInvariants } from '../../../spec/election/election-invariants.js'
+import { knownInvariants, serverInvariants } from '../../../spec/election/election-invariants.js'
 import { assign } from 'xstate'
 import { majority, type QuorumSystem, weighted } from '../../../spec/quorum/quorum.js'
 import { followRound, joinRound } from '../../../spec/election/election-actions.js'
@@ -244,4 +244,15 @@ test('ELECTION-89: an order of votes may break ties in any way, but a later hist
     validate((a, b) => a.leader - b.leader || compareHistories(a, b))!,
     /doesn't win over/,
   )
+})
+
+test('ELECTION-83: only an observer may settle by the old vote of a supporter that has more (ELECTION-62)', (t) => {
+  const { broken } = knownInvariants.find(({ rule }) => rule === 'ELECTION-83')!
+  const ensemble = { quorums: [majority([1, 2, 3])], observers: [4] }
+  const settled = { vote: { leader: 2, zxid: 0, peerEpoch: 0 }, supporters: [{ sid: 1, isLooking: true }] }
+  const world = { established: 0, histories: have(1, 0, 0, 0) } as never
+  const validate = (sid: number, value: string) =>
+    broken(serverOf(sid, ensemble), { ...settled, value } as never, world, (each) => each - 1)
+  t.is(validate(4, 'observing'), null)
+  t.regex(validate(3, 'following')!, /with the vote of \(1, 1\)/)
 })
