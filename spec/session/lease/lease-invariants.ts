@@ -5,6 +5,7 @@
  * decision, and `deadFor` how long a healthy leader has had to expire a dead client. Times are in half ticks.
  */
 import type { Invariant } from '../../notation/invariant.js'
+import { sessionInvariants, sessionStepInvariants } from '../session-invariants.js'
 import type { LeaseWorld, Timing } from './lease-world.js'
 
 /** SESSION-57: how long a dead client's session may outlive its timeout. */
@@ -45,4 +46,10 @@ export const leaseInvariants: readonly Invariant<[world: LeaseWorld, timing: Tim
         ? `a second client can take the lock, while the first one's lease has ${context.left / 2} of ${context.timeout / 2} ticks left`
         : null,
   },
+  ...[...sessionInvariants, ...sessionStepInvariants].map(({ rule, name }) => ({
+    rule,
+    name,
+    broken: ({ violated }: LeaseWorld) =>
+      violated.includes(name) ? "the leader's last step violates it" : null,
+  })),
 ]

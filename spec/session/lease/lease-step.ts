@@ -2,8 +2,7 @@
  * The next-state function of the model in `lease-world.ts`: one session on three servers, with time in half ticks. It sends
  * events to three machines, and performs the actions that they name. The machines are the client's lease (how long it trusts
  * its session), each server's view of the session, and the session's life at the leader.
- * Packets go `up` to the leader and `down` to a follower. A `cut` partitions one server from the others. Deadlines are
- * relative, so the present is `now: 0`.
+ * Packets go `up` to the leader and `down` to a follower. A `cut` partitions one server from the others.
  *
  * A packet `isCurrent` if the client still waits for its result. A leader's `log` has no transactions: for each uncommitted one,
  * it holds the reply that the commit will send. `misjudged` records a leader's wrong decision for the invariants.
@@ -12,39 +11,30 @@
  */
 import type { Sid } from '../../quorum/quorum.js'
 import type { LeaseContext, LeaseEvent } from '../ensemble/lease-machine.js'
-import type { SessionContext, SessionEvents } from '../session-machine.js'
+import type { SessionEvents } from '../session-machine.js'
 import type { SessionServerContext, SessionServerEvent } from '../ensemble/session-server-machine.js'
+import { aged, earliestExpiry, isAlive, latestExpiry, now, type SessionLife } from './leader-session.js'
 import {
   hasQuorum,
   healthyServer,
   isLeading,
   isLinked,
+  type LeaderSession,
   type LeaseServer,
   type LeaseStep,
   type LeaseWorld,
-  type MachineState,
   type Packet,
   serverOf,
   sids,
+  type StepMachine,
+  type Taken,
   type Timing,
 } from './lease-world.js'
-
-/** A machine as a function. The result is null if it ignores the event. */
-type StepMachine<Context, Event> = (
-  value: string,
-  context: Context,
-  event: Event,
-) => (MachineState<Context> & { readonly transition: Taken }) | null
-
-interface Taken {
-  readonly actions: readonly string[]
-  readonly rules: readonly string[]
-}
 
 export interface LeaseMachines {
   readonly lease: StepMachine<LeaseContext, LeaseEvent>
   readonly server: StepMachine<SessionServerContext, SessionServerEvent>
-  readonly session: StepMachine<SessionContext, SessionEvents>
+  readonly session: SessionLife
 }
 
 /** The server that a request has come through, and whether its connection is still the client's. */
@@ -57,16 +47,8 @@ const packet = (type: Packet['type'], isCurrent = false): Packet => ({ type, isC
 /** A packet that the client waits for. */
 const reply = (type: Packet['type']): Packet => packet(type, true)
 
-// SESSION-31: a real leader checks for expiry once a tick, at an unknown phase. The model covers every phase by checking with
-// a shifted clock: a session may expire half a tick before its `expiresIn` reaches 0, and must expire half a tick after.
-const earliestExpiry = { type: 'CHECK_EXPIRY', now: 1 } as const
-const latestExpiry = { type: 'CHECK_EXPIRY', now: -1 } as const
-
 /** Restarts `deadFor`, the time that the leader has had to expire a dead client. It stays null while the client lives. */
 const restarted = (deadFor: number | null): number | null => (deadFor === null ? null : 0)
-
-const isAlive = ({ session }: LeaseServer): boolean =>
-  session !== null && !/^(closing|ended)/.test(session.value)
 
 /** Takes one step. Worlds are immutable: `world` is the state before `take`, and the successor afterwards. */
 export class LeaseStepper {
@@ -81,11 +63,15 @@ export class LeaseStepper {
 
   take(step: LeaseStep): void {
     const { connection, leader } = this.world
+    if (this.world.violated.length > 0) this.set({ violated: [] })
     switch (step.kind) {
       case 'connect':
         this.set({ connection: { sid: step.sid, state: 'handshake', isHealthy: this.isInQuorum(step.sid) } })
         this.stepClient('CONNECT')
-        return this.stepServer(step.sid, { type: 'HANDSHAKE', isAlive: isAlive(this.server(step.sid)) })
+        return this.stepServer(step.sid, {
+          type: 'HANDSHAKE',
+          isAlive: isAlive(this.server(step.sid).session),
+        })
       case 'keep alive':
         return this.stepClient('KEEP_ALIVE')
       case 'down':
@@ -149,8 +135,12 @@ export class LeaseStepper {
       up: stale(up),
       log: log.filter(({ type }) => type === 'ENDED'),
     }))
+    const sid = this.world.connection?.sid
     this.set({ connection: null, servers })
     this.stepClient('DISCONNECT')
+    for (const leader of sids)
+      if (sid !== undefined && this.server(leader).session?.connection === sid)
+        this.stepSession(leader, { type: 'DISCONNECT' })
   }
 
   // A server
@@ -179,9 +169,9 @@ export class LeaseStepper {
     const isClientWaitingHere = connection?.sid === sid && isCurrent
     switch (action) {
       case 'touch':
-        return this.stepSession(sid, { type: 'TOUCH', now: 0 })
+        return this.touch(sid, event, clientServer)
       case 'restartTimeout':
-        return this.stepSession(sid, { type: 'NEW_LEADER', timeOut: this.timing.timeout, now: 0 })
+        return this.restartTimeout(sid)
       case 'welcome':
         return isClientWaitingHere ? this.answer('WELCOME') : undefined
       case 'refuse':
@@ -217,25 +207,37 @@ export class LeaseStepper {
   private recordWrongWrite(leader: Sid, from: Sid): void {
     const clientServer = healthyServer(this.world)
     const hasMoved = clientServer !== null && clientServer !== from
-    if (!isAlive(this.server(leader))) this.set({ misjudged: 'write after the end' })
+    if (!isAlive(this.server(leader).session)) this.set({ misjudged: 'write after the end' })
     else if (hasMoved) this.set({ misjudged: 'stray write' })
   }
 
   // A leader's session and log
 
-  /** Steps the session's life, which only a leader has. The world stores only state and deadline; the rest is constant. */
+  /** A handshake also moves the session to its connection, which may have ended meanwhile. */
+  private touch(leader: Sid, { type }: SessionServerEvent, from: Sid): void {
+    if (type !== 'HANDSHAKE' && type !== 'REVALIDATE') return this.stepSession(leader, { type: 'TOUCH', now })
+    this.stepSession(leader, this.machines.session.handshake(from))
+    if (this.world.connection === null) this.stepSession(leader, { type: 'DISCONNECT' })
+  }
+
+  /** If a variant's state ignores the new leader, the session starts again as its createSession has left it. */
+  private restartTimeout(leader: Sid): void {
+    const before = this.world
+    this.stepSession(leader, this.machines.session.newLeader())
+    if (this.world === before && !before.hasEnded)
+      this.update(leader, { session: this.machines.session.created() })
+  }
+
   private stepSession(sid: Sid, event: SessionEvents): void {
     const { session } = this.server(sid)
-    if (session === null) return
-    const { timeout } = this.timing
-    const settings = { tickTime: 1, minSessionTimeout: timeout, maxSessionTimeout: timeout }
-    const context = { id: 1n, settings, timeOut: timeout, expiresAt: session.expiresIn, connection: null }
-    const after = this.machines.session(session.value, context, event)
+    const after = session && this.machines.session.step(session, event)
     if (after === null) return
-    this.taken.push(after.transition)
-    const isEnding = after.transition.actions.includes('orderCloseSession')
-    this.update(sid, { session: { value: after.value, expiresIn: isEnding ? 0 : after.context.expiresAt } })
-    if (!isEnding) return
+    // The servers' machines answer the client, so the session has only this effect.
+    const actions = after.transition.actions.filter((action) => action === 'orderCloseSession')
+    this.taken.push({ actions, rules: after.transition.rules })
+    this.update(sid, { session: after.session })
+    if (after.violated.length > 0) this.set({ violated: [...this.world.violated, ...after.violated] })
+    if (actions.length === 0) return
     this.order(sid, packet('ENDED'))
     if (sid === this.world.leader && healthyServer(this.world) !== null)
       this.set({ misjudged: 'early expiry' })
@@ -285,7 +287,7 @@ export class LeaseStepper {
       case 'WRITE':
         return this.stepServer(
           leader,
-          { type, from: follower, isAlive: isAlive(this.server(leader)) },
+          { type, from: follower, isAlive: isAlive(this.server(leader).session) },
           { from: follower, isCurrent },
         )
       case 'SYNC':
@@ -317,16 +319,17 @@ export class LeaseStepper {
     for (const sid of sids) if (this.server(sid).leader !== null) this.ping(sid)
   }
 
-  /** Ages a server's packets and its session. Both counters are clamped, so that the number of states stays finite. */
+  /** Ages a server's packets and its session. The ages are clamped, so that the number of states stays finite. */
   private passTimeAt(sid: Sid): void {
-    const { delay, timeout } = this.timing
-    const server = this.server(sid)
-    const { down, up, session } = server
+    const { delay } = this.timing
+    const { down, up, session } = this.server(sid)
     const older = (packets: readonly Packet[]) =>
       packets.map((each) => ({ ...each, age: Math.min(delay, each.age + 1) }))
     this.update(sid, { down: older(down), up: older(up) })
-    if (session !== null && isAlive(server))
-      this.update(sid, { session: { ...session, expiresIn: Math.max(-timeout, session.expiresIn - 1) } })
+    if (session !== null && isAlive(session)) this.update(sid, { session: aged(session) })
+    for (const connection of sids)
+      if (connection !== sid && !isLinked(this.world, connection))
+        this.stepSession(sid, { type: 'LEARNER_SILENT', connection })
     this.stepSession(sid, latestExpiry)
     this.stepServer(sid, { type: 'HALF_TICK', hearsQuorum: hasQuorum(this.world, sid) })
   }
@@ -344,19 +347,26 @@ export class LeaseStepper {
   private closeConnections(sid: Sid): void {
     const unlinked = { leader: null, down: [], up: [] }
     if (this.world.connection?.sid === sid) this.disconnect()
+    if (sid === this.world.leader) this.set({ orphan: this.inherited() })
     this.update(sid, { ...unlinked, session: null, log: [] })
     for (const follower of sids.filter((each) => this.server(each).leader === sid))
       if (isLinked(this.world, follower)) this.stepServer(follower, { type: 'LEAVE' })
       else this.update(follower, unlinked)
   }
 
+  /** The session as the next leader finds it: without its timers. */
+  private inherited(): LeaderSession {
+    const { leader, orphan } = this.world
+    return { ...(this.server(leader).session ?? orphan!), expiresIn: 0, silent: 0 }
+  }
+
   /** The servers that aren't cut off elect a leader. Uncommitted transactions are lost. */
   private elect(leader: Sid): void {
-    const { cut, hasEnded, deadFor } = this.world
+    const { cut, deadFor } = this.world
     const quorum = sids.filter((sid) => sid !== cut)
     for (const sid of quorum) this.stepServer(sid, { type: 'LEAVE' })
-    this.set({ leader, deadFor: restarted(deadFor) })
-    this.update(leader, { session: { value: hasEnded ? 'ended' : 'detached', expiresIn: 0 } })
+    this.update(leader, { session: this.inherited() })
+    this.set({ leader, orphan: null, deadFor: restarted(deadFor) })
     this.stepServer(leader, { type: 'LEAD' })
     for (const sid of quorum) if (sid !== leader) this.follow(sid)
   }

@@ -5,8 +5,8 @@
  * lock.
  */
 import type { Sid } from '../../quorum/quorum.js'
-import type { LeaseContext } from '../ensemble/lease-machine.js'
-import type { SessionServerContext } from '../ensemble/session-server-machine.js'
+import type { LeaseContext, LeaseEvent } from '../ensemble/lease-machine.js'
+import type { SessionServerContext, SessionServerEvent } from '../ensemble/session-server-machine.js'
 
 export const sids: readonly Sid[] = [1, 2, 3]
 
@@ -21,6 +21,30 @@ export interface Timing {
 export interface MachineState<Context> {
   readonly value: string
   readonly context: Context
+}
+
+/** A machine as a function. The result is null if it ignores the event. */
+export type StepMachine<Context, Event> = (
+  value: string,
+  context: Context,
+  event: Event,
+) => (MachineState<Context> & { readonly transition: Taken }) | null
+
+export interface Taken {
+  readonly actions: readonly string[]
+  readonly rules: readonly string[]
+}
+
+/** The state of the machine `session`. */
+export interface LeaderSession {
+  readonly value: string
+  /** In milliseconds. */
+  readonly timeOut: number
+  /** A connection has the number of its server. */
+  readonly connection: Sid | null
+  /** The time until the session is overdue, and the time since its last touch. */
+  readonly expiresIn: number
+  readonly silent: number
 }
 
 /**
@@ -51,8 +75,8 @@ export interface LeaseServer extends MachineState<SessionServerContext> {
   /** A follower's connection: the packets from its leader, and those to it. */
   readonly down: readonly Packet[]
   readonly up: readonly Packet[]
-  /** A leader's session: the state of its machine, and the time until it is overdue. */
-  readonly session: { readonly value: string; readonly expiresIn: number } | null
+  /** Only a leader has the session. */
+  readonly session: LeaderSession | null
   /** A leader's outstanding transactions, as the packets that their commits send. */
   readonly log: readonly Packet[]
 }
@@ -73,6 +97,10 @@ export interface LeaseWorld {
   readonly leader: Sid
   /** The server that is cut off from the others. Clients still reach it. */
   readonly cut: Sid | null
+  /** The session of a leader that has left, until the next one takes it over. */
+  readonly orphan: LeaderSession | null
+  /** The names of the session's invariants that the last step has violated. */
+  readonly violated: readonly string[]
   /** Whether `closeSession` is committed. */
   readonly hasEnded: boolean
   /** How long a leader with a quorum has had to expire the session of the dead client; null while the client lives. */
@@ -91,8 +119,7 @@ export type LeaseStep =
 
 export const serverOf = ({ servers }: LeaseWorld, sid: Sid): LeaseServer => servers[sid - 1]!
 
-export const isLeading = ({ value }: LeaseServer): boolean => value.startsWith('leading')
-export const isLooking = ({ value }: LeaseServer): boolean => value.startsWith('looking')
+export const isLeading = ({ session }: LeaseServer): boolean => session !== null
 
 /** Whether packets travel between a follower and its leader. A cut holds them back until it heals. */
 export function isLinked(world: LeaseWorld, sid: Sid): boolean {
@@ -108,18 +135,27 @@ export const hasQuorum = (world: LeaseWorld, leader: Sid): boolean =>
 export const healthyServer = ({ connection }: LeaseWorld): Sid | null =>
   connection?.isHealthy && connection.state !== 'handshake' ? connection.sid : null
 
-/** The enabled steps. Time passes only if no keep-alive (`isDue`), commit or delivery is due. */
-export function possibleSteps(world: LeaseWorld, { delay }: Timing, isDue: boolean): readonly LeaseStep[] {
+/** Whether a machine handles an event in its present state. */
+export interface Handles {
+  client(type: LeaseEvent['type']): boolean
+  server(server: LeaseServer, event: SessionServerEvent): boolean
+}
+
+/** The enabled steps. Time passes only if no keep-alive, commit or delivery is due. */
+export function possibleSteps(world: LeaseWorld, { delay }: Timing, handles: Handles): readonly LeaseStep[] {
   const { connection, leader, cut, deadFor } = world
   const leaderHasQuorum = hasQuorum(world, leader)
   const isClientAlive = deadFor === null
+  const isDue = handles.client('KEEP_ALIVE')
+  const canConnect = isClientAlive && connection === null && handles.client('CONNECT')
   const canCommit = leaderHasQuorum && serverOf(world, leader).log.length > 0
   const isDeliveryDue = world.servers.some(
     ({ down, up }, index) =>
       isLinked(world, sids[index]!) && [...down, ...up].some(({ age }) => age >= delay),
   )
   // A fault of the third server alone changes nothing for the session.
-  const matters = (sid: Sid) => sid === leader || sid === connection?.sid
+  const canFail = (server: LeaseServer, sid: Sid) =>
+    (sid === leader || sid === connection?.sid) && handles.server(server, { type: 'LEAVE' })
   const stepIf = (kind: Exclude<LeaseStep, { sid: Sid }>['kind'], isPossible: boolean) =>
     isPossible ? [{ kind }] : []
   const stepsWhere = (
@@ -127,22 +163,28 @@ export function possibleSteps(world: LeaseWorld, { delay }: Timing, isDue: boole
     can: (server: LeaseServer, sid: Sid) => boolean,
   ) => sids.filter((sid) => can(serverOf(world, sid), sid)).map((sid) => ({ kind, sid }))
   return [
-    ...stepsWhere('connect', (server) => isClientAlive && connection === null && !isLooking(server)),
+    ...stepsWhere(
+      'connect',
+      (server) => canConnect && handles.server(server, { type: 'HANDSHAKE', isAlive: true }),
+    ),
     ...stepIf('keep alive', isDue),
     ...stepsWhere('down', ({ down }, sid) => down.length > 0 && isLinked(world, sid)),
     ...stepsWhere('up', ({ up }, sid) => up.length > 0 && isLinked(world, sid)),
     ...stepIf('commit', canCommit),
-    ...stepsWhere('expire', ({ session }) => session !== null),
+    ...stepsWhere('expire', isLeading),
     ...stepIf('half tick', !isDue && !canCommit && !isDeliveryDue),
     ...stepIf('disconnect', isClientAlive && connection !== null),
     // The client dies only right after a request (`quiet` is the time since then), when its session has the longest to
     // live.
     ...stepIf('die', isClientAlive && world.client.context.quiet === 0),
-    ...stepsWhere('cut', (server, sid) => cut === null && matters(sid) && !isLooking(server)),
+    ...stepsWhere('cut', (server, sid) => cut === null && canFail(server, sid)),
     ...stepIf('heal', cut !== null),
-    ...stepsWhere('crash', (server, sid) => matters(sid) && !isLooking(server)),
+    ...stepsWhere('crash', canFail),
     // An election ends all connections of the quorum, so the winner's name makes no difference.
     ...stepsWhere('elect', (_, sid) => !leaderHasQuorum && sid === sids.findLast((each) => each !== cut)),
-    ...stepsWhere('join', (server, sid) => leaderHasQuorum && sid !== cut && isLooking(server)),
+    ...stepsWhere(
+      'join',
+      (server, sid) => leaderHasQuorum && sid !== cut && handles.server(server, { type: 'FOLLOW' }),
+    ),
   ]
 }

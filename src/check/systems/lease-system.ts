@@ -1,8 +1,10 @@
 /** The model `lease`: one session on three servers in discrete time, with a budget of faults. */
 import { leaseMachine } from '../../../spec/session/ensemble/lease-machine.js'
+import { SessionLife } from '../../../spec/session/lease/leader-session.js'
 import { leaseInvariants } from '../../../spec/session/lease/lease-invariants.js'
 import { LeaseStepper } from '../../../spec/session/lease/lease-step.js'
 import {
+  type Handles,
   type LeaseStep,
   type LeaseWorld,
   possibleSteps,
@@ -54,8 +56,12 @@ export function lease(
   const coverage = new Coverage()
   const client = coveredMachine(leaseMachine, variant, coverage)
   const server = coveredMachine(sessionServerMachine, variant, coverage)
-  const session = coveredMachine(sessionMachine, variant, coverage)
-  const machines = { lease: client.step, server: server.step, session: session.step }
+  const session = new SessionLife(
+    coveredMachine(sessionMachine, variant, coverage),
+    timing.timeout,
+    variant?.replaces,
+  )
+  const machines = { lease: client.step, server: server.step, session }
 
   function take(world: LeaseWorld, step: LeaseStep): LeaseStepper {
     const stepper = new LeaseStepper(world, machines, timing)
@@ -76,6 +82,8 @@ export function lease(
       servers: sids.map((sid) => ({ ...server.initial({ sid, maxSilence: timing.syncLimit }), ...idle })),
       leader: 3,
       cut: null,
+      orphan: session.created(),
+      violated: [],
       hasEnded: false,
       deadFor: null,
       misjudged: null,
@@ -87,17 +95,22 @@ export function lease(
     // The two followers are alike at first.
     if (faults === bounds.failures && connections > 0) return [1, 3].map((sid) => ({ kind: 'connect', sid }))
     if (isOver({ world, faults, connections })) return []
-    const isDue = client.can(world.client.value, world.client.context, { type: 'KEEP_ALIVE' })
-    return possibleSteps(world, timing, isDue).filter((step) => {
-      if (step.kind === 'expire') return take(world, step).world !== world
+    const handles: Handles = {
+      client: (type) => client.can(world.client.value, world.client.context, { type }),
+      server: ({ value, context }, event) => server.can(value, context, event),
+    }
+    return possibleSteps(world, timing, handles).filter((step) => {
+      if (step.kind === 'expire') return take(world, step).taken.length > 0
       return step.kind === 'connect' ? connections > 0 : !isFault(step) || faults > 0
     })
   }
 
   function next(before: LeaseState, step: LeaseStep): LeaseState {
     const { world } = take(before.world, step)
-    const faults = before.faults - Number(isFault(step))
-    const connections = before.connections + Number(isFault(step)) - Number(step.kind === 'connect')
+    // A death leaves the budget, so that a dead client's session also meets a failover.
+    const spent = Number(isFault(step) && step.kind !== 'die')
+    const faults = before.faults - spent
+    const connections = before.connections + spent - Number(step.kind === 'connect')
     // Nobody will hear of this server again, and its timers would multiply the states.
     const { cut, connection } = world
     const isForgotten = cut !== null && faults + connections === 0 && cut !== connection?.sid

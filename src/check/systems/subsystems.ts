@@ -54,6 +54,7 @@ export const subsystems: readonly Subsystem[] = [
     about: "one session on three servers, with time: its expiry, and its client's lease",
     machines: ['lease', 'sessionServer'],
     bounds: leaseBounds,
+    small: { timeout: 2, delay: 0 },
     assumes: "no process pauses, no clock drifts, and the client's own packets take no time",
   },
   {

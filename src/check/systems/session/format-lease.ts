@@ -1,4 +1,5 @@
 /** The steps and states of the model `lease`, for counterexamples. */
+import { isAlive } from '../../../../spec/session/lease/leader-session.js'
 import type { LeaseStepper } from '../../../../spec/session/lease/lease-step.js'
 import {
   type LeaseStep,
@@ -61,7 +62,7 @@ export function showLeaseWorld({ client, servers }: LeaseWorld): ShownState {
     'from leader': names(down),
     'to leader': names(up),
     session:
-      session?.value === 'detached'
+      session !== null && isAlive(session)
         ? ticks(Math.max(0, session.expiresIn - 1))
         : (session?.value ?? 'unknown'),
   }))
