@@ -91,6 +91,8 @@ export const modelBounds = {
     'sync-limit': 'number',
     delay: 'number',
     failures: 'number',
+    stalls: 'boolean',
+    releases: 'boolean',
     'any-answer': 'boolean',
     'stop-on-disconnect': 'boolean',
   },

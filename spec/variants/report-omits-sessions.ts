@@ -6,7 +6,7 @@ export const variant = defineVariant({
   id: 'report-omits-sessions',
   title: "a follower's report omits the sessions that only write",
   forbidden: ['SESSION-84'],
-  bounds: { model: 'lease' },
+  bounds: { model: 'lease', stalls: false, releases: false },
   machines: {
     sessionServer: patch({ states: { following: { on: { REQUEST: { '#2': { target: null } } } } } }),
   },

@@ -6,7 +6,7 @@ export const variant = defineVariant({
   id: 'revalidation-without-touch',
   title: "a revalidation doesn't touch the session",
   forbidden: ['SESSION-84'],
-  bounds: { model: 'lease' },
+  bounds: { model: 'lease', stalls: false, releases: false },
   machines: {
     sessionServer: patch({
       states: { leading: { on: { REVALIDATE: { '#1': { actions: ['setOwner', 'confirm'] } } } } },

@@ -10,11 +10,13 @@
  * report does: the list of active sessions with which it answers the leader's PING, every half tick. The sync makes the write
  * travel behind such a report, since packets between two servers stay in order (CLIENT-52):
  *
- * 1. The client sends some request R. Its follower marks the session as active.
- * 2. A third of the timeout later, the client sends the sync. The leader has sent a PING in between.
+ * 1. The client gets the answer to some request R. So its follower has marked the session as active, however late R arrived.
+ * 2. A quarter of the timeout after that answer, the client sends the sync. The leader has sent a PING in between.
  * 3. The sync's answer reaches the follower behind that PING. So the follower has already sent its report of R.
  * 4. The client sends the write, which reaches the leader behind the report.
- * 5. The write succeeds. So the session was alive when the report arrived, and lasts at least a whole timeout from R.
+ * 5. The write succeeds. So the session was alive when the report arrived, and lasts at least a whole timeout from R's sending.
+ *
+ * The machine makes one renewal at a time. A client may overlap them, since none relies on another.
  *
  * Times are in half ticks. The `send…` actions are empty: `lease-step.ts` performs them by name.
  *
@@ -43,11 +45,25 @@ export interface LeaseContext extends LeaseInput {
   readonly promised: number
   /** The time since the last handshake, ping or sync. */
   readonly quiet: number
+  /** The time since R was sent: the newest handshake or request whose answer the client has waited for. */
+  readonly age: number
+  /** The time until the leader has certainly asked for a report of R. It starts with R's answer. */
+  readonly reportIn: number
+  /** Whether the application holds a lock, or waits for its lease. */
+  readonly isHeld: boolean
 }
 
 export interface LeaseEvent {
   /** `WELCOME`: the server accepts the handshake. `KEEP_ALIVE`: the ping timer fires. `ANSWER`: the awaited reply arrives. */
-  readonly type: 'CONNECT' | 'WELCOME' | 'KEEP_ALIVE' | 'ANSWER' | 'DISCONNECT' | 'HALF_TICK'
+  readonly type:
+    | 'CONNECT'
+    | 'WELCOME'
+    | 'KEEP_ALIVE'
+    | 'ANSWER'
+    | 'DISCONNECT'
+    | 'HALF_TICK'
+    | 'ACQUIRE'
+    | 'RELEASE'
 }
 
 const nothing = (): void => {}
@@ -65,25 +81,37 @@ export const leaseMachine = setup({
   types: { context: {} as LeaseContext, events: {} as LeaseEvent, input: {} as LeaseInput },
   guards: {
     isDue: when(({ quiet, timeout }) => quiet >= thirds(1, timeout)),
+    isHeld: when(({ isHeld }) => isHeld),
+    isReleased: when(({ isHeld }) => !isHeld),
+    mayRenew: when(({ isHeld, reportIn }) => isHeld && reportIn === 0),
     trustsAnyAnswer: when(({ trustsAnyAnswer }) => trustsAnyAnswer),
     stopsOnDisconnect: when(({ stopsOnDisconnect }) => stopsOnDisconnect),
   },
   actions: {
-    countDown: does(({ left, promised, quiet, timeout }) => ({
+    countDown: does(({ left, promised, quiet, age, reportIn, timeout }) => ({
       left: Math.max(0, left - 1),
       promised: Math.max(0, promised - 1),
       quiet: Math.min(timeout, quiet + 1),
+      age: Math.min(timeout, age + 1),
+      reportIn: Math.max(0, reportIn - 1),
     })),
-    // For a ping or a handshake: two thirds of the timeout from its sending, as in Apache's client. The last third is a
-    // margin, since a ping's answer doesn't show what the leader knows.
-    countFromNow: does(({ timeout }) => ({ promised: thirds(2, timeout) })),
+    // With `trustsAnyAnswer`: two thirds of the timeout from the sending, as in Apache's client. The last third is a
+    // margin, since a ping's answer doesn't show what the leader knows. Otherwise the whole timeout from a handshake.
+    countFromNow: does(({ timeout, trustsAnyAnswer }) => ({
+      promised: trustsAnyAnswer ? thirds(2, timeout) : timeout,
+    })),
     // For a sync and a write: the whole timeout, since they prove that the leader knows of the previous request (R above).
-    // It counts from R, which was sent `quiet` half ticks ago.
-    countFromLastRequest: does(({ timeout, quiet }) => ({ promised: timeout - quiet })),
+    countFromLastRequest: does(({ timeout, age }) => ({ promised: timeout - age })),
+    startAge: assign({ age: 0, reportIn: 0 }),
+    // Rounded down, so that the wait is never longer than the real one.
+    awaitReport: does(({ timeout }) => ({ reportIn: Math.floor(timeout / 4) })),
+    acquire: assign({ isHeld: true }),
+    release: assign({ isHeld: false }),
+    dropPromise: assign({ promised: 0 }),
     noteRequest: assign({ quiet: 0 }),
     renew: does(({ left, promised }) => ({ left: Math.max(left, promised), promised: 0 })),
-    // `quiet` gets its maximum, so no request of the lost connection can extend the lease.
-    abandonRenewal: does(({ timeout }) => ({ promised: 0, quiet: timeout })),
+    // `age` gets its maximum, so no request of the lost connection can extend the lease.
+    abandonRenewal: does(({ timeout }) => ({ promised: 0, quiet: timeout, age: timeout, reportIn: 0 })),
     endLease: assign({ left: 0 }),
     sendPing: nothing,
     sendSync: nothing,
@@ -92,7 +120,15 @@ export const leaseMachine = setup({
 }).createMachine({
   id: 'lease',
   description: 'How the holder of a lock renews its lease',
-  context: ({ input }) => ({ ...input, left: 0, promised: 0, quiet: input.timeout }),
+  context: ({ input }) => ({
+    ...input,
+    left: 0,
+    promised: 0,
+    quiet: input.timeout,
+    age: input.timeout,
+    reportIn: 0,
+    isHeld: true,
+  }),
   initial: 'disconnected',
   on: {
     HALF_TICK: { actions: 'countDown', meta: { rule: 'CLIENT-23' } },
@@ -124,6 +160,7 @@ export const leaseMachine = setup({
       },
     },
     connecting: {
+      entry: 'startAge',
       on: {
         WELCOME: [
           {
@@ -136,16 +173,26 @@ export const leaseMachine = setup({
           // No sync is needed: the leader itself has validated the handshake, and restarted the timeout then (SESSION-54).
           // The write only has to show that this leader has a quorum.
           {
+            guard: 'isHeld',
             target: 'writing',
             actions: 'sendWrite',
             description: 'it is welcomed, and sends a write',
             meta: { rule: 'CLIENT-53' },
           },
+          {
+            target: 'idle',
+            actions: 'dropPromise',
+            description: 'it holds nothing',
+            meta: { rule: 'CLIENT-51' },
+          },
         ],
       },
     },
     idle: {
+      entry: 'awaitReport',
       on: {
+        ACQUIRE: { guard: 'isReleased', actions: 'acquire', meta: { rule: 'CLIENT-51' } },
+        RELEASE: { guard: 'isHeld', actions: 'release', meta: { rule: 'CLIENT-51' } },
         KEEP_ALIVE: {
           guard: 'isDue',
           target: 'renewing',
@@ -164,12 +211,27 @@ export const leaseMachine = setup({
           meta: { rule: 'CLIENT-22' },
         },
         {
+          guard: 'mayRenew',
           target: 'syncing',
           actions: ['countFromLastRequest', 'noteRequest', 'sendSync'],
-          description: 'it sends a sync',
+          description: 'an answer is a quarter of the timeout old: it sends a sync',
           meta: { rule: 'CLIENT-52' },
         },
+        {
+          target: 'touching',
+          actions: ['noteRequest', 'sendPing'],
+          description: 'it only pings',
+          meta: { rule: 'CLIENT-20' },
+        },
       ],
+    },
+    touching: {
+      description: 'the answer renews nothing, but a later renewal can count from this ping',
+      entry: 'startAge',
+      on: {
+        ANSWER: { target: 'idle', description: 'the ping is answered', meta: { rule: 'CLIENT-52' } },
+        ...whileWaiting,
+      },
     },
     pinging: {
       description: 'a server that is cut off answers too',
@@ -184,6 +246,7 @@ export const leaseMachine = setup({
       },
     },
     syncing: {
+      entry: 'startAge',
       description: 'the answer shows that the follower has reported the earlier requests',
       on: {
         ANSWER: {
@@ -196,6 +259,7 @@ export const leaseMachine = setup({
       },
     },
     writing: {
+      entry: 'startAge',
       description: 'the answer shows that a leader with a quorum has got that report in time',
       on: {
         ANSWER: {

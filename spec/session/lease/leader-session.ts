@@ -119,5 +119,5 @@ const heard = ({ silent }: LeaderSession) => new Map([[id, now - silent * halfTi
 
 function asSessions(session: LeaderSession): Sessions {
   if (session.value.split('.')[0] === 'ended') return new Map()
-  return new Map([[id, { ...variables(session), owner: null, closing: !isAlive(session) }]])
+  return new Map([[id, { owner: null, closing: !isAlive(session), ...variables(session) }]])
 }

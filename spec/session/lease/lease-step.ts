@@ -15,6 +15,7 @@ import type { SessionEvents } from '../session-machine.js'
 import type { SessionServerContext, SessionServerEvent } from '../ensemble/session-server-machine.js'
 import { aged, earliestExpiry, isAlive, latestExpiry, now, type SessionLife } from './leader-session.js'
 import {
+  type Direction,
   hasQuorum,
   healthyServer,
   isLeading,
@@ -23,6 +24,7 @@ import {
   type LeaseServer,
   type LeaseStep,
   type LeaseWorld,
+  type Message,
   type Packet,
   serverOf,
   sids,
@@ -54,6 +56,9 @@ const restarted = (deadFor: number | null): number | null => (deadFor === null ?
 export class LeaseStepper {
   /** The transitions of all machines, in their order. */
   readonly taken: Taken[] = []
+  /** The directions in which the step has used the client's link. */
+  readonly used = new Set<Direction>()
+  private stalls: Direction | undefined
 
   constructor(
     public world: LeaseWorld,
@@ -64,14 +69,26 @@ export class LeaseStepper {
   take(step: LeaseStep): void {
     const { connection, leader } = this.world
     if (this.world.violated.length > 0) this.set({ violated: [] })
+    this.stalls = step.stalls
     switch (step.kind) {
       case 'connect':
-        this.set({ connection: { sid: step.sid, state: 'handshake', isHealthy: this.isInQuorum(step.sid) } })
-        this.stepClient('CONNECT')
-        return this.stepServer(step.sid, {
-          type: 'HANDSHAKE',
-          isAlive: isAlive(this.server(step.sid).session),
+        this.set({
+          connection: {
+            sid: step.sid,
+            state: 'handshake',
+            isHealthy: this.isInQuorum(step.sid),
+            stalled: null,
+          },
         })
+        this.stepClient('CONNECT')
+        return this.transmit('request', 'handshake')
+      case 'arrive':
+        this.set({ connection: { ...connection!, stalled: null } })
+        return this.arrive(connection!.stalled!)
+      case 'acquire':
+        return this.stepClient('ACQUIRE')
+      case 'release':
+        return this.stepClient('RELEASE')
       case 'keep alive':
         return this.stepClient('KEEP_ALIVE')
       case 'down':
@@ -116,24 +133,43 @@ export class LeaseStepper {
       // SERVICE-11: a ping's answer would wait behind that of an earlier request, so it brings no news.
       const isCurrent = kind !== 'read' || connection.state === 'open'
       this.set({ connection: { ...connection, state: 'waiting' } })
-      this.stepServer(connection.sid, { type: 'REQUEST', kind }, { from: connection.sid, isCurrent })
+      this.transmit('request', kind, isCurrent)
     }
   }
 
   /** The handshake or the request that the client waits for is answered. */
   private answer(type: 'WELCOME' | 'ANSWER'): void {
-    this.set({ connection: { ...this.world.connection!, state: 'open' } })
-    this.stepClient(type)
+    this.transmit('reply', type)
+  }
+
+  /** A stalled link loses the pings that the client doesn't wait for. That is the worst case: they could only prolong the session. */
+  private transmit(direction: Direction, message: Message, isCurrent = true): void {
+    const connection = this.world.connection!
+    if (connection.stalled !== null) return
+    if (isCurrent) this.used.add(direction)
+    if (this.stalls !== direction || !isCurrent) return this.arrive(message, isCurrent)
+    this.set({ connection: { ...connection, isHealthy: false, stalled: message } })
+  }
+
+  private arrive(message: Message, isCurrent = true): void {
+    const connection = this.world.connection!
+    const { sid } = connection
+    if (message === 'handshake')
+      return this.stepServer(sid, { type: 'HANDSHAKE', isAlive: isAlive(this.server(sid).session) })
+    if (message !== 'WELCOME' && message !== 'ANSWER')
+      return this.stepServer(sid, { type: 'REQUEST', kind: message }, { from: sid, isCurrent })
+    this.set({ connection: { ...connection, state: 'open' } })
+    this.stepClient(message)
   }
 
   /** Ends the client's connection. Its replies are dropped, but forwarded requests still reach the leader. */
   private disconnect(): void {
     const stale = (packets: readonly Packet[]) => packets.map((each) => ({ ...each, isCurrent: false }))
-    const servers = this.world.servers.map(({ down, up, log, ...server }) => ({
+    const servers = this.world.servers.map((server) => ({
       ...server,
-      down: down.filter(({ type }) => type === 'PING'),
-      up: stale(up),
-      log: log.filter(({ type }) => type === 'ENDED'),
+      down: server.down.filter(({ type }) => type === 'PING'),
+      up: stale(server.up),
+      log: server.log.filter(({ type }) => type === 'ENDED'),
     }))
     const sid = this.world.connection?.sid
     this.set({ connection: null, servers })
@@ -348,7 +384,7 @@ export class LeaseStepper {
     const unlinked = { leader: null, down: [], up: [] }
     if (this.world.connection?.sid === sid) this.disconnect()
     if (sid === this.world.leader) this.set({ orphan: this.inherited() })
-    this.update(sid, { ...unlinked, session: null, log: [] })
+    this.update(sid, { session: null, log: [], ...unlinked })
     for (const follower of sids.filter((each) => this.server(each).leader === sid))
       if (isLinked(this.world, follower)) this.stepServer(follower, { type: 'LEAVE' })
       else this.update(follower, unlinked)

@@ -81,12 +81,18 @@ export interface LeaseServer extends MachineState<SessionServerContext> {
   readonly log: readonly Packet[]
 }
 
+/** A message between the client and its server. */
+export type Message = 'handshake' | 'read' | 'sync' | 'write' | 'WELCOME' | 'ANSWER'
+export type Direction = 'request' | 'reply'
+
 export interface Connection {
   readonly sid: Sid
   /** `waiting`: for the answer to a request. */
   readonly state: 'handshake' | 'open' | 'waiting'
-  /** Whether its server has been in the quorum since the handshake was sent. */
+  /** Whether its server has been in the quorum since the handshake was sent, and its link has never stalled. */
   readonly isHealthy: boolean
+  /** The message that the link holds back, for any time. */
+  readonly stalled: Message | null
 }
 
 export interface LeaseWorld {
@@ -109,13 +115,18 @@ export interface LeaseWorld {
   readonly misjudged: 'early expiry' | 'stray write' | 'write after the end' | null
 }
 
-/** `down` and `up` deliver a follower's next packet from and to its leader. `die` stops the client, and `cut` partitions a server. */
-export type LeaseStep =
+/**
+ * `down` and `up` deliver a follower's next packet from and to its leader. `die` stops the client, and `cut` partitions a server.
+ * Messages of the client's link arrive at once, unless the step `stalls` the first one of a direction. `arrive` delivers that.
+ */
+export type LeaseStep = { readonly stalls?: Direction } & (
   | { readonly kind: 'half tick' | 'keep alive' | 'disconnect' | 'die' | 'commit' | 'heal' }
+  | { readonly kind: 'acquire' | 'release' | 'arrive' }
   | {
       readonly kind: 'connect' | 'down' | 'up' | 'expire' | 'cut' | 'crash' | 'elect' | 'join'
       readonly sid: Sid
     }
+)
 
 export const serverOf = ({ servers }: LeaseWorld, sid: Sid): LeaseServer => servers[sid - 1]!
 
@@ -168,6 +179,9 @@ export function possibleSteps(world: LeaseWorld, { delay }: Timing, handles: Han
       (server) => canConnect && handles.server(server, { type: 'HANDSHAKE', isAlive: true }),
     ),
     ...stepIf('keep alive', isDue),
+    ...stepIf('acquire', handles.client('ACQUIRE')),
+    ...stepIf('release', handles.client('RELEASE')),
+    ...stepIf('arrive', connection !== null && connection.stalled !== null),
     ...stepsWhere('down', ({ down }, sid) => down.length > 0 && isLinked(world, sid)),
     ...stepsWhere('up', ({ up }, sid) => up.length > 0 && isLinked(world, sid)),
     ...stepIf('commit', canCommit),

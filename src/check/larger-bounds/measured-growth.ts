@@ -10,7 +10,7 @@ export const measuredStates: Readonly<Record<string, number>> = {
   restoration: 1045509,
   service: 26065,
   session: 17027,
-  lease: 32657,
+  lease: 225171,
   resignation: 264,
   watcher: 1256,
   tree: 1025,

@@ -7,7 +7,9 @@ import {
   type Handles,
   type LeaseStep,
   type LeaseWorld,
+  isLinked,
   possibleSteps,
+  serverOf,
   sids,
 } from '../../../spec/session/lease/lease-world.js'
 import { sessionMachine } from '../../../spec/session/session-machine.js'
@@ -19,6 +21,8 @@ import { type BoundOptions, type BoundValues, withDefaults } from '../model/mode
 import type { Model } from '../model/model.js'
 import { showLeaseWorld, tellLeaseStep } from './session/format-lease.js'
 
+const unlessPlain = 'with any-answer or a variant of session alone, only with this flag'
+
 export const leaseBounds = {
   timeout: { default: 3, min: 2, max: 100, about: 'the session timeout, in ticks' },
   'sync-limit': { default: 5, min: 1, max: 100, about: 'syncLimit, in ticks' },
@@ -27,6 +31,16 @@ export const leaseBounds = {
     default: 1,
     fault: true,
     about: 'partitions and their ends, crashes and lost connections, together',
+  },
+  stalls: {
+    default: true,
+    onlyIfGiven: true,
+    about: `the client's link delays messages until the last fault; ${unlessPlain}`,
+  },
+  releases: {
+    default: true,
+    onlyIfGiven: true,
+    about: `the client releases its lock and acquires it again; ${unlessPlain}`,
   },
   'any-answer': { default: false, demands: true, about: 'any answer renews the lease, as in other clients' },
   'stop-on-disconnect': { default: false, demands: true, about: 'the lease also ends with the connection' },
@@ -47,12 +61,30 @@ const isOver = ({ world, connections }: LeaseState): boolean =>
     ? world.connection === null && connections === 0 && world.client.context.left === 0
     : world.hasEnded
 
+/** After the last fault, it makes no difference when a server rejoins, or which of two idle followers the client chooses. */
+function withoutRepeats(world: LeaseWorld, steps: readonly LeaseStep[]): readonly LeaseStep[] {
+  const join = steps.find(({ kind }) => kind === 'join')
+  if (join !== undefined) return [join]
+  const areIdle = [1, 2].every((sid) => isLinked(world, sid) && serverOf(world, sid).up.length === 0)
+  return steps.filter((step) => !(areIdle && step.kind === 'connect' && step.sid === 2))
+}
+
+/** A partition that never heals delivers nothing. */
+function withoutCutPackets(world: LeaseWorld): LeaseWorld {
+  const servers = world.servers.map((server, at) =>
+    isLinked(world, sids[at]!) ? server : { ...server, down: [], up: [] },
+  )
+  return { ...world, servers }
+}
+
 export function lease(
   given: Partial<BoundValues<typeof leaseBounds>> = {},
   variant?: Variant,
 ): Model<LeaseState, LeaseStep> {
   const bounds = withDefaults(leaseBounds, given)
   const timing = { timeout: 2 * bounds.timeout, syncLimit: 2 * bounds['sync-limit'], delay: bounds.delay }
+  const isAboutRenewal = !bounds['any-answer'] && Object.keys(variant?.machines ?? {}).join() !== 'session'
+  const { stalls = isAboutRenewal, releases = isAboutRenewal } = given
   const coverage = new Coverage()
   const client = coveredMachine(leaseMachine, variant, coverage)
   const server = coveredMachine(sessionServerMachine, variant, coverage)
@@ -69,15 +101,18 @@ export function lease(
     return stepper
   }
 
+  const newClient = () =>
+    client.initial({
+      timeout: timing.timeout,
+      trustsAnyAnswer: bounds['any-answer'],
+      stopsOnDisconnect: bounds['stop-on-disconnect'],
+    })
+
   /** Server 3 leads, and has just created the session. */
   function firstWorld(): LeaseWorld {
     const idle = { leader: null, down: [], up: [], session: null, log: [] }
     const looking: LeaseWorld = {
-      client: client.initial({
-        timeout: timing.timeout,
-        trustsAnyAnswer: bounds['any-answer'],
-        stopsOnDisconnect: bounds['stop-on-disconnect'],
-      }),
+      client: newClient(),
       connection: null,
       servers: sids.map((sid) => ({ ...server.initial({ sid, maxSilence: timing.syncLimit }), ...idle })),
       leader: 3,
@@ -91,6 +126,15 @@ export function lease(
     return take(looking, { kind: 'elect', sid: 3 }).world
   }
 
+  /** After the last fault, there are no stalls or releases: they would multiply the states. More `failures` explore them. */
+  const isCalm = (faults: number): boolean => faults === 0 && bounds.failures > 0
+
+  /** A step, and the same with each message that the client's link can hold back. */
+  function withStalls({ world, faults }: LeaseState, step: LeaseStep): readonly LeaseStep[] {
+    if (!stalls || isCalm(faults) || isFault(step) || step.kind === 'half tick') return [step]
+    return [step, ...[...take(world, step).used].map((direction) => ({ stalls: direction, ...step }))]
+  }
+
   function actions({ world, faults, connections }: LeaseState): readonly LeaseStep[] {
     // The two followers are alike at first.
     if (faults === bounds.failures && connections > 0) return [1, 3].map((sid) => ({ kind: 'connect', sid }))
@@ -99,14 +143,23 @@ export function lease(
       client: (type) => client.can(world.client.value, world.client.context, { type }),
       server: ({ value, context }, event) => server.can(value, context, event),
     }
+    // A release only decides whether a due request is a ping. So it comes right before that, and ends right after it.
+    const isDue = handles.client('KEEP_ALIVE')
+    if (!isDue && handles.client('ACQUIRE')) return [{ kind: 'acquire' }]
     return possibleSteps(world, timing, handles).filter((step) => {
+      if (step.kind === 'release') return releases && !isCalm(faults) && isDue
+      if (isFault(step) && faults === 1 && world.connection?.stalled) return false
       if (step.kind === 'expire') return take(world, step).taken.length > 0
       return step.kind === 'connect' ? connections > 0 : !isFault(step) || faults > 0
     })
   }
 
+  const allActions = (state: LeaseState) => actions(state).flatMap((step) => withStalls(state, step))
+
   function next(before: LeaseState, step: LeaseStep): LeaseState {
-    const { world } = take(before.world, step)
+    const after = take(before.world, step).world
+    // A lost connection covers the rest of a dead client's lease.
+    const world = step.kind === 'die' ? { ...after, client: newClient() } : after
     // A death leaves the budget, so that a dead client's session also meets a failover.
     const spent = Number(isFault(step) && step.kind !== 'die')
     const faults = before.faults - spent
@@ -114,11 +167,8 @@ export function lease(
     // Nobody will hear of this server again, and its timers would multiply the states.
     const { cut, connection } = world
     const isForgotten = cut !== null && faults + connections === 0 && cut !== connection?.sid
-    return {
-      world: isForgotten ? take(world, { kind: 'crash', sid: cut }).world : world,
-      faults,
-      connections,
-    }
+    const rest = isForgotten ? take(world, { kind: 'crash', sid: cut }).world : world
+    return { world: cut !== null && faults === 0 ? withoutCutPackets(rest) : rest, faults, connections }
   }
 
   return {
@@ -126,7 +176,9 @@ export function lease(
     coverage,
     processes: ['client', ...sids.map((sid) => `server ${sid}`)],
     initial: () => [{ world: firstWorld(), faults: bounds.failures, connections: 1 }],
-    actions,
+    actions: (state) =>
+      state.faults === 0 ? withoutRepeats(state.world, allActions(state)) : allActions(state),
+    allActions,
     next,
     invariants: leaseInvariants.map((each) => ({
       ...each,

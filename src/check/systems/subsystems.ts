@@ -54,8 +54,8 @@ export const subsystems: readonly Subsystem[] = [
     about: "one session on three servers, with time: its expiry, and its client's lease",
     machines: ['lease', 'sessionServer'],
     bounds: leaseBounds,
-    small: { timeout: 2, delay: 0 },
-    assumes: "no process pauses, no clock drifts, and the client's own packets take no time",
+    small: { timeout: 2, delay: 0, stalls: false, releases: false },
+    assumes: 'no clock drifts, and the leader pings each learner twice a tick',
   },
   {
     ...withChecks('resignation', resignation, (voters) => [voters]),

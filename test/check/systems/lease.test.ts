@@ -5,12 +5,13 @@ import { named } from '../../../spec/notation/named.js'
 import type { SessionContext, SessionEvents } from '../../../spec/session/session-machine.js'
 import { endOfTick } from '../../../spec/session/timeouts.js'
 import { add, chain, patch, provide, type Variant } from '../../../spec/variants/index.js'
+import { variant as fromSending } from '../../../spec/variants/lease-from-sending.js'
 import { check } from '../../../src/check/io/explore-space.js'
 import { lease as leaseModel } from '../../../src/check/systems/lease-system.js'
 import { type Bounds, boundsOf, spaceOf } from '../verdicts/compared-models.js'
 
 async function verdictOn(given: Bounds, machines?: Variant['machines'], replaces: string[] = []) {
-  const request = { model: 'lease', bounds: boundsOf('lease', given) }
+  const request = { model: 'lease', bounds: boundsOf('lease', { stalls: false, releases: false, ...given }) }
   const variant = machines && { id: 'change', title: '', forbidden: [], bounds: {}, machines, replaces }
   const { verdict, violations } = await check(spaceOf('lease', request.bounds, variant), { request })
   return violations[0]?.violation.rule ?? verdict
@@ -19,7 +20,7 @@ async function verdictOn(given: Bounds, machines?: Variant['machines'], replaces
 test.serial(
   'SESSION-84, SESSION-85: a lease is safe if a sync and a write renew it, and not if any answer does',
   async (t) => {
-    t.is(await verdictOn({}), 'holds')
+    t.is(await verdictOn({ delay: 0, stalls: true, releases: true }), 'holds')
     t.is(await verdictOn({ 'any-answer': true }), 'SESSION-85')
   },
 )
@@ -30,7 +31,11 @@ test.serial('CLIENT-51: a sync alone is not enough, since a leader that is cut o
 })
 
 test.serial('CLIENT-52: a write alone is enough only while no PING is late', async (t) => {
-  const always = [{ target: 'writing', actions: ['countFromLastRequest', 'noteRequest', 'sendWrite'] }]
+  const actions = ['countFromLastRequest', 'noteRequest', 'sendWrite']
+  const always = [
+    { guard: 'mayRenew', target: 'writing', actions },
+    { target: 'touching', actions: ['noteRequest', 'sendPing'] },
+  ]
   const lease = patch({ states: { renewing: { always } } })
   t.is(await verdictOn({ delay: 0 }, { lease }), 'holds')
   t.is(await verdictOn({ delay: 1 }, { lease }), 'SESSION-85')
@@ -66,6 +71,13 @@ test.serial('CLIENT-51: a client that never gets a lease is no solution', async 
   const lease = patch({ states: { writing: { on: { ANSWER: { actions: [] } } } } })
   t.is(await verdictOn({ delay: 0, failures: 0 }, { lease }), 'CLIENT-51')
 })
+
+test.serial(
+  'SESSION-85: the wait for a report counts from the answer, since the request may have been stalled',
+  async (t) => {
+    t.is(await verdictOn({ delay: 0, stalls: true }, fromSending.machines), 'SESSION-85')
+  },
+)
 
 const small = { timeout: 2, delay: 0 }
 const { does } = named<SessionContext, SessionEvents>()

@@ -27,6 +27,7 @@ const effects: Readonly<Record<string, string>> = {
 export function tellLeaseStep(world: LeaseWorld, step: LeaseStep, { taken }: LeaseStepper): Told {
   const [text, process] = describe(world, step)
   const caused = taken.flatMap(({ actions }) => actions.flatMap((action) => effects[action] ?? []))
+  if (step.stalls !== undefined) caused.push(`the ${step.stalls} is delayed`)
   const rules = step.kind === 'half tick' ? [] : [...new Set(taken.flatMap((each) => each.rules))]
   return { text: [text, ...caused].join('; '), rules, ...(process === undefined ? {} : { process }) }
 }
@@ -38,6 +39,9 @@ function describe(world: LeaseWorld, step: LeaseStep): readonly [text: string, p
     'half tick': ['half a tick passes'],
     connect: [`the client connects to server ${sid}`, 0],
     'keep alive': ['a request is due', 0],
+    acquire: ['the client wants a lock', 0],
+    release: ['the client releases its lock', 0],
+    arrive: [`the delayed ${world.connection?.stalled?.toLowerCase()} arrives`, 0],
     disconnect: ["the client's connection ends", 0],
     die: ['the client dies', 0],
     down: [`server ${sid} receives ${down[0]?.type}`, sid],
