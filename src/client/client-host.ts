@@ -7,8 +7,8 @@ import type { SearchHost } from './session/writable-search.js'
 
 /** What runs a client: sockets, a clock, chance. */
 export interface ClientHost extends LeaseClock, SearchHost {
-  /** Opens a connection to the next server. `opened`, `received` and `lost` report about it. */
-  open(): void
+  /** Opens a connection to the next server, or to the last one again. `opened`, `received` and `lost` report about it. */
+  open(isAgain?: boolean): void
   send(bytes: Uint8Array): void
   /** The address that was opened last, for errors. */
   readonly server?: string

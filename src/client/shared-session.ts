@@ -20,6 +20,8 @@ export interface Shared {
   readonly closed: Promise<void>
   /** An id that no other client has. */
   newId(): string
+  /** Starts a timer. @returns what cancels it */
+  after(ms: number, action: () => void): () => void
   /** Waits for a random time. @param longest milliseconds */
   pause(longest: number): Promise<void>
   /** Keeps the process alive until a promise settles. */

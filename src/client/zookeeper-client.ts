@@ -379,9 +379,9 @@ export class ZooKeeperClient implements RecipeClient {
   }
 
   /** @hidden */
-  async holdLease(signal: AbortSignal): Promise<Hold | undefined> {
+  async holdLease(signal: AbortSignal, znode: string): Promise<Hold | undefined> {
     const { quorumLease } = this.shared.connection
-    return quorumLease && this.shared.holding(quorumLease.hold(signal))
+    return quorumLease && this.shared.holding(quorumLease.hold(signal, this.chroot + znode))
   }
 
   /** @hidden */

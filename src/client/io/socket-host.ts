@@ -49,7 +49,8 @@ export class SocketHost implements Runtime {
       .map(({ address }) => address)
   }
 
-  open(): void {
+  open(isAgain = false): void {
+    if (isAgain) this.turn--
     const address = this.addresses[this.turn++ % this.addresses.length]!
     this.server = address.host.includes(':')
       ? `[${address.host}]:${address.port}`

@@ -5,6 +5,7 @@ import { readConfiguration, reconfigOf } from '../ensemble-configuration.js'
 import { ZooKeeperClient } from '../zookeeper-client.js'
 import { ZooKeeperError } from '../zookeeper-error.js'
 import { configPath } from '../../core/tree/paths.js'
+import { tooSlow } from '../session/quorum-lease.js'
 import { enterBarrier } from './barrier.js'
 import { childOf } from './contenders.js'
 import { Counter } from './counter.js'
@@ -43,6 +44,7 @@ export class Client extends ZooKeeperClient {
    * @param path the lock's folder, which is created if it is missing
    * @throws NoAuth if the client may not read the folder, or create znodes there
    * @throws BadArguments if the folder has used up its sequence numbers
+   * @throws OperationTimeout if answers keep taking more than a fifth of the session timeout
    * @example
    * ```js
    * const lock = await client.lock('/jobs/nightly')
@@ -76,10 +78,11 @@ export class Client extends ZooKeeperClient {
 
   /**
    * Like `lock`, but resolves to null if the lock is taken.
+   * @throws OperationTimeout after four session timeouts without a result, also in an outage
    * @throws ZooKeeperError as {@link Client.lock} does
    */
   tryLock(path: string, call?: LockCall): Promise<Lock | null> {
-    return this.lockAs('lock', path, call, tryLock)
+    return this.lockAs('lock', path, call, (...args) => this.tryInTime(...args))
   }
 
   /**
@@ -87,7 +90,7 @@ export class Client extends ZooKeeperClient {
    * @throws ZooKeeperError as {@link Client.lock} does
    */
   tryReadLock(path: string, call?: LockCall): Promise<Lock | null> {
-    return this.lockAs('readLock', path, call, tryLock)
+    return this.lockAs('readLock', path, call, (...args) => this.tryInTime(...args))
   }
 
   /**
@@ -95,7 +98,7 @@ export class Client extends ZooKeeperClient {
    * @throws ZooKeeperError as {@link Client.lock} does
    */
   tryWriteLock(path: string, call?: LockCall): Promise<Lock | null> {
-    return this.lockAs('writeLock', path, call, tryLock)
+    return this.lockAs('writeLock', path, call, (...args) => this.tryInTime(...args))
   }
 
   /**
@@ -316,5 +319,22 @@ export class Client extends ZooKeeperClient {
     checkOptions(operation, path, call, lockOptions)
     const { name: data = '', signal } = call
     return acquire(this, path, { kind: lockKinds[operation], data, newId: this.shared.newId }, { signal })
+  }
+
+  /** CLIENT-55: lost connections and sessions could repeat an attempt without end. */
+  private async tryInTime(
+    ...[client, path, contender, call]: Parameters<typeof tryLock>
+  ): Promise<Lock | null> {
+    const { timeout } = this.session
+    const deadline = new AbortController()
+    const cancel = this.shared.after(Math.min(4 * timeout, 2 ** 31 - 1), () =>
+      deadline.abort(tooSlow('tryLock', timeout, path)),
+    )
+    const signal = call?.signal ? AbortSignal.any([call.signal, deadline.signal]) : deadline.signal
+    try {
+      return await tryLock(client, path, contender, { signal })
+    } finally {
+      cancel()
+    }
   }
 }

@@ -157,7 +157,7 @@ function contendForLock(
     const place = await queueUp(client, folder, own, signal, waits)
     if (place === null) return null
     const { path, token } = place
-    return new Lock(client, path, token, () => own.remove(path), await client.holdLease?.(signal))
+    return new Lock(client, path, token, () => own.remove(path), await client.holdLease?.(signal, path))
   })
 }
 

@@ -31,6 +31,7 @@ export class Item extends Held {
 
   /**
    * Removes the item from the queue (QUEUE-22). If it rejects, another client may handle the item too.
+   * Its lease is not renewed afterwards, so retry at once, or release it.
    * @throws SessionExpired if the session or its lease has ended, or the item was released
    * @throws NoNode if somebody has deleted the client's claim
    * @throws NoAuth without `DELETE` on the queue's folder
@@ -39,12 +40,13 @@ export class Item extends Held {
     checkOptions('finish', this.paths.item, call, callOptions)
     try {
       await this.deleteWithClaim(call)
-      this.hold?.release()
     } catch (error) {
       // QUEUE-25: the claim was not watched during the attempt.
       if (hasCode(error, 'NoNode')) this.markDeleted()
       else if (this.isHeld) this.watch()
       throw error
+    } finally {
+      this.hold?.release()
     }
   }
 
@@ -98,6 +100,7 @@ export class Queue {
   /**
    * Waits for an unclaimed item, the oldest first, and claims it. The item stays in the queue until {@link Item.finish}.
    * @throws NoAuth if the client may not read the folder, or create znodes there
+   * @throws OperationTimeout as {@link Client.lock} does
    */
   async take(call: Call = {}): Promise<Item> {
     checkOptions('take', this.folder, call, waitOptions)
@@ -128,7 +131,7 @@ export class Queue {
         items.taken(free)
         if (isClaimed) {
           const { data } = await client.getData(paths.item, { signal })
-          return new Item(client, paths, data, await client.holdLease?.(signal))
+          return new Item(client, paths, data, await client.holdLease?.(signal, paths.claim))
         }
       } catch (error) {
         items.giveBack(free)

@@ -48,7 +48,7 @@ export interface RecipeClient {
   /** LOCK-25: calls once if an ephemeral znode of the present session is deleted. It doesn't keep the process alive. A test double may leave it out. @returns what ends the watch */
   onDeleted?(path: string, action: () => void): () => void
   /** @hidden CLIENT-51: waits for a lease that a quorum renews. Without one, a holder relies on the session's lease. */
-  holdLease?(signal: AbortSignal): Promise<Hold | undefined>
+  holdLease?(signal: AbortSignal, znode: string): Promise<Hold | undefined>
   /** Watches a znode's children, as {@link Client.watchChildren} does. */
   watchChildren(path: string, call?: Call): AsyncGenerator<readonly string[] | null, void>
   /** Watches a znode, as {@link Client.watchData} does. */

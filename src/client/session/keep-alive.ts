@@ -36,7 +36,8 @@ export class KeepAlive {
     return this.sentAt + timeout / 3
   }
 
-  leaveAt(timeout: number): number {
-    return this.heardAt + (timeout * 2) / 3
+  /** @param isHurried CLIENT-56: a lock's lease would not outlast the usual wait */
+  leaveAt(timeout: number, isHurried: boolean): number {
+    return this.heardAt + (timeout * (isHurried ? 1 : 2)) / 3
   }
 }

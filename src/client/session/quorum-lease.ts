@@ -1,9 +1,10 @@
-/** The lease of a client's locks. Only a write that a quorum commits renews it (CLIENT-51 to CLIENT-53). */
+/** The lease of a client's locks. Only a write that a quorum commits renews it (CLIENT-51 to CLIENT-56). */
 import { ErrorCode, errorName, type Reply, type Request } from '../../../spec/vocabulary/index.js'
 import type { Cancel } from '../../base/platform/clock.js'
 import type { Lease } from '../client-types.js'
 import { orAborted } from '../or-aborted.js'
 import { ZooKeeperError } from '../zookeeper-error.js'
+import { maxLatency, pingInterval, Renewals } from './renewals.js'
 import type { Asked } from './request-queue.js'
 import { type LeaseClock, maxWait, SessionLease } from './session-lease.js'
 
@@ -14,16 +15,33 @@ export interface Hold {
 }
 
 interface Waiter {
-  resolve(): void
+  readonly znode: string
+  /** How many milliseconds it has waited with a connection. */
+  waited: number
+  grant(): void
   reject(error: Error): void
+}
+
+interface LeaseConnection {
+  ask(asked: Asked): void
+  ping(): void
+  /** When the last request was sent. */
+  sentAt(): number
 }
 
 const operation = 'renew the lease'
 const sync: Request = { op: 'sync', path: '/' }
-/** It changes no znode, and fires no watch. */
-const emptyWrite: Request = { op: 'multi', ops: [{ op: 'check', path: '/', version: -1 }] }
-/** The leader checks the session before the ACL, and commits a failed write too. */
-const committed: readonly number[] = [ErrorCode.Ok, ErrorCode.NoAuth]
+/** It changes no znode, and fires no watch. A `multi` without parts would not check the session. */
+const check = (path: string): Request => ({ op: 'multi', ops: [{ op: 'check', path, version: -1 }] })
+/** For servers without `multi`. A holder's znode never has this version. */
+const failingWrite = (path: string): Request => ({
+  op: 'setData',
+  path,
+  data: new Uint8Array(),
+  version: 0x7fff_ffff,
+})
+/** The leader checks the session first, and commits a failed write too. */
+const committed: readonly number[] = [ErrorCode.Ok, ErrorCode.NoAuth, ErrorCode.NoNode, ErrorCode.BadVersion]
 const transient: readonly number[] = [
   ErrorCode.ConnectionLoss,
   ErrorCode.SessionExpired,
@@ -32,67 +50,78 @@ const transient: readonly number[] = [
   ErrorCode.ThrottledOp,
 ]
 
-/** What the client knows of one connection. */
-interface Link {
-  readonly timeout: number
-  /** CLIENT-53: any write of this connection renews the lease until then. */
-  readonly byHandshake: number
-  /** When requests were sent, oldest first: a sample of those in the last timeout. */
-  readonly touches: number[]
-  /** The next renewal doesn't begin before; infinite during one. */
-  idleUntil: number
-}
-
 export class QuorumLease {
   private lease: SessionLease | undefined
   private until = -Infinity
-  private link: Link | undefined
-  private readonly holds = new Set<Hold>()
+  /** Undefined without a connection. */
+  private renewals: Renewals | undefined
+  /** Each with its znode. */
+  private readonly holds = new Map<Hold, string>()
   private readonly waiters = new Set<Waiter>()
+  private write = check
+  private scheduledAt = 0
   private cancelTimer: Cancel = () => {}
 
   constructor(
     private readonly clock: LeaseClock,
-    private readonly ask: (asked: Asked) => void,
+    private readonly connection: LeaseConnection,
   ) {}
 
-  /** Waits for a lease that lasts until its next renewal. @param signal must abort when the session ends */
-  async hold(signal: AbortSignal): Promise<Hold> {
-    while (!this.isSustainable()) await this.nextRenewal(signal)
+  /** The milliseconds until the holders lose their lease; infinite without holders. */
+  get timeLeft(): number {
+    return this.holds.size > 0 && this.lease!.isValid ? this.until - this.clock.now() : Infinity
+  }
+
+  /**
+   * Waits for a lease that the client can keep (CLIENT-55).
+   * @param signal must abort when the session ends
+   * @param znode the holder's own, with the chroot. Renewals name it, since the client may have no right to any other
+   */
+  async hold(signal: AbortSignal, znode: string): Promise<Hold> {
     signal.throwIfAborted()
-    const hold: Hold = { lease: this.lease!, release: () => void this.holds.delete(hold) }
-    this.holds.add(hold)
+    if (this.znode === undefined) this.renewals?.resume(this.clock.now())
+    this.countWaiting()
+    let waiter!: Waiter
+    let hold: Hold | undefined
+    const granted = new Promise<Hold>((resolve, reject) => {
+      waiter = { znode, waited: 0, grant: () => resolve((hold = this.addHold(znode))), reject }
+    })
+    this.waiters.add(waiter)
     this.schedule()
-    return hold
+    try {
+      return await orAborted(granted, signal)
+    } catch (error) {
+      hold?.release()
+      this.waiters.delete(waiter)
+      throw error
+    }
   }
 
   connected(handshakeAt: number, timeout: number): void {
-    const byHandshake = handshakeAt + (timeout * 2) / 3
-    this.link = { timeout, byHandshake, touches: [handshakeAt], idleUntil: -Infinity }
+    this.scheduledAt = this.clock.now()
+    this.renewals = new Renewals(timeout, handshakeAt, this.scheduledAt)
     // SESSION-43: this server may have granted a shorter timeout.
-    this.until = Math.min(this.until, byHandshake)
+    this.until = Math.min(this.until, this.renewals.byHandshake)
     if (this.lease?.isValid) this.lease.lastUntil(this.until)
     this.schedule()
   }
 
-  sent(now: number): void {
-    if (this.link === undefined) return
-    const { touches, timeout } = this.link
-    if (now < touches.at(-1)! + timeout / 30) return
-    touches.push(now)
-    while (touches[0]! < now - timeout) touches.shift()
+  /** A request or a ping that was sent then has its answer. */
+  touched(sentAt: number): void {
+    this.renewals?.answered(sentAt, this.clock.now())
   }
 
-  /** The application's own write can stand in for the first renewal of a connection. */
+  /** CLIENT-53: the application's own write can stand in for the first renewal of a connection. */
   answered({ result }: Reply): void {
-    if (this.link === undefined || this.link.byHandshake <= this.until) return
+    if (this.renewals === undefined || this.renewals.byHandshake <= this.until) return
     const first = result?.op === 'multi' ? result.results[0] : result
     if (first?.op === 'create2' || first?.op === 'create' || first?.op === 'check')
-      this.extend(this.link.byHandshake)
+      this.extend(this.renewals.byHandshake)
   }
 
   disconnected(): void {
-    this.link = undefined
+    this.countWaiting()
+    this.renewals = undefined
   }
 
   /** The connection may stay, and renew another lease: a write of a local session can fail with SessionExpired (SESSION-97). */
@@ -102,62 +131,87 @@ export class QuorumLease {
     this.schedule()
   }
 
-  private async nextRenewal(signal: AbortSignal): Promise<void> {
-    let waiter!: Waiter
-    const renewed = new Promise<void>((resolve, reject) => (waiter = { resolve, reject }))
-    this.waiters.add(waiter)
-    this.schedule()
-    await orAborted(renewed, signal).finally(() => this.waiters.delete(waiter))
+  /** The znode of a holder or a waiter; undefined if nobody needs the lease. */
+  private get znode(): string | undefined {
+    return this.holds.values().next().value ?? this.waiters.values().next().value?.znode
   }
 
-  private isSustainable(): boolean {
-    const { link } = this
-    if (link === undefined || !this.lease?.isValid) return false
-    return this.until - Math.max(this.clock.now(), this.canExtendAt(link)) >= link.timeout / 6
+  private addHold(znode: string): Hold {
+    const hold: Hold = { lease: this.lease!, release: () => void this.holds.delete(hold) }
+    this.holds.set(hold, znode)
+    return hold
   }
 
-  /** CLIENT-52: a request counts a third of the timeout after it was sent, since the leader has asked for a report by then. */
-  private canExtendAt({ timeout, byHandshake, touches }: Link): number {
+  /** Neither an outage nor a pause of the process counts. */
+  private countWaiting(): void {
     const now = this.clock.now()
-    const end = Math.max(this.until, now)
-    if (byHandshake > end) return now
-    return (touches.find((touch) => touch + timeout > end) ?? now) + timeout / 3
+    const passed = this.renewals === undefined ? 0 : Math.min(now - this.scheduledAt, maxWait)
+    if (passed > 0) for (const waiter of this.waiters) waiter.waited += passed
+    this.scheduledAt = now
+  }
+
+  private settleWaiters(renewals: Renewals): void {
+    this.countWaiting()
+    const canKeep = this.lease?.isValid === true && renewals.canKeep(this.until, this.clock.now())
+    for (const waiter of this.waiters) {
+      if (canKeep) waiter.grant()
+      else if (waiter.waited >= 2 * renewals.timeout) waiter.reject(tooSlow('acquire', renewals.timeout))
+      else break
+      this.waiters.delete(waiter)
+    }
   }
 
   private schedule(): void {
-    const { link } = this
-    this.cancelTimer()
+    const { renewals, connection } = this
     if (!this.lease?.isValid) this.holds.clear()
-    if (link === undefined || this.holds.size + this.waiters.size === 0) return
-    const wanted = this.waiters.size > 0 ? -Infinity : this.until - link.timeout / 3
-    const wait = Math.max(wanted, this.canExtendAt(link), link.idleUntil) - this.clock.now()
-    if (wait <= 0) this.renew(link)
-    else this.cancelTimer = this.clock.after(Math.min(Math.ceil(wait), maxWait), () => this.schedule())
-  }
-
-  private renew(link: Link): void {
+    if (renewals !== undefined) this.settleWaiters(renewals)
+    this.cancelTimer()
+    if (renewals === undefined || this.znode === undefined) return
     const now = this.clock.now()
-    const reported = link.touches.findLast((touch) => touch + link.timeout / 3 <= now)
-    const write = (until: number) =>
-      this.request(link, emptyWrite, () => {
-        link.idleUntil = -Infinity
-        this.extend(until)
-      })
-    link.idleUntil = Infinity
-    if (reported === undefined) write(link.byHandshake)
-    else this.request(link, sync, () => write(reported + link.timeout))
+    const renewAt = () => renewals.nextAt(this.until, now, this.waiters.size > 0)
+    const interval = renewals.timeout * pingInterval
+    while (renewAt() <= now) this.renew(renewals, now)
+    if (connection.sentAt() + interval <= now) connection.ping()
+    // A login holds pings back (CLIENT-19).
+    const pingIn = connection.sentAt() + interval - now
+    const wait = Math.min(renewAt() - now, pingIn > 0 ? pingIn : interval, maxWait)
+    this.cancelTimer = this.clock.after(Math.ceil(wait), () => this.schedule())
   }
 
-  private request(link: Link, request: Request, succeeded: () => void): void {
-    const done: Asked['done'] = (outcome) => {
-      if (link !== this.link) return
-      const err = errorOf(outcome)
-      if (committed.includes(err)) return succeeded()
-      if (!transient.includes(err)) for (const { reject } of this.waiters) reject(refusal(err))
-      link.idleUntil = this.clock.now() + link.timeout / 30
-      this.schedule()
+  private renew(renewals: Renewals, now: number): void {
+    const renewal = renewals.begin(now)
+    const request = (sent: Request, next: () => void): void => {
+      const done: Asked['done'] = (outcome) => {
+        if (renewals !== this.renewals) return
+        const err = errorOf(outcome)
+        if (sent === sync ? err === ErrorCode.Ok : committed.includes(err)) return next()
+        if (err === ErrorCode.Unimplemented && sent.op === 'multi') {
+          this.write = failingWrite
+          return write()
+        }
+        renewals.end(renewal)
+        if (!transient.includes(err)) this.refuse(err)
+      }
+      this.connection.ask({ operation, request: sent, done })
     }
-    this.ask({ operation, request, done })
+    const write = (): void => {
+      const { znode } = this
+      if (znode === undefined) return renewals.cancel(renewal)
+      request(this.write(znode), () => {
+        renewals.end(renewal)
+        this.extend(renewal.until)
+      })
+    }
+    if (renewal.until === renewals.byHandshake) write()
+    else request(sync, write)
+  }
+
+  private refuse(err: number): void {
+    const code = (errorName(err) ?? 'SystemError') as ZooKeeperError['code']
+    const hint = 'the server refuses the renewal; the option quorumLease: false needs none'
+    for (const { reject } of this.waiters) reject(new ZooKeeperError(code, operation, { hint }))
+    this.waiters.clear()
+    this.lease?.end(code, operation, hint)
   }
 
   private extend(until: number): void {
@@ -168,8 +222,6 @@ export class QuorumLease {
     }
     this.until = Math.max(this.until, until)
     this.lease.lastUntil(this.until)
-    for (const { resolve } of this.waiters) resolve()
-    this.waiters.clear()
     this.schedule()
   }
 }
@@ -180,7 +232,9 @@ function errorOf(outcome: Reply | ZooKeeperError): number {
   return first?.op === 'error' ? first.err : outcome.err
 }
 
-const refusal = (err: number): ZooKeeperError =>
-  new ZooKeeperError((errorName(err) ?? 'SystemError') as ZooKeeperError['code'], operation, {
-    hint: 'the server refuses sync or multi; the option quorumLease: false needs neither',
+/** CLIENT-55 */
+export const tooSlow = (call: string, timeout: number, path?: string): ZooKeeperError =>
+  new ZooKeeperError('OperationTimeout', call, {
+    path,
+    hint: `the servers don't answer within ${Math.round(timeout * maxLatency)} ms, a fifth of the session timeout; raise sessionTimeout, and if necessary the servers' maxSessionTimeout`,
   })

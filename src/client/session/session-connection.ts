@@ -33,12 +33,6 @@ const maxFrameLength = 0x7fff_ffff
 const maxWelcome = 1024
 const maxPause = 1000
 
-/** SESSION-25: `auth` and SASL don't. The xid follows the frame's length. */
-function touchesSession(frame: Uint8Array): boolean {
-  const xid = (frame[4]! << 24) | (frame[5]! << 16) | (frame[6]! << 8) | frame[7]!
-  return xid !== Xid.auth && xid !== saslXid
-}
-
 export class SessionConnection implements SessionContext, LoginHost {
   /** CLIENT-22 */
   lease: SessionLease
@@ -53,6 +47,7 @@ export class SessionConnection implements SessionContext, LoginHost {
   private splitter = new FrameSplitter(maxFrameLength)
   private lastZxid = 0n
   private failures = 0
+  private staysAtServer = false
   private readonly handshake: SessionHandshake
   /** The one thing that the client does later: the next attempt, or a check of the connection. */
   private readonly timer: LateTimer
@@ -80,13 +75,17 @@ export class SessionConnection implements SessionContext, LoginHost {
     this.timer = new LateTimer(host)
     this.lease = new SessionLease(host)
     this.lease.end('ConnectionLoss', 'there is no session yet')
-    if (options.quorumLease) this.quorumLease = new QuorumLease(host, (asked) => this.ask(asked))
+    if (options.quorumLease)
+      this.quorumLease = new QuorumLease(host, {
+        ask: (asked) => this.ask(asked),
+        ping: () => void (this.isConnected && this.ping()),
+        sentAt: () => this.traffic.sentAt,
+      })
     this.outage = new SessionOutage(host)
     this.search = new WritableSearch(host, () => this.giveUp())
     this.login = new ServerLogin(options.authentication, this)
     this.writer = new RequestWriter(options, (frame, now = host.now()) => {
       this.traffic.sent(now)
-      if (touchesSession(frame)) this.quorumLease?.sent(now)
       host.send(frame)
     })
   }
@@ -112,6 +111,16 @@ export class SessionConnection implements SessionContext, LoginHost {
   get problem(): string | undefined {
     if (this.failure !== undefined || !machine.matches(this.state, 'greeting')) return this.failure
     return `${this.host.server ?? 'a server'}: ${notYet(this.isAccepted)}`
+  }
+
+  /** CLIENT-56: the milliseconds in which another server could save the client's locks; infinite without either. */
+  private get timeToMove(): number {
+    return this.options.servers > 1 ? (this.quorumLease?.timeLeft ?? Infinity) : Infinity
+  }
+
+  /** CLIENT-57: a server of another ensemble welcomes such a client too, and then closes the connection. */
+  private get namesEnsemble(): boolean {
+    return this.options.identities.some(({ scheme }) => scheme === 'ensemble')
   }
 
   // From the application
@@ -192,16 +201,17 @@ export class SessionConnection implements SessionContext, LoginHost {
     this.login.forget()
     this.isOpen = true
     this.isAccepted = false
-    this.host.open()
-    // CLIENT-11
-    const share = Math.max(1000, this.session.timeout / this.options.servers)
+    this.host.open(this.staysAtServer)
+    this.staysAtServer = false
+    // CLIENT-11, CLIENT-56
+    const share = Math.max(1000, Math.min(this.session.timeout / this.options.servers, this.timeToMove / 2))
     this.timer.afterRunning(share, () => this.giveUp(`no answer within ${Math.round(share)} ms`))
   }
 
   takeSession(): void {
     this.handshake.take()
     this.outage.end()
-    this.failures = 0
+    if (!this.namesEnsemble) this.failures = 0
     this.renewLease(this.traffic.sentAt)
     this.quorumLease?.connected(this.traffic.sentAt, this.session.timeout)
     this.checkConnection()
@@ -270,6 +280,7 @@ export class SessionConnection implements SessionContext, LoginHost {
   }
 
   forgetSession(): void {
+    this.staysAtServer = this.namesEnsemble && this.session.id !== 0n
     this.handshake.forget()
   }
 
@@ -351,6 +362,7 @@ export class SessionConnection implements SessionContext, LoginHost {
     if (xid === Xid.notification) return this.events.notified(readWatcherEvent(reader)) // CLIENT-43
     if (xid === saslXid) return this.login.answered(err, reader)
     if (xid === Xid.auth) return err === 0 ? undefined : this.refused()
+    this.failures = 0
     if (zxid > this.lastZxid) this.lastZxid = zxid
     if (xid === Xid.ping) return this.readPing()
     if (xid === Xid.setWatches) this.writer.answeredWatches()
@@ -375,7 +387,7 @@ export class SessionConnection implements SessionContext, LoginHost {
       this.traffic.paused(standstill, now)
       this.step({ type: 'RESUMED' })
     }
-    const leaveAt = this.traffic.leaveAt(timeout)
+    const leaveAt = this.traffic.leaveAt(timeout, this.timeToMove < Infinity)
     if (now >= leaveAt)
       // What the server has sent may still have to be read.
       return isAgain ? this.giveUp() : this.timer.after(1, (late) => this.checkConnection(late, true))
@@ -387,6 +399,7 @@ export class SessionConnection implements SessionContext, LoginHost {
   /** CLIENT-22: a request that was sent then has been answered. After a gap another lease begins. */
   private renewLease(sentAt: number | undefined): void {
     if (sentAt === undefined || this.isOnlyForReads()) return // CLIENT-72
+    this.quorumLease?.touched(sentAt)
     this.answeredSince = Math.max(this.answeredSince, sentAt)
     if (!this.lease.isValid) this.lease = new SessionLease(this.host)
     this.lease.lastUntil(this.answeredSince + (this.session.timeout * 2) / 3)

@@ -35,9 +35,9 @@ export class SessionLease implements Lease {
     if (isSooner) this.watch()
   }
 
-  end(code: 'ConnectionLoss' | 'SessionExpired', why: string): void {
+  end(code: ZooKeeperError['code'], why: string, hint?: string): void {
     this.cancelTimer()
-    this.ending.abort(new ZooKeeperError(code, why))
+    this.ending.abort(new ZooKeeperError(code, why, { hint }))
   }
 
   private watch(): void {

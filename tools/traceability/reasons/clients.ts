@@ -112,6 +112,17 @@ export const ofClients: readonly Reason[] = [
     because: 'it follows from the rules of servers and clients together, which the model lease checks',
   },
   {
+    rules: ['CLIENT-54', 'CLIENT-55', 'CLIENT-56'],
+    forms: ['machine'],
+    because:
+      "its durations are finer than the half ticks of the lease's machine, so the simulation checks it",
+  },
+  {
+    rules: ['CLIENT-57'],
+    forms: ['machine'],
+    because: "the machine doesn't choose among servers",
+  },
+  {
     rules: ['CLIENT-24'],
     forms: ['code'],
     because: 'it tells how far the other rules can be relied on',
