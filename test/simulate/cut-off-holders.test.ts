@@ -47,13 +47,14 @@ const kill = (sid: number, ms: number) => ({
 })
 
 // Server 3 leads. Followers that restart elect another leader before it has noticed the cut.
-const cuts = { follower: [isolate(1)], leader: [isolate(3), kill(1, 10), kill(2, 10)] }
+const cuts = { follower: [isolate(2)], leader: [isolate(3), kill(1, 10), kill(2, 10)] }
 
 for (const [role, faults] of Object.entries(cuts)) {
-  test(`SESSION-85, CLIENT-51: a holder at a ${role} that is cut off is notified before its session ends`, async (t) => {
+  test(`SESSION-85, CLIENT-51: a holder at a ${role} that is cut off moves, or is notified before its session ends`, async (t) => {
     const { rule, kept } = await holdDuring(faults)
     t.is(rule, undefined)
-    t.true(kept.includes(false))
+    // CLIENT-56: while the others have a leader, each holder moves there in time.
+    t.is(kept.includes(false), role === 'leader')
   })
 
   test(`CLIENT-24: a holder that trusts the answers of a ${role} that is cut off is notified too late`, async (t) => {

@@ -48,6 +48,9 @@ export function applyFault(ensemble: SimulatedEnsemble, fault: Fault): void {
     case 'slowNetwork':
       network.latency = { min: 1, max: fault.most }
       return later(() => (network.latency = usualLatency))
+    case 'slowLink':
+    case 'slowClient':
+      return slowDown(ensemble, fault)
     case 'reconfigure':
       return ensemble.administrator?.reconfigure(fault)
     case 'loseClient':
@@ -209,6 +212,20 @@ function both(a: string, b: string): readonly Way[] {
     [a, b],
     [b, a],
   ]
+}
+
+function slowDown(
+  ensemble: SimulatedEnsemble,
+  fault: Extract<Fault, { type: 'slowLink' | 'slowClient' }>,
+): void {
+  const { network, queue, schedule, clients } = ensemble
+  const until = Math.min(queue.now + fault.for, schedule.duration)
+  if (fault.type === 'slowLink')
+    return network.setLag(ensemble.host(fault.from), ensemble.host(fault.to), fault.most, until)
+  const client = clients[fault.client]
+  for (const [from, to] of linksOf(ensemble, client))
+    if (fault.direction !== (from === client?.name ? 'in' : 'out'))
+      network.setLag(from, to, fault.most, until)
 }
 
 function cutFor({ network, queue }: SimulatedEnsemble, ways: readonly Way[], time: number): void {

@@ -19,6 +19,8 @@ export interface Wires {
   rate(from: string, to: string): number
   /** Milliseconds until the next chunk arrives. */
   delay(): number
+  /** The milliseconds that a slow link adds to the next chunk. */
+  lag(from: string, to: string): number
   /** How much of so many bytes arrives at once. */
   chunkOf(length: number): number
   isCut(from: string, to: string): boolean
@@ -199,7 +201,8 @@ export class End implements Link {
       this.isSending = false
       this.deliver(isOverdue)
     }
-    network.queue.after(Math.max(network.delay(), this.busyUntil - network.queue.now), () => arrive(false))
+    const delay = network.delay() + network.lag(this.host, this.other.host)
+    network.queue.after(Math.max(delay, this.busyUntil - network.queue.now), () => arrive(false))
   }
 
   private fillBuffer(): void {

@@ -13,7 +13,7 @@ export type Size = Omit<Schedule, 'seed' | 'faults' | 'liveness'>
 
 /** Every kind of fault, by name. */
 export const faultTypes = (): readonly Fault['type'][] => [
-  ...new Set(kinds.map(({ type }) => type)),
+  ...new Set([...kinds, ...latencyKinds].map(({ type }) => type)),
   'reconfigure',
 ]
 
@@ -89,6 +89,28 @@ const kinds: readonly Kind[] = [
   lasting('isolateClient', 12, client, hasRecipes),
   once('resetClient', 20, client, hasRecipes),
 ]
+
+/** Up to one of the clients' session timeouts. Half of the draws are below a quarter of it, where locks can still be held. */
+const drawLatency = ({ random }: Draw): number =>
+  Math.ceil(random.pick([1000, 1500, 4000, 10_000]) * (1 - random.part()) ** 2)
+
+/** Only for recipes. They have a stream of their own, so other faults of a seed stay the same. */
+const latencyKinds: readonly Kind[] = [
+  lasting('slowClient', 3, (of) => ({
+    ...client(of),
+    direction: of.random.pick(['in', 'out', 'both'] as const),
+    most: drawLatency(of),
+  })),
+  lasting('slowLink', 2, (of) => ({ from: of.sid, to: of.other, most: drawLatency(of) }), isSeveral),
+  lasting('slowDisk', 1, (of) => ({ sid: of.sid, factor: Math.ceil((2 * drawLatency(of)) / maxSyncTime) })),
+]
+const latencyStream = 8
+
+function drawLatencies(seed: number, size: Size, only?: readonly Fault['type'][]): readonly Timed[] {
+  const random = new Random(seed, latencyStream)
+  const chosen = latencyKinds.filter(({ type, isFor }) => isFor(size) && (only?.includes(type) ?? true))
+  return drawFaults(random, size, chosen, random.pick([1000, 3000, 10_000]))
+}
 
 /** None of these justifies an election, or the end of a live session. */
 const overloadKinds: readonly Kind[] = [
@@ -216,7 +238,9 @@ function drawFailures(
   const some = possible.filter(() => random.below(2) === 0)
   const asked = possible.filter(({ type }) => only?.includes(type))
   const chosen = only !== undefined ? asked : some.length > 0 ? some : possible
-  return withChanges(drawFaults(random, size, chosen, every), drawChanges(seed, size, only))
+  const latencies = hasRecipes(size) ? drawLatencies(seed, size, only) : []
+  const faults = [...drawFaults(random, size, chosen, every), ...latencies].sort((a, b) => a.at - b.at)
+  return withChanges(faults, drawChanges(seed, size, only))
 }
 
 /** @param every the mean milliseconds between two faults */

@@ -26,6 +26,22 @@ export type Fault =
   /** The connections between two servers break. */
   | { readonly type: 'reset'; readonly a: number; readonly b: number }
   | { readonly type: 'slowNetwork'; readonly most: number; readonly for: number }
+  /** Each message from one server to another takes up to `most` longer. */
+  | {
+      readonly type: 'slowLink'
+      readonly from: number
+      readonly to: number
+      readonly most: number
+      readonly for: number
+    }
+  /** The same for a client's messages. */
+  | {
+      readonly type: 'slowClient'
+      readonly client: number
+      readonly direction: 'in' | 'out' | 'both'
+      readonly most: number
+      readonly for: number
+    }
   | { readonly type: 'slowDisk'; readonly sid: number; readonly factor: number; readonly for: number }
   | { readonly type: 'fullDisk'; readonly sid: number; readonly for: number }
   /** An administrator asks for a configuration with these members. `moved`: those with other ports for servers. */

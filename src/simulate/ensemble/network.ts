@@ -38,6 +38,8 @@ export class SimulatedNetwork implements Wires {
   private readonly connections = new Set<Connection>()
   /** `from to`: the bytes per second of a thin link. */
   private readonly rates = new Map<string, number>()
+  /** `from to`: the longest lag of a slow link, and when it recovers. */
+  private readonly lags = new Map<string, { readonly max: number; readonly until: number }>()
   latency = usualLatency
   socketBuffer: number | undefined
   /** Without it, servers connect without a look-up. */
@@ -62,6 +64,16 @@ export class SimulatedNetwork implements Wires {
     const usual = min + this.random.part() * (max - min)
     // One in a hundred is late.
     return this.random.part() < 0.01 ? usual * 10 : usual
+  }
+
+  lag(from: string, to: string): number {
+    const lag = this.lags.size === 0 ? undefined : this.lags.get(`${from} ${to}`)
+    if (lag === undefined || lag.until <= this.queue.now) return 0
+    return Math.min(this.random.part() * lag.max, lag.until - this.queue.now)
+  }
+
+  setLag(from: string, to: string, max: number, until: number): void {
+    this.lags.set(`${from} ${to}`, { max, until })
   }
 
   /** The size of the next chunk: bytes arrive in arbitrary chunks. */

@@ -40,6 +40,8 @@ const fields: Readonly<Record<Fault['type'], Readonly<Record<string, Field>>>> =
   split: { side: 'sids', for: 'time' },
   reset: { a: 'sid', b: 'sid' },
   slowNetwork: { most: 'count', for: 'time' },
+  slowLink: { from: 'sid', to: 'sid', most: 'count', for: 'time' },
+  slowClient: { client: 'place', direction: ['in', 'out', 'both'], most: 'count', for: 'time' },
   slowDisk: { sid: 'sid', factor: 'count', for: 'time' },
   fullDisk: { sid: 'sid', for: 'time' },
   reconfigure: { voters: 'sids', observers: 'sids', moved: 'sids' },

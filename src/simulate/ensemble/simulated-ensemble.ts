@@ -184,6 +184,7 @@ export class SimulatedEnsemble {
         story: this.story,
         queue: this.queue,
         tickTime: config.tickTime,
+        faults,
         grace: (host, since) => (roles.isFaultlessSince(this.sidOf(host), since) ? 0 : detection),
         validate: (work) => this.validate(work),
       })
@@ -287,8 +288,7 @@ export class SimulatedEnsemble {
   /** @param requests its requests, instead of the usual ones */
   addClient(requests?: Requests): EnsembleClient {
     const options = { ...this.newClientOptions(), ...(requests === undefined ? {} : { requests }) }
-    const usual = requests === undefined ? this.recipes?.newClient(options) : undefined
-    const client = usual ?? new SimulatedClient(options)
+    const client = (requests ? undefined : this.recipes?.newClient(options)) ?? new SimulatedClient(options)
     this.clients.push(client)
     client.start()
     return client

@@ -8,6 +8,7 @@ import type { ClientHistory } from '../ensemble/oracle/client-history.js'
 import type { SetWatches } from '../ensemble/oracle/client-watches.js'
 import type { Hello } from '../ensemble/oracle/handshake.js'
 import { Violation } from '../ensemble/oracle/violation.js'
+import type { AnswerTimes } from './answer-times.js'
 
 export class ClientTap {
   /** The host that has sent the last bytes. */
@@ -24,6 +25,7 @@ export class ClientTap {
 
   constructor(
     private readonly options: Pick<EnsembleClientOptions, 'historyOf' | 'greeted' | 'sessionOpened'>,
+    private readonly times: AnswerTimes,
   ) {}
 
   opened(host: string): void {
@@ -52,13 +54,16 @@ export class ClientTap {
       case 'connect':
         return this.greets(message.request)
       case 'connected':
+        this.times.connected(message.response.timeOut)
         return this.greeted(message.response)
       case 'request':
+        this.times.sent(message.xid)
         return this.asks(message.xid, message.request!)
       case 'notification':
         return this.history!.notified(message.notification)
       case 'reply': {
         const { reply } = message
+        this.times.answered(reply.xid)
         if (reply.xid === Xid.setWatches) this.history!.watchesSet(this.watchesToSet.shift()!, reply.zxid)
         else this.history!.replied(reply)
         return

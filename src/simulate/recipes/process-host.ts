@@ -23,6 +23,8 @@ export class ProcessHost implements Runtime {
   private link: Link | undefined
   /** The number of the newest connection. Older ones are nobody's. */
   private connections = 0
+  /** Selects the next server. */
+  private turn: number | undefined
   private isStopped = false
   private isKilled = false
   /** The client's timers that have yet to run. */
@@ -34,7 +36,13 @@ export class ProcessHost implements Runtime {
 
   open(): void {
     const number = ++this.connections
-    connectToAny(this.options, maxAttempt, (link) => this.use(link, number)).catch(() => this.lost(number))
+    const { hosts, random } = this.options
+    // CLIENT-10
+    this.turn ??= random.below(hosts.length)
+    const host = hosts[this.turn++ % hosts.length]!
+    connectToAny({ ...this.options, hosts: [host] }, maxAttempt, (link) => this.use(link, number)).catch(() =>
+      this.lost(number),
+    )
   }
 
   send(bytes: Uint8Array): void {

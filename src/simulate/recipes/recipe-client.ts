@@ -2,9 +2,10 @@
 import { startClient } from '../../client/start-client.js'
 import type { Client } from '../../client/recipes/client.js'
 import type { Held } from '../../client/recipes/held.js'
-import { ZooKeeperError } from '../../client/zookeeper-error.js'
+import { hasCode, ZooKeeperError } from '../../client/zookeeper-error.js'
 import type { EnsembleClient, EnsembleClientOptions } from '../ensemble/ensemble-client.js'
 import { Violation } from '../ensemble/oracle/violation.js'
+import { AnswerTimes } from './answer-times.js'
 import { ClientTap } from './client-tap.js'
 import { ProcessHost } from './process-host.js'
 import type { RecipeWorkload, User } from './recipe-workload.js'
@@ -32,6 +33,7 @@ export class RecipeClient implements EnsembleClient {
   private client: Client | undefined
   private readonly host: ProcessHost
   readonly tap: ClientTap
+  private readonly times: AnswerTimes
   private held: readonly Held[] = []
   private isBusy = true
   isGone = false
@@ -44,7 +46,8 @@ export class RecipeClient implements EnsembleClient {
 
   constructor(private readonly options: RecipeClientOptions) {
     this.unfinished = new Set(options.recipes)
-    const tap = (this.tap = new ClientTap(options))
+    this.times = new AnswerTimes(options.queue)
+    const tap = (this.tap = new ClientTap(options, this.times))
     this.host = new ProcessHost({
       ...options,
       opened: (host) => tap.opened(host),
@@ -93,6 +96,7 @@ export class RecipeClient implements EnsembleClient {
   }
 
   pause(ms: number): void {
+    this.times.disturb(ms)
     this.host.stop()
     this.options.queue.after(ms, () => this.host.goOn())
   }
@@ -166,13 +170,19 @@ export class RecipeClient implements EnsembleClient {
   }
 
   private async useOften(recipe: RecipeWorkload, client: Client): Promise<void> {
-    const { random, tell } = this.options
+    const { random, tell, queue } = this.options
     try {
       while (this.isBusy) {
         await this.host.sleep(random.part() * maxPause)
         await recipe.use(this.user(client, false)).catch((error: unknown) => {
-          if (!(error instanceof TimedOut)) throw error
-          tell('has given up waiting')
+          if (error instanceof TimedOut) return tell('has given up waiting')
+          if (!hasCode(error, 'OperationTimeout')) throw error
+          if (this.isTimelySince(queue.now - 2 * this.sessionTimeout))
+            throw new Violation(
+              'CLIENT-55',
+              `${this.name} is refused as too slow, although its answers were fast`,
+            )
+          tell('is too slow to hold anything')
         })
       }
       if (this.isGone) return
@@ -187,6 +197,30 @@ export class RecipeClient implements EnsembleClient {
     }
   }
 
+  private isTimelySince(time: number): boolean {
+    return this.isReady && this.times.isTimelySince(time)
+  }
+
+  private holds(held: Held): void {
+    const since = this.options.queue.now
+    this.held = [...this.held.filter(({ isHeld }) => isHeld), held]
+    held.signal.addEventListener('abort', () => {
+      if (!this.isGone && hasCode(held.signal.reason, 'ConnectionLoss') && this.isTimelySince(since))
+        this.violates('CLIENT-54', 'has lost its lease, although its answers were fast')
+    })
+  }
+
+  private inTime<Result>(call: Promise<Result>): Promise<Result> {
+    const late = () => this.violates('CLIENT-55', 'still waits for a call after four timeouts')
+    return call.finally(this.host.after(4 * this.sessionTimeout + 1, late))
+  }
+
+  private violates(rule: string, what: string): void {
+    this.options.validate(() => {
+      throw new Violation(rule, `${this.name} ${what}`)
+    })
+  }
+
   private user(client: Client, isLast: boolean): User {
     const { name, random, tell, clients } = this.options
     return {
@@ -196,7 +230,8 @@ export class RecipeClient implements EnsembleClient {
       isLast,
       tell,
       clients,
-      holds: (held) => void (this.held = [...this.held.filter(({ isHeld }) => isHeld), held]),
+      holds: (held) => this.holds(held),
+      inTime: (call) => this.inTime(call),
       sleep: (ms) => this.host.sleep(ms),
       timeoutSignal: (max, part = 1 / 4) => {
         const { signal } = this.stopping

@@ -3,6 +3,7 @@ import type { SessionId } from '../../../spec/vocabulary/index.js'
 import { formatHex } from '../../core/tree/zxid.js'
 import type { EnsembleClient, EnsembleClientOptions } from '../ensemble/ensemble-client.js'
 import type { EventQueue } from '../ensemble/event-queue.js'
+import type { InjectedFaults } from '../ensemble/oracle/injected-faults.js'
 import type { SpecOrder } from '../ensemble/oracle/spec-order.js'
 import { Violation } from '../ensemble/oracle/violation.js'
 import type { Story } from '../ensemble/story.js'
@@ -20,6 +21,7 @@ interface RecipesInUseOptions {
   readonly queue: EventQueue
   /** Milliseconds for which a host's client may rely on a session that has ended, after the faults since some time. */
   grace(host: string, since: number): number
+  readonly faults: InjectedFaults
   readonly tickTime: number
   validate(work: () => void): void
 }
@@ -63,7 +65,7 @@ export class RecipesInUse {
   ended(session: SessionId): void {
     // Each workload checks that holders with living sessions exclude each other. So no two clients see `isHeld` at once.
     const holder = this.clients.find((client) => !client.isGone && client.holdsIn(session))
-    if (holder !== undefined)
+    if (holder !== undefined && !this.options.faults.hasDriftedWithin(holder.sessionTimeout))
       throw new Violation(
         'SESSION-85',
         `${holder.name} sees isHeld, but its session ${formatHex(session)} has ended`,

@@ -20,7 +20,11 @@ export class SharedLockWorkload implements RecipeWorkload {
     const { client, random } = user
     const isWriter = random.below(3) === 0
     const call = { signal: user.timeoutSignal(600) }
-    const lock = await (isWriter ? client.writeLock(folder, call) : client.readLock(folder, call))
+    const waits = user.isLast || random.below(3) > 0
+    const lock = await (waits
+      ? client[isWriter ? 'writeLock' : 'readLock'](folder, call)
+      : user.inTime(client[isWriter ? 'tryWriteLock' : 'tryReadLock'](folder, call)))
+    if (lock === null) return
     user.tell(`${isWriter ? 'may write' : 'may read'} with token ${formatHex(lock.token)}`)
     user.holds(lock)
     this.holders.add(lock.token)

@@ -54,6 +54,13 @@ export class InjectedFaults {
       .map(({ fault }) => fault)
   }
 
+  /** Whether a server's clock has run at another rate in the last milliseconds. */
+  hasDriftedWithin(ms: number): boolean {
+    return this.entries.some(
+      ({ fault, endsAt }) => fault.type === 'clockRate' && endsAt >= this.queue.now - ms,
+    )
+  }
+
   private findPlaces(fault: Fault): readonly Place[] {
     const { sids } = this
     const machines = (of: readonly number[]) => of.map((sid): Place => [sid, sid])
@@ -68,6 +75,7 @@ export class InjectedFaults {
       case 'reconfigure':
         return machines(sids)
       case 'cut':
+      case 'slowLink':
         return [[fault.from, fault.to]]
       case 'reset':
         return [[fault.a, fault.b]]

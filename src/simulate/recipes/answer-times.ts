@@ -1,0 +1,37 @@
+/** Measures from outside whether a client's answers are fast enough for it to keep its locks (CLIENT-54). */
+export class AnswerTimes {
+  private pending: { readonly xid: number; readonly sentAt: number }[] = []
+  private maxLatency = 0
+  /** When an answer was late, a connection began, or a pause ends. */
+  private disturbedAt = -Infinity
+
+  constructor(private readonly clock: { readonly now: number }) {}
+
+  connected(timeout: number): void {
+    this.pending = []
+    this.maxLatency = timeout / 5
+    this.disturb()
+  }
+
+  disturb(ms = 0): void {
+    this.disturbedAt = Math.max(this.disturbedAt, this.clock.now + ms)
+  }
+
+  sent(xid: number): void {
+    this.pending.push({ xid, sentAt: this.clock.now })
+  }
+
+  answered(xid: number): void {
+    if (this.isOverdue) this.disturb()
+    const at = this.pending.findIndex((each) => each.xid === xid)
+    if (at !== -1) this.pending.splice(at, 1)
+  }
+
+  isTimelySince(time: number): boolean {
+    return this.disturbedAt < time && !this.isOverdue
+  }
+
+  private get isOverdue(): boolean {
+    return this.pending.length > 0 && this.clock.now - this.pending[0]!.sentAt > this.maxLatency
+  }
+}
