@@ -1,7 +1,9 @@
-/** A variant of fecbd58d that ends a session with its connection keeps its verdict, in every model that runs it. */
+/** A variant of fecbd58d that ends a session with its connection keeps its verdict, within its own bounds. */
 import test from 'ava'
 import { patch } from '../../spec/variants/index.js'
 import { subsystems } from '../../src/check/systems/subsystems.js'
+import { systems } from '../../src/check/systems/systems-table.js'
+import { remainingRequests } from '../../src/cli/check/model-requests.js'
 import { explore } from '../check/systems/explore-system.js'
 
 const closes = (...actions: string[]) => ({ target: 'closing', actions: [...actions, 'orderCloseSession'] })
@@ -35,3 +37,15 @@ for (const name of ['session', 'service'])
       [],
     )
   })
+
+test('the model lease, which refutes it, lies beyond its bounds', (t) => {
+  const bounded = { ...variant, bounds: { model: 'session', sessions: 1 } }
+  const runsLease = (...flags: string[]) =>
+    remainingRequests(
+      { given: new Map(flags.map((name) => [name, true])), variant: 'file' } as never,
+      systems,
+      bounded,
+      [],
+    ).some(({ model }) => model === 'lease')
+  t.deepEqual([runsLease(), runsLease('no-beyond')], [true, false])
+})

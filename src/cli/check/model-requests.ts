@@ -76,12 +76,15 @@ export function remainingRequests(
   if (variant === undefined || variant.quorums || flags.model !== undefined || isLongRun(flags)) return []
   const changed = Object.keys(variant.machines)
   const chosen = requests.map(({ model }) => model)
+  const isBeyond = (model: ModelOption): boolean =>
+    hasQuorums(model) ||
+    Object.keys(variant.bounds).some((name) => name !== 'model' && !(name in model.bounds))
   const fits = (model: ModelOption): boolean =>
     !neverTests(model, variant) &&
     // Half of a change can be wrong alone. But a model that borrows a machine checks what no other model does.
     (runsAllOf(model, variant) || changed.some((id) => runs(model, id) && !model.machines.includes(id))) &&
     ownChecks(variant).every((own) => own.model === model.name || !canCheck(model, own)) &&
-    !(flags.given.has('no-beyond') && hasQuorums(model))
+    !(flags.given.has('no-beyond') && isBeyond(model))
   return alsoRunning({ machines: variant.machines }, chosen, models)
     .filter(fits)
     .map((model) => smallRequest(model, variant, flags))
