@@ -122,6 +122,7 @@ test('a term begins with its meaning and its own rules, and bytes come last', (t
 test('other words: the rules that have all of them', (t) => {
   t.deepEqual(idsOf('ephemeral closeSession'), [
     'SESSION-33',
+    'SESSION-61',
     'SESSION-62',
     'WIRE-50',
     'SERVICE-57',

@@ -41,6 +41,6 @@ test('a baseline without details accepts the same failure, and no other code or 
 })
 
 test('a failure without details keeps its level', (t) => {
-  const late = failing('destructive', { rule: 'SERVICE-60', cause: 'it may be reaped, and still exists' })
+  const late = failing('destructive', { rule: 'SERVICE-60', code: 'not-reaped' })
   t.notRegex(report([late], ['--json']).text, /"level": "must"/)
 })
