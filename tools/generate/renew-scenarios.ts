@@ -27,7 +27,8 @@ async function retold(file: string): Promise<Counterexample> {
   walk.start(kept.start)
   const actions = kept.steps.map(({ action }) => action)
   const again = counterexampleFrom(walk.plain, kept.request, walk.state, actions, told)
-  return (await retrace(engine, again)).counterexample
+  return (await retrace(engine, kept.loop === undefined ? again : { ...again, loop: kept.loop }))
+    .counterexample
 }
 
 process.chdir(root)
