@@ -1,6 +1,7 @@
 /** `zoospec explain`: looks up a rule, an error, an operation or a message. */
 import { existsSync, readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
+import { gunzipSync } from 'node:zlib'
 import { findRules, suggestionFor } from '../base/rules/find-rules.js'
 import { formatFound } from '../base/rules/format-rules.js'
 import type { SpecIndex } from '../base/rules/spec-index.js'
@@ -32,9 +33,9 @@ export async function main(args: readonly string[]): Promise<number> {
 
 /** The build puts it beside the compiled files. */
 export function readIndex(): SpecIndex {
-  const file = fileURLToPath(new URL('../../spec-index.json', import.meta.url))
+  const file = fileURLToPath(new URL('../../spec-index.json.gz', import.meta.url))
   if (!existsSync(file)) throw new InputError(`${file} is missing: npm run build writes it`)
-  return JSON.parse(readFileSync(file, 'utf8')) as SpecIndex
+  return JSON.parse(gunzipSync(readFileSync(file)).toString()) as SpecIndex
 }
 
 export function explainFrom(index: SpecIndex, args: readonly string[], { write, look }: Output): number {
