@@ -62,6 +62,24 @@ for (const release of ['fecbd58d', '5ab5cf12']) {
   })
 }
 
+for (const [release, hasCombinations] of [
+  ['5ab5cf12', false],
+  ['18520874', true],
+] as const)
+  test(`only the combinations that a baseline of ${release} has can fail a run`, (t) => {
+    const args = ['--baseline', unpack(t, release, 'full-baseline.json'), '--json']
+    const combinations = cases.filter(({ combination }) => combination !== undefined)
+    const isBoundary = (name: string) => / (size|closing)=/.test(name)
+    const failed = combinations.map((each) => ({ ...fails('TREE-49: a case'), case: each }))
+    const { code, text } = report([passes('TREE-49: other'), ...failed], args, server)
+    const { results } = JSON.parse(text) as { results: { baseline: { standing: string } }[] }
+    t.deepEqual(
+      results.slice(1).map((each) => each.baseline.standing === 'added'),
+      combinations.map(({ name }) => !hasCombinations || isBoundary(name)),
+    )
+    t.is(code, Number(hasCombinations))
+  })
+
 test('a baseline that was taken with --destructive still needs that flag', (t) => {
   const marked = cases.filter(({ destructive }) => destructive !== undefined)
   const codes = (more: object) => {

@@ -7,12 +7,12 @@ import { root } from '../checkout.js'
 import { applyMutant, builtFile, type Mutant } from './mutant.js'
 
 /**
- * Writes the module, its imports and the mutant into one file, which the caller removes.
+ * Writes the module, its imports and the mutants into one file, which the caller removes.
  * @param module the built file, from the checkout's root
  */
-export async function bundleMutated(module: string, mutant: Mutant): Promise<string> {
+export async function bundleMutated(module: string, ...mutants: readonly Mutant[]): Promise<string> {
   // In the build's folder, because packages are found from there.
-  const outfile = join(root, 'dist', `mutant-${mutant.id}-${process.pid}.mjs`)
+  const outfile = join(root, 'dist', `mutant-${mutants.at(-1)!.id}-${mutants.length}-${process.pid}.mjs`)
   await build({
     absWorkingDir: root,
     entryPoints: [module],
@@ -22,13 +22,13 @@ export async function bundleMutated(module: string, mutant: Mutant): Promise<str
     format: 'esm',
     packages: 'external',
     logLevel: 'error',
-    plugins: [mistakeOf(mutant)],
+    plugins: [mistakesOf(mutants)],
   })
   return outfile
 }
 
-export async function importMutated(module: string, mutant: Mutant): Promise<unknown> {
-  const file = await bundleMutated(module, mutant)
+export async function importMutated(module: string, ...mutants: readonly Mutant[]): Promise<unknown> {
+  const file = await bundleMutated(module, ...mutants)
   try {
     return await import(pathToFileURL(file).href)
   } finally {
@@ -36,20 +36,19 @@ export async function importMutated(module: string, mutant: Mutant): Promise<unk
   }
 }
 
-function mistakeOf(mutant: Mutant): Plugin {
-  const mutated = join(root, builtFile(mutant))
+function mistakesOf(mutants: readonly Mutant[]): Plugin {
   return {
-    name: mutant.id,
+    name: 'mutants',
     setup({ onLoad }) {
       onLoad({ filter: /\.js$/ }, async ({ path }) => {
         const text = await readFile(path, 'utf8')
         // Modules find their files from where they were compiled.
         const place = JSON.stringify(pathToFileURL(path).href)
         return {
-          contents: (path === mutated ? applyMutant(mutant, text) : text).replaceAll(
-            'import.meta.url',
-            place,
-          ),
+          contents: mutants
+            .filter((each) => path === join(root, builtFile(each)))
+            .reduce((patched, each) => applyMutant(each, patched), text)
+            .replaceAll('import.meta.url', place),
         }
       })
     },

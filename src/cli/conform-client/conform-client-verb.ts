@@ -1,7 +1,7 @@
 /** `zoospec conform client`: reports which rules a client library violates. */
 import { fileURLToPath } from 'node:url'
 import { allClientCases } from '../../conform/client/cases/index.js'
-import { nameIncludes } from '../../conform/suite/earlier-titles.js'
+import { selectByName } from '../conform/only-argument.js'
 import { AdapterFault } from '../../conform/client/io/adapter.js'
 import { runClientPrograms } from '../../conform/client/random/run-programs.js'
 import { runClientSuite } from '../../conform/client/run-client-suite.js'
@@ -29,7 +29,7 @@ Exit code 0: conformant; 1: a MUST is violated, or a case is worse than in the b
       ),
       needsLaunch,
     ),
-    only: flag.text('TEXT', 'run only cases with this text in their name, for example CLIENT-33'),
+    only: flag.repeated('TEXT', 'run only cases with this text in their name, such as CLIENT-33; repeatable'),
     minutes: flag.whole('M', 'after the cases, run more random programs with random faults for M minutes', {
       max: 999,
     }),
@@ -62,8 +62,7 @@ export async function conformClientWith(args: readonly string[], output: Output)
   const { launch, only, minutes = 0, seed = Math.floor(Math.random() * 1e6) } = flags
   if (!launch.includes('{servers}')) throw new UsageError(needsLaunch)
   const command = launch.replaceAll('{adapters}', adapters)
-  const cases = allClientCases.filter(({ name }) => only === undefined || nameIncludes(name, only))
-  if (cases.length === 0) throw new UsageError(`no case has "${only}" in its name`)
+  const cases = selectByName(allClientCases, only)
   const random = { seed, milliseconds: 60_000 * minutes }
   const waivers = waiversOf(flags.waive)
   const baseline = baselineOf(flags.baseline, ['client'])

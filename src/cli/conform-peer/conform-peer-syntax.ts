@@ -27,7 +27,10 @@ Exit code 0: conformant; 1: a MUST is violated, or a case is worse than in the b
       peerLevels,
       { expected: `${peerLevels.join(', ')}, or no --level for all cases` },
     ),
-    only: flag.text('TEXT', 'run only cases with this text in their name, for example BROADCAST-61'),
+    only: flag.repeated(
+      'TEXT',
+      'run only cases with this text in their name, such as BROADCAST-61; repeatable',
+    ),
     walks: flag.whole('N', 'after the cases, run N generated schedules', { max: 9999, default: 0 }),
     walk: flag.whole('N', 'run only schedule N of --seed, and no cases', { max: 9999 }),
     seed: flag.whole('N', 'the seed of the generated schedules (default: random; 1 with --shard)', {

@@ -4,7 +4,7 @@ import type { PartFinding } from '../../base/shards/part-report.js'
 import { formatShard, ownOf } from '../../base/shards/shard.js'
 import { digestOfFiles, digestOfFolders } from '../../check/io/source-digest.js'
 import { UnusableTarget } from '../../conform/io/unusable-target.js'
-import { nameIncludes } from '../../conform/suite/earlier-titles.js'
+import { selectByName } from '../conform/only-argument.js'
 import { allPeerCases, casesOfLevel } from '../../conform/peer/cases/index.js'
 import type { PeerCase } from '../../conform/peer/peer-case.js'
 import { runPeerSuite } from '../../conform/peer/run-peer-suite.js'
@@ -97,10 +97,7 @@ async function runScripted(flags: PeerFlags, output: Output): Promise<number> {
 
 function casesOf({ level, only }: PeerFlags): readonly PeerCase[] {
   const all = level === undefined ? allPeerCases : casesOfLevel(level)
-  const cases = all.filter(({ name }) => only === undefined || nameIncludes(name, only))
-  if (cases.length > 0) return cases
-  const where = level === undefined ? '' : ` of level ${level}`
-  throw new UsageError(`no case${where} has "${only}" in its name`)
+  return selectByName(all, only, level === undefined ? '' : ` of level ${level}`)
 }
 
 // `zoospec conform peer --shard I/N`: plays a part of the cases and schedules.

@@ -22,6 +22,7 @@ import { requireShell, UsageError } from '../usage.js'
 import { waiversOf } from './waivers-argument.js'
 import { reportFlags } from './write-report.js'
 import { ensembleProvider } from '../../server/config/settings/server-settings.js'
+import { selectByName } from './only-argument.js'
 
 const execFlags = serverActions.map((action) => `exec-${action}` as const)
 const launchesItself = '--launch starts the server itself: omit HOST:PORT and --compare'
@@ -41,7 +42,7 @@ Exit code 0: conformant; 1: a MUST is violated, or a case is worse than in the b
       ['core'],
       { expected: 'core, or no --level for all cases' },
     ),
-    only: flag.text('TEXT', 'run only cases with this text in their name, for example TREE-49'),
+    only: flag.repeated('TEXT', 'run only cases with this text in their name, such as TREE-49; repeatable'),
     except: flag.text('RULE|TEXT', 'skip cases of this rule, or with this text in their name'),
     case: flag.inputFile('FILE', 'run your own cases, or one copied from a report'),
     variant: flag.inputFile(
@@ -214,7 +215,7 @@ export const targetKind = ({ launch }: Flags, servers: number): TargetKind => ({
 /** They are generated only if the flags can select one. `--compare` has none, because their races differ from run to run. */
 export function combinationsFor(flags: Flags, servers: number): readonly Case[] {
   const { only, level, compare } = flags
-  const isWanted = (level ?? compare) === undefined && (only === undefined || selectsCombinations(only))
+  const isWanted = (level ?? compare) === undefined && (only.length === 0 || only.some(selectsCombinations))
   return isWanted ? pairCases(targetKind(flags, servers)) : []
 }
 
@@ -222,8 +223,7 @@ type Named = Pick<Case, 'name' | 'rules'>
 
 /** Applies `--only` and `--except`. Throws `UsageError`. */
 export function selected<Each extends Named>(all: readonly Each[], { only, except }: Flags): readonly Each[] {
-  const named = all.filter(({ name }) => only === undefined || nameIncludes(name, only))
-  if (named.length === 0) throw new UsageError(`no case has "${only}" in its name`)
+  const named = selectByName(all, only)
   if (except === undefined) return named
   const remaining = named.filter((each) => !isNamed(each, except))
   if (remaining.length === named.length) throw new UsageError(`--except "${except}" matches no case`)

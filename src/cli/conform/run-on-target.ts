@@ -161,10 +161,11 @@ export function failurePrinter(
   run: Pick<Run, 'suite' | 'waivers' | 'baseline'>,
 ): (result: Result) => void {
   const printed = new Set<string>()
-  return (result) => {
+  return (ended) => {
+    if (flags.json || ended.deviation === undefined) return
+    const result = compared({ ...run, results: [ended] })[0]!
     const { case: of, deviation } = result
-    if (flags.json || deviation === undefined) return
-    if (excuseOf(compared({ ...run, results: [result] })[0]!, run.waivers) !== undefined) return
+    if (deviation === undefined || excuseOf(result, run.waivers) !== undefined) return
     const cause = symptomOf(deviation)
     if (printed.has(cause)) return
     printed.add(cause)

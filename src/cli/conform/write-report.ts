@@ -11,7 +11,7 @@ import { formatReport } from '../../conform/suite/report/terminal-report.js'
 import { isUnexercised } from '../../conform/suite/report/variant-summary.js'
 import { withholdDetails } from '../../conform/suite/report/withhold-details.js'
 import type { Result, Suite } from '../../conform/suite/result.js'
-import { isWorse, shareWaivers, verdictOf } from '../../conform/suite/verdict.js'
+import { isWorse, shareWaivers, verdictOf, withGravestFirst } from '../../conform/suite/verdict.js'
 import * as flag from '../arguments/flag.js'
 import { writeOrReport } from '../arguments/output-files.js'
 import type { Values } from '../arguments/syntax.js'
@@ -59,7 +59,7 @@ export function compared(run: Pick<Run, 'results' | 'waivers' | 'suite' | 'basel
   const { suite, baseline, waivers } = run
   const inSuite = suite === undefined ? run.results : run.results.map((each) => ({ ...each, suite }))
   const results = shareWaivers(inSuite, waivers)
-  return baseline?.compare(results, waivers) ?? results
+  return (baseline?.compare(results, waivers) ?? results).map((each) => withGravestFirst(each, waivers))
 }
 
 export function validateRun(run: Run): Report {

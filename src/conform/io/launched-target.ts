@@ -151,9 +151,11 @@ export class LaunchedTarget {
     await Promise.all(this.servers.map((server) => server.kill()))
   }
 
-  /** Apache reads the keys for containers only from Java's properties, and every JVM adds this variable to its options. */
+  /** Apache reads the keys for containers and frames only from Java's properties, and every JVM adds this variable to its options. */
   private readonly variables = (): Readonly<Record<string, string>> => {
-    const lines = [...this.added, ...this.configured].filter((line) => line.startsWith('znode.container.'))
+    const lines = [...this.added, ...this.configured].filter((line) =>
+      /^(znode\.container|jute)\./.test(line),
+    )
     if (lines.length === 0) return {}
     return {
       JAVA_TOOL_OPTIONS: [process.env.JAVA_TOOL_OPTIONS ?? '', ...lines.map((line) => `-D${line}`)]

@@ -20,6 +20,8 @@ export interface CaseClientsOptions {
   readonly serverWith: (role: Role) => Promise<number | undefined>
   /** The target has several servers, whether the case names them or not. */
   readonly isEnsemble: boolean
+  /** Whether a session can continue on a new connection. */
+  readonly canResume: boolean
   /** Whether a server has kept its role, and has now applied all earlier writes. */
   readonly isServing: (server: number) => Promise<boolean>
   /** Time limit for answers, in milliseconds. */

@@ -19,6 +19,7 @@
  * - `server: kill|start|pause|resume` controls the first server, `server 2: kill` the second, `servers: kill` all. Such a case runs alone, on
  *   a target that the suite may stop. After a kill, every client reconnects with its session to a running server, and the case goes on when
  *   the running servers serve. Without a quorum, `a: connect` tries for 3 seconds and must not get a session.
+ * - `frame=max` pads a write's data until its frame has the length of `jute.maxbuffer`; `frame=max-1` is one byte shorter.
  * - `wait 3000` waits that many milliseconds, while clients ping.
  * - `expire a` waits until the session of `a` has expired; `expire a: auth digest ann:secret` does so while `a` sends only that request.
  * - `survey /x` compares the data and the Stat of `/x` and of all znodes below it, on every server.
@@ -195,6 +196,11 @@ function command(line: string, fail: (why: string) => never): CaseCommand {
     if (line.startsWith('keep '))
       return { type: 'keeping', requests: alternatives(line.slice('keep '.length)).map(parseRequest) }
     const read = parseCommand(line)
+    const [, frame] = / frame=([^\s;]*)/.exec(line) ?? []
+    if (read.type === 'request' && frame !== undefined)
+      return /^max(-\d+)?$/.test(frame)
+        ? { ...read, belowLimit: Number(frame.slice('max-'.length)) }
+        : fail(`frame=${frame}; expected max or max-N`)
     if (read.type !== 'connect' || server === undefined) return read
     return role === undefined ? { ...read, server: Number(server) } : { ...read, role }
   } catch (error) {

@@ -10,8 +10,9 @@ import type { Files } from './storage/files.js'
 
 /** A line of a case: a scenario's command, or one that only cases have. */
 export type CaseCommand =
-  | Exclude<Command, { type: 'connect' }>
+  | Exclude<Command, { type: 'connect' | 'request' }>
   | ConnectTo
+  | Ask
   /** Waits until the session of a silent client has expired. The client may repeat one request meanwhile. */
   | { readonly type: 'expire'; readonly client: string; readonly asking?: Asked }
   /** To wait until the target has reaped a znode. */
@@ -31,6 +32,11 @@ export type CaseCommand =
   /** Gives the servers, which are down, a last log without a transaction. */
   | { readonly type: 'beginningLog'; readonly hasHeader: boolean }
   | ToServer
+
+export type Ask = Extract<Command, { type: 'request' }> & {
+  /** Its data is padded until its frame is so many bytes shorter than the target's limit. */
+  readonly belowLimit?: number
+}
 
 /** Stops or starts a server by its number in the case, from 1; without a number, all servers. */
 export interface ToServer {

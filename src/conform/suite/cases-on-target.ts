@@ -19,7 +19,7 @@ import { acceptsLongFrames, hasLocalSessions } from './target/probe.js'
 import type { Outages } from './target/outages.js'
 import { cannotStart, causedOutage } from './outage-results.js'
 import { CaseRun, type Outcome, type CaseRunOptions } from './run-case.js'
-import { interrupted, type Result, skipped } from './result.js'
+import { findingsOf, interrupted, joinFindings, ranToEnd, type Result, skipped } from './result.js'
 import { historyRoot } from './storage/history.js'
 import { reapsOften } from './oracle/reaping.js'
 import { reaping } from './storage/settings.js'
@@ -32,6 +32,8 @@ import { outage, type TargetServers } from './target/target-servers.js'
 import type { VisitOptions } from './visit-options.js'
 import { succeeds } from './with-limit.js'
 import { codeOf, masked } from './oracle/failure-code.js'
+import { Details } from './oracle/details.js'
+import { defaultMaxBuffer } from '../../core/wire/index.js'
 
 /** The suite's own connections and znodes on a target. */
 interface SuiteParts {
@@ -174,13 +176,16 @@ export class CasesOnTarget {
     const rounds = stopsAll || each.combination !== undefined ? 1 : addresses.length
     let seconds = 0
     const unchecked: string[] = []
+    const failures: Result[] = []
     for (let first = 0; ; first++) {
       const isLast = first === rounds - 1
       const { result, isClean } = await this.runFrom(each, { first, isLast })
       seconds += result.seconds
       unchecked.push(...(result.unchecked ?? []))
-      if (isLast || !isClean || result.outcome !== 'kept')
-        return { result: { ...result, seconds, ...(unchecked.length > 0 && { unchecked }) }, isClean }
+      if (result.outcome === 'broken') failures.push(...findingsOf(result))
+      if (!isLast && isClean && ranToEnd(result)) continue
+      const all = failures.length > 0 ? joinFindings(failures) : result
+      return { result: { ...all, seconds, ...(unchecked.length > 0 && { unchecked }) }, isClean }
     }
   }
 
@@ -235,7 +240,8 @@ export class CasesOnTarget {
     const addressOf = (server: number) => addresses[numberOf(server) - 1]!
     const isEnsemble = addresses.length > 1
     const variant = this.options.variantSpec?.forCase()
-    const spec = new ParallelSpec(variant ?? service, { ...initial, isEnsemble }, steps)
+    const details = new Details(each.destructive !== undefined)
+    const spec = new ParallelSpec(variant ?? service, { ...initial, isEnsemble }, steps, details)
     const options: CaseRunOptions = {
       open: (server) => openTo(addressOf(server)),
       serverWith: async (role) => {
@@ -249,6 +255,9 @@ export class CasesOnTarget {
         await causeSnapshots(options.folders(), zxid, options.catchUp)
       },
       isEnsemble,
+      canResume: !target.missing.has('resumption') && !target.faulty.has('resumption'),
+      closesSilently: target.closesSilently === true,
+      maxBuffer: this.options.configured?.maxBuffer ?? defaultMaxBuffer,
       servers: addresses.length,
       control: (action, which) => servers.apply(action, which?.map(numberOf) ?? servers.all),
       configure: (lines) => servers.configure(lines),
@@ -299,15 +308,28 @@ export class CasesOnTarget {
     if (outcome.skipped !== undefined) return { result: skipped(each, outcome.skipped), isClean }
     // Surplus bytes come last, so that they hide no other mistake.
     const found = deviation ?? ended ?? clients.wrongBytes
-    if (found === undefined)
+    const all = [...details.found, ...(found ? [{ deviation: found, lines: transcript.length }] : [])]
+    if (all.length === 0)
       return { result: { ...common, outcome: 'kept', countsZxids: spec.hasFailedWrite }, isClean }
     if (isLate === true) {
       const why = 'the server starts too slowly: sessions expire before their clients can return'
       return { result: { ...common, outcome: 'skipped', why }, isClean, isDoubtful }
     }
-    const { code, why, allowed, ...rest } = found
-    const shown = { ...rest, code: unplaced(code!, masked(root)), why: own(why), allowed: allowed.map(own) }
-    return { result: { ...common, outcome: 'broken', deviation: shown }, isClean, isDoubtful }
+    const show = ({ code, why, allowed, symptoms, ...rest }: Deviation): Deviation => ({
+      ...rest,
+      code: unplaced(code!, masked(root)),
+      why: own(why),
+      allowed: allowed.map(own),
+      ...(symptoms && { symptoms: symptoms.map(show) }),
+    })
+    const failures = all.map((one): Result => ({
+      ...common,
+      outcome: 'broken',
+      deviation: show(one.deviation),
+      transcript: common.transcript.slice(0, one.lines),
+      ...(found === undefined && { countsZxids: spec.hasFailedWrite }),
+    }))
+    return { result: joinFindings(failures), isClean, isDoubtful }
   }
 
   private runScript(

@@ -3,7 +3,7 @@ import { groupBy } from '../../base/collections/group-by.js'
 import { levelOf } from './oracle/clauses.js'
 import { type Deviation, notReached } from './oracle/deviation.js'
 import { outlineOf } from './report/way-of-failing.js'
-import type { Result } from './result.js'
+import { findingsOf, type Result } from './result.js'
 import { excuseOf, waiverOf, type Waivers } from './verdict.js'
 
 /** One symptom of a mistake, with the cases that show it. `report/problems.ts` joins related ones. */
@@ -31,7 +31,7 @@ const isBroken = (result: Result): result is Broken => result.deviation !== unde
 
 /** The cause with the most affected cases first, excused ones last. */
 export function causesOf(results: readonly Result[], waivers: Waivers = new Map()): readonly Cause[] {
-  const groups = groupBy(results.filter(isBroken), (result) =>
+  const groups = groupBy(results.flatMap(findingsOf).filter(isBroken), (result) =>
     [excuseOf(result, waivers) ?? '', levelOf(result), symptomOf(result.deviation)].join('\n'),
   )
   const rank = ({ isExcused, cost }: Cause) => (isExcused ? 0 : results.length) + cost
@@ -43,7 +43,9 @@ function causeOf(results: readonly Broken[], all: readonly Result[], waivers: Wa
   const example = shortest(ofMostFrequentRule(reached.length > 0 ? reached : results))
   const { rule, why, cause } = example.deviation
   const tested = new Set([example, ...reached])
-  const ended = results.filter((each) => !tested.has(each))
+  const ended = results.filter(
+    (each) => !tested.has(each) && each.deviation.isDetail !== true && all.includes(each),
+  )
   const notBegun = cause === undefined ? [] : all.filter((each) => each.why === notReached(cause))
   const cost = results.length + notBegun.length
   const excuse = { waived: waiverOf(example, waivers), isExcused: excuseOf(example, waivers) !== undefined }

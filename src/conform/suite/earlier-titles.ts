@@ -71,6 +71,13 @@ export function nameIncludes(name: string, text: string): boolean {
   return name.includes(text) || earlier.some((each) => (rules + each).includes(text))
 }
 
+/** Whether one of the texts of `--only` selects a case; without any, all are selected. */
+export const isSelected = (name: string, only: readonly string[]): boolean =>
+  only.length === 0 ||
+  only.some(
+    (text) => nameIncludes(name, text) && (titleOf(name) !== 'a combination' || selectsCombinations(text)),
+  )
+
 /** Their names have nearly every operation, so a text that was meant for a written case must not select them. */
 export const selectsCombinations = (text: string): boolean =>
   /^combination|=/.test(text) || namesReplaced(text)

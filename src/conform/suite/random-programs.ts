@@ -7,7 +7,7 @@ import type { Case } from './case.js'
 import { parseCases } from './case-file.js'
 import { pendingWrites } from './generated/pending-writes.js'
 import { featuresOf, featuresOfRequest } from './target/features-of.js'
-import type { Result } from './result.js'
+import { findingsOf, joinFindings, type Result } from './result.js'
 import type { Target } from './target/target.js'
 import { violatedRules, waiverOf, type Waivers } from './verdict.js'
 import type { Visit } from './visit-target.js'
@@ -22,10 +22,9 @@ const unpredictable = /^(check|remove)Watches [^/]/
 const mayHarm = /^deleteContainer/
 
 /** Programs without requests that the target lacks. */
-function programsFor(
-  { missing }: Target,
-  destructive: boolean,
-): fc.Arbitrary<readonly (readonly string[])[]> {
+function programsFor(target: Target, destructive: boolean): fc.Arbitrary<readonly (readonly string[])[]> {
+  const missing = new Set([...target.missing, ...target.faulty.keys()])
+  if (target.closesSilently === true) missing.delete('closeSession')
   const isOffered = (text: string) => !featuresOfRequest(parseRequest(text)).some((each) => missing.has(each))
   const offered = request.filter(
     (text) => !unpredictable.test(text) && isOffered(text) && (destructive || !mayHarm.test(text)),
@@ -47,11 +46,11 @@ function programsFor(
         .array(together, { minLength: 2, maxLength: 8 })
         .map((lines) => lines.map((line, at) => (at === 0 ? line : `  ${line}`))),
     },
-    { weight: 1, arbitrary: client.map((who) => [`${who}: closeSession`]) },
+    { weight: missing.has('closeSession') ? 0 : 1, arbitrary: client.map((who) => [`${who}: closeSession`]) },
     { weight: 1, arbitrary: client.map((who) => [`${who}: disconnect`]) },
     { weight: 1, arbitrary: client.map((who) => [`${who}: connect`]) },
     {
-      weight: 3,
+      weight: missing.has('resumption') ? 0 : 3,
       arbitrary: fc
         .tuple(client, client, fc.constantFrom('', '', '', ' passwd=wrong'))
         .map(([who, whose, oddity]) => [`${who}: connect session=${whose}${oddity}`]),
@@ -92,12 +91,9 @@ export async function runRandomPrograms(
     programs++
     differsFromSpec ??= result.differsFromSpec
     ended?.(programs)
-    if (
-      result.deviation === undefined ||
-      waiverOf(result, waivers, violatedRules(result)) ||
-      isKnown?.(result)
-    )
-      return true
+    const isAccepted = (each: Result) =>
+      waiverOf(each, waivers, violatedRules(each)) || isKnown?.(joinFindings([each]))
+    if (result.deviation === undefined || findingsOf(result).every(isAccepted)) return true
     broken = result // the last failure is the shortest
     return false
   })

@@ -1,6 +1,6 @@
 /** The result of a case. */
 import type { Case } from './case.js'
-import type { Deviation } from './oracle/deviation.js'
+import { type Deviation, wayOf } from './oracle/deviation.js'
 
 /** The outcome of one case. */
 export interface Result {
@@ -8,6 +8,8 @@ export interface Result {
   readonly outcome: 'kept' | 'broken' | 'skipped'
   /** The line of the deviation. */
   readonly deviation?: Deviation
+  /** The case's other failures, each with one deviation. A case continues after a wrong detail, so it can have several. */
+  readonly further?: readonly Result[]
   /** Set if the words of the deviation, which otherwise decide its level, are withheld. */
   readonly level?: 'must' | 'should'
   /** The deviation before its details were withheld, which waivers still apply to. No report prints it. */
@@ -33,9 +35,37 @@ export interface Result {
   readonly seconds: number
   /** The suite that has run the case. */
   readonly suite?: Suite
-  /** The comparison with a baseline. `known`: it fails as it did there. `new`: it was not run there. */
-  readonly baseline?: { readonly standing: 'known' | 'worse' | 'better' | 'new'; readonly text: string }
+  /** The comparison with a baseline. `known`: it fails as it did there. `new`: it was not run there. `added`: the baseline's run had no such check. */
+  readonly baseline?: {
+    readonly standing: 'known' | 'worse' | 'better' | 'new' | 'added'
+    readonly text: string
+  }
 }
+
+/** The result, followed by its further failures. */
+export const findingsOf = (result: Result): readonly Result[] => [
+  result,
+  ...(result.further ?? []).map((each) => ({
+    ...each,
+    case: result.case,
+    ...(result.suite && { suite: result.suite }),
+  })),
+]
+
+/** One result for the findings of a case. The first leads, and repeated ways of failing are left out. */
+export function joinFindings(findings: readonly Result[]): Result {
+  const ways = findings.map(
+    ({ deviation }) => deviation && `${wayOf(deviation)} ${deviation.isDetail === true}`,
+  )
+  const [first, ...further] = findings
+    .filter((_, at) => ways.indexOf(ways[at]) === at)
+    .map(({ further: _, ...single }) => single)
+  return further.length === 0 ? first! : { ...first!, further }
+}
+
+/** Whether all steps of the case were validated. */
+export const ranToEnd = (result: Result): boolean =>
+  result.outcome === 'kept' || findingsOf(result).every(({ deviation }) => deviation?.isDetail === true)
 
 /** `server` and `ensemble` run the same cases. */
 export const suites = ['server', 'ensemble', 'peer', 'real', 'client'] as const

@@ -1,11 +1,17 @@
 /** Runs a case on a target and on the spec, step by step, and compares their outputs. */
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { Request, Reply } from '../../../spec/vocabulary/index.js'
+import type { Request } from '../../../spec/vocabulary/index.js'
 import type { Asked } from '../../../spec/service/service-events.js'
-import { isWriteRequest } from '../../../spec/service/serve-requests.js'
 import { parentOf } from '../../../spec/tree/paths.js'
-import type { Command } from '../../compare/scenario/scenario-command.js'
-import { type Case, type CaseCommand, type ConnectTo, serversOf, type Step, type ToServer } from './case.js'
+import {
+  type Ask,
+  type Case,
+  type CaseCommand,
+  type ConnectTo,
+  serversOf,
+  type Step,
+  type ToServer,
+} from './case.js'
 import type { CaseClient } from './case-client.js'
 import { type CaseClients, lacksRole, newSession } from './case-clients.js'
 import { placed, placedRequest } from './case-paths.js'
@@ -21,9 +27,10 @@ import { compareSubtrees, requireEqual, type Subtree } from './oracle/read-subtr
 import type { DataFolder } from '../io/data-folder.js'
 import { SkippedCase } from './scripted-cases.js'
 import { beginLogs } from './storage/prepare-restart.js'
-import { traceBack } from './oracle/first-deviation.js'
+import { blamePzxid, traceBack } from './oracle/first-deviation.js'
 import { readSlowly } from './oracle/slow-reader.js'
 import { raceSync } from './oracle/sync-race.js'
+import { type SendOptions, sendRequests } from './send-requests.js'
 
 export interface Outcome {
   readonly deviation: Deviation | undefined
@@ -37,7 +44,9 @@ export interface Outcome {
   readonly transcript: readonly string[]
 }
 
-export interface CaseRunOptions extends ExpiryOptions {
+export interface CaseRunOptions extends ExpiryOptions, SendOptions {
+  /** The longest frame that it must accept, in bytes. */
+  readonly maxBuffer: number
   /** How many servers it has. */
   readonly servers: number
   /**
@@ -63,9 +72,10 @@ export interface CaseRunOptions extends ExpiryOptions {
 const expiryDelay = 300
 /** How late a server of an ensemble may have reported what it has heard of clients, on a busy machine. */
 const reportTolerance = 2000
+/** Many cases run at once, so longer frames could exhaust the server's memory. */
+const maxPadded = 4 << 20
 
 type Expire = Extract<CaseCommand, { type: 'expire' }>
-type Ask = Extract<Command, { type: 'request' }>
 
 export class CaseRun {
   private readonly transcript: string[] = []
@@ -97,12 +107,15 @@ export class CaseRun {
     try {
       for (const step of this.of.steps) {
         line = step.line
+        this.spec.details.beginStep(line, this.transcript)
         this.beginStep()
         await this.take(step)
       }
       line = undefined
       if (this.isSpread) await this.comparison.compare(this.clients.all, false)
-      return { deviation: undefined, transcript: this.transcript }
+      const hasDetails = this.spec.details.found.length > 0
+      const isLate = hasDetails && !(await haveSurvived(this.clients.lateClients, this.options))
+      return { deviation: undefined, isLate, transcript: this.transcript }
     } catch (error) {
       if (error instanceof SkippedCase)
         return { deviation: undefined, skipped: error.message, transcript: [] }
@@ -110,7 +123,9 @@ export class CaseRun {
       this.comparison.transcribe(this.clients.all)
       const isCutShort = this.clients.all.some((each) => this.mayHaveLostReplies(each))
       const unpinged = this.clients.all.filter((each) => each.wasLate && !this.endedEarlier.has(each))
-      const deviation = withSymptoms(await this.explain(error), line)
+      const errors = await this.explain(error)
+      if (errors[0] !== error) this.spec.details.dropStep()
+      const deviation = withSymptoms(errors, line)
       const isUnclear = isCutShort || !(await haveSurvived(unpinged, this.options))
       const isLate = !(await haveSurvived(this.clients.lateClients, this.options))
       return { deviation, isUnclear, isLate, transcript: this.transcript }
@@ -145,6 +160,8 @@ export class CaseRun {
 
   /** Returns the cause of a deviation, followed by its symptoms. */
   private async explain(noticed: DeviationError): Promise<readonly DeviationError[]> {
+    const pzxid = await blamePzxid(noticed, this.spec, this.options.statOf)
+    if (pzxid !== undefined) return [pzxid, noticed]
     const early = await this.earlyExpiry()
     const found = early === undefined ? traceBack(noticed, this.of, this.spec, this.clients.all) : [early]
     const pinging = this.paused.filter(
@@ -159,6 +176,8 @@ export class CaseRun {
     const first = commands[0]!
     switch (first.type) {
       case 'connect':
+        // Only a session that has ended gets here, and the written cases test its refusal.
+        if (!this.options.canResume && first.session !== undefined && this.of.isGenerated === true) break
         if (this.options.areServing()) await this.clients.connectAll(commands as readonly ConnectTo[])
         else await this.clients.connectWithoutQuorum(first)
         break
@@ -332,32 +351,19 @@ export class CaseRun {
   private async survey(path: string): Promise<void> {
     const { servers, survey } = this.options
     const found = await Promise.all(Array.from({ length: servers }, (_, at) => survey(path, at + 1)))
-    compareSubtrees(this.of.rules[0]!, this.spec.subtree(path), requireEqual(found), this.spec.times)
+    compareSubtrees(this.of.rules[0]!, path, requireEqual(found), this.spec)
   }
 
   private async request(commands: readonly Ask[]): Promise<void> {
     for (const { client } of commands)
       if (this.clients.latest(client) === undefined) await this.clients.connect({ ...newSession, client })
     if (this.isSpread) await this.catchUp(commands)
-    this.spec.begin()
-    const sent = commands.flatMap(({ client, request }) => {
-      const from = this.clients.latest(client)!
-      return from.client.isClosed ? [] : [{ from, ...from.send(this.placed(request)) }] // a closed one can't send
-    })
-    const answered: Answered[] = []
-    for (const { from, ...each } of sent) {
-      const reply = await from.answer(each)
-      if (!from.isIgnored) answered.push({ from, ...each, reply })
-      else if (reply !== undefined && isWriteRequest(each.request))
-        throw new DeviationError(
-          'SESSION-52',
-          `answered-after-move ${from.name} ${each.request.op}`,
-          `${each.request.op} of ${from.name} is answered, though its session has moved to another server`,
-          ['the connection is closed without a reply'],
-        )
-    }
-    for (const { from, xid, request, reply } of inServedOrder(answered))
-      if (this.spec.isOpen(from.id)) this.spec.request(from.id, xid, request, reply)
+    const all = commands.map(({ client, request, belowLimit }) => ({
+      from: this.clients.latest(client)!,
+      request: this.placed(request),
+      length: belowLimit === undefined ? undefined : Math.min(this.options.maxBuffer, maxPadded) - belowLimit,
+    }))
+    await sendRequests(all, this.spec, this.options)
   }
 
   /** Notifications are only certain if the server had applied all earlier writes before the watch was set. */
@@ -374,29 +380,4 @@ export class CaseRun {
     if (!('relativeZxid' in placed)) return placed
     return { ...placed, relativeZxid: this.spec.zxid + placed.relativeZxid }
   }
-}
-
-/** A request that has been answered, or will never be: `reply` is undefined then. */
-interface Answered {
-  readonly from: CaseClient
-  readonly xid: number
-  readonly request: Asked
-  readonly reply: Reply | undefined
-}
-
-/**
- * Finds the order in which concurrent requests took effect. Writes have zxids, a read saw the write with its reply's zxid (SERVICE-30), and
- * each client's requests take effect in order (SERVICE-11).
- * @param answered in the order in which they were sent
- */
-function inServedOrder(answered: readonly Answered[]): readonly Answered[] {
-  const reached = new Map<CaseClient, bigint>()
-  const placed = answered.map((each) => {
-    // Some replies have no zxid; their requests were served after the client's earlier ones.
-    const earlier = reached.get(each.from) ?? 0n
-    const zxid = each.reply === undefined || each.reply.zxid < earlier ? earlier : each.reply.zxid
-    reached.set(each.from, zxid)
-    return { each, place: 2n * zxid + (isWriteRequest(each.request) ? 0n : 1n) }
-  })
-  return placed.sort((a, b) => (a.place < b.place ? -1 : a.place > b.place ? 1 : 0)).map(({ each }) => each)
 }

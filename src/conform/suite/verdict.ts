@@ -2,7 +2,8 @@
 import { titlesOf } from './earlier-titles.js'
 import { levelOf } from './oracle/clauses.js'
 import { hashText } from './report/way-of-failing.js'
-import { type Result, titleOf } from './result.js'
+import { findingsOf, joinFindings, type Result } from './result.js'
+import { type Deviation, generalRuleOf, statFieldOf } from './oracle/deviation.js'
 
 /** `incomplete`: nothing is broken, and nothing was tried either. */
 export type Verdict = 'conformant' | 'conformant with deviations' | 'not conformant' | 'incomplete'
@@ -22,27 +23,30 @@ function scopesOf({ case: of, suite }: Result, rules: readonly string[]): readon
 
 /** The keys of the waivers that cover a result, the narrowest first. A code counts only with the violated rule. */
 function keysOf(result: Result, rules: readonly string[]): readonly string[] {
-  const { rule, code } = result.withheld ?? result.deviation ?? {}
-  if (rule === undefined || code === undefined) return scopesOf(result, rules)
+  const found = result.withheld ?? result.deviation
+  if (found === undefined) return scopesOf(result, rules)
+  // The symptoms of a detail are other names for it.
+  const names = found.isDetail === true || statFieldOf(found) ? [found, ...(found.symptoms ?? [])] : [found]
+  return [...names.flatMap((each) => keysWithCode(result, each)), ...scopesOf(result, rules)]
+}
+
+function keysWithCode(result: Result, found: Deviation): readonly string[] {
+  const { rule, code } = found
+  if (code === undefined) return []
   const prefixes = code.split(' ').map((_, at, words) => words.slice(0, words.length - at).join(' '))
   const codes = [hashText(code), ...prefixes]
-  const withCode = scopesOf(result, [rule]).flatMap((scope) => codes.map((each) => `${scope} as "${each}"`))
-  return [...withCode, ...scopesOf(result, rules)]
+  return scopesOf(result, [rule, generalRuleOf(found)]).flatMap((scope) =>
+    codes.map((each) => `${scope} as "${each}"`),
+  )
 }
 
 const withoutCode = (key: string): string => key.replace(/ as ".*"$/, '')
 
-/** The line of a waiver file that accepts only this failure, up to its reason. Undefined if the case has not failed with a code. */
-export function suggestWaiver({ case: of, deviation }: Result): string | undefined {
-  if (deviation?.code === undefined) return undefined
-  // Many generated programs meet the same mistake.
-  const place = of.isGenerated === true ? '' : ` in "${titleOf(of.name)}"`
-  return `${deviation.rule}${place} as "${deviation.code}"`
-}
-
 /** The rule that a result violates, and those of its symptoms. */
 export const violatedRules = ({ deviation, withheld: found = deviation }: Result): readonly string[] =>
-  found === undefined ? [] : [found, ...(found.symptoms ?? [])].map(({ rule }) => rule)
+  found === undefined
+    ? []
+    : [...[found, ...(found.symptoms ?? [])].map(({ rule }) => rule), generalRuleOf(found)]
 
 const rulesOf = (result: Result): readonly string[] => [...violatedRules(result), ...result.case.rules]
 
@@ -63,15 +67,16 @@ export function shareWaivers(results: readonly Result[], waivers: Waivers): read
   const broad = new Map([...waivers].filter(([key]) => key === withoutCode(key)))
   const wayOf = ({ deviation }: Result) => deviation?.code && `${deviation.rule} ${deviation.code}`
   const reasons = new Map(
-    results.flatMap((each) => {
+    results.flatMap(findingsOf).flatMap((each) => {
       const reason = wayOf(each) && waiverOf(each, broad)
       return reason === undefined ? [] : [[wayOf(each), reason]]
     }),
   )
-  return results.map((each) => {
+  const share = (each: Result) => {
     const sharedWaiver = each.case.isGenerated === true ? reasons.get(wayOf(each)) : undefined
     return sharedWaiver === undefined ? each : { ...each, sharedWaiver }
-  })
+  }
+  return results.map((each) => joinFindings(findingsOf(each).map(share)))
 }
 
 /** Why a failed case does not count: its waiver, or the baseline. */
@@ -83,7 +88,11 @@ export function excuseOf(result: Result, waivers: Waivers): string | undefined {
 /** Waivers that cover no failure, though one of their cases has passed. */
 export function unusedWaivers(results: readonly Result[], waivers: Waivers): readonly string[] {
   const covering = (outcome: Result['outcome'], rules: typeof rulesOf) =>
-    new Set(results.flatMap((each) => (each.outcome === outcome ? keysOf(each, rules(each)) : [])))
+    new Set(
+      results
+        .flatMap(findingsOf)
+        .flatMap((each) => (each.outcome === outcome ? keysOf(each, rules(each)) : [])),
+    )
   const failed = covering('broken', rulesOf)
   // A case need not name the rule that it violates, so a waiver with a title and a code is looked up without its rule.
   const passed = covering('kept', (each) => ['', ...rulesOf(each)])
@@ -103,14 +112,25 @@ export function unmatchedWaivers(results: readonly Result[], waivers: Waivers): 
 export const isWorse = ({ baseline }: Result): boolean => baseline?.standing === 'worse'
 
 const isViolation = (result: Result, waivers: Waivers): boolean =>
-  result.outcome === 'broken' && excuseOf(result, waivers) === undefined && levelOf(result) === 'must'
+  result.outcome === 'broken' &&
+  result.baseline?.standing !== 'added' &&
+  excuseOf(result, waivers) === undefined &&
+  levelOf(result) === 'must'
 
 /** Whether this result alone makes the exit code 1. */
 export const failsRun = (result: Result, waivers: Waivers): boolean =>
   isWorse(result) || isViolation(result, waivers)
 
+/** Lets the gravest of a case's failures stand for the case. */
+export function withGravestFirst(result: Result, waivers: Waivers): Result {
+  if (result.further === undefined) return result
+  const rank = (each: Result) =>
+    Number(failsRun(each, waivers)) + Number(excuseOf(each, waivers) === undefined)
+  return joinFindings(findingsOf(result).toSorted((a, b) => rank(b) - rank(a)))
+}
+
 export function verdictOf(results: readonly Result[], waivers: Waivers = new Map()): Verdict {
-  if (results.some((result) => isViolation(result, waivers))) return 'not conformant'
+  if (results.flatMap(findingsOf).some((result) => isViolation(result, waivers))) return 'not conformant'
   if (results.some(({ outcome }) => outcome === 'broken')) return 'conformant with deviations'
   return results.some(({ outcome }) => outcome === 'kept') ? 'conformant' : 'incomplete'
 }

@@ -8,6 +8,7 @@ import { isSameWay } from '../../../src/conform/suite/report/way-of-failing.js'
 import { interrupted, type Result } from '../../../src/conform/suite/result.js'
 import { temporaryFile, temporaryFolder } from '../../support/folders.js'
 import { baseline, fails, isSkipped, passes, report, waive } from './runs.js'
+import { faultFile } from '../../../src/conform/suite/target/try-operations.js'
 
 const must = 'BROADCAST-41: TRUNC cuts the log’s end'
 const should = 'ELECTION-35: votes are repeated'
@@ -55,20 +56,8 @@ const changes: readonly (readonly [string, Result | undefined, Result | undefine
     /^worse than the baseline: played in the baseline, and skipped now: the server/,
   ],
   ['a case that is still skipped', lacking, lacking, 0, /1 case skipped/],
-  [
-    'a new case that violates a MUST',
-    undefined,
-    fails(must),
-    1,
-    /before +the baseline has not played this case/,
-  ],
-  [
-    'a new case that deviates from a SHOULD',
-    undefined,
-    fails(should),
-    0,
-    /1 case judged without the baseline/,
-  ],
+  ['a new case that violates a MUST', undefined, fails(must), 0, /before +the baseline lacks this case/],
+  ['a new case that deviates from a SHOULD', undefined, fails(should), 0, /1 case new since the baseline/],
   ['a failure of a case that was skipped', lacking, fails(must), 1, /not conformant/],
   ['a case that is not selected', passes(must), undefined, 0, /1 case of the baseline not in this run/],
   [
@@ -86,6 +75,12 @@ for (const [title, before, now, code, shown] of changes)
     t.regex(found.text, shown)
     t.is(found.code, code)
   })
+
+test('a faulty operation and a search by seed fail a run, though no baseline has them', (t) => {
+  const fault = { ...fails(must), case: { ...fails(must).case, file: faultFile } }
+  for (const now of [fault, fails('a random program of seed 7', 'wrong', { rule: 'TREE-49' })])
+    t.is(report([other, now], baseline(t, [other])).code, 1)
+})
 
 test('an interrupted run is incomplete, not worse', (t) => {
   const now = [other, isSkipped(must, interrupted)]

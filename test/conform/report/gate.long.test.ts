@@ -93,7 +93,7 @@ for (const [id, rule] of [
   ['not-empty-unchecked', 'TREE-51'],
   ['pzxid-kept-on-delete', 'TREE-20'],
 ] as const)
-  test.serial(`${id} has several symptoms, and is one problem`, async (t) => {
+  test.serial(`${id} fails several cases, and is one problem`, async (t) => {
     const server = await mutatedServer(
       t,
       mutants.find((each) => each.id === id)!,
@@ -101,8 +101,11 @@ for (const [id, rule] of [
     const cases =
       rule === 'TREE-20' ? ['--case', temporaryFile(t, 'cases.txt', afterDeletion)] : ['--only', rule]
     const { text } = await runConform('--launch', server, ...cases, '--json')
-    const { causes, problems } = JSON.parse(text) as Record<'causes' | 'problems', { rule: string }[]>
-    t.true(causes.length > 1, text)
+    const { causes, problems } = JSON.parse(text) as Record<
+      'causes' | 'problems',
+      { rule: string; cases: number }[]
+    >
+    t.true(causes.reduce((sum, { cases }) => sum + cases, 0) > 1, text)
     t.deepEqual(
       problems.map((each) => each.rule),
       [rule],

@@ -11,10 +11,10 @@ import { pairCases } from '../../../src/conform/suite/combinations/combination-c
 import { CoveringArray, type Row, subsets } from '../../../src/conform/suite/combinations/covering-array.js'
 import {
   type Combination,
-  dimensionNames,
-  dimensions,
+  families,
   isCostly,
   isPossible,
+  plainest,
   type Value,
 } from '../../../src/conform/suite/combinations/dimensions.js'
 import { pairsOf } from '../../../src/conform/suite/report/pair-coverage.js'
@@ -23,6 +23,7 @@ import { visitTarget } from '../../../src/conform/suite/visit-target.js'
 import { startServer } from '../../../src/server/io/embedded-server.js'
 import { sampleOf, seed } from '../../support/runs.js'
 import { baseline, passes, report } from '../report/runs.js'
+import { runSuite } from '../../../src/conform/suite/run-suite.js'
 
 const running = pairCases({ isEnsemble: false, isConfigurable: false })
 
@@ -68,14 +69,17 @@ test('the cases for launched targets have the pairs of any possible combination'
       ),
   )
   const random = new Random(seed)
-  const drawn = Array.from(
-    { length: 20_000 },
-    () =>
-      Object.fromEntries(
-        dimensionNames.map((name) => [name, random.pick<Value>(dimensions[name])]),
-      ) as Combination,
-  ).filter(isPossible)
-  t.true(drawn.length > 100)
+  const drawn = families
+    .flatMap((family, at) =>
+      Array.from({ length: at === 0 ? 20_000 : 50 }, (): Combination => ({
+        ...plainest,
+        ...Object.fromEntries(
+          Object.entries(family).map(([name, values]) => [name, random.pick<Value>(values)]),
+        ),
+      })),
+    )
+    .filter(isPossible)
+  t.true(drawn.length > 200)
   t.deepEqual(
     drawn.flatMap((each) =>
       pairsOf(each).filter((pair) => !covered[Number(each.route.role !== undefined)]!.has(pair)),
@@ -116,6 +120,25 @@ test.serial(
   },
 )
 
+test.serial('WIRE-16: the longest frame has exactly the length of the limit', async (t) => {
+  t.timeout(300_000)
+  const limit = 128 * 1024
+  const server = await startServer({ config: { 'jute.maxbuffer': limit, maxClientCnxns: 0 } })
+  t.teardown(() => server.stop())
+  const cases = ['longest frame', 'one byte less'].map((size) =>
+    running.find(({ name }) => name.includes('multi setData') && name.includes(size))!,
+  )
+  const run = async (configured: { maxBuffer?: number }) => {
+    const { results } = await runSuite({ host: '127.0.0.1', port: server.port }, cases, {
+      configured,
+      replyTimeout: 60_000,
+    })
+    return results.map(({ deviation }) => deviation?.rule)
+  }
+  t.deepEqual(await run({}), ['WIRE-16', 'WIRE-16'])
+  t.deepEqual(await run({ maxBuffer: limit + 1 }), ['WIRE-16', undefined])
+})
+
 test('the report gives the share of the pairs that ran, and names the values and pairs that did not', (t) => {
   const lost = running.find(({ name }) => name.includes('operation=sync, pending=delete,'))!
   const results = running.map((each) =>
@@ -131,9 +154,19 @@ test('the report gives the share of the pairs that ran, and names the values and
   const [{ notRun }] = JSON.parse(report(results, ['--json'], { suite: 'server' }).text).pairs as [
     { notRun: string[] },
   ]
-  t.deepEqual(notRun.slice(0, 3).sort(), ['number=many sessions', 'origin=log', 'origin=snapshot'])
+  const values = notRun.slice(0, 7).map((each) => each.replace(/^settings=.*/, 'settings'))
+  t.deepEqual([...new Set(values)].sort(), [
+    'number=many sessions',
+    'origin=log',
+    'origin=snapshot',
+    'settings',
+  ])
   t.true(notRun.includes('operation=sync × pending=delete'))
-  t.true(notRun.slice(3).every((pair) => pairsOf(lost.combination!).includes(pair)))
+  t.true(
+    notRun
+      .slice(7)
+      .every((pair) => pair.includes('size=longest') || pairsOf(lost.combination!).includes(pair)),
+  )
 })
 
 test('a skipped combination is worse than a baseline only if it ran there', (t) => {
@@ -154,9 +187,10 @@ test('only their own words select combinations, and so do the titles of the prog
       count('--only', 'each other, program 3'),
       count('--only', 'combination 0417'),
       count('--only', 'delete'),
+      count('--only', 'combination 0417', '--only', 'delete', '--only', 'combination 0418'),
       count('--except', 'combination'),
     ],
-    [running.length, running.length, 1, 0, 0],
+    [running.length, running.length, 1, 0, 2, 0],
   )
 })
 

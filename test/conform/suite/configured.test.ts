@@ -10,6 +10,7 @@ import { Members } from '../../support/members.js'
 import { runConform } from './run-conform.js'
 import { onPosix } from '../../support/skips.js'
 import { ensembleProvider } from '../../../src/server/config/settings/server-settings.js'
+import { byteCases } from '../../../src/conform/suite/bytes/byte-cases.js'
 
 /** Runs the cases that have a text in them on a server of that configuration. */
 async function validated(
@@ -65,6 +66,11 @@ test.serial('WIRE-16: the configured jute.maxbuffer is tested', async (t) => {
   const { code, text } = await validated(t, {}, only, 'jute.maxbuffer=2097152')
   t.is(code, 1)
   t.regex(text, /ping is not answered, and the connection closed/)
+})
+
+test('WIRE-16: no reply is due on the connection that gets too long a frame', (t) => {
+  const { exchange } = byteCases().find(({ name }) => name.includes('a length above the limit closes'))!
+  t.like(exchange!('').forLimit!(255), { sent: [Buffer.from([0, 0, 1, 0])], replies: undefined })
 })
 
 test.serial('WIRE-18: the configured maxClientCnxns replaces the measured one', async (t) => {

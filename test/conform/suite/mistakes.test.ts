@@ -123,7 +123,7 @@ test('TREE-85: a parent that does not change when an ephemeral is deleted is rep
     instanceOf: DeviationError,
   })
   t.like(error, { rule: 'TREE-85' })
-  t.regex(error.cause!, /does not update its parent's pzxid$/)
+  t.regex(error.message, /^a znode was deleted, but its parent's pzxid is 0x7/)
 })
 
 test('an unreadable reply is reported with the wrong field', (t) => {

@@ -56,6 +56,15 @@ const listed: readonly CombinationMutant[] = [
     servers: 3,
     pair: ['number=many sessions', 'end=expiry'],
   },
+  {
+    id: 'close-deletes-a-former-ephemeral',
+    file: 'src/core/tree/outstanding.ts',
+    find: '(change.exists && change.ephemeralOwner === session)',
+    replace: 'change.exists',
+    rules: ['SERVICE-22'],
+    servers: 1,
+    pair: ['route=standalone', 'closing=ephemeral to persistent'],
+  },
 ]
 
 export const combinationMutants: readonly CombinationMutant[] = listed.map((each) => ({

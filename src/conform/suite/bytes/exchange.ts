@@ -26,7 +26,9 @@ export interface Exchange {
   /** The difference between the zxids of consecutive replies, from the second on. Such an exchange is run alone. */
   readonly zxids?: readonly bigint[]
   /** This exchange needs the default `jute.maxbuffer`. With another known `limit`, it is replaced by this one. */
-  readonly forLimit?: (limit: number) => Pick<Exchange, 'sent' | 'replies'>
+  readonly forLimit?: (limit: number) => Pick<Exchange, 'sent' | 'replies' | 'before'>
+  /** Runs first, on its own connection, because a server that closes one may lose the replies that are due. */
+  readonly before?: Pick<Exchange, 'sent' | 'replies'>
   /** A server may refuse the only request as an unknown type instead (WIRE-41). */
   readonly mayBeRefused?: boolean
   /** Another behaviour that the rule allows: exchanges on one connection each, which must all pass. */

@@ -31,8 +31,8 @@ export const frameExchanges: Exchanges = (at) => [
     title: 'a length above the limit closes the connection',
     sent: [int(0x100000)],
     forLimit: (limit) => ({
-      sent: [ask(-2, 11, Buffer.alloc(limit - 8)), int(limit + 1)],
-      replies: [{ xid: -2, err: 0, body: '' }],
+      before: { sent: [ask(-2, 11, Buffer.alloc(limit - 8))], replies: [{ xid: -2, err: 0, body: '' }] },
+      sent: [int(limit + 1)],
     }),
     closes: true,
   },

@@ -70,8 +70,11 @@ export async function runExchange(
   asked: Exchange,
   replyTimeout: number,
 ): Promise<Exchanged> {
-  const outcome = await compareExchange(address, asked, replyTimeout)
   const { rule, title, otherwise = asked.mayBeRefused === true ? [refusalOf(asked)] : [] } = asked
+  const first =
+    asked.before && (await compareExchange(address, { rule, title, ...asked.before }, replyTimeout))
+  if (first?.wrong !== undefined) return first
+  const outcome = await compareExchange(address, asked, replyTimeout)
   if (outcome.wrong === undefined || otherwise.length === 0) return outcome
   const transcript: string[] = []
   for (const [at, each] of otherwise.entries()) {

@@ -7,11 +7,13 @@ import { CoveringArray, type Row, type Space, unset } from './covering-array.js'
 import {
   type Combination,
   dimensionNames,
-  dimensions,
+  families,
+  type Family,
   formatValue,
   isCostly,
   isPossible,
   maskOf,
+  plainest,
   type Value,
 } from './dimensions.js'
 import { writeProgram } from './program.js'
@@ -41,17 +43,22 @@ export async function* tripleRounds(kind: TargetKind, seed: number): AsyncGenera
 }
 
 function* combine(kind: TargetKind, strength: number, seed: number): Generator<Combination> {
-  const values = dimensionNames.map((name) =>
-    (dimensions[name] as readonly Value[]).filter((value) => isAvailable(kind, { [name]: value })),
+  for (const family of families) yield* cover(family, kind, strength, seed)
+}
+
+function* cover(family: Family, kind: TargetKind, strength: number, seed: number): Generator<Combination> {
+  const names = dimensionNames.filter((name) => name in family)
+  const values = names.map((name) =>
+    (family[name] as readonly Value[]).filter((value) => isAvailable(kind, { [name]: value })),
   )
   const decode = (row: Row): Partial<Combination> => {
-    const found: Record<string, Value | undefined> = {}
-    for (const [at, name] of dimensionNames.entries())
+    const found: Record<string, Value | undefined> = { ...plainest }
+    for (const [at, name] of names.entries())
       found[name] = row[at] === unset ? undefined : values[at]![row[at]!]
     return found
   }
-  const costs = dimensionNames.map((name, at) => values[at]!.map((value) => isCostly({ [name]: value })))
-  const route = dimensionNames.indexOf('route')
+  const costs = names.map((name, at) => values[at]!.map((value) => isCostly({ [name]: value })))
+  const route = names.indexOf('route')
   const masks = values[route]!.map((each) => maskOf(each as Combination['route']) && route)
   const space: Space = {
     sizes: values.map(({ length }) => length),
@@ -69,7 +76,7 @@ function isAvailable({ isEnsemble, isConfigurable }: TargetKind, value: Partial<
   if (!isEnsemble && !['memory', 'log', 'snapshot'].includes(origin)) return false
   const needsLaunch =
     origin !== 'memory' || number === 'many sessions' || route?.isLocal === true || route?.role === 'observer'
-  return isConfigurable || !needsLaunch
+  return isConfigurable || (!needsLaunch && !value.settings?.lines.length)
 }
 
 function buildCase(id: string, combination: Combination): Case {

@@ -3,6 +3,7 @@ import type { Role } from '../target/target.js'
 import { subsets } from './covering-array.js'
 import { earlierWrites, endsSession, fitsInMulti } from './earlier-writes.js'
 import { type Depth, failures, operations } from './operations.js'
+import { closings, settings, sizes } from './boundaries.js'
 
 /** The connection that carries the operation. */
 export interface Route {
@@ -48,6 +49,9 @@ export const dimensions = {
   watchHistory: ['none', 'set', 'restored', 'restored late', 'removed'],
   watcher: ['none', 'with READ', 'without READ'],
   end: ['close', 'expiry'],
+  size: sizes,
+  settings,
+  closing: closings,
 } as const
 
 export type Dimension = keyof typeof dimensions
@@ -55,6 +59,43 @@ export const dimensionNames = Object.keys(dimensions) as readonly Dimension[]
 
 export type Combination = { readonly [Name in Dimension]: (typeof dimensions)[Name][number] }
 export type Value = Combination[Dimension]
+
+/** The values whose pairs one covering array has. A dimension that it lacks has its first value. */
+export type Family = { readonly [Name in Dimension]?: readonly Combination[Name][] }
+
+const named = <Each extends { readonly name: string }>(all: readonly Each[], ...names: readonly string[]) =>
+  all.filter(({ name }) => names.includes(name))
+
+const directRoutes = named(routes, 'standalone', 'leader', 'follower', 'observer')
+const boundaries: readonly string[] = ['size', 'settings', 'closing'] satisfies Dimension[]
+
+/** Boundaries are costly, so they meet only the values that bear on them. Baselines know a case by its number: add families at the end. */
+export const families: readonly Family[] = [
+  Object.fromEntries(Object.entries(dimensions).filter(([name]) => !boundaries.includes(name))),
+  {
+    operation: named(operations, 'create', 'create2', 'setData', 'multi create', 'multi setData'),
+    route: directRoutes,
+    origin: dimensions.origin,
+    size: sizes.slice(1),
+  },
+  {
+    operation: named(operations, 'create ephemeral', 'multi setData'),
+    route: directRoutes,
+    origin: ['memory', 'log', 'new leader'],
+    size: sizes.slice(0, 2),
+    settings: settings.slice(1),
+  },
+  {
+    operation: named(operations, 'closeSession'),
+    route: routes.filter(({ movedTo }) => movedTo === undefined),
+    settings: named(settings, 'none', 'delayed fsync'),
+    closing: closings.slice(1),
+  },
+]
+
+export const plainest = Object.fromEntries(
+  dimensionNames.map((name) => [name, dimensions[name][0]]),
+) as Combination
 
 /** For example `route=observer`. */
 export const formatValue = (dimension: Dimension, value: Value): string =>

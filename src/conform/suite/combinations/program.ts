@@ -14,6 +14,9 @@ type Lines = readonly string[]
 const many = 260
 const range = `{1..${many}}`
 
+/** A server checks writes faster than it commits them, so those behind this backlog are pending together. */
+const backlog = 'setData /p data={1..40}'
+
 const chain = ['/p', '/p/x', '/p/x/c']
 const ann = 'ann:secret'
 const annId = `digest:${digestOf(Buffer.from(ann))}`
@@ -122,6 +125,7 @@ class Program {
       // SESSION-96: it makes a local session global, which then survives a restart.
       ...when(origin !== 'memory', 'create /c mode=ephemeral'),
       ...existing.map((path) => `create ${path} data=old${modeOf(path)}${acl}`),
+      ...when(this.of.size.option !== '', `create /large${this.of.size.option}`),
       // The version differs from that of the ACL, and from that of a new znode.
       ...when(existing.includes('/p/x'), 'setData /p/x data=1', 'setData /p/x data=2'),
       ...when(
@@ -174,12 +178,13 @@ class Program {
   }
 
   private operate(): Lines {
-    const { operation, failure, pending, pendingFrom, route } = this.of
+    const { operation, failure, pending, pendingFrom, route, size, closing } = this.of
     const fill = (request: string) =>
       request.replace(/\bACL\b/g, this.acl).replace('VERSION', String(this.version()))
     const parts = [
       ...when(pendingFrom === 'the multi', ...pending.requests),
-      ...operation.requests,
+      ...when(closing.pending.length > 0, backlog, ...closing.pending),
+      ...operation.requests.map((request) => request + size.option),
       ...when(failure === 'a later part', 'delete /none'),
     ]
     const requests = [
@@ -191,6 +196,7 @@ class Program {
     ]
     return [
       ...when(route.movedTo !== undefined, this.connect('m', route.movedTo, 'a')),
+      ...by('a', closing.committed),
       ...pipelined(requests.map(fill)),
     ]
   }

@@ -6,7 +6,7 @@ import { severalAtOnce } from '../scripted-cases.js'
 import type { Result } from '../result.js'
 import type { VisitOptions } from '../visit-options.js'
 import { type Visit, visitTarget } from '../visit-target.js'
-import type { Combination } from './dimensions.js'
+import { type Combination, dimensions } from './dimensions.js'
 
 interface Options extends VisitOptions {
   /** The number of concurrent cases without a restart. */
@@ -77,17 +77,19 @@ async function runRound(
   // Only a failure's transcript is ever shown, and a long run has thousands of others.
   const report = (result: Result) =>
     options.ended(result.outcome === 'kept' ? { ...result, transcript: [] } : result)
-  for (const isLocal of [false, true])
-    for (const origin of origins) {
-      const group = cases.filter(
-        ({ combination: of }) => of!.origin === origin && (of!.route.isLocal ?? false) === isLocal,
-      )
-      if (origin === 'memory')
-        await severalAtOnce(group, atOnce, async (each) => {
-          if (!isOver()) report(await visit.run(each))
-        })
-      else
-        for (let at = 0; at < group.length && !isOver(); at += maxBatchSize)
-          for (const result of await visit.runBatch(group.slice(at, at + maxBatchSize))) report(result)
-    }
+  for (const settings of dimensions.settings)
+    for (const isLocal of [false, true])
+      for (const origin of origins) {
+        const group = cases.filter(
+          ({ combination: of }) =>
+            of!.settings === settings && of!.origin === origin && (of!.route.isLocal ?? false) === isLocal,
+        )
+        if (origin === 'memory')
+          await severalAtOnce(group, atOnce, async (each) => {
+            if (!isOver()) report(await visit.run(each))
+          })
+        else
+          for (let at = 0; at < group.length && !isOver(); at += maxBatchSize)
+            for (const result of await visit.runBatch(group.slice(at, at + maxBatchSize))) report(result)
+      }
 }

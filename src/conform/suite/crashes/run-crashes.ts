@@ -44,6 +44,7 @@ export class CrashRun {
 
   async run(): Promise<Outcome> {
     const { servers } = this.options
+    this.spec.details.beginStep(undefined, this.transcript)
     try {
       await this.configure()
       for (const [at, client] of names.entries()) {
@@ -189,7 +190,7 @@ export class CrashRun {
   }
 
   private async compare(rule: string): Promise<void> {
-    compareSubtrees(rule, this.spec.subtree(this.options.root), await this.readSubtree(), this.spec.times)
+    compareSubtrees(rule, this.options.root, await this.readSubtree(), this.spec)
   }
 }
 

@@ -1,4 +1,5 @@
 /** A deviation of a target from the spec: the violated rule, the actual and the expected output. */
+import { ofStat } from './wrong-output.js'
 
 export interface Deviation {
   readonly rule: string
@@ -16,9 +17,25 @@ export interface Deviation {
   readonly cause?: string
   /** How else the mistake has shown in this case. Baselines and waivers of earlier releases name one of these. */
   readonly symptoms?: readonly Deviation[]
+  /** The case has continued after it. */
+  readonly isDetail?: boolean
 }
 
-/** Ends a case. */
+type Coded = { readonly rule: string; readonly code?: string | undefined }
+
+export const statFieldOf = ({ code = '' }: Coded): string | undefined =>
+  /^wrong-field stat (\w+)/.exec(code)?.[1]
+
+/** A wrong field of a Stat may have the rule of whichever request returns it. This rule is the same for all. */
+export function generalRuleOf(found: Coded): string {
+  const field = statFieldOf(found)
+  return field === undefined ? found.rule : (ofStat.get(field) ?? 'TREE-20')
+}
+
+/** Equal for the deviations that one waiver accepts. */
+export const wayOf = (found: Coded): string => `${generalRuleOf(found)} ${found.code ?? ''}`
+
+/** Ends a case if it is thrown. */
 export class DeviationError extends Error {
   override readonly name = 'Deviates'
   constructor(

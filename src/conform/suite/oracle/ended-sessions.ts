@@ -79,7 +79,7 @@ export function keptDeadline({ name, silence, client }: CaseClient): DeviationEr
 
 /** SESSION-42: a server refuses an expired session. */
 export const isExpired = async (of: CaseClient, options: CaseClientsOptions): Promise<boolean> =>
-  (await renewSession(of, options)) === 0
+  options.canResume && (await renewSession(of, options)) === 0
 
 /** Whether all these sessions can be renewed, so that no expiry explains a deviation. Their clients lose their connections. */
 export async function haveSurvived(

@@ -2,21 +2,22 @@
  * Attributes a failure to the first request that deviates, in the order in which the target served them. After that request the target's
  * state differs from the spec's, and a race decides which client notices it first.
  */
-import { ErrorCode, type MultiOp, type Reply } from '../../../../spec/vocabulary/index.js'
+import { ErrorCode, type MultiOp, type Reply, type Stat } from '../../../../spec/vocabulary/index.js'
 import { next } from '../../../../spec/service/serve-requests.js'
-import type { Asked } from '../../../../spec/service/service-events.js'
+import type { Asked, ServiceOutput } from '../../../../spec/service/service-events.js'
 import { multiBy } from '../../../../spec/tree/multi.js'
 import { parentOf } from '../../../../spec/tree/paths.js'
 import type { Tree } from '../../../../spec/tree/tree-types.js'
 import { write } from '../../../../spec/tree/writes.js'
-import { isSameOutput } from '../../../compare/traces/compare-outputs.js'
+import type { DifferingField } from '../../../compare/traces/differing-fields.js'
 import { formatError } from '../../../compare/traces/format-event.js'
 import { type Case, hasRace } from '../case.js'
 import type { CaseClient } from '../case-client.js'
 import { DeviationError } from './deviation.js'
 import { unexpectedOutput } from './validate-output.js'
 import type { ParallelSpec, Served } from './parallel-spec.js'
-import { type Mistake, wrongField } from './wrong-output.js'
+import { type Mistake, wrongField, wrongPzxid } from './wrong-output.js'
+import { findWrongDetails } from './wrong-details.js'
 
 interface WrongReply {
   readonly served: Served
@@ -65,10 +66,56 @@ export function traceBack(
   // Such a case fails alike in each run, and was written for the output that it notices.
   if (of.isGenerated !== true && !hasRace(of)) return [noticed]
   if (wrong?.part === undefined) return [error, noticed]
-  const field = { path: 'err', found: formatError(wrong.found), due: formatError(wrong.due) }
-  return causedBy(
-    wrongField('reply', wrong.request.op, [field], rulesOfParts(served)[wrong.part] ?? error.rule),
-  )
+  return causedBy(wrongPart(served, wrong, error.rule))
+}
+
+/** Names a wrong error in a multi like that of the request alone. Undefined for other fields. */
+export function blamePart(
+  spec: ParallelSpec,
+  due: ServiceOutput,
+  field: DifferingField,
+  error: DeviationError,
+): DeviationError | undefined {
+  const part = Number(/^results\.(\d+)\.err$/.exec(field.path)?.[1])
+  const served = spec.served.find(({ outputs }) => outputs.includes(due))
+  const request = served && requestOf(served)
+  if (request?.op !== 'multi' || Number.isNaN(part)) return undefined
+  const wrong = { request: request.ops[part]!, part, found: Number(field.found), due: Number(field.due) }
+  const { rule, code, cause } = wrongPart(served!, wrong, error.rule)
+  return new DeviationError(rule, code, error.message, error.allowed, cause)
+}
+
+function wrongPart(served: Served, { request, part, found, due }: WrongError, ofMulti: string): Mistake {
+  const field = { path: 'err', found: formatError(found), due: formatError(due) }
+  return wrongField('reply', request.op, [field], rulesOfParts(served)[part!] ?? ofMulti)
+}
+
+/** WATCHER-63: `setWatches` decides by the pzxid, so a wrong one explains a wrong notification. */
+export async function blamePzxid(
+  noticed: DeviationError,
+  spec: ParallelSpec,
+  statOf: (path: string) => Promise<Stat | undefined>,
+): Promise<DeviationError | undefined> {
+  if (noticed.rule !== 'WATCHER-63') return undefined
+  for (const served of spec.served) {
+    const request = requestOf(served)
+    if (!('childWatches' in request)) continue
+    for (const path of request.childWatches) {
+      const due = spec.subtree(path).get(path)?.stat.pzxid
+      const found = (await statOf(path).catch(() => undefined))?.pzxid
+      if (due === undefined || found === undefined) continue
+      if (found > request.relativeZxid === due > request.relativeZxid) continue
+      const { rule, code, cause } = wrongPzxid()
+      return new DeviationError(
+        rule,
+        code,
+        `${noticed.message}; ${path} has a wrong pzxid`,
+        noticed.allowed,
+        cause,
+      )
+    }
+  }
+  return undefined
 }
 
 const requestOf = ({ before, connection }: Served): Asked => next(before, connection)!.request
@@ -83,8 +130,8 @@ function findWrongReply(spec: ParallelSpec, clients: readonly CaseClient[]): Wro
     // Without a reply, the request's place in the order is unknown, and so are the later results.
     if (found === undefined) return undefined
     const output = { ...due, reply: found }
-    if (spec.times.learn(due, output) !== undefined) return undefined
-    if (isSameOutput(spec.times.inTargetsTime(due), output)) continue
+    spec.times.learn(due, output)
+    if (findWrongDetails(spec, output, spec.times.inTargetsTime(due)) !== undefined) continue
     const expected = { output: due, rules: served.rules, step: 0, unordered: false }
     return { served, found, due: due.reply, error: unexpectedOutput(spec, from, output, expected, []) }
   }

@@ -3,9 +3,12 @@ import { ErrorCode, Xid } from '../../../../spec/vocabulary/index.js'
 import type { ServiceOutput } from '../../../../spec/service/service-events.js'
 import { formatOutput } from '../../../compare/traces/format-event.js'
 import type { CaseClient } from '../case-client.js'
-import { DeviationError } from './deviation.js'
-import { unexpectedOutput, missingOutput } from './validate-output.js'
+import type { DeviationError } from './deviation.js'
+import { isSameEvent, unexpectedOutput, missingOutput } from './validate-output.js'
 import type { ParallelSpec } from './parallel-spec.js'
+import { blamePart } from './first-deviation.js'
+import { findWrongDetails } from './wrong-details.js'
+import { wrongTimes } from './unknown-times.js'
 
 export class OutputComparison {
   /**
@@ -30,7 +33,7 @@ export class OutputComparison {
         each.newOutputs() // of its old watches, or of its end
         continue
       }
-      if (!this.spec.isOpen(each.id)) await each.end(expected.rulesOfEnd(each.id))
+      if (!this.spec.isOpen(each.id)) await this.awaitEnd(each)
       else if (!mayBeBehind || expected.first(each.id) !== undefined) await each.receiveAll(newest)
       this.compareInOrder(each, each.newOutputs())
       const unsaid = missingOutput(this.spec, each)
@@ -94,9 +97,39 @@ export class OutputComparison {
     const isClosing = head?.output.type === 'closed' && head.rules.includes('SERVICE-57')
     if (isClosing && output.type === 'notification' && isAfterClose(from, output.notification.zxid)) return
     const wrong = head && times.learn(head.output, output)
-    if (wrong !== undefined)
-      throw new DeviationError('SERVICE-22', 'wrong-times', wrong.why, [], 'the times in a Stat are wrong')
-    if (!expected.remove(output)) throw unexpectedOutput(this.spec, from, output, head, later)
+    if (wrong !== undefined) this.spec.details.note(wrongTimes(wrong.why))
+    if (!expected.remove(output) && !this.acceptDetails(from, output))
+      throw unexpectedOutput(this.spec, from, output, head, later)
+  }
+
+  /** Takes an output for the expected one if only details are wrong, and notes those. */
+  private acceptDetails(from: CaseClient, output: ServiceOutput): boolean {
+    const { spec } = this
+    const head = spec.expected.first(from.id)
+    if (head === undefined) return false
+    const awaited = spec.expected.awaited(from.id)
+    // SERVICE-45: some notifications have no order.
+    const due = awaited.find((each) => isSameEvent(output, each)) ?? awaited[0]!
+    const fields = findWrongDetails(spec, output, due)
+    if (fields === undefined || !spec.expected.remove(due)) return false
+    for (const field of fields) {
+      const error = unexpectedOutput(spec, from, output, { ...head, output: due }, [], field)
+      const ofPart = blamePart(spec, head.output, field, error)
+      if (ofPart === undefined) spec.details.note(error)
+      else spec.details.note(ofPart, error)
+    }
+    return true
+  }
+
+  /** A connection that stays open after `closeSession` is a detail: the client closes it. */
+  private async awaitEnd(each: CaseClient): Promise<void> {
+    await each.end(this.spec.expected.rulesOfEnd(each.id)).catch(async (error: DeviationError) => {
+      // Otherwise the session may be in another state than the spec's.
+      if (error.rule !== 'SERVICE-57') throw error
+      this.spec.details.note(error)
+      each.client.destroy()
+      await each.client.closed
+    })
   }
 }
 

@@ -26,6 +26,9 @@ import type { Coverage } from '../../../compare/traces/rule-coverage.js'
 import { DeviationError } from './deviation.js'
 import { type Subtree, subtreeOf } from './read-subtree.js'
 import { type Period, UnknownTimes } from './unknown-times.js'
+import type { DifferingField } from '../../../compare/traces/differing-fields.js'
+import { Details } from './details.js'
+import { wrongPzxid } from './wrong-output.js'
 
 /** The target's tree when the case begins. */
 export interface InitialState {
@@ -52,6 +55,7 @@ export class ParallelSpec {
   readonly expected = new ExpectedOutputs((output) => this.times.inTargetsTime(output))
   /** Only its reply shows the zxid of such a write. */
   hasFailedWrite = false
+  hasRestarted = false
   /** The requests since {@link begin}, in the order in which the target has served them. */
   readonly served: Served[] = []
   private readonly driver: ServiceDriver
@@ -60,11 +64,16 @@ export class ParallelSpec {
   private readonly firstTree: Tree
   /** The last write that was answered before the requests that are under way were sent. */
   private answered = 0n
+  /** The current step's reply is not expected. */
+  private isSilent = false
+  /** The spec's zxids of writes whose real ones no reply has shown. Each is the least possible. */
+  private readonly unknownZxids = new Set<string>()
 
   constructor(
     service: AbstractService,
     private readonly initial: InitialState,
     private readonly coverage?: Coverage,
+    readonly details = new Details(true),
   ) {
     const { settings, zxid, nodes, since, isEnsemble = false } = initial
     this.times = new UnknownTimes(!isEnsemble, since)
@@ -126,7 +135,7 @@ export class ParallelSpec {
     if (request.op === 'deleteContainer' && (reply === undefined || reply.err === ErrorCode.Unimplemented))
       return this.refuseByClosing(connection, xid, reply !== undefined)
     this.driver.step({ type: 'request', connection, xid, request, now: this.now() })
-    const { zxid = 0n, err } = reply ?? {}
+    const { zxid = 0n } = reply ?? {}
     const { session } = this.state.connections.get(connection)!
     if (isToBeGlobal(this.state, { session }))
       this.driver.step({ type: 'makeGlobal', session, isUnnumbered: true, now: this.now() })
@@ -136,8 +145,27 @@ export class ParallelSpec {
     if (this.initial.isEnsemble === true && zxid > 0n && zxid < this.state.zxid && !isWrite)
       return this.serveLagging(connection, request, zxid)
     this.hasFailedWrite ||= isWrite && reply !== undefined && hasFailed(reply)
-    if (zxid > 0n) this.adoptZxid(request, isWrite, zxid, err)
+    if (zxid > 0n) this.adoptZxid(request, isWrite, reply!)
+    const before = this.zxid
     this.driver.step({ type: 'serve', connection, now: this.now() })
+    if (zxid <= 0n && this.zxid > before) this.unknownZxids.add(formatHex(this.zxid))
+  }
+
+  /** Applies a `closeSession` of a target that is known not to answer it. */
+  closeSilently(connection: ConnectionId, xid: number): void {
+    this.isSilent = true
+    this.request(connection, xid, { op: 'closeSession' }, undefined)
+    this.isSilent = false
+  }
+
+  /** Whether a field differs only because the spec had to guess a write's zxid. */
+  fitsUnknownZxid({ path, found, due }: DifferingField): boolean {
+    return (
+      path.endsWith('zxid') &&
+      this.unknownZxids.has(due) &&
+      /^0x[\da-f]{1,15}$/.test(found) &&
+      BigInt(found) > BigInt(due)
+    )
   }
 
   /** Marks the time at which requests are sent, which a `sync` among them refers to. */
@@ -173,6 +201,7 @@ export class ParallelSpec {
   restart(): void {
     this.driver.step({ type: 'restart', isPartial: true, now: this.now() })
     this.expected.clear()
+    this.hasRestarted = true
   }
 
   /** The last write that a session's client was shown. */
@@ -209,32 +238,38 @@ export class ParallelSpec {
   }
 
   /** SERVICE-20, SERVICE-24, SERVICE-30: a reply contains the zxid of the last write; the reply to a write, its own. */
-  private adoptZxid(request: Asked, isWrite: boolean, zxid: Zxid, err: number = ErrorCode.Ok): void {
+  private adoptZxid(request: Asked, isWrite: boolean, reply: Reply): void {
+    const { zxid, err } = reply
     const min = isWrite ? this.state.zxid + 1n : this.state.zxid
-    if (zxid < min)
-      throw new DeviationError(
-        isWrite ? 'SERVICE-20' : 'SERVICE-24',
-        isWrite ? `zxid-reused ${err === ErrorCode.Ok ? 'write' : 'error'}` : 'stale-read',
-        `the reply to ${request.op} has zxid ${formatHex(zxid)}, after a reply with ${formatHex(this.state.zxid)}`,
-        [`a zxid of ${formatHex(min)} or more`],
-        isWrite
-          ? `a ${err === ErrorCode.Ok ? '' : 'failed '}write has no zxid of its own`
-          : 'a read returns older data than an earlier reply',
-      )
-    this.driver.skipTo(isWrite ? zxid - 1n : zxid)
+    if (zxid >= min) return this.driver.skipTo(isWrite ? zxid - 1n : zxid)
+    const error = new DeviationError(
+      isWrite ? 'SERVICE-20' : 'SERVICE-24',
+      isWrite ? `zxid-reused ${err === ErrorCode.Ok ? 'write' : 'error'}` : 'stale-read',
+      `the reply to ${request.op} has zxid ${formatHex(zxid)}, after a reply with ${formatHex(this.state.zxid)}`,
+      [`a zxid of ${formatHex(min)} or more`],
+      isWrite
+        ? `a ${err === ErrorCode.Ok ? '' : 'failed '}write has no zxid of its own`
+        : 'a read returns older data than an earlier reply',
+    )
+    if (zxid < this.zxid || !hasFailed(reply)) throw error
+    // The write has changed nothing, so the spec can use the last zxid again.
+    this.details.note(error)
+    this.driver.state = { ...this.state, zxid: zxid - 1n }
   }
 
   /** The target's own deletions are writes too. Only the parent's Stat shows their zxids (TREE-50). */
   private adoptDeletion(pzxid: Zxid, rule: string, when: string): void {
-    if (pzxid <= this.state.zxid)
-      throw new DeviationError(
-        rule,
-        'pzxid-not-updated',
-        `a znode was deleted, but its parent's pzxid is ${formatHex(pzxid)}, after a reply with ${formatHex(this.state.zxid)}`,
-        [`the zxid of its deletion, ${formatHex(this.state.zxid + 1n)} or more`],
-        `deleting a znode ${when} does not update its parent's pzxid`,
-      )
-    this.driver.skipTo(pzxid - 1n)
+    if (pzxid > this.state.zxid) return this.driver.skipTo(pzxid - 1n)
+    const error = new DeviationError(
+      rule,
+      'pzxid-not-updated',
+      `a znode was deleted, but its parent's pzxid is ${formatHex(pzxid)}, after a reply with ${formatHex(this.state.zxid)}`,
+      [`the zxid of its deletion, ${formatHex(this.state.zxid + 1n)} or more`],
+      `deleting a znode ${when} does not update its parent's pzxid`,
+    )
+    const { code, cause } = wrongPzxid()
+    this.details.note(new DeviationError(rule, code, error.message, error.allowed, cause), error)
+    this.unknownZxids.add(formatHex(this.zxid + 1n))
   }
 
   /** SERVICE-25: a read on a server that may lag behind, but not behind what its client has seen, nor behind a `sync`. */
@@ -272,7 +307,8 @@ export class ParallelSpec {
   }
 
   private expect(step: TakenStep, before: Service, event: ServiceEvent): void {
-    const { outputs, rules } = step
+    const { rules } = step
+    const outputs = this.isSilent ? step.outputs.filter(({ type }) => type !== 'reply') : step.outputs
     this.coverage?.record(step)
     this.expected.add(outputs, rules, endsSession(before, event))
     if (event.type !== 'serve') return
@@ -288,5 +324,5 @@ export class ParallelSpec {
   }
 }
 
-const hasFailed = ({ err, result }: Reply): boolean =>
+export const hasFailed = ({ err, result }: Reply): boolean =>
   err !== ErrorCode.Ok || (result?.op === 'multi' && result.results.some(({ op }) => op === 'error'))

@@ -5,8 +5,12 @@ import { statOf } from '../../../../spec/tree/stat.js'
 import type { Settings, Tree, Znode } from '../../../../spec/tree/tree-types.js'
 import { isSame } from '../../../compare/traces/compare-outputs.js'
 import { formatValue } from '../../../compare/traces/format-event.js'
-import { DeviationError } from './deviation.js'
-import type { UnknownTimes } from './unknown-times.js'
+import { DeviationError, generalRuleOf } from './deviation.js'
+import { differences } from '../../../compare/traces/differing-fields.js'
+import type { ParallelSpec } from './parallel-spec.js'
+import { wrongTimes } from './unknown-times.js'
+import { isZnodeDetail } from './wrong-details.js'
+import { wrongField } from './wrong-output.js'
 import { differingKeys, masked } from './failure-code.js'
 
 export interface ReadZnode {
@@ -50,10 +54,14 @@ export function requireEqual(surveys: readonly Subtree[]): Subtree {
 }
 
 /**
- * Compares the target's tree with the expected one. Throws {@link DeviationError}.
+ * Compares the target's tree with the spec's. Throws {@link DeviationError} unless only details differ.
  * @param rule the violated rule if they differ
  */
-export function compareSubtrees(rule: string, wanted: Subtree, found: Subtree, times: UnknownTimes): void {
+export function compareSubtrees(rule: string, root: string, found: Subtree, spec: ParallelSpec): void {
+  const { times } = spec
+  const wanted = spec.subtree(root)
+  const hasSamePaths = wanted.size === found.size && [...wanted.keys()].every((path) => found.has(path))
+  const details: (readonly [DeviationError, DeviationError])[] = []
   for (const [path, { data, stat }] of wanted) {
     const there = found.get(path)
     if (there === undefined)
@@ -65,21 +73,29 @@ export function compareSubtrees(rule: string, wanted: Subtree, found: Subtree, t
         'a znode is missing',
       )
     const wrong = times.learn(stat, there.stat)
-    if (wrong !== undefined)
-      throw new DeviationError(
-        'SERVICE-22',
-        `wrong-time ${masked(path)} ${wrong.code}`,
-        `${path}: ${wrong.why}`,
-      )
+    if (wrong !== undefined) {
+      const why = `${path}: ${wrong.why}`
+      details.push([
+        wrongTimes(why),
+        new DeviationError('SERVICE-22', `wrong-time ${masked(path)} ${wrong.code}`, why),
+      ])
+    }
     const due = { data, stat: times.inTargetsTime(stat) }
-    if (!isSame(due, there))
-      throw new DeviationError(
+    for (const field of differences(there, due, '').filter((each) => !spec.fitsUnknownZxid(each))) {
+      const [why, allowed] = [`${path} is ${formatValue(there)}`, [formatValue(due)]]
+      const differs = new DeviationError(
         rule,
         'znode-differs',
-        `${path} is ${formatValue(there)}`,
-        [formatValue(due)],
+        why,
+        allowed,
         'a znode differs from what was written',
       )
+      if (!isZnodeDetail(field) || (!hasSamePaths && field.path === 'stat.numChildren')) throw differs
+      const mistake = wrongField('reply', 'getData', [field], 'TREE-70')
+      // A field that a restart has changed violates the case's own rule.
+      const violated = spec.hasRestarted ? rule : generalRuleOf(mistake)
+      details.push([new DeviationError(violated, mistake.code, why, allowed, mistake.cause), differs])
+    }
   }
   for (const path of found.keys())
     if (!wanted.has(path))
@@ -90,4 +106,5 @@ export function compareSubtrees(rule: string, wanted: Subtree, found: Subtree, t
         ['no such znode'],
         'a znode exists that no client created',
       )
+  for (const each of details) spec.details.note(...each)
 }

@@ -3,6 +3,7 @@
  * Stats must agree.
  */
 import { isRecord } from '../../../compare/traces/differing-fields.js'
+import { DeviationError } from './deviation.js'
 
 /** Later than any clock. */
 const first = 1e15
@@ -62,11 +63,12 @@ export class UnknownTimes {
   /** Learns the target's times that the spec didn't know yet. Returns what is wrong with one, if anything. */
   learn(expected: unknown, actual: unknown): WrongTime | undefined {
     if (!isRecord(expected) || !isRecord(actual)) return undefined
+    let firstWrong: WrongTime | undefined
     for (const [key, value] of Object.entries(expected)) {
       const other = actual[key]
       if (!isTime(key)) {
         const wrong = this.learn(value, other)
-        if (wrong !== undefined) return wrong
+        firstWrong ??= wrong
       } else if (
         (value as number) >= first &&
         !this.known.has(value as number) &&
@@ -74,10 +76,11 @@ export class UnknownTimes {
       ) {
         this.known.set(value as number, other)
         const wrong = this.validate(other, this.places.get(value as number)!)
-        if (wrong !== undefined) return { code: `${key} ${wrong.code}`, why: `${key} ${other} ${wrong.why}` }
+        if (wrong !== undefined)
+          firstWrong ??= { code: `${key} ${wrong.code}`, why: `${key} ${other} ${wrong.why}` }
       }
     }
-    return undefined
+    return firstWrong
   }
 
   private validate(actual: number, { from, to }: Period): WrongTime | undefined {
@@ -114,3 +117,6 @@ export class UnknownTimes {
 export const withAnyTime = (text: string): string => text.replaceAll(/"([cm]time)":1\d{15}\b/g, '"$1":"any"')
 
 const isTime = (key: string): boolean => key === 'ctime' || key === 'mtime'
+
+export const wrongTimes = (why: string): DeviationError =>
+  new DeviationError('SERVICE-22', 'wrong-times', why, [], 'the times in a Stat are wrong')

@@ -17,10 +17,13 @@ import {
   unreadable,
   wrongField,
 } from './wrong-output.js'
+import type { DifferingField } from '../../../compare/traces/differing-fields.js'
+import { isZnodeDetail } from './wrong-details.js'
 
 /**
  * Names the mistake in an unexpected output.
  * @param later the client's outputs after it
+ * @param field the wrong field to name; by default the gravest
  */
 export function unexpectedOutput(
   spec: ParallelSpec,
@@ -28,6 +31,7 @@ export function unexpectedOutput(
   output: ServiceOutput,
   head: ExpectedOutput | undefined,
   later: readonly ServiceOutput[],
+  field?: DifferingField,
 ): DeviationError {
   const { expected } = spec
   const found = head && expected.mismatch(head, output)
@@ -69,9 +73,13 @@ export function unexpectedOutput(
       cause: 'a valid handshake is refused',
     })
   const op = operationOf(from, head.output)
+  // A detail may be waived, so it must not stand for another field.
+  const fields = field
+    ? [field]
+    : (found.fields ?? []).toSorted((a, b) => Number(isZnodeDetail(a)) - Number(isZnodeDetail(b)))
   const mistake =
     output.type === head.output.type
-      ? wrongField(isRefusal(head.output) ? 'refused' : output.type, op, found.fields ?? [], found.rule)
+      ? wrongField(isRefusal(head.output) ? 'refused' : output.type, op, fields, found.rule)
       : {
           rule: found.rule,
           code: `wrong-output ${op} ${output.type} ${head.output.type}`,
@@ -140,7 +148,7 @@ function nameOf({ type }: ServiceOutput, op: string): string {
 }
 
 /** The same change; other fields may differ. */
-const isSameEvent = (one: ServiceOutput, other: ServiceOutput | undefined): boolean =>
+export const isSameEvent = (one: ServiceOutput, other: ServiceOutput | undefined): boolean =>
   one.type === 'notification' &&
   other?.type === 'notification' &&
   isSame({ ...one.notification.event, state: 0 }, { ...other.notification.event, state: 0 })

@@ -73,6 +73,10 @@ export function wrongField(
   return { rule: decided, ...of(op, `the reply to ${name}`) }
 }
 
+/** A wrong pzxid that the suite has read itself. */
+export const wrongPzxid = (): Mistake =>
+  wrongField('reply', 'exists', [{ path: 'stat.pzxid', found: 'another', due: 'a zxid' }], 'TREE-20')
+
 /** A reply to a later request, or to a ping, instead of the expected one. */
 export const overtaking = (op: string): Mistake => ({
   rule: 'SERVICE-12',
@@ -115,7 +119,7 @@ const ofHandshake: ReadonlyMap<string, string> = new Map([
 ])
 
 /** Fields with the same meaning in all replies. The rule of the request is about the others. */
-const ofStat: ReadonlyMap<string, string> = new Map([
+export const ofStat: ReadonlyMap<string, string> = new Map([
   ['czxid', 'TREE-20'],
   ['ctime', 'TREE-20'],
   ['pzxid', 'TREE-20'],

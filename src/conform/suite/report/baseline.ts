@@ -4,8 +4,10 @@ import { titlesOf } from '../earlier-titles.js'
 import {
   type Choice,
   choicesOf,
+  findingsOf,
   interrupted,
   isGenerated,
+  joinFindings,
   type Result,
   type Suite,
   suites,
@@ -16,6 +18,9 @@ import { type BehavioursBySuite, changedBehaviours } from './behaviours.js'
 import { KnownFailures } from './known-failures.js'
 import { isLaterSkip } from './later-skips.js'
 import { ascii, type Failure, isSameText, isSameWay } from './way-of-failing.js'
+import { notReached } from '../oracle/deviation.js'
+import { faultFile } from '../target/try-operations.js'
+import { noResumption } from '../target/try-sessions.js'
 
 /** A case in an earlier report. */
 export interface EarlierResult {
@@ -23,6 +28,8 @@ export interface EarlierResult {
   readonly name: string
   readonly outcome: Result['outcome']
   readonly failure: Failure | undefined
+  /** Undefined if its release ended each case at the first failure. */
+  readonly further?: readonly Failure[] | undefined
   /** Reports of earlier releases have only the choices of the whole run. */
   readonly choices: readonly Choice[]
   /** Its report has neither behaviours nor codes, so it is older than the skips of `later-skips.ts`. */
@@ -48,7 +55,7 @@ export class Baseline {
   constructor(private readonly runs: readonly EarlierRun[]) {
     this.choices = runs.flatMap(({ choices }) => choices)
     const all = runs.flatMap(({ results }) => results)
-    this.known = new KnownFailures(all.flatMap(({ failure }) => failure ?? []))
+    this.known = new KnownFailures(all.flatMap(failuresOf))
     for (const each of all) {
       const key = keyOf(each.suite, titleOf(each.name))
       if (!this.cases.has(key)) this.cases.set(key, [])
@@ -62,10 +69,18 @@ export class Baseline {
     return results.map((result) => {
       const earlier = this.findEarlier(result)
       const isNew = earlier.every(({ outcome }) => outcome === 'skipped')
-      const found = this.known.explain(result, isNew) ? known : compareOutcomes(result, earlier)
-      const isWaived = found?.standing === 'worse' && waiverOf(result, waivers) !== undefined
-      const baseline = this.compareChoices(result, earlier, made, waivers) ?? (isWaived ? undefined : found)
-      return baseline === undefined ? result : { ...result, baseline }
+      const hasEndedEarly = earlier.length > 0 && earlier.every(({ failure, further }) => failure && !further)
+      let isBeyond = false
+      const compareOne = (each: Result): Result => {
+        const usual = this.known.explain(each, isNew) ? known : compareOutcomes(each, earlier)
+        const found =
+          isBeyond && usual !== known ? added('the baseline ended this case at an earlier failure') : usual
+        isBeyond ||= hasEndedEarly && usual === known
+        const isWaived = found?.standing === 'worse' && waiverOf(each, waivers) !== undefined
+        const baseline = this.compareChoices(each, earlier, made, waivers) ?? (isWaived ? undefined : found)
+        return baseline === undefined ? each : { ...each, baseline }
+      }
+      return joinFindings(findingsOf(result).map(compareOne))
     })
   }
 
@@ -94,7 +109,9 @@ export class Baseline {
     const lists = keysOf(result).map((key) => this.cases.get(key) ?? [])
     const same =
       result.case.isGenerated === true ? lists[0]!.filter(({ name }) => name === result.case.name) : []
-    return same.length > 0 ? same : lists.flat()
+    return same.length > 0 || (result.case.combination !== undefined && !isSeeded(result))
+      ? same
+      : lists.flat()
   }
 
   /** @param made the choices of the whole run, because timing may move a choice to another case */
@@ -120,7 +137,7 @@ export class Baseline {
 function compareOutcomes(result: Result, earlier: readonly EarlierResult[]): Comparison {
   const { outcome, why, case: of } = result
   const executed = earlier.filter((each) => each.outcome !== 'skipped')
-  const failures = earlier.flatMap(({ failure }) => failure ?? [])
+  const failures = earlier.flatMap(failuresOf)
   if (outcome === 'skipped') {
     const wasAlwaysExecuted = executed.length > 0 && executed.length === earlier.length
     // A client that passed has not used the freedom for which it is skipped now.
@@ -131,13 +148,17 @@ function compareOutcomes(result: Result, earlier: readonly EarlierResult[]): Com
       )
     // A combination's name says all that it does. Other generated cases differ from run to run.
     const isSameCase = of.combination === undefined ? !isGenerated(of.name) : executed[0]?.name === of.name
-    const isLost = wasAlwaysExecuted && !isBySuite && why !== interrupted && isSameCase
+    const hasFailedForIt = why === notReached(noResumption) && failures.length > 0
+    const isLost = wasAlwaysExecuted && !hasFailedForIt && !isBySuite && why !== interrupted && isSameCase
     return isLost ? worse(`played in the baseline, and skipped now: ${why!}`) : undefined
   }
+  // A report has an operation's trial only if it fails, and a search by seed is meant to find something new.
+  if (earlier.length === 0 && of.file !== faultFile && !isSeeded(result))
+    return added('the baseline lacks this case')
   if (executed.length === 0) return { standing: 'new', text: 'the baseline has not played this case' }
   const failure = failureOf(result)
   if (failure === undefined)
-    return failures.length === executed.length && !hasRace(of)
+    return executed.every((each) => each.outcome === 'broken') && !hasRace(of)
       ? { standing: 'better', text: 'failed in the baseline' }
       : undefined
   // A step that the case no longer has can't be compared.
@@ -168,6 +189,12 @@ export function failureOf({ case: { steps }, deviation }: Result): Failure | und
 export const formatStep = ({ text }: Step): string => text.map((line) => line.trim()).join('; ')
 
 const known: Comparison = { standing: 'known', text: 'fails as in the baseline' }
+
+const added = (text: string): Comparison => ({ standing: 'added', text })
+
+const isSeeded = ({ case: { name } }: Result): boolean => isGenerated(name) && / of seed \d/.test(name)
+
+const failuresOf = ({ failure, further = [] }: EarlierResult) => (failure ? [failure, ...further] : [])
 
 const worse = (text: string): Comparison => ({ standing: 'worse', text })
 

@@ -92,7 +92,11 @@ function parseResult(entry: Fields, at: number): EarlierResult {
     throw new UnusableBaseline(
       `is damaged: result ${at + 1} lacks its name, suite, outcome or rule; ${expected}`,
     )
-  return { suite, name, outcome, failure, choices: parseChoices(entry['choices']) }
+  const further =
+    'further' in entry
+      ? listOf(entry['further']).flatMap((each) => parseFailure(fieldsOf(each)) ?? [])
+      : undefined
+  return { suite, name, outcome, failure, further, choices: parseChoices(entry['choices']) }
 }
 
 function parseFailure({ rule, code, why, allowed, cause, step }: Fields): Failure | undefined {

@@ -7,7 +7,7 @@ import { groupBy } from '../../../base/collections/group-by.js'
 import { picturesOfRules, type RulePicture } from '../io/rule-pictures.js'
 import { levelOf } from '../oracle/clauses.js'
 import type { Result } from '../result.js'
-import { failsRun, suggestWaiver } from '../verdict.js'
+import { failsRun } from '../verdict.js'
 import { escapeMarkup as text } from './escape-markup.js'
 import {
   countFailures,
@@ -21,6 +21,7 @@ import { formatShare } from './pair-coverage.js'
 import { findProblems, type Problem, type Standing, suitesOf } from './problems.js'
 import { exitCodeOf, otherChanges, type Report } from './report.js'
 import { formatVariant } from './variant-summary.js'
+import { suggestWaivers } from '../suggest-waivers.js'
 
 const style = `
 :root{color-scheme:light dark;--line:#8886;--bad:#b3261e;--good:#1a7f37;--warn:#8a5a00;--soft:#8882}
@@ -62,7 +63,7 @@ export function htmlReport(report: Report): string {
     ...of('failing').map((each, at) => formatCard(each, `problem-${at + 1}`)),
     ...[...otherChanges(results)].map(([change, own]) => formatChange(change, own)),
     '<h2>Details</h2>',
-    ...folded('tolerated', 'Deviations from a SHOULD'),
+    ...folded('tolerated', 'Deviations from a SHOULD, or in new cases'),
     ...folded('known', 'Known from the baseline'),
     ...folded('waived', 'Waived'),
     ...(report.pairs ?? []).flatMap((each) =>
@@ -177,7 +178,6 @@ const formatOthers = (results: readonly Result[]): readonly string[] =>
 function formatCause({ example, results, waived, isExcused }: Cause): readonly string[] {
   const { case: of, deviation, transcript, baseline } = example
   const { rule, why, allowed } = deviation!
-  const waiver = isExcused ? undefined : suggestWaiver(example)
   const rows = Object.entries({
     Case: formatName(example),
     Found: why,
@@ -186,7 +186,7 @@ function formatCause({ example, results, waived, isExcused }: Cause): readonly s
     Known: of.source,
     Waived: waived,
     Before: baseline?.text,
-    'To waive': waiver && `${waiver}: REASON`,
+    'To waive': isExcused ? undefined : suggestWaivers(results).join('\n'),
   }).flatMap(([name, value]) => (value ? [`<dt>${text(name)}</dt><dd>${text(value)}</dd>`] : []))
   const block = (lines: readonly string[]) =>
     lines.length === 0 ? [] : [`<pre>${text(lines.join('\n'))}</pre>`]

@@ -1,7 +1,7 @@
 /** The report as JSON: one object, its results in the order of the cases. */
 import { causesOf } from '../causes.js'
 import { levelOf } from '../oracle/clauses.js'
-import { choicesOf } from '../result.js'
+import { choicesOf, findingsOf } from '../result.js'
 import { unmatchedWaivers, unusedWaivers, waiverOf } from '../verdict.js'
 import { failureOf } from './baseline.js'
 import { findProblems } from './problems.js'
@@ -82,6 +82,14 @@ export function jsonReport({
               level: levelOf(result),
               waived: waiverOf(result, waivers),
               transcript,
+              further: findingsOf(result)
+                .slice(1)
+                .map((each) => ({
+                  ...failureOf(each),
+                  level: levelOf(each),
+                  waived: waiverOf(each, waivers),
+                  baseline: each.baseline,
+                })),
             }),
       }
     }),

@@ -28,7 +28,8 @@ export function findNotTested(results: readonly Result[]): NotTested {
   const tested = new Set(
     outcome.flatMap(({ case: of, deviation, decided }) => [
       ...of.rules,
-      ...(deviation ? [deviation.rule] : decided),
+      ...(deviation ? [deviation.rule] : []),
+      ...(deviation === undefined || deviation.isDetail === true ? decided : []),
     ]),
   )
   const isOfClient = results.some(({ suite }) => suite === 'client')

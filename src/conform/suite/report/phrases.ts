@@ -21,7 +21,7 @@ export function formatReason({ results }: Report, problems: readonly Problem[]):
 
 export const standingNames: Readonly<Record<Standing, string>> = {
   failing: 'failed',
-  tolerated: 'deviating from a SHOULD',
+  tolerated: 'new or deviating from a SHOULD',
   known: 'as in the baseline',
   waived: 'waived',
 }

@@ -6,13 +6,14 @@ import { indentedText } from '../../../base/io/read-rules.js'
 import { type Cause, causesOf } from '../causes.js'
 import { levelOf } from '../oracle/clauses.js'
 import { choicesOf, type Result } from '../result.js'
-import { isWorse, suggestWaiver, unmatchedWaivers, unusedWaivers } from '../verdict.js'
+import { isWorse, unmatchedWaivers, unusedWaivers } from '../verdict.js'
 import type { NotTested } from './not-tested.js'
 import { countOutages, formatOutage, formatReason, shortenSubject } from './phrases.js'
 import { formatShare } from './pair-coverage.js'
 import { findProblems, type Problem, suitesOf } from './problems.js'
 import { exitCodeOf, otherChanges, type Report } from './report.js'
 import { formatVariant } from './variant-summary.js'
+import { suggestWaivers } from '../suggest-waivers.js'
 
 /** Lines of a rule's text. */
 const ruleLines = 6
@@ -114,6 +115,7 @@ function baselineLines({ results, absent = 0 }: Report): readonly string[] {
       'failed in the baseline and passed now: renew the baseline, or it accepts a relapse',
     ),
     ...counted(count('new'), 'judged without the baseline, for lack of an earlier result'),
+    ...counted(count('added'), 'new since the baseline: renew it, or their failures never fail a run'),
     ...counted(absent, 'of the baseline not in this run'),
   ]
 }
@@ -150,7 +152,7 @@ function formatProblem({ standing, main, related, suites }: Problem, layout: Lay
   const { name, file, source } = example.case
   const { why, allowed, line } = example.deviation!
   const label = !isExcused ? levelOf(example).toUpperCase() : waived === undefined ? 'KNOWN' : 'WAIVED'
-  const waiver = isExcused ? undefined : suggestWaiver(example)
+  const waivers = isExcused ? [] : suggestWaivers([main, ...related].flatMap((each) => each.results))
   const isOne = results.length === 1
   const ended = new Set(unreached)
   const others = results.filter((each) => each.case.name !== name && !ended.has(each))
@@ -173,7 +175,7 @@ function formatProblem({ standing, main, related, suites }: Problem, layout: Lay
     ...(source === undefined ? [] : [`  known    ${source}`]),
     ...(waived === undefined ? [] : [`  waived   ${waived}`]),
     ...(example.baseline === undefined ? [] : [`  before   ${example.baseline.text}`]),
-    ...(waiver === undefined ? [] : [`  to waive ${waiver}: REASON`]),
+    ...waivers.map((each) => `  to waive ${each}`),
     ...labelled('suites', namesSuites ? [suites.join(', ')] : []),
     ...labelled('related', limited(symptoms, maxRelated)),
     ...listed('also in', others),

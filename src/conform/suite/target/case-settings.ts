@@ -25,6 +25,7 @@ export const linesFor = (each: Case, options: VisitOptions): readonly string[] =
   ...(each.combination?.route.isLocal === true ? localSessions : []),
   ...(each.combination?.origin === 'DIFF' ? alwaysDiff : []),
   ...(each.combination?.origin === 'SNAP' ? alwaysSnap : []),
+  ...(each.combination?.settings.lines ?? []),
 ]
 
 export const configuredFor = (each: Case, options: VisitOptions): Configured => ({

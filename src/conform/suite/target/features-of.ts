@@ -36,12 +36,33 @@ export function featuresOf({ steps, exchange, crashes, files }: Case): ReadonlyS
     for (const text of crashes.writes('a', 1))
       for (const feature of featuresOfRequest(parseRequest(text))) found.add(feature)
     // The suite reads all znodes after a crash.
-    for (const feature of ['getData', 'getChildren', 'closeSession'] as const) found.add(feature)
+    for (const feature of ['getData', 'getChildren', 'closeSession', 'resumption'] as const)
+      found.add(feature)
   }
   if (steps.some(({ text }) => text.some((line) => line.includes(`${quotas}/`)))) found.add('quotas')
   for (const { commands } of steps)
     for (const command of commands) for (const feature of featuresOfCommand(command)) found.add(feature)
+  if (resumesSession(steps)) found.add('resumption')
   return found
+}
+
+/** Whether a client asks for a session that has not ended. */
+function resumesSession(steps: Case['steps']): boolean {
+  const isAlive = new Map<string, boolean>()
+  for (const command of steps.flatMap(({ commands }) => commands)) {
+    if (!('client' in command)) continue
+    const { client } = command
+    if (command.type === 'connect') {
+      if (command.session === undefined) isAlive.set(client, true)
+      else if (isAlive.get(command.session) === true) return true
+    } else if (
+      command.type === 'expire' ||
+      (command.type === 'request' && command.request.op === 'closeSession')
+    )
+      isAlive.set(client, false)
+    else if (!isAlive.has(client)) isAlive.set(client, true)
+  }
+  return false
 }
 
 function featuresOfCommand(command: CaseCommand): readonly Feature[] {

@@ -16,6 +16,7 @@ import { detectBehaviour, notifiesOfUnreadable, behaviourOf, refusesCheck } from
 import { withLimit } from '../with-limit.js'
 import { type Address, type Feature, openTo, type Target } from './target.js'
 import type { Tried } from './try-operations.js'
+import { executesClose } from './try-sessions.js'
 
 /** What is already known about a target. */
 interface Probed {
@@ -70,8 +71,12 @@ export async function probe(
     ...ways,
   }
   const faulty = new Map([...tried.faults].map(([name, { deviation }]) => [name, deviation!.cause!]))
+  const closesSilently =
+    tried.faults.get('closeSession')?.deviation?.rule === 'SERVICE-12' &&
+    !isMissing('create', 'ephemerals') &&
+    (await askOrDefault(false, () => executesClose(address, root, replyTimeout)))
   const known = { address, addresses, settings, keepsWatchesByMode: ways.keepsWatchesByMode, connections }
-  return { ...known, clientAddress: clientAddress ?? '127.0.0.1', missing, faulty }
+  return { ...known, clientAddress: clientAddress ?? '127.0.0.1', missing, faulty, closesSilently }
 }
 
 /** SERVICE-36: any other answer comes from an ensemble whose members can change. */

@@ -15,7 +15,11 @@ export function findSkipReason(each: Case, target: Target, options: VisitOptions
   const lacking = needed.filter((feature) => missing.has(feature))
   const servers = serversOf(each)
   if (lacking.length > 0) return `the server does not offer ${lacking.join(', ')}`
-  const [fault] = needed.flatMap((feature) => faulty.get(feature) ?? [])
+  const needsReply =
+    target.closesSilently !== true || each.steps.length === 0 || each.rules.includes('SESSION-62')
+  const [fault] = needed
+    .filter((feature) => feature !== 'closeSession' || needsReply)
+    .flatMap((feature) => faulty.get(feature) ?? [])
   if (fault !== undefined) return notReached(fault)
   if (servers > addresses.length)
     return `an ensemble of ${servers} servers is needed (name all servers, or use --launch with --servers ${servers})`

@@ -43,6 +43,7 @@ export const features = {
   sequential: '',
   acls: '',
   quotas: '',
+  resumption: '',
 } as const
 
 /** An optional feature of a server. The suite skips cases that need a missing one. */
@@ -63,6 +64,8 @@ export interface Target {
   readonly missing: ReadonlySet<Feature>
   /** Operations that are missing or faulty. */
   readonly faulty: ReadonlyMap<Feature, string>
+  /** Its only fault in `closeSession` is the missing reply. */
+  readonly closesSilently?: boolean
   /** How many connections it accepts from this machine, as far as the suite has tried. */
   readonly connections: number
 }

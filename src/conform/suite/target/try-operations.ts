@@ -15,6 +15,7 @@ import { type Address, type Feature, features } from './target.js'
 import { withLimit } from '../with-limit.js'
 import type { Failure } from './target-servers.js'
 import { codeOf } from '../oracle/failure-code.js'
+import { tryResumption } from './try-sessions.js'
 
 const data = new Uint8Array()
 const watches = { relativeZxid: 0n, dataWatches: [], existWatches: [], childWatches: [] }
@@ -123,7 +124,12 @@ export async function tryOperations(outages: Outages, options: TryOptions): Prom
   // A server that has ended can't answer; that is no fault of the next operation.
   if (outages.lost !== undefined)
     for (const feature of [...failures.keys()].slice(1)) failures.delete(feature)
-  return { missing, faults: faultsOf(failures, replies.size === 0), replies }
+  const faults = new Map(faultsOf(failures, replies.size === 0))
+  if (replies.size > 0 && outages.lost === undefined && !missing.has('resumption')) {
+    const fault = await tryResumption(options.address, options.replyTimeout).catch(refusalOf)
+    if (fault !== undefined && !(fault instanceof NoAnswer)) faults.set('resumption', fault)
+  }
+  return { missing, faults, replies }
 }
 
 /** Cases with `sasl` are for servers without a mechanism: the others want credentials. */
@@ -178,11 +184,12 @@ function refusalOf(error: unknown): NoAnswer {
   throw error
 }
 
+export const faultFile = 'src/conform/suite/target/try-operations.ts'
+
 /** A faulty operation as the result of a case. */
 function faultOf(feature: Feature, { rule, code, message }: NoAnswer, cause: string): Result {
   const [op = ''] = features[feature].split(', ')
-  const file = 'src/conform/suite/target/try-operations.ts'
-  const of = headingOf({ name: `${rule}: ${op} is answered`, rules: [rule], file })
+  const of = headingOf({ name: `${rule}: ${op} is answered`, rules: [rule], file: faultFile })
   const allowed = [`a reply (--without ${feature} skips the cases that need it)`]
   const deviation = { rule, code, why: message, allowed, line: undefined, cause }
   return { case: of, outcome: 'broken', deviation, transcript: [`> a: ${op}`], decided: [], seconds: 0 }

@@ -1,0 +1,54 @@
+/** The values at the edges of what is legal: the longest frames, extreme settings, and the last writes of a session. */
+
+/** WIRE-16 */
+export const sizes = [
+  { name: 'none', option: '' },
+  { name: 'longest frame', option: ' frame=max' },
+  { name: 'one byte less', option: ' frame=max-1' },
+]
+
+const maxInt = 2 ** 31 - 1
+
+/** Lines of zoo.cfg. None of them changes an answer. */
+export const settings: readonly { readonly name: string; readonly lines: readonly string[] }[] = [
+  { name: 'none', lines: [] },
+  { name: 'smallest logs', lines: ['snapCount=2', 'preAllocSize=1'] },
+  {
+    name: 'smallest queues',
+    lines: ['globalOutstandingLimit=1', 'maxBatchSize=1', 'maxResponseCacheSize=1'],
+  },
+  {
+    name: 'largest counts',
+    lines: ['snapCount', 'globalOutstandingLimit', 'maxBatchSize'].map((key) => `${key}=${maxInt}`),
+  },
+  // Apache then commits nothing while a pipeline is still arriving.
+  { name: 'delayed fsync', lines: ['flushDelay=60'] },
+]
+
+const [persistent, ephemeral, setData, deletion] = [
+  'create /z',
+  'create /z mode=ephemeral',
+  'setData /z data=last',
+  'delete /z',
+]
+
+const closing = (name: string, committed: readonly string[], ...pending: readonly string[]) => ({
+  name,
+  committed,
+  pending,
+})
+
+/** SESSION-60: the writes that are pending with their session's `closeSession`. They decide whether `/z` goes with the session. */
+export const closings = [
+  closing('none', []),
+  closing('ephemeral to persistent', [ephemeral], deletion, persistent),
+  closing('ephemeral to persistent in a multi', [ephemeral], setData, `multi ${deletion}; ${persistent}`),
+  closing('ephemeral to ephemeral', [ephemeral], deletion, ephemeral),
+  closing('persistent to ephemeral', [persistent], deletion, ephemeral),
+  closing('ephemeral deleted', [ephemeral], setData, deletion),
+  closing('deletion rolled back', [ephemeral], setData, `multi ${deletion}; delete /none`),
+  closing('new ephemeral deleted', [], ephemeral, deletion),
+  closing('new ephemeral changed', [], ephemeral, setData),
+  closing('new ephemeral to persistent', [], ephemeral, deletion, persistent),
+  closing('new persistent changed', [], persistent, setData),
+]

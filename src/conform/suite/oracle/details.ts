@@ -1,0 +1,36 @@
+/** Collects a case's wrong details. A detail doesn't change what later requests do, so the case continues. */
+import { type Deviation, type DeviationError, wayOf, withSymptoms } from './deviation.js'
+
+export interface Detail {
+  readonly deviation: Deviation
+  /** The length of the transcript when it was found. */
+  readonly lines: number
+}
+
+export class Details {
+  /** The first of each kind. */
+  readonly found: Detail[] = []
+  private line: number | undefined
+  private transcript: readonly string[] = []
+
+  /** @param endsCase whether {@link note} throws, as for a destructive case, which must not go on after any surprise */
+  constructor(private readonly endsCase: boolean) {}
+
+  beginStep(line: number | undefined, transcript: readonly string[]): void {
+    this.line = line
+    this.transcript = transcript
+  }
+
+  note(error: DeviationError, ...symptoms: readonly DeviationError[]): void {
+    if (this.endsCase) throw error
+    if (this.found.some(({ deviation }) => wayOf(deviation) === wayOf(error))) return
+    const deviation = { ...withSymptoms([error, ...symptoms], this.line), isDetail: true }
+    this.found.push({ deviation, lines: this.transcript.length })
+  }
+
+  /** Forgets those of the current step, because a graver deviation may have caused them. */
+  dropStep(): void {
+    const first = this.found.findIndex(({ deviation }) => deviation.line === this.line)
+    if (first !== -1) this.found.length = first
+  }
+}

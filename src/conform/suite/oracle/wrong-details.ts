@@ -1,0 +1,58 @@
+/** Decides whether an output differs from the expected one only in details. */
+import { next } from '../../../../spec/service/serve-requests.js'
+import type { ServiceOutput } from '../../../../spec/service/service-events.js'
+import { type DifferingField, differingFields } from '../../../compare/traces/differing-fields.js'
+import { formatError } from '../../../compare/traces/format-event.js'
+import type { ParallelSpec } from './parallel-spec.js'
+
+/** A field of a Stat, or null for empty data. */
+export const isZnodeDetail = ({ path, found, due }: DifferingField): boolean =>
+  /(^|\.)stat\.\w+$/.test(path) || (/(^|\.)data$/.test(path) && [found, due].sort().join() === '"",null')
+
+/** The wrong fields; undefined unless all are details. @param due has the target's times */
+export function findWrongDetails(
+  spec: ParallelSpec,
+  output: ServiceOutput,
+  due: ServiceOutput,
+): readonly DifferingField[] | undefined {
+  if (output.type !== due.type) return undefined
+  const fields = differingFields(output, due).filter((each) => !spec.fitsUnknownZxid(each))
+  const isDetail = (field: DifferingField) => isInformative(field, due) || isOtherRefusal(field, spec)
+  return fields.every(isDetail) ? fields : undefined
+}
+
+function isInformative(field: DifferingField, due: ServiceOutput): boolean {
+  const { path } = field
+  switch (due.type) {
+    case 'connected':
+      // Only a refusal has a timeout of 0.
+      return path === 'timeOut' ? Number(field.found) > 0 && Number(field.due) > 0 : path !== 'sessionId'
+    case 'notification':
+      return path === 'zxid' || path === 'event.state'
+    case 'reply': {
+      const op = due.reply.result?.op
+      const isReport = op === 'sync' || op === 'whoAmI'
+      return path === 'zxid' || isZnodeDetail(field) || (isReport && path !== 'xid' && path !== 'err')
+    }
+    case 'closed':
+      return false
+  }
+}
+
+/** These leave open whether the request took effect, or end the connection. */
+const noRefusals = new Set([
+  ...['Ok', 'ConnectionLoss', 'OperationTimeout', 'RuntimeInconsistency'],
+  ...['SessionExpired', 'SessionMoved', 'Unimplemented', 'AuthFailed'],
+])
+
+/** The errors that `first-deviation.ts` may trace to a pending request. */
+const decidedBy: Readonly<Record<string, string>> = { NoAuth: 'setACL', NotEmpty: 'closeSession' }
+
+/** The request fails as it should, but with another error. */
+function isOtherRefusal({ path, found, due }: DifferingField, { served }: ParallelSpec): boolean {
+  if (!/(^|\.)err$/.test(path)) return false
+  const errors = path === 'err' ? [found, due] : [found, due].map((each) => formatError(Number(each) || 0))
+  const isPending = (op: string | undefined) =>
+    served.slice(0, -1).some(({ before, connection }) => next(before, connection)!.request.op === op)
+  return errors.every((each) => !noRefusals.has(each) && !isPending(decidedBy[each]))
+}

@@ -1,0 +1,118 @@
+/** Sends the requests of one step, and applies them to the spec in the order in which the target has served them. */
+import type { Reply } from '../../../spec/vocabulary/index.js'
+import type { Asked } from '../../../spec/service/service-events.js'
+import { isWriteRequest } from '../../../spec/service/serve-requests.js'
+import type { CaseClient } from './case-client.js'
+import { fillFrame } from './fill-frame.js'
+import { DeviationError } from './oracle/deviation.js'
+import type { OverdueOptions } from './oracle/overdue.js'
+import { hasFailed, type ParallelSpec } from './oracle/parallel-spec.js'
+import { closingTime } from './target/try-sessions.js'
+import { withLimit } from './with-limit.js'
+
+export interface SendOptions extends OverdueOptions {
+  /** The target executes `closeSession` without a reply, which has been reported. */
+  readonly closesSilently: boolean
+}
+
+interface Outgoing {
+  readonly from: CaseClient
+  readonly request: Asked
+  /** The length that its frame is padded to. */
+  readonly length: number | undefined
+}
+
+export async function sendRequests(
+  all: readonly Outgoing[],
+  spec: ParallelSpec,
+  options: SendOptions,
+): Promise<void> {
+  spec.begin()
+  if (!all.some(({ request }) => isSilent(request, options))) return sendTogether(all, spec, options)
+  // Without a reply, its place among the requests of other clients would be unknown. So the clients take turns.
+  for (const client of new Set(all.map(({ from }) => from)))
+    await sendTogether(
+      all.filter(({ from }) => from === client),
+      spec,
+      options,
+    )
+}
+
+const isSilent = ({ op }: Asked, { closesSilently }: SendOptions): boolean =>
+  closesSilently && op === 'closeSession'
+
+async function sendTogether(
+  all: readonly Outgoing[],
+  spec: ParallelSpec,
+  options: SendOptions,
+): Promise<void> {
+  const sent = all
+    .filter(({ from }) => !from.client.isClosed)
+    .map(({ from, request, length }) => ({
+      from,
+      length,
+      ...from.send(length === undefined ? request : fillFrame(request, length)),
+    }))
+  const answered: Answered[] = []
+  for (const { from, length, ...each } of sent) {
+    if (isSilent(each.request, options)) {
+      await withLimit(from.client.closed, closingTime)
+      // A later write shows that the session's end has been applied.
+      await options.catchUp()
+      from.client.destroy()
+    }
+    const reply = await from.answer(each)
+    if (!from.isIgnored && length !== undefined && reply === undefined) throw refusedFrame(length)
+    if (!from.isIgnored) answered.push({ from, ...each, reply })
+    else if (reply !== undefined && isWriteRequest(each.request))
+      throw new DeviationError(
+        'SESSION-52',
+        `answered-after-move ${from.name} ${each.request.op}`,
+        `${each.request.op} of ${from.name} is answered, though its session has moved to another server`,
+        ['the connection is closed without a reply'],
+      )
+  }
+  for (const { from, xid, request, reply } of inServedOrder(answered)) {
+    if (!spec.isOpen(from.id)) continue
+    if (reply === undefined && isSilent(request, options)) spec.closeSilently(from.id, xid)
+    else spec.request(from.id, xid, request, reply)
+  }
+}
+
+const refusedFrame = (length: number): DeviationError =>
+  new DeviationError(
+    'WIRE-16',
+    'frame-refused',
+    `the connection is closed at a frame of ${length} bytes`,
+    ['a reply (state a lower limit with --configured jute.maxbuffer=N)'],
+    'a frame within jute.maxbuffer is refused',
+  )
+
+/** A request that has been answered, or will never be: `reply` is undefined then. */
+interface Answered {
+  readonly from: CaseClient
+  readonly xid: number
+  readonly request: Asked
+  readonly reply: Reply | undefined
+}
+
+/**
+ * Finds the order in which concurrent requests took effect. Writes have zxids, a read saw the write with its reply's zxid (SERVICE-30), and
+ * each client's requests take effect in order (SERVICE-11).
+ * @param answered in the order in which they were sent
+ */
+function inServedOrder(answered: readonly Answered[]): readonly Answered[] {
+  const reached = new Map<CaseClient, bigint>()
+  const placed = answered.map((each) => {
+    // Some replies have no zxid; their requests were served after the client's earlier ones.
+    const earlier = reached.get(each.from) ?? 0n
+    const { request, reply } = each
+    // Some targets give a failed write the zxid of the write before it.
+    const rank = !isWriteRequest(request) ? 2n : reply !== undefined && hasFailed(reply) ? 1n : 0n
+    const own = 3n * (reply?.zxid ?? 0n) + rank
+    const place = own < earlier ? earlier : own
+    reached.set(each.from, place)
+    return { each, place }
+  })
+  return placed.sort((a, b) => (a.place < b.place ? -1 : a.place > b.place ? 1 : 0)).map(({ each }) => each)
+}

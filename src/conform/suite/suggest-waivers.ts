@@ -1,0 +1,16 @@
+/** Writes the waivers that accept some failures. */
+import { groupBy } from '../../base/collections/group-by.js'
+import { hasRace } from './case.js'
+import { generalRuleOf, wayOf } from './oracle/deviation.js'
+import { type Result, titleOf } from './result.js'
+
+/** One line of a waiver file for each way of failing. It names a case only if no other fails in that way. */
+export function suggestWaivers(failures: readonly Result[]): readonly string[] {
+  const coded = failures.filter(({ deviation }) => deviation?.code !== undefined)
+  return [...groupBy(coded, ({ deviation }) => wayOf(deviation!)).values()].map((alike) => {
+    const { case: of, deviation } = alike[0]!
+    const isOne = of.isGenerated !== true && !hasRace(of) && alike.every((each) => each.case.name === of.name)
+    const place = isOne ? ` in "${titleOf(of.name)}"` : ''
+    return `${generalRuleOf(deviation!)}${place} as "${deviation!.code!}": REASON`
+  })
+}

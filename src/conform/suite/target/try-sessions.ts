@@ -1,0 +1,66 @@
+/** Finds two differences in sessions before the cases, so that each is reported once, and cases can do without. */
+import { CreateMode, ErrorCode, openAcl } from '../../../../spec/vocabulary/index.js'
+import { askWithin } from '../ask-within.js'
+import type { Result } from '../result.js'
+import { headingOf } from '../scripted-cases.js'
+import { connect, disconnect } from '../suite-sessions.js'
+import { withLimit } from '../with-limit.js'
+import { type Address, openTo } from './target.js'
+
+/** How long a server that doesn't answer `closeSession` gets to close the connection, in milliseconds. */
+export const closingTime = 1000
+
+/** SESSION-61: whether `closeSession` deletes an ephemeral, with or without a reply. */
+export async function executesClose(address: Address, root: string, replyTimeout: number): Promise<boolean> {
+  const path = `${root}/closing`
+  const owner = await connect(address, undefined, replyTimeout)
+  const creation = {
+    op: 'create',
+    path,
+    data: new Uint8Array(),
+    acl: openAcl,
+    flags: CreateMode.ephemeral,
+  } as const
+  const created = await askWithin(owner, creation, replyTimeout).finally(() => disconnect(owner))
+  const other = await connect(address, undefined, replyTimeout)
+  const again = await askWithin(other, creation, replyTimeout).finally(() => disconnect(other))
+  return created.err === ErrorCode.Ok && again.err === ErrorCode.Ok
+}
+
+export const noResumption = 'sessions cannot be resumed on a new connection'
+
+/** SESSION-43: a failed case if the server resumes neither of two sessions. The cases report a rarer failure. */
+export async function tryResumption(address: Address, replyTimeout: number): Promise<Result | undefined> {
+  const answer = (await resume(address, replyTimeout)) && (await resume(address, replyTimeout))
+  if (answer === undefined) return undefined
+  const [rule, file] = ['SESSION-43', 'src/conform/suite/target/try-sessions.ts']
+  const allowed = ['the same session (--without resumption skips the cases that need it)']
+  const why = `a handshake for a live session gets ${answer}`
+  return {
+    case: headingOf({ name: `${rule}: a session can be resumed`, rules: [rule], file }),
+    outcome: 'broken',
+    deviation: { rule, code: 'not-resumed', why, allowed, line: undefined, cause: noResumption },
+    transcript: ['> a: connect', '> a: disconnect', '> a: connect session=a'],
+    decided: [],
+    seconds: 0,
+  }
+}
+
+/** Returns what the client gets instead of its session. */
+async function resume(address: Address, replyTimeout: number): Promise<string | undefined> {
+  const first = await connect(address, undefined, replyTimeout)
+  const { sessionId, passwd } = first
+  first.destroy()
+  const again = await openTo(address).catch(() => undefined)
+  if (again === undefined) return undefined
+  const response = await withLimit(
+    again.greet({ sessionId, passwd }).catch(() => undefined),
+    replyTimeout,
+  )
+  if (response === undefined || response.timeOut <= 0) {
+    again.destroy()
+    return response === undefined ? 'no answer' : 'a refusal'
+  }
+  await disconnect(again)
+  return response.sessionId === sessionId ? undefined : 'a new session'
+}
