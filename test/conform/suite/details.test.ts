@@ -11,7 +11,13 @@ import { baseline, passes, report, waive } from '../report/runs.js'
 
 type Alter = (frame: Buffer, op: string) => unknown
 
-const steps = ['a: getData /x', 'a: delete /x version=7', 'a: multi delete /x version=7', 'survey /']
+const steps = [
+  'a: getData /x',
+  'a: multiRead getData /x',
+  'a: delete /x version=7',
+  'a: multi delete /x version=7',
+  'survey /',
+]
 const program = ['a: create /x', ...steps, ...steps, 'a: create /last'].join('\n')
 const last = 'wrong-field create path value value'
 
@@ -40,7 +46,10 @@ const isBadVersion = (frame: Buffer, offset: number) =>
 const details: Readonly<Record<string, Alter>> = {
   'wrong-field stat aversion value value': wrongAversion,
   'wrong-field stat dataLength value value': inEmptyData(72, 9),
-  'wrong-field getData data null ""': inEmptyData(16, -1),
+  'wrong-field getData data null ""': (frame, op) =>
+    op === 'multiRead' && frame.readInt32BE(25) === 0
+      ? frame.writeInt32BE(-1, 25)
+      : inEmptyData(16, -1)(frame, op),
   'wrong-error delete NoNode BadVersion': (frame, op) => {
     for (const offset of op === 'multi' ? [21, 25] : [12])
       if (isBadVersion(frame, offset)) frame.writeInt32BE(ErrorCode.NoNode, offset)

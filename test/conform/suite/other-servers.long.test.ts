@@ -28,9 +28,9 @@ const further = {
   'check-in-multi-passes': 'failing multi check, failure=BadVersion',
   'sequence-nine-digits': 'operation=setData',
   'mzxid-kept-on-set': 'operation=setData',
-  'watch-fires-twice': 'operation=getData',
+  'watch-fires-twice': 'watches=data, watchHistory=set, watcher=with READ',
   'persistent-watch-used-up': 'operation=addWatch',
-  'children-change-unheard-on-delete': 'operation=addWatch',
+  'children-change-unheard-on-create': 'watches=child, watchHistory=set, watcher=with READ',
   'reads-ask-nothing': 'failing getData, failure=NoAuth',
   'close-deletes-a-former-ephemeral': 'closing=ephemeral to persistent',
 }

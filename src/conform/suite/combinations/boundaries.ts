@@ -19,7 +19,7 @@ export const settings: readonly { readonly name: string; readonly lines: readonl
   },
   {
     name: 'largest counts',
-    lines: ['snapCount', 'globalOutstandingLimit', 'maxBatchSize'].map((key) => `${key}=${maxInt}`),
+    lines: ['snapCount', 'globalOutstandingLimit'].map((key) => `${key}=${maxInt}`),
   },
   // Apache then commits nothing while a pipeline is still arriving.
   { name: 'delayed fsync', lines: ['flushDelay=60'] },

@@ -69,20 +69,23 @@ export function traceBack(
   return causedBy(wrongPart(served, wrong, error.rule))
 }
 
-/** Names a wrong error in a multi like that of the request alone. Undefined for other fields. */
+/** Names a wrong error in a multi, or wrong data in a multiRead, like that of the request alone. Undefined for other fields. */
 export function blamePart(
   spec: ParallelSpec,
   due: ServiceOutput,
   field: DifferingField,
   error: DeviationError,
 ): DeviationError | undefined {
+  const named = ({ rule, code, cause }: Mistake) =>
+    new DeviationError(rule, code, error.message, error.allowed, cause)
+  if (field.path.endsWith('.data'))
+    return named(wrongField('reply', 'getData', [{ ...field, path: 'data' }], 'TREE-73'))
   const part = Number(/^results\.(\d+)\.err$/.exec(field.path)?.[1])
   const served = spec.served.find(({ outputs }) => outputs.includes(due))
   const request = served && requestOf(served)
   if (request?.op !== 'multi' || Number.isNaN(part)) return undefined
   const wrong = { request: request.ops[part]!, part, found: Number(field.found), due: Number(field.due) }
-  const { rule, code, cause } = wrongPart(served!, wrong, error.rule)
-  return new DeviationError(rule, code, error.message, error.allowed, cause)
+  return named(wrongPart(served!, wrong, error.rule))
 }
 
 function wrongPart(served: Served, { request, part, found, due }: WrongError, ofMulti: string): Mistake {

@@ -91,7 +91,7 @@ export function compareSubtrees(rule: string, root: string, found: Subtree, spec
         'a znode differs from what was written',
       )
       if (!isZnodeDetail(field) || (!hasSamePaths && field.path === 'stat.numChildren')) throw differs
-      const mistake = wrongField('reply', 'getData', [field], 'TREE-70')
+      const mistake = wrongField('reply', 'getData', [field], 'TREE-73')
       // A field that a restart has changed violates the case's own rule.
       const violated = spec.hasRestarted ? rule : generalRuleOf(mistake)
       details.push([new DeviationError(violated, mistake.code, why, allowed, mistake.cause), differs])
