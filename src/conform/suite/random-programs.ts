@@ -85,8 +85,9 @@ export async function runRandomPrograms(
   let programs = 0
   let differsFromSpec: true | undefined
   let broken: Result | undefined
+  let running: Promise<Result> | undefined
   const property = fc.asyncProperty(programsFor(target, destructive), async (steps) => {
-    const result = await run(caseOf(steps, seed))
+    const result = await (running = run(caseOf(steps, seed)))
     if (result.outcome === 'skipped') throw new Error(`${result.case.name} was not played: ${result.why!}`)
     programs++
     differsFromSpec ??= result.differsFromSpec
@@ -99,6 +100,8 @@ export async function runRandomPrograms(
   })
   const limits = { interruptAfterTimeLimit: milliseconds, markInterruptAsFailure: false }
   const { errorInstance } = await fc.check(property, { seed, numRuns: 1_000_000_000, ...limits })
+  // The time limit doesn't stop the last program, which needs the suite's connections.
+  await running
   if (broken !== undefined) return broken
   if (errorInstance instanceof Error) throw errorInstance
   const name = `${programs} random programs of seed ${seed}`

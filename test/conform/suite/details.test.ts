@@ -38,7 +38,8 @@ const codesOf = (result: Result) => findingsOf(result).map(({ deviation }) => de
 const inEmptyData =
   (offset: number, value: number): Alter =>
   (frame, op) =>
-    op === 'getData' && frame.length === 88 && frame.writeInt32BE(value, offset)
+    (op === 'getData' && frame.length === 88 && frame.writeInt32BE(value, offset)) ||
+    (op === 'multiRead' && frame.length === 106 && frame.writeInt32BE(value, offset + 9))
 const wrongAversion = inEmptyData(60, 9)
 const isBadVersion = (frame: Buffer, offset: number) =>
   frame.length >= offset + 4 && frame.readInt32BE(offset) === ErrorCode.BadVersion
@@ -46,10 +47,7 @@ const isBadVersion = (frame: Buffer, offset: number) =>
 const details: Readonly<Record<string, Alter>> = {
   'wrong-field stat aversion value value': wrongAversion,
   'wrong-field stat dataLength value value': inEmptyData(72, 9),
-  'wrong-field getData data null ""': (frame, op) =>
-    op === 'multiRead' && frame.readInt32BE(25) === 0
-      ? frame.writeInt32BE(-1, 25)
-      : inEmptyData(16, -1)(frame, op),
+  'wrong-field getData data null ""': inEmptyData(16, -1),
   'wrong-error delete NoNode BadVersion': (frame, op) => {
     for (const offset of op === 'multi' ? [21, 25] : [12])
       if (isBadVersion(frame, offset)) frame.writeInt32BE(ErrorCode.NoNode, offset)
