@@ -19,7 +19,7 @@ import { readMerged } from '../part/merged-report.js'
 import { partOf, type Part } from '../part/part-flags.js'
 import { PartRecord, sharedRun } from '../part/part-record.js'
 import { type Output, progress, terminal } from '../terminal/output.js'
-import { requireShell, UsageError } from '../usage.js'
+import { requireShell } from '../usage.js'
 import { syntax, type PeerFlags } from './conform-peer-syntax.js'
 import { conformReal } from './conform-real.js'
 

@@ -59,7 +59,7 @@ export function joinFindings(findings: readonly Result[]): Result {
   )
   const [first, ...further] = findings
     .filter((_, at) => ways.indexOf(ways[at]) === at)
-    .map(({ further: _, ...single }) => single)
+    .map((each) => (each.further === undefined ? each : { ...each, further: [] }))
   return further.length === 0 ? first! : { ...first!, further }
 }
 
