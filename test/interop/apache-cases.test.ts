@@ -74,12 +74,17 @@ if (!isApacheInstalled) {
     const chosen = [
       ...written,
       ...sampleOf(combinations, Math.floor(combinations.length / sampledCombinations)),
-    ]
+    ].filter(({ destructive }) => destructive === undefined)
     t.log(`${chosen.length} cases; ${cases.length - eligible.length} with a race are left to the night`)
-    const { results } = await runSuite(addresses, chosen, { ...options, replyTimeout: 60_000 })
+    // Writes outside the suite's znode do no harm to this server.
+    const { results } = await runSuite(addresses, chosen, {
+      ...options,
+      destructive: true,
+      replyTimeout: 60_000,
+    })
     for (const result of results) {
       const { case: one, outcome, deviation, why, transcript } = result
-      const needsMore = one.destructive !== undefined || serverActionsOf(one).length > 0 || serversOf(one) > 1
+      const needsMore = serverActionsOf(one).length > 0 || serversOf(one) > 1
       if (outcome === 'skipped') t.true(needsMore, `${one.name}: ${why}`)
       if (outcome !== 'broken') continue
       const isRace = /^pending-(acl|close)-ignored$/.test(deviation!.code ?? '')

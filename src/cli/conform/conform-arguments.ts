@@ -77,7 +77,9 @@ Exit code 0: conformant; 1: a MUST is violated, or a case is worse than in the b
       max: 9999,
       default: 12,
     }),
-    destructive: flag.toggle('also run cases that may stop the server or corrupt its data'),
+    destructive: flag.toggle(
+      'also run cases that may stop the server, or change znodes that are not their own',
+    ),
     launch: flag.text(
       'COMMAND',
       'start the server with this command, with {config}, {dir}, {port} and {sid}; also tests crashes and pauses, and runs destructive cases',

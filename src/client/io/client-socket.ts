@@ -8,6 +8,8 @@ interface ConnectOptions extends Hello {
   readonly host?: string
   /** Sends the requests of one iteration of the event loop together. */
   readonly isBatching?: boolean
+  /** @internal Sees all bytes after the handshake. If it refuses some, the connection is dropped instead. */
+  readonly admits?: ((bytes: Uint8Array) => boolean) | undefined
 }
 
 /** Connects without a handshake. Rejects when nobody listens. */
@@ -15,12 +17,16 @@ export function openClient({
   port,
   host = '127.0.0.1',
   isBatching = false,
+  admits,
 }: ConnectOptions): Promise<Client> {
   return new Promise((resolve, reject) => {
     const socket = createConnection({ port, host, noDelay: true, allowHalfOpen: false })
     let failure: Error | undefined
+    let hasGreeted = false
     const client = new Client({
       send: (bytes) => {
+        if (hasGreeted && admits?.(bytes) === false) return void socket.destroy()
+        hasGreeted = true
         if (isBatching && socket.writableCorked === 0) {
           socket.cork()
           process.nextTick(() => socket.uncork())

@@ -19,7 +19,15 @@ import { acceptsLongFrames, hasLocalSessions } from './target/probe.js'
 import type { Outages } from './target/outages.js'
 import { cannotStart, causedOutage } from './outage-results.js'
 import { CaseRun, type Outcome, type CaseRunOptions } from './run-case.js'
-import { findingsOf, interrupted, joinFindings, ranToEnd, type Result, skipped } from './result.js'
+import {
+  findingsOf,
+  interrupted,
+  joinFindings,
+  ranToEnd,
+  type Result,
+  skipped,
+  writesOutside,
+} from './result.js'
 import { historyRoot } from './storage/history.js'
 import { reapsOften } from './oracle/reaping.js'
 import { reaping } from './storage/settings.js'
@@ -29,8 +37,9 @@ import { type Address, type Feature, openTo, type Target } from './target/target
 import type { SessionIds } from './oracle/session-ids.js'
 import { ParallelSpec } from './oracle/parallel-spec.js'
 import { outage, type TargetServers } from './target/target-servers.js'
-import type { VisitOptions } from './visit-options.js'
+import { allowsHarm, type VisitOptions } from './visit-options.js'
 import { succeeds } from './with-limit.js'
+import { WriteGuard } from './write-guard.js'
 import { codeOf, masked } from './oracle/failure-code.js'
 import { Details } from './oracle/details.js'
 import { defaultMaxBuffer } from '../../core/wire/index.js'
@@ -198,9 +207,13 @@ export class CasesOnTarget {
     return this.reapsOften
   }
 
-  /** Aborts the running cases by closing their connections. */
+  /** Skips all further cases. */
   stop(): void {
     this.isStopped = true
+  }
+
+  /** Aborts the running cases by closing their connections. */
+  abort(): void {
     for (const each of this.running) each.drop()
   }
 
@@ -242,8 +255,10 @@ export class CasesOnTarget {
     const variant = this.options.variantSpec?.forCase()
     const details = new Details(each.destructive !== undefined)
     const spec = new ParallelSpec(variant ?? service, { ...initial, isEnsemble }, steps, details)
+    const guard = allowsHarm(this.options) ? undefined : new WriteGuard(suiteRoot.root)
+    const admits = (bytes: Uint8Array) => !suiteRoot.isClosed && guard?.admits(bytes) !== false
     const options: CaseRunOptions = {
-      open: (server) => openTo(addressOf(server)),
+      open: (server) => openTo(addressOf(server), admits),
       serverWith: async (role) => {
         const found = await servers.findByRole(role)
         return servers.all.find((server) => numberOf(server) === found)
@@ -279,10 +294,12 @@ export class CasesOnTarget {
     }
     const clients = new CaseClients(spec, options)
     this.running.add(clients)
-    const outcome = await this.runScript(each, addressOf(1), clients, spec, options).finally(async () => {
-      await clients.end()
-      this.running.delete(clients)
-    })
+    const outcome = await this.runScript(each, addressOf(1), clients, spec, { ...options, admits }).finally(
+      async () => {
+        await clients.end()
+        this.running.delete(clients)
+      },
+    )
     const { deviation, isUnclear, isLate, transcript } = outcome
     coverage?.add(steps)
     const paths: string[] = !needsZnode(each) ? [] : needsQuotas ? [root, quotas + root] : [root]
@@ -291,6 +308,7 @@ export class CasesOnTarget {
       batch === undefined
         ? await this.cleanUp(each, paths, { isBroken: deviation !== undefined, isLast })
         : { ended: undefined, isClean: true }
+    if (guard?.hasRefused === true) return { result: skipped(each, writesOutside), isClean }
     const isDoubtful = isUnclear === true || isLate === true
     // If the target no longer answers, a repetition would only lose the result.
     if (isDoubtful && isClean && tries > 1 && batch === undefined && !this.isStopped)
@@ -337,12 +355,16 @@ export class CasesOnTarget {
     address: Address,
     clients: CaseClients,
     spec: ParallelSpec,
-    options: CaseRunOptions,
+    options: CaseRunOptions & Pick<WriteGuard, 'admits'>,
   ): Promise<Outcome> {
     const { control, configured } = this.options
-    const { root, replyTimeout } = options
+    const { root, replyTimeout, admits } = options
     if (each.exchange !== undefined) {
-      return runBytes(each, address, each.exchange(root), { replyTimeout, maxBuffer: configured?.maxBuffer })
+      return runBytes(each, address, each.exchange(root), {
+        replyTimeout,
+        maxBuffer: configured?.maxBuffer,
+        admits,
+      })
     }
     if (each.files !== undefined) {
       const folder = control!.dataFolderOf!(1)

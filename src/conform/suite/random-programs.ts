@@ -7,7 +7,7 @@ import type { Case } from './case.js'
 import { parseCases } from './case-file.js'
 import { pendingWrites } from './generated/pending-writes.js'
 import { featuresOf, featuresOfRequest } from './target/features-of.js'
-import { findingsOf, joinFindings, type Result } from './result.js'
+import { findingsOf, joinFindings, type Result, writesOutside } from './result.js'
 import type { Target } from './target/target.js'
 import { violatedRules, waiverOf, type Waivers } from './verdict.js'
 import type { Visit } from './visit-target.js'
@@ -88,6 +88,7 @@ export async function runRandomPrograms(
   let running: Promise<Result> | undefined
   const property = fc.asyncProperty(programsFor(target, destructive), async (steps) => {
     const result = await (running = run(caseOf(steps, seed)))
+    if (result.why === writesOutside) return true
     if (result.outcome === 'skipped') throw new Error(`${result.case.name} was not played: ${result.why!}`)
     programs++
     differsFromSpec ??= result.differsFromSpec

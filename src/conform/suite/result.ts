@@ -77,6 +77,9 @@ export const interrupted = 'the run was interrupted'
 /** Why destructive cases are skipped. */
 export const mayHarm = 'the server may be harmed (use --destructive)'
 
+/** Why a case is skipped whose request could change a foreign znode. */
+export const writesOutside = "a request could change znodes that aren't the suite's (use --destructive)"
+
 const generated = [
   [/^schedule \d+ of seed \d+/, 'a schedule'],
   [/^(a|[\d,]+) random programs? of seed \d+/, 'a random program'],

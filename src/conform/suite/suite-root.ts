@@ -22,6 +22,7 @@ import { quotas } from './case-paths.js'
 import type { InitialState } from './oracle/parallel-spec.js'
 import type { ReadZnode, Subtree } from './oracle/read-subtree.js'
 import type { Feature, Target } from './target/target.js'
+import { isBelow } from './write-guard.js'
 
 /** The name of the suite's znode, and its data. */
 const ownName = /^zoospec-[0-9a-z]+$/
@@ -42,6 +43,8 @@ export class SuiteRoot {
   private readonly made = new Set<string>()
   /** Whether the target has an operation, as far as it is known. */
   offers: (feature: Feature) => boolean = () => true
+  /** The final clean-up has begun, so nothing may be created. */
+  isClosed = false
 
   /**
    * @param clients one for each server of the target; the first works, the others see that theirs keep up
@@ -161,9 +164,10 @@ export class SuiteRoot {
 
   /** Deletes everything that the suite has created, including what is being created meanwhile. Returns whether nothing is left. */
   async deleteAll(): Promise<boolean> {
+    this.isClosed = true
     for (let times = 0; times < 5; times++) {
-      if (this.offers('quotas')) await this.deleteSubtree(quotas + this.root)
-      if (await this.deleteSubtree(this.root)) return true
+      const hasNoQuotas = !this.offers('quotas') || (await this.deleteSubtree(quotas + this.root))
+      if ((await this.deleteSubtree(this.root)) && hasNoQuotas) return true
     }
     return false
   }
@@ -177,7 +181,7 @@ export class SuiteRoot {
 
   private async remove(path: string, isOpen = false): Promise<boolean> {
     const names = await this.childrenOf(path)
-    await Promise.all(names.map((name) => this.remove(`${path}/${name}`)))
+    await Promise.all(names.map((name) => this.removeChild(path, name)))
     const { err } = await this.ask({ op: 'delete', path, version: -1 })
     if (err === ErrorCode.Ok || err === ErrorCode.NoNode) return this.made.delete(path) || true
     // A variant may let a znode's own ACL protect it.
@@ -186,6 +190,14 @@ export class SuiteRoot {
     // A client without other permissions may still have ADMIN and change the ACL.
     const opened = await this.ask({ op: 'setACL', path, acl: openAcl, version: -1 })
     return opened.err === ErrorCode.Ok && this.remove(path, true)
+  }
+
+  /** A server that has accepted a name such as `..` may resolve it, so the clean-up doesn't descend there. */
+  private async removeChild(parent: string, name: string): Promise<void> {
+    const path = `${parent}/${name}`
+    const [top] = /^.*?\/zoospec-[^/]+/.exec(parent) ?? [parent]
+    if (isBelow(path, parent)) await this.remove(path)
+    else if (isBelow(path, top)) await this.ask({ op: 'delete', path, version: -1 })
   }
 
   /** For a target without `getChildren`, the znodes that the suite knows. */
@@ -211,6 +223,7 @@ export class SuiteRoot {
   }
 
   private create(path: string, data: Uint8Array = new Uint8Array(), flags = 0): Promise<Reply> {
+    if (this.isClosed) return Promise.reject(new UnusableTarget('the run has ended'))
     this.made.add(path)
     return this.ask({ op: 'create', path, data, acl: openAcl, flags })
   }

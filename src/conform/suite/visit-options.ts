@@ -20,7 +20,7 @@ export interface VisitOptions {
   readonly replyTimeout?: number
   /** Interrupts the run: the suite cleans up and rejects with `Interrupted`. */
   readonly signal?: AbortSignal
-  /** Whether to run cases that may stop the target or spoil its data. */
+  /** Whether to run cases that may stop the target, spoil its data, or write outside the suite's znode. */
   readonly destructive?: boolean
   /** Counts the spec's transitions and rules. */
   readonly coverage?: Coverage
@@ -33,3 +33,7 @@ export interface VisitOptions {
   /** @internal Computes the expected answers in place of the spec. */
   readonly variantSpec?: VariantSpec
 }
+
+/** A server that the suite has launched has no data of anybody else. */
+export const allowsHarm = ({ destructive, control }: VisitOptions): boolean =>
+  destructive ?? control?.renew !== undefined

@@ -15,8 +15,8 @@ import { connect, disconnect } from './suite-sessions.js'
 import type { Address, Feature, Target } from './target/target.js'
 import { TargetServers } from './target/target-servers.js'
 import { tryOperations } from './target/try-operations.js'
-import type { VisitOptions } from './visit-options.js'
-import { withLimit } from './with-limit.js'
+import { allowsHarm, type VisitOptions } from './visit-options.js'
+import { succeeds, withLimit } from './with-limit.js'
 
 export interface Visit {
   readonly target: Target
@@ -35,11 +35,11 @@ export async function visitTarget<T>(
   work: (visit: Visit) => Promise<T>,
 ): Promise<T> {
   const suite = new SuiteOnTarget([where].flat(), options)
+  const working = suite.prepare().then(work)
   try {
-    const working = suite.prepare().then(work)
     return await unlessInterrupted(working, options.signal, () => suite.stop())
   } finally {
-    await suite.leave()
+    await suite.leave(working)
   }
 }
 
@@ -67,6 +67,7 @@ class SuiteOnTarget {
   private outages: Outages | undefined
   private cases: CasesOnTarget | undefined
   private isStopped = false
+  private hasRoot = false
 
   constructor(
     private readonly addresses: readonly Address[],
@@ -103,6 +104,7 @@ class SuiteOnTarget {
     const outages = new Outages(servers, options.onOutage)
     this.outages = outages
     const creation = await this.unlessStopped(suiteRoot.ensureRoot().then(() => undefined, noAnswerOf))
+    this.hasRoot = creation === undefined
     if (creation !== undefined) suiteRoot.offers = (feature) => feature !== 'create'
     const wanted = Math.min(maxConnections, 4 * (chosen?.length ?? Infinity))
     const max = options.configured?.maxClientCnxns
@@ -110,7 +112,8 @@ class SuiteOnTarget {
       max === undefined
         ? await this.unlessStopped(countAcceptedConnections(address, wanted, brief, sessionIds))
         : availableConnections(max)
-    const trial = { address, replyTimeout: brief, root, creation, without, needed }
+    const untried: readonly Feature[] = allowsHarm(options) ? [] : ['reconfig']
+    const trial = { address, replyTimeout: brief, root, creation, without, untried, needed }
     const tried = await this.unlessStopped(tryOperations(outages, trial))
     const offers = (feature: Feature) => !tried.missing.has(feature) && !tried.faults.has(feature)
     suiteRoot.offers = offers
@@ -142,12 +145,26 @@ class SuiteOnTarget {
   }
 
   /** Cleans up, unless the target no longer answers. The verdict doesn't depend on it. */
-  async leave(): Promise<void> {
-    const isThere = this.clients[0]?.isClosed === false && this.outages?.lost === undefined
-    const limit = this.isStopped ? Math.min(this.replyTimeout, cleanupTime) : this.replyTimeout
-    if (isThere) await withLimit(this.suiteRoot?.deleteAll().catch(() => {}) ?? Promise.resolve(), limit)
+  async leave(working: Promise<unknown>): Promise<void> {
+    const isThere = () => this.clients[0]?.isClosed === false && this.outages?.lost === undefined
+    this.stop()
+    // Only a case itself can delete what it has protected with its own identity.
+    if (isThere() && this.hasRoot && this.options.control?.renew === undefined)
+      await withLimit(succeeds(working), finishingTime)
+    this.cases?.abort()
     this.heartbeat.stop()
+    if (isThere() && this.suiteRoot !== undefined) await this.whileAnswering(this.suiteRoot.deleteAll())
     await Promise.all(this.clients.map(disconnect))
+  }
+
+  private async whileAnswering(work: Promise<unknown>): Promise<void> {
+    const maxSilence = this.options.signal?.aborted === true ? minReplyTimeout : this.replyTimeout
+    const [ended, { events }] = [succeeds(work), this.clients[0]!]
+    const deadline = performance.now() + maxCleanupTime
+    for (let heard = -1; heard < events.length && performance.now() < deadline;) {
+      heard = events.length
+      if ((await withLimit(ended, maxSilence)) !== undefined) return
+    }
   }
 
   /** Starts no more work after an interruption. */
@@ -164,8 +181,11 @@ const maxConnections = 48
 /** Time limit for one of many concurrent requests, in milliseconds. */
 const minReplyTimeout = 3000
 
-/** Time limit for cleaning up after an interruption, in milliseconds. */
-const cleanupTime = 3000
+/** How long running cases may continue after an interruption, in milliseconds. */
+const finishingTime = 2000
+
+/** A faulty server may list children without end. In milliseconds. */
+const maxCleanupTime = 60_000
 
 async function unlessInterrupted<T>(
   working: Promise<T>,

@@ -26,7 +26,7 @@ test('--level core passes on a server with only the first operations', async (t)
   const core = ['ping', 'create', 'delete', 'exists', 'getData', 'setData', 'getChildren'] as const
   const server = await startFaultyServer({ operations: core })
   t.teardown(() => server.stop())
-  const { code, text } = await runConform(String(server.port), '--level', 'core')
+  const { code, text } = await runConform(String(server.port), '--level', 'core', '--destructive')
   t.is(code, 0, text)
   t.regex(text, /: conformant\. [5-9]\d cases passed, 0 failed, 0 skipped/)
 })

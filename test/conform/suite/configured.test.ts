@@ -124,7 +124,14 @@ test.serial(
   async (t) => {
     const ensemble = await Members.serving(t, 2, { config: { reconfigEnabled: true } })
     const target = ensemble.addresses.map(({ port }) => port).join()
-    const { text } = await runConform(target, '--only', 'reconfig', '--reply-timeout', '5')
+    const { text } = await runConform(
+      target,
+      '--only',
+      'reconfig is disabled',
+      '--destructive',
+      '--reply-timeout',
+      '5',
+    )
     t.regex(text, /reconfigEnabled is set/)
     t.notRegex(text, /ReconfigDisabled/)
   },

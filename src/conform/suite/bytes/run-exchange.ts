@@ -3,6 +3,7 @@ import { ErrorCode, type Request } from '../../../../spec/vocabulary/index.js'
 import { exchange } from '../../io/exchange.js'
 import type { Case } from '../case.js'
 import type { Outcome } from '../run-case.js'
+import { framesOf } from '../target/features-of.js'
 import type { Address } from '../target/target.js'
 import {
   requestNames,
@@ -48,6 +49,8 @@ interface BytesOptions {
   readonly replyTimeout: number
   /** The target's `jute.maxbuffer`, if it is known. */
   readonly maxBuffer: number | undefined
+  /** Whether these requests may be sent. */
+  readonly admits: (bytes: Uint8Array) => boolean
 }
 
 /** Runs a case that consists of an exchange. */
@@ -55,9 +58,15 @@ export async function runBytes(
   { rules }: Case,
   address: Address,
   asked: Exchange,
-  { replyTimeout, maxBuffer }: BytesOptions,
+  { replyTimeout, maxBuffer, admits }: BytesOptions,
 ): Promise<Outcome> {
   const variant = maxBuffer === undefined ? {} : asked.forLimit?.(maxBuffer)
+  const first = asked.hello ?? hello()
+  const withHandshake = first.subarray(4 + (framesOf(first)[0]?.length ?? first.length))
+  const streams = [{ ...asked, ...variant }, ...(asked.otherwise ?? [])].map(({ sent = [] }) =>
+    Buffer.concat([withHandshake, ...sent]),
+  )
+  if (!streams.every(admits)) return { deviation: undefined, transcript: [] }
   const { wrong, transcript } = await runExchange(address, { ...asked, ...variant }, replyTimeout)
   if (wrong === undefined) return { deviation: undefined, transcript }
   const { isUnclear = false, ...found } = wrong

@@ -12,6 +12,7 @@ import {
   type Suite,
   suites,
   titleOf,
+  writesOutside,
 } from '../result.js'
 import { waiverOf, type Waivers } from '../verdict.js'
 import { type BehavioursBySuite, changedBehaviours } from './behaviours.js'
@@ -138,6 +139,8 @@ function compareOutcomes(result: Result, earlier: readonly EarlierResult[]): Com
   const { outcome, why, case: of } = result
   const executed = earlier.filter((each) => each.outcome !== 'skipped')
   const failures = earlier.flatMap(failuresOf)
+  // Earlier releases ran these cases without --destructive.
+  if (why === writesOutside) return undefined
   if (outcome === 'skipped') {
     const wasAlwaysExecuted = executed.length > 0 && executed.length === earlier.length
     // A client that passed has not used the freedom for which it is skipped now.

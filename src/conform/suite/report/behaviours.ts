@@ -36,7 +36,8 @@ export type BehavioursBySuite = Readonly<Partial<Record<Suite, Behaviours>>>
 
 export function behavioursOf({ settings, keepsWatchesByMode }: Target): Behaviours {
   const all: Behaviours = { ...settings, keepsWatchesByMode }
-  return Object.fromEntries(names.map((name) => [name, all[name] ?? false]))
+  const detected = names.filter((name) => name !== 'reconfigEnabled' || all[name] !== undefined)
+  return Object.fromEntries(detected.map((name) => [name, all[name] ?? false]))
 }
 
 /** One result for each behaviour that none of the earlier runs had. Reports of earlier releases record none, and so accept any. */

@@ -125,7 +125,7 @@ function featuresOfBytes({ hello = Buffer.alloc(0), sent = [], closes, type }: E
 }
 
 /** The readable requests, without their lengths. */
-function framesOf(bytes: Buffer): readonly Buffer[] {
+export function framesOf(bytes: Buffer): readonly Buffer[] {
   const length = bytes.length < 4 ? -1 : bytes.readInt32BE(0)
   if (length < 0 || bytes.length < 4 + length) return []
   return [bytes.subarray(4, 4 + length), ...framesOf(bytes.subarray(4 + length))]

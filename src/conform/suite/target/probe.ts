@@ -67,7 +67,7 @@ export async function probe(
     ...(configured.ensembleAuthName === undefined ? {} : { ensembleNames: [configured.ensembleAuthName] }),
     tellsUnreadable: unreadable,
     refusesCheck: isCheckRefused,
-    reconfigEnabled: isReconfigEnabled(tried),
+    ...detectReconfig(tried),
     ...ways,
   }
   const faulty = new Map([...tried.faults].map(([name, { deviation }]) => [name, deviation!.cause!]))
@@ -80,9 +80,9 @@ export async function probe(
 }
 
 /** SERVICE-36: any other answer comes from an ensemble whose members can change. */
-function isReconfigEnabled({ replies }: Tried): boolean {
+function detectReconfig({ replies }: Tried): { readonly reconfigEnabled?: boolean } {
   const err = replies.get('reconfig')?.err
-  return err !== undefined && err !== ErrorCode.ReconfigDisabled
+  return err === undefined ? {} : { reconfigEnabled: err !== ErrorCode.ReconfigDisabled }
 }
 
 /** The results of some requests; if one has no reply, a case will report it. */

@@ -1,8 +1,8 @@
 /** Compares what a case needs with what a target offers. */
 import { type Case, hasCommand, needsZnode, serverActionsOf, serversOf } from '../case.js'
 import { notReached } from '../oracle/deviation.js'
-import { mayHarm } from '../result.js'
-import type { VisitOptions } from '../visit-options.js'
+import { mayHarm, writesOutside } from '../result.js'
+import { allowsHarm, type VisitOptions } from '../visit-options.js'
 import { configuredFor } from './case-settings.js'
 import { unconfigured } from './configured.js'
 import { featuresOf } from './features-of.js'
@@ -27,8 +27,9 @@ export function findSkipReason(each: Case, target: Target, options: VisitOptions
     return 'two crashes have to force an election (use an ensemble of 3 servers)'
   const lack = unconfigured(each, target.settings, configuredFor(each, options))
   if (lack !== undefined) return lack
-  const { control, destructive = control?.renew !== undefined } = options
-  if (each.destructive !== undefined && !destructive) return mayHarm
+  const { control } = options
+  if (each.destructive !== undefined && !allowsHarm(options)) return mayHarm
+  if (needed.includes('reconfig') && !allowsHarm(options)) return writesOutside
   const actions = serverActionsOf(each)
   const needsManyConnections =
     each.combination !== undefined && (actions.length > 0 || each.combination.number === 'many sessions')

@@ -70,9 +70,9 @@ export interface Target {
   readonly connections: number
 }
 
-export function openTo({ host, port }: Address): Promise<Client> {
+export function openTo({ host, port }: Address, admits?: (bytes: Uint8Array) => boolean): Promise<Client> {
   // Pipelined requests that arrive together find the earlier ones still pending.
-  return openClient({ host, port, isBatching: true })
+  return openClient({ host, port, isBatching: true, admits })
 }
 
 /** The address as on a command line. */

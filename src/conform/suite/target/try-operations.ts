@@ -24,7 +24,7 @@ const watches = { relativeZxid: 0n, dataWatches: [], existWatches: [], childWatc
 const members = { joiningServers: null, leavingServers: null, newMembers: 'x' }
 
 /**
- * The request that tests whether a feature exists. It changes nothing outside the suite's znode.
+ * The request that tests whether a feature exists. Only `reconfig` could change something outside the suite's znode.
  * @param path a znode of the suite's own
  */
 const questions: Partial<Record<Feature, (path: string) => Request>> = {
@@ -86,6 +86,8 @@ interface TryOptions {
   /** Known errors of `create`. */
   readonly creation: NoAnswer | undefined
   readonly without: readonly Feature[]
+  /** Features that must not be tried. */
+  readonly untried: readonly Feature[]
   /** The features that the chosen cases need; all by default. */
   readonly needed: ReadonlySet<Feature> | undefined
   /** Time limit for answers, in milliseconds. */
@@ -114,6 +116,7 @@ export async function tryOperations(outages: Outages, options: TryOptions): Prom
   }
   const trying: Promise<void>[] = []
   for (const feature of Object.keys(questions) as Feature[]) {
+    if (options.untried.includes(feature)) continue
     if (missing.has(feature) || !(own.includes(feature) || (needed?.has(feature) ?? true))) continue
     // One after the other, so that the one that ended the server is known. Only a slow one doesn't delay the next.
     const isHeard = new Promise<true>((resolve) => trying.push(attempt(feature, () => resolve(true))))

@@ -1,0 +1,94 @@
+/** Without `--destructive`, no request could change a znode of somebody else, and the suite leaves none of its own. */
+import anyTest, { type ExecutionContext } from 'ava'
+import { connectClient } from '../../../src/client/io/client-socket.js'
+import { parseCases } from '../../../src/conform/suite/case-file.js'
+import { readCases } from '../../../src/conform/suite/io/read-cases.js'
+import { writesOutside } from '../../../src/conform/suite/result.js'
+import { runSuite } from '../../../src/conform/suite/run-suite.js'
+import { Interrupted } from '../../../src/conform/suite/visit-target.js'
+import { buffer, int } from '../../../src/conform/suite/bytes/by-hand.js'
+import { type Faults, startFaultyServer } from '../../support/faulty-server.js'
+import { inGate } from '../../support/skips.js'
+import { baseline, isSkipped, passes, report } from '../report/runs.js'
+
+const test = anyTest.serial
+
+const casesOf = (...programs: string[]) =>
+  parseCases(programs.map((each, at) => `# TREE-41: case ${at}\n${each}\n`).join(''), 'own.txt')
+
+/** @param see gets each request's operation and record as text */
+async function start(t: ExecutionContext, see: (request: string) => unknown, faults: Faults = {}) {
+  const endsAt = (op: string, record: Buffer) => {
+    see(`${op} ${record.toString('latin1')}`)
+    return false
+  }
+  const server = await startFaultyServer({ ...faults, endsAt })
+  t.teardown(() => server.stop())
+  return { host: '127.0.0.1', port: server.port }
+}
+
+inGate(test)(
+  'TREE-13: a write that could reach a foreign znode is sent only with --destructive',
+  async (t) => {
+    const sent: string[] = []
+    const address = await start(t, (request) => sent.push(request))
+    const foreign = [
+      ...casesOf(
+        'a: setData foreign',
+        'a: create /../../foreign',
+        'a: multi create /x; delete @/foreign',
+        'a: create /x\n  b: setACL /zookeeper/foreign',
+        'a: reconfig foreign',
+      ),
+      ...readCases().filter(({ name }) => /TREE-13|a null path of setData/.test(name)),
+    ]
+    const isForeign = (each: string) =>
+      /^(create|delete|setData|setACL|multi |reconfig)/.test(each) &&
+      (each.includes('foreign') || !each.includes('/zoospec-'))
+    const { results } = await runSuite(address, [
+      ...foreign,
+      ...casesOf('a: create /x/..\na: exists @/foreign'),
+    ])
+    t.deepEqual(sent.filter(isForeign), [])
+    t.deepEqual(
+      results.map(({ why, outcome }) => why ?? outcome),
+      [...foreign.map(() => writesOutside), 'kept'],
+    )
+    await runSuite(address, foreign, { destructive: true })
+    t.true(sent.filter(isForeign).length >= foreign.length)
+  },
+)
+
+test('a baseline that has run such a case accepts its skip', (t) => {
+  const [name, other] = ['TREE-13: a case', passes('TREE-41: another')]
+  t.is(report([other, isSkipped(name, writesOutside)], baseline(t, [other, passes(name)])).code, 0)
+})
+
+inGate(test)("the clean-up doesn't follow a child's name out of the suite's znode", async (t) => {
+  const sent: string[] = []
+  const alter: Faults['alter'] = (frame, op) =>
+    op === 'getChildren' && frame.length > 16
+      ? Buffer.concat([frame.subarray(0, 16), int(1), buffer('..')])
+      : frame
+  await runSuite(await start(t, (request) => sent.push(request), { alter }), casesOf('a: ping'))
+  t.deepEqual(
+    sent.filter((each) => each.includes('/..')),
+    [],
+  )
+})
+
+inGate(test)(
+  'an interrupted case leaves nothing, though only its own identity may delete its znodes',
+  async (t) => {
+    const stop = new AbortController()
+    const address = await start(t, (request) => request.includes('/x/locked') && stop.abort())
+    const cases = casesOf(
+      'a: auth digest ann:secret\na: create /x acl=auth::cdrwa\na: create /x/locked\na: delete /x/locked',
+    )
+    await t.throwsAsync(runSuite(address, cases, { signal: stop.signal }), { instanceOf: Interrupted })
+    const client = await connectClient(address)
+    const { result } = await client.request({ op: 'getChildren', path: '/', watch: false })
+    t.deepEqual(result, { op: 'getChildren', children: ['zookeeper'] })
+    await client.close()
+  },
+)
