@@ -89,7 +89,7 @@ export async function conformAll(parsed: ConformArguments, command: string, outp
   if (isPartial) output.aside.write('the run ended early: the report covers the cases played so far\n')
   const seconds = (performance.now() - began) / 1000
   const run = { subject: command, target: { command, suites }, results, waivers, baseline, seconds }
-  return printReport({ ...run, behaviours, outages, isPartial }, flags, output)
+  return printReport({ ...run, args: parsed.args, behaviours, outages, isPartial }, flags, output)
 }
 
 /** The suites that `--only` and `--except` leave a case. */

@@ -144,6 +144,7 @@ export interface ConformArguments {
   /** Duration of random programs; 0 runs none. */
   readonly random: { readonly seed: number; readonly milliseconds: number }
   readonly flags: Flags
+  readonly args: readonly string[]
 }
 
 export function conformArguments(args: readonly string[]): ConformArguments {
@@ -172,6 +173,7 @@ export function conformArguments(args: readonly string[]): ConformArguments {
     waivers: waiversOf(flags.waive),
     random: { seed, milliseconds: 60_000 * minutes },
     flags,
+    args,
   }
 }
 

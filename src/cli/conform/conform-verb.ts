@@ -91,6 +91,7 @@ async function report(
   return printReport(
     {
       ...common,
+      args: parsed.args,
       suite,
       outages: outages.map((each) => ({ ...each, suite })),
       variant,

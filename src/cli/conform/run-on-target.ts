@@ -5,6 +5,7 @@ import { ExitedAtStart, UnusableTarget } from '../../conform/io/unusable-target.
 import { defaultReplyTimeout } from '../../conform/suite/ask-within.js'
 import { symptomOf } from '../../conform/suite/causes.js'
 import { levelOf } from '../../conform/suite/oracle/clauses.js'
+import { outagesAmong } from '../../conform/suite/outage-results.js'
 import { runRandomPrograms } from '../../conform/suite/random-programs.js'
 import { type Behaviours, behavioursOf } from '../../conform/suite/report/behaviours.js'
 import type { Result } from '../../conform/suite/result.js'
@@ -147,7 +148,7 @@ export async function runOnTarget(
         },
       })
     })
-    return { ...known, results: [...known.results, ...further], isPartial: false }
+    return { ...known, results: [...known.results, ...further, ...outagesAmong(further)], isPartial: false }
   } catch (error) {
     if (!(error instanceof Interrupted)) throw error
     return { ...known, results: [...known.results, ...further, ...error.results], isPartial: true }

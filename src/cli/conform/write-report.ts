@@ -40,6 +40,7 @@ export type ReportFlags = Values<typeof reportFlags>
 export interface Run extends Pick<
   Report,
   | 'subject'
+  | 'args'
   | 'target'
   | 'variant'
   | 'behaviours'
@@ -73,6 +74,7 @@ export function validateRun(run: Run): Report {
   else if (verdict !== 'not conformant' && isIncomplete) verdict = 'incomplete'
   return {
     subject,
+    args: run.args,
     target,
     variant,
     behaviours,

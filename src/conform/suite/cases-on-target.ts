@@ -17,7 +17,7 @@ import { type SuiteRoot } from './suite-root.js'
 import { UnusableTarget } from '../io/unusable-target.js'
 import { acceptsLongFrames, hasLocalSessions } from './target/probe.js'
 import type { Outages } from './target/outages.js'
-import { cannotStart, causedOutage } from './outage-results.js'
+import { cannotStart, causedOutage, metOutage } from './outage-results.js'
 import { CaseRun, type Outcome, type CaseRunOptions } from './run-case.js'
 import {
   findingsOf,
@@ -45,7 +45,7 @@ import { Details } from './oracle/details.js'
 import { defaultMaxBuffer } from '../../core/wire/index.js'
 
 /** The suite's own connections and znodes on a target. */
-interface SuiteParts {
+export interface SuiteParts {
   readonly suiteRoot: SuiteRoot
   readonly servers: TargetServers
   readonly outages: Outages
@@ -93,14 +93,13 @@ export class CasesOnTarget {
     const isFine = ({ result, isClean }: Done) => result.outcome !== 'broken' && isClean
     const work = () => this.runOnAll(each)
     try {
-      const { value, failure, isShared } = await (isAlone || needsTargetAlone(each, this.options)
+      const { value, failure } = await (isAlone || needsTargetAlone(each, this.options)
         ? outages.runAlone(work, isFine, each)
         : outages.run(work, isFine, each))
-      if (failure === undefined || value?.result.outcome === 'skipped') return value!.result
-      return causedOutage(each, failure, value?.result, {
-        isShared: isShared === true,
-        isLost: outages.lost !== undefined,
-      })
+      if (failure === undefined) return value!.result
+      if (value === undefined) return metOutage(each, failure)
+      if (value.result.outcome === 'skipped') return value.isClean ? value.result : metOutage(each, failure)
+      return causedOutage(each, failure, value.result, outages.lost !== undefined)
     } catch (error) {
       return cannotStart(each, error)
     }

@@ -3,24 +3,39 @@ import { requestNames } from '../../core/wire/index.js'
 import { UnusableTarget } from '../io/unusable-target.js'
 import { NoAnswer } from './ask-within.js'
 import type { Case } from './case.js'
-import type { Deviation } from './oracle/deviation.js'
+import { type Deviation, notReached } from './oracle/deviation.js'
 import { codeOf } from './oracle/failure-code.js'
-import type { Result } from './result.js'
+import { type Result, skipped } from './result.js'
+import { headingOf } from './scripted-cases.js'
 import type { Failure } from './target/target-servers.js'
+import { faultFile } from './target/try-operations.js'
 
-/** WIRE-44. The operation is named only if the case has also caused the outage when it ran alone. */
-export function causedOutage(
-  each: Case,
-  failure: Failure,
-  outcome: Result | undefined,
-  { isShared, isLost }: { readonly isShared: boolean; readonly isLost: boolean },
-): Result {
-  const elsewhere = isShared ? ', or during a case that ran at the same time' : ''
-  const op = isShared || isLost ? undefined : lastAsked(each, outcome?.transcript ?? [])
+/** WIRE-44: the server is lost, and no single case is known to be the reason. */
+export function lostServer({ code, text }: Failure): Result {
+  const [rule, cause] = ['WIRE-44', `the server ${text}`]
+  const name = `${rule}: the server keeps serving`
+  const of = headingOf({ name, rules: [rule], file: faultFile })
+  return broken(of, { rule, code: `${code} unknown`, why: cause, cause, allowed: [] })
+}
+
+/** The result of a case that may be innocent. */
+export function metOutage(each: Case, failure: Failure): Result {
+  const outage = lostServer(failure)
+  return { ...skipped(each, notReached(outage.deviation!.cause!)), outage }
+}
+
+/** Each failure once that these cases have met. */
+export const outagesAmong = (results: readonly Result[]): readonly Result[] => [
+  ...new Map(results.flatMap(({ outage, why }) => (outage ? [[why, outage] as const] : []))).values(),
+]
+
+/** WIRE-44: the case has run alone. The operation is named only if the server serves again. */
+export function causedOutage(each: Case, failure: Failure, outcome: Result, isLost: boolean): Result {
+  const op = isLost ? undefined : lastAsked(each, outcome.transcript)
   const at = op === undefined ? '' : ` at ${op}`
   const found = {
     code: `${failure.code} ${op ?? 'unknown'}`,
-    why: `the server ${failure.text} during this case${elsewhere}`,
+    why: `the server ${failure.text} during this case`,
     cause: `the server ${failure.text.replace(/^[^,]*/, `$&${at}`)}`,
   }
   return broken(each, { rule: 'WIRE-44', ...found, allowed: ['the server keeps serving'] }, outcome)

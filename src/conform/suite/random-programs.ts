@@ -87,7 +87,8 @@ export async function runRandomPrograms(
   let broken: Result | undefined
   let running: Promise<Result> | undefined
   const property = fc.asyncProperty(programsFor(target, destructive), async (steps) => {
-    const result = await (running = run(caseOf(steps, seed)))
+    const own = await (running = run(caseOf(steps, seed)))
+    const result = own.outage ?? own
     if (result.why === writesOutside) return true
     if (result.outcome === 'skipped') throw new Error(`${result.case.name} was not played: ${result.why!}`)
     programs++

@@ -1,5 +1,8 @@
 /** Runs cases on a target, many at once. */
 import { UnusableTarget } from '../io/unusable-target.js'
+import { classOfCase } from './case-class.js'
+import { type Stage, stageOf } from './case-order.js'
+import { outagesAmong } from './outage-results.js'
 import { CaseQueue } from './case-queue.js'
 import type { Case } from './case.js'
 import { runCombinations } from './combinations/run-combinations.js'
@@ -21,13 +24,16 @@ export interface SuiteOptions extends VisitOptions {
   readonly patience?: number
 }
 
+/** A case, and its place among the results. */
+type Entry = [number, Case]
+
 /** Fewer cases don't pay for the start of a spare target. */
 const minCasesPerSpare = 3
 
 /** The suite's results, in the order of its cases. */
 export interface SuiteRun {
   readonly target: Target
-  /** Operations that fail when tried alone; cases that need them are skipped. */
+  /** Operations that fail when tried alone, and the loss of the server. The cases that they prevent are skipped. */
   readonly faults: readonly Result[]
   readonly results: readonly Result[]
 }
@@ -49,7 +55,12 @@ export async function runSuite(
   const combinations = cases.filter((each) => each.combination !== undefined)
   const alone = all.filter(([, each]) => needsTargetAlone(each, options))
   const together = all.filter((each) => !alone.includes(each))
-  const again: typeof all = []
+  const isEssential = ([, each]: Entry) => Number(classOfCase(each) === 'Essential')
+  const inStage = (stage: Stage) =>
+    together.filter(([, each]) => stageOf(each) === stage).sort((a, b) => isEssential(b) - isEssential(a))
+  const ordinary = inStage('ordinary')
+  // A server that the suite can restart needs no pause between the stages.
+  const isStaged = options.control === undefined
   // The first stays on the main target, so that its restart has to recover the writes of all concurrent cases.
   const queue = new CaseQueue(alone.slice(1), ([, each]) => linesFor(each, options))
   const ending = new AbortController()
@@ -61,14 +72,35 @@ export async function runSuite(
     results[at] = result
     ended?.(result)
   }
-  const runOne = async ({ run }: Visit, entry: [number, Case], isAlone: boolean): Promise<void> => {
-    const result = await run(entry[1], isAlone)
-    if (result.countsZxids === true && !isAlone) again.push(entry)
-    else record(entry[0], result)
+  const runTogether = async (
+    { run, target }: Visit,
+    entries: readonly Entry[],
+    done = record,
+  ): Promise<void> => {
+    const width = Math.min(atOnce, fitting(target), entries.length)
+    const again: Entry[] = []
+    await severalAtOnce(entries, width, async ([at, each]) => {
+      const result = await run(each, width === 1)
+      if (result.countsZxids !== true || width === 1) return done(at, result)
+      // It stands if the run ends before the repetition.
+      results[at] = result
+      again.push([at, each])
+    })
+    for (const [at, each] of again) {
+      const result = await run(each, true)
+      done(at, isPrevented(result) ? results[at]! : result)
+    }
+  }
+  const runFirst = (visit: Visit): Promise<void> => {
+    known = visit.faults
+    // The reason of a skip names all faulty operations, which only the next stage knows.
+    return runTogether(visit, ordinary, (at, result) => {
+      if (!isPrevented(result)) record(at, result)
+    })
   }
   const runQueued = async (visit: Visit, control: ServerControl | undefined): Promise<void> => {
     const take = () => queue.take(control?.linesInEffect)
-    for (let next = take(); next !== undefined; next = take()) await runOne(visit, next, true)
+    for (let next = take(); next !== undefined; next = take()) record(next[0], await visit.run(next[1], true))
   }
   const runOnSpare = async (withSpare: SpareTarget): Promise<void> => {
     let hasServed = false
@@ -84,10 +116,17 @@ export async function runSuite(
     })
   }
   const runOnMain = async (visit: Visit): Promise<void> => {
-    const width = Math.min(atOnce, fitting(visit.target), together.length)
-    await severalAtOnce(together, width, (entry) => runOne(visit, entry, width === 1))
-    for (const entry of [...again, ...alone.slice(0, 1)]) await runOne(visit, entry, true)
+    const valid = [...ordinary.filter(([at]) => results[at] === undefined), ...inStage('rarer')]
+    await runTogether(visit, isStaged ? valid : [...valid, ...inStage('unusual')])
+    if (isStaged) {
+      await runAllCombinations(visit)
+      await runTogether(visit, inStage('unusual'))
+    }
+    await runTogether(visit, alone.slice(0, 1))
     await runQueued(visit, options.control)
+    if (!isStaged) await runAllCombinations(visit)
+  }
+  const runAllCombinations = async (visit: Visit): Promise<void> => {
     if (combinations.length === 0) return
     const recordCase = (result: Result) => record(cases.indexOf(result.case), result)
     await runCombinations(visit, [combinations], {
@@ -98,25 +137,29 @@ export async function runSuite(
       ended: recordCase,
     })
   }
+  const runRest = async (visit: Visit): Promise<SuiteRun> => {
+    const { target, faults } = visit
+    known = faults
+    for (const each of faults) ended?.(each)
+    const useful = Math.min(atOnce - 1, Math.floor(alone.length / minCasesPerSpare))
+    onSpares = spares.slice(0, useful).map(runOnSpare)
+    await Promise.all([runOnMain(visit), ...onSpares])
+    return { target, faults: [...faults, ...outagesAmong(results)], results }
+  }
 
   try {
-    return await visitTarget(addresses, { ...options, cases, signal }, async (visit) => {
-      const { target, faults } = visit
-      known = faults
-      for (const each of faults) ended?.(each)
-      const useful = Math.min(atOnce - 1, Math.floor(alone.length / minCasesPerSpare))
-      onSpares = spares.slice(0, useful).map(runOnSpare)
-      await Promise.all([runOnMain(visit), ...onSpares])
-      return { target, faults, results }
-    })
+    const first = isStaged && ordinary.length > 0 ? runFirst : undefined
+    return await visitTarget(addresses, { ...options, cases, signal }, runRest, first)
   } catch (error) {
     ending.abort()
     await Promise.allSettled(onSpares)
     if (!(error instanceof Interrupted)) throw error
     const outcome = cases.map((each, at) => results[at] ?? skipped(each, interrupted))
-    throw new Interrupted(error.message, [...known, ...outcome])
+    throw new Interrupted(error.message, [...known, ...outagesAmong(outcome), ...outcome])
   }
 }
+
+const isPrevented = ({ outcome, outage }: Result): boolean => outcome === 'skipped' && outage === undefined
 
 /** How many cases a target has connections for: each may have three, and one that has just ended may still count. */
 const fitting = ({ connections }: Target): number => Math.max(1, Math.floor(connections / 4))

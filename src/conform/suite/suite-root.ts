@@ -17,7 +17,7 @@ import type { Znode } from '../../../spec/tree/tree-types.js'
 import type { Client } from '../../client/recording-client.js'
 import { formatError } from '../../compare/traces/format-event.js'
 import { UnusableTarget } from '../io/unusable-target.js'
-import { askWithin, missingOperation } from './ask-within.js'
+import { askWithin, missingOperation, noAnswerOf } from './ask-within.js'
 import { quotas } from './case-paths.js'
 import type { InitialState } from './oracle/parallel-spec.js'
 import type { ReadZnode, Subtree } from './oracle/read-subtree.js'
@@ -108,6 +108,13 @@ export class SuiteRoot {
     )
     await this.waitForServers(zxid)
     return { root, initial: { settings, zxid, nodes, address: clientAddress, since } }
+  }
+
+  /** Returns its path, also if the target can't create it. */
+  async createChild(name: string): Promise<string> {
+    const path = `${this.root}/${name}`
+    if (this.offers('create')) await this.create(path).catch(noAnswerOf)
+    return path
   }
 
   /** For a case that creates no znodes. */

@@ -2,7 +2,9 @@
 import type { Client } from '../../client/recording-client.js'
 import { noAnswerOf, defaultReplyTimeout } from './ask-within.js'
 import type { Case } from './case.js'
-import { CasesOnTarget } from './cases-on-target.js'
+import { rarerFeatures } from './case-order.js'
+import { lostServer } from './outage-results.js'
+import { CasesOnTarget, type SuiteParts } from './cases-on-target.js'
 import { Commits } from './target/commits.js'
 import { findNeededFeatures } from './target/features-of.js'
 import { SuiteRoot } from './suite-root.js'
@@ -14,7 +16,7 @@ import { SessionIds } from './oracle/session-ids.js'
 import { connect, disconnect } from './suite-sessions.js'
 import type { Address, Feature, Target } from './target/target.js'
 import { TargetServers } from './target/target-servers.js'
-import { tryOperations } from './target/try-operations.js'
+import { causesByFeature, type Tried, tryOperations, type TryOptions } from './target/try-operations.js'
 import { allowsHarm, type VisitOptions } from './visit-options.js'
 import { succeeds, withLimit } from './with-limit.js'
 
@@ -28,14 +30,18 @@ export interface Visit {
   runBatch(cases: readonly Case[]): Promise<readonly Result[]>
 }
 
-/** Throws `UnusableTarget` if there is no server. */
+/**
+ * Throws `UnusableTarget` if there is no server.
+ * @param first runs ordinary cases, before the target gets any other request
+ */
 export async function visitTarget<T>(
   where: Address | readonly Address[],
   options: VisitOptions,
   work: (visit: Visit) => Promise<T>,
+  first?: (visit: Visit) => Promise<void>,
 ): Promise<T> {
   const suite = new SuiteOnTarget([where].flat(), options)
-  const working = suite.prepare().then(work)
+  const working = suite.prepare(first).then(work)
   try {
     return await unlessInterrupted(working, options.signal, () => suite.stop())
   } finally {
@@ -55,6 +61,13 @@ export class Interrupted extends Error {
   }
 }
 
+/** What the stages of a visit share. */
+interface Parts extends Omit<SuiteParts, 'probe'> {
+  readonly commits: Commits
+  readonly connections: number
+  readonly trial: Omit<TryOptions, 'untried'>
+}
+
 /** The suite itself, as a client of the target. */
 class SuiteOnTarget {
   /** One for each server that runs. */
@@ -67,6 +80,9 @@ class SuiteOnTarget {
   private outages: Outages | undefined
   private cases: CasesOnTarget | undefined
   private isStopped = false
+  private tried: Tried | undefined
+  private target: Target | undefined
+  private readonly outagesOfProbes: Result[] = []
   private hasRoot = false
 
   constructor(
@@ -79,7 +95,7 @@ class SuiteOnTarget {
     this.heartbeat = new Heartbeat(this.clients, this.replyTimeout)
   }
 
-  async prepare(): Promise<Visit> {
+  async prepare(first?: (visit: Visit) => Promise<void>): Promise<Visit> {
     const { addresses, clients, replyTimeout, brief, heartbeat, options } = this
     const address = addresses[0]!
     const { without = [], cases: chosen } = options
@@ -112,28 +128,47 @@ class SuiteOnTarget {
       max === undefined
         ? await this.unlessStopped(countAcceptedConnections(address, wanted, brief, sessionIds))
         : availableConnections(max)
-    const untried: readonly Feature[] = allowsHarm(options) ? [] : ['reconfig']
-    const trial = { address, replyTimeout: brief, root, creation, without, untried, needed }
-    const tried = await this.unlessStopped(tryOperations(outages, trial))
+    const trial = { address, replyTimeout: brief, root, creation, without, needed }
+    const parts = { suiteRoot, servers, outages, sessionIds, commits, connections, trial }
+    if (first !== undefined) await this.unlessStopped(first(await this.beginStage(parts, true)))
+    return this.beginStage(parts, false)
+  }
+
+  /** Tries the operations of a stage, and detects the behaviours that its cases depend on. */
+  private async beginStage(parts: Parts, isFirstStage: boolean): Promise<Visit> {
+    const { addresses, clients, brief, heartbeat, options, tried: earlier } = this
+    const { suiteRoot, outages, commits, connections, trial } = parts
+    const wasLost = outages.lost !== undefined
+    const harmful: readonly Feature[] = allowsHarm(options) ? [] : ['reconfig']
+    const untried = isFirstStage ? rarerFeatures : harmful
+    const tried = await this.unlessStopped(tryOperations(outages, { ...trial, untried }, earlier))
+    this.tried = tried
     const offers = (feature: Feature) => !tried.missing.has(feature) && !tried.faults.has(feature)
     suiteRoot.offers = offers
-    heartbeat.start(probeRequest(offers))
-    await this.unlessStopped(suiteRoot.deleteLeftovers().catch(noAnswerOf))
-    if (offers('create') && offers('delete')) await this.unlessStopped(commits.start(clients))
-    const known = { addresses, root, tried, connections, replyTimeout: brief }
-    const target = await this.unlessStopped(probe(known, options))
-    const isNeeded = (feature: Feature) => feature === 'create' || (needed?.has(feature) ?? true)
-    const cases = new CasesOnTarget(
-      target,
-      { suiteRoot, servers, outages, probe: heartbeat.probe, sessionIds },
-      options,
-    )
+    if (earlier === undefined) {
+      heartbeat.start(probeRequest(offers))
+      await this.unlessStopped(suiteRoot.deleteLeftovers().catch(noAnswerOf))
+      if (offers('create') && offers('delete')) await this.unlessStopped(commits.start(clients))
+    }
+    // Each probe needs znodes that don't exist yet.
+    const root = isFirstStage ? await suiteRoot.createChild('first') : suiteRoot.root
+    const known = { addresses, root, tried, connections, replyTimeout: brief, isFirstStage }
+    const target =
+      outages.lost !== undefined && this.target !== undefined
+        ? { ...this.target, missing: tried.missing, faulty: causesByFeature(tried) }
+        : await this.unlessStopped(probe(known, options))
+    this.target = target
+    if (clients.some(({ isClosed }) => isClosed)) await this.unlessStopped(outages.check())
+    const { lost } = outages
+    const isNeeded = (feature: Feature) => feature === 'create' || (trial.needed?.has(feature) ?? true)
+    const faults = [...tried.faults].flatMap(([feature, fault]) => (isNeeded(feature) || lost ? [fault] : []))
+    if (lost !== undefined && !wasLost && !faults.some(({ deviation }) => deviation!.rule === 'WIRE-44'))
+      this.outagesOfProbes.push(lostServer(lost))
+    const cases = new CasesOnTarget(target, { ...parts, probe: heartbeat.probe }, options)
     this.cases = cases
     return {
       target,
-      faults: [...tried.faults].flatMap(([feature, fault]) =>
-        isNeeded(feature) || outages.lost !== undefined ? [fault] : [],
-      ),
+      faults: [...faults, ...this.outagesOfProbes],
       run: (each, isAlone) => cases.run(each, isAlone),
       runBatch: (batch) => cases.runBatch(batch),
     }

@@ -1,5 +1,5 @@
 /** Servers that end during a case: the report names the case, and the others are run. */
-import anyTest from 'ava'
+import anyTest, { type ExecutionContext } from 'ava'
 import { parseCases } from '../../../src/conform/suite/case-file.js'
 import { readCases } from '../../../src/conform/suite/io/read-cases.js'
 import { runSuite } from '../../../src/conform/suite/run-suite.js'
@@ -7,7 +7,9 @@ import type { Outage } from '../../../src/conform/suite/target/outages.js'
 import { Interrupted } from '../../../src/conform/suite/visit-target.js'
 import { connectClient } from '../../../src/client/io/client-socket.js'
 import { startFaultyServer } from '../../support/faulty-server.js'
-import { runConformUntil } from './run-conform.js'
+import { temporaryFile } from '../../support/folders.js'
+import { inGate } from '../../support/skips.js'
+import { runConform, runConformUntil } from './run-conform.js'
 
 // Suites and servers share one event loop, so concurrent tests would use up each other's short timeouts.
 const test = anyTest.serial
@@ -116,4 +118,35 @@ test('SESSION-11: session ids that are reused after a crash are reported', async
   const control = { kill: server.kill, start }
   const { results } = await runSuite({ host: '127.0.0.1', port: server.port }, crash, { control })
   t.is(results[0]!.deviation!.rule, 'SESSION-11')
+})
+
+/** The report of a server that stays down. */
+async function reportOn(
+  t: ExecutionContext,
+  endsAt: typeof isDeadly,
+  programs: readonly string[],
+  ...flags: string[]
+) {
+  const server = await startFaultyServer({ endsAt })
+  t.teardown(() => server.stop())
+  const file = temporaryFile(
+    t,
+    'cases.txt',
+    programs.map((each, at) => `# TREE-41: case ${at}\n${each}\n`).join(''),
+  )
+  return (await runConform(`${server.port}`, '--case', file, '--reply-timeout', '5', ...flags)).text
+}
+
+inGate(test)('unusual requests come last, and none of several running cases is blamed', async (t) => {
+  const programs = ['a: exists deadly', 'a: getData deadly', 'a: create /x', 'a: create2 /x']
+  const text = await reportOn(t, isDeadly, programs, '--at-once=2')
+  t.deepEqual(text.match(/^MUST.*/gm), ['MUST WIRE-44: the server keeps serving'])
+  t.regex(text, /in flight .*\n +TREE-41: case 0\n +TREE-41: case 1\n/)
+  t.regex(text, /isolates the case.*\n +npx zoospec conform \d+ --case .* 5 --at-once 1\n/)
+  t.regex(text, /not conformant\. 2 cases passed, 1 failed, 2 not reached/)
+})
+
+inGate(test)('ordinary cases run before a rarer operation is even tried', async (t) => {
+  const text = await reportOn(t, (op) => op === 'whoAmI', ['a: whoAmI', 'a: create /x'], '--without', 'ttl')
+  t.regex(text, / 5 --without ttl,whoAmI\n[^]*1 case passed, 1 failed, 1 not reached/)
 })

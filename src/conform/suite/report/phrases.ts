@@ -48,7 +48,7 @@ export const countOutages = ({ length }: readonly SuiteOutage[]): string =>
   length === 1 ? '1 unplanned restart or outage' : `${length} unplanned restarts or outages`
 
 export function formatOutage({ suite, text, cases: [first, ...others], isPermanent }: SuiteOutage): string {
-  const beside = others.length === 0 ? '' : ` and ${numbered(others.length, 'other case')}`
-  const during = first === undefined ? '' : ` during "${first.name}"${beside}`
+  const running = others.length === 0 ? `"${first?.name}"` : `one of ${others.length + 1} concurrent cases`
+  const during = first === undefined ? '' : ` during ${running}`
   return `${suite}: the server ${text}${during}; it ${isPermanent ? 'did not serve' : 'served'} again`
 }

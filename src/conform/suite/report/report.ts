@@ -11,6 +11,8 @@ import type { VariantSummary } from './variant-summary.js'
 export interface Report {
   /** The server under test as its user named it: an address or a command. */
   readonly subject: string
+  /** The arguments of `zoospec conform`, for the commands that the terminal suggests. */
+  readonly args?: readonly string[] | undefined
   /** Properties of the server, for the JSON report. */
   readonly target: Readonly<Record<string, unknown>>
   /** What the suite has detected about the server, for a later run's baseline. */

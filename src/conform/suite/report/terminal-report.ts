@@ -7,6 +7,7 @@ import { type Cause, causesOf } from '../causes.js'
 import { levelOf } from '../oracle/clauses.js'
 import { choicesOf, type Result } from '../result.js'
 import { isWorse, unmatchedWaivers, unusedWaivers } from '../verdict.js'
+import { adviseNextRun, casesInFlight } from './lost-server.js'
 import type { NotTested } from './not-tested.js'
 import { countOutages, formatOutage, formatReason, shortenSubject } from './phrases.js'
 import { formatShare } from './pair-coverage.js'
@@ -37,6 +38,9 @@ export function formatReport(report: Report, look: Look, showsDetails = false): 
   }
   for (const [text, results] of otherChanges(report.results))
     lines.push(`${paint.bad('WORSE')} ${paint.strong(text)}`, ...listed('in', results), '')
+  const inFlight = casesInFlight(report)
+  if (inFlight.length > 1)
+    lines.push('in flight when the server was lost:', ...inFlight.map((name) => `  ${name}`), '')
   return lines.map((line) => `${line}\n`).join('') + formatSummary(report, look)
 }
 
@@ -81,11 +85,14 @@ export function formatSummary(report: Report, { paint, width }: Look): string {
 const paintVerdict = (report: Report, { good, bad, old }: Paint): string =>
   ([good, bad, old] as const)[exitCodeOf(report)](report.verdict)
 
-function outageLines({ outages = [] }: Report): readonly string[] {
+function outageLines(report: Report): readonly string[] {
+  const { outages = [] } = report
   if (outages.length === 0) return []
   return [
     `${countOutages(outages)}:`,
-    ...limited(outages.map(formatOutage), namesShown).map((line) => `  ${line}`),
+    ...[...limited(outages.map(formatOutage), namesShown), ...adviseNextRun(report)].map(
+      (line) => `  ${line}`,
+    ),
   ]
 }
 

@@ -15,12 +15,10 @@ export interface Outage extends Failure {
 
 /** The result of some work; `failure` if the target ended or hung during it. */
 interface Finished<T> {
-  /** Undefined if it could not be done. */
+  /** Undefined if it could not be done, or if other work may have ended the target. */
   readonly value?: T
   /** What happened to the target. */
   readonly failure?: Failure
-  /** Others were at work, too, and might have ended it as well. */
-  readonly isShared?: boolean
 }
 
 export class Outages {
@@ -28,6 +26,8 @@ export class Outages {
   lost: Failure | undefined
   private readonly gate = new Gate()
   private count = 0
+  /** The number of running cases at the latest outage. */
+  private suspects = 0
   private looking: Promise<Failure | undefined> | undefined
   private readonly running = new Set<Case>()
 
@@ -38,6 +38,7 @@ export class Outages {
 
   /** Reports an outage. One that doesn't recur fails no case, and would otherwise go unnoticed. */
   record(failure: Failure): void {
+    this.suspects = this.running.size
     this.onOutage?.({ ...failure, cases: [...this.running] })
   }
 
@@ -53,7 +54,7 @@ export class Outages {
       return { first, failure: this.count === before ? await this.check() : outage('down') }
     })
     if (failure === undefined) return valueOf(first)
-    if (this.lost !== undefined) return { failure: this.lost, isShared: true }
+    if (this.lost !== undefined) return { ...(this.suspects === 1 && first), failure: this.lost }
     const repeat = async () => {
       // Another suspect may have ended the new servers as well.
       await this.check()
@@ -87,7 +88,7 @@ export class Outages {
   }
 
   /** What has happened to the target since the last check; undefined while it answers. Afterwards it serves again or is {@link lost}. */
-  private async check(): Promise<Failure | undefined> {
+  async check(): Promise<Failure | undefined> {
     // A check that is under way may have missed the latest work.
     const earlier = await this.looking
     if (earlier !== undefined || this.lost !== undefined) return earlier ?? this.lost

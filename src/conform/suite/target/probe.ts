@@ -2,6 +2,7 @@
 import { ErrorCode } from '../../../../spec/vocabulary/index.js'
 import { defaultSettings } from '../../../../spec/tree/default-settings.js'
 import { askWithin, NoAnswer } from '../ask-within.js'
+import { rarerFeatures } from '../case-order.js'
 import { quotas } from '../case-paths.js'
 import { creation } from '../suite-root.js'
 import { UnusableTarget } from '../../io/unusable-target.js'
@@ -15,7 +16,7 @@ import type { Configured } from './configured.js'
 import { detectBehaviour, notifiesOfUnreadable, behaviourOf, refusesCheck } from './releases.js'
 import { withLimit } from '../with-limit.js'
 import { type Address, type Feature, openTo, type Target } from './target.js'
-import type { Tried } from './try-operations.js'
+import { causesByFeature, type Tried } from './try-operations.js'
 import { executesClose } from './try-sessions.js'
 
 /** What is already known about a target. */
@@ -24,6 +25,8 @@ interface Probed {
   /** A znode of the suite's own. */
   readonly root: string
   readonly tried: Tried
+  /** Only ordinary requests may be sent. */
+  readonly isFirstStage: boolean
   /** The number of connections that it accepts. */
   readonly connections: number
   /** Time limit for answers, in milliseconds. */
@@ -31,18 +34,18 @@ interface Probed {
 }
 
 export async function probe(
-  { addresses, root, tried, connections, replyTimeout }: Probed,
+  { addresses, root, tried, connections, replyTimeout, isFirstStage }: Probed,
   { release, configured = {}, variantSpec }: VisitOptions,
 ): Promise<Target> {
   const address = addresses[0]!
-  const missing = new Set(tried.missing)
+  const missing = new Set([...tried.missing, ...(isFirstStage ? rarerFeatures : [])])
   const isMissing = (...names: Feature[]) => names.some((each) => missing.has(each) || tried.faults.has(each))
   const whoAmI = tried.replies.get('whoAmI')?.result
   const clientAddress =
     whoAmI?.op === 'whoAmI'
       ? whoAmI.clientInfo.find(({ authScheme }) => authScheme === 'ip')?.user
       : undefined
-  if (isMissing('create') || (await hasNoQuotas(address, root, replyTimeout))) missing.add('quotas')
+  if (isMissing('create', 'quotas') || (await hasNoQuotas(address, root, replyTimeout))) missing.add('quotas')
   const usual = behaviourOf('3.8')
   const [ways, timeouts, enforceQuota, unreadable, isCheckRefused] = await Promise.all([
     release === undefined
@@ -56,7 +59,9 @@ export async function probe(
         askOrDefault(false, () => enforcesQuota(address, `${root}/limited`, replyTimeout))),
     !isMissing('create', 'exists') &&
       askOrDefault(false, () => notifiesOfUnreadable(address, `${root}/unreadable`, replyTimeout)),
-    !isMissing('multi') && askOrDefault(false, () => refusesCheck(address, `${root}/none`, replyTimeout)),
+    !isMissing('multi') &&
+      !isFirstStage &&
+      askOrDefault(false, () => refusesCheck(address, `${root}/none`, replyTimeout)),
   ])
   const settings = {
     ...defaultSettings,
@@ -70,7 +75,7 @@ export async function probe(
     ...detectReconfig(tried),
     ...ways,
   }
-  const faulty = new Map([...tried.faults].map(([name, { deviation }]) => [name, deviation!.cause!]))
+  const faulty = causesByFeature(tried)
   const closesSilently =
     tried.faults.get('closeSession')?.deviation?.rule === 'SERVICE-12' &&
     !isMissing('create', 'ephemerals') &&

@@ -77,9 +77,13 @@ export interface Tried {
   /** Required features that are missing, and others that are faulty. */
   readonly faults: ReadonlyMap<Feature, Result>
   readonly replies: ReadonlyMap<Feature, Reply>
+  readonly failures: ReadonlyMap<Feature, NoAnswer>
 }
 
-interface TryOptions {
+export const causesByFeature = ({ faults }: Tried): ReadonlyMap<Feature, string> =>
+  new Map([...faults].map(([name, { deviation }]) => [name, deviation!.cause!]))
+
+export interface TryOptions {
   readonly address: Address
   /** The suite's znode. */
   readonly root: string
@@ -94,11 +98,14 @@ interface TryOptions {
   readonly replyTimeout: number
 }
 
-export async function tryOperations(outages: Outages, options: TryOptions): Promise<Tried> {
+/** @param earlier its operations are not tried again */
+export async function tryOperations(outages: Outages, options: TryOptions, earlier?: Tried): Promise<Tried> {
   const { needed, root, without, creation } = options
-  const missing = new Set(without)
-  const failures = new Map<Feature, NoAnswer>()
-  const replies = new Map<Feature, Reply>()
+  const missing = new Set(earlier?.missing ?? without)
+  const failures = new Map<Feature, NoAnswer>(earlier?.failures)
+  const replies = new Map<Feature, Reply>(earlier?.replies)
+  /** The operations that were unanswered when the server was lost. */
+  const suspects = new Map<Feature, string>()
   if (creation !== undefined && !missing.has('create')) failures.set('create', creation)
   const isFine = (tried: Reply | NoAnswer) => !(tried instanceof NoAnswer)
   const attempt = async (feature: Feature, finish: () => void): Promise<void> => {
@@ -107,6 +114,7 @@ export async function tryOperations(outages: Outages, options: TryOptions): Prom
       () => askOnNewConnection(options, request).finally(finish),
       isFine,
     )
+    if (failure?.isPermanent === true) suspects.set(feature, request.op)
     const found = failure === undefined ? value! : endedBy(request.op, failure)
     const wrong = wrongOf(found, request.op, expected.includes(feature))
     if (wrong !== undefined) failures.set(feature, wrong)
@@ -116,23 +124,27 @@ export async function tryOperations(outages: Outages, options: TryOptions): Prom
   }
   const trying: Promise<void>[] = []
   for (const feature of Object.keys(questions) as Feature[]) {
-    if (options.untried.includes(feature)) continue
+    if (outages.lost !== undefined) break
+    if (options.untried.includes(feature) || replies.has(feature) || failures.has(feature)) continue
     if (missing.has(feature) || !(own.includes(feature) || (needed?.has(feature) ?? true))) continue
     // One after the other, so that the one that ended the server is known. Only a slow one doesn't delay the next.
     const isHeard = new Promise<true>((resolve) => trying.push(attempt(feature, () => resolve(true))))
     if ((await withLimit(isHeard, options.replyTimeout / 25)) === true) await trying.at(-1)
-    if (outages.lost !== undefined) break
   }
   await Promise.all(trying)
-  // A server that has ended can't answer; that is no fault of the next operation.
-  if (outages.lost !== undefined)
-    for (const feature of [...failures.keys()].slice(1)) failures.delete(feature)
+  if (suspects.size > 1) {
+    const cause = `the server ${outages.lost!.text} while ${[...suspects.values()].join(', ')} were tried`
+    for (const feature of suspects.keys())
+      failures.set(feature, new NoAnswer('WIRE-44', failures.get(feature)!.code, cause, { cause }))
+  }
   const faults = new Map(faultsOf(failures, replies.size === 0))
-  if (replies.size > 0 && outages.lost === undefined && !missing.has('resumption')) {
+  const resumption = earlier?.faults.get('resumption')
+  if (resumption !== undefined) faults.set('resumption', resumption)
+  if (earlier === undefined && replies.size > 0 && outages.lost === undefined && !missing.has('resumption')) {
     const fault = await tryResumption(options.address, options.replyTimeout).catch(refusalOf)
     if (fault !== undefined && !(fault instanceof NoAnswer)) faults.set('resumption', fault)
   }
-  return { missing, faults, replies }
+  return { missing, faults, replies, failures }
 }
 
 /** Cases with `sasl` are for servers without a mechanism: the others want credentials. */

@@ -1,0 +1,58 @@
+/** Finds the conformance class that a case tests. A failure has the class of its own clause, which may be another. */
+import { rules } from '../../base/io/read-rules.js'
+import { type Clause, type ConformanceClass, parseRule } from '../../base/rules/rule-clauses.js'
+import { ErrorCode } from '../../../spec/vocabulary/index.js'
+import { hasOddInput } from './case-order.js'
+import type { Case } from './case.js'
+import type { Suite } from './result.js'
+import { featuresOf } from './target/features-of.js'
+import type { Feature } from './target/target.js'
+
+const parsed = new Map<string, readonly Clause[]>()
+
+/** Empty if the rule is not the spec's. */
+export function clausesOf(id: string): readonly Clause[] {
+  const rule = rules().get(id)
+  if (!parsed.has(id)) parsed.set(id, rule ? parseRule(rule).clauses : [])
+  return parsed.get(id)!
+}
+
+/** The first MUST that binds the suite's target. */
+export function mainClause(id: string, suite?: Suite): Clause | undefined {
+  const all = clausesOf(id)
+  const own = all.filter((each) => (each.class === 'Client') === (suite === 'client'))
+  const clauses = own.length > 0 ? own : all
+  return clauses.find(({ level }) => level === 'MUST') ?? clauses[0]
+}
+
+/** The features that the class Essential doesn't require, with the rules that do. */
+const exactFeatures: Partial<Record<Feature, string>> = {
+  ttl: 'TREE-32',
+  getAllChildrenNumber: 'TREE-76',
+  getEphemerals: 'TREE-77',
+  multiRead: 'TREE-78',
+  quotas: 'TREE-93',
+  reconfig: 'SERVICE-36',
+  whoAmI: 'SERVICE-38',
+  sasl: 'WIRE-55',
+}
+
+export const rulesOfExactFeatures = (each: Case): readonly string[] =>
+  [...featuresOf(each)].flatMap((feature) => exactFeatures[feature] ?? [])
+
+/** Whether a case sends what no application relies on. */
+export function isBeyondEssential(each: Case): boolean {
+  if (each.steps.some(hasOddInput) || rulesOfExactFeatures(each).length > 0) return true
+  const { closes = false, replies = [] } = each.exchange?.('') ?? {}
+  return (closes && replies.length === 0) || replies.some(({ err }) => err === ErrorCode.MarshallingError)
+}
+
+/** A case is Essential only if all its rules and requests are. */
+export function classOfCase(each: Case, suite?: Suite): ConformanceClass {
+  if (suite === 'client') return 'Client'
+  if (suite === 'peer' || suite === 'real') return 'Peer'
+  if (each.files !== undefined) return 'Files'
+  const named = each.rules.map((id) => mainClause(id)?.class)
+  if (named.includes('Hardening')) return 'Hardening'
+  return named.includes('Exact') || isBeyondEssential(each) ? 'Exact' : 'Essential'
+}
