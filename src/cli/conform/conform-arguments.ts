@@ -6,6 +6,7 @@ import { passesConfig } from '../../conform/io/launched-target.js'
 import { pairCases, type TargetKind } from '../../conform/suite/combinations/combination-cases.js'
 import { nameIncludes, selectsCombinations } from '../../conform/suite/earlier-titles.js'
 import { defaultReplyTimeout } from '../../conform/suite/ask-within.js'
+import { classOfCase } from '../../conform/suite/case-class.js'
 import { CaseFileError, parseProgram } from '../../conform/suite/case-file.js'
 import type { Case } from '../../conform/suite/case.js'
 import { isCore } from '../../conform/suite/core-cases.js'
@@ -42,6 +43,9 @@ Exit code 0: conformant; 1: a MUST is violated, or a case is worse than in the b
       ['core'],
       { expected: 'core, or no --level for all cases' },
     ),
+    class: flag.choice('essential', 'run only the cases of what applications rely on, without combinations', [
+      'essential',
+    ]),
     only: flag.repeated('TEXT', 'run only cases with this text in their name, such as TREE-49; repeatable'),
     except: flag.text('RULE|TEXT', 'skip cases of this rule, or with this text in their name'),
     case: flag.inputFile('FILE', 'run your own cases, or one copied from a report'),
@@ -108,7 +112,7 @@ Exit code 0: conformant; 1: a MUST is violated, or a case is worse than in the b
       needs: 'launch',
       message: "--all needs --launch 'COMMAND', because it starts servers and ensembles",
     },
-    { flag: 'all', excludes: ['servers', 'case', 'level', ...execFlags] },
+    { flag: 'all', excludes: ['servers', 'case', 'level', 'class', ...execFlags] },
     { flag: 'variant', excludes: ['all', 'compare'] },
     { flag: 'compare', excludes: ['baseline'] },
     {
@@ -208,7 +212,8 @@ function readFeatures(given: string): readonly Feature[] {
 function chosenCases(flags: Flags, servers: number): readonly Case[] {
   const { case: file, level } = flags
   const all = file === undefined ? [...readCases(), ...combinationsFor(flags, servers)] : ownCases(file)
-  return selected(level === undefined ? all : all.filter(isCore), flags)
+  const ofClass = flags.class === undefined ? all : all.filter((each) => classOfCase(each) === 'Essential')
+  return selected(level === undefined ? ofClass : ofClass.filter(isCore), flags)
 }
 
 export const targetKind = ({ launch }: Flags, servers: number): TargetKind => ({
@@ -219,7 +224,8 @@ export const targetKind = ({ launch }: Flags, servers: number): TargetKind => ({
 /** They are generated only if the flags can select one. `--compare` has none, because their races differ from run to run. */
 export function combinationsFor(flags: Flags, servers: number): readonly Case[] {
   const { only, level, compare } = flags
-  const isWanted = (level ?? compare) === undefined && (only.length === 0 || only.some(selectsCombinations))
+  const isWanted =
+    (level ?? flags.class ?? compare) === undefined && (only.length === 0 || only.some(selectsCombinations))
   return isWanted ? pairCases(targetKind(flags, servers)) : []
 }
 

@@ -1,7 +1,7 @@
 /** Reads `--waive FILE`: accepted deviations, one a line. */
-import { readFileSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { dirname, isAbsolute, join, resolve } from 'node:path'
-import { rules } from '../../base/io/read-rules.js'
+import { findRoot, rules } from '../../base/io/read-rules.js'
 import { decodeText } from '../../base/text/decode-text.js'
 import { suites, titleOf } from '../../conform/suite/result.js'
 import type { Waivers } from '../../conform/suite/verdict.js'
@@ -9,8 +9,21 @@ import { UsageError } from '../usage.js'
 
 /** Throws {@link UsageError} for a file that can't be read, or a line that names no rule. */
 export function waiversOf(file: string | undefined): Waivers {
-  return new Map(file !== undefined ? readWaivers(file, new Set()) : [])
+  if (file === undefined) return new Map()
+  return new Map(
+    readWaivers(!existsSync(file) && existsSync(shipped(file)) ? shipped(file) : file, new Set()),
+  )
 }
+
+const shipped = (name: string): string => join(findRoot(), 'docs', 'waivers', `${name}.txt`)
+
+/** The waivers of the checked releases, the newest first. One without a code would match any mistake in its case. */
+export const readFindings = (): ReadonlyMap<string, Waivers> =>
+  new Map(
+    ['apache-3.9.6', 'apache-3.8.7', 'apache-3.8.0']
+      .filter((name) => existsSync(shipped(name)))
+      .map((name) => [name, new Map([...waiversOf(shipped(name))].filter(([key]) => key.includes(' as "')))]),
+  )
 
 type Waiver = readonly [key: string, reason: string]
 

@@ -1,5 +1,7 @@
 /** Validates a run's results, and writes its report to the terminal and to the files that the flags name. */
 import type { Baseline } from '../../conform/suite/report/baseline.js'
+import { findStatuses } from '../../conform/suite/report/case-counts.js'
+import { scoreClasses } from '../../conform/suite/report/scorecard.js'
 import { htmlReport } from '../../conform/suite/report/html-report.js'
 import { jsonReport } from '../../conform/suite/report/json-report.js'
 import { junitReport } from '../../conform/suite/report/junit-report.js'
@@ -16,12 +18,13 @@ import * as flag from '../arguments/flag.js'
 import { writeOrReport } from '../arguments/output-files.js'
 import type { Values } from '../arguments/syntax.js'
 import type { Output } from '../terminal/output.js'
+import { readFindings } from './waivers-argument.js'
 
 /** Flags of all verbs that print a report. */
 export const reportFlags = {
   waive: flag.inputFile(
     'FILE',
-    'accepted deviations, one per line: RULE-12 in "title of a case" as "code": reason',
+    'accepted deviations, one per line: RULE-12 in "title of a case" as "code": reason. apache-3.9.6 names the known ones of that release',
   ),
   baseline: flag.repeated(
     'FILE',
@@ -72,7 +75,7 @@ export function validateRun(run: Run): Report {
   if (verdict !== 'not conformant' && results.some(isWorse)) verdict = 'worse than the baseline'
   // The cases that were not run might have failed.
   else if (verdict !== 'not conformant' && isIncomplete) verdict = 'incomplete'
-  return {
+  const report: Report = {
     subject,
     args: run.args,
     target,
@@ -87,7 +90,10 @@ export function validateRun(run: Run): Report {
     notTested: findNotTested(cases),
     pairs: countPairs(cases),
     ...(baseline === undefined ? {} : { absent: baseline.countAbsent(results) }),
+    ...(results.some(({ deviation }) => deviation) && { findings: readFindings() }),
   }
+  const counted = { ...report, statuses: findStatuses(report) }
+  return { ...counted, classes: scoreClasses(counted) }
 }
 
 export function writeReportFiles(report: Report, flags: ReportFlags, output: Output): void {

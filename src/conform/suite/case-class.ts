@@ -40,6 +40,23 @@ const exactFeatures: Partial<Record<Feature, string>> = {
 export const rulesOfExactFeatures = (each: Case): readonly string[] =>
   [...featuresOf(each)].flatMap((feature) => exactFeatures[feature] ?? [])
 
+/** The cases that were written for an Exact clause of an otherwise Essential rule, by their titles. */
+export const exactTitles: Readonly<Record<string, RegExp>> = {
+  'ACL-40b': /: duplicate entries are/,
+  'ACL-43b': /: an IPv6 address has eight groups/,
+  'ACL-43c': /: (leading zeros change nothing|an address has only decimal)/,
+  'SESSION-16b': /: the password of a new session is ignored/,
+  'SESSION-25b': /: auth requests alone/,
+  'SESSION-44b': /: after a wrong password, the session loses/,
+  'SESSION-62b': /: a client is notified of its own deleted ephemerals/,
+  'WATCHER-50b': /: an undefined type is refused/,
+  'WATCHER-60b': /: missed changes are reported in the order/,
+  'WATCHER-65b': /each list/,
+}
+
+export const exactClauseOf = ({ name }: Case): string | undefined =>
+  Object.keys(exactTitles).find((id) => exactTitles[id]!.test(name))
+
 /** Whether a case sends what no application relies on. */
 export function isBeyondEssential(each: Case): boolean {
   if (each.steps.some(hasOddInput) || rulesOfExactFeatures(each).length > 0) return true
@@ -54,5 +71,8 @@ export function classOfCase(each: Case, suite?: Suite): ConformanceClass {
   if (each.files !== undefined) return 'Files'
   const named = each.rules.map((id) => mainClause(id)?.class)
   if (named.includes('Hardening')) return 'Hardening'
-  return named.includes('Exact') || isBeyondEssential(each) ? 'Exact' : 'Essential'
+  if (each.name.includes(' is reported before ')) return 'Exact' // TREE-14
+  return named.includes('Exact') || exactClauseOf(each) !== undefined || isBeyondEssential(each)
+    ? 'Exact'
+    : 'Essential'
 }

@@ -29,6 +29,7 @@ import {
   writesOutside,
 } from './result.js'
 import { historyRoot } from './storage/history.js'
+import { isOfLaterCheck } from './oracle/order-of-checks.js'
 import { reapsOften } from './oracle/reaping.js'
 import { reaping } from './storage/settings.js'
 import { configuredFor, linesFor, setsInterval } from './target/case-settings.js'
@@ -342,7 +343,10 @@ export class CasesOnTarget {
     const failures = all.map((one): Result => ({
       ...common,
       outcome: 'broken',
-      deviation: show(one.deviation),
+      deviation: {
+        ...show(one.deviation),
+        ...(isOfLaterCheck(one.deviation, spec.refused, clients.all) && { isOfLaterCheck: true }),
+      },
       transcript: common.transcript.slice(0, one.lines),
       ...(found === undefined && { countsZxids: spec.hasFailedWrite }),
     }))

@@ -1,6 +1,6 @@
 /** Groups failed cases by cause, because one mistake can fail hundreds. */
 import { groupBy } from '../../base/collections/group-by.js'
-import { levelOf } from './oracle/clauses.js'
+import { classOf, levelOf, rankOfClass } from './oracle/clauses.js'
 import { type Deviation, notReached } from './oracle/deviation.js'
 import { outlineOf } from './report/way-of-failing.js'
 import { findingsOf, type Result } from './result.js'
@@ -11,7 +11,7 @@ export interface Cause {
   /** In words that fit all of its cases. */
   readonly text: string
   readonly rule: string
-  /** The case that shows it best. */
+  /** The case that shows it best, among those of its gravest class. */
   readonly example: Result
   /** All cases that it breaks, the example among them, in the order of the suite. */
   readonly results: readonly Result[]
@@ -40,7 +40,10 @@ export function causesOf(results: readonly Result[], waivers: Waivers = new Map(
 
 function causeOf(results: readonly Broken[], all: readonly Result[], waivers: Waivers): Cause {
   const reached = [isAbout, isAtEnd].map((is) => results.filter(is)).find((found) => found.length > 0) ?? []
-  const example = shortest(ofMostFrequentRule(reached.length > 0 ? reached : results))
+  const byClass = groupBy(results, (each) => rankOfClass(classOf(each)))
+  const gravest = byClass.get(Math.min(...byClass.keys()))!
+  const fitting = gravest.filter((each) => reached.includes(each))
+  const example = shortest(ofMostFrequentRule(fitting.length > 0 ? fitting : gravest))
   const { rule, why, cause } = example.deviation
   const tested = new Set([example, ...reached])
   const ended = results.filter(
@@ -53,7 +56,7 @@ function causeOf(results: readonly Broken[], all: readonly Result[], waivers: Wa
 }
 
 /** A case that names the violated rule has tested what it is for. */
-export const isAbout = ({ case: { rules }, deviation }: Result): boolean => rules.includes(deviation!.rule)
+const isAbout = ({ case: { rules }, deviation }: Result): boolean => rules.includes(deviation!.rule)
 
 /** If no case names the rule, one without remaining steps has. */
 const isAtEnd = ({ case: { steps }, deviation }: Broken): boolean =>

@@ -76,6 +76,9 @@ export type Suite = (typeof suites)[number]
 /** Why the cases after Ctrl-C are skipped. */
 export const interrupted = 'the run was interrupted'
 
+/** Begins the reason of a case that needs a missing feature. */
+export const notOffered = 'the server does not offer'
+
 /** Why destructive cases are skipped. */
 export const mayHarm = 'the server may be harmed (use --destructive)'
 

@@ -2,11 +2,16 @@
 import { titlesOf } from './earlier-titles.js'
 import { levelOf } from './oracle/clauses.js'
 import { hashText } from './report/way-of-failing.js'
-import { findingsOf, joinFindings, type Result } from './result.js'
-import { type Deviation, generalRuleOf, statFieldOf } from './oracle/deviation.js'
+import { findingsOf, joinFindings, ranToEnd, type Result } from './result.js'
+import { type Deviation, generalRuleOf, notReached, statFieldOf } from './oracle/deviation.js'
 
-/** `incomplete`: nothing is broken, and nothing was tried either. */
-export type Verdict = 'conformant' | 'conformant with deviations' | 'not conformant' | 'incomplete'
+/** `only accepted failures`: no case has passed, and no failure counts. `incomplete`: no failure counts, and nothing was judged. */
+export type Verdict =
+  | 'conformant'
+  | 'conformant with deviations'
+  | 'only accepted failures'
+  | 'not conformant'
+  | 'incomplete'
 
 /**
  * Accepted deviations, with the reasons. A key is `TREE-49 in ensemble "title" as "code"`, where only the rule is required. The title is the
@@ -52,12 +57,13 @@ const rulesOf = (result: Result): readonly string[] => [...violatedRules(result)
 
 /** The reason of the waiver that covers a result. @param rules by default the violated one and those of the case */
 export function waiverOf(result: Result, waivers: Waivers, rules = rulesOf(result)): string | undefined {
-  return (
-    keysOf(result, rules)
-      .map((key) => waivers.get(key))
-      .find((reason) => reason !== undefined) ?? result.sharedWaiver
-  )
+  return ownWaiverOf(result, waivers, rules) ?? result.sharedWaiver
 }
+
+export const ownWaiverOf = (result: Result, waivers: Waivers, rules: readonly string[]): string | undefined =>
+  keysOf(result, rules)
+    .map((key) => waivers.get(key))
+    .find((reason) => reason !== undefined)
 
 /**
  * Extends each waiver without a code to the generated programs that fail like its case. Its author could not name programs that a later
@@ -111,7 +117,7 @@ export function unmatchedWaivers(results: readonly Result[], waivers: Waivers): 
 
 export const isWorse = ({ baseline }: Result): boolean => baseline?.standing === 'worse'
 
-const isViolation = (result: Result, waivers: Waivers): boolean =>
+export const isViolation = (result: Result, waivers: Waivers): boolean =>
   result.outcome === 'broken' &&
   result.baseline?.standing !== 'added' &&
   excuseOf(result, waivers) === undefined &&
@@ -131,6 +137,8 @@ export function withGravestFirst(result: Result, waivers: Waivers): Result {
 
 export function verdictOf(results: readonly Result[], waivers: Waivers = new Map()): Verdict {
   if (results.flatMap(findingsOf).some((result) => isViolation(result, waivers))) return 'not conformant'
-  if (results.some(({ outcome }) => outcome === 'broken')) return 'conformant with deviations'
-  return results.some(({ outcome }) => outcome === 'kept') ? 'conformant' : 'incomplete'
+  const has = (outcome: Result['outcome']) => results.some((each) => each.outcome === outcome)
+  if (has('kept')) return has('broken') ? 'conformant with deviations' : 'conformant'
+  const isPrevented = !results.some(ranToEnd) && results.some(({ why }) => why?.startsWith(notReached('')))
+  return has('broken') && !isPrevented ? 'only accepted failures' : 'incomplete'
 }

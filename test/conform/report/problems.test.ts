@@ -29,13 +29,18 @@ function page(t: ExecutionContext, results: readonly Result[], args: string[] = 
   return { text, html, top: html.slice(0, html.indexOf('<h2>Details')) }
 }
 
-test('a missing error is one problem in all operations and in a multi, and another error is another', (t) => {
+test('a missing error is one problem alone and in a multi, but not in another operation', (t) => {
   const multi = failure(
     'TREE-81',
     'wrong-field multi',
     'results.0.err is nothing, not 0, results.1.err is 0, not -103',
   )
-  t.deepEqual(rulesByProblem(multi, deletion, notEmpty, change), ['TREE-49,TREE-58,TREE-81', 'TREE-51'])
+  t.deepEqual(rulesByProblem({ ...multi, decided: ['TREE-49'] }, deletion, notEmpty, change), [
+    'TREE-49,TREE-81',
+    'TREE-51',
+    'TREE-58',
+  ])
+  t.is(rulesByProblem(multi, deletion).length, 2)
 })
 
 test('wrong fields of a Stat are separate problems, though they have one rule', (t) => {
@@ -43,27 +48,32 @@ test('wrong fields of a Stat are separate problems, though they have one rule', 
   t.deepEqual(rulesByProblem(...fields), ['TREE-20', 'TREE-20'])
 })
 
-test('a wrong tree joins a mistake only if its case has used that rule', (t) => {
-  const tree = failure('SERVICE-22', 'znode-missing')
-  t.deepEqual(rulesByProblem({ ...tree, decided: ['TREE-49'] }, deletion), ['TREE-49,SERVICE-22'])
-  t.is(rulesByProblem(tree, deletion).length, 2)
+test('a shared rule, error or subsystem joins no failures', (t) => {
+  const results = [
+    failure('SERVICE-33', 'wrong-error sync NoNode Ok'),
+    failure('SERVICE-33', 'stale-after-sync'),
+    failure('TREE-81', 'wrong-field multi', 'results.0.err is nothing, not -101'),
+    failure('WATCHER-30', 'notification-missing NodeCreated'),
+    failure('SERVICE-47', 'notification-unexpected NodeDeleted'),
+  ].map((each) => ({ ...each, decided: ['SERVICE-33'] }))
+  t.is(rulesByProblem(...results).length, results.length)
 })
 
 test('a problem names its suites and its related symptoms', (t) => {
   const results = [
-    { ...deletion, suite: 'server' },
-    { ...change, suite: 'ensemble' },
+    { ...failure('TREE-38', 'wrong-error create Ok NodeExists'), suite: 'server' },
+    { ...failure('TREE-38', 'wrong-error create2 Ok NodeExists'), suite: 'ensemble' },
   ] as const
   const run = validateRun({ subject: 'it', target: {}, results, waivers: new Map(), seconds: 1 })
   const text = (details: boolean) => formatReport(run, { width: 100, paint: noPaint }, details)
-  t.regex(text(false), /^not conformant: .* \(TREE-49\)\. 2 of 2 cases affected\n/)
-  t.regex(text(false), /suites +server, ensemble\n +related +TREE-58, 1 case: /)
+  t.regex(text(false), /^not conformant: .* \(TREE-38\)\. 2 of 2 cases affected\n/)
+  t.regex(text(false), /suites +server, ensemble\n +related +TREE-38, 1 case: /)
   t.deepEqual(
     [false, true].map((details) => text(details).match(/^MUST/gm)?.length),
     [1, 2],
   )
   t.like(JSON.parse(report(results, ['--json']).text), {
-    problems: [{ standing: 'failing', rule: 'TREE-49', cases: 2, related: [{ rule: 'TREE-58' }] }],
+    problems: [{ standing: 'failing', rule: 'TREE-38', cases: 2, related: [{ rule: 'TREE-38' }] }],
   })
 })
 
@@ -76,11 +86,13 @@ test('a new failure leads the page with its suite, and does not join a known one
 })
 
 test('a run that passes with waivers is not red, and its command is no headline', (t) => {
-  const { text, top, html } = page(t, [deletion], waive(t, 'TREE-49: <b>ours</b>'), { subject: java })
+  const { text, top, html } = page(t, [deletion, passes('TREE-41: one')], waive(t, 'TREE-49: <b>ours</b>'), {
+    subject: java,
+  })
   t.regex(text, /^conformant with deviations: no new failures; 1 waived\n/)
-  t.regex(text, /\njava … QuorumPeerMain: conformant with deviations\. 0 cases passed, 1 failed, 0 skipped/)
+  t.regex(text, /\njava … QuorumPeerMain: conformant with deviations\. 1 case passed, 1 failed, 0 skipped/)
   t.regex(top, /<h1 class="good">Passed/)
-  t.notRegex(top, /some\.jar|failed/)
+  t.notRegex(top, /some\.jar|Failed/)
   t.notRegex(html, /class="(bad|failing)"|<b>/)
 })
 

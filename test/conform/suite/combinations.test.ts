@@ -22,7 +22,7 @@ import { skipped } from '../../../src/conform/suite/result.js'
 import { visitTarget } from '../../../src/conform/suite/visit-target.js'
 import { startServer } from '../../../src/server/io/embedded-server.js'
 import { sampleOf, seed } from '../../support/runs.js'
-import { baseline, passes, report } from '../report/runs.js'
+import { baseline, fails, passes, report } from '../report/runs.js'
 import { runSuite } from '../../../src/conform/suite/run-suite.js'
 
 const running = pairCases({ isEnsemble: false, isConfigurable: false })
@@ -143,7 +143,7 @@ test('the report gives the share of the pairs that ran, and names the values and
   const lost = running.find(({ name }) => name.includes('operation=sync, pending=delete,'))!
   const results = running.map((each) =>
     each.name.includes('operation=sync, pending=delete,')
-      ? skipped(each, 'a reason')
+      ? { ...fails('TREE-41: ends before its operation'), case: each }
       : passes('', { case: each }),
   )
   t.regex(

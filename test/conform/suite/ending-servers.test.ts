@@ -77,7 +77,7 @@ test('an interrupted run reports its results so far', async (t) => {
   // Writing the combinations takes seconds of a busy processor, which are no wait for the server.
   const early = await runConformUntil(AbortSignal.timeout(300), `${server.port}`, '--except', 'combination')
   t.is(early.code, 2)
-  t.regex(early.text, /\d+ cases skipped: the run was interrupted\n(not tested.*\n)*.*: incomplete\./)
+  t.regex(early.text, /\d+ cases skipped: the run was interrupted\n[^]*: incomplete\./)
   t.true(performance.now() - began < 8000)
 })
 

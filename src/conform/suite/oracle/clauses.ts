@@ -1,6 +1,17 @@
 /** Finds the clause of the spec that a failed case violates. Its level and its class come from the spec's text. */
-import { rules } from '../../../base/io/read-rules.js'
-import { type Clause, parseRule, ruleOfClause } from '../../../base/rules/rule-clauses.js'
+import {
+  type Clause,
+  classes,
+  type ConformanceClass,
+  ruleOfClause,
+} from '../../../base/rules/rule-clauses.js'
+import {
+  clausesOf,
+  exactClauseOf,
+  isBeyondEssential,
+  mainClause,
+  rulesOfExactFeatures,
+} from '../case-class.js'
 import type { Result } from '../result.js'
 import type { Deviation } from './deviation.js'
 
@@ -12,6 +23,11 @@ const byCode =
   (id: string, ...kinds: readonly string[]): IsViolated =>
   ({ rule, code = '' }) =>
     rule === id && kinds.some((kind) => `${code} `.startsWith(`${kind} `))
+
+const hasCode =
+  (pattern: RegExp): IsViolated =>
+  ({ code = '' }) =>
+    pattern.test(code)
 
 const isWithoutZxid = byCode('SERVICE-20', 'zxid-reused error')
 const writes = ['create', 'create2', 'createContainer', 'createTTL', 'delete', 'setData', 'setACL', 'multi']
@@ -40,6 +56,12 @@ export const testedClauses: Readonly<Record<string, IsViolated>> = {
     !cause.startsWith('the server ') &&
     cause.split(/\W/).includes('check'),
   'WIRE-56b': byCode('WIRE-56', 'wrong-zxid-steps'),
+  'TREE-14': ({ isOfLaterCheck }) => isOfLaterCheck === true,
+  'TREE-20b': hasCode(/^(wrong-field stat pzxid|pzxid-not-updated)/),
+  'TREE-22': hasCode(/^wrong-field stat cversion/),
+  'TREE-59b': hasCode(/^wrong-field \S+ \S*data (null ""|"" null)$/),
+  'SERVICE-20b': byCode('SERVICE-20', 'wrong-zxid-steps'),
+  'WATCHER-37b': hasCode(/^wrong-field notification zxid/),
 }
 
 /** Undefined if the case hasn't failed, or its rule is not the spec's. */
@@ -47,12 +69,44 @@ export function clauseOf(result: Result): Clause | undefined {
   const deviation = result.withheld ?? result.deviation
   if (deviation === undefined) return undefined
   const tested = Object.keys(testedClauses).find((id) => testedClauses[id]!(deviation, result.case.rules))
-  const rule = rules().get(ruleOfClause(tested ?? deviation.rule))
-  const all = rule ? parseRule(rule).clauses : []
-  if (tested !== undefined) return all.find(({ id }) => id === tested)
-  const own = all.filter((each) => (each.class === 'Client') === (result.suite === 'client'))
-  const clauses = own.length > 0 ? own : all
-  return clauses.find(({ level }) => level === 'MUST') ?? clauses[0]
+  if (tested !== undefined) return findClause(tested)
+  const isThroughClients = result.suite === 'server' || result.suite === 'ensemble'
+  if (isThroughClients && ofRecovery.has(deviation.rule)) return findClause('SERVICE-70a')
+  const main = mainClause(deviation.rule, result.suite)
+  const mayBeExact = main?.class === 'Essential' && main.level === 'MUST' && deviation.rule !== 'WIRE-44'
+  return (mayBeExact ? findExactClause(result, deviation) : undefined) ?? main
+}
+
+/** Clients see their violation as a service that hasn't recovered, whichever protocol its members speak. */
+const ofRecovery = new Set(['BROADCAST-74', 'BROADCAST-80', 'BROADCAST-85'])
+
+const findClause = (id: string) => clausesOf(ruleOfClause(id)).find((each) => each.id === id)
+
+/** A general rule, such as that of replies, is only as essential as the request that has failed. */
+function findExactClause({ case: of }: Result, { rule, line = 0 }: Deviation): Clause | undefined {
+  const written = exactClauseOf(of)
+  if (written !== undefined) return findClause(written)
+  const step = of.steps.findLast((each) => each.line <= line)
+  // In a pipeline, any request may be the one.
+  const failed = { ...of, steps: step?.commands.length === 1 ? [step] : [] }
+  const isOfBytes = of.exchange !== undefined && mainClause(of.rules[0]!)?.class === 'Exact'
+  if (!isOfBytes && !isBeyondEssential(failed)) return undefined
+  return [...of.rules, ...rulesOfExactFeatures(failed), rule]
+    .flatMap(clausesOf)
+    .find((each) => each.class === 'Exact' && each.level === 'MUST')
+}
+
+/** A rule of the user's own counts as Essential. */
+export const classOf = (result: Result): ConformanceClass => clauseOf(result)?.class ?? 'Essential'
+
+/** Essential is first. */
+export const rankOfClass = (name: ConformanceClass): number => Object.keys(classes).indexOf(name)
+
+/** The rule of the violated clause, and the clause's words. */
+export function quoteClause(result: Result): { readonly rule: string; readonly text: string } {
+  const { id, text } = clauseOf(result) ?? { id: result.deviation!.rule, text: '' }
+  const rule = ruleOfClause(id)
+  return { rule, text: id === rule ? text : `(${id.slice(rule.length)}) ${text}` }
 }
 
 /** A MAY can't be violated, only its limits, which are binding. */

@@ -1,4 +1,5 @@
 /** A deviation of a target from the spec: the violated rule, the actual and the expected output. */
+import { ErrorCode, errorName } from '../../../../spec/vocabulary/index.js'
 import { ofStat } from './wrong-output.js'
 
 export interface Deviation {
@@ -17,6 +18,8 @@ export interface Deviation {
   readonly cause?: string
   /** How else the mistake has shown in this case. Baselines and waivers of earlier releases name one of these. */
   readonly symptoms?: readonly Deviation[]
+  /** The wrong error is that of another check which the request also fails (TREE-14). */
+  readonly isOfLaterCheck?: boolean
   /** The case has continued after it. */
   readonly isDetail?: boolean
 }
@@ -25,6 +28,21 @@ type Coded = { readonly rule: string; readonly code?: string | undefined }
 
 export const statFieldOf = ({ code = '' }: Coded): string | undefined =>
   /^wrong-field stat (\w+)/.exec(code)?.[1]
+
+/** The actual and the expected error of a request, or of a multi's first wrong part. Either may be `Ok`. */
+export function errorsOf({
+  code = '',
+  why,
+}: Deviation): { op?: string; found: string; due: string } | undefined {
+  const [kind, op = '', found = '', due = ''] = code.split(' ')
+  if (kind === 'wrong-error') return { op, found, due }
+  if (kind === 'not-refused' && op in ErrorCode) return { found: op, due: 'NoAuth' }
+  for (const [, is, not] of why.matchAll(/results\.\d+\.err is ([\w-]+), not ([\w-]+)/g)) {
+    const [actual, expected] = [is, not].map((each) => errorName(Number(each) || 0))
+    if (actual !== expected) return { found: String(actual), due: String(expected) }
+  }
+  return undefined
+}
 
 /** A wrong field of a Stat may have the rule of whichever request returns it. This rule is the same for all. */
 export function generalRuleOf(found: Coded): string {

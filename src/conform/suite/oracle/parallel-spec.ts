@@ -24,6 +24,7 @@ import { formatHex } from '../../../core/tree/zxid.js'
 import { formatEvent } from '../../../compare/traces/format-event.js'
 import type { Coverage } from '../../../compare/traces/rule-coverage.js'
 import { DeviationError } from './deviation.js'
+import { hasError } from './reply-error.js'
 import { type Subtree, subtreeOf } from './read-subtree.js'
 import { type Period, UnknownTimes } from './unknown-times.js'
 import type { DifferingField } from '../../../compare/traces/differing-fields.js'
@@ -58,6 +59,8 @@ export class ParallelSpec {
   hasRestarted = false
   /** The requests since {@link begin}, in the order in which the target has served them. */
   readonly served: Served[] = []
+  /** The failed requests of the whole case. */
+  readonly refused: Served[] = []
   private readonly driver: ServiceDriver
   /** The last zxid that each session's client has been shown, or has named in its handshake. */
   private readonly seen = new Map<bigint, Zxid>()
@@ -312,7 +315,9 @@ export class ParallelSpec {
     this.coverage?.record(step)
     this.expected.add(outputs, rules, endsSession(before, event))
     if (event.type !== 'serve') return
-    this.served.push({ before, connection: event.connection, outputs, rules })
+    const served = { before, connection: event.connection, outputs, rules }
+    this.served.push(served)
+    if (hasError(outputs)) this.refused.push(served)
     const { session } = before.connections.get(event.connection)!
     for (const output of outputs)
       if (output.type === 'reply' && output.reply.zxid > this.seenBy(session))

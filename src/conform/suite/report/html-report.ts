@@ -1,13 +1,14 @@
 /** The report as one HTML file: the verdict and the problems that count. All else is folded. */
 import { duration, numbered } from '../../../base/text/format-numbers.js'
-import { rules } from '../../../base/io/read-rules.js'
 import { cutTo } from '../../../base/text/wrap-lines.js'
 import type { Cause } from '../causes.js'
 import { groupBy } from '../../../base/collections/group-by.js'
 import { picturesOfRules, type RulePicture } from '../io/rule-pictures.js'
-import { levelOf } from '../oracle/clauses.js'
+import { levelOf, quoteClause } from '../oracle/clauses.js'
 import type { Result } from '../result.js'
 import { failsRun } from '../verdict.js'
+import { findStatuses, formatCounts, statusNames } from './case-counts.js'
+import { buildProblemRow, buildTables, formatKnown, openProblems } from './scorecard.js'
 import { escapeMarkup as text } from './escape-markup.js'
 import {
   countFailures,
@@ -35,7 +36,8 @@ details{margin:.4rem 0}details details{margin-left:1rem}summary{cursor:pointer}
 pre{background:var(--soft);padding:.75rem;border-radius:6px;white-space:pre-wrap;font-size:.85rem}
 dl{display:grid;grid-template-columns:max-content 1fr;gap:.25rem 1rem;margin:.75rem 0}dt{font-weight:600}dd{margin:0;white-space:pre-line}
 figure{margin:1rem 0;overflow-x:auto}figure img{background:#fff;border-radius:6px}
-td{padding:.15rem .75rem .15rem 0;vertical-align:top}td:first-child{white-space:nowrap}
+.scores{display:flex;flex-wrap:wrap;gap:1rem 3rem;align-items:start;margin:1rem 0}main>table td:nth-child(2){white-space:nowrap}
+th{text-align:left}td,th{padding:.15rem .75rem .15rem 0;vertical-align:top}td:first-child{white-space:nowrap}
 `.trim()
 
 /** A longer transcript is folded, except for its end. */
@@ -90,28 +92,36 @@ function formatHeader(report: Report, name: string, problems: readonly Problem[]
     `<h1 class="bad">Failed: ${verdict}, ${found}</h1>`,
     '<h1 class="warn">No verdict: incomplete</h1>',
   ] as const
-  const count = (outcome: Result['outcome']) => results.filter((each) => each.outcome === outcome).length
-  const counts = [
-    `${numbered(count('kept'), 'case')} passed`,
-    ...countFailures(problems),
-    `${count('skipped')} skipped`,
-  ]
+  const accepted = countFailures(problems.filter(({ standing }) => standing !== 'failing'))
   const notes = [
     ...(isPartial === true ? ['The run ended early.'] : []),
     ...(verdict === 'incomplete' ? [formatReason(report, problems) ?? []].flat() : []),
+    ...(accepted.length === 0 ? [] : [`Failures that don't count: ${accepted.join(', ')}.`]),
     ...formatVariant(variant),
+    ...formatKnown(problems, report),
   ]
-  const links = failing.map(
-    ({ main }, at) => `<li><a href="#problem-${at + 1}">${text(formatTitle(main))}</a></li>`,
-  )
+  const rows = openProblems(problems).map((each) => {
+    const [name, clause, found] = buildProblemRow(each, report).map(text)
+    const place = failing.indexOf(each) + 1
+    return [name!, place === 0 ? clause! : `<a href="#problem-${place}">${clause!}</a>`, found!]
+  })
+  const tables = buildTables(report).map((table) => formatTable(table.map((row) => row.map(text))))
   return [
     headings[exitCodeOf(report)],
     `<p><code>${text(name)}</code> ${formatSuites(results)}</p>`,
-    `<p>${counts.join(', ')}, in ${duration(seconds)}.</p>`,
+    `<p>${formatCounts(report)}, in ${duration(seconds)}.</p>`,
     ...notes.map((line) => `<p>${text(line)}</p>`),
-    ...(links.length > 1 ? [`<ol>${links.join('')}</ol>`] : []),
+    `<div class="scores">${tables.join('')}</div>`,
+    ...(rows.length === 0 ? [] : [formatTable([['class', 'clause', 'problem'], ...rows])]),
     ...fold(countOutages(outages), formatList(outages.map(formatOutage)), 'warn'),
   ]
+}
+
+/** @param rows markup, the header first */
+function formatTable(rows: readonly (readonly string[])[]): string {
+  const formatRow = (cells: readonly string[], at: number) =>
+    `<tr>${cells.map((cell) => (at === 0 ? `<th>${cell}</th>` : `<td>${cell}</td>`)).join('')}</tr>`
+  return `<table>${rows.map(formatRow).join('')}</table>`
 }
 
 /** Nothing without content. @param summary plain text @param content markup */
@@ -177,12 +187,13 @@ const formatOthers = (results: readonly Result[]): readonly string[] =>
 
 function formatCause({ example, results, waived, isExcused }: Cause): readonly string[] {
   const { case: of, deviation, transcript, baseline } = example
-  const { rule, why, allowed } = deviation!
+  const { why, allowed } = deviation!
+  const { rule, text: clause } = quoteClause(example)
   const rows = Object.entries({
     Case: formatName(example),
     Found: why,
     Allowed: allowed.join('\n'),
-    [`${rule}, ${levelOf(example)}`]: rules().get(rule)?.text,
+    [`${rule}, ${levelOf(example)}`]: clause,
     Known: of.source,
     Waived: waived,
     Before: baseline?.text,
@@ -206,14 +217,17 @@ function pictureOf({ name, rules: shown, svg }: RulePicture): string {
   return `<figure><img src="${source}" alt="${text(says)}"><figcaption>${text(says)}</figcaption></figure>`
 }
 
-function formatCases({ results, waivers }: Report, problems: readonly Problem[]): readonly string[] {
+function formatCases(report: Report, problems: readonly Problem[]): readonly string[] {
+  const { results, waivers } = report
+  const statuses = new Map(findStatuses(report).map((status, at) => [results[at]!, status]))
   const standings = new Map(
     problems.flatMap(({ standing, results: own }) => own.map((each) => [each, standing])),
   )
   const formatRow = (result: Result): string => {
     const { outcome, why, case: of } = result
     const standing = standings.get(result)
-    const word = standing ? standingNames[standing] : outcome === 'kept' ? 'passed' : 'skipped'
+    const status = statuses.get(result)!
+    const word = standing && status === 'failed' ? standingNames[standing] : statusNames[status]
     const color = failsRun(result, waivers) ? ' class="bad"' : outcome === 'kept' ? ' class="good"' : ''
     return `<tr><td${color}>${word}</td><td>${text(why === undefined ? of.name : `${of.name} (${why})`)}</td></tr>`
   }

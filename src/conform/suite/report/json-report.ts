@@ -1,28 +1,32 @@
 /** The report as JSON: one object, its results in the order of the cases. */
 import { causesOf } from '../causes.js'
-import { levelOf } from '../oracle/clauses.js'
+import { classOf, clauseOf, levelOf } from '../oracle/clauses.js'
 import { choicesOf, findingsOf } from '../result.js'
 import { unmatchedWaivers, unusedWaivers, waiverOf } from '../verdict.js'
 import { failureOf } from './baseline.js'
+import { countStatuses, findStatuses } from './case-counts.js'
+import { findConsequence } from './consequences.js'
+import { countBySubsystem, findKnownIn, scoreClasses } from './scorecard.js'
 import { findProblems } from './problems.js'
 import type { Report } from './report.js'
 
-export function jsonReport({
-  verdict,
-  variant,
-  target,
-  behaviours,
-  results,
-  waivers,
-  seconds,
-  isPartial,
-  notTested,
-  pairs,
-  outages = [],
-}: Report): string {
+export function jsonReport(run: Report): string {
+  const {
+    verdict,
+    variant,
+    target,
+    behaviours,
+    results,
+    waivers,
+    seconds,
+    isPartial,
+    notTested,
+    pairs,
+    outages = [],
+  } = run
   const causes = causesOf(results, waivers)
   const causeByResult = new Map(causes.flatMap((cause) => cause.results.map((each) => [each, cause])))
-  const ended = new Set(causes.flatMap((cause) => cause.unreached))
+  const statuses = findStatuses(run)
   const report = {
     verdict,
     variant,
@@ -30,10 +34,17 @@ export function jsonReport({
     target,
     behaviours,
     seconds: round(seconds),
+    counts: countStatuses(statuses),
+    classes: scoreClasses(run),
+    subsystems: countBySubsystem(run),
     problems: findProblems(results, waivers).map(({ standing, main, related, suites, results: own }) => ({
       standing,
       cause: main.text,
       rule: main.rule,
+      clause: clauseOf(main.example)?.id,
+      class: classOf(main.example),
+      consequence: classOf(main.example) === 'Essential' ? findConsequence(main.example) : undefined,
+      knownIn: findKnownIn({ results: own }, run),
       suites,
       cases: own.length,
       related: related.map(({ text, rule }) => ({ cause: text, rule })),
@@ -58,7 +69,7 @@ export function jsonReport({
     choices: choicesOf(results),
     notTested,
     pairs,
-    results: results.map((result) => {
+    results: results.map((result, at) => {
       const { case: of, outcome, deviation, why, transcript, suite, baseline, choices = [] } = result
       const { name, rules, file, source } = of
       return {
@@ -78,7 +89,7 @@ export function jsonReport({
           : {
               ...failureOf(result),
               cause: causeByResult.get(result)?.text,
-              isReached: !ended.has(result),
+              isReached: statuses[at] !== 'notReached',
               level: levelOf(result),
               waived: waiverOf(result, waivers),
               transcript,

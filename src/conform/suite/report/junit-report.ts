@@ -1,10 +1,13 @@
 /** The report as JUnit XML: a suite for each file of cases. */
 import { excuseOf, isWorse } from '../verdict.js'
 import type { Result } from '../result.js'
+import { formatCounts, skipUnreached } from './case-counts.js'
 import { escapeMarkup } from './escape-markup.js'
 import type { Report } from './report.js'
 
-export function junitReport({ results, waivers, seconds, variant }: Report): string {
+export function junitReport(report: Report): string {
+  const { waivers, seconds, variant } = report
+  const results = skipUnreached(report)
   const name = variant ? `zoospec conform, variant ${escapeMarkup(variant.id)}` : 'zoospec conform'
   const files = [...new Set(results.map(({ case: { file } }) => file))]
   const suites = files.flatMap((file) => {
@@ -18,6 +21,7 @@ export function junitReport({ results, waivers, seconds, variant }: Report): str
   return [
     '<?xml version="1.0" encoding="UTF-8"?>',
     `<testsuites name="${name}" ${countsOf(results, waivers)} time="${seconds.toFixed(3)}">`,
+    `  <!-- ${formatCounts(report)} -->`,
     ...suites,
     '</testsuites>',
     '',

@@ -2,12 +2,13 @@
 import { pairCases } from '../combinations/combination-cases.js'
 import { subsets } from '../combinations/covering-array.js'
 import { type Combination, dimensionNames, formatValue, maskOf } from '../combinations/dimensions.js'
-import type { Result } from '../result.js'
+import { ranToEnd, type Result } from '../result.js'
 
 export interface PairCoverage {
   readonly suite: 'server' | 'ensemble'
   /** The number of pairs that a launched target of this suite can have. */
   readonly of: number
+  /** Those of the cases that were judged to their end. */
   readonly ran: number
   /** The values that no case had, and then the missing pairs of the other values. */
   readonly notRun: readonly string[]
@@ -30,9 +31,7 @@ export function countPairs(results: readonly Result[]): readonly PairCoverage[] 
     if (own.length === 0) return []
     const possible = pairCases({ isEnsemble: suite === 'ensemble', isConfigurable: true })
     const all = new Set(possible.flatMap(({ combination }) => pairsOf(combination!)))
-    const ran = new Set(
-      own.flatMap((each) => (each.outcome === 'skipped' ? [] : pairsOf(each.case.combination!))),
-    )
+    const ran = new Set(own.flatMap((each) => (ranToEnd(each) ? pairsOf(each.case.combination!) : [])))
     const used = new Set([...ran].flatMap((pair) => pair.split(separator)))
     const unusedIn = (pair: string) => pair.split(separator).filter((value) => !used.has(value))
     const missing = [...all].filter((pair) => !ran.has(pair)).sort()

@@ -1,5 +1,6 @@
 /** The data of a report, whatever its format. */
 import { groupBy } from '../../../base/collections/group-by.js'
+import type { ConformanceClass } from '../../../base/rules/rule-clauses.js'
 import type { Result, Suite } from '../result.js'
 import type { Outage } from '../target/outages.js'
 import { isWorse, type Verdict, type Waivers } from '../verdict.js'
@@ -23,6 +24,11 @@ export interface Report {
   /** `worse than the baseline`: no MUST is newly violated, but a case or a choice has changed for the worse. */
   readonly verdict: Verdict | 'worse than the baseline'
   readonly waivers: Waivers
+  /** The shipped waivers of Apache's releases, by their names for `--waive`. They only label problems. */
+  readonly findings?: ReadonlyMap<string, Waivers>
+  /** Like `classes`, computed before any details are withheld, so that all formats agree. */
+  readonly statuses?: readonly Status[]
+  readonly classes?: readonly ClassScore[]
   readonly seconds: number
   /** The run was interrupted. */
   readonly isPartial?: boolean
@@ -31,6 +37,16 @@ export interface Report {
   /** With a baseline: the number of its cases that this run lacks. */
   readonly absent?: number
   readonly outages?: readonly SuiteOutage[] | undefined
+}
+
+export type Status = 'passed' | 'failed' | 'notReached' | 'skipped'
+
+export interface ClassScore {
+  readonly class: ConformanceClass
+  readonly verdict: Verdict | 'not tested'
+  readonly cases: number
+  /** Its cases that ran to their end, or to a failure that counts for this class. */
+  readonly judged: number
 }
 
 export interface SuiteOutage extends Outage {

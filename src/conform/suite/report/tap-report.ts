@@ -1,9 +1,12 @@
 /** The report in the Test Anything Protocol, version 13. A waived or known failure is a TODO, which doesn't count. */
 import { excuseOf, isWorse } from '../verdict.js'
+import { formatCounts, skipUnreached } from './case-counts.js'
 import type { Report } from './report.js'
 import { formatVariant } from './variant-summary.js'
 
-export function tapReport({ results, waivers, variant }: Report): string {
+export function tapReport(report: Report): string {
+  const { waivers, variant } = report
+  const results = skipUnreached(report)
   const lines = [
     'TAP version 13',
     `1..${results.length}`,
@@ -35,5 +38,5 @@ export function tapReport({ results, waivers, variant }: Report): string {
       )
     }
   }
-  return `${lines.join('\n')}\n`
+  return `${lines.join('\n')}\n# ${formatCounts(report)}\n`
 }

@@ -1,12 +1,14 @@
-/** The report for the terminal: the verdict, each problem with one case that shows it, then the counts. */
+/** The report for the terminal: the verdict, each problem with one case that shows it, then the scorecard. */
 import type { Look, Paint } from '../../../base/text/colors.js'
 import { duration, numbered } from '../../../base/text/format-numbers.js'
-import { cutTo } from '../../../base/text/wrap-lines.js'
-import { indentedText } from '../../../base/io/read-rules.js'
+import { alignColumns, cutTo } from '../../../base/text/wrap-lines.js'
+import { groupBy } from '../../../base/collections/group-by.js'
 import { type Cause, causesOf } from '../causes.js'
-import { levelOf } from '../oracle/clauses.js'
-import { choicesOf, type Result } from '../result.js'
+import { levelOf, quoteClause } from '../oracle/clauses.js'
+import { choicesOf, notOffered, type Result } from '../result.js'
 import { isWorse, unmatchedWaivers, unusedWaivers } from '../verdict.js'
+import { findStatuses, formatCounts } from './case-counts.js'
+import { buildProblemRow, buildTables, formatKnown, openProblems } from './scorecard.js'
 import { adviseNextRun, casesInFlight } from './lost-server.js'
 import type { NotTested } from './not-tested.js'
 import { countOutages, formatOutage, formatReason, shortenSubject } from './phrases.js'
@@ -22,6 +24,7 @@ const ruleLines = 6
 const namesShown = 3
 /** Generated programs have transcripts of thousands of lines. */
 const maxTranscriptLines = 80
+const maxSkipLines = 5
 const maxRelated = 8
 
 /** @param showsDetails whether waived and known failures, related causes and long transcripts are shown in full */
@@ -48,16 +51,12 @@ export function formatReport(report: Report, look: Look, showsDetails = false): 
 export function formatSummary(report: Report, { paint, width }: Look): string {
   const { results, waivers, subject, seconds, notTested, variant } = report
   const causes = causesOf(results, waivers)
-  const of = (outcome: Result['outcome']) => results.filter((result) => result.outcome === outcome)
-  const unreached = new Set(causes.flatMap((cause) => cause.unreached))
-  const skipped = of('skipped').filter((result) => !unreached.has(result))
   const lines = [...outageLines(report), ...excusedLines(causes, width), ...baselineLines(report)]
   for (const each of report.pairs ?? []) {
     const rest = each.notRun.length === 0 ? '' : `; not run (--json has all): ${each.notRun.join(', ')}`
     lines.push(cutTo(formatShare(each) + rest, 2 * width))
   }
-  for (const why of new Set(skipped.map((result) => result.why!)))
-    lines.push(`${numbered(skipped.filter((result) => result.why === why).length, 'case')} skipped: ${why}`)
+  lines.push(...skippedLines(report))
   for (const { rule, text } of choicesOf(results)) lines.push(`${paint.rule(rule)} leaves a choice: ${text}`)
   const unused = unusedWaivers(results, waivers)
   if (unused.length > namesShown)
@@ -68,31 +67,59 @@ export function formatSummary(report: Report, { paint, width }: Look): string {
     lines.push(`${unmatched.length} waivers name no case of this run (--json has them)`)
   else for (const key of unmatched) lines.push(`the waiver for ${key} names no case of this run`)
   if (notTested !== undefined) lines.push(...notTestedLines(notTested, width))
-  lines.push(...formatVariant(variant))
-  const counts = [
-    // Programs read these numbers, so they have no separator of thousands.
-    `${numbered(of('kept').length, 'case').replaceAll(',', '')} passed`,
-    `${of('broken').filter((result) => !unreached.has(result)).length} failed`,
-    ...(unreached.size === 0 ? [] : [`${unreached.size} not reached`]),
-    `${skipped.length} skipped`,
-  ]
+  const problems = findProblems(results, waivers)
   lines.push(
-    `${shortenSubject(subject)}: ${paintVerdict(report, paint)}${variant ? ` (variant ${variant.id})` : ''}. ${counts.join(', ')}, ${duration(seconds)}`,
+    ...formatVariant(variant),
+    ...scorecardLines(report, problems, paint),
+    ...formatKnown(problems, report),
+    ...adviseNextRun(report),
+  )
+  lines.push(
+    `${shortenSubject(subject)}: ${paintVerdict(report, paint)}${variant ? ` (variant ${variant.id})` : ''}. ${formatCounts(report)}, ${duration(seconds)}`,
   )
   return `${lines.join('\n')}\n`
+}
+
+/** The suites of members and clients each test one class, so their last line says it all. */
+function scorecardLines(report: Report, problems: readonly Problem[], paint: Paint): readonly string[] {
+  if (!report.results.some(({ suite }) => suite === 'server' || suite === 'ensemble')) return []
+  const rows = openProblems(problems).map((each) => buildProblemRow(each, report))
+  const tables = [
+    ...(rows.length === 0 ? [] : [[['class', 'clause', 'problem'], ...rows]]),
+    ...buildTables(report).toReversed(),
+  ]
+  const lines = tables.flatMap((table) => {
+    const [header, ...rest] = alignColumns(table, (column) => /^\d+$/.test(table[1]![column]!))
+    return [paint.strong(header!), ...rest.map((line) => line.trimEnd()), '']
+  })
+  return ['', ...lines]
+}
+
+/** The most frequent reasons. Missing features share one line. */
+function skippedLines(report: Report): readonly string[] {
+  const statuses = findStatuses(report)
+  const reasons = report.results.flatMap(({ why }, at) => (statuses[at] === 'skipped' ? why! : []))
+  const lacking = reasons.flatMap((why) =>
+    why.startsWith(notOffered) ? why.slice(notOffered.length + 1).split(', ') : [],
+  )
+  const ofFeatures = `${notOffered} ${[...new Set(lacking)].join(', ')}`
+  const groups = [...groupBy(reasons, (why) => (why.startsWith(notOffered) ? ofFeatures : why))].sort(
+    ([, a], [, b]) => b.length - a.length,
+  )
+  const rest = groups.length > maxSkipLines ? groups.splice(maxSkipLines - 1) : []
+  if (rest.length > 0)
+    groups.push([`${rest.length} other reasons (--json has all)`, rest.flatMap(([, own]) => own)])
+  return groups.map(([why, own]) => `${numbered(own.length, 'case')} skipped: ${why}`)
 }
 
 const paintVerdict = (report: Report, { good, bad, old }: Paint): string =>
   ([good, bad, old] as const)[exitCodeOf(report)](report.verdict)
 
-function outageLines(report: Report): readonly string[] {
-  const { outages = [] } = report
+function outageLines({ outages = [] }: Report): readonly string[] {
   if (outages.length === 0) return []
   return [
     `${countOutages(outages)}:`,
-    ...[...limited(outages.map(formatOutage), namesShown), ...adviseNextRun(report)].map(
-      (line) => `  ${line}`,
-    ),
+    ...limited(outages.map(formatOutage), namesShown).map((line) => `  ${line}`),
   ]
 }
 
@@ -175,7 +202,7 @@ function formatProblem({ standing, main, related, suites }: Problem, layout: Lay
     ...example.transcript.slice(omitted).map((each) => `    ${each}`),
     `  found    ${why}`,
     ...(allowed.length > 0 ? [`  allowed  ${allowed.join('\n           ')}`] : []),
-    `  rule     ${paint.rule(rule)}: ${shortened(rule)}`,
+    `  rule     ${formatClause(example, paint)}`,
     ...(example.differsFromSpec
       ? ['  variant  differs from the spec in this case, and decides what is allowed']
       : []),
@@ -190,9 +217,10 @@ function formatProblem({ standing, main, related, suites }: Problem, layout: Lay
   ]
 }
 
-/** The first lines of a rule: some have long tables. */
-function shortened(rule: string): string {
-  const lines = indentedText(rule, 11).split('\n')
+/** The first lines of the violated clause: some have long tables. */
+function formatClause(example: Result, paint: Paint): string {
+  const { rule, text } = quoteClause(example)
+  const lines = `${paint.rule(rule)}: ${text}`.replaceAll(/\n(?=.)/g, '\n           ').split('\n')
   const rest = `           … (npx zoospec explain ${rule})`
   return (lines.length <= ruleLines + 1 ? lines : [...lines.slice(0, ruleLines), rest]).join('\n')
 }

@@ -1,7 +1,7 @@
 /** Compares what a case needs with what a target offers. */
 import { type Case, hasCommand, needsZnode, serverActionsOf, serversOf } from '../case.js'
 import { notReached } from '../oracle/deviation.js'
-import { mayHarm, writesOutside } from '../result.js'
+import { mayHarm, notOffered, writesOutside } from '../result.js'
 import { allowsHarm, type VisitOptions } from '../visit-options.js'
 import { configuredFor } from './case-settings.js'
 import { unconfigured } from './configured.js'
@@ -14,7 +14,7 @@ export function findSkipReason(each: Case, target: Target, options: VisitOptions
   const needed = [...featuresOf(each), ...(needsZnode(each) ? (['create'] as const) : [])]
   const lacking = needed.filter((feature) => missing.has(feature))
   const servers = serversOf(each)
-  if (lacking.length > 0) return `the server does not offer ${lacking.join(', ')}`
+  if (lacking.length > 0) return `${notOffered} ${lacking.join(', ')}`
   const needsReply =
     target.closesSilently !== true || each.steps.length === 0 || each.rules.includes('SESSION-62')
   const [fault] = needed

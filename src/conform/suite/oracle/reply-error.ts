@@ -1,0 +1,14 @@
+/** Finds the error in a reply, which for a multi is not in its header. */
+import type { ServiceOutput } from '../../../../spec/service/service-events.js'
+import { ErrorCode, type Reply } from '../../../../spec/vocabulary/index.js'
+
+export function errorIn({ err, result }: Reply): number {
+  const parts = result?.op === 'multi' ? result.results : []
+  return parts.map((each) => (each.op === 'error' ? each.err : 0)).find((each) => each !== 0) ?? err
+}
+
+export const replyAmong = (outputs: readonly ServiceOutput[]): Reply | undefined =>
+  outputs.find((each) => each.type === 'reply')?.reply
+
+export const hasError = (outputs: readonly ServiceOutput[]): boolean =>
+  outputs.some((each) => each.type === 'reply' && errorIn(each.reply) !== ErrorCode.Ok)
