@@ -20,7 +20,7 @@ interface Recipe {
 
 const recipes: Readonly<Record<BuildStep, Recipe>> = {
   types: { command: [compiler, '-p', 'tsconfig.json', '--emitDeclarationOnly'], output: '.tsbuildinfo' },
-  index: { command: ['dist/tools/build/write-spec-index.js'], output: 'spec-index.json.gz' },
+  index: { command: ['dist/tools/build/write-spec-index.js'], output: 'spec-index.json' },
   site: { command: ['dist/tools/build/write-site.js'], output: 'site/index.html', after: 'index' },
   admin: { command: ['dist/tools/build/write-admin-page.js'], output: 'admin/index.html' },
   // `zoospec serve` ignores a bundle that is older than the compiler's last run.

@@ -1,5 +1,7 @@
 /** Moves a case's paths below its own znode, like a client's chroot. */
 import type { Request } from '../../../spec/vocabulary/index.js'
+import type { Deviation } from './oracle/deviation.js'
+import { masked } from './oracle/failure-code.js'
 
 /**
  * The path on the target. `@/` begins a path of the whole target; invalid paths and those below `/zookeeper` don't change, except that a
@@ -39,3 +41,15 @@ export function placedRequest<T extends Request>(request: T, root: string): T {
 export function unplaced(text: string, root: string): string {
   return text.replaceAll(`${root}/`, '/').replaceAll(root, '/')
 }
+
+/** A deviation with the case's own paths. */
+export const withoutRoot = (
+  { code, why, allowed, symptoms, ...rest }: Deviation,
+  root: string,
+): Deviation => ({
+  ...rest,
+  code: unplaced(code!, masked(root)),
+  why: unplaced(why, root),
+  allowed: allowed.map((text) => unplaced(text, root)),
+  ...(symptoms && { symptoms: symptoms.map((each) => withoutRoot(each, root)) }),
+})

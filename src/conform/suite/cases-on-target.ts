@@ -6,12 +6,13 @@ import { askWithin, defaultReplyTimeout } from './ask-within.js'
 import { runBytes } from './bytes/run-exchange.js'
 import { CaseClients } from './case-clients.js'
 import { type Case, needsZnode, serverActionsOf, serversOf } from './case.js'
-import { quotas, unplaced } from './case-paths.js'
+import { quotas, unplaced, withoutRoot } from './case-paths.js'
+import { cleanUp } from './clean-up.js'
 import { CrashRun } from './crashes/run-crashes.js'
 import { Barrier } from './combinations/barrier.js'
 import { causeSnapshots } from './storage/prepare-restart.js'
 import { findSkipReason } from './target/skip-reason.js'
-import { type Deviation, notReached } from './oracle/deviation.js'
+import { notReached } from './oracle/deviation.js'
 import { featuresOf } from './target/features-of.js'
 import { type SuiteRoot } from './suite-root.js'
 import { UnusableTarget } from '../io/unusable-target.js'
@@ -37,11 +38,10 @@ import { runFiles } from './storage/run-files.js'
 import { type Address, type Feature, openTo, type Target } from './target/target.js'
 import type { SessionIds } from './oracle/session-ids.js'
 import { ParallelSpec } from './oracle/parallel-spec.js'
-import { outage, type TargetServers } from './target/target-servers.js'
+import type { TargetServers } from './target/target-servers.js'
 import { allowsHarm, type VisitOptions } from './visit-options.js'
 import { succeeds } from './with-limit.js'
 import { WriteGuard } from './write-guard.js'
-import { codeOf, masked } from './oracle/failure-code.js'
 import { Details } from './oracle/details.js'
 import { defaultMaxBuffer } from '../../core/wire/index.js'
 
@@ -306,7 +306,10 @@ export class CasesOnTarget {
     if (each.files !== undefined) paths.push(historyRoot)
     const { ended, isClean } =
       batch === undefined
-        ? await this.cleanUp(each, paths, { isBroken: deviation !== undefined, isLast })
+        ? await cleanUp({ ...this.side, control: this.options.control }, each, paths, {
+            isBroken: deviation !== undefined,
+            isLast,
+          })
         : { ended: undefined, isClean: true }
     if (guard?.hasRefused === true) return { result: skipped(each, writesOutside), isClean }
     const isDoubtful = isUnclear === true || isLate === true
@@ -333,18 +336,11 @@ export class CasesOnTarget {
       const why = 'the server starts too slowly: sessions expire before their clients can return'
       return { result: { ...common, outcome: 'skipped', why }, isClean, isDoubtful }
     }
-    const show = ({ code, why, allowed, symptoms, ...rest }: Deviation): Deviation => ({
-      ...rest,
-      code: unplaced(code!, masked(root)),
-      why: own(why),
-      allowed: allowed.map(own),
-      ...(symptoms && { symptoms: symptoms.map(show) }),
-    })
     const failures = all.map((one): Result => ({
       ...common,
       outcome: 'broken',
       deviation: {
-        ...show(one.deviation),
+        ...withoutRoot(one.deviation, root),
         ...(isOfLaterCheck(one.deviation, spec.refused, clients.all) && { isOfLaterCheck: true }),
       },
       transcript: common.transcript.slice(0, one.lines),
@@ -378,43 +374,6 @@ export class CasesOnTarget {
         ? new CaseRun(each, clients, spec, options)
         : new CrashRun(each.crashes, clients, spec, options)
     return clients.keepAliveDuring(() => script.run())
-  }
-
-  /**
-   * Deletes a case's znodes, and writes on each server. Returns what is wrong if the target has ended.
-   * A target that has lost data in a crash may lose more, and a destructive case may have spoilt it, so the next case gets new data.
-   */
-  private async cleanUp(
-    each: Case,
-    paths: readonly string[],
-    { isBroken, isLast }: { readonly isBroken: boolean; readonly isLast: boolean },
-  ): Promise<{ readonly ended?: Deviation; readonly isClean: boolean }> {
-    const { control } = this.options
-    const { servers, suiteRoot, outages } = this.side
-    const isStopping = serverActionsOf(each).length > 0
-    const isDestructive = each.destructive !== undefined
-    const canRenew = (isStopping || isDestructive) && control?.renew !== undefined
-    try {
-      if (isStopping) servers.configure([])
-      if (canRenew && isBroken) {
-        if (servers.hasOneExited) outages.record(outage('down'))
-        await servers.renew()
-      } else {
-        if (isStopping) await servers.restore()
-        if (!(await servers.areCommitting())) return { isClean: false }
-        if (canRenew && isDestructive && isLast) await servers.renew()
-        else for (const path of paths) await suiteRoot.deleteSubtree(path)
-      }
-      return { isClean: true }
-    } catch (error) {
-      if (!isStopping && !isDestructive) return { isClean: false }
-      const isBack = canRenew && (await succeeds(servers.renew()))
-      const why = `the server no longer serves: ${(error as Error).message}`
-      const code = `does-not-serve ${codeOf(error)}`
-      outages.record({ code, text: 'stopped serving', isPermanent: !isBack })
-      if (!isBack) outages.lost = { code, text: why, isPermanent: true }
-      return { ended: { rule: each.rules[0]!, code, why, allowed: [], line: undefined }, isClean: true }
-    }
   }
 }
 

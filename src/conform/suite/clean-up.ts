@@ -1,0 +1,52 @@
+/** Leaves the target ready for the next case. */
+import { type Case, serverActionsOf } from './case.js'
+import type { Deviation } from './oracle/deviation.js'
+import { codeOf } from './oracle/failure-code.js'
+import type { SuiteRoot } from './suite-root.js'
+import type { Outages } from './target/outages.js'
+import { outage, type TargetServers } from './target/target-servers.js'
+import type { VisitOptions } from './visit-options.js'
+import { succeeds } from './with-limit.js'
+
+interface Parts {
+  readonly control: VisitOptions['control']
+  readonly servers: TargetServers
+  readonly suiteRoot: SuiteRoot
+  readonly outages: Outages
+}
+
+/**
+ * Deletes a case's znodes, and writes on each server. Returns what is wrong if the target has ended.
+ * A target that has lost data in a crash may lose more, and a destructive case may have spoilt it, so the next case gets new data.
+ */
+export async function cleanUp(
+  { control, servers, suiteRoot, outages }: Parts,
+  each: Case,
+  paths: readonly string[],
+  { isBroken, isLast }: { readonly isBroken: boolean; readonly isLast: boolean },
+): Promise<{ readonly ended?: Deviation; readonly isClean: boolean }> {
+  const isStopping = serverActionsOf(each).length > 0
+  const isDestructive = each.destructive !== undefined
+  const canRenew = (isStopping || isDestructive) && control?.renew !== undefined
+  try {
+    if (isStopping) servers.configure([])
+    if (canRenew && isBroken) {
+      if (servers.hasOneExited) outages.record(outage('down'))
+      await servers.renew()
+    } else {
+      if (isStopping) await servers.restore()
+      if (!(await servers.areCommitting())) return { isClean: false }
+      if (canRenew && isDestructive && isLast) await servers.renew()
+      else for (const path of paths) await suiteRoot.deleteSubtree(path)
+    }
+    return { isClean: true }
+  } catch (error) {
+    if (!isStopping && !isDestructive) return { isClean: false }
+    const isBack = canRenew && (await succeeds(servers.renew()))
+    const why = `the server no longer serves: ${(error as Error).message}`
+    const code = `does-not-serve ${codeOf(error)}`
+    outages.record({ code, text: 'stopped serving', isPermanent: !isBack })
+    if (!isBack) outages.lost = { code, text: why, isPermanent: true }
+    return { ended: { rule: each.rules[0]!, code, why, allowed: [], line: undefined }, isClean: true }
+  }
+}
