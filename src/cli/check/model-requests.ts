@@ -108,7 +108,10 @@ function smallRequests(
   // Its own invariants and goals are meant for the states of its own models.
   if (ownChecks(variant).length > 0) return []
   const chosen = requests.map(({ model }) => model)
-  return alsoRunning(variant, chosen, models).flatMap((option) =>
+  // A model that only borrows the changed machines is among the remaining ones.
+  const changed = changedMachines(variant)
+  const owning = models.filter(({ machines }) => machines.some((id) => changed.includes(id)))
+  return alsoRunning(variant, chosen, owning).flatMap((option) =>
     option.small === undefined || neverTests(option, variant) ? [] : [smallRequest(option, variant, flags)],
   )
 }

@@ -70,6 +70,7 @@ test('WATCHER-80, WATCHER-83: the service checks the invariants of the watch mac
   const stays = { watchLife: inState('oneTimeWatch', { CHANGE: { '#2': { target: null } } }) }
   t.deepEqual(inService({ machines: stays, replaces: ['WATCHER-31'] }, 'data watches', setData), [
     'WATCHER-80',
+    'WATCHER-80',
   ])
   const misses = {
     machines: { watches: provide({ guards: { dataChangedSince: () => false } }) },

@@ -64,7 +64,9 @@ export function checkRecord(
     return [{ ...agree, found: describe() }]
   if (isUnreadable(event)) return []
   const kept = added.inSpec(found.modes)
-  return setIn(record.modes)
+  // A read that sets no watch drops none: it differs in its own rule, which a variant can replace.
+  const isRead = 'err' in event
+  return setIn(isRead ? added.inSpec(before) : record.modes)
     .filter(([table]) => (kept[table] ?? 'none') === 'none')
     .flatMap(([, mode]) => violationsOf(dropInvariants, describe, mode, found.tells))
 }
