@@ -126,7 +126,7 @@ readerTest('a rule is found by a word of its text, and opened', async (t, { go, 
   await page.locator('.found a').first().waitFor()
   await page.keyboard.press('Enter')
   await page.waitForURL(/session\.html#SESSION-12$/)
-  t.regex(await page.locator('#SESSION-12').innerText(), /low 40 bits/)
+  t.regex(await page.locator('#SESSION-12').innerText(), /number its sessions consecutively/)
 })
 
 readerTest('a rule marks its transitions, and a transition leads to its rule', async (t, { go, page }) => {

@@ -169,7 +169,7 @@ test('the output of a failed command is reported', async (t) => {
 for (const [left, found] of [
   [
     'log.fffff',
-    /found +after a crash the server exits at its start: its newest log is empty\n +rule +BROADCAST-80/,
+    /found +after a crash the server exits at its start: its newest log is empty\n +rule +SERVICE-70.*\n +to waive BROADCAST-80/,
   ],
   ['other', /found +after a crash the server exits at its start: no way\n +rule +SERVICE-70/],
 ] as const)
