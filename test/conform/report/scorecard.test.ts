@@ -98,7 +98,7 @@ inGate(test)(
       .cases.map(({ name }) => name)
       .join('\n')
     t.regex(names, /a session ends after its timeout/)
-    t.notRegex(names, /combination|TREE-13|TREE-9\d|negative length|duplicate entries/)
+    t.notRegex(names, /combination|TREE-13|TREE-(9\d)|negative length|duplicate entries/)
     const all = readCases()
     for (const [id, title] of Object.entries(exactTitles))
       t.like(clauseOf(fails(all.find(({ name }) => title.test(name))!.name)), { id, class: 'Exact' })
