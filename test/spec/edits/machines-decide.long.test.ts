@@ -12,7 +12,10 @@ import { serveFor } from '../../support/server.js'
 import { type Edit, edits } from './edits.js'
 import { machineOf, observe } from './observe.js'
 
-const copy = await makeWorkspace(root)
+let copy: Awaited<ReturnType<typeof makeWorkspace>>
+test.before(async () => {
+  copy = await makeWorkspace(root)
+})
 test.after.always(() => copy.remove())
 
 /** Replaces a machine's whole module by its edited and compiled source. */
