@@ -2,6 +2,7 @@
 import { ErrorCode, errorName } from '../../../../spec/vocabulary/index.js'
 import { ofStat } from './wrong-output.js'
 
+/** One way in which a target departs from a rule in a case. */
 export interface Deviation {
   readonly rule: string
   /** Identifies the way of failing within its case and rule, however `why` is worded. The suites always set it. */
