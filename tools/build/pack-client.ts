@@ -68,7 +68,9 @@ async function fill(folder: string): Promise<void> {
   })
   await build({ ...commonJs, entryPoints: [`${entry}.js`], outfile: join(folder, 'index.cjs') })
   const types = withoutRules(typesInOne(`${entry}.d.ts`)).replaceAll('zoospec/client', 'zoospec-client')
-  for (const name of ['index.d.ts', 'index.d.cts']) writeFileSync(join(folder, name), types)
+  writeFileSync(join(folder, 'index.d.cts'), types)
+  // An ES module may import CommonJS declarations, but not the other way round.
+  writeFileSync(join(folder, 'index.d.ts'), "export * from './index.cjs'\n")
   copyFileSync(join(root, 'LICENSE'), join(folder, 'LICENSE'))
   copyFileSync(join(source, 'CHANGELOG.md'), join(folder, 'CHANGELOG.md'))
   writeFileSync(join(folder, 'README.md'), `${readFileSync(join(source, 'README.md'), 'utf8')}\n${manual()}`)
