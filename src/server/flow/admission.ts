@@ -21,6 +21,9 @@ import type { ServerContext } from '../server-context.js'
 import type { FlowControl } from './flow-control.js'
 import { ReplySizes } from './reply-size.js'
 
+/** A request is admitted with its weight, or it has to wait. */
+type Decision = { readonly weight: number } | { readonly waitsFor: Cause }
+
 export class Admission {
   /**
    * The connection that is being served from the head of a queue; `ClientInput` sets it. A request may need two limits. If
@@ -65,23 +68,21 @@ export class Admission {
     }
   }
 
-  /**
-   * Decides about one request. It first sends the connection its queued notifications, which must precede the reply.
-   * @returns the weight with which the request is admitted, or what it waits for
-   */
-  admit(connection: Client, type: number, frame: Frame): number | Cause {
-    if (connection.isAwaitingHandshake) return 0
-    if (!connection.isConnected || connection.isAwaitingSasl) return 'commit' // SESSION-17, WIRE-24, AUTHENTICATION-22
+  /** Decides about one request. It first sends the connection its queued notifications, which must precede the reply. */
+  admit(connection: Client, type: number, frame: Frame): Decision {
+    if (connection.isAwaitingHandshake) return { weight: 0 }
+    if (!connection.isConnected || connection.isAwaitingSasl) return { waitsFor: 'commit' } // SESSION-17, WIRE-24, AUTHENTICATION-22
     this.notifications.catchUp(connection, /* mayStop */ true)
-    if (connection.queue !== undefined) return 'client' // WIRE-81
+    if (connection.queue !== undefined) return { waitsFor: 'client' } // WIRE-81
     const { throttle } = this.context
-    if (throttle.isFull || (throttle.hasTooMany && connection.outstanding > 0)) return 'throttle' // WIRE-80
+    if (throttle.isFull || (throttle.hasTooMany && connection.outstanding > 0))
+      return { waitsFor: 'throttle' } // WIRE-80
     const weight = entryOverhead + frame.end - frame.start
     const kind = kindOf(type)
     if (kind === Kind.write || type === OpCode.sync)
       return this.admitKept(connection, weight + connection.credentials.bytes)
     if (kind === Kind.read) return this.admitRead(connection, type, frame, weight)
-    return connection.order!.isClear ? weight : this.admitKept(connection, weight)
+    return connection.order!.isClear ? { weight } : this.admitKept(connection, weight)
   }
 
   /** Whether a read would be answered at once, however long its reply is. */
@@ -93,23 +94,24 @@ export class Admission {
     )
   }
 
-  private admitRead(connection: Client, type: number, frame: Frame, weight: number): number | Cause {
+  private admitRead(connection: Client, type: number, frame: Frame, weight: number): Decision {
     const { limits } = this
     const { isClear } = connection.order!
-    if (this.admitsAnyRead(connection)) return weight
+    if (this.admitsAnyRead(connection)) return { weight }
     const reply = this.sizes.estimate(connection, type, frame)
     // A read behind a write is answered at that write's commit, without another check. So its reply is reserved now, with a
     // margin because the write may lengthen a list.
     const expected = weight + reply + (readsList(type) ? limits.shortReply / 2 : 0)
-    if (!isClear && connection.outstandingBytes + expected > limits.connectionOutput) return 'commit'
-    if (reply > limits.hugeReply && this.mustWait(connection, 'hugeReply')) return 'hugeReply'
+    if (!isClear && connection.outstandingBytes + expected > limits.connectionOutput)
+      return { waitsFor: 'commit' }
+    if (reply > limits.hugeReply && this.mustWait(connection, 'hugeReply')) return { waitsFor: 'hugeReply' }
     if (
       reply > limits.shortReply &&
       this.mustWait(connection, 'replies') &&
       !this.mayPass(connection, frame, reply)
     )
-      return 'replies'
-    return isClear ? weight : this.admitKept(connection, expected)
+      return { waitsFor: 'replies' }
+    return isClear ? { weight } : this.admitKept(connection, expected)
   }
 
   /** WIRE-92: a client that asks for one znode at a time doesn't wait for slow readers, as long as a reserve lasts. */
@@ -128,14 +130,14 @@ export class Admission {
    * WIRE-92: admits a request that stays in memory until a commit. Light and heavy connections each have a budget of
    * `limits.requests`, so neither kind can starve the other.
    */
-  private admitKept(connection: Client, weight: number): number | Cause {
+  private admitKept(connection: Client, weight: number): Decision {
     const { requests } = this.limits
     const { bytes, heavyBytes, maxLightBytes } = this.context.throttle
     const isLight = connection.outstandingBytes + weight <= maxLightBytes
     // All that the heavy budget doesn't cover counts against the reserve, even bytes by which heavy connections overshoot.
     const usedReserve = bytes - Math.min(heavyBytes, requests)
-    if (isLight && usedReserve + weight <= requests) return weight
-    return this.mustWait(connection, 'requests') ? 'requests' : weight
+    if (isLight && usedReserve + weight <= requests) return { weight }
+    return this.mustWait(connection, 'requests') ? { waitsFor: 'requests' } : { weight }
   }
 
   /** Whether a limit is reached, or other connections are already queued for it. */

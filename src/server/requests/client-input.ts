@@ -4,9 +4,8 @@
  * A request is served if the connection's time slice isn't over, and `Admission` has memory for it. Otherwise it waits in the
  * connection's backlog. All later requests wait behind it, because a session's requests must stay in order.
  *
- * One connection is served at a time, between `beginServing` and `endServing`, and the mutable fields describe that one.
- * Its `splitter` is a cursor: after `next()`, it is itself the current frame. A frame follows its 4-byte length, and starts
- * with 4 bytes each of xid and type. "Hot" requests are `getData` and `exists`.
+ * A connection's `splitter` is a cursor: after `next()`, it is itself the current frame. A frame follows its 4-byte length,
+ * and starts with 4 bytes each of xid and type. "Hot" requests are `getData` and `exists`.
  */
 import { OpCode } from '../../../spec/vocabulary/index.js'
 import { FrameError, FrameSplitter, MarshallingError } from '../../core/wire/index.js'
@@ -31,18 +30,26 @@ import { readsList } from './request-kinds.js'
 const requestsPerClockCheck = 32
 const maxShortFrameBytes = 1024
 
+/** Consecutive requests of one connection that are served together: those of one chunk, or of its backlog. */
+class Batch {
+  /** The work so far, counted in short requests. */
+  work = 0
+  /** The work at which the clock is read next. */
+  nextClockCheck = requestsPerClockCheck
+  hasTouchedSession = false
+  /** Whether the last request was hot, and no limit would delay another. */
+  maySkipAdmission = false
+
+  /** @param isRationed WIRE-85: the server is busy, and serves only a few short requests of each connection */
+  constructor(
+    readonly connection: Client,
+    readonly isRationed: boolean,
+  ) {}
+}
+
 export class ClientInput {
   private readonly parts: ServerParts
   private isStopped = false
-  /** The work for the current connection, counted in short requests, and whether its session was touched for that. */
-  private work = 0
-  private isTouched = false
-  /** The work at which the clock is read next. */
-  private nextClockCheck = 0
-  /** Whether the server is so busy that the current connection gets only a few short requests. */
-  private isRationed = false
-  /** Whether the last request was a `getData` or `exists`, and no limit would delay another. */
-  private maySkipAdmission = false
 
   constructor(
     private readonly context: ServerContext,
@@ -139,35 +146,36 @@ export class ClientInput {
 
   private feed(connection: Client, bytes: Buffer): void {
     const splitter = connection.splitter!
-    this.beginServing(this.isBusy)
+    const batch = new Batch(connection, this.isBusy)
     try {
       splitter.push(bytes)
       while (this.takesRequests(connection) && splitter.next()) {
-        if (this.serveHot(connection, splitter.bytes, splitter.start, splitter.end)) continue
-        if (connection.backlog === undefined && this.serve(connection, splitter, this.context.now())) continue
-        this.moveToBacklog(connection, bytes)
+        if (this.serveHot(batch, splitter.bytes, splitter.start, splitter.end)) continue
+        if (connection.backlog === undefined && this.serve(batch, splitter, this.context.now())) continue
+        this.moveToBacklog(batch, bytes)
         break
       }
       // WIRE-86: a client can't ping in the middle of a long frame, so each part of the frame counts as a ping.
       if (splitter.buffered > this.parts.limits.connectionInput) {
-        this.touchSession(connection, OpCode.ping)
+        this.touchSession(batch, OpCode.ping)
         if (connection.backlog === undefined) connection.flow.idleMs = 0
       }
     } catch (error) {
       this.fail(connection, error)
     }
-    this.endServing(connection)
+    this.endBatch(batch)
   }
 
   /** Moves the splitter's frame and all that follow it to the backlog. Their arrival keeps the session alive (WIRE-86). */
-  private moveToBacklog(connection: Client, chunk: Buffer): void {
+  private moveToBacklog(batch: Batch, chunk: Buffer): void {
+    const { connection } = batch
     const splitter = connection.splitter!
     const backlog = (connection.backlog ??= new Backlog())
     const now = this.context.now()
     let [from, to] = [chunk.length, 0]
     try {
       do {
-        this.touchSession(connection, typeOf(splitter))
+        this.touchSession(batch, typeOf(splitter))
         const { bytes, start, end } = splitter
         // A frame that came in several chunks has a buffer of its own.
         if (bytes !== chunk) backlog.push(bytes.subarray(0, end), now)
@@ -185,13 +193,13 @@ export class ClientInput {
   /** Serves the frames in the backlog, until one has to wait. */
   private resume(connection: Client): void {
     const { backlog } = connection
-    this.beginServing(/* isRationed */ false)
+    const batch = new Batch(connection, /* isRationed */ false)
     try {
       if (backlog === undefined) this.serveWord(connection)
       else {
         for (let frame = backlog.first; frame !== undefined; frame = backlog.first) {
-          if (!this.takesRequests(connection) || !this.serve(connection, frame, frame.arrived))
-            return this.endServing(connection)
+          if (!this.takesRequests(connection) || !this.serve(batch, frame, frame.arrived))
+            return this.endBatch(batch)
           backlog.shift()
         }
         connection.backlog = undefined
@@ -200,19 +208,11 @@ export class ClientInput {
     } catch (error) {
       this.fail(connection, error)
     }
-    this.endServing(connection)
+    this.endBatch(batch)
   }
 
-  /** @param isRationed WIRE-85: the server is busy, and serves only a few short requests of each connection */
-  private beginServing(isRationed: boolean): void {
-    this.work = 0
-    this.nextClockCheck = requestsPerClockCheck
-    this.isRationed = isRationed
-    this.isTouched = this.maySkipAdmission = false
-  }
-
-  private endServing(connection: Client): void {
-    if (this.takesRequests(connection)) this.flow.regulate(connection, this.work > 0)
+  private endBatch({ connection, work }: Batch): void {
+    if (this.takesRequests(connection)) this.flow.regulate(connection, work > 0)
     else this.flow.forget(connection)
   }
 
@@ -225,48 +225,51 @@ export class ClientInput {
    * passes admission.
    * @returns false if the frame needs the normal path
    */
-  private serveHot(connection: Client, bytes: Buffer, start: number, end: number): boolean {
-    if (!this.maySkipAdmission || connection.queue !== undefined || this.work >= this.nextClockCheck)
+  private serveHot(batch: Batch, bytes: Buffer, start: number, end: number): boolean {
+    const { connection } = batch
+    if (!batch.maySkipAdmission || connection.queue !== undefined || batch.work >= batch.nextClockCheck)
       return false
     if (end - start < 8 || end - start > maxShortFrameBytes || !isHot(bytes.readInt32BE(start + 4)))
       return false
     if (this.context.throttle.isTooLarge(end - start)) return false
-    this.work++
+    batch.work++
     this.context.received(connection)
-    this.requests.dispatch(connection, bytes, start, end, 0)
+    this.requests.dispatch(connection, bytes, start, end, /* weight */ 0)
     return true
   }
 
   /** @returns true if the frame is consumed (served, rejected or dropped); false if it has to wait */
-  private serve(connection: Client, frame: Frame, arrived: number): boolean {
+  private serve(batch: Batch, frame: Frame, arrived: number): boolean {
+    const { connection } = batch
     const { bytes, start, end } = frame
     const type = typeOf(frame)
-    this.maySkipAdmission = false
+    batch.maySkipAdmission = false
     const isLong =
       end - start > maxShortFrameBytes || readsList(type) || this.notifications.isFarBehind(connection)
     const work = isLong ? requestsPerClockCheck + 1 : 1
-    // The result is the request's memory in bytes if it is admitted, and otherwise the name of what it waits for.
-    const weight = this.hasTimeFor(work) ? this.admission.admit(connection, type, frame) : 'timeSlice'
-    if (typeof weight !== 'number') return this.wait(connection, weight)
+    if (!this.hasTimeFor(batch, work)) return this.wait(connection, 'timeSlice')
+    const decision = this.admission.admit(connection, type, frame)
+    if ('waitsFor' in decision) return this.wait(connection, decision.waitsFor)
     // A ping behind a slow write doesn't end the wait for that write.
     if (connection.backlog !== undefined || connection.awaits !== 'commit')
       this.flow.setWait(connection, undefined)
     this.admission.head = undefined
-    this.work += work
-    if (!this.touchSession(connection, type)) return true // SESSION-35
+    batch.work += work
+    if (!this.touchSession(batch, type)) return true // SESSION-35
     if (this.rejectIfOverdue(connection, frame, arrived)) return true
     this.context.received(connection)
     this.checkLimits(connection, end - start)
-    if (connection.isConnected) this.requests.dispatch(connection, bytes, start, end, weight)
+    if (connection.isConnected) this.requests.dispatch(connection, bytes, start, end, decision.weight)
     else this.clientSessions.connect(connection, bytes, start, end)
-    this.maySkipAdmission = this.isTouched && isHot(type) && this.admission.admitsAnyRead(connection)
+    batch.maySkipAdmission =
+      batch.hasTouchedSession && isHot(type) && this.admission.admitsAnyRead(connection)
     return true
   }
 
-  private hasTimeFor(work: number): boolean {
-    if (this.isRationed) return this.work + work <= requestsPerClockCheck
-    if (this.work < this.nextClockCheck) return true
-    this.nextClockCheck = this.work + requestsPerClockCheck
+  private hasTimeFor(batch: Batch, work: number): boolean {
+    if (batch.isRationed) return batch.work + work <= requestsPerClockCheck
+    if (batch.work < batch.nextClockCheck) return true
+    batch.nextClockCheck = batch.work + requestsPerClockCheck
     return this.slicer.hasTime()
   }
 
@@ -277,10 +280,11 @@ export class ClientInput {
     return false
   }
 
-  /** Touches the session, once for all frames that are handled together. @returns false if it has expired or is closing */
-  private touchSession(connection: Client, type: number): boolean {
-    if (this.isTouched || !connection.isConnected || !touches(type)) return true
-    return (this.isTouched = this.context.touch(connection))
+  /** Touches the session, once in a batch. @returns false if it has expired or is closing */
+  private touchSession(batch: Batch, type: number): boolean {
+    const { connection } = batch
+    if (batch.hasTouchedSession || !connection.isConnected || !touches(type)) return true
+    return (batch.hasTouchedSession = this.context.touch(connection))
   }
 
   /** WIRE-80: refuses a request that has waited too long. @returns whether it did */

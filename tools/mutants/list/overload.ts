@@ -60,8 +60,8 @@ const mistakes: readonly OverloadMutant[] = [
   {
     id: 'requests-counted-in-items',
     file: 'src/server/flow/admission.ts',
-    find: "this.mustWait(connection, 'requests') ? 'requests' : weight",
-    replace: 'weight',
+    find: "this.mustWait(connection, 'requests') ? { waitsFor: 'requests' } : { weight }",
+    replace: '{ weight }',
     rules: ['WIRE-84'],
     schedule: schedule(seeds.longFrames, abusive('longWrites', 10), slowDisks),
   },
