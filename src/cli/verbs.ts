@@ -5,36 +5,7 @@ import type { Verb } from './verb.js'
 
 const verb = (name: string, about: string, load: Verb['load']): Verb => ({ name, about, load })
 
-const groups: Readonly<Record<string, readonly Verb[]>> = {
-  'Run servers': [
-    verb('serve', 'run a server', loadServe),
-    verb(
-      'ensemble',
-      'run an ensemble of servers on this machine',
-      () => import('./ensemble/ensemble-verb.js'),
-    ),
-    verb('status', 'report whether a server serves clients', () => import('./status/status-verb.js')),
-    verb(
-      'configuration',
-      'check a zoo.cfg, or print its reference',
-      () => import('./configuration/configuration-verb.js'),
-    ),
-  ],
-  'Manage data': [
-    verb('backup', 'save all data of a server to a file', () => import('./backup/backup-verb.js')),
-    verb('restore', 'replace all data of a server with a backup', () => import('./backup/restore-verb.js')),
-    verb('snapshot show', 'show a snapshot: sizes, znodes, data', () => import('./snapshot/show-verb.js')),
-    verb('snapshot diff', 'compare two snapshots', () => import('./snapshot/diff-verb.js')),
-    verb('snapshot verify', 'verify snapshots', () => import('./snapshot/verify-verb.js')),
-    verb('log show', 'print the transactions of a log', () => import('./log/show-verb.js')),
-    verb('log verify', 'verify transaction logs', () => import('./log/verify-verb.js')),
-    verb('log recover', 'copy the intact records of a damaged log', () => import('./log/recover-verb.js')),
-    verb(
-      'postmortem',
-      "diagnose lost or diverging data from an ensemble's files",
-      () => import('./postmortem/postmortem-verb.js'),
-    ),
-  ],
+const groups = {
   'Read the rules': [
     verb(
       'explore',
@@ -96,6 +67,35 @@ const groups: Readonly<Record<string, readonly Verb[]>> = {
       () => import('./simulate/simulate-verb.js'),
     ),
   ],
+  'Run servers': [
+    verb('serve', 'run a server', loadServe),
+    verb(
+      'ensemble',
+      'run an ensemble of servers on this machine',
+      () => import('./ensemble/ensemble-verb.js'),
+    ),
+    verb('status', 'report whether a server serves clients', () => import('./status/status-verb.js')),
+    verb(
+      'configuration',
+      'check a zoo.cfg, or print its reference',
+      () => import('./configuration/configuration-verb.js'),
+    ),
+  ],
+  'Manage data': [
+    verb('backup', 'save all data of a server to a file', () => import('./backup/backup-verb.js')),
+    verb('restore', 'replace all data of a server with a backup', () => import('./backup/restore-verb.js')),
+    verb('snapshot show', 'show a snapshot: sizes, znodes, data', () => import('./snapshot/show-verb.js')),
+    verb('snapshot diff', 'compare two snapshots', () => import('./snapshot/diff-verb.js')),
+    verb('snapshot verify', 'verify snapshots', () => import('./snapshot/verify-verb.js')),
+    verb('log show', 'print the transactions of a log', () => import('./log/show-verb.js')),
+    verb('log verify', 'verify transaction logs', () => import('./log/verify-verb.js')),
+    verb('log recover', 'copy the intact records of a damaged log', () => import('./log/recover-verb.js')),
+    verb(
+      'postmortem',
+      "diagnose lost or diverging data from an ensemble's files",
+      () => import('./postmortem/postmortem-verb.js'),
+    ),
+  ],
   'Use several machines': [
     verb(
       'merge',
@@ -108,7 +108,14 @@ const groups: Readonly<Record<string, readonly Verb[]>> = {
       (await import('./completion.js')).completionOf(verbs),
     ),
   ],
-}
+} satisfies Record<string, readonly Verb[]>
+
+/** One command to try for each of the three uses. They work in any folder. */
+const examples: Readonly<Record<string, string>> = {
+  'Read the rules': 'explore',
+  'Validate a protocol change': 'check --variant docs/examples/ack-early.ts',
+  'Test a server or a client': 'conform 127.0.0.1:2181',
+} satisfies Partial<Record<keyof typeof groups, string>>
 
 export const verbs: readonly Verb[] = Object.values(groups).flat()
 
@@ -125,6 +132,10 @@ export function findVerb(args: readonly string[]): { verb: Verb; rest: readonly 
 export function overview(): string {
   const rows = alignColumns(verbs.map(({ name, about }) => [`  ${name}`, about]))
   const rowOf = (verb: Verb) => `${rows[verbs.indexOf(verb)]}\n`
-  const lists = Object.entries(groups).map(([title, some]) => `${title}:\n${some.map(rowOf).join('')}`)
+  const formatExample = (title: string) =>
+    title in examples ? `  try: npx zoospec ${examples[title]}\n` : ''
+  const lists = Object.entries(groups).map(
+    ([title, some]) => `${title}:\n${some.map(rowOf).join('')}${formatExample(title)}`,
+  )
   return `usage: zoospec <verb> [...]\n\n${lists.join('\n')}\nzoospec <verb> --help shows a verb's arguments.\n`
 }

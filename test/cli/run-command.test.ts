@@ -35,6 +35,16 @@ test('help, and help for a verb, of one word or two', async (t) => {
     t.is(await said('help', ...name.split(' ')), await said(...name.split(' '), '--help'), name)
 })
 
+test('help starts with the three uses, each with the README’s command', async (t) => {
+  const uses = (await said()).split('\n\n').slice(1, 4)
+  t.deepEqual(
+    uses.map((text) => text.split(' ')[0]),
+    ['Read', 'Validate', 'Test'],
+  )
+  const readme = readFileSync('README.md', 'utf8').replace('HOST:PORT', '127.0.0.1:2181')
+  for (const text of uses) t.true(readme.includes(/try: (.+)$/.exec(text)![1]!), text)
+})
+
 for (const [typed, meant] of [
   ['chek', 'check'],
   ['help chek', 'check'],

@@ -1,10 +1,19 @@
-/** The tutorial and the reference of the checker: each command prints what the page shows. */
+/** The README, the tutorial and the reference of the checker: each command prints what the page shows. */
 // runner: alone
+import { readFileSync } from 'node:fs'
 import test from 'ava'
 import { checkPageCommands } from './page-commands.js'
 import { atNight } from '../support/skips.js'
 
+test('README.md', (t) => checkPageCommands(t, 'README.md', 1))
 test('docs/changing-the-protocol.md', (t) => checkPageCommands(t, 'docs/changing-the-protocol.md', 5))
-atNight(test)('docs/check.md', (t) => checkPageCommands(t, 'docs/check.md', 4))
+atNight(test)('docs/check.md', (t) => checkPageCommands(t, 'docs/check.md', 5))
 atNight(test)('spec/variants/README.md', (t) => checkPageCommands(t, 'spec/variants/README.md', 1))
 test('docs/recipes.md', (t) => checkPageCommands(t, 'docs/recipes.md', 3))
+
+test('the README quotes the exploration of docs/check.md, which the night repeats', (t) => {
+  const claim = /all ([\d,]+) states of (\d) servers with (\d) elections, (\d) writes and (\d) crashes/
+  const [, states, servers, epochs, writes, crashes] = claim.exec(readFileSync('README.md', 'utf8'))!
+  const flags = `--servers ${servers} --epochs ${epochs} --transactions ${writes} --crashes ${crashes}`
+  t.regex(readFileSync('docs/check.md', 'utf8'), new RegExp(`${flags}\nholds: .*\n.* ${states} distinct`))
+})

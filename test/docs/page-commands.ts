@@ -6,7 +6,7 @@ import type { ExecutionContext } from 'ava'
 import { temporaryFolder } from '../support/folders.js'
 
 export function checkPageCommands(t: ExecutionContext, page: string, min: number): void {
-  t.timeout(600_000)
+  t.timeout(1_200_000)
   const text = readFileSync(page, 'utf8')
   const folder = temporaryFolder(t)
   for (const shipped of ['docs', 'spec']) symlinkSync(resolve(shipped), join(folder, shipped))

@@ -20,7 +20,7 @@ const steady = (text: string): string =>
     .replaceAll(/^(not tested), .*$/gm, '$1')
     .replaceAll(/[\d.]+ s$/gm, 'N s')
 
-test('the sample report is real output', async (t) => {
+test('the sample report and the README’s scorecard are real output', async (t) => {
   const page = readFileSync('docs/testing-a-server.md', 'utf8')
   const [, shown] = /```text\n(not conformant: delete returns .*?)```/s.exec(page)!
   const server = await startFaultyServer({
@@ -32,6 +32,8 @@ test('the sample report is real output', async (t) => {
   t.teardown(() => server.stop())
   const { text } = await runConform(String(server.port), '--only', 'TREE-49')
   t.is(steady(text), steady(shown!))
+  const [, scorecard] = /```text\n(class .*?)\n```/s.exec(readFileSync('README.md', 'utf8'))!
+  for (const table of scorecard!.split('\n\n')) t.true(text.includes(`\n\n${table}\n\n`), table)
 })
 
 const workflow = readFileSync('docs/examples/apache-zookeeper.yml', 'utf8')

@@ -29,6 +29,6 @@ export const largerBounds: readonly ModelRequest[] = [
   { model: 'composed', bounds: { servers: 3, rounds: 1, transactions: 0, crashes: 0 } },
   { model: 'reconfiguration', bounds: { servers: 3 } },
   { model: 'ensemble', bounds: { servers: 3, epochs: 3, transactions: 2, crashes: 2 } },
-  // The longest: 136 million states.
+  // The longest, with over 100 million states.
   { model: 'ensemble', bounds: { servers: 3, epochs: 3, transactions: 2, crashes: 2, errors: 1 } },
 ]

@@ -67,7 +67,7 @@ export const subsystems: readonly Subsystem[] = [
   },
   {
     ...withChecks('watcher', watcher, watchesSeen),
-    about: 'watches and notifications; the machine is compared with the plain model',
+    about: "watches and notifications; each client's watches are compared with the server's tables",
     machines: ['watches', 'watcher', 'watchLife'],
     bounds: watcherBounds,
   },
