@@ -1,7 +1,7 @@
 /**
- * One process's part of the search for states that can't reach the goal. Marks spread backward from the goal, as in a run of one
- * process; a process also hears which of the others' states are marked, if it has steps to them. It begins when every state was
- * explored.
+ * One process's share of the distributed liveness check (`check --cluster`): backward reachability from the goal states. A state
+ * is marked once it is known to reach the goal. A process subscribes to the marks of its remote successors by sending "questions"
+ * to their owners. `io/cluster/part-tasks.ts` drives it after all states are explored.
  */
 import { type Aim, atStandstill, reachesGoal } from '../engine/edge-log.js'
 import type { Fingerprint } from '../engine/explorer.js'
@@ -12,7 +12,7 @@ import type { ClusterPart } from './cluster-part.js'
 /** Ints for another process. */
 export type Ints = readonly [to: number, ints: Int32Array]
 
-/** A state without a way to the goal. */
+/** A state that can't reach the goal. */
 export interface Lost extends Fingerprint {
   readonly depth: number
 }
@@ -100,7 +100,7 @@ export class BackwardSearch {
     for (let index = 0; index < marked.length; index++) {
       if (!visited.isOccupied(index) || marked[index] === reachesGoal) continue
       const parent = visited.parent(index)
-      // With a hopeless parent, it isn't among the shallowest.
+      // If its parent can't reach the goal either, it isn't among the shallowest.
       const mayBeFirst = parent <= noParent || marked[parent] === reachesGoal
       if (!mayBeFirst && marked[index] !== atStandstill) continue
       const state = { low: visited.low(index), high: visited.high(index), depth: part.depthOf(index) }

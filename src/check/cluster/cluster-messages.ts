@@ -1,4 +1,4 @@
-/** The messages between the processes of a cluster. One of them also coordinates. */
+/** The protocol of distributed model checking (`check --cluster`): the coordinator's tasks, the processes' results, and the transport. */
 import type { Covered } from '../coverage/coverage.js'
 import type { ClusterEffort } from '../engine/check-result.js'
 import type { Identity } from '../engine/checkpoint-format.js'
@@ -9,7 +9,7 @@ import type { Lost } from './backward-search.js'
 import type { Trail } from './cluster-part.js'
 import type { Parcel } from './parcel.js'
 
-/** What every process does at the same time. They exchange messages until each has all of the others'. */
+/** A bulk-synchronous step: all processes run it, and exchange messages until each has received all of the others'. */
 export type Task =
   /** Finds the initial states, or reads the checkpoint that the run continues. */
   | { readonly do: 'seed' }
@@ -23,7 +23,6 @@ export type Task =
   | { readonly do: 'trail'; readonly of: Fingerprint }
   | { readonly do: 'sum up' }
 
-/** What a task came to in one process. */
 export interface TaskResult {
   /** States for the next level, or marks that were sent to others. */
   readonly left: number
@@ -110,7 +109,7 @@ export interface Mailboxes {
    * another process receives them.
    */
   receive(as: Receiver, take: (message: ClusterMessage) => void): Promise<() => void>
-  /** Whether others don't keep up with what is sent. */
+  /** Backpressure: whether a receiver has too many unread messages. */
   isCrowded(): boolean
   /** Bytes sent so far. */
   sent(): number
@@ -118,7 +117,7 @@ export interface Mailboxes {
   onLoss(lost: () => void): void
   /** Calls back when no more messages can be sent or received. */
   onFailure(failed: (error: Error) => void): void
-  /** Names what doesn't answer: processes, of so many, or the server between them. */
+  /** Names the unresponsive processes, or the server between them. @param of the number of processes */
   absent(of: number): Promise<readonly string[]>
   close(): Promise<void>
 }

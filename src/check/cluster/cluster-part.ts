@@ -1,6 +1,6 @@
 /**
- * One process of a cluster: it keeps and expands the states of its own regions, and passes on all others. Without I/O:
- * parcels go out and come in as values.
+ * One partition of the distributed breadth-first search (`check --cluster`). It stores and expands the states that it owns, and
+ * batches other successors into "parcels" for their owners. It does no I/O: `io/cluster/part-tasks.ts` drives it.
  */
 import type { Covered } from '../coverage/coverage.js'
 import {
@@ -46,7 +46,7 @@ export interface Trail {
 
 const initialCapacity = 100_000
 /** The maximum capacity of the own table. Greater numbers are states of other processes. */
-const maxPlaces = 2 ** 30
+const maxCapacity = 2 ** 30
 
 export class ClusterPart implements RemoteStates {
   readonly explorer: Explorer
@@ -54,7 +54,7 @@ export class ClusterPart implements RemoteStates {
   /** Parents in other tables: the halves of the fingerprint, and the depth. */
   readonly parents = new IntLog()
   readonly elsewhere = new StatesElsewhere()
-  readonly first = maxPlaces
+  readonly first = maxCapacity
   private readonly shared: SharedCounters = makeSharedCounters(1)
   private readonly outboxes: readonly Outbox[]
   private readonly unpackers: readonly BatchUnpacker[]
@@ -187,7 +187,7 @@ export class ClusterPart implements RemoteStates {
 
   private grow(): boolean {
     const { capacity, bytesGrown } = this.visited
-    if (capacity === maxPlaces || !this.options.mayTake(bytesGrown * 1.2)) return false
+    if (capacity === maxCapacity || !this.options.mayTake(bytesGrown * 1.2)) return false
     const { visited, moved } = this.visited.grow()
     this.visited = visited
     this.explorer.regrow(visited, moved)
@@ -217,7 +217,7 @@ class StatesElsewhere {
     if (this.length >= this.buckets.length * maxLoadFactor) this.grow()
     const { buckets, records } = this
     const mask = buckets.length - 1
-    for (let at = placeOf(low, high) & mask; ; at = (at + 1) & mask) {
+    for (let at = bucketHash(low, high) & mask; ; at = (at + 1) & mask) {
       const number = buckets[at]!
       if (number === free) return ~(buckets[at] = records.push(low, high, owner))
       if (records.get(number, 0) === low && records.get(number, 1) === high) return number
@@ -234,7 +234,7 @@ class StatesElsewhere {
     const buckets = new Int32Array(this.buckets.length * 2).fill(free)
     const mask = buckets.length - 1
     for (let number = 0; number < this.length; number++) {
-      let at = placeOf(records.get(number, 0), records.get(number, 1)) & mask
+      let at = bucketHash(records.get(number, 0), records.get(number, 1)) & mask
       while (buckets[at] !== free) at = (at + 1) & mask
       buckets[at] = number
     }
@@ -242,7 +242,7 @@ class StatesElsewhere {
   }
 }
 
-const placeOf = (low: number, high: number): number => low ^ (high << 5)
+const bucketHash = (low: number, high: number): number => low ^ (high << 5)
 
 // A process's part of a run as a checkpoint, between two levels.
 

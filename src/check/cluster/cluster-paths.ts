@@ -1,4 +1,4 @@
-/** Finds paths through states that several processes know, and the states from which no path leads to the goal. */
+/** For the coordinator of `check --cluster`: rebuilds counterexamples from distributed parent pointers, and runs the liveness check. */
 import { counterexampleAlong } from '../engine/explain-findings.js'
 import type { Fingerprint } from '../engine/explorer.js'
 import { goalViolation, neverServed } from '../engine/goal-reachability.js'
@@ -11,7 +11,7 @@ import type { Task, TaskResult } from './cluster-messages.js'
 import type { Trail } from './cluster-part.js'
 
 export class ClusterPaths {
-  /** @param ask lets all processes carry out a task */
+  /** @param ask broadcasts a task to all processes, and collects their results */
   constructor(
     private readonly ask: (task: Task) => Promise<readonly TaskResult[]>,
     private readonly run: { readonly space: Space; readonly request: ModelRequest },

@@ -1,8 +1,7 @@
-/** Why a process can't take part in a run, in the words of its command line. */
+/** Compares the model, flags and files of two processes of `check --cluster`, so that the coordinator can reject a mismatch. */
 import { type Identity, changedFiles } from '../engine/checkpoint-format.js'
 import type { ModelRequest } from '../model/counterexample.js'
 
-/** What a process has started with. */
 interface Start {
   readonly identity: Identity
   /** Whether it writes checkpoints. */

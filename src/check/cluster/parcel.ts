@@ -1,4 +1,4 @@
-/** States on their way to the process that owns them. */
+/** Batches states for the process that owns them in distributed model checking (`check --cluster`). A parcel is one such batch. */
 import type { Space } from '../model/space.js'
 import { BatchPacker, type StateBatch } from '../engine/state-batch.js'
 
@@ -12,7 +12,7 @@ export const labelWidth = 5
 /** States in a parcel: enough that a message costs little, and few enough that others needn't wait for it. */
 const maxStates = 4096
 
-/** The process that owns the states of a region, from 0. */
+/** Hash partitioning: which of `of` processes owns the states with this partition key. */
 export const ownerOf = (region: number, of: number): number =>
   (Math.imul(region ^ (region >>> 15), 0x85ebca6b) >>> 8) % of
 
@@ -32,7 +32,7 @@ export class Outbox {
     return this.count === maxStates
   }
 
-  /** Adds `next` of the space. */
+  /** Adds the successor that the space has just generated, `space.next`. */
   add(low: number, high: number, parentLow: number, parentHigh: number, mayBeBroken: boolean): void {
     const { rows, labels, space } = this
     rows.set(space.next, this.count * space.slots)

@@ -1,4 +1,4 @@
-/** Counts how often a run took each transition, and whether a variant's changes made a difference. */
+/** Transition coverage of a model-checking run. For a variant (a user's change of the spec), it also records which steps differed. */
 import type { AnyStateMachine } from 'xstate'
 import type { Transition } from '../../core/machine/structure.js'
 import { type ExcusedDifference, ExcusedKinds } from './excused.js'

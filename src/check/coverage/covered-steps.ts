@@ -1,4 +1,7 @@
-/** The spec's machines as models run them: compiled, with each transition counted. A variant's machine is also compared with the spec's. */
+/**
+ * Compiles the spec's xstate machines to step functions for the checker's models, instrumented for transition coverage. If a
+ * variant (a user's change of the spec) alters a machine, its steps are also compared with the original's.
+ */
 import type { AnyStateMachine, ContextFrom } from 'xstate'
 import { varied, type Variant } from '../../../spec/variants/variant.js'
 import { compilePure, firstContext, type PureState } from '../../core/machine/compile-pure.js'

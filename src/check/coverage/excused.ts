@@ -1,4 +1,7 @@
-/** Differences between a variant's step and the spec's, and the kinds of them that `replaces` excuses. */
+/**
+ * Collects the intended differences between a variant (a user's change of the spec) and the spec, for the checker's report. A
+ * difference is "excused" if the variant lists its rule in `replaces`.
+ */
 
 /** What the spec or a variant does in a step. */
 export interface Decision {

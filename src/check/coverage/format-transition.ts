@@ -1,4 +1,4 @@
-/** The name of a transition in reports. */
+/** Formats a state machine's transition as one line, for the model checker's coverage reports. */
 import type { TransitionCount } from './coverage.js'
 
 /** `follower synchronization.receiving: COMMIT #2 [isCommitOfKept] (BROADCAST-44)`. */

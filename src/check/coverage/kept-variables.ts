@@ -1,4 +1,4 @@
-/** Some models store only a part of a machine's context. A variant that changes another part is refused, not ignored. */
+/** Rejects a user's change of a machine that assigns a context variable which the checker's model doesn't store between steps. */
 import { isSameValue } from '../../core/machine/same-value.js'
 import { MachineFailure } from './pure-steps.js'
 

@@ -1,4 +1,4 @@
-/** Checks that the guards and actions of a variant are pure functions: each step is repeated, and must have the same outcome. */
+/** Tests that a user's guards and actions are pure, as the checker's memoization assumes: reruns steps, and compares the outcomes. */
 import type { AnyStateMachine, ContextFrom, EventFrom } from 'xstate'
 import { compilePure, type PureMachine, type PureStep } from '../../core/machine/compile-pure.js'
 import { isSameValue } from '../../core/machine/same-value.js'

@@ -1,4 +1,4 @@
-/** A machine's transitions with their places, which identify them in two versions of the machine. */
+/** Lists an xstate machine's transitions, keyed by state, event and position, so that the checker can match them in two versions. */
 import type { AnyStateMachine, AnyStateNode } from 'xstate'
 import { isSameValue } from '../../core/machine/same-value.js'
 import { rulesOf, type Transition } from '../../core/machine/structure.js'
@@ -8,14 +8,14 @@ export interface DefinedTransition {
   readonly definition: Transition
   /** The path of the state that defines it; empty for the machine itself. */
   readonly source: string
-  /** The event's type; empty for one that is taken at once. */
+  /** The event's type; empty for an `always` transition. */
   readonly event: string
-  /** Its turn, from 1, among that state's transitions on the event. */
+  /** Its position, from 1, among that state's transitions on the event. */
   readonly turn: number
   readonly guard: string | undefined
   readonly actions: readonly string[]
   readonly rules: readonly string[]
-  /** Where it leads, and the functions that it names: two with the same of these do the same. */
+  /** Its target, guard and actions. Two transitions behave alike if these are equal. */
   readonly does: readonly unknown[]
 }
 

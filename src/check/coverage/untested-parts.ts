@@ -1,4 +1,4 @@
-/** The parts of a variant that a run didn't test, and what the model lacks for each. */
+/** Vacuity check: lists the parts of a variant (a user's change of the spec) that a run never exercised, each with the reason. */
 import type { Covered, TransitionCount } from './coverage.js'
 import { formatTransition } from './format-transition.js'
 

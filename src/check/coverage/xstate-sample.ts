@@ -1,4 +1,4 @@
-/** Compares a sample of a compiled machine's steps with xstate's own, so that a compiler's mistake can't end in `holds`. */
+/** Differential test during model checking: reruns a sample of a compiled machine's steps in xstate, to catch bugs in our compiler. */
 import {
   type AnyMachineSnapshot,
   type AnyStateMachine,
@@ -12,7 +12,7 @@ import { isSameValue } from '../../core/machine/same-value.js'
 import { stateValueOf, type Transition } from '../../core/machine/structure.js'
 import { MachineFailure } from './pure-steps.js'
 
-/** The sample has the first steps, each transition's first step, and then one step of so many. */
+/** The sample has the first steps, each transition's first step, and then every `oneOf`th step. */
 const [firstSteps, oneOf] = [50, 251]
 
 export class XstateSample {

@@ -1,4 +1,4 @@
-/** The states and transitions of a machine that a change touches, directly or through a replaced function. */
+/** Marks the states and transitions that differ between two versions of a state machine, for the diagrams of `zoospec diff` and reports. */
 import type { ChartTransition } from '../../diagram/chart.js'
 import { isCallOf, namesOf } from './compare-functions.js'
 import type { MachineDiff, StateDiff } from './compare-machines.js'

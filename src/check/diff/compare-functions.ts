@@ -1,4 +1,4 @@
-/** Compares the guards and actions of two versions of a machine, with their source and uses. */
+/** Diffs the guards and actions of two versions of a state machine, with their source and uses, for `zoospec diff`. */
 import type { AnyStateMachine } from 'xstate'
 import { allStates, allTransitions, chartOf } from '../../diagram/chart.js'
 import { type Captured, sameSource, sourceOf, sourceWith } from './function-source.js'

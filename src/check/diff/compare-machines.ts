@@ -1,4 +1,4 @@
-/** Compares two versions of a machine: states, transitions, guards and actions. */
+/** The structural diff of two versions of the spec's state machines, for `zoospec diff`: states, transitions, guards and actions. */
 import type { AnyStateMachine, AnyStateNode } from 'xstate'
 import { nothing } from '../../base/text/changed-part.js'
 import { chartOf, type ChartState, type ChartTransition } from '../../diagram/chart.js'

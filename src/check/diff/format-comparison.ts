@@ -1,4 +1,4 @@
-/** Formats the verdicts on two versions: for each model, one below the other. */
+/** Formats the model checker's verdicts on two versions of the spec, model by model, for `zoospec diff`. */
 import { amount, duration } from '../../base/text/format-numbers.js'
 import type { Look } from '../../base/text/colors.js'
 import { padTo } from '../../base/text/wrap-lines.js'

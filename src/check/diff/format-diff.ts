@@ -1,4 +1,4 @@
-/** Formats the differences of two versions: `+` added, `-` removed, `~` changed. */
+/** Formats the diff of two versions of the spec, for `zoospec diff` and reports: `+` added, `-` removed, `~` changed. */
 import { formatTransition } from '../../diagram/label.js'
 import type { ChartTransition } from '../../diagram/chart.js'
 import { wrapWords } from '../../base/text/wrap-lines.js'

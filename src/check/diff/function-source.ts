@@ -1,4 +1,4 @@
-/** The source of a guard or an action, in a form that can be compared. */
+/** Extracts and normalizes the source text of an xstate guard or action, so that `zoospec diff` can compare and print it. */
 
 /** A captured variable. */
 export interface Captured {

@@ -1,4 +1,4 @@
-/** Compares the rules of two versions: their text, and the ids in machines. */
+/** Diffs the rules of two versions of the spec, for `zoospec diff`: their prose, and the rule ids that the machines cite. */
 import type { AnyStateMachine } from 'xstate'
 import { allStates, allTransitions, chartOf } from '../../diagram/chart.js'
 import type { Version } from './spec-version.js'

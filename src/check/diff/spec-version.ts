@@ -1,4 +1,4 @@
-/** A version of the spec that can be compared with another. */
+/** One side of `zoospec diff`: the machines, rules and files of the spec, of a user's variant of it, or of another checkout. */
 import type { AnyStateMachine } from 'xstate'
 import type { Variant } from '../../../spec/variants/variant.js'
 

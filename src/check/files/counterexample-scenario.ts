@@ -1,5 +1,5 @@
 /**
- * Counterexamples as scenario files: the form of `spec/*` + `/scenarios`, a block a step.
+ * Writes and parses the model checker's counterexamples in the text format of the spec's scenarios, with one block for each step.
  *
  *     # A first state, and what leads on from it.
  *     model ensemble
@@ -205,7 +205,7 @@ function readStep(command: string, lines: readonly string[]): PathStep | null {
   return null
 }
 
-/** What a line says became of a part; what it was is in its words. */
+/** Parses the change of a part. Its old value stays within the text. */
 function readChange(line: string): ShownChange {
   const [what, after] = named(line)
   return { what, after }

@@ -1,6 +1,5 @@
-/** A file to be written. */
+/** An output file's name and content. Formatters return these, and their callers do the I/O. */
 
-/** A file's name and text. */
 export interface NamedFile {
   readonly name: string
   readonly text: string

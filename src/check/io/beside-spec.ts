@@ -1,4 +1,4 @@
-/** An engine that blames a variant only for what the unchanged spec doesn't do: each violation is replayed without the variant. */
+/** Wraps the checker's `Engine` to replay each violation on the unchanged spec, so that a user's variant is blamed only for new ones. */
 import type { CheckResult } from '../engine/check-result.js'
 import { verdictOf } from '../engine/verdict.js'
 import type { Counterexample } from '../model/counterexample.js'
@@ -6,15 +6,15 @@ import { keyOf } from '../model/findings.js'
 import { replay } from '../replay/replay-counterexample.js'
 import type { Engine } from './engine.js'
 
-export function besideSpec(on: Engine): Engine {
+export function besideSpec(engine: Engine): Engine {
   return {
-    ...on,
+    ...engine,
     async runCheck(request, options, onProgress, signal) {
       // A run stops at the first violation, so it is repeated to find those of the variant behind the spec's.
       for (let max = options.maxViolations; ;) {
-        const result = await on.runCheck(request, { ...options, maxViolations: max }, onProgress, signal)
+        const result = await engine.runCheck(request, { ...options, maxViolations: max }, onProgress, signal)
         if (request.variant === undefined || result.violations.length === 0) return result
-        const inSpec = await violationsOfSpec(on, result.violations)
+        const inSpec = await violationsOfSpec(engine, result.violations)
         if (inSpec.length === 0) return result
         const isOver = result.exhausted || signal.aborted || result.violations.length < max
         const next = options.maxViolations + inSpec.length
@@ -23,9 +23,9 @@ export function besideSpec(on: Engine): Engine {
       }
     },
     async *walkEach(requests, options) {
-      for await (const walks of on.walkEach(requests, options)) {
+      for await (const walks of engine.walkEach(requests, options)) {
         const inSpec = await violationsOfSpec(
-          on,
+          engine,
           walks.met.map(({ counterexample }) => counterexample),
         )
         yield { ...walks, met: walks.met.filter(({ counterexample }) => !inSpec.includes(counterexample)) }
@@ -35,19 +35,19 @@ export function besideSpec(on: Engine): Engine {
 }
 
 async function violationsOfSpec(
-  on: Engine,
+  engine: Engine,
   violations: readonly Counterexample[],
 ): Promise<readonly Counterexample[]> {
   const found: Counterexample[] = []
-  for (const each of violations) if (await isInSpec(on, each)) found.push(each)
+  for (const each of violations) if (await isInSpec(engine, each)) found.push(each)
   return found
 }
 
 /** Whether the unchanged spec takes the same steps to the same violation. */
-async function isInSpec(on: Engine, counterexample: Counterexample): Promise<boolean> {
+async function isInSpec(engine: Engine, counterexample: Counterexample): Promise<boolean> {
   const { variant, ...bare } = counterexample.request
   if (variant === undefined || counterexample.violation.kind === 'error') return false
-  const { steps, violation } = replay(counterexample, await on.replayable(bare), false)
+  const { steps, violation } = replay(counterexample, await engine.replayable(bare), false)
   return (
     steps.length === counterexample.steps.length &&
     violation !== null &&

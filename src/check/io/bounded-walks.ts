@@ -1,4 +1,4 @@
-/** Takes walks at several bounds, in a thread that has a memory limit and can be terminated. */
+/** Runs the model checker's random walks for a list of bounds, in a worker thread that has a memory limit and a timeout. */
 import { once } from 'node:events'
 import type { Worker } from 'node:worker_threads'
 import type { ModelRequest } from '../model/counterexample.js'

@@ -1,17 +1,17 @@
-/** The variables that a function captured, read through the debugger: the function's source doesn't show them. */
+/** Reads a closure's captured variables through V8's inspector. `zoospec diff` needs them, because the source text doesn't show them. */
 import { Session, type Runtime } from 'node:inspector'
 import type { Captured } from '../diff/function-source.js'
 
-/** Where the debugger finds the function. */
-const place = 'zoospecFunction'
+/** The global variable through which the inspector finds the function. */
+const globalName = 'zoospecFunction'
 
-/** Variables of the functions around it, in the order in which it may name them; not those of modules. */
-export function capturedBy(made: unknown): readonly Captured[] {
-  if (typeof made !== 'function') return []
+/** The variables of enclosing functions that its source mentions. Module variables are left out. */
+export function capturedBy(closure: unknown): readonly Captured[] {
+  if (typeof closure !== 'function') return []
   const session = new Session()
   session.connect()
   const holder = globalThis as unknown as Record<string, unknown>
-  holder[place] = made
+  holder[globalName] = closure
   try {
     const scopes = propertiesOf(session, evaluated(session), true).find(({ name }) => name === '[[Scopes]]')
     return propertiesOf(session, scopes?.value)
@@ -19,10 +19,10 @@ export function capturedBy(made: unknown): readonly Captured[] {
       .flatMap(({ value }) => propertiesOf(session, value))
       .map(({ name, value }) => ({ name, text: value?.description ?? String(value?.value) }))
       .filter(({ name }) =>
-        new RegExp(`(?<![\\w$.])${name.replaceAll('$', '\\$')}(?![\\w$])`).test(String(made)),
+        new RegExp(`(?<![\\w$.])${name.replaceAll('$', '\\$')}(?![\\w$])`).test(String(closure)),
       )
   } finally {
-    delete holder[place]
+    delete holder[globalName]
     session.disconnect()
   }
 }
@@ -33,7 +33,7 @@ function evaluated(session: Session): Runtime.RemoteObject | undefined {
   let found: Runtime.RemoteObject | undefined
   session.post(
     'Runtime.evaluate',
-    { expression: `globalThis.${place}` },
+    { expression: `globalThis.${globalName}` },
     (_, answer) => (found = answer.result),
   )
   return found

@@ -1,4 +1,4 @@
-/** Checks a mutant at small bounds, one after the other, until something is violated. */
+/** Model-checks one mutant of the spec for `zoospec mutate`: tries a list of small bounds until a violation kills the mutant. */
 import type { Variant } from '../../../spec/variants/variant.js'
 import { check } from './explore-space.js'
 import { farBounds, usualBounds } from '../mutate/mutation-bounds.js'
@@ -11,11 +11,11 @@ import { spaceOrFailedStart } from '../systems/failed-start.js'
 const defaultMaxStates = 300_000
 
 /** The depth limit, far beyond that of the spec: a mutant may send messages without end. */
-const deepest = 150
+const depthLimit = 150
 
-/** Time limits for one set of bounds: the usual ones, and those of one mutant alone. */
+/** Milliseconds for one run: at the usual bounds, and at the larger ones that only some mutants need. */
 const timeLimit = 120_000
-const maxAlone = 1_800_000
+const farTimeLimit = 1_800_000
 
 /** Checks the spec with a mutant in place. `states` and `seconds` are those of all its checks. */
 export async function checkMutant(variant: Variant, signal: AbortSignal, id: string): Promise<MutantVerdict> {
@@ -26,8 +26,11 @@ export async function checkMutant(variant: Variant, signal: AbortSignal, id: str
     const all = { ...defaultsOf(system), ...bounds }
     const space = spaceOrFailedStart(system.name, () => system.make(all, variant))
     const request = { model: system.name, bounds: all }
-    const ends = AbortSignal.any([signal, AbortSignal.timeout(maxStates === Infinity ? maxAlone : timeLimit)])
-    const result = await check(space, { request, signal: ends, maxStates, maxDepth: deepest })
+    const ends = AbortSignal.any([
+      signal,
+      AbortSignal.timeout(maxStates === Infinity ? farTimeLimit : timeLimit),
+    ])
+    const result = await check(space, { request, signal: ends, maxStates, maxDepth: depthLimit })
     states += result.distinct
     seconds += result.seconds
     isExercised ||= result.verdict !== 'not exercised' || result.covered.exercised === true

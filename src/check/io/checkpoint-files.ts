@@ -1,5 +1,5 @@
 /**
- * Saves a run in a directory, and continues it. `checkpoint.json` names the other files, and is renamed into place after they
+ * Writes and reads the model checker's checkpoints. `checkpoint.json` names the other files, and is renamed into place after they
  * are on disk, so a crash leaves the previous checkpoint.
  */
 import * as fs from 'node:fs'
@@ -22,7 +22,7 @@ import { Visited } from '../engine/visited.js'
 
 const chunkBytes = 1 << 26
 
-/** Writes a checkpoint over the one before, whole or not at all. */
+/** Atomically replaces the previous checkpoint. */
 export function writeCheckpoint(directory: string, saved: Saved): void {
   fs.mkdirSync(directory, { recursive: true })
   const generation = (manifestIn(directory)?.generation ?? 0) + 1

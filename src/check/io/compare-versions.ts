@@ -1,4 +1,4 @@
-/** Checks two versions of the spec at the same bounds, with the models that run a changed machine. */
+/** Model-checks two versions of the spec at the same bounds, for `zoospec diff`. It selects the models that run a changed machine. */
 import { spawn } from 'node:child_process'
 import { join } from 'node:path'
 import type { CheckOptions, Engine } from './engine.js'

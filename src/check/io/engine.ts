@@ -1,4 +1,4 @@
-/** The functions of the checker that the command line uses. Tests pass another {@link Engine}. */
+/** The model checker's facade for the command line: check, walk, replay, mutate. Tests substitute another {@link Engine}. */
 import type { ModelRequest } from '../model/counterexample.js'
 import type { CheckMutant } from '../mutate/run-mutants.js'
 import type { ModelOption } from '../model/model-options.js'
@@ -19,7 +19,6 @@ import { type ThreadWalks, usualDepth, walk } from './walk-space.js'
 import { type BoundedWalkOptions, boundedWalks } from './bounded-walks.js'
 import { importFile } from './source-file.js'
 
-/** The options of a run. */
 export interface CheckOptions {
   /** Seeded random walks instead of every state. */
   readonly walk: boolean
@@ -28,7 +27,7 @@ export interface CheckOptions {
   readonly seed: number
   /** Takes only a part of the walks. */
   readonly shard?: Shard
-  /** What earlier walks took, by model; later ones prefer what is rare. */
+  /** The step counts of earlier walks, by model. Later walks prefer rare steps. */
   readonly earlier?: Readonly<Record<string, WalkedSteps>>
   /** Called with the steps that the walks of a model took. */
   readonly onWalked?: (model: string, steps: WalkedSteps) => void
@@ -102,7 +101,7 @@ async function explore(
   progress: (progress: Progress) => void,
   signal: AbortSignal,
 ): Promise<CheckResult> {
-  // What others have written may never end: in a thread, a second Ctrl-C still ends it.
+  // A user's code may loop forever. In a worker thread, a second Ctrl-C still ends it.
   const isForeign = request.variant !== undefined || isModelFile(request.model)
   const source = sourceOf(request)
   return check(isForeign ? source : space, {

@@ -1,4 +1,7 @@
-/** One run: explores level after level, grows the table between them, and collects the result. */
+/**
+ * The main loop of the model checker's parallel breadth-first search; `explore-space.ts` sets it up. Workers expand one level
+ * (the frontier) at a time. This class grows the table of visited states, writes checkpoints, and collects the result.
+ */
 import { balanceWorkers } from '../engine/balance-workers.js'
 import { type Covered, coveredByAll } from '../coverage/coverage.js'
 import type { PoolWorker } from '../engine/worker.js'
@@ -30,7 +33,6 @@ const interrupted = 'interrupted'
 /** Milliseconds until the first checkpoint. */
 const firstCheckpoint = 5000
 
-/** A run in progress. */
 export class Exploration {
   private started = performance.now()
   private savedAt = performance.now()
@@ -69,7 +71,7 @@ export class Exploration {
     const abort = () => this.stop(interrupted)
     if (signal?.aborted) abort()
     signal?.addEventListener('abort', abort)
-    const timer = progress && setInterval(() => this.tellProgress(), progressEvery * 1000)
+    const timer = progress && setInterval(() => this.reportProgress(), progressEvery * 1000)
     const endWatch = watchThreads(
       this.shared,
       () => this.explored(),
@@ -77,7 +79,7 @@ export class Exploration {
       this.options.callTimeout,
     )
     try {
-      await (saved === null ? this.begin() : this.goOn(saved))
+      await (saved === null ? this.begin() : this.resumeFrom(saved))
       while (this.waiting > 0 && !this.isOver()) await this.level()
       if (this.endless !== null) return this.result([this.endless], this.coveredBefore)
       if (this.stopped === null || this.stopped === interrupted) await this.save()
@@ -108,7 +110,7 @@ export class Exploration {
     await this.nextLevel()
   }
 
-  private async goOn({ standing, waiting, found, edges }: Saved): Promise<void> {
+  private async resumeFrom({ standing, waiting, found, edges }: Saved): Promise<void> {
     const { workers, shared } = this
     this.started -= standing.seconds * 1000
     this.levels.push(...standing.levels)
@@ -269,7 +271,7 @@ export class Exploration {
     stopAll(this.shared)
   }
 
-  private tellProgress(): void {
+  private reportProgress(): void {
     const [generated, distinct] = [this.count(0), this.count(1)]
     this.options.progress?.({
       ...progressOf(this.levels, distinct),

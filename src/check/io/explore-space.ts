@@ -1,4 +1,4 @@
-/** Explores a space level by level: the run behind `zoospec check`. */
+/** The entry point of the exhaustive search of `zoospec check`: sets up workers and the visited table, and runs an `Exploration`. */
 import { readCheckpoint } from './checkpoint-files.js'
 import type { Identity } from '../engine/checkpoint-format.js'
 import type { ModelRequest } from '../model/counterexample.js'

@@ -1,10 +1,10 @@
-/** Starts the other threads only after a while: a short run ends before they are ready. */
+/** Starts the model checker's extra worker threads lazily, after a number of states. A short run would end before they are ready. */
 import type { Visited } from '../engine/visited.js'
 import type { PoolWorker } from '../engine/worker.js'
 
 interface Started {
   readonly worker: PoolWorker
-  /** The table at its start. */
+  /** The table of visited states when the worker started. It may have been resized since. */
   readonly table: Visited
 }
 

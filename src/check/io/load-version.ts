@@ -1,4 +1,4 @@
-/** Loads a version of the spec: the unchanged spec, a variant, or another checkout that is built. */
+/** Loads one side of `zoospec diff`: the unchanged spec, a user's variant of it, or another built checkout. */
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { basename, join, resolve } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'

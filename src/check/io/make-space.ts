@@ -1,4 +1,4 @@
-/** Makes a space from its source, in any thread. */
+/** Builds a state space by importing and calling its factory. Worker threads need this, because functions can't be sent to them. */
 import type { Space, SpaceMaker, SpaceSource } from '../model/space.js'
 
 /** The space that a source makes. Throws an Error when the module has no such export. */

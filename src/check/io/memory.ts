@@ -1,4 +1,4 @@
-/** The memory that the process uses and may use, and the clock. */
+/** Measures memory and throughput for the model checker, so that a run can stop before it runs out of memory. */
 import { totalmem } from 'node:os'
 import { getHeapStatistics } from 'node:v8'
 import type { Thread } from '../engine/explorer.js'

@@ -1,4 +1,4 @@
-/** Loads a model of one's own: a module that exports `model`, a function from bounds to a model, or a `recipe`. */
+/** Loads the user's file of `--model FILE`: a module that exports a `model` or a client `recipe`, or an operator's procedure as text. */
 import { existsSync, readFileSync, statSync } from 'node:fs'
 import type { AnyStateMachine } from 'xstate'
 import type { ModelRequest } from '../model/counterexample.js'

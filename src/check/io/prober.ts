@@ -1,4 +1,8 @@
-/** Tries a variant at other bounds than its own, and finds the fewest flags that repeat what it saw. All limits count states or walks. */
+/**
+ * Runs probes for `variant-search.ts` and `search-departure.ts`. A probe is a short model-checking run of a variant (a user's
+ * change of the spec) at other bounds, such as more servers. If it finds a violation, the prober shrinks the bounds to the fewest
+ * flags that reproduce it. Limits count states or random walks, not time, so results are deterministic.
+ */
 import type { Covered } from '../coverage/coverage.js'
 import { isExercised } from '../coverage/untested-parts.js'
 import type { CheckResult } from '../engine/check-result.js'
@@ -10,7 +14,7 @@ import type { ModelOption } from '../model/model-options.js'
 import { replay } from '../replay/replay-counterexample.js'
 import type { Engine } from './engine.js'
 
-/** What was seen at some bounds. */
+/** The result of a probe. `complete` means that it explored every state. */
 export interface Probe {
   readonly bounds: Bounds
   /** Distinct states, or random walks; the other is 0. */
@@ -25,13 +29,13 @@ export interface Probe {
   readonly broken: Counterexample | null
 }
 
-/** Several workers would reach a limit with other states each time. */
+/** With several workers, the states explored before a limit would vary from run to run. */
 export const oneThread = { workers: 1, seed: 1, walk: false, resume: false, maxViolations: 1 }
 /** Enough walks to see whether a variant differs. */
 export const firstWalks = 100
 /** The most distinct states of one probe. Symmetry compares 24 renamings of each state of four servers. */
 const maxStates = ({ servers }: Bounds): number => (Number(servers) > 3 ? 40_000 : 100_000)
-/** Fewer flags are not worth a much longer run than this. */
+/** The state limit of a probe during shrinking, unless the original probe needed more. */
 const quickStates = 25_000
 /** With more servers, symmetry makes each state too slow for a probe. */
 export const maxServers = 4
@@ -43,9 +47,9 @@ export function probeOf(bounds: Bounds, result: CheckResult): Probe {
 }
 
 export class Prober {
-  /** @param request the variant at its own bounds */
+  /** @param request names the variant, and has its own bounds: those that the user asked for */
   constructor(
-    private readonly on: Engine,
+    private readonly engine: Engine,
     private readonly request: ModelRequest,
     private readonly model: ModelOption,
     private readonly signal: AbortSignal,
@@ -56,7 +60,8 @@ export class Prober {
   async explore(bounds: Bounds, { stop = this.signal, states = Infinity } = {}): Promise<Probe> {
     const signal = AbortSignal.any([this.signal, stop])
     const options = { ...oneThread, states: Math.min(states, maxStates(bounds), this.budget.states) }
-    const run = (at: Bounds) => this.on.runCheck({ ...this.request, bounds: at }, options, () => {}, signal)
+    const run = (at: Bounds) =>
+      this.engine.runCheck({ ...this.request, bounds: at }, options, () => {}, signal)
     // A variant may tell servers apart only in larger ensembles. Symmetry fails or is refused there, and the variant isn't to blame.
     const plain = this.withoutReductions(bounds)
     if (flagsBeyond(plain, bounds) === '') return probeOf(bounds, await run(bounds))
@@ -78,7 +83,7 @@ export class Prober {
     const walks = all.map(({ servers }) => (Number(servers) > 5 ? Math.ceil(usual / 5) : usual))
     const probes: Probe[] = []
     const maxSteps = this.budget.walkSteps
-    for await (const { met, covered, isCut = false } of this.on.walkEach(requests, {
+    for await (const { met, covered, isCut = false } of this.engine.walkEach(requests, {
       walks,
       guided,
       maxSteps,
@@ -102,23 +107,23 @@ export class Prober {
     return probes
   }
 
-  /** A violation with as many of the variant's own bounds as possible. States are preferred to walks: they give a shortest path. */
+  /** Shrinks a violation's bounds towards the variant's own. Prefers breadth-first search to walks, for a shortest path. */
   async fewestFlags(found: Probe): Promise<Probe> {
     const isError = ({ broken }: Probe) => broken?.violation.kind === 'error'
-    const shows = (probe: Probe) => probe.broken !== null && isError(probe) === isError(found)
-    const byStates = async (probe: Probe) => {
+    const reproduces = (probe: Probe) => probe.broken !== null && isError(probe) === isError(found)
+    const preferSearch = async (probe: Probe) => {
       if (probe.walks === 0 || Number(probe.bounds['servers'] ?? 0) > maxServers) return probe
       const explored = await this.explore(await this.boundsOfPath(probe), { states: quickStates })
-      return shows(explored) ? explored : probe
+      return reproduces(explored) ? explored : probe
     }
-    const start = await byStates(found)
-    const smallest = await this.withOwnBounds(start, shows)
-    return smallest === start ? smallest : byStates(smallest)
+    const start = await preferSearch(found)
+    const smallest = await this.shrinkBounds(start, reproduces)
+    return smallest === start ? smallest : preferSearch(smallest)
   }
 
-  /** A difference from the spec with as many of the variant's own bounds as possible. */
+  /** Shrinks the bounds at which the variant behaves differently from the spec. */
   nearestDifference(found: Probe): Promise<Probe> {
-    return this.withOwnBounds(found, ({ covered }) => covered.exercised === true && isExercised(covered))
+    return this.shrinkBounds(found, ({ covered }) => covered.exercised === true && isExercised(covered))
   }
 
   /** The flags that repeat a violation, when they are added to the command. */
@@ -130,7 +135,7 @@ export class Prober {
   private async boundsOfPath({ bounds, broken }: Probe): Promise<Bounds> {
     if (broken === null || broken.violation.kind !== 'invariant') return bounds
     const fits = async (lower: Bounds) => {
-      const walk = await this.on.replayable({ ...this.request, bounds: this.withoutReductions(lower) })
+      const walk = await this.engine.replayable({ ...this.request, bounds: this.withoutReductions(lower) })
       return replay(broken, walk, false).violation?.rule === broken.violation.rule
     }
     let smallest = bounds
@@ -143,8 +148,8 @@ export class Prober {
     return smallest
   }
 
-  /** Moves the bounds as near to the variant's own as the same kind of probe still shows it. Lowering comes first: it makes the rest cheap. */
-  private async withOwnBounds(found: Probe, shows: (probe: Probe) => boolean): Promise<Probe> {
+  /** Greedily moves each bound towards the variant's own while the result reproduces. Lowering comes first: it makes the rest cheap. */
+  private async shrinkBounds(found: Probe, reproduces: (probe: Probe) => boolean): Promise<Probe> {
     const own = this.request.bounds
     const all = Object.entries(own)
     const below = all.filter(([name, value]) => found.bounds[name]! < value)
@@ -160,22 +165,22 @@ export class Prober {
       const candidates = changes
         .map((change) => ({ ...smallest.bounds, ...change }))
         .filter((bounds) => flagsBeyond(bounds, smallest.bounds) !== '' && !isIncluded(bounds, own))
-      smallest = (await this.firstThat(shows, candidates, found)) ?? smallest
+      smallest = (await this.findProbe(reproduces, candidates, found)) ?? smallest
     }
     return smallest
   }
 
-  private async firstThat(
-    shows: (probe: Probe) => boolean,
+  private async findProbe(
+    reproduces: (probe: Probe) => boolean,
     all: readonly Bounds[],
     { states, walks, guided = false }: Probe,
   ): Promise<Probe | undefined> {
     if (walks > 0)
-      return (await this.walk(all, Math.max(guided ? 0 : firstWalks, 2 * walks), { guided })).find(shows)
+      return (await this.walk(all, Math.max(guided ? 0 : firstWalks, 2 * walks), { guided })).find(reproduces)
     for (const bounds of all) {
       if (this.signal.aborted) break
       const probe = await this.explore(bounds, { states: Math.max(quickStates, 2 * states) })
-      if (shows(probe)) return probe
+      if (reproduces(probe)) return probe
     }
     return undefined
   }
@@ -188,7 +193,7 @@ export class Prober {
   }
 }
 
-/** The own value of a bound, and those between it and a higher one. */
+/** The candidates for shrinking a bound: from `own` up to, but excluding, `found`. */
 function valuesBefore(own: Bounds[string], found: Bounds[string]): readonly Bounds[string][] {
   if (found <= own) return []
   if (typeof own !== 'number') return [own]

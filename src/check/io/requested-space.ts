@@ -1,4 +1,4 @@
-/** Makes the space of a request, in any thread. */
+/** Builds the state space for a `ModelRequest`: looks up the model, validates the bounds, and loads the user's variant, if any. */
 import type { ModelRequest } from '../model/counterexample.js'
 import { isModelFile, isProcedureFile } from './counterexample-files.js'
 import { didYouMean, InputError } from '../model/input-error.js'

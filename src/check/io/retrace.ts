@@ -1,4 +1,4 @@
-/** Replays a counterexample to find the steps before the first request or fault, and every state. */
+/** Replays a counterexample to annotate it for output: its states, its start-up steps (the "opening"), and where it departs from the spec. */
 import type { Counterexample } from '../model/counterexample.js'
 import type { ModelWalk } from '../replay/model-walk.js'
 import { openingOf, withEveryStep } from '../replay/opening.js'

@@ -1,6 +1,6 @@
 /**
- * Looks for a step that leaves the proof, with the model `refinement`. A mistake needs faults and bad luck to lose a write, but it
- * leaves the proved protocol at once, so this search reaches deeper than that for violations.
+ * The refinement check of `zoospec check`: searches for a "departure", a step of the machines that the proved abstract protocol
+ * doesn't allow. A bug departs at once, but needs further faults to lose a write, so this search finds it at a smaller depth.
  */
 import { amount } from '../../base/text/format-numbers.js'
 import type { CheckResult, Progress } from '../engine/check-result.js'

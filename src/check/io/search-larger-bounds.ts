@@ -1,4 +1,4 @@
-/** Explores larger bounds after a complete run, the cheapest first unless they are ranked. */
+/** Reruns the model checker at larger bounds, such as one more crash, after an exhaustive run, until a time or state budget is spent. */
 import type { CheckResult, Progress } from '../engine/check-result.js'
 import type { ModelRequest } from '../model/counterexample.js'
 import type { ModelOption } from '../model/model-options.js'

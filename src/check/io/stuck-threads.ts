@@ -1,6 +1,6 @@
 /**
- * Detects a function of a model that never returns. Such a thread doesn't answer, so the main thread watches its counters, and
- * repeats the step itself with a time limit.
+ * The model checker's watchdog for infinite loops in a model's functions. The main thread polls each worker's progress counters.
+ * If they stop, it repeats the worker's step with a time limit, to name the function.
  */
 import { Script } from 'node:vm'
 import type { Explored } from '../engine/explain-findings.js'
@@ -12,7 +12,7 @@ import { latest } from '../../core/machine/compile-pure.js'
 
 /** A process with a smaller share of a processor was kept waiting, by a busy machine or a pause. */
 const minShare = 0.1
-/** After so many time limits without progress that is no excuse: a function can block, too. */
+/** After this many time limits without progress, low CPU use is no excuse: a function can also block. */
 const maxWait = 16
 
 /**
@@ -98,7 +98,7 @@ function neverReturning(
 
 const called = 'zoospecWatchedCall'
 
-/** Runs something, and breaks it off after so many milliseconds: whether that was not needed. What it throws is an end, too. */
+/** Runs a function with a timeout. True if it returns or throws in time. */
 function endsWithin(milliseconds: number, run: () => void): boolean {
   Reflect.set(globalThis, called, run)
   try {

@@ -1,4 +1,4 @@
-/** Validates the fields by which a variant adds to the client protocol: `requests` and `samples`. */
+/** Validates two fields of a variant (a user's change of the spec) for `variant-file.ts`: new client `requests`, and input `samples`. */
 import { isPath } from '../../../spec/tree/paths.js'
 import { OpCode } from '../../../spec/vocabulary/index.js'
 import { isFields } from '../values/canonical.js'

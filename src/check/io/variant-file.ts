@@ -1,4 +1,4 @@
-/** Loads a variant's file and validates it before anything is explored: its fields, its rule ids, and each change on its machine. */
+/** Loads a variant (a user's change of the spec) from its file, and validates its fields, rule ids and changed machines. */
 import { readFileSync } from 'node:fs'
 import { StateMachine, type AnyStateMachine } from 'xstate'
 import { changedProtocol } from '../../../spec/proof/protocol.js'

@@ -1,13 +1,14 @@
 /**
- * Looks for a violation of a variant beyond its bounds, in passes of growing cost.
+ * Searches larger bounds for a violation after a variant (a user's change of the spec) has passed `zoospec check` at its own.
+ * The "next bounds" are slightly larger. A "corner" is large in one dimension and tiny in the others. A probe is one short run.
  *
  * | pass | where | how |
  * | --- | --- | --- |
  * | `glance` | the next bounds, and every corner | a few random walks, which show where the variant differs |
- * | `near` | those where it differs | more walks, and their states, which also checks the goals |
+ * | `near` | where the variant differs from the spec | more walks, and their states, which also checks the goals |
  * | `wide` | everywhere | short guided walks, and random ones |
  * | `deep` | deep corners | a guided walk, which is long while a part of the change is not exercised |
- * | `rest` | where it differs by now, or everywhere while a part is not exercised | as in `near` |
+ * | `rest` | where any earlier pass found a difference, or everywhere while a part is not exercised | as in `near` |
  *
  * The order follows the costs at which the corpus's unsafe changes are found (`test/check/verdicts/corpus`).
  */
@@ -59,11 +60,11 @@ const guidedSteps = { wide: 4000, twoServers: 20_000, deep: 40_000, unexercised:
 
 /** All passes of one search. */
 export async function searchBeyond(
-  on: Engine,
+  engine: Engine,
   run: CompleteRun,
   options: SearchOptions,
 ): ReturnType<VariantSearch['finish']> {
-  const search = new VariantSearch(on, run, options)
+  const search = new VariantSearch(engine, run, options)
   for (const pass of passes) await search.take(pass)
   return search.finish()
 }
@@ -77,7 +78,7 @@ export class VariantSearch {
   private readonly next: readonly Bounds[]
 
   constructor(
-    private readonly on: Engine,
+    private readonly engine: Engine,
     private readonly run: CompleteRun,
     private readonly options: SearchOptions,
   ) {
@@ -86,7 +87,7 @@ export class VariantSearch {
     this.corners = 'goal' in request.bounds ? [] : cornersAround(request.bounds, model)
     this.next = options.isBrief ? [] : boundsToWalk(request.bounds, model, result.covered)
     this.budget = budgetFor(model.name, result, this.next.length)
-    this.prober = new Prober(on, request, model, options.signal, this.budget)
+    this.prober = new Prober(engine, request, model, options.signal, this.budget)
   }
 
   get hasViolation(): boolean {
@@ -258,13 +259,13 @@ export class VariantSearch {
   }
 
   private async exploreNext(stop: AbortSignal): Promise<readonly Probe[]> {
-    const { on, run } = this
+    const { engine, run } = this
     const probes: Probe[] = []
     // As many states at all next bounds together as the run had, within limits.
     const deadline = { states: Math.min(400_000, this.budget.states, Math.max(50_000, run.result.distinct)) }
     const search = searchAbove(run, this.rankNext())
     const signal = AbortSignal.any([this.options.signal, stop])
-    const explored = exploreLargerBounds(on, run.request, search, deadline, oneThread, signal)
+    const explored = exploreLargerBounds(engine, run.request, search, deadline, oneThread, signal)
     for await (const { request, result } of explored) {
       if (result.inSpec === undefined || result.violations.length > 0)
         probes.push(probeOf(request.bounds, result))

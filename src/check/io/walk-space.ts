@@ -1,4 +1,4 @@
-/** Takes random walks through a space, and shortens what they find: the run behind `zoospec check --walk`. */
+/** The random simulation of `zoospec check --walk`: runs seeded random walks on one or more threads, and shrinks their counterexamples. */
 import type { Counterexample, ModelRequest } from '../model/counterexample.js'
 import { rateMeter } from './memory.js'
 import { startThread } from './worker-pool.js'
@@ -25,10 +25,9 @@ import { Walker } from '../engine/walker.js'
 /** The default length of a walk. */
 export const usualDepth = 200
 
-/** What walks are asked for. */
 interface WalkOptions {
   readonly request: ModelRequest
-  /** A walk's way depends on this, its number and the model alone. */
+  /** A walk depends only on the seed, its number and the model. */
   readonly seed: number
   /** How many walks. */
   readonly walks: number
@@ -53,14 +52,12 @@ interface WalkOptions {
   readonly progress?: (progress: WalkProgress) => void
 }
 
-/** How far the walks are. */
 interface WalkProgress {
   readonly walks: number
   readonly generated: number
   readonly ratePerSecond: number
 }
 
-/** What walks met. */
 interface WalkResult {
   readonly verdict: Exclude<Verdict, 'holds'>
   readonly seed: number
@@ -69,13 +66,12 @@ interface WalkResult {
   readonly generated: number
   readonly seconds: number
   readonly violations: readonly MetByWalk[]
-  /** What was taken of the model's machines. */
   readonly covered: Covered
   /** Empty if steps were not counted. */
   readonly walked: WalkedSteps
 }
 
-/** What a thread's walks came to. */
+/** One thread's results. `met` has the violations. */
 export interface ThreadWalks {
   readonly met: readonly MetByWalk[]
   /** Whether `maxSteps` has ended them. */
@@ -84,10 +80,10 @@ export interface ThreadWalks {
   readonly walked: WalkedSteps
 }
 
-/** A violation, made short, and the walk that met it: with the seed enough to take it again. */
+/** A shrunk counterexample, and the number of the walk that found it. With the seed, that number reproduces it. */
 export interface MetByWalk {
   readonly walk: number
-  /** Steps of the walk before it was made short. */
+  /** The walk's length before shrinking. */
   readonly walked: number
   readonly counterexample: Counterexample
 }
@@ -95,7 +91,7 @@ export interface MetByWalk {
 /** Milliseconds between two looks at the signal. */
 const turn = 25
 
-/** What a thread that takes walks is started with: every `stride`th walk, from its own first. */
+/** A thread's share of the walks: every `stride`th one, from `first` on. */
 export interface WalkStart {
   readonly task: 'walk'
   readonly source: SpaceSource

@@ -1,4 +1,4 @@
-/** The workers of a run, in this thread or in others, behind one interface. */
+/** RPC proxies for the model checker's workers: one asynchronous interface, whether a worker runs in this thread or in its own. */
 import { Worker } from 'node:worker_threads'
 import { getHeapStatistics } from 'node:v8'
 import type { ExplorerOptions, Report } from '../engine/explorer.js'

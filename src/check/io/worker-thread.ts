@@ -1,4 +1,4 @@
-/** The program of a worker thread: makes its space, and answers for its worker or takes walks. */
+/** The entry point of the model checker's worker threads: builds the state space, then serves `worker-pool.ts` or runs random walks. */
 import { Console } from 'node:console'
 import { on } from 'node:events'
 import { type MessagePort, parentPort, workerData } from 'node:worker_threads'

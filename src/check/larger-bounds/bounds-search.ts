@@ -1,4 +1,4 @@
-/** Chooses the next larger bounds to explore, and estimates their time from those explored before. */
+/** Chooses which bound (servers, crashes, …) the model checker raises next, and extrapolates the run's cost from earlier runs. */
 import type { ModelOption } from '../model/model-options.js'
 import { growthOf } from './state-growth.js'
 import { type Bounds, isWithin, keyOfBounds, type RaisedBounds, boundsAbove } from './raise-bounds.js'

@@ -1,4 +1,4 @@
-/** Corners: bounds that are large in one direction and tiny in the others, and therefore cheap. */
+/** Corner cases of the model checker's bounds: large in one dimension and tiny in the others, so `variant-search.ts` can afford them. */
 import type { ModelOption } from '../model/model-options.js'
 import { type Bounds, isIncluded, keyOfBounds } from './raise-bounds.js'
 

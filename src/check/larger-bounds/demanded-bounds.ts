@@ -1,4 +1,4 @@
-/** Orders larger bounds by a variant's changes: a new reaction to a disk error is tested by disk errors. */
+/** Ranks larger bounds by their relevance to a variant (a user's change of the spec): if it handles disk errors, add those first. */
 import type { Covered, TransitionCount } from '../coverage/coverage.js'
 import { placeOf } from '../coverage/transitions-of.js'
 import type { ModelOption } from '../model/model-options.js'

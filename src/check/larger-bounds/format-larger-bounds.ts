@@ -1,4 +1,4 @@
-/** Formats larger bounds: the next ones, the result of each, and the largest. */
+/** Formats the rows of the model checker's summary about larger bounds: which were searched, their results, and which to try next. */
 import type { CheckResult } from '../engine/check-result.js'
 import { amount, duration } from '../../base/text/format-numbers.js'
 import type { Look } from '../../base/text/colors.js'

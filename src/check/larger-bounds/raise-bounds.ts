@@ -1,4 +1,4 @@
-/** Raises a model's bounds, one at a time. */
+/** Helpers for the model checker's bounds, such as `{ servers: 3, crashes: 1 }`: raise one, compare two sets, format them as flags. */
 import type { ModelRequest } from '../model/counterexample.js'
 import type { BoundOption, ModelOption } from '../model/model-options.js'
 

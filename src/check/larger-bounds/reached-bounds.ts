@@ -1,4 +1,4 @@
-/** What a search of larger bounds reached. The field names are those of `--json`. */
+/** The result types of the model checker's search beyond the requested bounds (`io/variant-search.ts`). `--json` prints these fields. */
 import type { Counterexample } from '../model/counterexample.js'
 import type { Estimated } from './bounds-search.js'
 import type { Bounds } from './raise-bounds.js'

@@ -1,4 +1,4 @@
-/** How many states a model has, and by what factor their number grows when a bound is raised by one. */
+/** Looks up the measured size of each model, and its growth when a bound is raised by one. The checker estimates and orders runs by them. */
 import { measuredGrowth, measuredStates } from './measured-growth.js'
 
 /** The factor for bounds without a measurement. */

@@ -1,15 +1,15 @@
-/** What a step changed: the differences between what `show` returns before and after it. */
+/** Diffs two states field by field, in the display form that a model's `show` returns. Counterexamples and scenarios print the result. */
 import { formatValue } from '../../base/text/changed-part.js'
 import type { ToldMessage } from './model.js'
 import { isValue, type ShownChange, type ShownPart, type ShownState, type ShownValue } from './shown.js'
 
-/** The values that differ, each by its field's name. What one of the states doesn't show is nothing there. */
+/** The fields that differ. A field that one state lacks counts as empty. */
 export function changesBetween(before: ShownState, after: ShownState): readonly ShownChange[] {
   const parts = new Set([...Object.keys(before), ...Object.keys(after)])
   return [...parts].flatMap((what) => changesOf(what, before[what] ?? '', after[what] ?? ''))
 }
 
-/** The same without the channels, whose changes are in the messages. */
+/** Drops the changes of channels, because the step's messages already show them. */
 export function changesBeside(
   changes: readonly ShownChange[],
   messages: readonly ToldMessage[] | undefined,
@@ -24,7 +24,7 @@ export function changesBeside(
 export const channelName = (from: string, to: string): string => `${from} to ${to}`
 
 function changesOf(what: string, before: ShownPart, after: ShownPart): readonly ShownChange[] {
-  // What wasn't there, or is no more, has no fields either.
+  // A part that appears or disappears is diffed against an empty record.
   const was = before === '' && !isValue(after) ? {} : before
   const is = after === '' && !isValue(before) ? {} : after
   if (isValue(was) || isValue(is)) return changed(what, undefined, valueOf(was), valueOf(is))

@@ -1,4 +1,4 @@
-/** A path to a violation, as it is shown, drawn, saved and replayed. */
+/** The types of a counterexample: the model checker's path to a violation, as it is printed, drawn, saved and replayed. */
 import type { ToldMessage } from './model.js'
 import type { ShownChange, ShownState } from './shown.js'
 
@@ -12,7 +12,7 @@ export interface ModelRequest {
   readonly variant?: string
 }
 
-/** The violation. */
+/** The property that a counterexample violates. */
 export interface Violation {
   /** `error`: a function of the model failed. */
   readonly kind: 'invariant' | 'deadlock' | 'goal' | 'error'

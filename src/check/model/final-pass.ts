@@ -1,4 +1,7 @@
-/** The final pass: a model that composes subsystems checks each change of them, after their small models. */
+/**
+ * Adds an integration check, the "final pass", to the models that check a variant (a user's change of the spec). It runs the
+ * composed model `service` after the models of single subsystems. `zoospec check` and `zoospec diff` call it.
+ */
 import type { Variant } from '../../../spec/variants/variant.js'
 import type { ModelRequest } from './counterexample.js'
 import { boundsOf, canCheck, changedMachines, type ModelOption, runs } from './model-options.js'
@@ -18,7 +21,7 @@ export function withFinalPass(
   return [...new Set([...chosen, ...models.filter((model) => model.finalPass && isNeeded(model))])]
 }
 
-/** A bound that is meant for a small model can be too large for the final pass. */
+/** Caps the bounds of an added final pass: a bound that suits a small model can be too large for it. */
 export function withinFinalPass(
   request: ModelRequest,
   chosen: readonly ModelOption[],

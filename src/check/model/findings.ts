@@ -1,4 +1,4 @@
-/** The violations in a state. */
+/** Builds the model checker's `Violation` records: for a violated invariant, a deadlock, or an exception in the model. */
 import { formatPart } from './changes.js'
 import type { Violation } from './counterexample.js'
 import type { AnyModel, Path } from './space.js'
@@ -10,7 +10,6 @@ export interface Finding {
   readonly violation: Violation
 }
 
-/** A path and its violation. */
 export interface BrokenPath extends Path {
   readonly violation: Violation
 }

@@ -1,13 +1,16 @@
-/** A world's steps as one function whose parts the checker remembers separately, each by what it reads. */
+/**
+ * Splits the function that lists the environment's steps (requests, crashes, …) into parts, for memoization. Models call
+ * `inParts`. `spaces/world-steps.ts` then caches each part separately, keyed by the fields that it reads.
+ */
 
-/** Plain data in, plain data out: equal arguments give equal steps. */
+/** A pure function that lists steps. `world` is the environment's state, and `views` has a summary of each process. */
 export type Steps<World, View, Step> = (world: World, views: readonly View[]) => readonly Step[]
 
 export interface Part<World, View, Step> {
   steps(world: World, views: readonly View[]): readonly Step[]
 }
 
-/** All parts, in order. */
+/** Calling it concatenates the steps of all `parts`. */
 export interface InParts<World, View, Step> {
   (world: World, views: readonly View[]): readonly Step[]
   readonly parts: readonly Part<World, View, Step>[]

@@ -1,4 +1,4 @@
-/** The models of `zoospec check`, with their bounds. */
+/** Metadata of the models of `zoospec check`: their bounds (size limits, set by flags), and the selection of models for a changed machine. */
 import { didYouMean } from './input-error.js'
 
 /** A bound of a model: how much of something happens, or whether it may. */

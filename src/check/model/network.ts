@@ -1,7 +1,7 @@
 /**
- * A model of processes that exchange messages: FIFO channels between each pair, and a world that records what happened and
- * decides what may fail. A step depends only on the process and the event, so each pair is computed once, however many states
- * contain it. All values are plain data, as in `model.ts`.
+ * The model checker's interface for message-passing systems: processes, FIFO channels between each pair, and a "world". The world
+ * is the environment: it injects requests and faults, and holds history variables. A step is a pure function of a process's state
+ * and an event, so `spaces/network-space.ts` can memoize it. All values are plain data, as in `model.ts`.
  */
 import type { Part } from './in-parts.js'
 import type { Coverage } from '../coverage/coverage.js'
@@ -24,7 +24,7 @@ export interface Step<Local, Message, Note> {
   }[]
   /** Connections (lane 0) that the process closes. Messages on their way are lost, and the peer is notified. */
   readonly closes: readonly number[]
-  /** Notes for the world. */
+  /** Facts for the world's history variables, such as a commit. `learn` records them. */
   readonly notes: readonly Note[]
   readonly rules: readonly string[]
 }

@@ -1,4 +1,4 @@
-/** Clients of a recipe side by side, and the service that they use, as pages draw them. All of it is text. */
+/** The view model from which the site draws a state of a recipe (a client-side algorithm such as a lock): clients, znodes, messages. */
 
 export interface RecipePicture {
   /** The id of the machine that each client runs. */
@@ -15,7 +15,7 @@ export interface PicturedClient {
   readonly state: string
   /** Its session has ended, and it doesn't know. */
   readonly isOver: boolean
-  /** The request that is under way; null for none. */
+  /** The request that is in flight; null for none. */
   readonly asks: string | null
   readonly variables: Readonly<Record<string, string>>
 }
@@ -38,7 +38,7 @@ export interface OlderView {
 }
 
 export interface Exchange {
-  /** The client's place. */
+  /** The client's index. */
   readonly client: number
   readonly request: ExchangedMessage | null
   readonly answer: ExchangedMessage | null

@@ -1,19 +1,18 @@
-/** A state for its reader: named parts with named fields. */
+/** The display form of a model's state, for counterexamples: named parts, such as servers, whose fields are formatted as text. */
 
-/** Text, or things of which some come and go. An empty one is nothing. */
+/** A text, or a list that is diffed by element. An empty value is printed as "nothing". */
 export type ShownValue = string | readonly string[]
 
 /** A process, a channel or a variable: one value, or several by name. */
 export type ShownPart = ShownValue | Readonly<Record<string, ShownValue>>
 
-/** By part. */
 export type ShownState = Readonly<Record<string, ShownPart>>
 
 /** A value that a step changed. */
 export interface ShownChange {
-  /** The part that it is of. */
+  /** The part's name. */
   readonly what: string
-  /** Its name there; absent where the part is one value. */
+  /** Absent if the part is a single value. */
   readonly field?: string
   /** Absent if only the new value is known. */
   readonly before?: ShownValue

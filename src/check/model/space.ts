@@ -1,16 +1,15 @@
 /**
- * What the engine explores: states as fixed rows of ints. Each int is the number of an interned component (a process, a
- * channel, the world, a field). A step changes few of them, its effect is looked up by number, and a state's fingerprint is
- * the XOR of its components' hashes, each mixed with its slot.
+ * The encoded state space that the model checker's engine explores. A state is a fixed-length row of ints. Each slot holds the id
+ * of an interned component: a process, a channel, the environment or a field. A state's fingerprint is the XOR of its slots'
+ * hashes (Zobrist hashing), so a step updates it incrementally. `spaces/` has the implementations.
  */
 import type { Covered, Taken } from '../coverage/coverage.js'
 import { type Hashes, SlotHashes } from '../values/fingerprint.js'
 import type { Excuse, Model } from './model.js'
 
-/** A model of any types. */
 export type AnyModel = Model<unknown, unknown>
 
-/** What keeps the components of some slots: their hashes, and their texts to ship them elsewhere. */
+/** The interning table of one kind of component. `text` and `read` serialize components for other threads and files. */
 export interface Components {
   readonly hashes: Hashes
   text(number: number): string
@@ -42,7 +41,7 @@ export interface Path {
 /** Called when `next` holds a successor; it must leave `next` as it is, and not keep it. */
 export type Emit = () => void
 
-/** States and steps, a buffer at a time: nothing is allocated for a successor. */
+/** A cursor over the states: `load` selects one, and `expand` emits its successors in a reused buffer. */
 export abstract class Space {
   /** The state that is expanded. */
   readonly current: Int32Array
@@ -60,9 +59,9 @@ export abstract class Space {
   /** Whether `current` has a message that no transition handles. Valid after {@link expand}. */
   refused = false
 
-  /** The same as a plain model, which describes steps, states and violations. */
+  /** The unencoded model, which describes steps, states and violations. */
   abstract readonly plain: AnyModel
-  /** What keeps each slot's components; slots of one kind share one. */
+  /** The interning table of each slot. Slots of one kind share a table. */
   abstract readonly components: readonly Components[]
   /** Reductions that make the space smaller than the plain model's: `symmetry`. */
   abstract readonly reductions: readonly string[]
@@ -90,13 +89,13 @@ export abstract class Space {
   abstract code(): number
   /** The step's plain data, as the plain model takes it. */
   abstract action(code: number): unknown
-  /** What the expansions so far took of the model's machines. */
+  /** The transition coverage so far. */
   abstract coverage(): Covered
   /** The plain model's state. */
   abstract decode(row: Int32Array): unknown
   /** Whether the goal holds in `current`; false without a goal. */
   abstract atGoal(): boolean
-  /** Whether the goal holds in `current`, and all is done that clients may ask for. */
+  /** Whether the goal holds in `current`, and all client requests are served. */
   abstract isDone(): boolean
   /** Why the goal need not be possible from `current`; null where it must. */
   abstract excuse(): Excuse | null
@@ -108,7 +107,7 @@ export abstract class Space {
     return []
   }
 
-  /** A number for the surroundings of `next`, the same in every thread. Inside {@link Emit}. */
+  /** The partition key of `next` in a distributed run, the same in every thread. Inside {@link Emit}. */
   region(): number {
     return this.low ^ this.high
   }

@@ -1,10 +1,9 @@
-/** The changes of a step as lines, for scenario files, the terminal and comparisons. */
+/** Formats the state changes and messages of a counterexample's step as lines, for scenario files, the terminal and replay. */
 import { formatChange } from '../../base/text/changed-part.js'
 import type { PathStep } from './counterexample.js'
 import type { ToldMessage } from './model.js'
 import type { ShownChange } from './shown.js'
 
-/** Changes of one part. */
 interface ChangedPart {
   readonly what: string
   readonly changes: readonly ShownChange[]
@@ -16,7 +15,7 @@ interface SentTo {
   readonly texts: readonly string[]
 }
 
-/** Changes by the part that they are of. */
+/** Groups changes by part, such as `server 1`. */
 export function byPart(changes: readonly ShownChange[]): readonly ChangedPart[] {
   return grouped(changes, ({ what }) => what).map(([what, each]) => ({ what, changes: each }))
 }
@@ -45,7 +44,7 @@ export function stepLines(
 const formatField = (change: ShownChange): string =>
   `${change.field === undefined ? '' : `${change.field} `}${formatChange(change)}`
 
-/** Without line ends, which would end the line, and without an empty one, which would end a block. */
+/** Collapses white space, because line breaks are syntax in scenario files. */
 export function oneLine(text: string): string {
   return text.replace(/\s+/g, ' ').trim()
 }

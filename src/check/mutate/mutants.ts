@@ -1,4 +1,4 @@
-/** Makes a machine's mutants, each with one small mistake. */
+/** The mutation operators of `zoospec mutate`: generates copies of a spec's state machine, each with one small mistake. */
 import { not, type AnyStateMachine } from 'xstate'
 import type { TransitionPatch } from '../../../spec/variants/state-patch.js'
 import { chain, type Change, type Variant } from '../../../spec/variants/variant.js'
@@ -120,7 +120,7 @@ function negated(site: Site): Change {
   }
 }
 
-/** What a durable transition does after its write is done already by what leads to it: a crash can fall in between. */
+/** Moves the actions that follow a disk write into the preceding transitions, so that a crash can fall between them and the write. */
 function sentEarly(site: Site, sites: readonly Site[]): { description: string; change: Change } | null {
   const [write, ...rest] = site.rawActions
   const before = sites.filter(({ target, source }) => target === site.source && source !== site.source)

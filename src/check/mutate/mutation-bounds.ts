@@ -1,4 +1,4 @@
-/** The bounds at which mutants are checked: small ones for all, larger ones for those that differ nowhere else. */
+/** The model sizes at which `zoospec mutate` checks mutants of the spec: small ones for all, and larger ones for mutants that need them. */
 type Bounds = Readonly<Record<string, number | boolean>>
 
 const faulty: Bounds = { ends: 1, losses: 1 }

@@ -1,4 +1,4 @@
-/** The places of a machine where a mutant can be made, each with the change for it alone. */
+/** Lists a state machine's mutation sites (transitions, entry and exit actions) for `mutants.ts`, each with a way to patch only that site. */
 import type { AnyStateMachine, AnyStateNode } from 'xstate'
 import { patch } from '../../../spec/variants/patch.js'
 import type { NewTransition, StatePatch, TransitionPatch } from '../../../spec/variants/state-patch.js'

@@ -1,10 +1,9 @@
-/** Checks mutants, and compares the survivors with the committed list. */
+/** The main loop of `zoospec mutate`: model-checks each mutant of the spec, and compares the survivors with the list in `survivors.ts`. */
 import type { Variant } from '../../../spec/variants/variant.js'
 import type { Survivor } from './survivors.js'
 import { InputError } from '../model/input-error.js'
 import type { SpecMutant } from './mutants.js'
 
-/** The result for one mutant. */
 export interface MutantVerdict {
   /** The violated rule, or the error that it caused; null if it survives. */
   readonly killedBy: string | null

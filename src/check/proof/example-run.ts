@@ -1,4 +1,4 @@
-/** Contradictory axioms or guards would prove anything. So the protocol must run: on a few servers, take each step, and commit. */
+/** The vacuity check of `zoospec prove`. Contradictory axioms or guards prove anything, so small runs must take each step and commit. */
 import { after, lackedGuard, type State, type Universe } from '../../../spec/proof/evaluate.js'
 import type { Protocol, Step } from '../../../spec/proof/protocol.js'
 import { Random } from '../../base/random/random.js'

@@ -1,4 +1,4 @@
-/** The finite worlds in which the examples of a protocol run. */
+/** Builds small finite models of the proof's axioms (servers, quorums, epochs, zxids), for the vacuity checks of `zoospec prove`. */
 import { subsets } from '../../../spec/notation/subsets.js'
 import { type Arguments, holds, type Universe } from '../../../spec/proof/evaluate.js'
 import type { Protocol, Step } from '../../../spec/proof/protocol.js'

@@ -1,4 +1,4 @@
-/** The verdict of `prove`, for people. */
+/** Formats the result of `zoospec prove` for the terminal. */
 import { listChanges, type Protocol } from '../../../spec/proof/protocol.js'
 import { zab } from '../../../spec/proof/zab-lemmas.js'
 import { exampleLength } from './long-runs.js'

@@ -1,4 +1,4 @@
-/** PROOF-64: a protocol that stops after a few epochs or writes is safe for no good reason. These runs look for such a limit. */
+/** PROOF-64: a vacuity check of `zoospec prove`. A protocol that stops after a few epochs or writes is trivially safe; these runs detect it. */
 import {
   after,
   type Arguments,

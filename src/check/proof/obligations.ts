@@ -1,11 +1,11 @@
-/** The obligations of a proof by induction: the start has each lemma, each step keeps it, and the lemmas imply the guarantees. */
+/** The verification conditions of `zoospec prove`: the lemmas hold initially, each step preserves them, and they imply the guarantees. */
 import { all, type Formula, not } from '../../../spec/proof/logic.js'
 import { refusedAxiom } from '../../../spec/proof/meaning.js'
 import type { Protocol, Statement, Step } from '../../../spec/proof/protocol.js'
 import { records } from '../../../spec/proof/zab-lemmas.js'
 import { InputError } from '../model/input-error.js'
 
-/** It holds if no state has the premises and, after the step if there is one, lacks the goal. */
+/** The premises must imply the goal; if there is a step, in the state after it. */
 export interface Obligation {
   /** For files: `copy-keeps-acksStay`. */
   readonly name: string

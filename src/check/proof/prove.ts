@@ -1,4 +1,4 @@
-/** Proves an abstract protocol with a solver. Only `unsat` for every obligation, of a protocol that can commit, is a proof. */
+/** The core of `zoospec prove`: checks an inductive invariant with an SMT solver. A proof needs `unsat` for all obligations, and no vacuity. */
 import type { Protocol } from '../../../spec/proof/protocol.js'
 import { zab } from '../../../spec/proof/zab-lemmas.js'
 import { contradictionIn } from './example-run.js'

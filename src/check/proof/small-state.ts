@@ -1,4 +1,4 @@
-/** The counterexample of an obligation: a small state that has all lemmas, and a step after which one is false. */
+/** Finds and minimizes a counterexample to induction for `prove.ts`: a small state that satisfies all lemmas, and a step that breaks one. */
 import {
   after,
   type Arguments,

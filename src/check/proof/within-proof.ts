@@ -1,4 +1,4 @@
-/** Whether the machines take only steps of the proved protocol, as far as that was explored. The field names are those of `--json`. */
+/** The result of the refinement check: whether the spec's machines take only steps of the proved protocol. `--json` prints these fields. */
 import { amount } from '../../base/text/format-numbers.js'
 import type { Counterexample } from '../model/counterexample.js'
 

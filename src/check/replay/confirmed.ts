@@ -49,7 +49,7 @@ function replayed(
 
 /** The violation in the state that the replay reached. With symmetry, processes may have other names there. */
 function foundAt(walk: ModelWalk, violation: Violation): Violation {
-  // What fails may not fail again; that it did is what is reported.
+  // An error may not recur, so the original one is reported.
   if (violation.kind === 'error') return violation
   if (violation.kind === 'goal')
     return walk.wayToGoal(goalStates) === 'found'

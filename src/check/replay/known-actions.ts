@@ -1,4 +1,4 @@
-/** Distinguishes a mistyped action from one that is no longer allowed. */
+/** Diagnoses an action that `zoospec replay` can't take: is it mistyped in the counterexample's file, or valid but not enabled? */
 import { didYouMean } from '../model/input-error.js'
 import type { NetworkAction } from '../model/network.js'
 import type { AnyModel } from '../model/space.js'

@@ -1,4 +1,4 @@
-/** Walks a plain model by given actions, and describes each step. */
+/** An interpreter for replaying counterexamples: steps an unencoded model through given actions, and describes each step. */
 import { changesBeside, changesBetween } from '../model/changes.js'
 import type { Counterexample, ModelRequest, PathStep, Violation } from '../model/counterexample.js'
 import { brokenIn, deadlock, thrown } from '../model/findings.js'

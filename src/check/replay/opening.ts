@@ -1,4 +1,4 @@
-/** The first steps of a path, before the first request or fault, shown as one. */
+/** Collapses a counterexample's start-up steps, before the first request or fault, into one summary step: the "opening". */
 import { changesBeside, changesBetween } from '../model/changes.js'
 import type { Opening, Counterexample } from '../model/counterexample.js'
 import type { AnyModel } from '../model/space.js'

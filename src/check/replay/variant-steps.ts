@@ -1,4 +1,4 @@
-/** Finds the steps of a path in which a variant does something else than the spec would. */
+/** Finds the steps of a counterexample in which a variant (a user's change of the spec) behaves differently from the spec. */
 import type { AnyModel } from '../model/space.js'
 import { canonical } from '../values/canonical.js'
 

@@ -1,4 +1,4 @@
-/** The summary's lines about transitions: those that a variant changes, or those that were never taken. */
+/** Formats transition coverage for the model checker's summary: the transitions that a user has changed, or those never taken. */
 import type { Covered, TransitionCount } from '../coverage/coverage.js'
 import { formatTransition } from '../coverage/format-transition.js'
 import { amount } from '../../base/text/format-numbers.js'

@@ -1,4 +1,4 @@
-/** Formats the result of a run, as a summary or as JSON. */
+/** Formats the result of a model-checking run for `zoospec check`, as a summary or as JSON. */
 import type { Counterexample, ModelRequest } from '../model/counterexample.js'
 import type { CheckResult, ClusterEffort } from '../engine/check-result.js'
 import type { Verdict } from '../engine/verdict.js'

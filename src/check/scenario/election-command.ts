@@ -1,5 +1,5 @@
 /**
- * The commands of the election's scenario files. One line each; servers by sid.
+ * Parses the commands of the election's scenario files. One line each; servers by sid.
  *
  *     ensemble 1 2 3                 the voters; the first command
  *     observers 4 5
@@ -10,8 +10,8 @@
  *     start 1 2                      also crash, settle, resend, look (gives up what it has settled on)
  *     deliver 1->2 3->2              the next notification from 1 to 2, then from 3 to 2
  *     deliver to 2                   what waits for 2 now
- *     deliver                        everything, until nothing is under way
- *     lose 1->2                      what is under way from 1 to 2 is lost
+ *     deliver                        everything, until nothing is in flight
+ *     lose 1->2                      what is in flight from 1 to 2 is lost
  *     establish 2                    a quorum has accepted the leader's epoch
  */
 import type { Sid } from '../../../spec/quorum/quorum.js'

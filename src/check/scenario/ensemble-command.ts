@@ -1,5 +1,5 @@
 /**
- * The commands of the ensemble's scenario files. One line each; servers by sid.
+ * Parses the commands of the ensemble's scenario files. One line each; servers by sid.
  *
  *     servers 3                  participants 1, 2, 3; the first commands say what there is
  *     observers 1                and observer 4
@@ -27,10 +27,10 @@
  *     cut 1 2                    1 and 2 lose each other; heal 1 2
  *     silence 2                  2 hears nothing and is not heard, and no connection ends; hear 2
  *
- *     deliver all                every packet, and what comes of it, until nothing is under way
+ *     deliver all                every packet, and what comes of it, until nothing is in flight
  *     run                        that, and all that servers do by themselves: write, log, synchronize
  *     run 1 3                    the same of 1 and 3, and between them, only
- *     quietly run                any command; of such in a row only what they came to is told
+ *     quietly run                any command; consecutive quiet commands print only their net result
  *     picture discovery          what follows is drawn as `docs/diagrams/flow-discovery.svg`, up to `picture end`
  */
 import type { Event } from '../../../spec/ensemble/ensemble-server.js'

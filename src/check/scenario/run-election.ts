@@ -1,4 +1,4 @@
-/** Runs a scenario of the election on the spec: the machines' steps, each with the states around it, and a line of text. */
+/** The interpreter of the election's scenario files: runs their commands on the spec's machines, and records each step with its states. */
 import { type ElectionWorldAction, formatAction } from '../../../spec/election/format-election-step.js'
 import type { ElectionLocal } from '../../../spec/election/process-state.js'
 import type { ElectionWorld } from '../../../spec/election/election-world.js'

@@ -1,4 +1,4 @@
-/** Runs a scenario of the ensemble on the spec, and prints what the machines did below each command. */
+/** The interpreter of the ensemble's scenario files (golden tests): runs each command on the spec, and prints the machines' steps. */
 import type { Members, Packet } from '../../../spec/broadcast/broadcast-types.js'
 import type { EnsembleSetup } from '../../../spec/ensemble/ensemble-network.js'
 import type { Server } from '../../../spec/ensemble/ensemble-server.js'

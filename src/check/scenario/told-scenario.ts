@@ -1,6 +1,6 @@
 /**
- * A scenario as steps with messages, for films and diagrams. Those of ensembles and elections are run on the spec; one of
- * clients has the server's recorded answers.
+ * Converts a scenario file to steps with messages, for the site's animations and diagrams. Scenarios of ensembles and elections
+ * are run on the spec. A scenario of clients already contains the server's answers.
  */
 import { parseScenario, type Block, type Scenario } from '../../compare/scenario/scenario-file.js'
 import type { PathStep } from '../model/counterexample.js'

@@ -1,6 +1,6 @@
 /**
- * Numbers the contents of channels. A content is another content and one more message, so equal contents have equal numbers,
- * and sending, receiving and cutting are look-ups.
+ * Hash consing of the FIFO message queues in a model's state. A queue's content is interned as (shorter queue, last message). So
+ * equal queues have equal integer ids, and the model checker sends and receives by table look-ups.
  */
 import { Hashes, mix } from '../values/fingerprint.js'
 import type { Interner } from '../values/interner.js'

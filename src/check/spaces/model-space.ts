@@ -1,4 +1,4 @@
-/** A plain model as the engine explores it: one slot for each field of a state, or one for a state that is not an object. */
+/** Adapts a `Model` over ordinary objects to the checker's `Space` of integer rows, by interning each top-level field of a state. */
 import { canonical, kindOf, type Fields, isFields } from '../values/canonical.js'
 import { Interner, KindNumbers } from '../values/interner.js'
 import type { Covered } from '../coverage/coverage.js'
@@ -13,7 +13,6 @@ interface Layout {
   join(parts: readonly unknown[]): unknown
 }
 
-/** The space of a plain model. */
 export function modelSpace<State, Action>(model: Model<State, Action>): Space {
   return new ModelSpace(model)
 }
@@ -64,7 +63,7 @@ class ModelSpace extends PlainSpace {
       this.after = plain.next(this.before, action)
       this.fault = plain.goal?.isFault(action, this.before) ?? false
       this.kind = this.kindNumbers.of(kindOf(action, 'step'))
-      this.follow()
+      this.encodeSuccessor()
       emit()
       this.next.set(this.current)
     }
@@ -96,8 +95,8 @@ class ModelSpace extends PlainSpace {
     this.layout.split(state).forEach((part, slot) => (row[slot] = this.parts[slot]!.intern(part)))
   }
 
-  /** Numbers the successor. A field with the identical value as before keeps its number. */
-  private follow(): void {
+  /** Encodes the successor into `next`. A field that is the same object as before keeps its id. */
+  private encodeSuccessor(): void {
     this.low = this.currentLow
     this.high = this.currentHigh
     const parts = this.layout.split(this.after)
@@ -123,7 +122,7 @@ function layoutOf(states: readonly unknown[]): Layout {
   }
 }
 
-/** The named fields, absent ones as an empty list's absence, and last an object of the fields that no initial state has. */
+/** The values of the named fields, followed by one object with the fields that no initial state has. */
 function splitFields(state: unknown, names: readonly string[], known: ReadonlySet<string>): unknown[] {
   if (!isFields(state)) throw new TypeError(`a state is ${canonical(state)}; the initial ones are objects`)
   const parts: unknown[] = names.map((name) => (state[name] === undefined ? absent : state[name]))

@@ -1,4 +1,4 @@
-/** Decodes a network's rows and step numbers to plain values. */
+/** Decodes the integer form of a message-passing model (`network-space.ts`): rows of interned ids to states, and step codes to actions. */
 import type { NetworkTables } from './network-tables.js'
 import type { NetworkAction, NetworkState } from '../model/network.js'
 
@@ -13,7 +13,6 @@ export function codeOf(stepClass: StepClass, number: number): number {
   return number * 3 + stepClass
 }
 
-/** The action of a code. */
 export function actionOf(tables: NetworkTables, code: number): NetworkAction<unknown> {
   const { n, events, worldActions, network } = tables
   const number = Math.floor(code / 3)
@@ -35,7 +34,6 @@ export function slotOf(n: number, lane: number, from: number, to: number): numbe
   return n + (lane * n + from) * n + to
 }
 
-/** The state of a row. */
 export function decodeRow(tables: NetworkTables, row: Int32Array): NetworkState<unknown, unknown, unknown> {
   const { n, locals, worlds, channels, network } = tables
   const each = <T>(make: (index: number) => T, count = n): T[] =>

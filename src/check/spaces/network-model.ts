@@ -1,6 +1,6 @@
 /**
- * A network as a plain model, in a few lines over plain values. It describes the steps of counterexamples, and tests compare
- * the fast `network-space.ts` with it.
+ * The reference semantics of a `Network` (processes, channels, and an environment called the world), as an unoptimized `Model`.
+ * The checker replays and describes counterexamples with it. Tests compare the fast `network-space.ts` with it.
  */
 import { canonical, deedOf, kindOf } from '../values/canonical.js'
 import type { Invariant, Model, Told, ToldMessage, TracedEvent } from '../model/model.js'
@@ -9,7 +9,6 @@ import type { ShownPart, ShownState } from '../model/shown.js'
 import type { Network, NetworkAction, NetworkState, Step, WorldStep } from '../model/network.js'
 import { NetworkStepper } from './network-stepper.js'
 
-/** The outcome of an action. */
 interface Outcome<Local, Message, World> {
   readonly state: NetworkState<Local, Message, World>
   readonly description: Told
@@ -97,7 +96,7 @@ export function networkModel<Local, Event, Message, World, Note, View>(
       const before = stepper.local(process)
       const step = network.step(process, before, event)
       if (step === null) return null
-      // What goes by the world, and not by channels, only the network can tell.
+      // Only the network can describe messages that travel in the world instead of in channels.
       messages.push(...(network.tell(process, before, event, step).messages ?? []))
       stepper.step(process, step)
       for (const rule of step.rules) rules.add(rule)
@@ -123,7 +122,7 @@ export function networkModel<Local, Event, Message, World, Note, View>(
     )
   }
 
-  /** What may arrive: a process that waits for its disk takes nothing. */
+  /** The channels that can deliver. A process that waits for its disk receives nothing. */
   function arrivals(state: State) {
     return channelsIn(state).filter(({ from, to, lane }) => {
       if (network.isBusy?.(to, state.locals[to]!, lane)) return false
@@ -131,7 +130,7 @@ export function networkModel<Local, Event, Message, World, Note, View>(
     })
   }
 
-  /** A step by what happens in it: an event of one process, the arrival of a message, or something around them all. */
+  /** An action as an event of an exported trace. */
   function tracedEvent(state: State, action: Action): TracedEvent {
     switch (action.kind) {
       case 'local':
@@ -220,13 +219,13 @@ export function networkModel<Local, Event, Message, World, Note, View>(
   }
 }
 
-/** What happens in an action, as the network names it. Of an action that somebody has typed, any part may be missing. */
+/** The name of an action. A user may have typed the action, so any field may be missing. */
 function nameOfAction(action: NetworkAction<unknown>): string {
   if (action.kind === 'local') return kindOf(action.event, JSON.stringify(action))
   return action.kind === 'world' ? deedOf(action.action, 'step') : kindOf(action, JSON.stringify(action))
 }
 
-/** What a plain value has beside its name. */
+/** A value's fields without its discriminator. */
 function fieldsOf(value: unknown): Readonly<Record<string, unknown>> {
   if (typeof value !== 'object' || value === null) return {}
   return Object.fromEntries(Object.entries(value).filter(([name]) => !['type', 'kind', 'do'].includes(name)))
@@ -272,7 +271,7 @@ function formatNetwork<Local, Event, Message, World, Note, View>(
   for (const { from, to, content } of channelsIn({ locals, world, channels })) {
     const name = channelName(processes[from]!, processes[to]!)
     const texts = content.map((message) => (message === null ? 'end' : network.tellMessage(message)))
-    // A reader doesn't mind which lane it is.
+    // All lanes are shown as one list.
     shown[name] = [...((shown[name] as readonly string[] | undefined) ?? []), ...texts]
   }
   return shown

@@ -1,4 +1,8 @@
-/** The row of a network's state, with the operations that a step applies to it: changing slots, sending, closing and cutting connections. */
+/**
+ * The base class of `NetworkSpace`: builds a successor state in place, and updates its fingerprint incrementally. A state is a
+ * row of interned ids: one slot for each process and channel, and one for the environment (the world). In a channel, a `token` is
+ * a message's id, and `mark` is the end of a connection.
+ */
 import { Space } from '../model/space.js'
 import { empty, mark } from './channels.js'
 import { slotOf } from './network-decode.js'
@@ -12,7 +16,7 @@ export abstract class NetworkRow extends Space {
   /** The number of processes. */
   protected readonly n: number
   protected readonly worldSlot: number
-  /** The lane that is mail, or -1. */
+  /** The connectionless lane (set of channels), or -1. Lane 0 has the connections. */
   protected readonly mail: number
   /** The slots in which `next` may differ from `current`, each once. */
   private readonly changed: Int32Array

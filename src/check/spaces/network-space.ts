@@ -1,6 +1,7 @@
 /**
- * A network as the engine explores it. A row has the number of each process's state, of each channel's content (by lane,
- * sender, receiver) and of the world. Tests compare it with `network-model.ts`.
+ * The model checker's fast successor generator for message-passing models. A state is a row of interned ids: each process, each
+ * channel, and the environment (the world). Steps come from the memo tables of `network-tables.ts`. Tests compare it with the
+ * reference, `network-model.ts`.
  */
 import type { Covered, Taken } from '../coverage/coverage.js'
 import type { Network, NetworkAction } from '../model/network.js'
@@ -32,7 +33,6 @@ interface NetworkSpaceOptions {
   readonly symmetry?: boolean
 }
 
-/** The space of a network. */
 export function networkSpace<Local, Event, Message, World, Note, View>(
   network: Network<Local, Event, Message, World, Note, View>,
   options: NetworkSpaceOptions = {},
@@ -260,8 +260,8 @@ export class NetworkSpace extends NetworkRow {
 }
 
 /**
- * Regions of a network's states: in one region the world is the same, and sees the same of the processes, whatever their names. Most
- * steps stay in their region, and a region needs only a part of the cached steps. So the processes of a cluster keep whole regions.
+ * Partitions states among the processes of `check --cluster`. A region is the states with the same world and views, up to
+ * symmetry. Most steps stay in their region, and a region needs only a part of the memoized steps.
  */
 class Regions {
   /** What the world and each process add to the number of their region. */

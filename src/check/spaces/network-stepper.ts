@@ -1,15 +1,15 @@
 /**
- * What a step does to the channels, over plain values. Lane 0 is connections:
+ * The channel semantics of `network-model.ts`: applies one step to a copy of the state. Lane 0 models TCP connections:
  *
- * - A send goes nowhere when the world keeps it from arriving, or when the end of the sender's connection is on its way to
+ * - A message is dropped when the environment (the world) has cut the link, or when the end of the sender's connection is on its way to
  *   the sender, which doesn't know yet.
- * - A process that closes a connection whose end is on its way loses what is under way on it, both ways; its peer, which ended it
+ * - A process that closes a connection whose end is on its way loses what is in flight on it, both ways; its peer, which ended it
  *   first, is told nothing. What the peer has sent since, on a connection that it opened later, stays.
- * - Otherwise closing loses what is under way both ways, and the peer will meet the end of the connection.
- * - What a process sends on a connection that it closes in the same step stays under way before the end, with all that was sent before it;
+ * - Otherwise closing loses what is in flight both ways, and the peer will meet the end of the connection.
+ * - What a process sends on a connection that it closes in the same step stays in flight before the end, with all that was sent before it;
  *   a step of its own may lose it.
  *
- * A lane of mail knows neither connections nor ends: what is sent waits, by the network's own rule.
+ * The `mail` lane is connectionless: the network's own `queue` function decides which messages stay queued.
  */
 import type { ToldMessage } from '../model/model.js'
 import type { Network, NetworkState, Step, WorldStep } from '../model/network.js'

@@ -1,6 +1,6 @@
 /**
- * Symmetry: states that differ only in the names of processes are one state, with the least fingerprint of all renamings. Each
- * component is hashed once for each renaming, so a step costs only what it changed.
+ * Symmetry reduction for `NetworkSpace`: a state's fingerprint is the minimum over all permutations (renamings) of the processes.
+ * A state is a row of interned components. Their permuted hashes are cached, so a step rehashes only the slots that it changed.
  */
 import { type Hashes, mix, widened } from '../values/fingerprint.js'
 import type { Interner } from '../values/interner.js'
@@ -9,7 +9,6 @@ import { empty, mark } from './channels.js'
 import { slotOf } from './network-decode.js'
 import type { NetworkTables } from './network-tables.js'
 
-/** The renamings of one network. */
 export class NetworkSymmetry {
   /** The least fingerprint, after {@link choose}. */
   low = 0
@@ -178,19 +177,19 @@ function renamers(
 /** `to[p]` is the new index of process p. */
 type Permutation = readonly number[]
 
-/** All renamings. They are a group: two in a row are another one. */
+/** The permutation group, with its composition table. */
 export class Renamings {
   readonly count: number
   /** The index of the identity. */
   readonly none: number
-  private readonly both: Int32Array
+  private readonly compositions: Int32Array
 
   constructor(readonly permutations: readonly Permutation[]) {
     const { length: count } = permutations
     const numbers = new Map(permutations.map((to, number) => [to.join(), number]))
     this.count = count
     this.none = numbers.get(permutations[0]!.map((_, process) => process).join())!
-    this.both = Int32Array.from({ length: count * count }, (_, at) => {
+    this.compositions = Int32Array.from({ length: count * count }, (_, at) => {
       const [first, second] = [permutations[Math.floor(at / count)]!, permutations[at % count]!]
       return numbers.get(first.map((process) => second[process]!).join())!
     })
@@ -198,11 +197,11 @@ export class Renamings {
 
   /** The index of the composition of two renamings. */
   then(first: number, second: number): number {
-    return this.both[first * this.count + second]!
+    return this.compositions[first * this.count + second]!
   }
 }
 
-/** The numbers of values by each renaming. */
+/** Memoizes the id of each interned value under each permutation. */
 export class RenamedValues {
   private readonly numbers = new Column()
 

@@ -1,4 +1,7 @@
-/** Caches the results of a network's functions: each is called once for each combination of values. */
+/**
+ * Memoizes the functions of a message-passing model (`Network`), so that `NetworkSpace` takes steps by table look-ups. All
+ * arguments and results are interned ids. A `token` is a message in a channel, and the world is the model's environment.
+ */
 import type { Covered, Taken } from '../coverage/coverage.js'
 import { kindOf } from '../values/canonical.js'
 import { mark } from './channels.js'
@@ -11,7 +14,7 @@ import { CachedWorldSteps } from './world-steps.js'
 export const refusal = 0
 const unknownStep = -1
 
-/** The tables of one network. A process's state is keyed together with the process: `local * n + process`. */
+/** A `key` identifies a process together with its state: `local * n + process`. */
 export class NetworkTables extends NetworkValues {
   /** For each step: the new state of the process, and the index of its effects in `effects`. */
   readonly after: number[] = [-1]
@@ -26,7 +29,6 @@ export class NetworkTables extends NetworkValues {
   readonly effects = new Pool()
   /** The index of a key's events in `ownSteps`: count, then (event, step, kind) each. */
   readonly ownSteps = new Pool()
-  /** The cached steps of the world. */
   readonly world: CachedWorldSteps
 
   private readonly ownStepsAt = new Column()

@@ -1,13 +1,15 @@
-/** Numbers a network's values: states, messages, events, and what the world sees of all processes. */
+/**
+ * The interning tables of a message-passing model. They map process states (`locals`), messages, events and states of the
+ * environment (`worlds`) to small integer ids. `NetworkTables` extends this class, and memoizes steps by these ids.
+ */
 import type { Network } from '../model/network.js'
 import { Column, TupleTable } from '../values/int-tables.js'
 import { Interner, KindNumbers } from '../values/interner.js'
 import { Channels } from './channels.js'
 
-/** A network of any types. */
 export type AnyNetwork = Network<unknown, unknown, unknown, unknown, unknown, unknown>
 
-/** A process's state is keyed together with the process: `local * n + process`. */
+/** A `row` is an encoded state: the ids of the `n` processes, the channels and the world. A `key` is `local * n + process`. */
 export class NetworkValues {
   readonly n: number
   readonly locals = new Interner<unknown>()
@@ -19,10 +21,10 @@ export class NetworkValues {
   readonly views = new Interner<unknown>()
   readonly worldActions = new Interner<unknown>()
   readonly kinds = new KindNumbers()
-  /** What the world sees of all processes, then the world, numbered. */
+  /** An overview is the tuple of each process's view id, and the world's id. It is the cache key for the environment's steps. */
   readonly overviews: TupleTable
   private readonly overview: Int32Array
-  private readonly viewOf = new Column()
+  private readonly viewIds = new Column()
 
   constructor(readonly network: AnyNetwork) {
     this.n = network.processes.length
@@ -30,7 +32,7 @@ export class NetworkValues {
     this.overview = new Int32Array(this.n + 1)
   }
 
-  /** The whole state of a row, for invariants and goals that read everything. */
+  /** Decodes a row's processes and world, for invariants and goals that read all of them. */
   everythingIn(row: Int32Array): { readonly locals: readonly unknown[]; readonly world: unknown } {
     return {
       locals: Array.from(row.subarray(0, this.n), (local) => this.locals.value(local)),
@@ -38,7 +40,7 @@ export class NetworkValues {
     }
   }
 
-  /** The number of the overview of a row: what the world sees of its processes, and the world. */
+  /** Interns a row's overview, and returns its id. */
   overviewOf(row: Int32Array): number {
     const { n, overview } = this
     for (let process = 0; process < n; process++) overview[process] = this.view(row[process]! * n + process)
@@ -46,7 +48,7 @@ export class NetworkValues {
     return this.overviews.intern(overview)
   }
 
-  /** The views behind the number of an overview. */
+  /** Decodes the views of an overview. */
   viewsIn(overview: number): readonly unknown[] {
     return Array.from({ length: this.n }, (_, process) =>
       this.views.value(this.overviews.at(overview, process)),
@@ -61,12 +63,12 @@ export class NetworkValues {
     return this.locals.value(Math.floor(key / this.n))
   }
 
-  /** The number of what the world sees of a process in a state. */
+  /** The id of a process's view: the part of its state that the environment may read. Memoized. */
   view(key: number): number {
-    const known = this.viewOf.get(key)
+    const known = this.viewIds.get(key)
     if (known !== -1) return known
     const view = this.views.intern(this.network.view(key % this.n, this.localOf(key)))
-    this.viewOf.set(key, view)
+    this.viewIds.set(key, view)
     return view
   }
 }

@@ -1,4 +1,7 @@
-/** Checks a network's invariants for what a step changed, and caches the results. */
+/**
+ * Incremental invariant checking for `NetworkSpace`. A state is a row of interned ids. Each group of invariants is memoized by
+ * the ids that it reads: the environment (`world`), one process (`each`), a `pair`, or a process and the world (`known`).
+ */
 import type { Invariant } from '../model/model.js'
 import type { NetworkTables } from './network-tables.js'
 import { Column, PairTable } from '../values/int-tables.js'
@@ -6,26 +9,25 @@ import { Column, PairTable } from '../values/int-tables.js'
 const holds = 0
 const broken = 1
 
-/** The verdicts of one network's invariants. */
 export class NetworkVerdicts {
   private readonly worlds = new Column()
   private readonly each = new Column()
   private readonly pairs = new PairTable()
   private readonly known = new PairTable()
-  private readonly asksEach: boolean
-  private readonly asksPairs: boolean
-  private readonly asksKnown: boolean
+  private readonly checksEach: boolean
+  private readonly checksPairs: boolean
+  private readonly checksKnown: boolean
   private readonly views = new Column()
-  private readonly asksViews: boolean
-  private readonly asksAll: boolean
+  private readonly checksViews: boolean
+  private readonly checksAll: boolean
 
   constructor(private readonly tables: NetworkTables) {
     const { invariants } = tables.network
-    this.asksEach = invariants.each.length > 0
-    this.asksPairs = invariants.pair.length > 0
-    this.asksKnown = invariants.known.length > 0
-    this.asksViews = invariants.views.length > 0
-    this.asksAll = invariants.all.length > 0
+    this.checksEach = invariants.each.length > 0
+    this.checksPairs = invariants.pair.length > 0
+    this.checksKnown = invariants.known.length > 0
+    this.checksViews = invariants.views.length > 0
+    this.checksAll = invariants.all.length > 0
   }
 
   /** Whether `row` violates an invariant. Only what differs from `before` is checked; everything if that is null. */
@@ -39,15 +41,15 @@ export class NetworkVerdicts {
     for (let process = 0; process < n; process++) {
       const differs = before === null || before[process] !== row[process]
       const key = row[process]! * n + process
-      if (this.asksKnown && (differs || otherWorld) && this.knownVerdict(key, world) === broken) return true
+      if (this.checksKnown && (differs || otherWorld) && this.knownVerdict(key, world) === broken) return true
       if (!differs) continue
       changed = true
-      if (this.asksEach && this.eachVerdict(key) === broken) return true
-      if (this.asksPairs && this.brokenPair(row, process)) return true
+      if (this.checksEach && this.eachVerdict(key) === broken) return true
+      if (this.checksPairs && this.brokenPair(row, process)) return true
     }
     if (!changed) return false
-    if (this.asksViews && this.viewsVerdict(this.tables.overviewOf(row)) === broken) return true
-    return this.asksAll && this.brokenAll(row)
+    if (this.checksViews && this.viewsVerdict(this.tables.overviewOf(row)) === broken) return true
+    return this.checksAll && this.brokenAll(row)
   }
 
   private brokenPair(row: Int32Array, process: number): boolean {
@@ -65,7 +67,7 @@ export class NetworkVerdicts {
   private worldVerdict(world: number): number {
     const known = this.worlds.get(world)
     if (known !== -1) return known
-    const verdict = ask(this.tables.network.invariants.world, this.tables.worlds.value(world))
+    const verdict = evaluate(this.tables.network.invariants.world, this.tables.worlds.value(world))
     this.worlds.set(world, verdict)
     return verdict
   }
@@ -73,7 +75,7 @@ export class NetworkVerdicts {
   private eachVerdict(key: number): number {
     const known = this.each.get(key)
     if (known !== -1) return known
-    const verdict = ask(this.tables.network.invariants.each, this.subject(key))
+    const verdict = evaluate(this.tables.network.invariants.each, this.subject(key))
     this.each.set(key, verdict)
     return verdict
   }
@@ -83,7 +85,7 @@ export class NetworkVerdicts {
     if (known !== -1) return known
     const [a, b] = [this.subject(first), this.subject(second)]
     const subject = { a: a.process, b: b.process, first: a.local, second: b.local }
-    const verdict = ask(this.tables.network.invariants.pair, subject)
+    const verdict = evaluate(this.tables.network.invariants.pair, subject)
     this.pairs.add(first, second, verdict)
     return verdict
   }
@@ -92,7 +94,7 @@ export class NetworkVerdicts {
     const known = this.known.get(key, world)
     if (known !== -1) return known
     const subject = { ...this.subject(key), world: this.tables.worlds.value(world) }
-    const verdict = ask(this.tables.network.invariants.known, subject)
+    const verdict = evaluate(this.tables.network.invariants.known, subject)
     this.known.add(key, world, verdict)
     return verdict
   }
@@ -101,13 +103,13 @@ export class NetworkVerdicts {
     const known = this.views.get(overview)
     if (known !== -1) return known
     const subject = { views: this.tables.viewsIn(overview), world: this.tables.worldIn(overview) }
-    const verdict = ask(this.tables.network.invariants.views, subject)
+    const verdict = evaluate(this.tables.network.invariants.views, subject)
     this.views.set(overview, verdict)
     return verdict
   }
 
   private brokenAll(row: Int32Array): boolean {
-    return ask(this.tables.network.invariants.all, this.tables.everythingIn(row)) === broken
+    return evaluate(this.tables.network.invariants.all, this.tables.everythingIn(row)) === broken
   }
 
   private subject(key: number): { readonly process: number; readonly local: unknown } {
@@ -116,6 +118,6 @@ export class NetworkVerdicts {
   }
 }
 
-function ask<Subject>(invariants: readonly Invariant<Subject>[], subject: Subject): number {
+function evaluate<Subject>(invariants: readonly Invariant<Subject>[], subject: Subject): number {
   return invariants.some((invariant) => invariant.broken(subject) !== null) ? broken : holds
 }

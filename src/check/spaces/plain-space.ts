@@ -1,4 +1,4 @@
-/** A space whose states are decoded for the goal of its plain model. */
+/** The base class of `ModelSpace` and `RecipeSpace`: delegates the checker's liveness and deadlock queries to the unencoded (`plain`) model. */
 import type { Excuse } from '../model/model.js'
 import { type AnyModel, Space } from '../model/space.js'
 

@@ -1,6 +1,6 @@
 /**
- * Caches the world's possible steps. Each function is called once for the parts of the world that it reads; a state's steps
- * are combined from the results.
+ * Memoizes the steps of a model's environment (the world), such as requests and crashes, for `NetworkSpace`. The cache key is an
+ * "overview": the interned tuple of the world and its view of each process.
  */
 import { canonical, deedOf } from '../values/canonical.js'
 import type { WorldStep } from '../model/network.js'
@@ -17,7 +17,7 @@ export const lastTryFlag = 8
 export const doneFlag = 16
 export const enduresFlag = 32
 
-/** A step of the world, with numbers for its values. */
+/** A step of the world, with interned ids for its values. */
 export interface NumberedWorldStep {
   readonly code: number
   readonly kind: number
@@ -98,14 +98,14 @@ export class CachedWorldSteps {
 export type AnyPart = Part<unknown, unknown, WorldStep<unknown, unknown>>
 
 /**
- * Remembers the steps of one part of the world's steps by the fields of the processes' views that it reads. It finds these
- * fields by itself: when another one is read, it begins anew.
+ * Memoizes one step function with dynamic dependency tracking. The key has only the fields of the views that the function has
+ * read so far. When it reads a new field, the cache is cleared.
  */
 export class RememberedPart {
   /** For each process, the fields that are read of its view; null for all. */
   private readonly fields: (Set<string> | null)[]
-  private readonly question: Int32Array
-  private memory: Memory
+  private readonly key: Int32Array
+  private cache: Cache
 
   constructor(
     private readonly part: AnyPart,
@@ -114,33 +114,33 @@ export class RememberedPart {
   ) {
     const { n } = tables
     this.fields = Array.from({ length: n }, () => new Set<string>())
-    this.question = new Int32Array(n + 1)
-    this.memory = emptyMemory(n)
+    this.key = new Int32Array(n + 1)
+    this.cache = emptyCache(n)
   }
 
   /** The steps in an overview (see `NetworkValues.overviewOf`). */
   of(overview: number): readonly number[] {
-    const known = this.memory.answers[this.questionOf(overview)]
+    const known = this.cache.results[this.keyOf(overview)]
     if (known !== undefined) return known
-    const answer = this.ask(overview)
-    // The memory may be a new one now, with another question.
-    this.memory.answers[this.questionOf(overview)] = answer
-    return answer
+    const result = this.compute(overview)
+    // The call may have cleared the cache, so the key is computed again.
+    this.cache.results[this.keyOf(overview)] = result
+    return result
   }
 
-  /** The number of what the part reads of an overview. */
-  private questionOf(overview: number): number {
-    const { question, tables } = this
+  /** The cache key: the id of an overview's projection to the tracked fields. */
+  private keyOf(overview: number): number {
+    const { key, tables } = this
     const { n, overviews } = tables
     for (let process = 0; process < n; process++)
-      question[process] = this.readOf(overviews.at(overview, process), process)
-    question[n] = overviews.at(overview, n)
-    return this.memory.questions.intern(question)
+      key[process] = this.readOf(overviews.at(overview, process), process)
+    key[n] = overviews.at(overview, n)
+    return this.cache.keys.intern(key)
   }
 
   private readOf(view: number, process: number): number {
     const { views, n } = this.tables
-    const { read } = this.memory
+    const { read } = this.cache
     const at = view * n + process
     const known = read.get(at)
     if (known !== -1) return known
@@ -149,33 +149,32 @@ export class RememberedPart {
     return number
   }
 
-  private ask(overview: number): readonly number[] {
+  private compute(overview: number): readonly number[] {
     const { tables } = this
     const views = tables
       .viewsIn(overview)
-      .map((view, process) => watched(view, (field) => this.note(process, field)))
+      .map((view, process) => watched(view, (field) => this.trackRead(process, field)))
     return this.part.steps(tables.worldIn(overview), views).map(this.numberOf)
   }
 
-  private note(process: number, field: string | null): void {
+  private trackRead(process: number, field: string | null): void {
     const fields = this.fields[process]!
     if (fields === null || (field !== null && fields.has(field))) return
     if (field === null) this.fields[process] = null
     else fields.add(field)
-    this.memory = emptyMemory(this.tables.n)
+    this.cache = emptyCache(this.tables.n)
   }
 }
 
-/** Results, and the numbers that lead to them. */
-interface Memory {
-  /** For each view and process, the number of what is read of it. */
+interface Cache {
+  /** For each view and process, the id of the view's projection. */
   readonly read: Column
-  readonly questions: TupleTable
-  readonly answers: (readonly number[])[]
+  readonly keys: TupleTable
+  readonly results: (readonly number[])[]
 }
 
-const emptyMemory = (n: number): Memory => ({
+const emptyCache = (n: number): Cache => ({
   read: new Column(),
-  questions: new TupleTable(n + 1),
-  answers: [],
+  keys: new TupleTable(n + 1),
+  results: [],
 })

@@ -1,6 +1,6 @@
 /**
- * The model `acl`: connections prove identities and set ACLs. Each decision is compared with the rules, and a variant's also with
- * the spec's.
+ * The model of `zoospec check --model acl`: connections authenticate and set ACLs. Each access decision is checked against the
+ * rules. For a variant (a user's change of the spec), it is also compared with the unchanged machine's.
  */
 import { aclMachine, type AclContext, type AclEvent, type Client } from '../../../spec/acl/acl-machine.js'
 import { authenticate, digestOf, fixup } from '../../../spec/acl/acl-model.js'
@@ -159,7 +159,7 @@ export function acl(
       const decision = step?.value ?? 'nothing'
       const own = { outcome: decision, rules: step?.transition.rules ?? [] }
       const example = () => formatExample(state, action)
-      // What was decided is done: it is the machine that is on trial.
+      // The machine's decision is applied even if it is wrong, because the machine is under test.
       const done =
         decision === 'given' || decision.startsWith('proved') ? granted(state, action, decision) : state
       const broken = [
@@ -206,7 +206,7 @@ export function acl(
   }
 }
 
-/** What the prose says of what was decided. */
+/** Checks the machine's decision against the written rules. */
 function judged(before: AclState, action: AclAction, decision: string, after: AclState): readonly Broken[] {
   const broken: Broken[] = []
   const text = () => formatAction(action)

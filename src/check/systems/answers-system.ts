@@ -1,4 +1,4 @@
-/** The model `answers`: an ensemble at rest whose clients ask, with compiled machines. */
+/** The model of `zoospec check --model answers`: clients send writes, reads and syncs to an ensemble that starts synchronized. */
 import type { AnyStateMachine } from 'xstate'
 import type { Packet } from '../../../spec/broadcast/broadcast-types.js'
 import { mayLead } from '../../../spec/broadcast/ensemble-quorums.js'

@@ -1,4 +1,4 @@
-/** The spec's election with bounds: rounds, crashes, lapses and epochs. */
+/** Makes the spec's leader election finite for the model checker, by limiting rounds, crashes, lost connections and epochs. */
 import type { ElectionWorld } from '../../../spec/election/election-world.js'
 import {
   electionNetwork,

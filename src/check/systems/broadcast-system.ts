@@ -1,4 +1,4 @@
-/** The model `broadcast`, with compiled machines. */
+/** Builds the model of `zoospec check --model broadcast` (one epoch of Zab) from the spec's machines, or from a user's variant of them. */
 import {
   broadcastNetwork,
   defaultBroadcastBounds,
@@ -19,7 +19,6 @@ import { variedQuorums } from './varied-quorums.js'
 
 type BroadcastNetwork = Network<Server, BroadcastEvent, Packet, BudgetedWorld, Seen, View>
 
-/** The model within bounds, with the spec's machine or a variant's. */
 export function broadcast(bounds: Partial<BroadcastBounds> = {}, variant?: Variant): BroadcastNetwork {
   const coverage = new Coverage()
   const usual = { ...defaultBroadcastBounds, ...bounds }

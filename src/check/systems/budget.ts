@@ -1,5 +1,6 @@
 /**
- * Bounds a network: each kind of step that has a budget is possible until it is used up. The spec's networks have no such end.
+ * Bounds a model for the checker: adds counters, such as crashes left, to the state of its environment (the world). Each step of
+ * the environment decrements the counter of its kind, and is disabled at 0.
  */
 
 import { inParts, type Steps } from '../model/in-parts.js'

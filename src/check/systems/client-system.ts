@@ -1,4 +1,4 @@
-/** The model `client`: a client with a few requests, with lost connections and ended sessions without limit. */
+/** The model of `zoospec check --model client`: one client with a few requests, and any number of lost connections and sessions. */
 import { clientInvariants } from '../../../spec/client/client-invariants.js'
 import { clientMachine, type ClientContext } from '../../../spec/client/client-machine.js'
 import {

@@ -1,4 +1,4 @@
-/** The model `composed`: the ensemble with elections message by message, with compiled machines. */
+/** Builds the model of `zoospec check --model composed`: leader election and broadcast together, both message by message. */
 import {
   composedNetwork,
   type ComposedSetup,

@@ -1,4 +1,4 @@
-/** The model `election`, with the compiled machine. */
+/** The model of `zoospec check --model election`: adapts the spec's leader election to the checker's `Network` interface. */
 import {
   knownInvariants,
   pairInvariants,

@@ -1,4 +1,4 @@
-/** The bounds of the ensemble models: servers and initial state, and how often each event may happen. */
+/** The bounds that make the checker's ensemble models finite: servers, initial state, and a budget for each kind of request and fault. */
 import type { ComposedSetup } from '../../../spec/ensemble/composed-network.js'
 import type { EnsembleSetup } from '../../../spec/ensemble/ensemble-network.js'
 import type { View, World, WorldAction, WorldStep } from '../../../spec/ensemble/ensemble-world.js'

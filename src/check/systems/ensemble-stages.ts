@@ -1,4 +1,4 @@
-/** The actions of the ensemble models by name, and which of them come before the first request or fault. */
+/** Classifies the ensemble models' actions for printing. A counterexample's leading `opening` steps collapse; `story` steps never do. */
 import type { ComposedLocal } from '../../../spec/ensemble/composed-server.js'
 import { isServing } from '../../../spec/ensemble/ensemble-invariants.js'
 import type { Server } from '../../../spec/ensemble/ensemble-server.js'

@@ -1,4 +1,4 @@
-/** Renames the servers of an ensemble. `to[p]` is the new index of process p. */
+/** Permutes server ids in the ensemble models' states and packets, for symmetry reduction. `to[p]` is the new index of process p. */
 import type { LeaderContext, Learner } from '../../../spec/broadcast/leader-context.js'
 import type { Packet } from '../../../spec/broadcast/broadcast-types.js'
 import type { Sid } from '../../../spec/broadcast/zxid.js'

@@ -1,4 +1,4 @@
-/** The model `ensemble`, with compiled machines. */
+/** Builds the model of `zoospec check --model ensemble` (Zab with atomic elections) from the spec's machines, or a user's variant of them. */
 import { followerMachine } from '../../../spec/broadcast/follower-machine.js'
 import { leaderMachine } from '../../../spec/broadcast/leader-machine.js'
 import type { Packet } from '../../../spec/broadcast/broadcast-types.js'

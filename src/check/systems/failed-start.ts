@@ -1,4 +1,4 @@
-/** A variant can break the steps that lead to a model's first state. That model then fails, and the others keep their verdicts. */
+/** Turns an error while a model builds its initial state into a failed check of that model, so that the other models still run. */
 import { MachineFailure } from '../coverage/pure-steps.js'
 import type { Model } from '../model/model.js'
 import type { Space } from '../model/space.js'

@@ -1,4 +1,4 @@
-/** Names for the protocol's numbers, as counterexamples show them. */
+/** Formats ZooKeeper's numeric codes, permission bits and ACLs by name, for counterexamples. */
 import { type AskedAcl, errorName, Perms } from '../../../spec/vocabulary/index.js'
 
 /** A code's name in a table such as `CreateMode`; the number if it has none. */

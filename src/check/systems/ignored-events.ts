@@ -1,9 +1,9 @@
-/** Finds events that a variant's machine ignores and the spec's takes. What clients and the network do happens all the same. */
+/** The unchanged machine's step function, with which `wire-system.ts` detects events that a user's variant of it wrongly ignores. */
 import type { AnyStateMachine } from 'xstate'
 import type { Variant } from '../../../spec/variants/variant.js'
 import { compilePure } from '../../core/machine/compile-pure.js'
 
-/** The spec's machine in the states that it has; null without a change of it. */
+/** Null if the variant doesn't change the machine. The function returns null in states that the variant has added. */
 export function specBeside<Machine extends AnyStateMachine>(machine: Machine, variant: Variant | undefined) {
   if (variant?.machines[machine.id] === undefined) return null
   const spec = compilePure(machine)

@@ -1,4 +1,4 @@
-/** The model `lease`: one session on three servers in discrete time, with a budget of faults. */
+/** The model of `zoospec check --model lease`: a session's expiry and its client's lease, on three servers in discrete time, with faults. */
 import { leaseMachine } from '../../../spec/session/ensemble/lease-machine.js'
 import { SessionLife } from '../../../spec/session/lease/leader-session.js'
 import { leaseInvariants } from '../../../spec/session/lease/lease-invariants.js'

@@ -1,4 +1,7 @@
-/** The model `refinement`: the ensemble, whose world also has the abstract state. Its only invariant is that no step leaves the proof. */
+/**
+ * The checker's model for refinement: `ensemble`, with the state of the proved abstract protocol as a history variable. Its only
+ * invariant is that the abstract protocol allows each step. A step that it doesn't allow is a "departure".
+ */
 import { quorumsBy } from '../../../spec/broadcast/ensemble-quorums.js'
 import type { Packet, Txn } from '../../../spec/broadcast/broadcast-types.js'
 import type { Sid } from '../../../spec/broadcast/zxid.js'

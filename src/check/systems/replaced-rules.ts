@@ -1,4 +1,4 @@
-/** What `replaces` means for the steps of a plain model: it skips the invariants of its rules, and excuses differences in them. */
+/** Filters a step's violations by `replaces`: the list of rules that a variant (a user's change of the spec) changes on purpose. */
 import type { Coverage } from '../coverage/coverage.js'
 import { isComparison } from '../model/model.js'
 import type { Broken } from './statements.js'

@@ -1,4 +1,4 @@
-/** The model `resignation`: voters whose disks slow down, stall and recover. It is finite without a budget of faults. */
+/** The model of `zoospec check --model resignation`: voters whose disks slow down, stall and recover. It is finite without a fault budget. */
 import { resignationMachine } from '../../../spec/ensemble/resignation/resignation-machine.js'
 import {
   type ResignationStep,

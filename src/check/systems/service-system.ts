@@ -1,7 +1,7 @@
 /**
- * The model `service`: clients with a session each use one abstract ZooKeeper. It has two kinds of runs. In `queue-runs.ts` a few
- * requests wait in queues, in every order with lost connections and expiries. A variant also gets the runs of `scenes/`, in which
- * many requests are served at once. A step that violates a rule records it in the state, which then has no successors.
+ * The model of `zoospec check --model service`: clients of one abstract, unreplicated ZooKeeper. `queue-runs.ts` interleaves a
+ * few requests with lost connections and expiries. A variant (a user's change of the spec) also gets `scenes/`: many kinds of
+ * requests, each served atomically. A step that violates a rule records it in the state, which then has no successors.
  */
 import type { Service } from '../../../spec/service/service-state.js'
 import type { Variant } from '../../../spec/variants/variant.js'

@@ -1,6 +1,6 @@
 /**
- * The model `session`: a machine for each session. A variant's steps are compared with the spec's. Time passes in half ticks,
- * until some ticks after a session is overdue, so the number of states is finite.
+ * The model of `zoospec check --model session`: one state machine for each session. A user's variant of it is compared with the
+ * spec's. Time passes in half ticks, and stops some ticks after a session is overdue, so the number of states is finite.
  */
 import {
   type Session,

@@ -1,9 +1,12 @@
-/** Checks of single steps, for models that record the violation in the state. */
+/**
+ * Assertions on steps, for the checker's models. The engine checks only states, so a step records its failed assertions in the
+ * state's `broken` field, and `brokenOf` makes an invariant of each. A variant is a user's change of the spec.
+ */
 import type { Invariant as SpecInvariant } from '../../../spec/notation/invariant.js'
 import { type Difference, formatDecisions } from '../coverage/excused.js'
 import { comparing, type Invariant } from '../model/model.js'
 
-/** A condition for a step. */
+/** An assertion's rule id and name. */
 export interface Statement {
   readonly rule: string
   readonly name: string

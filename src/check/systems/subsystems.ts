@@ -1,4 +1,4 @@
-/** The models of single subsystems, with their machines and bounds. */
+/** The registry of the checker's models of single subsystems (sessions, watches, …), which `systems-table.ts` includes. */
 import type { ModelStates } from '../../../spec/variants/own-invariants.js'
 import type { Variant } from '../../../spec/variants/variant.js'
 import type { BoundValues, ModelOption } from '../model/model-options.js'

@@ -1,6 +1,6 @@
 /**
- * Symmetry counts states that differ only in the names of servers as one. That is right only if servers with other names do the same,
- * so each step of a variant is repeated under other names. A variant that treats a server specially fails.
+ * Checks that symmetry reduction is sound for a variant (a user's change of the spec). Each step is repeated with permuted server
+ * ids, and must have the permuted result. A variant that treats one server specially fails.
  */
 import type { Packet } from '../../../spec/broadcast/broadcast-types.js'
 import type { Sid } from '../../../spec/broadcast/zxid.js'

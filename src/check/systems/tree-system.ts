@@ -1,6 +1,6 @@
 /**
- * The model `tree`: the machine evaluates each request, and is compared with the plain model. The invariants of spec/tree hold
- * too. Zxids and times are dropped after each step.
+ * The model of `zoospec check --model tree`: one client sends requests to the znode tree. The state machine's result is compared
+ * with the reference function `evaluate`, and the invariants of spec/tree are checked. Stored states omit zxids and times.
  */
 import { apacheSettings as settings } from '../../../spec/tree/default-settings.js'
 import { treeInvariants, treeStepInvariants } from '../../../spec/tree/tree-invariants.js'

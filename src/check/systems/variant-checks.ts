@@ -1,4 +1,4 @@
-/** Adds a variant's invariants and goals to a model, and removes those that it replaces. */
+/** Adds the invariants and liveness goals of a variant (a user's change of the spec) to a model, and removes those that it replaces. */
 import type { OwnGoal } from '../../../spec/variants/own-goals.js'
 import type { ModelStates, OwnInvariant } from '../../../spec/variants/own-invariants.js'
 import type { Variant } from '../../../spec/variants/variant.js'
@@ -193,7 +193,7 @@ function forAnyNames<Local, World>(
   }
 }
 
-/** The same for a plain model. */
+/** {@link networkWithChecks} for a plain model. */
 export function modelWithChecks<Name extends keyof ModelStates, State extends object, Action>(
   model: Model<State, Action>,
   variant: Variant | undefined,

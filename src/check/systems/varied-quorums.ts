@@ -1,4 +1,4 @@
-/** The quorums of a variant, for models of ensembles. */
+/** Passes a user's custom quorum system to the checker's ensemble models, and rejects it if it makes symmetry reduction unsound. */
 import { quorumsBy } from '../../../spec/broadcast/ensemble-quorums.js'
 import type { QuorumRules, QuorumSystem } from '../../../spec/quorum/quorum.js'
 import type { Variant } from '../../../spec/variants/variant.js'
@@ -6,7 +6,7 @@ import type { Coverage } from '../coverage/coverage.js'
 import { InputError } from '../model/input-error.js'
 import { canonical } from '../values/canonical.js'
 
-interface Made {
+interface EnsembleSize {
   /** Participants: sids from 1 on. */
   readonly servers: number
   readonly symmetry?: boolean
@@ -15,7 +15,7 @@ interface Made {
 /** The part of the setup with a variant's quorums. Quorums other than the spec's count as a difference. */
 export function variedQuorums(
   variant: Variant | undefined,
-  { servers, symmetry = false }: Made,
+  { servers, symmetry = false }: EnsembleSize,
   coverage: Coverage,
 ): { readonly quorums?: QuorumRules } {
   if (variant?.quorums === undefined) return {}
@@ -24,7 +24,7 @@ export function variedQuorums(
   const systems = quorumsBy(rules, voters)
   coverage.expectDifference()
   if (canonical(systems) !== canonical(quorumsBy({}, voters))) coverage.differ([])
-  if (symmetry && !Object.values(systems).every(isAlike))
+  if (symmetry && !Object.values(systems).every(isSymmetric))
     throw new InputError(
       `the quorums of ${id} depend on the names of servers; check it with --no-symmetry, or symmetry: false among its bounds`,
     )
@@ -32,7 +32,7 @@ export function variedQuorums(
 }
 
 /** Whether a quorum system depends only on the number of servers. */
-function isAlike(system: QuorumSystem): boolean {
+function isSymmetric(system: QuorumSystem): boolean {
   if (system.kind !== 'listed') return true
   const { voters, quorums, leaders } = system
   const size = quorums[0]?.length ?? 0

@@ -1,6 +1,6 @@
 /**
- * The model `watcher`: the watches of several connections on several paths. `watchLife` decides each event, which is compared
- * with the spec's tables. The invariants of spec/watcher hold too.
+ * The model of `zoospec check --model watcher`: the watches of several connections on several paths. Each step of the machine
+ * `watchLife` is compared with the spec's watch tables, and the invariants of spec/watcher are checked.
  */
 import type { Variant } from '../../../spec/variants/variant.js'
 import { returnInvariants, watcherInvariants } from '../../../spec/watcher/watcher-invariants.js'
@@ -60,7 +60,6 @@ interface WatcherState {
   readonly broken: readonly Broken[]
 }
 
-/** The outcome of an action. */
 interface Outcome {
   readonly tables: Watches
   readonly watches: readonly (readonly PlainWatch[])[]

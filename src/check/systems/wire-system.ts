@@ -1,4 +1,4 @@
-/** The model `wire`: a client's connection, with the invariants of spec/wire and a count of the replies that are due. */
+/** The model of `zoospec check --model wire`: one client connection, with the invariants of spec/wire and a count of the replies due. */
 import { otherFields } from '../../../spec/notation/added-fields.js'
 import type { Variant } from '../../../spec/variants/variant.js'
 import { wireInvariants } from '../../../spec/wire/wire-invariants.js'

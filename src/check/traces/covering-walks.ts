@@ -1,4 +1,4 @@
-/** Makes walks that take every kind of step found, and continue at random. */
+/** Generates test traces for `zoospec traces`: each follows a given path (`ways`) to a kind of step, and continues as a random walk. */
 import { Random } from '../../base/random/random.js'
 import type { Space, Path } from '../model/space.js'
 
@@ -20,7 +20,7 @@ export function* coveringWalks(
   for (let number = 0; number < count; number++) {
     const random = new Random(seed, number)
     const way = ways[number] ?? { start: starts[random.below(starts.length)]!, codes: [] }
-    yield goOn(space, way, steps, random)
+    yield extendRandomly(space, way, steps, random)
   }
 }
 
@@ -29,7 +29,7 @@ interface Choice {
   readonly row: Int32Array
 }
 
-function goOn(space: Space, { start, codes }: Path, steps: number, random: Random): Path {
+function extendRandomly(space: Space, { start, codes }: Path, steps: number, random: Random): Path {
   const taken = [...codes]
   let row = rowAfter(space, start, codes)
   while (taken.length < steps) {

@@ -1,4 +1,4 @@
-/** A walk of the spec as data: each event, and the state after it. */
+/** Expands a path through a model into a trace for export, with each event and the state after it, as `zoospec traces` writes it. */
 import type { AnyModel, Space, Path } from '../model/space.js'
 import type { TracedEvent } from '../model/model.js'
 import { kindOf, isFields } from '../values/canonical.js'

@@ -1,4 +1,4 @@
-/** Finds every kind of step of a space (a step with its rules), and the shortest path to each, breadth first. */
+/** Computes a transition cover for `zoospec traces`: a breadth-first search finds each kind of step, and a shortest path to it. */
 import { noParent, Visited } from '../engine/visited.js'
 import type { Space, Path } from '../model/space.js'
 

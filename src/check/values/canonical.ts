@@ -1,4 +1,4 @@
-/** Plain data as text: JSON with sorted keys. Two values are equal if their texts are. */
+/** Canonical JSON, with sorted keys. The model checker compares and serializes states, messages and actions by it. */
 
 export type Fields = Readonly<Record<string, unknown>>
 
@@ -50,7 +50,7 @@ function sortedKeys(fields: object): readonly string[] {
 
 const texts = new Map<string, string>()
 
-/** As `JSON.stringify`. Names recur: the first thousands are remembered. */
+/** `JSON.stringify`, memoized for the first 10,000 strings. */
 function quoted(text: string): string {
   const known = texts.get(text)
   if (known !== undefined) return known
@@ -74,7 +74,7 @@ export function notPlain(value: unknown): TypeError {
   return new TypeError(`a state, message or action holds ${found}, which is not plain data`)
 }
 
-/** What a plain value calls itself: its `type` or `kind`, a string itself, or else `other`. Groups actions for swarms. */
+/** A value's discriminator: its `type` or `kind`, a string itself, or else `other`. Random walks weight actions by it. */
 export function kindOf(value: unknown, other: string): string {
   if (typeof value === 'string') return value
   if (typeof value !== 'object' || value === null) return other
@@ -83,7 +83,7 @@ export function kindOf(value: unknown, other: string): string {
   return typeof kind === 'string' ? kind : other
 }
 
-/** The same for a step around all processes, which may have its name in `do`. */
+/** {@link kindOf} for an action of the environment, whose discriminator may be `do`. */
 export function deedOf(action: unknown, other: string): string {
   const { do: deed } = Object(action) as { readonly do?: unknown }
   return typeof deed === 'string' ? deed : kindOf(action, other)

@@ -1,6 +1,6 @@
 /**
- * 64-bit fingerprints as two int32 halves. They depend only on the text of a value, so they are the same in every thread and
- * in a resumed run.
+ * The 64-bit hash functions behind the model checker's state fingerprints, as two int32 halves. They are unseeded, so every
+ * thread and every resumed run computes the same hashes.
  */
 
 /** A 64-bit hash, both halves int32. */
@@ -68,7 +68,7 @@ export class Hashes {
   }
 }
 
-/** Twice the array, new places filled. */
+/** A copy of twice the length, padded with `fill`. */
 export function widened(words: Int32Array, fill: number): Int32Array<ArrayBuffer> {
   const twice = new Int32Array(words.length * 2)
   twice.set(words)

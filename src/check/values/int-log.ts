@@ -1,4 +1,4 @@
-/** An append-only list of records of three ints, in chunks: it never copies what it has. */
+/** An append-only list of int32 triples, which grows by chunks without copying. `check --cluster` stores remote states in it. */
 
 const width = 3
 const chunkBits = 15

@@ -1,4 +1,4 @@
-/** Tables of ints in typed arrays, without strings or allocation, for look-ups in every step. */
+/** Growable arrays and hash tables over `Int32Array`, for the model checker's memo tables. Look-ups allocate nothing. */
 import { widened } from './fingerprint.js'
 
 /** Numbers by their index; what was never set reads as -1. */

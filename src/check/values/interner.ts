@@ -1,10 +1,10 @@
-/** Numbers plain values: equal values get the same small int, and their hash is computed once. */
+/** Interning for the model checker: structurally equal values get the same small integer id, so a state can be a row of ids. */
 import { canonical } from './canonical.js'
 import { Hashes } from './fingerprint.js'
 import { PairTable } from './int-tables.js'
 import { hashValue } from './value-hash.js'
 
-/** Values by their number, numbers by their value. Values with the same hash of 64 bits are taken for one. */
+/** Values are compared only by their 64-bit hashes. */
 export class Interner<Value> {
   readonly hashes = new Hashes()
   private readonly numbers = new PairTable()

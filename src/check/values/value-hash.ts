@@ -1,11 +1,8 @@
-/**
- * Hashes plain data without making its text. Values with the same `canonical` text have the same hash, in every thread and in
- * a resumed run.
- */
+/** A structural 64-bit hash of JSON-like data, for `Interner`. Values with the same canonical JSON have the same hash in every run. */
 import { notPlain } from './canonical.js'
 import { type Hash, hashText, mixHigh, mixLow } from './fingerprint.js'
 
-/** What was hashed last. */
+/** The result of the last `hash` call. Module variables avoid an allocation for each value. */
 let low = 0
 let high = 0
 
@@ -20,11 +17,11 @@ function hash(value: unknown): void {
     case 'number':
       return hashNumber(value)
     case 'string':
-      return take(hashOfText(texts, '"', value))
+      return setResult(hashOfText(texts, '"', value))
     case 'boolean':
-      return take(value ? yes : no)
+      return setResult(value ? yes : no)
     case 'object':
-      if (value === null) return take(nothing)
+      if (value === null) return setResult(nothing)
       return Array.isArray(value) ? hashArray(value) : hashFields(value)
     default:
       throw notPlain(value)
@@ -35,7 +32,7 @@ const yes = hashText('true')
 const no = hashText('false')
 const nothing = hashText('null')
 
-function take(hash: Hash): void {
+function setResult(hash: Hash): void {
   low = hash.low
   high = hash.high
 }
@@ -44,14 +41,14 @@ const half = 2 ** 32
 
 function hashNumber(value: number): void {
   if (!Number.isFinite(value)) throw notPlain(value)
-  if (Number.isInteger(value)) stir(1, value | 0, Math.floor(value / half) | 0)
-  else take(hashText(String(value)))
+  if (Number.isInteger(value)) mixIntoResult(1, value | 0, Math.floor(value / half) | 0)
+  else setResult(hashText(String(value)))
 }
 
 const texts = new Map<string, Hash>()
 const names = new Map<string, Hash>()
 
-/** Most recur: the first thousands are remembered. */
+/** Memoized for the first 10,000 strings. */
 function hashOfText(known: Map<string, Hash>, before: string, text: string): Hash {
   const found = known.get(text)
   if (found !== undefined) return found
@@ -64,11 +61,11 @@ function hashArray(items: readonly unknown[]): void {
   let [ofLow, ofHigh] = [items.length, 0]
   for (const item of items) {
     hash(item)
-    stir(2, ofLow ^ low, (ofHigh + high) | 0)
+    mixIntoResult(2, ofLow ^ low, (ofHigh + high) | 0)
     ofLow = low
     ofHigh = high
   }
-  stir(3, ofLow, ofHigh)
+  mixIntoResult(3, ofLow, ofHigh)
 }
 
 /** Fields are summed up: their order makes no difference. */
@@ -82,14 +79,14 @@ function hashFields(value: object): void {
     if (field === undefined) continue
     hash(field)
     const name = hashOfText(names, '.', key)
-    stir(4, low ^ name.low, high ^ name.high)
+    mixIntoResult(4, low ^ name.low, high ^ name.high)
     ofLow = (ofLow + low) | 0
     ofHigh = (ofHigh + high) | 0
   }
-  stir(5, ofLow, ofHigh)
+  mixIntoResult(5, ofLow, ofHigh)
 }
 
-function stir(salt: number, ofLow: number, ofHigh: number): void {
+function mixIntoResult(salt: number, ofLow: number, ofHigh: number): void {
   const once = mixLow(salt, ofLow, ofHigh)
   high = mixHigh(salt, once, ofHigh)
   low = mixLow(~salt, once, high)

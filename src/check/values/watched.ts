@@ -1,7 +1,7 @@
-/** Finds out what a function reads of its arguments. */
+/** Dependency tracking for memoization: a Proxy records which fields a function reads, so that its cache key needs only those. */
 import { type Fields, isFields } from './canonical.js'
 
-/** The same value, which reports each field that is read, or `null` once all of it may have been. */
+/** Wraps a value to call `onRead` with each field that is read, or with `null` if all fields may have been. */
 export function watched(value: unknown, onRead: (field: string | null) => void): unknown {
   if (!isFields(value)) {
     onRead(null)
@@ -19,7 +19,7 @@ export function watched(value: unknown, onRead: (field: string | null) => void):
   })
 }
 
-/** What was read of a value. @param fields null for all of it */
+/** Projects a value to some fields. @param fields null for the whole value */
 export const readOf = (value: unknown, fields: ReadonlySet<string> | null): unknown =>
   fields === null
     ? value

@@ -1,4 +1,4 @@
-/** The events that a variant handles differently: models in which they never occur can't test it. */
+/** Finds the events whose handling a variant (a user's change of the spec) alters. A model that never causes them can't test it. */
 import type { AnyStateMachine } from 'xstate'
 import { followerMachine } from '../../../spec/broadcast/follower-machine.js'
 import { leaderMachine } from '../../../spec/broadcast/leader-machine.js'

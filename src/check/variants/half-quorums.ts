@@ -1,4 +1,4 @@
-/** Detects variants that change quorums for some decisions only, while majorities still make the others. */
+/** Detects a user's change of the spec that redefines quorums for only some decisions, so that `zoospec check` can point that out. */
 import type { AnyStateMachine } from 'xstate'
 import { electionMachine } from '../../../spec/election/election-machine.js'
 import { leaderMachine } from '../../../spec/broadcast/leader-machine.js'

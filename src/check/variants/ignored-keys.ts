@@ -1,4 +1,4 @@
-/** The keys of a user's machine that change none of its steps, in xstate or here. */
+/** Lints a user's xstate machine for configuration keys that have no effect, such as typos and the names of xstate 4. */
 import type { AnyStateNode } from 'xstate'
 import { closest } from '../../base/text/nearest-name.js'
 import { isFields } from '../values/canonical.js'

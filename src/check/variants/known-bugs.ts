@@ -1,4 +1,4 @@
-/** The known bugs, as variants. */
+/** Re-exports the known bugs of ZooKeeper and related software. Each is a variant: a patch that puts the bug into the spec. */
 export { variant as acksOutliveConnection } from '../../../spec/variants/acks-outlive-connection.js'
 export { variant as clickhouse116690 } from '../../../spec/variants/clickhouse-116690.js'
 export { variant as curator164 } from '../../../spec/variants/curator-164.js'

@@ -1,4 +1,4 @@
-/** Known bugs of changes of the members, and of restored backups, as variants. */
+/** Re-exports the known bugs of reconfiguration and of restoring backups. Each is a variant: a patch that puts the bug into the spec. */
 export { variant as newerMembersKept } from '../../../spec/variants/newer-members-kept.js'
 export { variant as oldLogBesideRestored } from '../../../spec/variants/old-log-beside-restored.js'
 export { variant as oldQuorumOnly } from '../../../spec/variants/old-quorum-only.js'

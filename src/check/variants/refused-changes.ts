@@ -1,4 +1,4 @@
-/** Rejects changes that the models can't run, and names the alternative. */
+/** Rejects a user's change of a machine if the checker's models can't run it, and names the alternative. `variant-file.ts` calls it. */
 import type { AnyStateMachine, AnyStateNode } from 'xstate'
 import { compilePure } from '../../core/machine/compile-pure.js'
 import { withOneState } from '../../core/machine/compile-steady.js'

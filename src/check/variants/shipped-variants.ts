@@ -1,4 +1,4 @@
-/** The variants that ship with the spec, in the order of their names. */
+/** Lists the known bugs that ship as variants (patches of the spec), for the browser's explorer and the peer conformance suite. */
 import type { Variant } from '../../../spec/variants/variant.js'
 import * as knownBugs from './known-bugs.js'
 import * as operationBugs from './operation-bugs.js'

@@ -1,4 +1,4 @@
-/** Explores a model with other processes: the run behind `zoospec check --cluster`. */
+/** The entry point of distributed model checking (`zoospec check --cluster`): connects to Redis, and runs this process's share. */
 import { accessSync, constants, mkdirSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { CheckResult } from '../../engine/check-result.js'
@@ -15,8 +15,8 @@ import { ClusterProcess, type RunEnd } from './cluster-process.js'
 import { Coordinator, type CoordinatorOptions } from './coordinator.js'
 import { redisMailboxes } from './redis-mailboxes.js'
 
-/** Milliseconds for the news that the run is over. */
-const lastWords = 5000
+/** Milliseconds to wait for the delivery of the final message. */
+const shutdownTimeout = 5000
 
 export interface ClusterOptions extends Pick<
   CoordinatorOptions,
@@ -27,7 +27,7 @@ export interface ClusterOptions extends Pick<
   /** The most bytes that this process may take; most of the machine's by default. */
   readonly memoryLimit?: number | undefined
   readonly checkpoint?: string | undefined
-  /** Tells people what the run waits for. */
+  /** Prints what the run is waiting for. */
   tell(text: string): void
   /** Called about once a second with this process's own progress. */
   tellOwn?(progress: { readonly distinct: number; readonly waiting: number }): void
@@ -47,7 +47,7 @@ export async function checkInCluster(request: ModelRequest, options: ClusterOpti
   const space = await spaceOf(request)
   const identity = identityOf(request, space, options)
   const mail = await redisMailboxes(url)
-  /** Part 1 has the last word, so it isn't interrupted as the others are. */
+  /** Part 1 sends the final verdict, so the user's signal doesn't interrupt it. */
   const leaving = new AbortController()
   const process = new ClusterProcess(mail, {
     number,
@@ -92,7 +92,7 @@ export async function checkInCluster(request: ModelRequest, options: ClusterOpti
     async end(code) {
       coordinator.end(result.verdict, code)
       // Without the Redis server, its own part doesn't hear it either.
-      await Promise.race([part, sleep(lastWords, undefined, { ref: false })])
+      await Promise.race([part, sleep(shutdownTimeout, undefined, { ref: false })])
       await close()
     },
   }
@@ -119,7 +119,7 @@ function identityOf(request: ModelRequest, space: Space, { shard, maxViolations 
   }
 }
 
-/** Milliseconds between two polls, and polls until the same is told again. */
+/** Milliseconds between two polls, and the number of polls until a message is repeated. */
 const [pollEvery, toldEvery] = [5000, 12]
 
 /**

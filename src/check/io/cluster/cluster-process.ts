@@ -1,4 +1,4 @@
-/** A process of a cluster: it takes part in the attempts that the coordinator begins, until the run is over. */
+/** The message loop of a worker process in `check --cluster`. After a failure, the coordinator restarts the search as a new "attempt". */
 import { randomUUID } from 'node:crypto'
 import { setImmediate } from 'node:timers/promises'
 import type { ClusterMessage, Mailboxes, Task } from '../../cluster/cluster-messages.js'
@@ -79,7 +79,7 @@ export class ClusterProcess {
   private take(message: ClusterMessage): void {
     switch (message.kind) {
       case 'join':
-        // What this attempt would still save could not be continued.
+        // A later checkpoint of this attempt could not be resumed.
         this.leaveAttempt()
         this.sayHello(message.call)
         break
@@ -188,7 +188,7 @@ export class ClusterProcess {
     this.options.onProgress?.(progress)
   }
 
-  /** Waits for a message, or for so many milliseconds. */
+  /** Waits for a message or a timeout. */
   private async woken(milliseconds = progressEvery): Promise<void> {
     this.checkInterruption()
     const began = performance.now()

@@ -1,4 +1,4 @@
-/** Coordinates the processes of a cluster, level by level, and makes one result of what they find. */
+/** The coordinator of `check --cluster`: drives a level-synchronous breadth-first search, restarts it on failures, and merges results. */
 import { randomUUID } from 'node:crypto'
 import type {
   ClusterMessage,
@@ -38,12 +38,12 @@ export interface CoordinatorOptions {
   readonly saves: boolean
   readonly signal?: AbortSignal
   onProgress?(progress: Progress): void
-  /** Tells people what the run waits for. */
+  /** Prints what the run is waiting for. */
   tell?(text: string): void
 }
 
 /** Milliseconds until the first checkpoint, and the most between two. */
-const [firstSave, seldomSave] = [5000, 60_000]
+const [firstSave, maxSaveInterval] = [5000, 60_000]
 
 /** Milliseconds in which an interrupted run may finish its level. */
 const lastLevel = 5000
@@ -253,7 +253,7 @@ export class Coordinator {
 
   private mustSave(): boolean {
     const now = performance.now()
-    const wait = Math.min(seldomSave, Math.max(firstSave, this.savedAt - this.started))
+    const wait = Math.min(maxSaveInterval, Math.max(firstSave, this.savedAt - this.started))
     if (!this.options.saves || now - this.savedAt < wait) return false
     this.savedAt = now
     return true

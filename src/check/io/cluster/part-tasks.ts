@@ -1,4 +1,4 @@
-/** What a process of a cluster does in an attempt: it carries out the coordinator's tasks. */
+/** Executes the coordinator's tasks in a worker process of `check --cluster`, such as expanding one level of the breadth-first search. */
 import { join } from 'node:path'
 import { BackwardSearch, type Ints } from '../../cluster/backward-search.js'
 import type { ClusterMessage, Mailboxes, Task, TaskResult } from '../../cluster/cluster-messages.js'
@@ -11,7 +11,6 @@ import type { Space } from '../../model/space.js'
 import { readCheckpoint, standingIn, writeCheckpoint } from '../checkpoint-files.js'
 import { memoryTaken, thisThread } from '../memory.js'
 
-/** What a process is started with. */
 export interface ProcessOptions {
   /** This process, from 0, and how many there are. */
   readonly number: number
@@ -32,13 +31,13 @@ export interface ProcessOptions {
 /** Messages that belong to a step of an attempt. */
 export type OfStep = Extract<ClusterMessage, { kind: 'task' | 'states' | 'ints' | 'end' }>
 
-/** An attempt, as its tasks see it. What waits throws when it is over. */
+/** One try of the search, between two restarts. Its waiting methods throw when it ends. */
 export interface Attempt {
   readonly run: string
   readonly mail: Mailboxes
   /** The messages of a step that were not looked at yet. */
   arrived(step: number): readonly OfStep[]
-  /** Waits for a message, or for so many milliseconds. */
+  /** Waits for a message or a timeout. */
   woken(milliseconds?: number): Promise<void>
   /** Milliseconds that the process has waited in this attempt. */
   waited(): number
@@ -47,7 +46,7 @@ export interface Attempt {
 }
 
 /** Milliseconds of work between two looks at the mailbox. */
-const turn = 25
+const timeSliceMs = 25
 /** Ints in a message. */
 const maxInts = 1 << 16
 
@@ -138,7 +137,7 @@ export class PartTasks {
     const findings: Report['findings'][number][] = []
     let isFull = false
     const explore = (): boolean => {
-      const report = part.explore(turn)
+      const report = part.explore(timeSliceMs)
       findings.push(...report.findings)
       isFull ||= report.status === 'full' || report.status === 'heap' || !part.options.mayTake(0)
       const isDone = report.status !== 'paused' || isFull
@@ -196,7 +195,7 @@ export class PartTasks {
     }
     for (let isMore = true; isMore;) {
       takeArrived()
-      if (attempt.mail.isCrowded()) await attempt.woken(turn)
+      if (attempt.mail.isCrowded()) await attempt.woken(timeSliceMs)
       else {
         isMore = work()
         await attempt.worked()

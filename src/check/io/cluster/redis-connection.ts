@@ -1,4 +1,4 @@
-/** Connects to the Redis server of a cluster, or explains why that can't be. */
+/** Connects to the Redis server of `check --cluster`, validates it, and turns connection errors into advice. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { Redis } from 'ioredis'
 import { InputError } from '../../model/input-error.js'

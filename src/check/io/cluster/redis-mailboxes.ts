@@ -1,6 +1,6 @@
 /**
- * Mailboxes in a Redis server: a stream for each receiver. Nothing needs to be durable: after a lost connection the processes go
- * back to their last checkpoint.
+ * The message transport of `check --cluster`: one Redis stream for each receiver. Nothing needs to be durable: after a lost
+ * connection, the processes restart from their last checkpoint.
  */
 import { randomUUID } from 'node:crypto'
 import { deserialize, serialize } from 'node:v8'
@@ -20,9 +20,9 @@ const maxWaiting = 500
 /** Sends between two looks at how many wait. */
 const lookEvery = 32
 /** Seconds after which Redis forgets messages that nobody reads. */
-const forgottenAfter = 24 * 3600
-/** Milliseconds between two signs of life of a reader. */
-const signEvery = 1000
+const streamTtl = 24 * 3600
+/** Milliseconds between a reader's heartbeats. */
+const heartbeatInterval = 1000
 
 /** Throws an {@link InputError} if no Redis server can be used at the URL. */
 export async function redisMailboxes(url: string): Promise<Mailboxes> {
@@ -58,7 +58,7 @@ export async function redisMailboxes(url: string): Promise<Mailboxes> {
       const count = (counts.get(to) ?? 0) + 1
       counts.set(to, count)
       writer.xadd(streamOf(to), '*', 'm', body, 'from', sender, 'count', count).catch(fail)
-      writer.expire(streamOf(to), forgottenAfter).catch(ignore)
+      writer.expire(streamOf(to), streamTtl).catch(ignore)
       if (count % lookEvery === 0 || crowded.get(to)) lookAt(to).catch(ignore)
     },
     async receive(as, take) {
@@ -131,11 +131,11 @@ async function readAll({ client, place, stream, take, isOver, lose }: Reading): 
         isCutOff = false
         lose()
       }
-      if (performance.now() - signAt >= signEvery) {
+      if (performance.now() - signAt >= heartbeatInterval) {
         await place.keep()
         signAt = performance.now()
       }
-      const found = await client.xreadBuffer('COUNT', 16, 'BLOCK', signEvery, 'STREAMS', stream, last)
+      const found = await client.xreadBuffer('COUNT', 16, 'BLOCK', heartbeatInterval, 'STREAMS', stream, last)
       const entries = found?.[0]?.[1] ?? []
       for (const [id, fields] of entries) {
         if (isOver()) return
@@ -184,7 +184,7 @@ class MailboxPlace {
   constructor(
     private readonly client: Redis,
     stream: string,
-    /** What its reader is, for people. */
+    /** The reader's name in error messages. */
     private readonly name: string,
   ) {
     this.key = placeKey(stream)

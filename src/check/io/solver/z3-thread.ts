@@ -1,4 +1,4 @@
-/** A thread that runs SMT-LIB scripts in the package z3-solver, whose path is its data. */
+/** The worker thread in which `solvers.ts` runs SMT-LIB scripts on Z3's WebAssembly build. `workerData` is the path of `z3-solver`. */
 import { createRequire } from 'node:module'
 import { parentPort, workerData } from 'node:worker_threads'
 

@@ -1,4 +1,4 @@
-/** Compares a variant's access decision with the spec's, and finds the rules that a difference changes. */
+/** Differential check of a user's variant of the machine `acl`: compares a decision with the spec's, and names the rules that changed. */
 import { type AclContext, type AclEvent, aclMachine } from '../../../../spec/acl/acl-machine.js'
 import { compilePure } from '../../../core/machine/compile-pure.js'
 import type { Decision } from '../../coverage/excused.js'

@@ -1,4 +1,4 @@
-/** Checks the spec's machine `permission` against its invariant. The models `tree` and `service` compare a variant's with it. */
+/** For the checker's model `acl`: runs every operation through the spec's machine `permission`, and checks its invariant. Memoized. */
 import type { AclContext } from '../../../../spec/acl/acl-machine.js'
 import { neededPermissions, permissionInvariant } from '../../../../spec/acl/permission-invariants.js'
 import { permissionMachine } from '../../../../spec/acl/permission-machine.js'

@@ -1,4 +1,4 @@
-/** Compares a decision of a variant's machine `permission` with the spec's, and finds the rules that a difference changes. */
+/** Differential check of a user's variant of the machine `permission`: compares a decision with the spec's, and names the changed rules. */
 import type { PermissionContext, PermissionEvent } from '../../../../spec/acl/permission-machine.js'
 import type { PureStep } from '../../../core/machine/compile-pure.js'
 import { isSameValue } from '../../../core/machine/same-value.js'

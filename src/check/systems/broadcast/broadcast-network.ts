@@ -1,6 +1,6 @@
 /**
- * One epoch of an ensemble, from the result of the election on. Servers, network and faults are those of `ensemble`; the first
- * states are those that earlier epochs can leave.
+ * The checker's model of one epoch of Zab, from the election's result on. It reuses the model `ensemble`, but its first step
+ * chooses nondeterministically among the disk states that earlier epochs can leave.
  */
 import type { EnsembleSetup, Seen } from '../../../../spec/ensemble/ensemble-network.js'
 import type { Event, Machines, Server } from '../../../../spec/ensemble/ensemble-server.js'

@@ -1,6 +1,6 @@
 /**
- * Every disk state that earlier epochs can leave. Epoch 1 was established, and committed some writes. Epoch 2, if any server
- * accepted it, was established too, or lost its leader before.
+ * Enumerates the initial states of the checker's model `broadcast`: all disk contents that earlier epochs can leave. Epoch 1 was
+ * established, and committed some writes. Epoch 2, if any server accepted it, was established too, or lost its leader before.
  */
 import { isQuorum } from '../../../../spec/broadcast/ensemble-quorums.js'
 import type { Disk, Ensemble, Txn } from '../../../../spec/broadcast/broadcast-types.js'
@@ -78,7 +78,7 @@ function known(
   return { committed: trunk, proposed: [...trunk, ...[...first, ...second].filter(isThere)] }
 }
 
-// What one disk may have
+// The possible contents of one disk
 
 function disksOf({ trunk, first, second }: Writes, saved: boolean): readonly Disk[] {
   const beyond = (txns: readonly Txn[]) => beginnings(txns).slice(1)
@@ -114,7 +114,7 @@ function disksOf({ trunk, first, second }: Writes, saved: boolean): readonly Dis
 const beginnings = (txns: readonly Txn[]): readonly (readonly Txn[])[] =>
   Array.from({ length: txns.length + 1 }, (_, length) => txns.slice(0, length))
 
-/** A disk for each of so many servers; in ascending order only, where servers are alike. */
+/** All assignments of disks to servers. With symmetry, only those in ascending order. */
 function combinations(
   disks: readonly Disk[],
   count: number,
@@ -126,7 +126,7 @@ function combinations(
   )
 }
 
-// What all of them together may have
+// Constraints across all disks
 
 const historyOf = ({ snapshot, log }: Disk): readonly Txn[] => [...snapshot.txns, ...log]
 const has = (disk: Disk, { request }: Txn): boolean =>

@@ -1,4 +1,4 @@
-/** The model `members`: an operator changes the members of an ensemble at rest, while clients write. */
+/** The checker's model of an operator's procedure, such as a rolling restart with new member lists, while clients write. */
 import type { Packet } from '../../../../spec/broadcast/broadcast-types.js'
 import { mayLead } from '../../../../spec/broadcast/ensemble-quorums.js'
 import type { Seen } from '../../../../spec/ensemble/ensemble-network.js'

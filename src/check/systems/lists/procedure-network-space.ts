@@ -1,4 +1,7 @@
-/** The states of a procedure, as the engine explores them. `prompt-steps.ts` has the same steps as a plain model; tests compare the two. */
+/**
+ * A state-space reduction for models of membership changes: after each step, servers run their "prompt" steps to completion, so
+ * these aren't interleaved. The class does it on encoded states, and `withPromptSteps` on plain ones. Tests compare the two.
+ */
 import type { Packet } from '../../../../spec/broadcast/broadcast-types.js'
 import type { Event, Server } from '../../../../spec/ensemble/ensemble-server.js'
 import { isServing } from '../../../../spec/ensemble/ensemble-invariants.js'
@@ -89,8 +92,8 @@ export class ProcedureNetworkSpace extends NetworkSpace {
   }
 }
 
-// An ensemble with fewer states: only what a slow server can delay is a step. That is a follower that takes a proposal or finds its
-// leader gone, a leader that writes to its log, and every step of the world. All else, such as a whole synchronization, follows at once.
+// Only the steps that a slow server can delay are interleaved. These are a follower that takes a proposal or finds its
+// leader gone, a leader that writes to its log, and every step of the world. All else, such as a whole synchronization, is prompt.
 
 type State = NetworkState<Server, Packet, unknown>
 type Action = NetworkAction<Event>
@@ -105,7 +108,7 @@ function isPromptPacket(server: Server, packet: Packet | null): boolean {
   return packet === null ? server.life === 'leading' : packet.type !== 'PROPOSAL'
 }
 
-/** The plain model, which describes steps. `procedure-network-space.ts` explores the same. */
+/** The same reduction as an unencoded model, which describes steps. */
 export function withPromptSteps(network: AnyNetwork): Model<State, Action> {
   // One step here tries many of the machines' steps, so its transitions can't be observed.
   const plain = { ...networkModel(network), coverage: undefined } as unknown as Model<State, Action>
@@ -144,7 +147,7 @@ export function withPromptSteps(network: AnyNetwork): Model<State, Action> {
   }
 }
 
-/** Messages that were sent before a step, or are under way after it. */
+/** Messages that were sent before a step, or are in flight after it. */
 function withoutPrompt(messages: readonly ToldMessage[]): readonly ToldMessage[] {
   const left: ToldMessage[] = []
   for (const message of messages) {

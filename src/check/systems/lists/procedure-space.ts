@@ -1,4 +1,4 @@
-/** What `zoospec check --model FILE` explores for an operator's procedure. */
+/** Builds the state space of `zoospec check --model FILE.txt`, where the file is an operator's procedure, such as a rolling restart. */
 import { givenBounds, type ModelOption } from '../../model/model-options.js'
 import { InputError } from '../../model/input-error.js'
 import type { Space } from '../../model/space.js'

@@ -1,4 +1,4 @@
-/** Reads an operator's procedure: plain text, a step in each line. */
+/** Parses an operator's procedure for `zoospec check --model FILE.txt`: one step in each line, such as `restart 1 with 1 2 3 4`. */
 import type { Sid } from '../../../../spec/broadcast/zxid.js'
 import {
   allOf,

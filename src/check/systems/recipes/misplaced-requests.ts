@@ -1,4 +1,4 @@
-/** Finds requests of recipes (`meta: asks(…)`) in places where no model reads them. */
+/** Lints a recipe's machine (a client algorithm such as a lock): its ZooKeeper requests, `meta: asks(…)`, run only on leaf states. */
 import type { AnyStateNode } from 'xstate'
 
 const hasRequest = (meta: unknown): boolean => typeof meta === 'object' && meta !== null && 'asks' in meta

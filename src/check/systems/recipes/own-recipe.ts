@@ -1,4 +1,4 @@
-/** A recipe of one's own, from a file that exports `recipe`. */
+/** Validates a user's recipe (a client algorithm such as a lock) for `zoospec check --model FILE`, and builds its model. */
 import type { AnyStateMachine, AnyStateNode } from 'xstate'
 import { statement } from '../../../../spec/notation/invariant.js'
 import type { Recipe } from '../../../../spec/recipes/recipe.js'

@@ -1,4 +1,4 @@
-/** What a recipe's model counts: the calls that invariants read, and the faults that the bounds still allow. */
+/** The counters in the checker's model of a recipe, such as a lock: the calls made so far, and the remaining budget of faults. */
 import { countCall, type Recipe } from '../../../../spec/recipes/recipe.js'
 import type { RecipeStep, RecipeWorld } from '../../../../spec/recipes/recipe-world.js'
 
@@ -17,7 +17,7 @@ export function allows({ abandoned, ends, losses }: Counts, step: RecipeStep): b
   return !abandons(step) || abandoned > 0
 }
 
-/** What is counted after a step. */
+/** The counters after a step. */
 export function counted<Counted extends Counts>(
   recipe: Pick<Recipe<never>, 'counts'>,
   before: Counted,

@@ -1,4 +1,4 @@
-/** The clients of a recipe and the service between them, as pages draw them. */
+/** Converts a state of a recipe's model, such as a lock's, to the view model that the site draws: clients, znodes and messages. */
 import {
   isAbandoned,
   type RecipeClient,
@@ -19,7 +19,7 @@ import type {
 } from '../../model/recipe-picture.js'
 import { dataText, short } from './recipe-words.js'
 
-/** A step, with the request that was under way or the write that it made. */
+/** A step, with the request that was in flight or the write that it made. */
 interface Taken {
   readonly before: RecipeWorld
   readonly step: RecipeStep

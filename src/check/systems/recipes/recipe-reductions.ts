@@ -1,17 +1,20 @@
-/** Fewer states for models of recipes: those that differ only in names and numbers are one. */
+/**
+ * Canonicalizes the states of a recipe's model, such as a lock's, so that the checker visits fewer. It sorts the clients
+ * (symmetry reduction), renumbers sequence numbers from 1, and caps how stale a client's reads can be.
+ */
 import type { RecipeClient, RecipeWorld } from '../../../../spec/recipes/recipe-world.js'
 import { lastNumber } from '../../../../spec/recipes/request.js'
 import { numberText, type Znodes, zero } from '../../../../spec/recipes/znodes.js'
 import { canonical, byKey } from '../../values/canonical.js'
 
-/** The world with servers that are at most so many writes behind. */
+/** Caps each client's lag, in writes, and drops the older versions of the znodes. */
 export function within<World extends RecipeWorld>(world: World, lag: number): World {
   const clients = world.clients.map((client) => (client.lag > lag ? { ...client, lag } : client))
   const oldest = Math.max(...clients.map((client) => client.lag))
   return { ...world, clients, znodes: world.znodes.slice(0, oldest + 1) }
 }
 
-/** The service's numbers in a value, which are part of its texts. Zero and the last number are never renumbered. */
+/** The ten-digit sequence numbers in a value's strings. Zero and the last number are never renumbered. */
 export const numbersIn = (value: unknown): readonly string[] =>
   (JSON.stringify(value).match(/\d{10}/g) ?? []).filter((number) => number !== zero && number !== lastNumber)
 
@@ -29,10 +32,10 @@ export function renumbered<World extends RecipeWorld>(world: World): World {
   return [...names].every(([from, to]) => from === to) ? world : withNumbers(world, names)
 }
 
-/** Decides the order of clients, together with {@link ownTextOf}. It is the same in every thread. */
+/** A client's sort key, followed by {@link ownTextOf}. It is the same in every thread. */
 export const textOfClient = (client: RecipeClient<unknown>): string => `${client.value} ${canonical(client)}`
 
-/** The same of a client's znodes. */
+/** The sort key of a client's znodes. */
 export function ownTextOf(znodes: readonly Znodes[], client: number): string {
   let text = ''
   for (const each of znodes) {

@@ -1,6 +1,6 @@
 /**
- * A recipe's model as the engine explores it. A row has the numbers of each client, of the service and of what was counted. Tests compare it with the plain
- * model of `recipe-system.ts`.
+ * The model checker's fast successor generator for recipes (client algorithms such as locks). A state is a row of interned ids:
+ * each client, the service, and the counters. Tests compare it with the reference model of `recipe-system.ts`.
  */
 import type { RecipeStep } from '../../../../spec/recipes/recipe-world.js'
 import type { Covered } from '../../coverage/coverage.js'
@@ -152,7 +152,7 @@ class RecipeSpace extends PlainSpace {
       found.length + broken.length === 0 ? recorded : this.withBroken(recorded, [...broken, ...found])
   }
 
-  /** What was counted, with the violations of a step, except those of rules that a variant replaces. */
+  /** Adds a step's violations to the counters, except those of rules that a variant replaces. */
   private withBroken(recorded: number, found: readonly Broken[]): number {
     const { replaced = [] } = this.plain
     const counts = this.values.recorded

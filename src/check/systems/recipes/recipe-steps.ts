@@ -1,6 +1,6 @@
 /**
- * Caches the steps of a recipe's clients: each is computed once for a client and the service, whatever the others do and
- * whatever was counted.
+ * Memoizes the steps of a recipe (a client algorithm such as a lock) for `recipe-space.ts`. The key is the interned ids of one
+ * client and of the service, because a step reads neither the other clients nor the counters.
  */
 import type { RecipeStep } from '../../../../spec/recipes/recipe-world.js'
 import { isSameValue } from '../../../core/machine/same-value.js'
@@ -24,7 +24,7 @@ export interface PartStep {
   uses: number
 }
 
-/** The numbers of what a step changes. */
+/** The interned ids of the client and the service after a step. */
 export interface Outcome {
   /** The client that takes it; none for a step of the service. */
   readonly client: number
@@ -36,8 +36,8 @@ export interface Outcome {
 }
 
 /** Stands for a client whose state makes no difference. */
-const anyone: Client = { value: '', context: null, isOver: false, lag: 0, read: null }
-const nobody = -1
+const placeholder: Client = { value: '', context: null, isOver: false, lag: 0, read: null }
+const noClient = -1
 
 export class RecipeSteps {
   readonly kinds = new KindNumbers()
@@ -59,7 +59,7 @@ export class RecipeSteps {
 
   /** The steps that no client takes. */
   ofService(service: number, state: RecipeState): readonly PartStep[] {
-    return this.of(nobody, service, state, nobody)
+    return this.of(noClient, service, state, noClient)
   }
 
   /** What a step changes. @param at the place of its client, or -1 */
@@ -83,7 +83,7 @@ export class RecipeSteps {
     if (known !== -1) return this.steps[known]!
     const { parts } = this
     const alone = aloneIn(state, at)
-    const steps = at === nobody ? parts.stepsOfService(alone) : parts.stepsOf(alone, at)
+    const steps = at === noClient ? parts.stepsOfService(alone) : parts.stepsOf(alone, at)
     this.known.add(key, service, this.steps.length)
     const made = steps.map((step) => this.make(alone, step))
     this.steps.push(made)
@@ -109,10 +109,10 @@ export class RecipeSteps {
     const { broken, clients, next, znodes } = outcome
     const others = clients.filter((_, each) => each !== at)
     const isWrite = others.some(({ lag }) => lag > 0)
-    if (!others.every((other) => isSameValue(other, { ...anyone, lag: Number(isWrite) })))
+    if (!others.every((other) => isSameValue(other, { ...placeholder, lag: Number(isWrite) })))
       throw new Error(`the step ${step.kind} changes other clients`)
     return {
-      client: at === nobody ? nobody : values.clients.intern(clients[at]!),
+      client: at === noClient ? noClient : values.clients.intern(clients[at]!),
       service: values.service.intern({ next, znodes }),
       isWrite,
       broken,
@@ -124,5 +124,5 @@ export class RecipeSteps {
 /** The state without the other clients. */
 const aloneIn = (state: RecipeState, at: number): RecipeState => ({
   ...state,
-  clients: state.clients.map((client, each) => (each === at ? client : anyone)),
+  clients: state.clients.map((client, each) => (each === at ? client : placeholder)),
 })

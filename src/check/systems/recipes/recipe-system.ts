@@ -1,4 +1,4 @@
-/** Models of recipes: several clients, with lost answers, ended sessions and servers that are behind. */
+/** Builds the checker's model of a recipe (a client algorithm such as a lock), with lost replies, expired sessions and stale reads. */
 import { type Recipe, type RecipeInvariant, requestsOf, restarted } from '../../../../spec/recipes/recipe.js'
 import {
   firstWorld,
@@ -70,7 +70,7 @@ export interface RecipeParts extends Pick<RecipeBounds, 'lag' | 'symmetry'> {
   stepsOf(state: RecipeState, client: number): readonly RecipeStep[]
   /** The steps that no client takes. */
   stepsOfService(state: RecipeState): readonly RecipeStep[]
-  /** What is counted after a step; null if the bounds no longer allow it. */
+  /** The counters after a step; null if the bounds disable it. */
   counted(before: Counts, step: RecipeStep): Counts | null
   /** The state after a step, with the service's numbers. */
   after(state: RecipeState, step: RecipeStep): RecipeState

@@ -1,4 +1,4 @@
-/** The models of the spec's recipes, with their default bounds. */
+/** The table of the spec's recipes (locks, queues, barriers, …) as models of `zoospec check`, with their default bounds. */
 import type { Recipe, RecipeInvariant, RecipeName } from '../../../../spec/recipes/recipe.js'
 import { barrierRecipe } from '../../../../spec/recipes/barrier/barrier-recipe.js'
 import { valueRecipe } from '../../../../spec/recipes/value/value-recipe.js'
@@ -59,11 +59,11 @@ export function recipeBoundOptions(own: Partial<RecipeBounds> = {}) {
   } satisfies BoundOptions
 }
 
-/** What a model has only with a bound of its own. */
+/** An optional invariant or call, which its own flag turns on. */
 interface Extra<Context> {
   readonly bound: string
   readonly about: string
-  /** What people expect and can't be had. */
+  /** A property that users often expect, but that the recipe doesn't have. */
   readonly invariant?: RecipeInvariant<Context>
   /** A call that multiplies the states. */
   readonly call?: string

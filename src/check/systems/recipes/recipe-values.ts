@@ -1,4 +1,7 @@
-/** Numbers the parts of a recipe's states: clients, the service, and counts. Caches how reductions change each. */
+/**
+ * The interning tables of `recipe-space.ts`: integer ids for the clients, the service and the counters in a recipe's model. The
+ * methods memoize the canonicalizations of `recipe-reductions.ts`, and take and return such ids.
+ */
 import type { RecipeStep } from '../../../../spec/recipes/recipe-world.js'
 import { numberText } from '../../../../spec/recipes/znodes.js'
 import { Column, PairTable, TupleTable } from '../../values/int-tables.js'
@@ -15,17 +18,17 @@ import type { Counts } from './recipe-counts.js'
 import type { Client, RecipeParts, RecipeState } from './recipe-system.js'
 
 type Service = Pick<RecipeState, 'znodes' | 'next'>
-/** What was counted, and the violations of the last step. */
+/** The counters, and the violations of the last step. */
 type Recorded = Counts & Pick<RecipeState, 'broken'>
 
-/** The service's numbers fit into a set of bits up to this one. */
+/** The largest sequence number that fits into a bit set. */
 const maxNumbers = 30
 /** Stands for a step that the bounds no longer allow. */
 export const refused = 2 ** 31 - 1
 /** The set of a value with a larger number. */
 export const tooMany = -2
 
-/** The values of one part, with the service's numbers in them. */
+/** An interning table that also tracks the sequence numbers in each value. */
 class Part<Value> extends Interner<Value> {
   private readonly sets = new Column()
   private readonly renamed = new PairTable()
@@ -80,7 +83,7 @@ export class RecipeValues {
     this.places = new TupleTable(n)
   }
 
-  /** What is counted after a step; {@link refused} if the bounds no longer allow it. */
+  /** The counters after a step; {@link refused} if the bounds disable it. */
   afterStep(recorded: number, code: number, step: RecipeStep): number {
     const known = this.counted.get(recorded, code)
     if (known !== -1) return known
@@ -137,7 +140,7 @@ export class RecipeValues {
     return (this.texts[client] ??= textOfClient(this.clients.value(client)))
   }
 
-  /** The same of a client's znodes. */
+  /** The sort key of a client's znodes. */
   ownTextOf(service: number, client: number): string {
     return (this.ownTexts[service * this.n + client] ??= ownTextOf(
       this.service.value(service).znodes,

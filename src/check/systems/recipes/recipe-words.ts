@@ -1,4 +1,4 @@
-/** Steps and states of recipes, in words. */
+/** Formats the steps and states of a recipe's model (a client algorithm such as a lock), for counterexamples. */
 import type { Recipe } from '../../../../spec/recipes/recipe.js'
 import type { RecipeStep, RecipeWorld } from '../../../../spec/recipes/recipe-world.js'
 import type { Change, Data, Request } from '../../../../spec/recipes/request.js'

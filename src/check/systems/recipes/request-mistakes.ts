@@ -1,4 +1,4 @@
-/** Mistakes in the requests of people's own recipes, which no compiler has seen. */
+/** Validates at run time the ZooKeeper requests of a user's recipe (a client algorithm), since its file is not type-checked. */
 import { didYouMean } from '../../model/input-error.js'
 
 /** Each request's fields, the first with its path. */

@@ -1,4 +1,4 @@
-/** An ensemble at rest: one server leads, all others follow it, and nothing is left to do. */
+/** Computes a quiescent ensemble ("at rest") as the initial state of several models: elects a leader, and delivers all messages. */
 import type { Packet } from '../../../../spec/broadcast/broadcast-types.js'
 import type { Sid } from '../../../../spec/broadcast/zxid.js'
 import type { Seen } from '../../../../spec/ensemble/ensemble-network.js'
@@ -88,7 +88,7 @@ type OrBegin<WorldStep extends { readonly action: unknown; readonly events: read
       readonly events: readonly { readonly process: number; readonly event: BeginEvent }[]
     })
 
-/** What a network has to do. */
+/** The functions of a network that `fromRest` wraps. */
 interface Continued<Own, Known, WorldStep, Note> {
   step(process: number, server: Server, event: Own): Step<Server, Packet, Note> | null
   tell(process: number, before: Server, event: Own, step: Step<Server, Packet, Note>): Told

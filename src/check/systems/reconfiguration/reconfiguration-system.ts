@@ -1,4 +1,4 @@
-/** The model `reconfiguration`: an ensemble at rest whose members change while servers crash. */
+/** The model of `zoospec check --model reconfiguration`: a synchronized ensemble changes its members while servers crash. */
 import type { Members, Packet } from '../../../../spec/broadcast/broadcast-types.js'
 import { quorumsOf } from '../../../../spec/broadcast/ensemble-quorums.js'
 import type { Seen } from '../../../../spec/ensemble/ensemble-network.js'
@@ -32,7 +32,7 @@ export const defaultReconfigurationBounds = {
   crashes: 1,
   partitions: 0,
   silences: 0,
-  /** Without it, servers take most packets at once, as in `prompt-steps.ts`. */
+  /** Without it, servers take most packets at once, as in `procedure-network-space.ts`. */
   messages: true,
   /** Only servers that are members at the same times exchange their names. */
   symmetry: true,

@@ -1,4 +1,4 @@
-/** The model `restoration`: an ensemble at rest that restores a backup while servers crash. */
+/** The model of `zoospec check --model restoration`: a synchronized ensemble restores a backup while servers crash. */
 import type { Packet } from '../../../../spec/broadcast/broadcast-types.js'
 import { mayLead } from '../../../../spec/broadcast/ensemble-quorums.js'
 import { ensembleNetwork, type Seen } from '../../../../spec/ensemble/ensemble-network.js'

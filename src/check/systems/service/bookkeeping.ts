@@ -1,4 +1,4 @@
-/** A new or changed request can edit znodes directly. Checks that it updates their versions, counts and quotas as the spec's writes do. */
+/** Postconditions of a write in the checker's models: a request that a user adds or changes must update versions, counts and quotas. */
 import { parentOf } from '../../../../spec/tree/paths.js'
 import { counting, countName, exceedsQuota, quotaFor } from '../../../../spec/tree/quota.js'
 import type { Change, Settings, Tree } from '../../../../spec/tree/tree-types.js'

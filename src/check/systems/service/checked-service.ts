@@ -1,4 +1,7 @@
-/** The service of a variant, with each step checked against the guarantees and compared with the spec's. */
+/**
+ * The step function of the checker's model `service` (one abstract ZooKeeper), with its oracles. It checks each step against the
+ * guarantees. For a variant (a user's change of the spec), it also compares the step with the unchanged spec's.
+ */
 import type { ServiceEvent } from '../../../../spec/service/service-events.js'
 import type { Service } from '../../../../spec/service/service-state.js'
 import type { Submodels } from '../../../../spec/service/submodels.js'

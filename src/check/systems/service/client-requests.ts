@@ -1,4 +1,4 @@
-/** The requests that the service's clients can send, on two nodes and a container. */
+/** The input alphabet of `queue-runs.ts`: the few requests that the checker's clients can send, on two znodes and a container. */
 import { CreateMode, type Acl, type Request } from '../../../../spec/vocabulary/index.js'
 
 /** A request that a client can send. */

@@ -1,4 +1,4 @@
-/** The watches that clients know of, from the replies and notifications that they received. */
+/** A monitor in the checker's model `service`: tracks watches from the client's side, and reports spurious or late notifications. */
 import type { ServiceEvent, ServiceOutput } from '../../../../spec/service/service-events.js'
 import type { Service } from '../../../../spec/service/service-state.js'
 import { ErrorCode } from '../../../../spec/vocabulary/index.js'

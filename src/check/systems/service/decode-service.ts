@@ -1,4 +1,4 @@
-/** Converts a plain state to the spec's. */
+/** Expands the checker's compact state (`plain-state.ts`) to the spec's `Service`, so that the spec's machine can take a step. */
 import type { Asked } from '../../../../spec/service/service-events.js'
 import { service } from '../../../../spec/service/standard-service.js'
 import type { Connection, Service, Session } from '../../../../spec/service/service-state.js'
@@ -25,11 +25,8 @@ import type { ClientWatch } from './client-watches.js'
 const acl = [{ perms: 31, id: { scheme: 'world', id: 'anyone' } }]
 const start = service.initial(settings) as Service<Watches>
 
-/**
- * The spec's state. All sessions were just active: a silence that ended before the timeout has no effect. @param hushed
- * the one client that is silent while time passes
- */
-export function decode(state: ServiceView, hushed?: number): Service<Watches> {
+/** All sessions were just active, since a silence below the timeout has no effect. @param silentClient the one exception */
+export function decode(state: ServiceView, silentClient?: number): Service<Watches> {
   const sessions = new Map<SessionId, Session>()
   const connections = new Map<number, Connection>()
   const data = new Map<string, Map<number, 'standard'>>()
@@ -55,7 +52,7 @@ export function decode(state: ServiceView, hushed?: number): Service<Watches> {
       passwd: passwdOf(id),
       timeOut,
       created: timeOut,
-      heard: hushed === undefined || hushed === at ? now : later,
+      heard: silentClient === undefined || silentClient === at ? now : later,
       connection: open === -1 ? null : connectionOf(at, open),
       givenUp: client.session === 'given up',
       seen: BigInt(client.seen),

@@ -1,4 +1,4 @@
-/** Converts the spec's state to a plain one. */
+/** Abstracts the spec's `Service` to the checker's compact state (`plain-state.ts`), with ranks in place of zxids and xids. */
 import type { Service, Waiting } from '../../../../spec/service/service-state.js'
 import { containerOwner } from '../../../../spec/tree/owners.js'
 import type { Tree } from '../../../../spec/tree/tree-types.js'

@@ -1,4 +1,4 @@
-/** Describes the service's steps and states for counterexamples. */
+/** Formats the steps and states of the checker's model `service` (one abstract ZooKeeper), for counterexamples. */
 import type { ServiceOutput } from '../../../../spec/service/service-events.js'
 import { ErrorCode, EventType, type WatcherEvent } from '../../../../spec/vocabulary/index.js'
 import type { Operation } from '../../../../spec/variants/step-invariants.js'

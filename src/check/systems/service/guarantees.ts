@@ -1,6 +1,6 @@
 /**
- * Checks each step of the service: the spec's invariants, those of the tree, and the rules about single steps.
- * `client-watches.ts` checks what depends on earlier steps.
+ * The safety properties that the checker's model `service` (one abstract ZooKeeper) asserts after each step. `client-watches.ts`
+ * has those that depend on earlier steps.
  */
 import { isClosing } from '../../../../spec/service/serve-sessions.js'
 import { invariants, stepInvariants } from '../../../../spec/service/service-invariants.js'

@@ -1,4 +1,4 @@
-/** Compares the changes of the tree in a step with its notifications, for every kind of watch. */
+/** The watch oracle of the checker's model `service`: a step's notifications must match its changes of the tree, for every kind of watch. */
 import { mayHearMissed } from '../../../../spec/service/serve-requests.js'
 import type { Service } from '../../../../spec/service/service-state.js'
 import type { Submodels } from '../../../../spec/service/submodels.js'

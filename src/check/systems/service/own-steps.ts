@@ -1,4 +1,4 @@
-/** A variant's own invariants as conditions on the steps of the service. */
+/** Adapts the invariants that a user declares in a variant of the spec, so that `checked-service.ts` can check them on each step. */
 import type { Service } from '../../../../spec/service/service-state.js'
 import type { Operation, Step } from '../../../../spec/variants/step-invariants.js'
 import type { Variant } from '../../../../spec/variants/variant.js'

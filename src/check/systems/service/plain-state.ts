@@ -1,6 +1,6 @@
 /**
- * The service's state as small plain data: without what no later step reads, and with only the order of values that are only
- * compared (zxids, xids).
+ * The compact state that the checker stores for the model `service` (one abstract ZooKeeper). To merge equivalent states, it
+ * drops dead variables, and keeps only the ranks of zxids and xids.
  */
 import { emptyTree } from '../../../../spec/tree/tree-model.js'
 import type { Settings } from '../../../../spec/tree/tree-types.js'

@@ -1,4 +1,7 @@
-/** How much of the runs with queues a variant needs. They have many states, and only `service` and `session` see the queues. */
+/**
+ * Reduces the sessions and requests that `queue-runs.ts` interleaves for a variant (a user's change of the spec). Those runs have
+ * many states, and only the machines `service` and `session` see the request queues.
+ */
 import type { Variant } from '../../../../spec/variants/variant.js'
 import { clientRequests } from './client-requests.js'
 import type { ServiceView } from './plain-state.js'

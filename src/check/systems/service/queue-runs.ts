@@ -1,6 +1,6 @@
 /**
- * The part of the model `service` in which a few kinds of requests wait in queues. Time passes only for silent clients, whose
- * sessions then expire.
+ * The concurrent part of the checker's model `service`: all interleavings of a few queued requests, lost connections and
+ * expiries. Time passes only for silent clients, whose sessions then expire.
  */
 import type { Service } from '../../../../spec/service/service-state.js'
 import type { Watches } from '../../../../spec/watcher/watcher-model.js'

@@ -1,4 +1,4 @@
-/** The actions of the service's model: each is one or two events of the spec's service. */
+/** The actions that the checker interleaves in `queue-runs.ts`, such as connect, serve and expire. Each maps to one or two spec events. */
 import type { ServiceEvent } from '../../../../spec/service/service-events.js'
 import type { Service } from '../../../../spec/service/service-state.js'
 import { Xid } from '../../../../spec/vocabulary/index.js'

@@ -1,6 +1,6 @@
 /**
- * Compares a step of a variant's machine `service` with the spec's from the same state. Each part that differs has its own rules,
- * so that a replaced rule excuses no other part.
+ * Differential check of a user's variant of the machine `service`: compares a step with the spec's from the same state. Each
+ * difference is attributed to its own rules, so that a rule that the variant replaces on purpose excuses no other difference.
  */
 import { type Service, put } from '../../../../spec/service/service-state.js'
 import type { Evaluate } from '../../../../spec/tree/tree-types.js'

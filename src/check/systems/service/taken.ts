@@ -1,4 +1,4 @@
-/** A step of the service, and the parts of it that clients see. */
+/** A step (before, event, after) of the checker's model `service`, with accessors for its request, reply and notifications. */
 import { next } from '../../../../spec/service/serve-requests.js'
 import type { Asked, ServiceEvent } from '../../../../spec/service/service-events.js'
 import type { Service } from '../../../../spec/service/service-state.js'

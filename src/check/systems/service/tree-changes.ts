@@ -1,4 +1,4 @@
-/** Finds what a step changed by comparing two trees. A variant's own list of changes may be wrong. */
+/** Diffs two znode trees for the checker's oracles, which can't trust the list of changes that the machine under test reports. */
 import { parentOf } from '../../../../spec/tree/paths.js'
 import { countName, quotaFor } from '../../../../spec/tree/quota.js'
 import type { Change, Tree, Znode, ZnodeChange } from '../../../../spec/tree/tree-types.js'

@@ -1,4 +1,4 @@
-/** The steps and states of the model `lease`, for counterexamples. */
+/** Formats the steps and states of the checker's model `lease` (session expiry in an ensemble), for counterexamples. */
 import { isAlive } from '../../../../spec/session/lease/leader-session.js'
 import type { LeaseStepper } from '../../../../spec/session/lease/lease-step.js'
 import {

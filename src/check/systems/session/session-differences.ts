@@ -1,4 +1,4 @@
-/** Compares a step of a variant's session with the spec's, by all that clients and other subsystems notice. */
+/** Differential check of a user's variant of the machine `session`: compares a step's observable state and effects with the spec's. */
 import {
   type SessionContext,
   type SessionEvents,

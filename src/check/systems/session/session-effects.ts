@@ -1,4 +1,4 @@
-/** The effects that the actions of a session have on other subsystems, and their invariants. */
+/** A session's state in the checker's model `session`, and invariants on its side effects, such as the deletion of ephemeral znodes. */
 import { type Invariant, statement } from '../../../../spec/notation/invariant.js'
 import { specStateOf } from './session-differences.js'
 

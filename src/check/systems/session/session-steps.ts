@@ -1,4 +1,4 @@
-/** The steps of sessions: as the machine's events, and in words. */
+/** The actions of the checker's model `session`: their types, their translation to the machine's events, and their descriptions. */
 import type { SessionEvents } from '../../../../spec/session/session-machine.js'
 import { passwordOf } from '../../../../spec/session/password.js'
 

@@ -1,4 +1,4 @@
-/** The requests and znodes of the model `tree` in words. */
+/** Formats requests and znodes for the counterexamples of the checker's models `tree` and `service`. */
 import type { Operation } from '../../../../spec/variants/step-invariants.js'
 import {
   AddWatchMode,

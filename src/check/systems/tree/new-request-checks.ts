@@ -1,4 +1,4 @@
-/** The spec has no answer to a new request. So its permissions and events are checked against what it did to the tree. */
+/** The oracle for a request type that a user adds to the spec: checks permissions, versions and watch events against the tree's diff. */
 import type { Evaluate, Evaluation } from '../../../../spec/tree/tree-types.js'
 import type { Variant } from '../../../../spec/variants/variant.js'
 import type { Request } from '../../../../spec/vocabulary/index.js'

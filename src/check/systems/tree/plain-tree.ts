@@ -1,4 +1,4 @@
-/** The tree of the model `tree` as plain data, without zxids and times. */
+/** Converts between the spec's znode tree and the compact state of the checker's model `tree`, which omits zxids and times. */
 import { containerOwner } from '../../../../spec/tree/owners.js'
 import { childrenOf } from '../../../../spec/tree/stat.js'
 import { emptyTree } from '../../../../spec/tree/tree-model.js'

@@ -1,4 +1,4 @@
-/** Compares a variant's evaluation of a request with the spec's, and finds the rules that a difference changes. */
+/** Differential check of a user's variant of the znode tree: compares a request's result with the spec's, and names the changed rules. */
 import { type Checked, checkOrder, type Must } from '../../../../spec/tree/check-order.js'
 import { partOf } from '../../../../spec/tree/multi.js'
 import type { Evaluate, Evaluation, Tree } from '../../../../spec/tree/tree-types.js'

@@ -1,4 +1,4 @@
-/** The requests that the client of the model `tree` sends. */
+/** The input alphabet of the checker's model `tree`: the valid and invalid requests that its client can send. */
 import { sampleRequests } from '../../../../spec/variants/new-requests.js'
 import type { Variant } from '../../../../spec/variants/variant.js'
 import { type Acl, CreateMode, type MultiOp, Perms, type Request } from '../../../../spec/vocabulary/index.js'

@@ -1,4 +1,4 @@
-/** Lets the service serve a variant's new requests as it serves the spec's reads and writes. */
+/** Plugs the request types that a user adds to the spec into the abstract ZooKeeper service, for `varied-service.ts`. */
 import { named } from '../../../../spec/notation/named.js'
 import { waitsToOwn } from '../../../../spec/service/local-sessions.js'
 import { isWrite, next } from '../../../../spec/service/serve-requests.js'
@@ -24,7 +24,7 @@ export function submodelsWithRequests<W>(
   }
 }
 
-/** The machine takes every other request for a read. */
+/** Extends the guard `isWrite` to the new requests. The machine would otherwise treat them as reads. */
 export function withNewWrites(machine: ServiceMachine, requests: NewRequests | undefined): ServiceMachine {
   if (requests === undefined) return machine
   const { when } = named<Service, ServiceEvent>()

@@ -1,4 +1,4 @@
-/** Evaluates requests by a variant's machine `tree`: its guards decide, and the request takes effect as its actions leave it. */
+/** Implements the tree's `evaluate` with a user's variant of the machine `tree`: its guards decide, and its actions may rewrite the request. */
 import { findRefusal } from '../../../../spec/tree/check-order.js'
 import type { Case } from '../../../../spec/tree/checks.js'
 import { multiBy } from '../../../../spec/tree/multi.js'

@@ -1,4 +1,4 @@
-/** The service's watches, with each step of their machines compared and checked against their invariants. */
+/** Plugs a user's variant of the watch machines into `varied-service.ts`. Each step reports violations and differences from the spec. */
 import type { Variant } from '../../../../spec/variants/variant.js'
 import type { EffectOf } from '../../../../spec/watcher/watch-events.js'
 import { effectFor } from '../../../../spec/watcher/watcher-model.js'

@@ -1,4 +1,4 @@
-/** A variant's machines of sessions and access control, for the spec's composition. Each reports its differences from the spec's. */
+/** Wraps a user's variant of the session, ACL and permission machines, so that each step reports its differences from the spec. */
 import {
   type AccessControl,
   accessControl,

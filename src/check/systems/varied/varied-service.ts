@@ -1,4 +1,4 @@
-/** The service over a variant's machines of the tree, of access control, of watches and of sessions, for any settings. */
+/** Composes the abstract ZooKeeper service from a user's variant of its subsystems, for the model checker and `conform --variant`. */
 import { accessControl } from '../../../../spec/tree/access-control.js'
 import { permissionMachine } from '../../../../spec/acl/permission-machine.js'
 import { abstractService } from '../../../../spec/service/abstract-service.js'

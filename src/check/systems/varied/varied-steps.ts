@@ -1,4 +1,4 @@
-/** A variant's machine as a part of the service. */
+/** Compiles a user's variant of a spec machine to a step function, with optional hooks for coverage and for comparison with the spec. */
 import type { AnyStateMachine, ContextFrom, EventFrom } from 'xstate'
 import type { MachineState, Stepper } from '../../../../spec/notation/stepper.js'
 import type { Variant } from '../../../../spec/variants/variant.js'

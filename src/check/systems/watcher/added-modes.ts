@@ -1,4 +1,7 @@
-/** The watches that a client has in a mode that a variant adds. They follow from the requests that lead there, not from its name. */
+/**
+ * An abstraction function for the checker: maps a watch mode that a user adds to the spec's modes (standard, persistent,
+ * recursive), so that the invariants apply. It infers a mode's meaning from the requests that lead to it.
+ */
 import { AddWatchMode } from '../../../../spec/vocabulary/index.js'
 import {
   type Mode,

@@ -1,4 +1,4 @@
-/** Clients without a connection: the watches they set again, and the changes they missed. */
+/** Disconnected clients in the checker's model `watcher`: the changes that they miss, and the `setWatches` that they send on return. */
 import type { Change } from '../../../../spec/tree/tree-types.js'
 import { waitsFor } from '../../../../spec/watcher/watcher-invariants.js'
 import type { Modes } from '../../../../spec/watcher/watch-tables.js'

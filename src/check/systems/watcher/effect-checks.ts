@@ -1,4 +1,4 @@
-/** The invariants of the watch machines for one connection and path, which every model with these machines checks. */
+/** Checks the invariants of one step of the watch machines, for one connection and path, in the checker's models `watcher` and `service`. */
 import type { Change } from '../../../../spec/tree/tree-types.js'
 import { KeeperState } from '../../../../spec/vocabulary/index.js'
 import { type Effect, type EffectOf, eventTypes } from '../../../../spec/watcher/watch-events.js'

@@ -1,4 +1,4 @@
-/** A connection's watches on one path, as plain data. */
+/** The state that the checker's model `watcher` stores for one connection's watches on one path. */
 import type { Change } from '../../../../spec/tree/tree-types.js'
 import type { Modes } from '../../../../spec/watcher/watch-tables.js'
 

@@ -1,4 +1,4 @@
-/** Validates a change by the watches that clients have set and the notifications that they get. */
+/** The checker's oracle for a znode's change: validates the notifications (`told`) against the watches before and after it. */
 import type { Change } from '../../../../spec/tree/tree-types.js'
 import { statement } from '../../../../spec/notation/invariant.js'
 import {

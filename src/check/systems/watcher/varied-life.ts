@@ -1,4 +1,4 @@
-/** The machine `watchLife` of a variant, or the spec's. */
+/** Instruments the machine `watchLife` (one watch's lifecycle), or a user's variant of it, so that memoized steps still count for coverage. */
 import { type Variant, varied } from '../../../../spec/variants/variant.js'
 import { watchLifeMachine } from '../../../../spec/watcher/watch-life-machine.js'
 import { type Life, standardLife } from '../../../../spec/watcher/watch-lives.js'

@@ -1,4 +1,4 @@
-/** Compares the effect of an event on a variant's watches with the spec's, table by table. */
+/** Differential check of a user's variant of the watch machines: compares a step's watch tables and notifications with the spec's. */
 import type { AnyStateMachine } from 'xstate'
 import { AddWatchMode, EventType, WatcherType } from '../../../../spec/vocabulary/index.js'
 import type { Effect, WatcherEvents } from '../../../../spec/watcher/watch-events.js'

@@ -1,4 +1,4 @@
-/** The effects of the watch machines, the spec's or a variant's. Each is computed once, and compared with the spec's tables. */
+/** The checker's memoized step function for watches: (watch modes, event) to new modes, notifications and differences from the spec. */
 import { isSameValue } from '../../../core/machine/same-value.js'
 import { type AnyStateMachine, initialTransition, pathToStateValue, type StateValue } from 'xstate'
 import { type Effect, notifications, type WatcherEvents } from '../../../../spec/watcher/watch-events.js'

@@ -1,4 +1,4 @@
-/** The machine that a model runs for watches: that of today, or Apache 3.8's if a bound asks for it or a variant changes it. */
+/** Selects the watch-table machine for the checker: the current one, or Apache 3.8's with `--two-tables` or if a user has changed that one. */
 import type { AnyStateMachine } from 'xstate'
 import { type Variant, varied } from '../../../../spec/variants/variant.js'
 import type { EffectOf } from '../../../../spec/watcher/watch-events.js'

@@ -1,4 +1,4 @@
-/** The steps of watches: in the model, and in words. */
+/** The actions of the checker's model `watcher`, with their events and descriptions. A `deed` is a client's request on a path. */
 import type { Change } from '../../../../spec/tree/tree-types.js'
 import { AddWatchMode, ErrorCode, EventType, WatcherType } from '../../../../spec/vocabulary/index.js'
 import * as model from '../../../../spec/watcher/watcher-model.js'

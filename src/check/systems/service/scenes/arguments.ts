@@ -1,4 +1,4 @@
-/** Varies the arguments of a request by their kinds. The sample's value shows the kind; for a number, its name can too. */
+/** Generates test inputs for the checker's model `service`: replaces one or two arguments of a sample request by values of the same kind. */
 import { CreateMode, Perms, type Request } from '../../../../../spec/vocabulary/index.js'
 import { isFields } from '../../../values/canonical.js'
 import { sessionOf } from '../plain-state.js'

@@ -1,4 +1,4 @@
-/** The requests that clients send in a scene. `spec/variants/README.md` lists them for the authors of variants. */
+/** The test requests that clients send in the checker's model `service`, from each fixture of `scenes.ts`. See `spec/variants/README.md`. */
 import { digestOf } from '../../../../../spec/acl/identities.js'
 import type { Asked } from '../../../../../spec/service/service-events.js'
 import { type NewRequests, sampleRequests, type Samples } from '../../../../../spec/variants/new-requests.js'

@@ -1,4 +1,7 @@
-/** Finds the moves that reach a variant's change, and chooses among them. */
+/**
+ * Coverage-guided input selection for `repertoire.ts`. Tries each move (a request or fault) in a scene (a test fixture), and
+ * picks a few that exercise a user's change of the spec. The checker combines those into longer runs.
+ */
 import { isNewRequest } from '../../../../../spec/variants/new-requests.js'
 import type { Variant } from '../../../../../spec/variants/variant.js'
 import { Coverage } from '../../../coverage/coverage.js'

@@ -1,4 +1,4 @@
-/** The steps and states of scenes, in words for counterexamples and as data for traces. */
+/** Formats the runs of `scene-runs.ts` for counterexamples and traces. A scene is a test fixture, and a move is a request or fault. */
 import type { Service } from '../../../../../spec/service/service-state.js'
 import { containerOwner, sessionOf as ownerOf } from '../../../../../spec/tree/owners.js'
 import { openAcl } from '../../../../../spec/vocabulary/index.js'

@@ -1,4 +1,4 @@
-/** What can happen in a scene. A move is a few events of the service: a request arrives and is served at once. */
+/** The "moves" of the checker's model `service`: requests and faults, each expanded to a few events of the spec that run atomically. */
 import type { Asked, ServiceEvent } from '../../../../../spec/service/service-events.js'
 import type { Service } from '../../../../../spec/service/service-state.js'
 import { reapable } from '../../../../../spec/tree/tree-model.js'

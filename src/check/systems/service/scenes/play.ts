@@ -1,4 +1,4 @@
-/** Plays the moves of a scene on the service, and checks each step. */
+/** Runs a move (a request or fault), or the setup of a scene (a test fixture), on the abstract ZooKeeper, and checks each step. */
 import { service as spec } from '../../../../../spec/service/standard-service.js'
 import type { Service } from '../../../../../spec/service/service-state.js'
 import { isSameValue } from '../../../../core/machine/same-value.js'

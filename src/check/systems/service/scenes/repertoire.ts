@@ -1,4 +1,7 @@
-/** The scenes of a variant with their moves, and the moves that a search combines. */
+/**
+ * The test plan of `scene-runs.ts` for a variant (a user's change of the spec): which moves (requests and faults) follow which,
+ * in each scene (test fixture). All sequences would be too many, so longer ones use the moves that `choice.ts` selects.
+ */
 import { sampleRequests } from '../../../../../spec/variants/new-requests.js'
 import type { Request } from '../../../../../spec/vocabulary/index.js'
 import type { Variant } from '../../../../../spec/variants/variant.js'

@@ -1,6 +1,6 @@
 /**
- * The part of the model `service` in which clients send the catalogue. A state is a scene and the moves since its setup, so the
- * service keeps everything that a variant stores in it, and its real zxids and times.
+ * The sequential part of the checker's model `service`: short sequences of moves (requests and faults) from each scene (test
+ * fixture). A state is stored as its scene and moves, and rebuilt by replay, so no variable, zxid or time is abstracted away.
  */
 import type { Told } from '../../../model/model.js'
 import type { Broken } from '../../statements.js'

@@ -1,4 +1,4 @@
-/** The situations in which clients send the catalogue. The variant's own machines build each, so all are reachable. */
+/** The test fixtures ("scenes") of the checker's model `service`. Requests to the machines under test set up each, so all are reachable. */
 import { digestOf } from '../../../../../spec/acl/identities.js'
 import { apacheSettings, defaultSettings } from '../../../../../spec/tree/default-settings.js'
 import type { Settings } from '../../../../../spec/tree/tree-types.js'
