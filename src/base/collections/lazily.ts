@@ -1,4 +1,4 @@
-/** Works on long sequences without holding them. */
+/** Generators that map and batch long sequences lazily, so that the server can stream large answers to admin commands. */
 
 export function* mapLazily<From, To>(items: Iterable<From>, change: (item: From) => To): Generator<To> {
   for (const item of items) yield change(item)

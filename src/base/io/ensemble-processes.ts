@@ -1,4 +1,4 @@
-/** The members of an ensemble as processes on this machine: their ports, `server.N` lines and folders. */
+/** Sets up a local ensemble of server processes, for `zoospec ensemble` and the conformance suites: ports, `server.N` lines, folders. */
 import { join } from 'node:path'
 import { freePorts } from './free-ports.js'
 import { ServerProcess, type ServerProcessOptions } from './server-process.js'

@@ -1,4 +1,4 @@
-/** Four-letter words, asked of a server; on this machine unless a host is given. */
+/** A client for ZooKeeper's four-letter admin commands, such as `srvr`. The host defaults to this machine. */
 import { connect } from 'node:net'
 
 /** The answer; empty if the server can't be reached. */

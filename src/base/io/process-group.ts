@@ -1,4 +1,4 @@
-/** A user's shell command as a group of processes, which ends with this process at the latest. */
+/** Runs a shell command in its own process group, so that signals reach its children too. The group is killed when this process exits. */
 import { type ChildProcessByStdio, spawn } from 'node:child_process'
 import type { Readable, Writable } from 'node:stream'
 

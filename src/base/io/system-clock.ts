@@ -1,4 +1,7 @@
-/** This machine's clock and timers. */
+/**
+ * The production `Clock` of the server: wall-clock time (`now`), monotonic time (`steady`) and timers. It also detects stalls of
+ * the event loop, such as GC pauses, by how late a heartbeat timer fires. `stoodStill` returns their total length.
+ */
 import type { Cancel, Clock } from '../platform/clock.js'
 import * as real from './real-time.js'
 
@@ -8,18 +11,18 @@ const maxDelay = 20 * 24 * 3_600_000
 export class SystemClock implements Clock {
   private readonly origin = real.timeOfDay() - real.elapsed()
 
-  /** Tests replace the machine's time. @param given milliseconds since 1970, also for sessions */
+  /** @param fakeNow a test's replacement for both `now` and `steady`, in milliseconds since 1970 */
   constructor(
-    private readonly given?: () => number,
+    private readonly fakeNow?: () => number,
     private readonly intervals: real.Timers = real,
   ) {}
 
   now(): number {
-    return this.given === undefined ? real.timeOfDay() : this.given()
+    return this.fakeNow === undefined ? real.timeOfDay() : this.fakeNow()
   }
 
   steady(): number {
-    return this.given === undefined ? Math.floor(this.origin + real.elapsed()) : this.given()
+    return this.fakeNow === undefined ? Math.floor(this.origin + real.elapsed()) : this.fakeNow()
   }
 
   elapsed(): number {
@@ -47,8 +50,8 @@ export class SystemClock implements Clock {
   }
 }
 
-/** Milliseconds between two beats, and that one may be late before it counts. */
-const beat = 250
+/** A heartbeat that is late by more than one such interval counts as a stall. */
+const heartbeatMs = 250
 
 interface Stalls {
   /** The time of the measurement, and the CPU time of the process until then. */
@@ -60,21 +63,23 @@ interface Stalls {
 }
 
 /** Shared by the process, and started on first use. */
-let lastBeat: Stalls | undefined
+let lastHeartbeat: Stalls | undefined
 
-function startBeats(): Stalls {
+function startHeartbeat(): Stalls {
   real
     .setInterval(() => {
-      lastBeat = { ...measureStalls(), at: real.elapsed(), cpu: cpuTime() }
-    }, beat)
+      lastHeartbeat = { ...measureStalls(), at: real.elapsed(), cpu: cpuTime() }
+    }, heartbeatMs)
     .unref()
   return { at: real.elapsed(), cpu: cpuTime(), total: 0, worked: 0 }
 }
 
 function measureStalls(): Pick<Stalls, 'total' | 'worked'> {
-  const { at, cpu, total, worked } = (lastBeat ??= startBeats())
-  const late = real.elapsed() - at - beat
-  return late > beat ? { total: total + late, worked: worked + Math.min(late, cpuTime() - cpu) } : lastBeat
+  const { at, cpu, total, worked } = (lastHeartbeat ??= startHeartbeat())
+  const late = real.elapsed() - at - heartbeatMs
+  return late > heartbeatMs
+    ? { total: total + late, worked: worked + Math.min(late, cpuTime() - cpu) }
+    : lastHeartbeat
 }
 
 function cpuTime(): number {
@@ -86,16 +91,16 @@ function cpuTime(): number {
 function everyLong({ setTimeout, clearTimeout }: real.Timers, interval: number, action: () => void): Cancel {
   let left = interval
   let timer: real.Timer
-  const stretch = () => {
+  const scheduleNext = () => {
     const delay = Math.min(left, maxDelay)
     left -= delay
     timer = setTimeout(() => {
       const isOver = left === 0
       if (isOver) left = interval
-      stretch()
+      scheduleNext()
       if (isOver) action()
     }, delay)
   }
-  stretch()
+  scheduleNext()
   return () => clearTimeout(timer)
 }

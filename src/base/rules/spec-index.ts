@@ -1,4 +1,4 @@
-/** The written spec and the names of its rules as one object, for `zoospec explain` and the pages in a browser. */
+/** The types of the spec's index: its rules, and the places that cite them. `zoospec explain` and the site read it. */
 import type { RuleParts } from './rule-clauses.js'
 
 /** Forms of a rule besides its text. */

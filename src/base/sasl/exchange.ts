@@ -1,4 +1,4 @@
-/** One side of a SASL exchange: tokens in, tokens out. Whoever has the connection carries them. */
+/** The interface of one side of a SASL handshake: it turns the peer's token into the next one to send. The caller does the I/O. */
 
 /** What one side answers to a token. */
 export interface SaslStep {

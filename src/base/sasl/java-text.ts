@@ -1,4 +1,4 @@
-/** How Java reads the texts of a JAAS file: with references to system properties, such as `${user.home}`. */
+/** Expands references to Java's system properties, such as `${user.home}`, in the values of a JAAS file. */
 
 /** The value of a system property of Java's; undefined if it isn't set. */
 export type PropertyOf = (name: string) => string | undefined

@@ -1,4 +1,4 @@
-/** AUTHENTICATION-32: the id of a user whom Kerberos knows as `USER/HOST@REALM`, after the rules of `security.auth_to_local`. */
+/** AUTHENTICATION-32: maps a Kerberos principal, `USER/HOST@REALM`, to a user's id by the rules of `security.auth_to_local`. */
 import { SaslError } from './exchange.js'
 
 interface NameOptions {

@@ -1,4 +1,4 @@
-/** Formats what the parts of a run came to. */
+/** Formats the output of `zoospec merge`: the findings, coverage and verdict of a run that was sharded over several machines. */
 import { amount, duration } from '../text/format-numbers.js'
 import type { Look } from '../text/colors.js'
 import { formatShard } from './shard.js'

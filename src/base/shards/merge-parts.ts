@@ -1,4 +1,4 @@
-/** Makes one verdict of the parts of a run. What didn't run is never counted as nothing found. */
+/** Merges the reports of a sharded run into one verdict, for `zoospec merge`. A missing or unfinished shard (part) never counts as a pass. */
 import { type PartFinding, type PartReport, type SharedRun } from './part-report.js'
 import { addWalked } from './walked-steps.js'
 

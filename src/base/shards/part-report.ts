@@ -1,8 +1,8 @@
-/** The report of one part of a run. `merge-parts.ts` adds the parts up. */
+/** The JSON report that each shard (part) of a distributed run writes, and that `zoospec merge` reads. */
 import type { Shard } from './shard.js'
 import type { WalkedSteps } from './walked-steps.js'
 
-/** What all parts of a run share. A part with other values is of another run. */
+/** Identifies a run: all of its parts have the same values. */
 export interface SharedRun {
   readonly verb: string
   /** The flags that decide what is done. */
@@ -11,23 +11,21 @@ export interface SharedRun {
   readonly files: Readonly<Record<string, string>>
 }
 
-/** Something that is wrong. */
 export interface PartFinding {
-  /** Findings with the same key are one. */
+  /** The key for deduplication. */
   readonly key: string
   readonly text: string
-  /** The command that shows it again; `{dir}` is the folder of the report. */
+  /** The command that reproduces it; `{dir}` is the folder of the report. */
   readonly again?: string
 }
 
-/** What a part knows of its work. */
 export interface PartResults {
   /** Slices of work that ran. */
   readonly ran: number
   readonly findings: readonly PartFinding[]
-  /** What was covered, each by a name that is the same in every part. */
+  /** The covered steps, by names that are the same in every part. */
   readonly reached: readonly string[]
-  /** What could have been covered, if that is known. */
+  /** All steps that could be covered, if they are known. */
   readonly reachable?: readonly string[]
   /** Schedules for the next run to vary. */
   readonly schedules?: readonly unknown[]
@@ -39,7 +37,7 @@ export interface PartReport extends PartResults {
   readonly format: typeof partFormat
   readonly run: SharedRun
   readonly part: Shard
-  /** `begun` is what a part leaves behind that was killed. */
+  /** A killed part leaves `begun`. */
   readonly state: 'begun' | 'done' | 'stopped'
   /** What a unit of work is called, such as `seeds`, and how many this part has. */
   readonly pieces: string

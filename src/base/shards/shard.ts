@@ -1,4 +1,4 @@
-/** A part of a run that several machines share: every Nth unit of work. The units are the same for every N. */
+/** Round-robin sharding of a run over machines: shard I/N takes every Nth unit of work. Parses `I/N`, or reads it from CI variables. */
 
 export interface Shard {
   /** From 1 to `of`. */

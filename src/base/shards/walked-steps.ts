@@ -1,16 +1,16 @@
-/** The steps that random walks took, by name. Later walks prefer the rare ones. */
+/** Coverage counts of the model checker's random walks, merged across threads and shards. Later walks are steered to the rare steps. */
 
 export interface WalkedStep {
   readonly taken: number
-  /** How to repeat a rare step: for each step of its walk, the place among the possible ones, such as `2 0 14`. */
+  /** A path to a rare step: the index of the chosen successor in each state, such as `2 0 14`. */
   readonly way?: string
 }
 
 export type WalkedSteps = Readonly<Record<string, WalkedStep>>
 
-/** A step that was taken more often than this needs no way. */
+/** A step that was taken more often than this isn't rare, and its path is dropped. */
 export const maxRare = 3
-/** Ways that are kept. */
+/** The maximum number of stored paths. */
 const maxWays = 300
 
 /** Adds up what several threads, parts or runs took. The order doesn't matter. */

@@ -1,4 +1,4 @@
-/** Formats values and their changes. */
+/** Formats a value's change as `before -> after`, or as a diff for long lists, for counterexamples and scenarios. */
 
 /** The text for a missing value, in all output. */
 export const nothing = 'nothing'

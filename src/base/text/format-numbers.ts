@@ -1,4 +1,4 @@
-/** Formats numbers for people. */
+/** Formats counts, sizes, durations and probabilities for terminal output. */
 
 /** Thousands with commas: `1,234,567`. Written by hand, because the localized formatter takes 70 ms to load. */
 export const amount = (value: number): string => String(value).replace(/\B(?<!\.\d*)(?=(\d{3})+(?!\d))/g, ',')

@@ -1,4 +1,4 @@
-/** The hosts that a certificate is for. */
+/** TLS hostname verification: reads an X.509 certificate's subject alternative names and common name, and matches a host against them. */
 import type { CertificateFields } from './certificate-fields.js'
 import { contentOf, type Der, derValues, oidOf, twoValues } from './der.js'
 

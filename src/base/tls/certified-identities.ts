@@ -1,4 +1,4 @@
-/** What an accepted certificate proves. */
+/** Maps a verified TLS client certificate to its ZooKeeper ACL identities. */
 import type { Id } from '../../../spec/vocabulary/index.js'
 import { subjectName } from './subject-name.js'
 

@@ -1,4 +1,4 @@
-/** Whether an authority may sign certificates with certain names (RFC 5280, 4.2.1.10). */
+/** Checks a CA's X.509 name constraints (RFC 5280, 4.2.1.10), for the server's validation of certificate chains. */
 import type { CertificateFields } from './certificate-fields.js'
 import {
   addressBytes,

@@ -1,4 +1,4 @@
-/** Whether a chain of certificates has the policy that one of them demands (RFC 5280, 6.1). */
+/** Checks X.509 certificate policies (RFC 5280, 6.1): a chain must have a policy if one of its certificates requires that. */
 import type { CertificateFields } from './certificate-fields.js'
 import { contentOf, derValues, oidOf } from './der.js'
 

@@ -1,4 +1,4 @@
-/** Reads the lists by which authorities revoke certificates. */
+/** Parses an X.509 certificate revocation list (CRL) from DER, for the server's TLS. */
 import { extensionsOf, serialText } from './certificate-fields.js'
 import { contentOf, type Der, derValues, someValues, twoValues } from './der.js'
 import { type SignatureMethod, signatureMethod } from './signature-method.js'

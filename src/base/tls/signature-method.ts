@@ -1,4 +1,4 @@
-/** How certificates and revocation lists are signed. */
+/** Parses the signature algorithm of an X.509 certificate or revocation list. */
 import { contentOf, type Der, derValues, oidOf, someValues } from './der.js'
 
 export interface SignatureMethod {

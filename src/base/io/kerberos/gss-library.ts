@@ -1,4 +1,4 @@
-/** The functions of the system's Kerberos library (RFC 2744). Loaded only where Kerberos is configured. */
+/** FFI bindings to the system's GSS-API library (RFC 2744), for SASL with Kerberos. Loaded only if Kerberos is configured. */
 import { existsSync } from 'node:fs'
 import { SaslError } from '../../sasl/exchange.js'
 

@@ -1,4 +1,4 @@
-/** Security contexts of Kerberos for SASL. They are given back to the library when nobody refers to them. */
+/** Kerberos security contexts (GSS-API) for SASL clients and servers. Their native handles are released on garbage collection. */
 import { SaslError } from '../../sasl/exchange.js'
 import type { GssContext } from '../../sasl/gssapi.js'
 import { type GssLibrary, type Pointer, UnknownServer } from './gss-library.js'
