@@ -1,4 +1,4 @@
-/** The packets and events that a variant can add between `answers`, its server's role and other servers. The spec uses none. */
+/** Extension points of `answers-machine.ts`: packets and events that a variant (a user's change of the spec) can add. The spec uses none. */
 import type { Arrival, Ensemble, Packet, Send } from '../broadcast/broadcast-types.js'
 import type { Sid, Zxid } from '../broadcast/zxid.js'
 import type { AnswersContext, AnswersEvent } from './answers-machine.js'

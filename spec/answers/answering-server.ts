@@ -1,6 +1,6 @@
 /**
- * A member of an ensemble with its clients, as one step: the machines of `ensemble` handle an event, and `answers` learns what it
- * means for the clients. Both belong to one step, because nobody can observe anything in between.
+ * The step function of one server in `answers-network.ts`: the replication machines of `spec/ensemble` handle an event, and
+ * `answers-machine.ts` then updates the clients' pending requests. The step is atomic, because nothing can observe its middle.
  */
 import type { Sid, Zxid } from '../broadcast/zxid.js'
 import { isServing } from '../ensemble/ensemble-invariants.js'

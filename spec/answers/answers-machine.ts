@@ -1,6 +1,6 @@
 /**
- * What a member of an ensemble does with the requests of its own clients: which of them waits, for what, and when it is answered.
- * The machines of `broadcast` propose, forward and commit writes; this one learns from them what its server has applied.
+ * The state machine of a server's request pipeline: when it replies to its own clients' writes, reads and syncs. The machines of
+ * `spec/broadcast` replicate the writes. `answering-server.ts` tells this one which of them the server has applied.
  */
 import { setup } from 'xstate'
 import type { Send } from '../broadcast/broadcast-types.js'

@@ -1,4 +1,4 @@
-/** The ensemble of ensemble-network.ts with clients, who get answers to their writes, reads and syncs. */
+/** Extends `ensemble-network.ts` with clients and the replies to their writes, reads and syncs, for `zoospec check --model answers`. */
 import { ensembleNetwork, type EnsembleSetup, type Seen } from '../ensemble/ensemble-network.js'
 import type { Server } from '../ensemble/ensemble-server.js'
 import { type PossibleSteps, type View, viewOf, type World } from '../ensemble/ensemble-world.js'
@@ -40,7 +40,7 @@ interface AtRest {
   readonly world: World
 }
 
-/** @param start brings the ensemble to rest */
+/** @param start computes the initial state, in which all servers are synchronized */
 export function answersNetwork(
   machines: AnsweringMachines,
   { clients, recordsMissed = false, ...setup }: AnswersSetup,

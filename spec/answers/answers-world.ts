@@ -1,4 +1,4 @@
-/** The clients of an ensemble: what each has asked for, and whether its answers keep the service's promises. */
+/** The clients in `answers-network.ts`: generates their requests, and checks the replies against ZooKeeper's consistency guarantees. */
 import { epochOf, formatZxid, type Sid, type Zxid } from '../broadcast/zxid.js'
 import { ask, none, type View, type World, type WorldStep } from '../ensemble/ensemble-world.js'
 import type { Invariant } from '../notation/invariant.js'

@@ -1,6 +1,6 @@
 /**
- * How the five machines and the tree make one server: all that passes between them. Each table has the keys of the type through
- * which its parts are composed, so the compiler refuses a new event, output or call until it has a row here.
+ * The data of the architecture diagram: a server's subsystems (`parts`), and the events and calls between them (`passings`). Each
+ * table is keyed by an interface's type, so the compiler rejects a new event, output or call until it has a row here.
  */
 import type { AclEvent } from '../acl/acl-machine.js'
 import type { CausedEvent } from '../ensemble/composed-server.js'

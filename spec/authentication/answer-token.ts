@@ -1,7 +1,7 @@
-/** The effect of a client's SASL token on its connection: the reply, the new identities, and the end. Rules AUTHENTICATION-20 to 42. */
+/** AUTHENTICATION-20 to 42: the server's reply to a client's SASL token, the identities that it grants, and whether it disconnects. */
 import { ErrorCode, type Bytes, type Id } from '../vocabulary/index.js'
 
-/** What the mechanism makes of a token: its own token and, at the end, the user's name. Without one, the exchange has failed. */
+/** The SASL mechanism's result: its next token and, after the last round, the user's name. */
 export type Finding = { readonly token: Bytes | null; readonly identity?: string } | 'failed'
 
 export interface SaslSettings {

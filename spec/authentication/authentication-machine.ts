@@ -1,6 +1,6 @@
 /**
- * The authentication of one connection, after its handshake: an exchange of SASL tokens, proofs by `auth`, and other requests.
- * Events are what the client asks for, with what the server finds out about it.
+ * The state machine of a client connection's authentication on the server: SASL tokens, `auth` requests, and other requests. It
+ * has no cryptography: each event carries the result of verifying the credentials.
  */
 import { assign, setup } from 'xstate'
 

@@ -1,4 +1,4 @@
-/** What holds for a client in every reachable state. */
+/** The safety invariants of a client library, such as at-most-once and FIFO writes. `zoospec check --model client` verifies them. */
 import { type Invariant, statement } from '../notation/invariant.js'
 import type { ClientWorld } from './client-world.js'
 import { isWithin } from '../notation/is-within.js'

@@ -1,4 +1,4 @@
-/** A client's connection to its session, and its requests, with the states and the order of the prose. Effects on watches are names of actions. */
+/** The state machine of a ZooKeeper client library: connection, session and request queues. Effects on watches are only named actions. */
 import { setup } from 'xstate'
 import { named } from '../notation/named.js'
 
@@ -8,7 +8,7 @@ export interface ClientRequest {
   readonly isWrite: boolean
 }
 
-/** What the application is told of a request. `none`: it had no effect. `unknown`: it may have taken effect. */
+/** A request's result for the application. `none`: it had no effect. `unknown`: it may have taken effect. */
 export type Outcome = 'answered' | 'none' | 'unknown'
 
 export interface ClientContext {

@@ -1,6 +1,6 @@
 /**
- * One client and its service: connections that break, sessions that end, and servers that lag behind (SERVICE-25). Each step may take any
- * time, so every run includes pauses of client, server and network.
+ * The environment ("world") in which the model checker runs `client-machine.ts`: lost connections, expired sessions, and stale
+ * servers (SERVICE-25). It is asynchronous: each step may take any time, which covers pauses of client, server and network.
  */
 import {
   type ClientContext,
@@ -104,7 +104,7 @@ export function stepsOf(
   for (const { number } of context.waiting) steps.push({ kind: 'cancel', number })
   if (handles({ type: 'CLOSE' })) steps.push({ kind: 'close' })
   if (handles({ type: 'ATTEMPT' })) steps.push({ kind: 'attempt' })
-  // CLIENT-85: the timeout is taken to be longer than a write is under way. The session itself may still exist.
+  // CLIENT-85: the timeout is taken to be longer than a write is in flight. The session itself may still exist.
   const isWriting = late.length > 0 || underway(world).some(({ isWrite }) => isWrite)
   if (context.session !== 0 && !isWriting && handles({ type: 'TIMED_OUT' })) steps.push({ kind: 'time out' })
   if (handles({ type: 'REPORTED' })) steps.push({ kind: 'report' })

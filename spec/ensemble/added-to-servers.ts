@@ -1,4 +1,4 @@
-/** Variables and packets that a variant adds to those of the spec's machines. */
+/** Finds the fields that a variant (a user's change of the spec) adds to servers and packets, for printing and for symmetry reduction. */
 import { followerOf } from '../broadcast/follower-actions.js'
 import { leaderOf } from '../broadcast/leader-context.js'
 import { emptyDisk, restore } from '../broadcast/store.js'

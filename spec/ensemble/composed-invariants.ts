@@ -1,6 +1,6 @@
 /**
- * ENSEMBLE-47: invariants of servers with all of their machines: those of each part, and the agreement between the parts.
- * ELECTION-83 is missing: it compares with a voter's history at the time of its vote, which changes here.
+ * ENSEMBLE-47: the invariants of `composed-network.ts`: those of election and of broadcast, and that both agree on a server's
+ * role. ELECTION-83 is missing: it compares with a voter's history at the time of its vote, which changes here.
  */
 import {
   type PairInvariant,

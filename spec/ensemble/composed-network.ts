@@ -1,6 +1,6 @@
 /**
- * The ensemble with its elections message by message, as processes, channels and a world. Servers settle on leaders by
- * election, where ensemble-network.ts has one step. Everything else is from ensemble-network.ts.
+ * Leader election and broadcast composed into one message-passing system, for `zoospec check --model composed`. It extends
+ * `ensemble-network.ts`, in which an election is one atomic step, with the election's real messages.
  */
 import type { Packet } from '../broadcast/broadcast-types.js'
 import { firstLocal, queued, timeoutsOf } from '../election/process-state.js'

@@ -1,6 +1,6 @@
 /**
- * One server with all of its machines: the election's, its life's and its role's. Each event belongs to one machine. Its
- * effects on the others happen in the same step (ENSEMBLE-41 to ENSEMBLE-44).
+ * The step function of one server in `composed-network.ts`: the synchronous product of its election, lifecycle and role machines.
+ * Each event belongs to one machine. Its effects on the others happen in the same step (ENSEMBLE-41 to ENSEMBLE-44).
  */
 import type { Packet } from '../broadcast/broadcast-types.js'
 import { brokenByStep } from '../election/election-invariants.js'

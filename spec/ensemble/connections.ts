@@ -1,7 +1,6 @@
 /**
- * The effects of a step on its server's connections (ENSEMBLE-51 to 54): the order in which others see its packets and closed
- * connections, and which packets are lost. If a role continues to use a connection that has ended, the server remembers that it
- * has ended.
+ * TCP semantics for a server's step in `ensemble-server.ts` (ENSEMBLE-51 to 54): orders its sends and closes, and drops packets
+ * on closed connections. The server records a closed connection in `ended` while its leader or follower role still uses it.
  */
 import type { Effects, Packet, Send } from '../broadcast/broadcast-types.js'
 import type { Sid } from '../broadcast/zxid.js'

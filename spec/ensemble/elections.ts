@@ -1,4 +1,4 @@
-/** Elections as one step (ENSEMBLE-20, ENSEMBLE-21): possible leaders with their quorums, and servers that join. */
+/** Abstracts leader election to one atomic step (ENSEMBLE-20, ENSEMBLE-21) for `ensemble-network.ts`: lists every possible outcome. */
 import { isQuorum, mayLead } from '../broadcast/ensemble-quorums.js'
 import type { Ensemble } from '../broadcast/broadcast-types.js'
 import type { Sid } from '../broadcast/zxid.js'

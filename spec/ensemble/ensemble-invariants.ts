@@ -1,6 +1,6 @@
 /**
- * Invariants of an ensemble, whatever fails: the properties of Zab (Junqueira, Reed, Serafini: DSN 2011) over the servers'
- * data, and properties of the implementation that they depend on.
+ * The safety invariants that the model checker verifies for an ensemble: the properties of Zab (Junqueira, Reed, Serafini: DSN
+ * 2011), and lower-level ones that they depend on. `World` holds the history variables, such as all commits so far.
  */
 import type { Invariant } from '../notation/invariant.js'
 import { isQuorum } from '../broadcast/ensemble-quorums.js'
@@ -27,7 +27,7 @@ function isPrefix(shorter: readonly Txn[], longer: readonly Txn[]): boolean {
   return shorter.every(({ request, zxid }, at) => longer[at]?.request === request && longer[at].zxid === zxid)
 }
 
-/** An invariant of steps: the step that breaks it notes so in the world. */
+/** An invariant of steps: the violating step records its violation in `world.broken`. */
 export const noted = (rule: string, name: string): Invariant<[World]> => ({
   rule,
   name,

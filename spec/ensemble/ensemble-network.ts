@@ -1,4 +1,7 @@
-/** The ensemble as processes, channels and a world, for the checker, random walks and scenarios. Process p is server p + 1. */
+/**
+ * A ZooKeeper ensemble as a message-passing system, for the model checker and scenarios. Process p is server p + 1. The "world"
+ * is the environment: it injects requests and faults, and records the history that invariants read.
+ */
 import { noEffects } from '../broadcast/effects.js'
 import type { LeaderContext } from '../broadcast/leader-context.js'
 import { isQuorum, quorumsBy } from '../broadcast/ensemble-quorums.js'

@@ -1,6 +1,6 @@
 /**
- * One server of an ensemble as a step: (server, event) to (server, effects). The machines of its life and of its role handle
- * the event in turn. The caller decides how a machine steps: by xstate's own `transition`, or compiled.
+ * The pure step function of one server in `ensemble-network.ts`: (server, event) to (server, effects). It composes the lifecycle
+ * machine (`life`) with the leader or follower machine. The caller supplies the machines, interpreted by xstate or compiled.
  */
 import { followerOf, type FollowerContext, type FollowerEvent } from '../broadcast/follower-actions.js'
 import { leaderOf, type LeaderContext, type LeaderEvent } from '../broadcast/leader-context.js'

@@ -1,6 +1,6 @@
 /**
- * The ensemble except its servers: cut links, and the history for the invariants, which no server sees. world-steps.ts and
- * elections.ts have the possible steps.
+ * The environment ("world") of the ensemble's model: network partitions, and history variables that only invariants read, such as
+ * all commits so far. `world-steps.ts` and `elections.ts` have its steps.
  */
 import type { Ensemble, Note, Txn, Voters } from '../broadcast/broadcast-types.js'
 import { isSame } from '../broadcast/store.js'
@@ -236,7 +236,7 @@ function commit(world: World, txn: Txn): World {
   return committed
 }
 
-/** What is left of the clients' requests after a commit, and whether it came too late. */
+/** The requests that are still pending after a commit, and whether the commit was out of order. */
 function withoutCommitted({ asked }: World, { request }: Txn) {
   const own = asked?.find((each) => each.request === request)
   if (asked === undefined || own === undefined) return { isOvertaken: false }

@@ -1,4 +1,4 @@
-/** BROADCAST-85: the goal that an ensemble must always be able to reach, and the steps that may not be needed for it. */
+/** BROADCAST-85: the ensemble's liveness property for the model checker. A connected quorum can always get to serve all committed writes. */
 import { isQuorum } from '../broadcast/ensemble-quorums.js'
 import type { Ensemble } from '../broadcast/broadcast-types.js'
 import { formatZxid, type Sid } from '../broadcast/zxid.js'
@@ -18,7 +18,7 @@ export function livenessOf(ensemble: Ensemble) {
     isQuorum(ensemble, sids, 'epoch') && isQuorum(ensemble, sids, 'write')
 
   /** Running servers that a leader reaches, without those that have accepted a later epoch (BROADCAST-26). */
-  const meantBy = (leader: Sid, world: World, views: readonly View[]): readonly Sid[] =>
+  const expectedToServe = (leader: Sid, world: World, views: readonly View[]): readonly Sid[] =>
     sidsWhere(
       views,
       ({ life, isServing, acceptedEpoch }, sid) =>
@@ -34,7 +34,7 @@ export function livenessOf(ensemble: Ensemble) {
     holds(world: World, views: readonly View[]): boolean {
       const leader = leaderIn(views)
       if (leader === 0) return false
-      const meant = meantBy(leader, world, views)
+      const meant = expectedToServe(leader, world, views)
       return isQuorum(ensemble, meant, 'write') && meant.every((sid) => servesAll(world, viewOf(views, sid)))
     },
 
@@ -52,7 +52,9 @@ export function livenessOf(ensemble: Ensemble) {
       const waiting = world.proposed.find(
         ({ request }) => !world.committed.some((txn) => txn.request === request),
       )
-      const behind = meantBy(leader, world, views).filter((sid) => !servesAll(world, viewOf(views, sid)))
+      const behind = expectedToServe(leader, world, views).filter(
+        (sid) => !servesAll(world, viewOf(views, sid)),
+      )
       if (waiting !== undefined && behind.includes(leader))
         return `${formatZxid(waiting.zxid)} (write ${waiting.request}) is proposed, and never committed${while_}`
       return behind.length === 0

@@ -1,6 +1,6 @@
 /**
- * A server's life in an ensemble: down, looking, following or leading. The machines of `broadcast` define its steps while it
- * follows or leads. This one defines restarts, crashes, and refused connections.
+ * The state machine of a server's lifecycle: down, looking, following or leading. It defines restarts, crashes and refused
+ * connections. `ensemble-server.ts` composes it with the leader and follower machines of `spec/broadcast`.
  */
 import { setup } from 'xstate'
 import { close } from '../broadcast/effects.js'

@@ -1,4 +1,4 @@
-/** A server of an ensemble as a value: its life and, while it leads or follows, its role's state. */
+/** The type of one server's state in the ensemble's model: its lifecycle phase (`life`), and its machine's variables (`peer`). */
 import type { FollowerContext, FollowerEvent } from '../broadcast/follower-actions.js'
 import type { LeaderContext, LeaderEvent } from '../broadcast/leader-context.js'
 import type { Sid } from '../broadcast/zxid.js'
@@ -6,7 +6,6 @@ import type { ServerContext, ServerEvent } from './server-machine.js'
 
 export type Life = 'down' | 'looking' | 'following' | 'leading'
 
-/** A server: its life and, while it leads or follows, its role's state and context. */
 export type Server =
   | { readonly life: 'down'; readonly peer: ServerContext; readonly stuck: boolean }
   | { readonly life: 'looking'; readonly peer: ServerContext }
@@ -20,5 +19,5 @@ interface InRole {
   readonly ended?: readonly Sid[]
 }
 
-/** The events of a server. `SEEN` events come from the world: crashes, starts, elections. */
+/** The events of all three machines of a server. */
 export type Event = ServerEvent | FollowerEvent | LeaderEvent

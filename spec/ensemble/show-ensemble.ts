@@ -1,4 +1,4 @@
-/** Servers and history field by field, so that counterexamples and scenarios can name changes. */
+/** Formats the ensemble model's state as named text fields. Counterexamples and scenarios diff these to print what a step changed. */
 import type { Database, Txn } from '../broadcast/broadcast-types.js'
 import { formatZxid } from '../broadcast/zxid.js'
 import { showFields } from '../notation/added-fields.js'

@@ -1,4 +1,7 @@
-/** What a server's step shows, whether or not its actions note it: a variant's own actions are checked by their effects. */
+/**
+ * Infers history events ("notes": proposed, committed, established, served) from a server's state before and after a step.
+ * `ensemble-network.ts` records them for the invariants, so a user's changed action is checked even if it emits no note.
+ */
 import type { Note, Txn } from '../broadcast/broadcast-types.js'
 import type { LeaderContext } from '../broadcast/leader-context.js'
 import { isSame } from '../broadcast/store.js'

@@ -1,4 +1,4 @@
-/** A server's step as text; for a write to disk, the file and its new content. */
+/** Describes a server's event in words, such as "writes 2 to currentEpoch", for counterexamples and scenarios. */
 import type { Disk, Packet } from '../broadcast/broadcast-types.js'
 import { formatZxid } from '../broadcast/zxid.js'
 import type { Event, Server } from './ensemble-server.js'

@@ -1,4 +1,4 @@
-/** Possible steps of an ensemble, except elections: clients' requests, servers that give up, and failures. */
+/** The nondeterministic steps of the environment ("world") in the ensemble's model: client requests, timeouts, faults and repairs. */
 import { isQuorum } from '../broadcast/ensemble-quorums.js'
 import { areEnoughFor, isChanging } from '../broadcast/members.js'
 import type { Ensemble } from '../broadcast/broadcast-types.js'
@@ -22,7 +22,7 @@ import {
 import { serverName } from '../quorum/server-name.js'
 import type { Event } from './server-state.js'
 
-/** All that can happen, kind by kind. */
+/** One generator of steps for each kind. `elections.ts` has the elections. */
 export function worldSteps(ensemble: Ensemble): readonly PossibleSteps[] {
   const all = [...ensemble.participants, ...ensemble.observers]
   const byEach = (steps: (world: World, view: View, name: string, sid: Sid) => readonly WorldStep[]) =>

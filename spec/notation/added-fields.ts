@@ -1,7 +1,4 @@
-/**
- * Formats the fields that a variant of the protocol adds to the spec's data. The spec has no words for them, so they are shown
- * by name. Plain data only.
- */
+/** Finds and formats the fields that a variant (a user's change of the spec) adds to states and packets, for counterexamples. */
 
 export type Fields = Readonly<Record<string, unknown>>
 
@@ -11,7 +8,7 @@ export const otherFields = (value: object, known: readonly string[]): Fields =>
     Object.entries(value).filter(([name, held]) => !known.includes(name) && held !== undefined),
   )
 
-/** The same without empty ones, for display. */
+/** {@link otherFields} without empty values, for display. */
 export function addedFields(value: object, known: readonly string[]): Fields {
   const added = Object.entries(value).filter(([name, held]) => !known.includes(name) && !isNothing(held))
   return Object.fromEntries(added)

@@ -1,14 +1,13 @@
 /**
- * Immutable maps that are cheap to change. Small maps are copied. For large ones the latest version holds the entries, and each
- * older version stores its differences, so a change costs as much as it changes. Reading an older version moves the entries to
- * it.
+ * A persistent map for the spec's immutable states. Small maps are copied. Large ones use rerooting (Baker's trick): one version
+ * owns a mutable `Map`, and the others store diffs. Reading another version moves the `Map` to it.
  */
 
 /** A key and its value; undefined if the key was removed. */
 export type Change<Key, Value> = readonly [key: Key, value: Value | undefined]
 
 /** Maps with at most this many entries are copied. */
-const few = 32
+const maxCopiedSize = 32
 
 /** The map with changed or removed entries. */
 export function changedMap<Key, Value>(
@@ -17,7 +16,7 @@ export function changedMap<Key, Value>(
 ): ReadonlyMap<Key, Value> {
   if (map instanceof VersionedMap) return (map as VersionedMap<Key, Value>).with(changes)
   const copy = new Map(map)
-  if (map.size >= few) return new VersionedMap(copy).with(changes)
+  if (map.size >= maxCopiedSize) return new VersionedMap(copy).with(changes)
   swap(copy, changes)
   return copy
 }
@@ -26,51 +25,51 @@ class VersionedMap<Key, Value> implements ReadonlyMap<Key, Value> {
   /** The entries, or a newer version and the differences to it. */
   private own:
     | Map<Key, Value>
-    | { readonly nearer: VersionedMap<Key, Value>; readonly otherwise: readonly Change<Key, Value>[] }
+    | { readonly nearer: VersionedMap<Key, Value>; readonly diff: readonly Change<Key, Value>[] }
 
   constructor(entries: Map<Key, Value>) {
     this.own = entries
   }
 
   with(changes: readonly Change<Key, Value>[]): VersionedMap<Key, Value> {
-    const entries = this.held()
+    const entries = this.reroot()
     const next = new VersionedMap(entries)
-    this.own = { nearer: next, otherwise: swap(entries, changes) }
+    this.own = { nearer: next, diff: swap(entries, changes) }
     return next
   }
 
   /** The entries, which this version now holds. */
-  private held(): Map<Key, Value> {
+  private reroot(): Map<Key, Value> {
     if (this.own instanceof Map) return this.own
     const way: VersionedMap<Key, Value>[] = [this]
     for (let { own } = way[0]!; !(own instanceof Map); { own } = own.nearer) way.push(own.nearer)
     const entries = way.pop()!.own as Map<Key, Value>
     for (const version of way.reverse()) {
-      const { nearer, otherwise } = version.own as Exclude<typeof version.own, Map<Key, Value>>
-      nearer.own = { nearer: version, otherwise: swap(entries, otherwise) }
+      const { nearer, diff } = version.own as Exclude<typeof version.own, Map<Key, Value>>
+      nearer.own = { nearer: version, diff: swap(entries, diff) }
       version.own = entries
     }
     return entries
   }
 
   get size(): number {
-    return this.held().size
+    return this.reroot().size
   }
   get(key: Key): Value | undefined {
-    return this.held().get(key)
+    return this.reroot().get(key)
   }
   has(key: Key): boolean {
-    return this.held().has(key)
+    return this.reroot().has(key)
   }
   // Copy first: another version may be read during the iteration.
   entries(): MapIterator<[Key, Value]> {
-    return new Map(this.held()).entries()
+    return new Map(this.reroot()).entries()
   }
   keys(): MapIterator<Key> {
-    return new Map(this.held()).keys()
+    return new Map(this.reroot()).keys()
   }
   values(): MapIterator<Value> {
-    return new Map(this.held()).values()
+    return new Map(this.reroot()).values()
   }
   [Symbol.iterator](): MapIterator<[Key, Value]> {
     return this.entries()

@@ -1,6 +1,6 @@
 /**
- * How machines name their guards and actions: pure functions of a context and one kind of event, so that a variant of the
- * protocol overrides what it changes (`provide`) and leaves the rest.
+ * Typed helpers that turn pure functions of (context, event) into xstate guards (`when`) and actions (`does`). The spec's
+ * machines register them by name, so that a user can override a single one with `provide`.
  */
 import { assign } from 'xstate'
 

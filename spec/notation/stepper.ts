@@ -1,4 +1,4 @@
-/** A machine as a pure step, without an actor. A composition calls it, and performs the effects that the step names. */
+/** Runs an xstate machine as a pure transition function, without an actor. The caller performs the effects that a step names. */
 import {
   type AnyStateMachine,
   type AnyStateNode,
@@ -32,7 +32,7 @@ export interface Stepper<Machine extends AnyStateMachine> {
   ): MachineStep<ContextFrom<Machine>> | null
 }
 
-/** Every request steps several machines, so a flat one is read as a table. A test holds that equal to xstate. */
+/** Flat machines use a faster transition table, since each request steps several. A test compares it with xstate. */
 export const stepper = <Machine extends AnyStateMachine>(machine: Machine): Stepper<Machine> =>
   isFlat(machine) ? tableStepper(machine) : xstateStepper(machine)
 

@@ -1,4 +1,4 @@
-/** Every choice among some values, for steps and quorums that the rules leave open. */
+/** The power set, with which the spec enumerates quorums and nondeterministic choices. */
 
 /** Every subset, the empty one first. Each keeps the order of the values. */
 export const subsets = <Value>(values: readonly Value[]): readonly (readonly Value[])[] =>

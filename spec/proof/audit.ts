@@ -1,4 +1,7 @@
-/** The mapping doesn't trust a changed protocol. It verifies the result of each step, and each mapped state (PROOF-65, PROOF-66). */
+/**
+ * Soundness checks of the refinement mapping (`refinement.ts`) when a user has changed the abstract protocol. They verify each
+ * abstract step's postcondition, and each mapped state (PROOF-65, PROOF-66).
+ */
 import { epochOf, type Sid } from '../broadcast/zxid.js'
 import { type Arguments, factsOf, holds, type State, type Universe } from './evaluate.js'
 import type { Formula, Sort } from './logic.js'
@@ -8,7 +11,7 @@ import type { Protocol } from './protocol.js'
 import { records } from './zab-lemmas.js'
 import { accepted, acked, committed, current, E, history, L, leads, N, started, Z } from './zab-steps.js'
 
-/** The facts that each step is taken for. Disks are compared as a whole instead (PROOF-52). */
+/** The postcondition of each step. Disks are compared as a whole instead (PROOF-52). */
 const results: Readonly<Record<string, readonly Formula[]>> = {
   accept: [accepted(N, E)],
   promise: [accepted(N, E)],

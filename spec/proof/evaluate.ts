@@ -1,4 +1,4 @@
-/** Computes formulas and steps on finite states. */
+/** Evaluates the first-order formulas and steps of the abstract protocol on finite states, for the refinement mapping and `zoospec prove`. */
 import type { Assignment, Formula, Sort, Term } from './logic.js'
 import type { Guard, Step } from './protocol.js'
 

@@ -1,6 +1,6 @@
 /**
- * Finds formulas that would mean one thing to the solver and another to the mapping (PROOF-61, PROOF-62). The solver ranges over
- * all epochs and zxids. The mapping ranges over those in use: the zxids of the state and the step, and all epochs up to their latest.
+ * Rejects a user's formulas that the SMT solver and the refinement mapping would interpret differently (PROOF-61, PROOF-62). The
+ * solver quantifies over all epochs and zxids. The mapping has only the zxids in use, and the epochs up to their latest.
  */
 import { Epoch, type Formula, some, type Term, Zxid } from './logic.js'
 import type { Protocol } from './protocol.js'

@@ -1,4 +1,4 @@
-/** The input of the mapping, and its result for a step that leaves the proof. */
+/** The types of the refinement mapping (`refinement.ts`): the observed state of a server, and a violation of refinement (`Departure`). */
 import type { Sid, Zxid } from '../broadcast/zxid.js'
 
 /** What the mapping sees of a server. Lists are ascending. */

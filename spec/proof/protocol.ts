@@ -1,4 +1,4 @@
-/** The form of an abstract protocol with its proof, and of a variant's changes to it. */
+/** The types of a first-order transition system with its inductive invariant, for `zoospec prove`. Also applies a user's changes to one. */
 import type { Assignment, Formula, Sort, Term } from './logic.js'
 import { checkEffects, checkFormula, type Vocabulary } from './well-formed.js'
 

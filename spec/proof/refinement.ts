@@ -1,6 +1,7 @@
 /**
- * The mapping from servers to the abstract protocol (PROOF-50 to PROOF-55). It sees disks, proposals and what is served, and no
- * packets. For each change of a server it takes the abstract steps that lead to the same disk, or names the condition that is lacking.
+ * The refinement mapping from servers to the proved abstract Zab (PROOF-50 to PROOF-55), for the model checker and the
+ * simulation. It observes disks, proposals and served writes, but no packets. For each change of a server, it takes the abstract
+ * steps that lead to the same disk, or returns a `Departure` that names the failed guard.
  */
 import { epochOf, formatZxid, type Sid, type Zxid } from '../broadcast/zxid.js'
 import { subsets } from '../notation/subsets.js'

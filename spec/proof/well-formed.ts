@@ -1,4 +1,4 @@
-/** PROOF-60: a variant's types are not checked when it is loaded, so its formulas and effects are checked here. */
+/** PROOF-60: checks the names and sorts in a user's first-order formulas at run time, because their file is loaded without a type check. */
 import {
   type Assignment,
   Epoch,

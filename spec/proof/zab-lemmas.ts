@@ -1,4 +1,4 @@
-/** Why the steps of `zab-steps.ts` lose no committed write: lemmas that each step keeps, and the guarantees that follow. */
+/** The inductive invariant (`lemmas`) of the abstract Zab in `zab-steps.ts`, and the safety guarantees that `zoospec prove` derives. */
 import {
   all,
   and,

@@ -1,4 +1,4 @@
-/** Zab without messages, roles and crashes: what its disks and leaders can do, for any number of servers, epochs and writes. */
+/** Abstract Zab as a first-order transition system, without messages, roles and crashes. `zoospec prove` verifies it for any size. */
 import {
   add,
   all,

@@ -1,4 +1,4 @@
-/** Which sets of servers can decide: majorities, weights, groups. Pure functions over sids. */
+/** Quorum systems (majority, weighted, hierarchical, listed) as pure functions over server ids, for election and broadcast. */
 import { subsets } from '../notation/subsets.js'
 
 /** A server's number in its ensemble. */

@@ -1,4 +1,7 @@
-/** Several clients of a recipe, and the service that they use: writes in one order, and reads that may show an older state (SERVICE-25). */
+/**
+ * The environment ("world") in which the model checker runs the clients of a recipe, such as a lock. It is a simplified ZooKeeper
+ * with totally ordered writes, stale reads (SERVICE-25), lost replies and expiring sessions.
+ */
 import { type Answer, type Change, type Data, lastNumber, type Request } from './request.js'
 import { childrenOf, find, numberText, seen, written, type Znode, type Znodes, zero } from './znodes.js'
 import { isWithin } from '../notation/is-within.js'
@@ -69,7 +72,7 @@ export const firstWorld = <Context>(
   next: numberText(1),
 })
 
-/** The steps of a client's request and its session. @param asked the request; null if none is under way */
+/** The steps of a client's request and its session. @param asked the request; null if none is in flight */
 export function stepsOfClient<Context>(
   { clients, znodes }: RecipeWorld<Context>,
   client: number,

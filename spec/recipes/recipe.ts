@@ -1,4 +1,4 @@
-/** A recipe: how clients use the service together, and what that gives them. */
+/** The model checker's interface to a recipe, a client algorithm such as a lock: one client's state machine, its calls, and its properties. */
 import type { AnyStateMachine, AnyStateNode } from 'xstate'
 import type { Invariant } from '../notation/invariant.js'
 import type { RecipeClient, RecipeStep, RecipeWorld } from './recipe-world.js'
@@ -80,7 +80,7 @@ export function restarted<Context>(
   return { ...first, ...Object.fromEntries(kept) }
 }
 
-/** The request that is under way in each state of a machine; null for none. */
+/** The request that is in flight in each state of a machine; null for none. */
 export function requestsOf<Context>(
   machine: AnyStateMachine,
 ): (client: Pick<RecipeClient<Context>, 'value' | 'context'>) => Request | null {

@@ -1,6 +1,7 @@
 /**
- * What a client of a recipe asks the service for, and what it hears. A path may have the client's id, `{me}`: a name that it chooses anew for each
- * session, so that it knows its own znodes. In paths that it hears, the id of another client is `{other}`, and its own of an earlier session `{before}`.
+ * The requests and replies between a recipe's state machine, such as a lock's, and the modelled ZooKeeper. In a path, `{me}`
+ * stands for the unique id that a client chooses for each session. In replies, `{other}` is another client's, and `{before}` its
+ * own earlier one.
  */
 import type { ErrorName } from '../vocabulary/index.js'
 
@@ -65,7 +66,7 @@ export type Answer =
   /** The session has ended, and the client is in a new one. */
   | { readonly type: 'ENDED' }
 
-/** A state's request, in its `meta`: it is under way while the client is in the state. */
+/** A state's request, in its `meta`: it is in flight while the client is in the state. */
 export interface Asks<Context> {
   readonly asks: Request | ((context: Context) => Request)
 }

@@ -1,4 +1,4 @@
-/** What the writers of a queue and of a topic do when the folder's numbers are used up (QUEUE-12, TOPIC-12). */
+/** Shared states of the queue and topic machines: a writer rolls back its znode if sequence numbers have run out (QUEUE-12, TOPIC-12). */
 import { type Answer, asks, isUnordered } from './request.js'
 
 type Heard = { readonly event: Answer | { readonly type: string } }

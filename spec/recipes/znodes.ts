@@ -1,4 +1,4 @@
-/** The znodes that a recipe uses, and what requests do to them. The folders above them exist. */
+/** The simplified znode store of `recipe-world.ts`, with reads and writes as pure functions. Parent znodes are assumed to exist. */
 import type { ErrorName } from '../vocabulary/index.js'
 import type { Change, Data, SeenZnode } from './request.js'
 

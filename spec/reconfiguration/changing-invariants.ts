@@ -1,4 +1,4 @@
-/** What holds while members change, beside the invariants of every ensemble. */
+/** The safety invariants of dynamic reconfiguration, which `changing-network.ts` adds to the ensemble's. "Members" are a configuration. */
 import type { OwnView } from './own-elections.js'
 import { isQuorum } from '../broadcast/ensemble-quorums.js'
 import { isVoter, withMembers } from '../broadcast/members.js'

@@ -1,4 +1,4 @@
-/** RECONFIGURATION-85: writes can be committed again when quorums of the active and the pending members run and are connected. */
+/** RECONFIGURATION-85, the checker's liveness goal: writes can commit while quorums of the active and pending configurations are connected. */
 import type { OwnView } from './own-elections.js'
 import { isQuorum } from '../broadcast/ensemble-quorums.js'
 import { isVoter, withMembers } from '../broadcast/members.js'

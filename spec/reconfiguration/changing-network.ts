@@ -1,4 +1,4 @@
-/** An ensemble whose members change: the servers and the network of `ensemble`, each server with its own list of members. */
+/** Extends `ensemble-network.ts` with dynamic reconfiguration, for the model checker. Each server has its own view of the configuration. */
 import type { Configuration, Ensemble, Members } from '../broadcast/broadcast-types.js'
 import type { Sid } from '../broadcast/zxid.js'
 import { ensembleNetwork, type EnsembleSetup, type Seen } from '../ensemble/ensemble-network.js'

@@ -1,4 +1,4 @@
-/** What an operator must not bring about: lost writes, two ensembles, and a service that doesn't come back. */
+/** The properties that `operated-network.ts` checks during a rolling restart: no lost write, no split brain, and recovery at the end. */
 import type { OwnView } from './own-elections.js'
 import { isQuorum } from '../broadcast/ensemble-quorums.js'
 import { isVoter } from '../broadcast/members.js'

@@ -1,4 +1,4 @@
-/** An ensemble with static lists that an operator changes server by server (RECONFIGURATION-50). */
+/** Extends `ensemble-network.ts` with an operator who changes static member lists by rolling restarts (RECONFIGURATION-50). */
 import type { Sid } from '../broadcast/zxid.js'
 import { isQuorum } from '../broadcast/ensemble-quorums.js'
 import { withMembers } from '../broadcast/members.js'

@@ -1,4 +1,4 @@
-/** The steps of an operator who changes members by restarting servers with other lists (RECONFIGURATION-50). */
+/** Executes an operator's procedure (stop, wipe, start with another member list) as steps of `operated-network.ts` (RECONFIGURATION-50). */
 import type { Members } from '../broadcast/broadcast-types.js'
 import type { OwnView } from './own-elections.js'
 import type { Sid } from '../broadcast/zxid.js'

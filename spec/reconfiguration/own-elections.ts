@@ -30,7 +30,7 @@ export type ChangingStep = Omit<WorldStep, 'action'> & {
   readonly action:
     | WorldAction
     | { readonly do: 'reconfigure'; readonly server: Sid; readonly members: Members }
-    /** The same for a request that the spec's leader refuses. */
+    /** A competing `reconfig`, which the spec's leader refuses. */
     | { readonly do: 'compete'; readonly server: Sid; readonly members: Members }
     | { readonly do: 'take over'; readonly server: Sid }
 }

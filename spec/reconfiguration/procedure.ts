@@ -1,4 +1,4 @@
-/** What an operator does to change the members of an ensemble whose lists are static (RECONFIGURATION-50). */
+/** The types of an operator's runbook for changing static member lists (RECONFIGURATION-50), which `zoospec check` can verify. */
 import type { Members } from '../broadcast/broadcast-types.js'
 import type { Sid } from '../broadcast/zxid.js'
 

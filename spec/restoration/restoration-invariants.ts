@@ -1,4 +1,4 @@
-/** What holds when a backup is restored, beside the invariants of every ensemble (RESTORATION-80). */
+/** The safety invariants of restoring a backup, which `restoring-network.ts` adds to those of every ensemble (RESTORATION-80). */
 import type { Txn } from '../broadcast/broadcast-types.js'
 import { epochOf, formatZxid } from '../broadcast/zxid.js'
 import { isServing } from '../ensemble/ensemble-invariants.js'

@@ -1,4 +1,4 @@
-/** A restoration, from the request to its result, as the server that it was asked of sees it. */
+/** The state machine of restoring a backup into a running ensemble, on the server that got the request: from there to the reported result. */
 import { setup } from 'xstate'
 import { named } from '../notation/named.js'
 

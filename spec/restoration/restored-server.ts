@@ -1,4 +1,4 @@
-/** What a restoration changes in the server that leads, as its role ends. */
+/** The effects of restoring a backup on the leader's disk and database, which `restoring-network.ts` applies as the leader steps down. */
 import type { Database, Disk, Txn } from '../broadcast/broadcast-types.js'
 import { restore } from '../broadcast/store.js'
 import { lastCounter, makeZxid } from '../broadcast/zxid.js'

@@ -1,4 +1,4 @@
-/** An ensemble that restores a backup: the servers and the network of `ensemble`, and the operator's request. */
+/** Extends `ensemble-network.ts` with an operator who restores a backup, for `zoospec check --model restoration` and scenarios. */
 import { lastCounter, makeZxid } from '../broadcast/zxid.js'
 import { isServing } from '../ensemble/ensemble-invariants.js'
 import { ensembleNetwork, type EnsembleSetup, type Seen } from '../ensemble/ensemble-network.js'
@@ -84,7 +84,7 @@ export function restoringNetwork(
       return { ...taken, notes }
     },
 
-    /** What a server does is told of its leadership, what happens to its data by the operator's step. */
+    /** Describes only the end of the server's leadership. The operator's step describes the change of its data. */
     tell: (
       process: number,
       server: Server,

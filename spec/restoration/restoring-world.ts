@@ -1,4 +1,4 @@
-/** The ensemble and its operator, who restores a backup. */
+/** The environment ("world") of `restoring-network.ts`: issues the operator's restore request, and steps `restoration-machine.ts`. */
 import type { Note } from '../broadcast/broadcast-types.js'
 import { lastCounter, makeZxid, type Sid, type Zxid } from '../broadcast/zxid.js'
 import type { Event, Stepper } from '../ensemble/ensemble-server.js'

@@ -1,4 +1,4 @@
-/** The zxid that a backup gets in the folder of a stopped server. Each folder is restored alone, and all need the same zxid. */
+/** Offline restore: chooses a backup's zxid in a stopped server's data directory. Each is restored alone, yet all need the same zxid. */
 
 /** The epochs of restorations are multiples of it: no ensemble elects so many leaders between two restorations. */
 export const epochStride = 100_000

@@ -1,6 +1,6 @@
 /**
- * The service as a pure step: (state, event) to (state, outputs), or the reason why no rule allows the event. The machine in
- * this folder decides. This file runs it without an actor, and lists the allowed alternatives.
+ * The reference model of ZooKeeper as clients see it: a pure function from (state, event) to (state, outputs), or to the rule
+ * that forbids the event. It runs `service-machine.ts` without an actor. `standard-service.ts` instantiates it.
  */
 import { type AnyStateMachine, transition } from 'xstate'
 import { defaultSettings } from '../tree/default-settings.js'

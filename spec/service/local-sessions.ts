@@ -1,6 +1,6 @@
 /**
- * Local sessions as clients see them: opened and ended without a write, and made global before they own a znode. Rules
- * SESSION-90 to SESSION-99.
+ * Guards and actions of `service-machine.ts` for local sessions (SESSION-90 to SESSION-99). They open and end without a write,
+ * and are upgraded to global ones before they "own", that is create, an ephemeral znode.
  */
 import { CreateMode, ErrorCode, type MultiOp, type MultiResult, type Request } from '../vocabulary/index.js'
 import type { Evaluation } from '../tree/tree-types.js'

@@ -1,4 +1,4 @@
-/** Steps that no client of this server causes: skipped zxids, sessions on other servers, restarts. */
+/** Guards and actions of `service-machine.ts` for events that no local client causes: skipped zxids, sessions on other servers, restarts. */
 import { ErrorCode } from '../vocabulary/index.js'
 import { isWriteRequest, next } from './serve-requests.js'
 import { begin, commit, send, touch } from './serve-sessions.js'

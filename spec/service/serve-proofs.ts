@@ -1,4 +1,4 @@
-/** Serves the requests by which a client proves who it is, and refuses others until it has. Rules SERVICE-13, 35, 37 and WIRE-58. */
+/** Actions of `service-machine.ts` for authentication: `auth`, SASL, and rejecting unauthenticated clients (SERVICE-13, 35, 37, WIRE-58). */
 import { ErrorCode, type Id, type Reply, type Request } from '../vocabulary/index.js'
 import { adding } from '../acl/acl-model.js'
 import { namesEnsemble } from '../acl/identities.js'

@@ -1,6 +1,6 @@
 /**
- * Differences of a read-only server: SESSION-48, SESSION-49, SERVICE-82 to SERVICE-85. It has the ensemble's sessions, which it
- * doesn't change, and its own.
+ * Guards and actions of `read-only-machine.ts`, a server without a quorum (SESSION-48, SESSION-49, SERVICE-82 to SERVICE-85). It
+ * opens local sessions, and leaves the ensemble's sessions unchanged.
  */
 import { ErrorCode, OpCode, type Reply } from '../vocabulary/index.js'
 import { next, say, serveCloseSession, take, writes } from './serve-requests.js'

@@ -1,4 +1,4 @@
-/** `reconfig` as clients see it. Whether a new configuration is accepted is decided elsewhere (`spec/reconfiguration`). */
+/** How `service-machine.ts` answers `reconfig`. Whether the configuration is accepted is an input, which `spec/reconfiguration` decides. */
 import { ErrorCode } from '../vocabulary/index.js'
 import type { Evaluation } from '../tree/tree-types.js'
 import { changed } from '../tree/znode-map.js'

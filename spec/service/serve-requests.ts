@@ -1,6 +1,6 @@
 /**
- * Serves a connection's oldest waiting request: its kind, its result, and its reply. Rules SERVICE-11 to SERVICE-45.
- * `spec/tree` defines its effect on the tree; this file gives it its place in the order.
+ * Guards and actions of `service-machine.ts` that serve a connection's oldest queued request (SERVICE-11 to SERVICE-45).
+ * `spec/tree` computes the effect on the znodes; this file assigns the zxid, and emits notifications and the reply.
  */
 import { ErrorCode, OpCode, Xid, type Reply, type Request, type Result } from '../vocabulary/index.js'
 import { specAccess } from '../tree/access-control.js'

@@ -1,6 +1,6 @@
 /**
- * Sends handshakes, touches, lost connections and ends to the machine `session`, and performs the effects that it orders. Rules
- * SERVICE-50 to SERVICE-59.
+ * Guards and actions of `service-machine.ts` for sessions (SERVICE-50 to SERVICE-59). They pass handshakes, client activity,
+ * disconnections and expiries to the machine `session`, and perform the effects that it names.
  */
 import { KeeperState, type ConnectResponse, type SessionId, type Zxid } from '../vocabulary/index.js'
 import type { SessionEvents } from '../session/session-machine.js'

@@ -1,4 +1,4 @@
-/** Invariants of the service, for every reachable state and every step. Each names its rule. */
+/** The state and step invariants of the abstract ZooKeeper (`service-machine.ts`), which `zoospec check --model service` verifies. */
 import { namesEnsemble } from '../acl/identities.js'
 import type { ServiceEvent, ServiceOutput } from './service-events.js'
 import type { Service } from './service-state.js'

@@ -1,6 +1,4 @@
-/**
- * The abstract ZooKeeper's state: one tree, one order of writes, the sessions, and the connections with their queues.
- */
+/** The abstract ZooKeeper's state: one tree, one order of writes, the sessions, and the connections with their queues. */
 import type { Finding } from '../authentication/answer-token.js'
 import { changedMap } from '../notation/changed-map.js'
 import type { Bytes, Id, SessionId, Zxid } from '../vocabulary/index.js'

@@ -1,4 +1,4 @@
-/** Steps the machine `session` on the service's record of a session. `serve-sessions.ts` performs the effects. */
+/** Adapts the abstract ZooKeeper's session records to `session-machine.ts`, and steps it. `serve-sessions.ts` performs the effects. */
 import { type MachineState, type MachineStep, stepper } from '../notation/stepper.js'
 import { isSamePassword, passwordOf } from '../session/password.js'
 import { type SessionContext, type SessionEvents, sessionMachine } from '../session/session-machine.js'

@@ -1,6 +1,6 @@
 /**
- * The functions that the service calls: tree, ACL, watches, session rules. `standard-service.ts` binds them to the models of
- * the neighbouring folders; a variant can bind others.
+ * The interface through which the abstract ZooKeeper calls its subsystems: tree, ACLs, watches, sessions. `standard-service.ts`
+ * injects the spec's own; a user's variant of the spec can inject others.
  */
 import type { Stepper } from '../notation/stepper.js'
 import type { sessionMachine } from '../session/session-machine.js'

@@ -1,4 +1,4 @@
-/** Takes a connection's next request, replies to it, and closes the connection. Rules SERVICE-12, SERVICE-30, SERVICE-55. */
+/** Helpers of the service's actions: dequeue a request (`take`), reply (`say`), disconnect (`hangUp`). SERVICE-12, SERVICE-30, SERVICE-55. */
 import { ErrorCode, type Reply, type Result } from '../vocabulary/index.js'
 import type { Evaluation } from '../tree/tree-types.js'
 import { close, type On } from './serve-sessions.js'

@@ -1,4 +1,4 @@
-/** Invariants of a connection on its way to being served, for every reachable state. */
+/** The invariants of `tls-machine.ts`: which connections may be served in plain text or without a certificate, and which get an identity. */
 import { type Invariant, statement } from '../notation/invariant.js'
 import type { TlsContext } from './tls-machine.js'
 

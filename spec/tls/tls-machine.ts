@@ -1,4 +1,4 @@
-/** A connection from its first byte until the server reads requests from it, or closes it. `wire-machine.ts` is what follows. */
+/** The state machine of a client connection's TLS detection and handshake on the server. `wire-machine.ts` continues from there. */
 import { assign, setup } from 'xstate'
 
 /** What a port accepts. */

@@ -1,4 +1,4 @@
-/** The checks of each request in the order of the rules, which the machine and the model follow: the first that fails decides (TREE-14). */
+/** The preconditions of each znode request, in order: the first that fails decides the error (TREE-14). `checks.ts` has the predicates. */
 import { ErrorCode } from '../vocabulary/index.js'
 import * as checks from './checks.js'
 import type { Asked } from './checks.js'

@@ -1,4 +1,4 @@
-/** The checks of requests for the tree, one function each. `check-order.ts` has their order. */
+/** The preconditions of znode requests as predicates, such as "the parent exists". `check-order.ts` has their order and error codes. */
 import { specAccess } from './access-control.js'
 import { fixup } from '../acl/acl-model.js'
 import { CreateMode, ErrorCode, type AskedAcl, type Request } from '../vocabulary/index.js'

@@ -1,4 +1,4 @@
-/** What the flags of a creation ask for, and the names of sequential znodes. */
+/** Decodes the flags of a `create` request, and builds the names of sequential znodes. */
 import { CreateMode } from '../vocabulary/index.js'
 
 /** Whether flags need a TTL. */

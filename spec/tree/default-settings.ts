@@ -1,7 +1,7 @@
 /** Apache's default configuration, and the behaviours in which its releases differ. */
 import type { Settings } from './tree-types.js'
 
-/** What 3.9 adds to 3.8, or mends. */
+/** The features and fixes of 3.9 over 3.8. */
 const additions = {
   keepsWatchesByMode: true,
   tellsZxid: true,

@@ -1,4 +1,4 @@
-/** How the parts of a multi end, as checks of the tree's machine. */
+/** Guards of `tree-machine.ts` for a `multi` (an atomic batch of writes): whether all of its operations succeed, or one fails. */
 import type { Case } from './checks.js'
 import { endOfParts } from './multi.js'
 

@@ -1,4 +1,4 @@
-/** Multis: their parts, as their flags define them, and their results. TREE-80 to TREE-83. */
+/** Evaluates a `multi`, an atomic batch of writes ("parts"), for `tree-model.ts`. TREE-80 to TREE-83. */
 import {
   CreateMode,
   ErrorCode,
@@ -63,7 +63,7 @@ export function multi(
   return multiBy((now, part) => write(now, part, by, at, settings, tree, refused), request, tree, settings)
 }
 
-/** The same with another evaluation of the parts. */
+/** {@link multi} with a custom evaluator for its operations. */
 export function multiBy(writePart: WritePart, request: Multi, tree: Tree, settings: Settings): Evaluation {
   const parts = evaluateParts(request, tree, settings, writePart)
   switch (parts.end) {

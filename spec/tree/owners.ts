@@ -1,4 +1,4 @@
-/** The meaning of a znode's owner: none, a session, a container, or a TTL (TREE-30 to TREE-33). */
+/** Encodes and decodes a znode's `ephemeralOwner` field: none, a session, a container, or a TTL (TREE-30 to TREE-33). */
 import type { SessionId } from '../vocabulary/index.js'
 import type { Settings } from './tree-types.js'
 

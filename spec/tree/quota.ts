@@ -1,6 +1,4 @@
-/**
- * Quotas: limits and counts, as text in znodes under `/zookeeper/quota` (TREE-90 to TREE-95).
- */
+/** Quotas: limits and counts, as text in znodes under `/zookeeper/quota` (TREE-90 to TREE-95). */
 import type { Bytes } from '../vocabulary/index.js'
 import type { Tree } from './tree-types.js'
 import { changed } from './znode-map.js'

@@ -38,7 +38,7 @@ export function emptyTree(): Tree {
 export const evaluate: Evaluate = (tree, request, by, at, settings) =>
   evaluateBy(findRefusal, tree, request, by, at, settings)
 
-/** The same with another decision of which requests are refused. */
+/** {@link evaluate} with a custom check of the preconditions. */
 export function evaluateBy(
   refused: Validator,
   ...[tree, request, by, at, settings]: Parameters<Evaluate>

@@ -1,4 +1,4 @@
-/** The tree with an index: for paths with many children it keeps their names. */
+/** Updates the spec's immutable map from paths to znodes. For large trees it maintains an index of each znode's children. */
 import { changedMap, type Change } from '../notation/changed-map.js'
 import { parentOf } from './paths.js'
 import type { Tree, Znode } from './tree-types.js'
@@ -9,15 +9,15 @@ type Names = ReadonlyMap<string, true>
 const known = new WeakMap<Tree, ReadonlyMap<string, Names>>()
 
 /** In trees with at most this many znodes, children are searched without an index. */
-const few = 32
+const maxUnindexedSize = 32
 
 /** The tree with changed or removed znodes. */
 export function changed(tree: Tree, ...entries: readonly Change<string, Znode>[]): Tree {
   let names = known.get(tree)
   if (names === undefined) return changedMap(tree, ...entries)
-  const comeAndGone = entries.filter(([path, node]) => tree.has(path) !== (node !== undefined))
+  const createdOrDeleted = entries.filter(([path, node]) => tree.has(path) !== (node !== undefined))
   const after = changedMap(tree, ...entries)
-  for (const [path, node] of comeAndGone) {
+  for (const [path, node] of createdOrDeleted) {
     const parent = parentOf(path)!
     const below: Names = changedMap(names.get(parent) ?? new Map(), [
       nameOf(path),
@@ -31,12 +31,12 @@ export function changed(tree: Tree, ...entries: readonly Change<string, Znode>[]
 
 /** Names of a path's children, in no order. */
 export function namesBelow(tree: Tree, path: string): readonly string[] {
-  if (tree.size <= few) return [...tree.keys()].filter((each) => isBelow(each, path)).map(nameOf)
+  if (tree.size <= maxUnindexedSize) return [...tree.keys()].filter((each) => isBelow(each, path)).map(nameOf)
   return [...(namesIn(tree).get(path) ?? new Map<string, true>()).keys()]
 }
 
 export function countBelow(tree: Tree, path: string): number {
-  return tree.size <= few ? namesBelow(tree, path).length : (namesIn(tree).get(path)?.size ?? 0)
+  return tree.size <= maxUnindexedSize ? namesBelow(tree, path).length : (namesIn(tree).get(path)?.size ?? 0)
 }
 
 const isBelow = (path: string, parent: string): boolean => path !== '/' && parentOf(path) === parent

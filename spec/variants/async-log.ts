@@ -1,4 +1,4 @@
-/** Several releases on NEWLEADER: committed transactions are passed to the logging thread, without waiting for it. */
+/** A helper of the known bugs. On NEWLEADER, several Apache releases pass committed transactions to the logging thread without waiting. */
 import { named } from '../notation/named.js'
 import type { FollowerContext, FollowerEvent } from '../broadcast/follower-actions.js'
 import { applyAll } from '../broadcast/store.js'

@@ -1,4 +1,4 @@
-/** Keeps variants working that use the earlier name of a state or an action. */
+/** Backward compatibility for variants (users' patches of the spec's machines) that use the old name of a state or an action. */
 import { type AnyStateMachine, createMachine } from 'xstate'
 
 type Change = (machine: AnyStateMachine) => AnyStateMachine

@@ -1,7 +1,4 @@
-/**
- * The names and types of all bounds, for the compiler. The models have the defaults and descriptions; a test compares
- * both.
- */
+/** The names and types of the model checker's bounds, to type-check a variant's `bounds`. A test compares them with the models' own. */
 
 const recipeBounds = {
   clients: 'number',

@@ -1,4 +1,4 @@
-/** New packets of a variant. */
+/** Lets a variant (a user's change of the spec) send a Zab packet that the spec's types don't have. */
 import type { Packet } from '../broadcast/broadcast-types.js'
 
 /**

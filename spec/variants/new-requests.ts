@@ -1,4 +1,4 @@
-/** What a variant adds to the client protocol: requests, and sample values for the clients of the models. */
+/** Lets a variant (a user's change of the spec) add client request types, and sample inputs for the model checker's clients. */
 import { failedMulti } from '../tree/multi.js'
 import type { At, Evaluate, Evaluation, Requester, Settings, Tree } from '../tree/tree-types.js'
 import {

@@ -1,4 +1,4 @@
-/** Goals of a variant: states that must stay reachable, beside the spec's goal. */
+/** The types of the liveness goals that a variant (a user's change of the spec) can declare: states that must stay reachable. */
 import type { ModelStates } from './own-invariants.js'
 
 interface Goal<Seen extends readonly unknown[]> {

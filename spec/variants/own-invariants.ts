@@ -1,6 +1,6 @@
 /**
- * Invariants of a variant, beside the spec's. Those for `ensemble` are checked in every model of an ensemble:
- * `ensemble`, `broadcast` and `composed`.
+ * The types of the invariants that a variant (a user's change of the spec) can declare for the model checker. Those for
+ * `ensemble` are checked in every model of an ensemble: `ensemble`, `broadcast` and `composed`.
  */
 import type { AnsweringServer } from '../answers/answering-server.js'
 import type { AnswersWorld } from '../answers/answers-world.js'

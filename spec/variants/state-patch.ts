@@ -1,4 +1,4 @@
-/** The types of the arguments of `patch` and `add`. */
+/** The argument types of `patch` and `add` (`patch.ts`), with which a user edits the states and transitions of a spec machine. */
 import type { AnyStateMachine, EventFrom, StateSchemaFrom } from 'xstate'
 import type { Taking } from '../notation/named.js'
 import type { Asks } from '../recipes/request.js'

@@ -1,4 +1,4 @@
-/** Invariants of a variant over one step of the models `tree` and `service`. */
+/** The types of the step invariants (before, request, after) that a user's variant can declare for the models `tree` and `service`. */
 import type { Invariant } from '../notation/invariant.js'
 import type { Service } from '../service/service-state.js'
 import type { Requester, Tree } from '../tree/tree-types.js'

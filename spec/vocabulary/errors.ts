@@ -1,6 +1,4 @@
-/**
- * ZooKeeper's error codes (`ReplyHeader.err`): names and numbers, as every client knows them.
- */
+/** ZooKeeper's error codes (`ReplyHeader.err`): names and numbers, as every client knows them. */
 
 /** Every error by name, with its number on the wire. `Ok` is the absence of one. */
 export const ErrorCode = {

@@ -1,4 +1,4 @@
-/** Invariants of a connection, for every reachable state. */
+/** The invariants of `wire-machine.ts`, a client's connection on the server, which `zoospec check --model wire` verifies. */
 import { type Invariant, statement } from '../notation/invariant.js'
 import type { WireContext } from './wire-machine.js'
 import { isWithin } from '../notation/is-within.js'

@@ -1,4 +1,7 @@
-/** BROADCAST-87: when a voter resigns for its disk, and when it abstains. `server-machine.ts` leaves a role in one step; here that takes time. */
+/**
+ * BROADCAST-87: the state machine by which a leader with a slow disk resigns, and abstains from elections. In `server-machine.ts`
+ * a server leaves its role in one step; here it must wait for its disk.
+ */
 import { setup } from 'xstate'
 import { named } from '../../notation/named.js'
 

@@ -1,5 +1,5 @@
 /**
- * Voters that run `resignation-machine.ts`, with any number of stalls and outages, and the goal of BROADCAST-87.
+ * The checker's environment for `resignation-machine.ts`: any number of disk stalls and outages, and the liveness goal of BROADCAST-87.
  *
  * There are no logs and no messages: an election is one step, and all servers notice the end of a leader at once. So the model
  * shows that abstention does no harm, and not that it helps. A server that stays down is like one that abstains with a stalled disk.

@@ -1,4 +1,4 @@
-/** One client of a double barrier: several get in together, and out together. */
+/** The state machine of one client of the double barrier recipe: a group enters together when a "gate" znode appears, and leaves together. */
 import { assign, setup } from 'xstate'
 import { type Answer, asks, isOwn, isOwnUnordered, isUnordered, numberOf } from '../request.js'
 

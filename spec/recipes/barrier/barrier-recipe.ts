@@ -1,4 +1,4 @@
-/** Clients of a double barrier, and what holds for them. */
+/** The double barrier recipe as input for the model checker: the application's calls to `barrier-machine.ts`, and its properties. */
 import { statement } from '../../notation/invariant.js'
 import { clientsIn, isIn, oneZnodeEach, type Recipe, hasZnode, znodesIn } from '../recipe.js'
 import type { RecipeWorld } from '../recipe-world.js'

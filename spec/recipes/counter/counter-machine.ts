@@ -1,4 +1,7 @@
-/** One client of a counter that others change, too. */
+/**
+ * The state machine of one client of the shared counter recipe: a compare-and-set loop. Each write also updates the client's own
+ * "mark" znode, which shows after a lost reply whether the write took effect.
+ */
 import { assign, setup } from 'xstate'
 import { type Answer, asks, type Change } from '../request.js'
 

@@ -1,4 +1,4 @@
-/** Clients that change a counter, and what its value is then. */
+/** The shared counter recipe as input for the model checker: the application's calls to `counter-machine.ts`, and its properties. */
 import type { Recipe } from '../recipe.js'
 import type { RecipeWorld } from '../recipe-world.js'
 import { type CounterContext, counterMachine, expected } from './counter-machine.js'

@@ -1,4 +1,4 @@
-/** One client of a lock. */
+/** The state machine of one client of the lock recipe: it creates an ephemeral sequential znode, and waits for its predecessor's deletion. */
 import { assign, setup } from 'xstate'
 import { type Answer, asks, isOwn, isOwnUnordered, type Change, numberOf } from '../request.js'
 
@@ -263,7 +263,7 @@ export const lockMachine = setup({
         },
       },
       states: {
-        /** `create` is still under way. */
+        /** `create` is still in flight. */
         settling: {
           meta: asks(create),
           on: {

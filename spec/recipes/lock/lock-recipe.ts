@@ -1,4 +1,4 @@
-/** Clients that share a lock, and what holds for them. */
+/** The exclusive and the read-write lock as input for the model checker: the application's calls to `lock-machine.ts`, and its properties. */
 import { statement } from '../../notation/invariant.js'
 import {
   clientsIn,
@@ -17,7 +17,7 @@ import { type LockContext, lockMachine, placeIn } from './lock-machine.js'
 
 type World = RecipeWorld<LockContext>
 
-/** The token of the last write that was made through the lock. */
+/** The fencing token of the last write that was made under the lock. */
 const wroteIn = ({ znodes: [now = []] }: World) => now.find(({ path }) => path === '/report')!.data as string
 
 const calls = { ACQUIRE: 'wants the lock', RELEASE: 'no longer wants the lock' }

@@ -1,4 +1,4 @@
-/** A member of a group. */
+/** The state machine of one client of the group membership recipe: it registers under a name by creating an ephemeral znode. */
 import { assign, setup } from 'xstate'
 import { type Answer, asks, type Change } from '../request.js'
 
@@ -164,7 +164,7 @@ export const membershipMachine = setup({
         },
       },
       states: {
-        /** `create` is still under way. */
+        /** `create` is still in flight. */
         settling: {
           meta: asks(create),
           on: {
@@ -173,7 +173,7 @@ export const membershipMachine = setup({
             LOST: { target: 'syncing', meta: { rule: 'MEMBERSHIP-21' } },
           },
         },
-        /** `setData` is still under way. */
+        /** `setData` is still in flight. */
         changing: {
           meta: asks(change),
           on: {

@@ -1,4 +1,4 @@
-/** Members of a group that want the same name, as a process does that starts anew, and what holds for them. */
+/** The group membership recipe as input for the model checker. Its clients compete for one name, as a process and its restart do. */
 import { statement } from '../../notation/invariant.js'
 import { clientsIn, isIn, isUnaware, type Recipe, znodesIn } from '../recipe.js'
 import type { RecipeWorld } from '../recipe-world.js'

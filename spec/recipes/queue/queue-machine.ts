@@ -1,4 +1,4 @@
-/** One client of a queue: it puts items in, or takes them out and handles them. */
+/** The state machine of one client of the work queue recipe: it enqueues items as sequential znodes, or claims and finishes them. */
 import { assign, setup } from 'xstate'
 import { type Answer, asks, type Change, isUnordered, numberOf } from '../request.js'
 import { findLeftover, withdrawal, withdrawalGuards } from '../withdrawal.js'
@@ -296,7 +296,7 @@ export const queueMachine = setup({
         },
       },
       states: {
-        /** The claim is still under way. */
+        /** The claim is still in flight. */
         settling: {
           meta: asks(claim),
           on: {

@@ -1,4 +1,4 @@
-/** Clients of a queue, and what happens to its items. */
+/** The work queue recipe as input for the model checker: the application's calls to `queue-machine.ts`, and its properties. */
 import { clientsIn, type Recipe, znodesIn } from '../recipe.js'
 import type { RecipeWorld } from '../recipe-world.js'
 import { firstFree, isItem, type QueueContext, queueMachine } from './queue-machine.js'

@@ -1,4 +1,4 @@
-/** One client of a semaphore. */
+/** The state machine of one client of the semaphore recipe: it holds a lease once its ephemeral sequential znode is among the first. */
 import { assign, setup } from 'xstate'
 import { type Answer, asks, isOwn, isOwnUnordered } from '../request.js'
 
@@ -175,7 +175,7 @@ export const semaphoreMachine = setup({
         },
       },
       states: {
-        /** `create` is still under way. */
+        /** `create` is still in flight. */
         settling: {
           meta: asks(create),
           on: {

@@ -1,4 +1,4 @@
-/** Clients of a semaphore, and what holds for them. */
+/** The semaphore recipe as input for the model checker: the application's calls to `semaphore-machine.ts`, and its properties. */
 import { statement } from '../../notation/invariant.js'
 import { clientsIn, isUnaware, oneZnodeEach, type Recipe, hasZnode } from '../recipe.js'
 import { leases, type SemaphoreContext, semaphoreMachine } from './semaphore-machine.js'

@@ -1,4 +1,4 @@
-/** One client of a topic: it publishes events, or reads those of all. */
+/** The state machine of one client of the publish-subscribe recipe. Events are sequential znodes, and a reader's "place" is its offset. */
 import { assign, setup } from 'xstate'
 import { type Answer, asks, type Change, isUnordered, numberOf } from '../request.js'
 import { findLeftover, withdrawal, withdrawalGuards } from '../withdrawal.js'

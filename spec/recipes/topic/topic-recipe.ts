@@ -1,4 +1,4 @@
-/** Clients that publish events and read them, and what the readers see. */
+/** The publish-subscribe recipe as input for the model checker: the application's calls to `topic-machine.ts`, and its properties. */
 import { statement } from '../../notation/invariant.js'
 import { clientsIn, type Recipe } from '../recipe.js'
 import type { RecipeWorld } from '../recipe-world.js'

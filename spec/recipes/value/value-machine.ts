@@ -1,4 +1,4 @@
-/** One client of a shared value: it changes the value, or shows the newest. */
+/** The state machine of one client of the shared value recipe: it sets a znode, or watches it and caches its newest data. */
 import { assign, setup } from 'xstate'
 import { type Answer, asks, type SeenZnode } from '../request.js'
 

@@ -1,4 +1,4 @@
-/** Clients that share a value, and what they see of it. */
+/** The shared value recipe as input for the model checker: the application's calls to `value-machine.ts`, and its properties. */
 import { clientsIn, type Recipe, znodesIn } from '../recipe.js'
 import type { RecipeWorld } from '../recipe-world.js'
 import type { SeenZnode } from '../request.js'
