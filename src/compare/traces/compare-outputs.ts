@@ -1,4 +1,4 @@
-/** Compares two outputs as clients do: lists without an order are compared as sets. */
+/** Deep equality of a server's output and the spec's, for trace validation and conformance tests. Unordered lists are sorted first. */
 import type { MultiResult, Result } from '../../../spec/vocabulary/index.js'
 import type { ServiceOutput } from '../../../spec/service/service-events.js'
 

@@ -1,4 +1,4 @@
-/** The spec's machines in compiled form, which the checker and the validators run instead of xstate's slower transitions. */
+/** Compiles the spec's election machine to a step function, which the model checker and trace validation run instead of the slower xstate. */
 import type { ContextFrom, EventFrom } from 'xstate'
 import type { ElectionMachine } from '../../../spec/election/election-machine.js'
 import type { ElectionEvent, Server } from '../../../spec/election/election-types.js'
@@ -11,7 +11,7 @@ export function compiledElection(machine: ElectionMachine): StepElection {
   return electionStep({ ...pure, initial: (server) => pure.initial(firstContext(machine, server), server) })
 }
 
-/** The same of a machine that is compiled. */
+/** Adapts an already compiled machine. */
 export function electionStep(
   pure: Pick<PureMachine<ContextFrom<ElectionMachine>, EventFrom<ElectionMachine>>, 'step' | 'can'> & {
     initial(server: Server): ElectionState

@@ -1,4 +1,4 @@
-/** Lists the fields in which an output differs from the expected one. */
+/** Diffs a server's output (`found`) against the spec's (`due`) field by field, for the messages of trace validation and conformance tests. */
 import type { ServiceOutput } from '../../../spec/service/service-events.js'
 import { nothing } from '../../base/text/changed-part.js'
 import { inOrder, isSame } from './compare-outputs.js'

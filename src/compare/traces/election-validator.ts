@@ -1,4 +1,4 @@
-/** Replays a server's elections on the spec's machine and compares state, vote, round and notifications after every turn. */
+/** Trace validation of leader election: replays a server's events on the spec's machine, and compares state, vote, round and messages. */
 import { isSameValue } from '../../core/machine/same-value.js'
 import { electionMachine } from '../../../spec/election/election-machine.js'
 import { isVoter } from '../../../spec/election/election-guards.js'
@@ -14,7 +14,7 @@ import type { Rejection } from './rejection.js'
 import type { Coverage } from './rule-coverage.js'
 
 /** The default rule of a violation. */
-const general = 'ELECTION-15'
+const defaultRule = 'ELECTION-15'
 const stepElection = compiledElection(electionMachine)
 
 export class ElectionValidator {
@@ -29,7 +29,7 @@ export class ElectionValidator {
       return undefined
     }
     const { spec } = this
-    if (spec === undefined) return reject(event, general, 'the trace has no ENSEMBLE event')
+    if (spec === undefined) return reject(event, defaultRule, 'the trace has no ENSEMBLE event')
     if (input.type === 'RECONFIGURED') {
       this.spec = reconfigured(spec, serverIn(input))
       return undefined
@@ -41,13 +41,13 @@ export class ElectionValidator {
     if (step === null)
       return reject(
         event,
-        general,
+        defaultRule,
         `${input.type} is not allowed in state ${spec.value}`,
         allowedIn(spec.value),
       )
     this.coverage?.recordTurn('election', input.type, step.rules.slice(0, 1), step.rules.slice(1))
     this.spec = { value: step.value, context: step.context }
-    const rule = step.rules.at(-1) ?? general
+    const rule = step.rules.at(-1) ?? defaultRule
     const found = { state: event.after, ...event.vars }
     const { vote, round } = step.context
     const due = { state: step.value, vote, round, sent: step.sends.map(sendOf) }

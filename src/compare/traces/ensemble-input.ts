@@ -1,4 +1,4 @@
-/** The first events of a member's trace: the ensemble's members, and its own state when a role begins. */
+/** For trace validation: the events that record a server's configuration and the start of its role, and the spec's state built from them. */
 import type { Ensemble, Txn } from '../../../spec/broadcast/broadcast-types.js'
 import { noEffects } from '../../../spec/broadcast/effects.js'
 import type { Member, Sid } from '../../../spec/quorum/quorum.js'

@@ -1,4 +1,4 @@
-/** Queues the spec's outputs until the trace contains them, and names the violated rule if it contains others. */
+/** A scoreboard for trace validation: queues the spec's outputs by connection, matches the server's against them, and explains mismatches. */
 import type { ConnectionId, ServiceOutput } from '../../../spec/service/service-events.js'
 import { isSame, isSameOutput } from './compare-outputs.js'
 import { type DifferingField, differingFields, formatFields } from './differing-fields.js'

@@ -1,4 +1,4 @@
-/** Formats events and outputs as short lines for rejections. */
+/** Formats the service's events, outputs and values as short lines, for the error messages of trace validation and conformance tests. */
 import { formatHex } from '../../core/tree/zxid.js'
 import { type AskedAcl, errorName, EventType, Perms } from '../../../spec/vocabulary/index.js'
 import type { ServiceEvent, ServiceOutput } from '../../../spec/service/service-events.js'

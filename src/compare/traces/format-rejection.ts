@@ -1,4 +1,4 @@
-/** Formats a rejection as text and as JSON. */
+/** Formats the reason why `zoospec trace check` rejects a trace, as text and as JSON. */
 import type { Rejection } from './rejection.js'
 import { indentedText, rules } from '../../base/io/read-rules.js'
 import { formatValue } from './format-event.js'

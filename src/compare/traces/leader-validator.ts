@@ -1,6 +1,6 @@
 /**
- * Replays the turns of one leadership on the spec's leader: its learners' packets must be allowed, and each learner must get the expected
- * packets in order. A leader may close a connection at any time, but must not use it afterwards.
+ * Trace validation of one term of a Zab leader: replays each recorded step ("turn") on the spec's machine. Received packets must
+ * be allowed, and sent ones must match in order. A leader may close a connection at any time, but must not use it afterwards.
  */
 import type { LeaderPacket, Txn } from '../../../spec/broadcast/broadcast-types.js'
 import { type LeaderEvent, learnerOf, type Learner, put } from '../../../spec/broadcast/leader-context.js'
@@ -19,7 +19,7 @@ import { Rejected, type Rejection } from './rejection.js'
 import type { Coverage } from './rule-coverage.js'
 
 /** The default rule of a violation. */
-const general = 'BROADCAST-67'
+const defaultRule = 'BROADCAST-67'
 
 type Input = TraceEvent['input'] & {
   readonly learner?: number
@@ -35,7 +35,7 @@ export class LeaderValidator {
   /** The learners' sids by connection, because several observers may have the same sid. */
   private readonly sids = new Map<number, Sid>()
   private readonly unanswered = new Map<number, Record<Question, number>>()
-  private rule = general
+  private rule = defaultRule
   /** Connections that the spec's leader closes in the current turn. */
   private ending: readonly Sid[] = []
 
@@ -49,7 +49,7 @@ export class LeaderValidator {
   }
 
   accept(event: TraceEvent): Rejection | undefined {
-    this.rule = general
+    this.rule = defaultRule
     try {
       this.turn(event, event.input as Input)
       return undefined
@@ -88,7 +88,7 @@ export class LeaderValidator {
     for (const each of this.mapInput(input, before !== after && after === 'left')) {
       const turn = spec.take(each)
       if (turn !== null) this.expect(turn, due)
-      else if (isClosed) this.rule = general
+      else if (isClosed) this.rule = defaultRule
       else if (!this.isKnownAck(each))
         this.reject(`${formatValue(input)} is not allowed in state ${spec.value}`, [this.formatStages()])
     }
@@ -249,7 +249,7 @@ export class LeaderValidator {
   private reached(transitions: LeaderTurn['transitions']): void {
     for (const { eventType, rules } of transitions) {
       this.coverage?.recordTurn('leader', eventType, rules)
-      this.rule = rules.at(-1) ?? general
+      this.rule = rules.at(-1) ?? defaultRule
     }
   }
 
@@ -289,7 +289,7 @@ export class LeaderValidator {
 export function leaderRejection(
   event: TraceEvent,
   why: string,
-  rule = general,
+  rule = defaultRule,
   allowed: readonly string[] = [],
 ): Rejection {
   return { event, rule, why: `leader ${event.instance}: ${why}`, allowed }

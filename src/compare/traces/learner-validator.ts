@@ -1,6 +1,6 @@
 /**
- * Replays a learner's turns on the spec's follower: the leader's packets must be allowed, and the learner must send the expected ones. Of
- * the spec's disk, only the last log record and the tree's zxid are kept.
+ * Trace validation of a follower or observer: replays each recorded step ("turn") on the spec's machine. Received packets must be
+ * allowed, and sent ones must match. It keeps only the last log record and the tree's zxid of the spec's disk.
  */
 import { isSameValue } from '../../core/machine/same-value.js'
 import type { AnyStateNode } from 'xstate'
@@ -25,7 +25,7 @@ import type { Coverage } from './rule-coverage.js'
 
 const spec = compilePure(followerMachine)
 /** The default rule of a violation. */
-const general = 'BROADCAST-67'
+const defaultRule = 'BROADCAST-67'
 /** States in which a server waits for its disk or a snapshot; the spec has not received the packet yet then. */
 const waits = new Set(['synchronization.truncating', 'synchronization.receivingSnapshot'])
 
@@ -53,7 +53,7 @@ export class LearnerValidator {
   /** The packet that the server is still processing. */
   private waiting: FollowerEvent | undefined
   private sent: unknown[] = []
-  private rule = general
+  private rule = defaultRule
 
   constructor(private readonly coverage?: Coverage) {}
 
@@ -165,7 +165,7 @@ export class LearnerValidator {
       return `${formatValue(event)} is not allowed in state ${this.value}`
     }
     this.coverage?.recordTurn('learner', event.type, step.transition.rules)
-    this.rule = step.transition.rules.at(-1) ?? general
+    this.rule = step.transition.rules.at(-1) ?? defaultRule
     this.value = step.value
     this.sent.push(...step.context.sends.map(({ packet }) => packet))
     this.context = shortened({ ...step.context, ...noEffects })
@@ -225,7 +225,7 @@ function ruleOf(value: string, type: string): string {
   let leaf: AnyStateNode | undefined = followerMachine.root
   for (const key of value.split('.')) leaf = leaf?.states[key]
   const [first] = leaf === undefined ? [] : transitionsOf(leaf, type)
-  return rulesOf(first?.meta)[0] ?? general
+  return rulesOf(first?.meta)[0] ?? defaultRule
 }
 
 /** The log's last record is enough; the service's validator checks the transactions. */

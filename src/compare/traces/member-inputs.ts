@@ -1,4 +1,4 @@
-/** Reads the inputs of a member's `election`, `learner` and `leader` events and checks their fields. */
+/** The schemas of a trace's `election`, `learner` and `leader` events, which `member-validator.ts` checks before it replays one. */
 import type { TraceEvent } from '../../server/trace/trace-event.js'
 import { checkFields, TraceInputError } from './trace-inputs.js'
 

@@ -1,4 +1,4 @@
-/** Validates one server's turns on the spec's machines, each subsystem on its own. Other subsystems are ignored. */
+/** Trace validation of an ensemble's server: dispatches its `election`, `learner` and `leader` events to their validators. */
 import type { AnyStateNode } from 'xstate'
 import { wireMachine } from '../../../spec/wire/wire-machine.js'
 import type { TraceEvent } from '../../server/trace/trace-event.js'
@@ -32,7 +32,7 @@ export class MemberValidator {
     return this.accept(event)
   }
 
-  /** The first rejection is the last word: nothing should follow it. */
+  /** Don't call it again after a rejection. */
   accept(event: TraceEvent): Rejection | undefined {
     const { subsystem, input } = event
     if (input.type === 'ENSEMBLE' || input.type === 'RECONFIGURED')

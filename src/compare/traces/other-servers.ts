@@ -1,6 +1,6 @@
 /**
- * Applies what one server learns from others to the spec's state: writes of other servers' clients, and the state of their sessions. The
- * spec serves such a write on an invented connection; it must have the transaction's result, and it triggers watches here.
+ * For `service-validator.ts`: applies the writes and sessions of other servers' clients to the spec's state. The spec runs such a
+ * write on a dummy connection. Its result must match the traced transaction, and it triggers this server's watches.
  */
 import { CreateMode, type MultiOp, type Request, type SessionId } from '../../../spec/vocabulary/index.js'
 import type { Step } from '../../../spec/service/abstract-service.js'

@@ -1,4 +1,4 @@
-/** Validates one server's events of all subsystems. */
+/** Trace validation of one server: routes each recorded event to the validator that replays its subsystem on the spec. */
 import type { AbstractService } from '../../../spec/service/abstract-service.js'
 import type { Service } from '../../../spec/service/service-state.js'
 import type { Settings } from '../../../spec/tree/tree-types.js'
@@ -12,7 +12,7 @@ import { ServiceValidator } from './service-validator.js'
 export class ServerValidator {
   private readonly clients: ServiceValidator
   private readonly member: MemberValidator
-  private readonly passing = new TrafficValidator()
+  private readonly traffic = new TrafficValidator()
 
   constructor(service: AbstractService, settings: Settings, coverage?: Coverage) {
     this.clients = new ServiceValidator(service, settings, coverage)
@@ -26,11 +26,11 @@ export class ServerValidator {
 
   /** Checks an event. Throws `TraceInputError` if it is malformed. */
   read(event: TraceEvent): Rejection | undefined {
-    if (event.subsystem === 'wire') return this.passing.read(event)
+    if (event.subsystem === 'wire') return this.traffic.read(event)
     return event.subsystem === 'service' ? this.clients.accept(event) : this.member.read(event)
   }
 
-  /** The first rejection is the last word: nothing should follow it. */
+  /** Don't call it again after a rejection. */
   accept(event: TraceEvent): Rejection | undefined {
     return event.subsystem === 'service' ? this.clients.accept(event) : this.member.accept(event)
   }

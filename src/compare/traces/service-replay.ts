@@ -1,6 +1,6 @@
 /**
- * Steps the spec's service as a trace requires. Each step must be allowed. The outputs are queued per connection until the trace contains
- * them, in the same order.
+ * Steps the spec's model of the client-facing service for `service-validator.ts`, and rejects the trace if a step isn't allowed.
+ * It queues the spec's outputs per connection, until the trace shows them in the same order.
  */
 import type { AbstractService, Step } from '../../../spec/service/abstract-service.js'
 import { isUnproved, isWriteRequest } from '../../../spec/service/serve-requests.js'

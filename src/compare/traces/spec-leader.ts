@@ -1,6 +1,6 @@
 /**
- * The spec's leader with the steps of a real one: it synchronizes a learner at once if it needs no snapshot, and otherwise sends the SNAP
- * when the snapshot's transfer begins.
+ * Drives the spec's leader machine for trace validation, and resolves its nondeterminism as a real leader does. It synchronizes a
+ * learner at once if that needs no snapshot, and otherwise sends the SNAP when the transfer begins.
  */
 import type { LeaderPacket, Ensemble, Members } from '../../../spec/broadcast/broadcast-types.js'
 import { noEffects } from '../../../spec/broadcast/effects.js'

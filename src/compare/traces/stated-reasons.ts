@@ -1,4 +1,4 @@
-/** Compares a member's timeouts with the times of its own trace, and counts the ends whose reasons one trace can't show. */
+/** Trace validation of why a leader or learner quit: checks a claimed timeout against the timestamps, and counts unverifiable reasons. */
 import type { Timeouts, TraceEvent } from '../../server/trace/trace-event.js'
 import type { Rejection } from './rejection.js'
 import type { Coverage } from './rule-coverage.js'

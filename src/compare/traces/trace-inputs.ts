@@ -1,4 +1,4 @@
-/** Reads the inputs of `service` events and checks their fields. */
+/** The types and schemas of a server trace's `service` events, such as handshakes and commits, for trace validation. */
 import {
   type Bytes,
   ErrorCode,

@@ -16,7 +16,6 @@ export interface Verdict {
   readonly coverage: Coverage
 }
 
-/** An event and its result. */
 interface ValidatedEvent {
   readonly event: TraceEvent
   readonly rejection: Rejection | undefined

@@ -1,4 +1,4 @@
-/** Decodes both directions of one connection. If it can't decode a frame, it reports that and stops reading. */
+/** A passive decoder of both directions of a ZooKeeper client connection, for proxies. It reports an undecodable frame, and stops there. */
 import { Xid, type Request } from '../../../spec/vocabulary/index.js'
 import {
   FrameSplitter,

@@ -1,4 +1,4 @@
-/** Checks the `wire` events of a proxy's trace. */
+/** Runs `TrafficChecker` offline, on the `wire` events of a trace that `zoospec proxy` has recorded. */
 import type { TraceEvent } from '../../server/trace/trace-event.js'
 import type { Rejection } from '../traces/rejection.js'
 import { TraceInputError } from '../traces/trace-inputs.js'

@@ -1,4 +1,4 @@
-/** Removes passwords and credentials from messages. */
+/** Redacts session passwords and credentials from decoded client messages, for `zoospec proxy`. */
 import type { Bytes } from '../../../spec/vocabulary/index.js'
 import type { ProxiedMessage } from './proxied-message.js'
 
