@@ -1,4 +1,4 @@
-/** The requests of an administrator, who changes the members of an ensemble while it runs. */
+/** The workload of a simulated superuser: sends the `reconfig` requests of the fault schedule, and filler requests in between. */
 import type { Request } from '../../../spec/vocabulary/index.js'
 import { memberLine } from './config-file.js'
 import type { Fault } from './fault.js'
@@ -7,7 +7,7 @@ import type { Requests } from './workload.js'
 type Wanted = Extract<Fault, { readonly type: 'reconfigure' }>
 
 export class Administrator implements Requests {
-  /** Only the last wish counts. */
+  /** The next `reconfig`. A newer one replaces it. */
   private wanted: Request | undefined
 
   constructor(private readonly password: string) {}

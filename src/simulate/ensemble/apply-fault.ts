@@ -1,4 +1,4 @@
-/** Starts a fault, and ends it when its time is over. */
+/** The simulation's fault injector: applies one fault of a schedule to servers, network or clients, and schedules its repair. */
 import type { EnsembleClient } from './ensemble-client.js'
 import { type Fault, isLivenessFault, type LivenessFault, type OverloadFault } from './fault.js'
 import { setRate } from './machine-clock.js'

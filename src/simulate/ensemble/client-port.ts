@@ -1,4 +1,4 @@
-/** The client port of a simulated server. */
+/** Implements the server's `Listener` for client connections on the simulated network, with backpressure from full sockets. */
 import { ignoreEvents } from '../../base/platform/connect-first.js'
 import type { Link, LinkListener, PeerNetwork, PeerPort } from '../../base/platform/peer-network.js'
 import type { ConnectionNumber } from '../../server/effects.js'

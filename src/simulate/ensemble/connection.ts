@@ -1,4 +1,4 @@
-/** A connection of the simulated network, with the bytes in flight. */
+/** A simulated TCP connection for `network.ts`: delivers bytes in order, in delayed chunks, with flow control. */
 import type { Link, LinkListener } from '../../base/platform/peer-network.js'
 import type { EventQueue } from './event-queue.js'
 
@@ -21,7 +21,7 @@ export interface Wires {
   delay(): number
   /** The milliseconds that a slow link adds to the next chunk. */
   lag(from: string, to: string): number
-  /** How much of so many bytes arrives at once. */
+  /** How many of `length` bytes arrive in one chunk. */
   chunkOf(length: number): number
   isCut(from: string, to: string): boolean
   isOff(host: string): boolean
@@ -271,7 +271,7 @@ export class End implements Link {
     }
   }
 
-  /** Removes queued bytes: at least so many, or all up to the connection's end. */
+  /** Dequeues at least `min` bytes, or all up to the connection's end. */
   private takeBytes(min: number): Buffer {
     let [count, length] = [0, 0]
     for (const item of this.queue) {

@@ -1,5 +1,5 @@
 /**
- * An operator copies configuration files to servers that can't learn them from others (RECONFIGURATION-86): a server whose
+ * A simulated operator copies configuration files to servers that can't learn them from others (RECONFIGURATION-86): a server whose
  * voters have all moved away, and one that doesn't know that a pending configuration needs its vote.
  */
 import type { EnsembleConfig } from '../../server/config/ensemble-config.js'

@@ -1,4 +1,4 @@
-/** Draws a schedule of faults from a seed. */
+/** Generates the random fault schedule of a run of `zoospec simulate` from its seed. */
 import { Random } from '../../base/random/random.js'
 import { deriveBounds, realTimings, tickTime, timingOf } from '../liveness/bounds.js'
 import { observationTime, sparesQuorum } from '../liveness/phase.js'

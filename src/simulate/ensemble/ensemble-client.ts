@@ -1,4 +1,4 @@
-/** What a simulation does with its clients, of whatever kind. */
+/** The interface through which the simulation starts, pauses and kills its clients, and the options that all kinds of clients share. */
 import type { ConnectResponse, SessionId } from '../../../spec/vocabulary/index.js'
 import type { Link, LinkListener, PeerNetwork } from '../../base/platform/peer-network.js'
 import type { Random } from '../../base/random/random.js'
@@ -24,11 +24,10 @@ export interface EnsembleClient {
   stopLoad(): void
   /** Disappears like a killed client, so that its session must expire. */
   vanish(): void
-  /** Ends like a process that is told to. */
+  /** Shuts down gracefully. */
   end(): void
 }
 
-/** What a client's machine has. */
 export interface ClientMachine {
   readonly network: PeerNetwork
   readonly queue: EventQueue

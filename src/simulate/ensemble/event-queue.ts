@@ -1,4 +1,4 @@
-/** The simulation's events by time. Events of the same time run in the order in which they were added. */
+/** The scheduler of the discrete-event simulation: a binary heap of callbacks by virtual time. Ties run in the order of insertion. */
 interface Scheduled {
   readonly time: number
   readonly order: number
@@ -6,7 +6,7 @@ interface Scheduled {
 }
 
 /** Events that run in one turn of the event loop, which settles promises between two of them. */
-const together = 64
+const batchSize = 64
 
 export class EventQueue {
   /** Milliseconds since the simulation's start. */
@@ -24,7 +24,7 @@ export class EventQueue {
   /** Something happens at a time that has not passed. */
   at(time: number, action: () => void): void {
     this.heap.push({ time, order: this.order++, action })
-    this.rise(this.heap.length - 1)
+    this.siftUp(this.heap.length - 1)
   }
 
   /** Runs until a time or until `isOver`. Promises of an event settle before the next one. */
@@ -56,7 +56,7 @@ export class EventQueue {
         if (left === 0) ask()
       }
       const ask = () => {
-        for (left = 0; left < together; left++) setImmediate(next)
+        for (left = 0; left < batchSize; left++) setImmediate(next)
       }
       ask()
     })
@@ -70,7 +70,7 @@ export class EventQueue {
     this.sink()
   }
 
-  private rise(from: number): void {
+  private siftUp(from: number): void {
     const { heap } = this
     const item = heap[from]!
     let at = from

@@ -1,4 +1,4 @@
-/** Faults and schedules as plain values. */
+/** The types of the faults that `zoospec simulate` injects, and of a schedule: the seed, size and timed faults that determine a run. */
 import type { ProbeKind } from '../liveness/probe-loads.js'
 import type { AbusiveKind } from '../overload/abusive-loads.js'
 

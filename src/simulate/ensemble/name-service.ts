@@ -1,4 +1,4 @@
-/** The look-ups of the servers' names. A process runs two at a time, as Node does, so slow ones delay the others. */
+/** Simulated DNS, with slow failures. A process runs two look-ups at a time, as Node does, so slow ones delay the others. */
 import type { PeerNetwork, Resolve } from '../../base/platform/peer-network.js'
 import type { EventQueue } from './event-queue.js'
 

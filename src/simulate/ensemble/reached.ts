@@ -1,4 +1,4 @@
-/** The coverage of a run: the steps of the servers' machines, with the faults that were active. */
+/** The coverage signal of `search.ts`: the servers' state transitions in a simulated run, each paired with the faults that were active. */
 import type { Fault } from './fault.js'
 
 interface Watched {
@@ -9,7 +9,7 @@ export class Reached {
   /** `state -> state [faults]`, once each. */
   readonly turns = new Set<string>()
   private readonly states: string[] = []
-  private readonly underWay = new Map<Fault['type'], number>()
+  private readonly activeFaults = new Map<Fault['type'], number>()
   private faults = ''
   private isStale = true
 
@@ -19,12 +19,12 @@ export class Reached {
   }
 
   begin(type: Fault['type']): void {
-    this.underWay.set(type, (this.underWay.get(type) ?? 0) + 1)
+    this.activeFaults.set(type, (this.activeFaults.get(type) ?? 0) + 1)
     this.name()
   }
 
   end(type: Fault['type']): void {
-    this.underWay.set(type, this.underWay.get(type)! - 1)
+    this.activeFaults.set(type, this.activeFaults.get(type)! - 1)
     this.name()
   }
 
@@ -43,7 +43,7 @@ export class Reached {
 
   private name(): void {
     this.isStale = true
-    this.faults = [...this.underWay]
+    this.faults = [...this.activeFaults]
       .flatMap(([type, count]) => (count > 0 ? [type] : []))
       .sort()
       .join(' ')

@@ -1,4 +1,4 @@
-/** A client that accepts read-only servers, and checks what it reads there (SERVICE-81, SERVICE-82). */
+/** A simulated client that accepts read-only servers, and checks their replies against the spec (SERVICE-81, SERVICE-82). */
 import {
   ErrorCode,
   type Reply,

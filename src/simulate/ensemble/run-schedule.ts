@@ -1,4 +1,4 @@
-/** Runs a schedule: load with faults, its liveness phase if it has one, load without faults, then the final checks. */
+/** One run of the deterministic simulation: load under a schedule's faults, an optional liveness phase, recovery, and the final checks. */
 import { formatHex } from '../../core/tree/zxid.js'
 import { isDeepStrictEqual } from 'node:util'
 import { nodesOf } from '../../server/trace-start.js'

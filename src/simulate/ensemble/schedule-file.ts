@@ -1,4 +1,4 @@
-/** Reads and writes a schedule as JSON with one fault a line. */
+/** Parses, validates and writes the fault schedules of `zoospec simulate`, as JSON with one fault a line. */
 import { tickTime } from '../liveness/bounds.js'
 import { sparesQuorum } from '../liveness/phase.js'
 import { probeKinds } from '../liveness/probe-loads.js'

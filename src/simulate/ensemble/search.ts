@@ -1,12 +1,12 @@
-/** Runs one seed after the other. Half of the runs draw a new schedule; the others vary one that reached new steps. */
+/** Coverage-guided fuzzing for `zoospec simulate`: half of the runs generate a fault schedule, and half mutate one that added coverage. */
 import { Random } from '../../base/random/random.js'
 import { isOwn, type Shard } from '../../base/shards/shard.js'
 import { drawLivenessSchedule, drawSchedule, type Size } from './draw-schedule.js'
 import type { Fault, Schedule } from './fault.js'
 import { type RunOptions, type RunResult, runSchedule } from './run-schedule.js'
 
-/** Schedules that are varied: the ones that added something last. */
-const kept = 50
+/** The size of the corpus: the last schedules that added coverage. */
+const corpusSize = 50
 const stream = 3
 
 export interface SearchRun {
@@ -27,7 +27,7 @@ export interface SearchOptions extends RunOptions {
   readonly earlier?: EarlierRuns | undefined
 }
 
-/** What earlier runs came to. */
+/** The coverage and the corpus of earlier runs. */
 export interface EarlierRuns {
   readonly reached: readonly string[]
   /** Schedules to vary. */
@@ -55,7 +55,7 @@ export async function* search(
     for (const turn of result.reached) reached.add(turn)
     const added = reached.size - before
     if (added > 0 && shard === undefined) basis.push(schedule)
-    if (basis.length > kept) basis.shift()
+    if (basis.length > corpusSize) basis.shift()
     yield { schedule, result, added, reached: reached.size }
   }
 }

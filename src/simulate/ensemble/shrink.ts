@@ -1,4 +1,4 @@
-/** Shortens the schedule of a failing run as long as the same rule breaks. */
+/** Delta debugging of a failing simulation: removes faults from its schedule while the run still violates the same rule. */
 import type { Schedule, Timed } from './fault.js'
 import { type RunResult, runSchedule } from './run-schedule.js'
 
@@ -8,7 +8,7 @@ export interface Shrunk {
   readonly runs: number
 }
 
-/** @param max runs; `progress` is called after each */
+/** @param max the limit on runs @param progress called after each run */
 export async function shrink(
   schedule: Schedule,
   result: RunResult,
@@ -20,7 +20,7 @@ export async function shrink(
   const rule = result.violation!.rule
   let best = { schedule, result }
   let runs = 0
-  const isShorter = async (tried: Schedule): Promise<boolean> => {
+  const stillFails = async (tried: Schedule): Promise<boolean> => {
     if (runs === max) return false
     runs++
     const found = await run(tried)
@@ -31,7 +31,7 @@ export async function shrink(
   }
   const early = { ...schedule, faults: schedule.faults.filter(({ at }) => at <= result.time) }
   // Later faults don't matter.
-  await isShorter({ ...early, duration: Math.min(schedule.duration, Math.ceil(result.time)) })
+  await stillFails({ ...early, duration: Math.min(schedule.duration, Math.ceil(result.time)) })
   for (
     let size = Math.ceil(best.schedule.faults.length / 2);
     size >= 1;
@@ -39,7 +39,7 @@ export async function shrink(
   )
     for (let from = 0; from < best.schedule.faults.length && runs < max;) {
       const faults = without(best.schedule.faults, from, size)
-      if (!(await isShorter({ ...best.schedule, faults }))) from += size
+      if (!(await stillFails({ ...best.schedule, faults }))) from += size
     }
   return { ...best, runs }
 }

@@ -14,7 +14,6 @@ import { type KeptSession, type Requests, Workload } from './workload.js'
 
 /** The longest pause between two requests, in milliseconds. */
 const maxPause = 400
-/** Requests that are under way at most. */
 const maxInFlight = 8
 /** Milliseconds until a connection without a session is given up. */
 const connectTimeout = 1000
@@ -145,7 +144,7 @@ export class SimulatedClient implements EnsembleClient {
     return this.session?.timeOut ?? connectTimeout
   }
 
-  /** Drops its connection, whatever is under way, for another one. */
+  /** Drops its connection, whatever is in flight, for another one. */
   private leave(connection: Client): void {
     this.forgetConnection()
     connection.destroy()

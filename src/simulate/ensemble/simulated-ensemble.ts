@@ -1,4 +1,4 @@
-/** An ensemble on simulated machines, with its clients and checks. It runs one schedule. */
+/** Wires up one deterministic simulation: the real server code on simulated machines, the network, the clients and the oracles. */
 import type { Settings } from '../../../spec/tree/tree-types.js'
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 import type { Logger } from '../../base/platform/logger.js'

@@ -1,4 +1,4 @@
-/** What happened in a run, one line each: the faults, and what clients tell. */
+/** The readable event log of a simulated run: a timestamped line for each fault and client action. It keeps the tail for failure reports. */
 import type { EventQueue } from './event-queue.js'
 
 /** The lines that are kept for a run that breaks a rule. */

@@ -1,4 +1,4 @@
-/** The requests of simulated clients: configuration, names, locks and queues. */
+/** Generates the random requests of a simulated client, modelled on typical uses: configuration, names, locks and queues. */
 import {
   AddWatchMode,
   CreateMode,

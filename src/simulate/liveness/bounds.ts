@@ -1,4 +1,4 @@
-/** The timeouts of a run with a liveness phase, and the bounds that the rules derive from them. The server's own constants aren't used. */
+/** The deadlines of the simulation's liveness checks. They are derived from the spec's rules, independently of the server's constants. */
 import type { Limits } from '../../server/limits.js'
 import type { Schedule, Timing } from '../ensemble/fault.js'
 

@@ -1,4 +1,4 @@
-/** Compares the waits of the liveness phase with the bounds of BROADCAST-86, SESSION-57 and WIRE-92. */
+/** The simulation's liveness oracle: commits, expiries and replies must meet the deadlines of BROADCAST-86, SESSION-57 and WIRE-92. */
 import type { EventQueue } from '../ensemble/event-queue.js'
 import type { Schedule } from '../ensemble/fault.js'
 import { Violation } from '../ensemble/oracle/violation.js'

@@ -1,4 +1,7 @@
-/** Runs the probes of a simulation, and decides which of their waits the liveness rules bound. */
+/**
+ * The simulation's liveness phase: faults persist, but spare a quorum, which must make progress. This class runs probes (clients
+ * whose latency is measured), and decides which of their waits have a deadline.
+ */
 import type { SessionId } from '../../../spec/vocabulary/index.js'
 import type { Transaction } from '../../core/tree/txn.js'
 import { formatHex } from '../../core/tree/zxid.js'

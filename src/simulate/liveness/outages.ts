@@ -1,4 +1,4 @@
-/** BROADCAST-86: times the outages of a run, and finds the causes for which the rule gives no bound. */
+/** Measures write downtime in the simulation's liveness phase, and detects the conditions under which BROADCAST-86 sets no deadline. */
 import type { Fault, Schedule } from '../ensemble/fault.js'
 import { Violation } from '../ensemble/oracle/violation.js'
 import type { SimulatedMember } from '../ensemble/simulated-member.js'

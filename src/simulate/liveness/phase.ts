@@ -1,4 +1,4 @@
-/** The liveness phase of a schedule: its length, and the faults that it allows and makes permanent. */
+/** Computes the timing of a simulation's liveness phase, in which faults persist but spare a quorum, and which faults it allows. */
 import type { Fault, Schedule, Timed } from '../ensemble/fault.js'
 import { deriveBounds, probeTimeout, type Setting, tickTime } from './bounds.js'
 

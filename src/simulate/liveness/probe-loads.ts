@@ -1,4 +1,4 @@
-/** What each kind of probe sends. All sizes follow the server's limits, and all znodes are ephemeral. */
+/** The workloads of probes: simulated clients whose latency has deadlines. Sizes follow the server's limits; all znodes are ephemeral. */
 import { CreateMode, openAcl, type Request } from '../../../spec/vocabulary/index.js'
 import type { Limits } from '../../server/limits.js'
 

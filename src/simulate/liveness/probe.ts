@@ -1,4 +1,4 @@
-/** A probe is a client whose waits are timed. It has one session on one connection, pings, and never gives up by itself. */
+/** A simulated client whose latency `liveness.ts` measures. It has one session on one connection, pings, and never times out. */
 import type { Request, SessionId } from '../../../spec/vocabulary/index.js'
 import type { Link, LinkListener } from '../../base/platform/peer-network.js'
 import type { ClientEvent } from '../../client/recorded-events.js'

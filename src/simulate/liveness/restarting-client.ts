@@ -1,5 +1,5 @@
 /**
- * A client that restarts its xids on each connection, as kazoo does. It sends one write on each, and often moves on without the reply.
+ * A simulated client that restarts its xids on each connection, as kazoo does. It sends one write on each, and often moves on without the reply.
  * The checks need unique keys, so they know each write by a serial number, which is also its data.
  */
 import {

@@ -1,4 +1,4 @@
-/** Makes servers, simulated or real, take one step of a scenario. */
+/** Replays one step of a model checker's counterexample on simulated or real servers, by dispatching its action to a `StepTaker`. */
 import type { Packet } from '../../../spec/broadcast/broadcast-types.js'
 import type { Notification } from '../../../spec/election/election-types.js'
 import type { WalkedStep, WorldDoes } from './walked-path.js'

@@ -1,4 +1,4 @@
-/** Makes simulated servers follow a counterexample, then lets them run freely and checks their final state. */
+/** Replays a model checker's counterexample on the real server code in the simulation, for `zoospec replay`, and checks the final state. */
 import type { Disk, Txn } from '../../../spec/broadcast/broadcast-types.js'
 import type { Logger } from '../../base/platform/logger.js'
 import type { Found } from '../steered/found-disk.js'

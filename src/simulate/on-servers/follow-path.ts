@@ -1,4 +1,4 @@
-/** Makes servers follow the steps of a scenario, then lets them run freely and checks their final state. */
+/** The loop that replays a counterexample on simulated or real servers: forces each step, then lets them run freely, and checks them. */
 import { changesBetween } from '../../check/model/changes.js'
 import type { PathStep } from '../../check/model/counterexample.js'
 import { followAction, type Match, type StepTaker } from './follow-action.js'

@@ -1,4 +1,4 @@
-/** Formats how servers followed a scenario, for the terminal and as JSON. */
+/** Formats the replay of a counterexample on servers, for the terminal and as JSON: which steps matched, and any violation. */
 import type { Look } from '../../base/text/colors.js'
 import { wrapWords } from '../../base/text/wrap-lines.js'
 import type { Counterexample } from '../../check/model/counterexample.js'

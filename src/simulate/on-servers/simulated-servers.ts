@@ -1,4 +1,4 @@
-/** Simulated servers that take a scenario's steps. */
+/** Adapts `SteeredEnsemble` to `follow-path.ts`: performs a counterexample's steps on simulated servers, and reports whether each matched. */
 import type { Notification } from '../../../spec/election/election-types.js'
 import { validateAftermath } from '../steered/final-state.js'
 import type { SteeredEnsemble } from '../steered/steered-ensemble.js'
@@ -98,7 +98,7 @@ export class SimulatedServers implements LedServers {
     const isWriting = servers.isWriting(sid)
     if (isWriting) await servers.finishWrite(sid)
     const state = servers.stateOf(sid)
-    // What is written at once, as a log that is cut, is written by now.
+    // A synchronous write, such as a log's truncation, is already complete.
     if (state.endsWith(`.${'state' in after ? after.state : after.life}`)) return same
     return isWriting ? other(`it is ${state}`) : none(`server ${sid} has nothing to write: it is ${state}`)
   }

@@ -1,4 +1,4 @@
-/** Names the spec's packets and the servers' packets in the same way, to compare them. */
+/** Formats the spec's abstract Zab packets and servers' real ones as the same strings, so that replay and conformance tests can compare them. */
 import type { Packet, Txn } from '../../../spec/broadcast/broadcast-types.js'
 import type { Notification } from '../../../spec/election/election-types.js'
 import { formatZxid } from '../../../spec/broadcast/zxid.js'
@@ -12,7 +12,7 @@ import type { QuorumMessage } from '../../core/wire/peer/quorum-message.js'
 const timeOut = 3_600_000
 const time = 1_600_000_000_000
 
-/** A write is a session in the servers' world: each of both is one transaction. */
+/** The spec's writes have no payload, so each becomes a `createSession`, which is one transaction. */
 export function transactionOf({ zxid, request }: Txn): Transaction {
   const clientId = (0x7en << 56n) | BigInt(request)
   return {

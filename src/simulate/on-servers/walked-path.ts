@@ -1,4 +1,4 @@
-/** A counterexample's steps on the spec, with the state before and after each. */
+/** Prepares a counterexample for replay on servers: runs it on the spec, to get the expected state before and after each step. */
 import type { Disk } from '../../../spec/broadcast/broadcast-types.js'
 import type { ComposedEvent, ComposedLocal, Message } from '../../../spec/ensemble/composed-server.js'
 import type { Server } from '../../../spec/ensemble/ensemble-server.js'

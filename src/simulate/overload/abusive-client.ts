@@ -1,4 +1,4 @@
-/** One session of an abusive client, on one connection. It pings however long its replies take, and the spec validates all that it receives. */
+/** A simulated client that overloads a server on one connection. It pings however slow the replies are, and the spec validates them all. */
 import type { Request, SessionId } from '../../../spec/vocabulary/index.js'
 import type { Link, LinkListener } from '../../base/platform/peer-network.js'
 import type { ClientEvent } from '../../client/recorded-events.js'

@@ -1,4 +1,4 @@
-/** What each kind of abusive client sends. All sizes follow the server's limits. */
+/** The workloads with which simulated clients overload a server. All sizes follow the server's limits. */
 import {
   AddWatchMode,
   CreateMode,

@@ -1,4 +1,4 @@
-/** WIRE-84: compares each queue of a server with its bound. A queue may exceed its limit by the one item that reached it. */
+/** The simulation's oracle for bounded memory (WIRE-84): each queue of a server may exceed its limit by one item at most. */
 import type { ServerCore } from '../../server/core.js'
 import type { HeldBytes } from '../../server/ensemble/held-bytes.js'
 import { entryOverhead, type Limits } from '../../server/limits.js'

@@ -1,4 +1,4 @@
-/** Measures from outside whether a client's answers are fast enough for it to keep its locks (CLIENT-54). */
+/** Tracks a simulated client's reply latency, so that the oracle knows when the client must not lose its locks (CLIENT-54). */
 export class AnswerTimes {
   private pending: { readonly xid: number; readonly sentAt: number }[] = []
   private maxLatency = 0

@@ -1,4 +1,4 @@
-/** Clients go through a barrier in pairs, and at the end all of them together. */
+/** The simulation's workload and oracle for the client's double barrier: clients pass it in pairs, and at the end all together. */
 import { Violation } from '../ensemble/oracle/violation.js'
 import type { Committed, RecipeWorkload, User } from './recipe-workload.js'
 

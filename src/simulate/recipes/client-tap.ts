@@ -1,4 +1,4 @@
-/** Reads what a client and its servers send, so that the same checks validate it as every simulated client. */
+/** Decodes the real client library's traffic in the simulation, and feeds it to the same oracles that check the simulated clients. */
 import type { ConnectRequest, ConnectResponse, Request } from '../../../spec/vocabulary/index.js'
 import { Xid } from '../../../spec/vocabulary/index.js'
 import { ConnectionReader } from '../../compare/traffic/connection-reader.js'

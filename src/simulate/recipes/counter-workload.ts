@@ -1,4 +1,4 @@
-/** Clients count together. */
+/** The simulation's workload and oracle for the client's shared counter: concurrent increments, none of which may be lost or doubled. */
 import { ZooKeeperError } from '../../client/zookeeper-error.js'
 import { Violation } from '../ensemble/oracle/violation.js'
 import { demandOneMark } from './one-mark.js'

@@ -1,4 +1,4 @@
-/** A znode that clients write through a lock (LOCK-23). It has the token of its last writer. */
+/** The simulation's check of fencing (LOCK-23): lock holders write their fencing token to one znode, where it must never decrease. */
 import type { Lock } from '../../client/recipes/lock.js'
 import { ZooKeeperError } from '../../client/zookeeper-error.js'
 import { formatHex } from '../../core/tree/zxid.js'

@@ -1,4 +1,4 @@
-/** The clients that have a lock, as they think, against the folder's znodes. */
+/** The simulation's oracle for mutual exclusion: compares the clients that believe they hold a lock with the lock's committed znodes. */
 import type { SessionId } from '../../../spec/vocabulary/index.js'
 import { formatHex } from '../../core/tree/zxid.js'
 import { Violation } from '../ensemble/oracle/violation.js'
@@ -72,7 +72,7 @@ export class Holders {
       throw new Violation('LOCK-42', `${first.path} is left, and no client has or wants the lock`)
   }
 
-  /** By their numbers, which are never so many here that they begin again. */
+  /** Sorted by sequence number, which never wraps around in a simulation. */
   private contenders(): readonly Contender[] {
     return [...this.committed.tree]
       .filter(([path]) => path.startsWith(`${this.folder}/`) && !path.includes('/_mark-'))

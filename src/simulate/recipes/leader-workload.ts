@@ -1,4 +1,4 @@
-/** Clients lead a group in turn, and all of them see who leads. */
+/** The simulation's workload and oracle for the client's leader election recipe: clients lead in turn, and all observe the leader. */
 import { formatHex } from '../../core/tree/zxid.js'
 import { Violation } from '../ensemble/oracle/violation.js'
 import { Holders } from './holders.js'

@@ -1,4 +1,4 @@
-/** Clients contend for a lock, and write through it. */
+/** The simulation's workload for the client's lock recipe: clients contend for one lock, and make fenced writes while they hold it. */
 import type { Call } from '../../client/client-types.js'
 import type { Client } from '../../client/recipes/client.js'
 import type { Lock } from '../../client/recipes/lock.js'

@@ -1,4 +1,4 @@
-/** Clients join a group and leave it, also under names that another one has, and all of them see the members. */
+/** The simulation's workload and oracle for the client's group membership: clients join and leave, also under names that are taken. */
 import type { SessionId } from '../../../spec/vocabulary/index.js'
 import { formatHex } from '../../core/tree/zxid.js'
 import { Violation } from '../ensemble/oracle/violation.js'

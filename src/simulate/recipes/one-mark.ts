@@ -1,4 +1,4 @@
-/** COUNTER-11: a client has one mark in a folder, however many objects the application makes. */
+/** COUNTER-11, in the simulation: a client has at most one "mark" per folder, the znode that shows if an unanswered write took effect. */
 import { Violation } from '../ensemble/oracle/violation.js'
 import type { Committed } from './recipe-workload.js'
 

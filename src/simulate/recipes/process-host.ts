@@ -1,4 +1,4 @@
-/** Runs a client in a simulated process, which can be stopped for a while, or killed. */
+/** Implements the client library's `Runtime` (connections and timers) in the simulation, as a process that can be paused or killed. */
 import type { SessionConnection } from '../../client/session/session-connection.js'
 import type { Runtime } from '../../client/start-client.js'
 import type { Cancel } from '../../base/platform/clock.js'
@@ -29,7 +29,7 @@ export class ProcessHost implements Runtime {
   private isKilled = false
   /** The client's timers that have yet to run. */
   private readonly timers = new Set<object>()
-  /** What happens once the process runs again, in this order. */
+  /** The callbacks that are deferred until the process resumes. */
   private readonly held: (() => void)[] = []
 
   constructor(private readonly options: ProcessHostOptions) {}
@@ -75,7 +75,7 @@ export class ProcessHost implements Runtime {
     this.options.queue.after(ms, () => this.happen(action))
   }
 
-  /** What the client still has of the process. */
+  /** The resources that the client has not released. */
   get left(): readonly string[] {
     return [...(this.link === undefined ? [] : ['a connection']), ...[...this.timers].map(() => 'a timer')]
   }

@@ -1,4 +1,4 @@
-/** Clients put items into a queue, and finish those that they take out. */
+/** The simulation's workload and oracle for the client's work queue: each item must be in the queue exactly once until it is finished. */
 import type { SessionId } from '../../../spec/vocabulary/index.js'
 import type { Item } from '../../client/recipes/queue.js'
 import { ZooKeeperError } from '../../client/zookeeper-error.js'

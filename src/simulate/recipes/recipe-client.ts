@@ -1,4 +1,4 @@
-/** A process with the real client, which uses several recipes at the same time. */
+/** A simulated application that runs the real client library, and uses several recipes (locks, queues, …) concurrently. */
 import { startClient } from '../../client/start-client.js'
 import type { Client } from '../../client/recipes/client.js'
 import type { Held } from '../../client/recipes/held.js'
@@ -20,8 +20,8 @@ interface RecipeClientOptions extends EnsembleClientOptions {
 /** The longest pause between two uses of a recipe, in milliseconds. */
 const maxPause = 1500
 
-/** How long a process that is told to end waits for the work in hand, in milliseconds. */
-const maxFarewell = 3000
+/** Milliseconds for which a graceful shutdown waits for work in progress. */
+const shutdownGrace = 3000
 /** How long it may still be busy afterwards: with pauses of its own, and for the session's timeout with a server that doesn't answer. */
 const maxEnd = 8000
 /** Pauses between attempts are shorter, in milliseconds. */
@@ -123,7 +123,7 @@ export class RecipeClient implements EnsembleClient {
     this.host.goOn()
     this.stopping.abort(new TimedOut())
     let hasEnded = false
-    const closing = this.host.sleep(random.part() * maxFarewell).then(() => this.client?.close())
+    const closing = this.host.sleep(random.part() * shutdownGrace).then(() => this.client?.close())
     void Promise.all([closing, this.running]).then(() => {
       hasEnded = true
       queue.after(maxPauseOfClient, () =>
@@ -134,14 +134,14 @@ export class RecipeClient implements EnsembleClient {
       )
     })
     const { timeout } = this.client?.session ?? { timeout: timeOut }
-    queue.after(maxFarewell + timeout + maxEnd, () =>
+    queue.after(shutdownGrace + timeout + maxEnd, () =>
       validate(() => {
         if (!hasEnded) throw new Violation('CLIENT-65', `${name} was told to end, and still waits`)
       }),
     )
   }
 
-  /** What fails because the client is closed is as it should be. */
+  /** Ignores errors that the client's shutdown causes. */
   private unlessEnding(error: unknown): void {
     if (error instanceof Violation || !this.stopping.signal.aborted) throw error
   }

@@ -1,4 +1,4 @@
-/** A recipe in the simulation: what its clients do, and what must hold. A file of this folder for each, listed in `workloads.ts`. */
+/** The interface of a simulation's workload for a client recipe, such as a lock: its operations and checks. `workloads.ts` lists them. */
 import type { SessionId } from '../../../spec/vocabulary/index.js'
 import type { Tree } from '../../../spec/tree/tree-types.js'
 import type { Client } from '../../client/recipes/client.js'

@@ -1,4 +1,4 @@
-/** The recipes of a run, with their clients. */
+/** Creates the workloads (locks, queues, …) and clients of a run of `zoospec simulate --recipes`, and calls their checks. */
 import type { SessionId } from '../../../spec/vocabulary/index.js'
 import { formatHex } from '../../core/tree/zxid.js'
 import type { EnsembleClient, EnsembleClientOptions } from '../ensemble/ensemble-client.js'

@@ -1,4 +1,4 @@
-/** Clients contend for the leases of a semaphore. */
+/** The simulation's workload and oracle for the client's semaphore: there must never be more live holders than leases. */
 import type { SessionId } from '../../../spec/vocabulary/index.js'
 import { Violation } from '../ensemble/oracle/violation.js'
 import type { Committed, RecipeWorkload, User } from './recipe-workload.js'

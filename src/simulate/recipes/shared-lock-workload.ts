@@ -1,4 +1,4 @@
-/** Clients share a lock to read, and have it alone to write. */
+/** The simulation's workload for the client's read-write lock: readers share it, and writers make fenced writes while they hold it alone. */
 import { formatHex } from '../../core/tree/zxid.js'
 import { FencedValue } from './fenced-value.js'
 import { Holders } from './holders.js'

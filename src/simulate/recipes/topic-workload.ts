@@ -1,4 +1,4 @@
-/** Clients publish events, and all of them read every event. */
+/** The simulation's workload and oracle for the client's publish-subscribe recipe: each subscriber must read each event once, in order. */
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 import { ZooKeeperError } from '../../client/zookeeper-error.js'
 import { Violation } from '../ensemble/oracle/violation.js'

@@ -1,4 +1,4 @@
-/** The final checks of a steered ensemble: all servers serve and have every acknowledged write, also after a power failure. */
+/** The checks after a counterexample's replay on simulated servers: all serve and have every acknowledged write, also after a power loss. */
 import { formatHex } from '../../core/tree/zxid.js'
 import { Violation } from '../ensemble/oracle/violation.js'
 import { compareTrees, recover } from '../ensemble/run-schedule.js'
@@ -8,7 +8,7 @@ import { sessionsOf, type SteeredEnsemble } from './steered-ensemble.js'
 /** Milliseconds in which a server that serves answers a write. */
 const answerBound = 1000
 
-/** The violation, as in `ensemble.violation`. */
+/** Records any violation in `ensemble.violation`. */
 export async function validateAftermath(steered: SteeredEnsemble): Promise<void> {
   steered.letGo()
   await validateAll(steered)

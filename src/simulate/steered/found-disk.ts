@@ -1,4 +1,4 @@
-/** Creates a disk with epochs, a snapshot and a log of earlier epochs. */
+/** Builds a simulated disk with given epochs, snapshot and log: a server's initial state for the replay of a counterexample. */
 import { leaveFiles } from '../../server/storage/left-files.js'
 import { DataTree } from '../../core/tree/data-tree.js'
 import type { Transaction } from '../../core/tree/txn.js'

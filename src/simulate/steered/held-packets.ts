@@ -1,4 +1,4 @@
-/** Holds the packets and closed connections between servers until a step delivers them. The leader's pings pass. */
+/** Intercepts packets and disconnections between simulated servers, so that a counterexample's replay decides their order. Pings pass. */
 import type { Link, LinkListener, PeerNetwork } from '../../base/platform/peer-network.js'
 import { readLeaderMessage } from '../../core/wire/peer/leader-message-bytes.js'
 import { readLearnerMessage } from '../../core/wire/peer/learner-message-bytes.js'

@@ -1,4 +1,4 @@
-/** Elections of a steered ensemble, message by message. Notifications are never lost. */
+/** Runs the server's election code for `steered-ensemble.ts`, and queues each notification until a replayed step delivers it. */
 import { Election } from '../../core/election/election.js'
 import type { EnsembleConfig } from '../../server/config/ensemble-config.js'
 import { electionOptions } from '../../server/ensemble/election-service.js'

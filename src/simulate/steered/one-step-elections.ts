@@ -1,4 +1,4 @@
-/** Elections of a steered ensemble in one step (ENSEMBLE-20, ENSEMBLE-21). Only a leader that could win is accepted. */
+/** A fake election service for `steered-ensemble.ts`: a replayed step names a leader that could win (ENSEMBLE-20, ENSEMBLE-21). */
 import type { ElectionService } from '../../server/ensemble/ensemble-options.js'
 
 interface Vote {

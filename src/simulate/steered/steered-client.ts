@@ -1,4 +1,4 @@
-/** A client whose only write is the creation of its session. */
+/** A client that performs one write of a replayed counterexample, for `steered-ensemble.ts`. The write is the creation of its session. */
 import { Client } from '../../client/recording-client.js'
 import type { PeerNetwork } from '../../base/platform/peer-network.js'
 import { clientPort } from '../ensemble/config-file.js'

@@ -1,6 +1,6 @@
 /**
- * An ensemble of real servers in which packets, syncs and elections wait for a step that triggers them. `letGo` lets it run
- * freely.
+ * The real server code under a controlled scheduler, for replaying the model checker's counterexamples. Packets, fsyncs and
+ * elections wait until the caller triggers them. After `letGo`, the simulation runs freely.
  */
 import { formatHex } from '../../core/tree/zxid.js'
 import type { Zxid } from '../../../spec/vocabulary/index.js'
@@ -33,7 +33,7 @@ export interface SteeredOptions {
   readonly observers: number
   /** Every learner is sent a snapshot. */
   readonly forceSnapshotSync?: boolean
-  /** Elections go message by message, with so many that wait for a server (ELECTION-75); else they are one step. */
+  /** The capacity of a channel of notifications (ELECTION-75). Without it, an election is one atomic step. */
   readonly notifications?: number | undefined
   readonly logger?: ((sid: bigint) => Logger) | undefined
 }

@@ -1,4 +1,4 @@
-/** Checks that a server could restart from its disk (BROADCAST-80, BROADCAST-81). */
+/** The crash-recovery oracle of `steered-ensemble.ts`: a server must be able to restart from its disk (BROADCAST-80, BROADCAST-81). */
 import type { SessionId, Zxid } from '../../../spec/vocabulary/index.js'
 import { silent } from '../../base/platform/logger.js'
 import { StorageError } from '../../server/storage/errors.js'

@@ -1,4 +1,4 @@
-/** The configurations of a simulated ensemble: each leader has the last one, and all follow one another (RECONFIGURATION-80). */
+/** The simulation's oracle for reconfiguration: configurations form one chain, and each leader has the newest (RECONFIGURATION-80). */
 import { isDeepStrictEqual } from 'node:util'
 import type { Zxid } from '../../../../spec/vocabulary/index.js'
 import { readConfigText } from '../../../server/config/dynamic-config.js'

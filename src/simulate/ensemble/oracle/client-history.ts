@@ -1,5 +1,5 @@
 /**
- * Checks all that one client sees: its writes and reads in order, never back in time, with the spec's results.
+ * The simulation's consistency oracle for one client: FIFO order, monotonic reads, and the results that the spec computes.
  * `client-watches.ts` checks its watches.
  */
 import { writes } from '../../../../spec/service/serve-requests.js'

@@ -1,4 +1,4 @@
-/** Checks one client's watch events against the spec's watcher, as far as the client has seen the writes. */
+/** The simulation's oracle for one client's watches: replays the commits that it has seen on the spec, and compares the notifications. */
 import {
   ErrorCode,
   EventType,

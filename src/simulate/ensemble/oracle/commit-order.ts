@@ -1,4 +1,4 @@
-/** Checks that all servers commit the same transactions in the same order, and that a new leader has every committed one. */
+/** The simulation's oracle for total order: all servers commit the same transactions in the same order, and a new leader has them all. */
 import { isDeepStrictEqual } from 'node:util'
 import type { Zxid } from '../../../../spec/vocabulary/index.js'
 import { formatHex } from '../../../core/tree/zxid.js'

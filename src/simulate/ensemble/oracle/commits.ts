@@ -1,4 +1,4 @@
-/** The changes of each committed write, numbered from 0, as input for watches. */
+/** A sliding window of the simulation's committed writes and their znode changes, from which `client-watches.ts` predicts notifications. */
 import { EventType, type WatcherEvent, type Zxid } from '../../../../spec/vocabulary/index.js'
 import { parentOf } from '../../../../spec/tree/paths.js'
 import type { Change } from '../../../../spec/tree/tree-types.js'

@@ -1,6 +1,6 @@
 /**
- * Checks on the disks that committed writes, and an established leader's epoch and history, are durable on a quorum. So a
- * broken promise shows at once, without a crash.
+ * The simulation's durability oracle: committed writes, and an established leader's epoch and history, must be fsynced on a
+ * quorum. It inspects the simulated disks, so it needs no crash to find a violation.
  */
 import type { Zxid } from '../../../../spec/vocabulary/index.js'
 import { formatHex } from '../../../core/tree/zxid.js'

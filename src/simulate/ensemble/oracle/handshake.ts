@@ -1,4 +1,4 @@
-/** Checks a server's response to a connecting client. */
+/** The simulation's oracle for session handshakes: checks a server's response to a connecting client against the session's state. */
 import type { ConnectResponse, SessionId, Zxid } from '../../../../spec/vocabulary/index.js'
 import { negotiate } from '../../../../spec/session/timeouts.js'
 import { epochOf, formatHex } from '../../../core/tree/zxid.js'

@@ -1,6 +1,6 @@
 /**
- * Checks that the servers take only steps of the proved protocol (PROOF-55). It observes their disks and roles in the order of
- * events; the conditions are those of `spec/proof`.
+ * The simulation's refinement check (PROOF-55): feeds the servers' disks and roles to the mapping of `spec/proof`, which verifies
+ * that the proved abstract protocol allows each change.
  */
 import { counterOf, epochOf, lastCounter, type Sid, type Zxid } from '../../../../spec/broadcast/zxid.js'
 import { factsOf, type State } from '../../../../spec/proof/evaluate.js'

@@ -1,4 +1,7 @@
-/** WIRE-87: a running server loses its role only through a fault of its own, of its link to the leader, with its leader or quorum, or by a change of members. */
+/**
+ * The simulation's oracle for needless failovers (WIRE-87). A running server may lose its role only through a fault of its own or
+ * of its link to the leader, with its leader or quorum, or by a reconfiguration.
+ */
 import type { EnsembleConfig } from '../../../server/config/ensemble-config.js'
 import type { SimulatedMember } from '../simulated-member.js'
 import type { ActiveMembers } from './active-members.js'

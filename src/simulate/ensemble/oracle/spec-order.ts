@@ -1,4 +1,4 @@
-/** Runs the spec's service on the committed writes: the expected result of each write, and of each read at its zxid. */
+/** The simulation's reference model: applies the committed writes to the spec, to predict each write's result, and each read's at its zxid. */
 import {
   AddWatchMode,
   type Bytes,

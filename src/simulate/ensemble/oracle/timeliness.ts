@@ -1,4 +1,4 @@
-/** SERVICE-27: a server stops serving if its leader or its quorum is silent. The network measures the silence, not the server. */
+/** The simulation's oracle for SERVICE-27: a server must stop serving if its leader or quorum is silent, as measured by the network. */
 import { verifierOf } from '../../../server/config/ensemble-config.js'
 import type { End } from '../connection.js'
 import type { Timing } from '../fault.js'
