@@ -1,4 +1,4 @@
-/** What the application asks of the client, and what it is told ([format](../../../docs/testing-a-client.md)). */
+/** The JSON calls, answers and events between the client suite and the adapter of a library ([format](../../../docs/testing-a-client.md)). */
 import { formatError } from '../../compare/traces/format-event.js'
 
 interface OfPath {
@@ -40,7 +40,7 @@ export type Answer =
   | { readonly type: 'result'; readonly result: unknown }
   | { readonly type: 'error'; readonly error: unknown }
 
-/** What the application is told. `at` is by `performance.now()`; `date` is by the clock of transactions. */
+/** An answer or event that the adapter has printed. `at` is by `performance.now()`; `date` is by the clock of transactions. */
 export type Told = (
   | { readonly type: 'answer'; readonly id: number; readonly answer: Answer }
   | { readonly type: 'event'; readonly event: string; readonly path: string }
@@ -54,7 +54,6 @@ export const errorOf = ({ error }: Extract<Answer, { readonly type: 'error' }>):
 export const isUnsupported = (answer: Answer | undefined): boolean =>
   answer?.type === 'error' && answer.error === 'unsupported'
 
-// The calls that many cases make.
 
 export const create = (path: string, data = '', ephemeral = false): Call => ({
   op: 'create',

@@ -1,4 +1,4 @@
-/** The type of a client case: what servers and applications do, and the rules that it tests. */
+/** The type of a test case of `zoospec conform client`: a script that drives the client library and injects faults, and the rules it tests. */
 import { type ScriptedCase, rulesOf } from '../suite/scripted-cases.js'
 import type { ClientStage } from './client-stage.js'
 

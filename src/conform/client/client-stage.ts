@@ -1,4 +1,7 @@
-/** One case's servers, the proxies before them, and the client under test with its application. */
+/**
+ * The test fixture of a client case: real servers, a fault-injecting proxy in front of each, and the adapter process that drives the library
+ * under test. `run-client-case.ts` creates one for each case, whose script calls its methods. A "welcome" is the response to a handshake.
+ */
 import { setTimeout as sleep } from 'node:timers/promises'
 import {
   type ConnectRequest,
@@ -120,7 +123,7 @@ export class ClientStage {
     return other
   }
 
-  // What the client does
+  // Observing the client's traffic
 
   /** Includes connections for four-letter words, and ones on which the client has sent nothing. */
   get allConnections(): readonly ProxyConnection[] {
@@ -199,7 +202,7 @@ export class ClientStage {
     await this.eventually(exists('/'), rule)
   }
 
-  // What the application does
+  // Calling the client's API
 
   /** Calls the client and waits for the answer. */
   async ask(call: Call, rule = 'CLIENT-66'): Promise<Answer> {
@@ -277,7 +280,7 @@ export class ClientStage {
     )
   }
 
-  /** How often the application was told of a state. */
+  /** How often the client has reported this connection state. */
   toldStates(state: string): number {
     return this.adapter.told.filter((each) => each.type === 'state' && each.state === state).length
   }

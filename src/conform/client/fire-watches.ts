@@ -1,4 +1,4 @@
-/** The end of every case: changes each znode that the application still watches, so that the oracle sees whether its watches work. */
+/** Changes each znode that is still watched, so that the test oracle can detect lost watches. `run-client-case.ts` ends each case with it. */
 import type { WatchKind } from '../../../spec/watcher/watch-life-machine.js'
 import { type Client, ZooKeeperError } from '../../client/io/connect.js'
 import { waitUntil } from '../suite/wait-until.js'

@@ -1,4 +1,4 @@
-/** Runs one case, and gives all that happened to the oracle. */
+/** Runs one case of `zoospec conform client` in a new fixture (`ClientStage`), and passes the recorded history to the test oracle. */
 import { DeviationError } from '../suite/oracle/deviation.js'
 import { resultOf, SkippedCase } from '../suite/scripted-cases.js'
 import { type Result, skipped } from '../suite/result.js'
@@ -19,7 +19,7 @@ export interface Outcome {
 
 /** Milliseconds. A client takes a suite that stalls for longer for a silent server. */
 const maxStall = 1000
-/** After so long a client leaves the connection, which can look like the reaction that a case waits for. */
+/** After this many silent milliseconds a client disconnects, which can look like the reaction that a case expects. */
 const silence = (2 / 3) * sessionTimeout
 const tries = 3
 

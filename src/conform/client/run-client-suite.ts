@@ -1,4 +1,4 @@
-/** Runs client cases, several at once, each with a client and servers of its own. */
+/** The test runner of `zoospec conform client`: runs cases concurrently, each with its own client and servers. */
 import { runScriptedCases, type RunOptions } from '../suite/scripted-cases.js'
 import { type Result, skipped } from '../suite/result.js'
 import type { ClientCase } from './client-case.js'
@@ -61,7 +61,7 @@ export function withFindings(
   return { ...result, choices, ...(deviation && { outcome: 'broken', deviation }) }
 }
 
-/** Without a fault of the server, whatever goes wrong is the adapter's, unless the oracle finds a mistake of the client. */
+/** A smoke test without faults. A failure is blamed on the adapter, unless the oracle finds a bug in the client. */
 async function rehearse(options: ClientStageOptions): Promise<void> {
   const run: ClientCase['run'] = async (stage) => stage.start(await stage.proxy())
   const rehearsal = { name: 'the adapter answers a call', rules: [], file: '', run }

@@ -1,6 +1,6 @@
 /**
- * The timeout, zxids, session ids and passwords that the client sees. The proxies translate between these and the server's own, since a
- * case can't make a server choose them.
+ * Rewrites timeouts, zxids, session ids and passwords in the fault-injecting proxy, so that client cases can test boundary values that a real
+ * server wouldn't choose. `show…` translates from server to client, and `real…` from client to server.
  */
 import type { ConnectRequest, ConnectResponse, Reply, Request, Stat } from '../../../spec/vocabulary/index.js'
 

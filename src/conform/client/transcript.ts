@@ -1,4 +1,4 @@
-/** Keeps the transcript of a case readable: some lines have a megabyte, and some clients connect thousands of times. */
+/** Truncates the transcript of a client case for the report: some lines have a megabyte, and some clients connect thousands of times. */
 
 const maxLineLength = 200
 /** Lines that are kept at the start and at the end. */

@@ -1,4 +1,4 @@
-/** Servers that the user's commands start and stop. */
+/** Lets `zoospec conform` kill and restart servers that it didn't launch, by running shell commands that the user provides. */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { closeSync, mkdtempSync, openSync, readFileSync, rmSync } from 'node:fs'

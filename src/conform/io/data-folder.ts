@@ -1,4 +1,4 @@
-/** The snapshots and logs in the `dataDir` of a server that the suite has launched (FILES-11). */
+/** Reads and modifies the snapshots and logs in a launched server's `dataDir` (FILES-11), for the conformance tests of recovery. */
 import { existsSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { FileDisk } from '../../server/io/disk/file-disk.js'

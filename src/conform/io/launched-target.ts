@@ -1,4 +1,4 @@
-/** One server or an ensemble for the conformance suite: processes of the user's command, in a temporary folder. */
+/** Launches the server or ensemble under test for `zoospec conform --launch`: runs the user's command, with data in a temporary folder. */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'

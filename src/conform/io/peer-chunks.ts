@@ -1,4 +1,4 @@
-/** Splits the traffic between servers into packets and notifications, which a proxy can delay. */
+/** Message framing for `peer-proxies.ts`: splits the byte streams between servers into quorum packets and election notifications. */
 import {
   readInitialMessage,
   initialMessageBytes,

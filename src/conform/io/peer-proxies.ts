@@ -1,17 +1,17 @@
-/** Proxies between each pair of servers, which can delay messages and the closing of connections. */
+/** Fault-injecting TCP proxies between all pairs of servers in `proxied-ensemble.ts`. They delay or drop messages, and partition the network. */
 import { type AddressInfo, createConnection, createServer, type Server, type Socket } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Cut } from './peer-chunks.js'
 
 /** A message in transit, or null for the end of the connection. */
-type UnderWay<T> = T | null
+type InTransit<T> = T | null
 
 interface ProxyOptions<T> {
   /** Splits one direction of a new connection. `isCaller`: from the side that has opened it. */
   readonly cut: (from: number, to: number, isCaller: boolean) => Cut<T>
   /** Whether only the newest waiting message of a connection is kept. */
   readonly keepsNewest?: boolean
-  /** Milliseconds that a server is waited for that doesn't listen yet. */
+  /** How long to retry connecting to a server that doesn't listen yet, in milliseconds. */
   readonly replyTimeout?: number
 }
 
@@ -23,7 +23,7 @@ export interface Leaving<T> {
 }
 
 /** Whether a message must wait. `before`: those that have passed on the same connection. */
-type Holds<T> = (what: UnderWay<T>, before: readonly T[]) => boolean
+type Holds<T> = (what: InTransit<T>, before: readonly T[]) => boolean
 
 /** One direction of one connection. */
 interface Flow<T> {
@@ -32,38 +32,38 @@ interface Flow<T> {
 }
 
 interface Held<T> {
-  readonly what: UnderWay<T>
+  readonly what: InTransit<T>
   readonly bytes: Buffer | undefined
   readonly flow: Flow<T>
 }
 
-/** A direction of a pair of servers, over all their connections. */
-class Way<T> {
+/** The queue of messages from one server to another, over all their connections. */
+class Channel<T> {
   readonly passed: T[] = []
   private held: Held<T>[] = []
   private holds: Holds<T> = () => false
 
-  get waiting(): readonly UnderWay<T>[] {
+  get waiting(): readonly InTransit<T>[] {
     return this.held.map(({ what }) => what)
   }
 
   setHolds(holds: Holds<T>): void {
     this.holds = holds
-    this.goOn()
+    this.flush()
   }
 
   put(held: Held<T>, keepsNewest: boolean): void {
     const last = this.held.at(-1)
     if (keepsNewest && last?.flow === held.flow && last.what !== null) this.held.pop()
     this.held.push(held)
-    this.goOn()
+    this.flush()
   }
 
   /** Delivers the oldest, whether or not it must wait. */
   pass(): void {
     const [oldest] = this.held
     if (oldest !== undefined) this.send(oldest)
-    this.goOn()
+    this.flush()
   }
 
   forget(flow: Flow<T>): void {
@@ -74,8 +74,8 @@ class Way<T> {
     this.held = this.held.filter(({ what }) => what === null)
   }
 
-  /** Delivers all that need not wait, in order on each connection. */
-  private goOn(): void {
+  /** Delivers every message that isn't held, in order on each connection. */
+  private flush(): void {
     const stuck = new Set<Flow<T>>()
     for (const held of [...this.held]) {
       const { flow, what } = held
@@ -98,20 +98,20 @@ export class PeerProxies<T> {
   /** Called for each connection that a server closes. */
   onLeaving: (leaving: Leaving<T>) => void = () => {}
   private readonly servers = new Map<string, Server>()
-  private readonly ways = new Map<string, Way<T>>()
+  private readonly channels = new Map<string, Channel<T>>()
   private readonly sockets = new Map<Socket, string>()
-  private readonly apart = new Set<string>()
+  private readonly partitioned = new Set<string>()
   private wake: () => void = () => {}
-  private comes: Promise<void> | undefined
+  private nextArrival: Promise<void> | undefined
 
   constructor(private readonly options: ProxyOptions<T>) {}
 
-  /** One for each server and each other. @param ports where servers 1, 2, ... listen for each other */
+  /** Opens a proxy for each ordered pair of servers. @param ports where servers 1, 2, ... listen for each other */
   async open(ports: readonly number[]): Promise<void> {
     for (const [from, to] of pairs(ports.length)) await this.openOne(from, to, ports[to - 1]!)
   }
 
-  /** Where a server finds another; undefined for itself. */
+  /** The port of the proxy through which `from` reaches `to`; undefined if they are the same. */
   portOf(from: number, to: number): number | undefined {
     const address = this.servers.get(`${from} ${to}`)?.address() as AddressInfo | undefined
     return address?.port
@@ -119,7 +119,7 @@ export class PeerProxies<T> {
 
   /** Delays messages from one server to another. `holds` is called again after each change. */
   hold(from: number, to: number, holds: Holds<T>): void {
-    this.way(from, to).setHolds(holds)
+    this.channel(from, to).setHolds(holds)
   }
 
   release(from: number, to: number): void {
@@ -127,42 +127,42 @@ export class PeerProxies<T> {
   }
 
   /** The waiting messages, oldest first. */
-  waiting(from: number, to: number): readonly UnderWay<T>[] {
-    return this.way(from, to).waiting
+  waiting(from: number, to: number): readonly InTransit<T>[] {
+    return this.channel(from, to).waiting
   }
 
   /** Resolves with the next message, or after some milliseconds. */
   async more(ms: number): Promise<void> {
-    this.comes ??= new Promise((resolve) => (this.wake = resolve))
+    this.nextArrival ??= new Promise((resolve) => (this.wake = resolve))
     const late = new AbortController()
-    await Promise.race([this.comes, sleep(ms, undefined, { signal: late.signal })])
+    await Promise.race([this.nextArrival, sleep(ms, undefined, { signal: late.signal })])
     late.abort()
   }
 
   /** Delivers the oldest. */
   pass(from: number, to: number): void {
-    this.way(from, to).pass()
+    this.channel(from, to).pass()
   }
 
   /** Drops all waiting messages, but not the ends of connections. */
   drop(from: number, to: number): void {
-    this.way(from, to).drop()
+    this.channel(from, to).drop()
   }
 
   /** All delivered messages, oldest first, over all connections. */
   passed(from: number, to: number): readonly T[] {
-    return this.way(from, to).passed
+    return this.channel(from, to).passed
   }
 
   /** Cuts the network between two servers until {@link heal}. Both have yet to notice that their connections are lost. */
   cut(a: number, b: number): void {
     const pair = nameOf(a, b)
-    this.apart.add(pair)
+    this.partitioned.add(pair)
     for (const [socket, between] of this.sockets) if (between === pair) socket.emit('lost')
   }
 
   heal(a: number, b: number): void {
-    this.apart.delete(nameOf(a, b))
+    this.partitioned.delete(nameOf(a, b))
   }
 
   close(): void {
@@ -182,14 +182,14 @@ export class PeerProxies<T> {
   private async connect(from: number, to: number, port: number, caller: Socket): Promise<void> {
     caller.on('error', () => {})
     const pair = nameOf(from, to)
-    const called = this.apart.has(pair) ? undefined : await this.reach(port, caller)
+    const called = this.partitioned.has(pair) ? undefined : await this.reach(port, caller)
     if (called === undefined) return void caller.destroy()
     for (const socket of [caller, called]) {
       this.sockets.set(socket, pair)
       socket.on('close', () => this.sockets.delete(socket))
     }
-    const there = this.carry(from, to, caller, called, true)
-    const back = this.carry(to, from, called, caller, false)
+    const there = this.forward(from, to, caller, called, true)
+    const back = this.forward(to, from, called, caller, false)
     caller.on('left', () => this.onLeaving({ who: from, whom: to, heard: back.before }))
     called.on('left', () => this.onLeaving({ who: to, whom: from, heard: there.before }))
   }
@@ -204,8 +204,8 @@ export class PeerProxies<T> {
     return undefined
   }
 
-  private carry(from: number, to: number, source: Socket, target: Socket, isCaller: boolean): Flow<T> {
-    const way = this.way(from, to)
+  private forward(from: number, to: number, source: Socket, target: Socket, isCaller: boolean): Flow<T> {
+    const channel = this.channel(from, to)
     const flow: Flow<T> = { target, before: [] }
     const cut = this.options.cut(from, to, isCaller)
     let rest = Buffer.alloc(0)
@@ -214,15 +214,15 @@ export class PeerProxies<T> {
     const end = () => {
       if (isOver) return
       isOver = true
-      way.forget(flow)
-      if (!target.destroyed) way.put({ what: null, bytes: undefined, flow }, false)
+      channel.forget(flow)
+      if (!target.destroyed) channel.put({ what: null, bytes: undefined, flow }, false)
     }
     source.on('data', (bytes: Buffer) => {
       if (isOver || target.destroyed) return
       const found = cut(Buffer.concat([rest, bytes]))
       rest = Buffer.from(found.rest)
-      for (const chunk of found.chunks) way.put({ ...chunk, flow }, this.options.keepsNewest ?? false)
-      this.comes = undefined
+      for (const chunk of found.chunks) channel.put({ ...chunk, flow }, this.options.keepsNewest ?? false)
+      this.nextArrival = undefined
       this.wake()
     })
     source.on('lost', end)
@@ -230,15 +230,15 @@ export class PeerProxies<T> {
       if (!isOver && !target.destroyed) source.emit('left')
       end()
     })
-    target.on('close', () => way.forget(flow))
+    target.on('close', () => channel.forget(flow))
     return flow
   }
 
-  private way(from: number, to: number): Way<T> {
+  private channel(from: number, to: number): Channel<T> {
     const key = `${from} ${to}`
-    const way = this.ways.get(key) ?? new Way<T>()
-    this.ways.set(key, way)
-    return way
+    const channel = this.channels.get(key) ?? new Channel<T>()
+    this.channels.set(key, channel)
+    return channel
   }
 }
 

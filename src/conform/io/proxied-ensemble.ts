@@ -1,4 +1,4 @@
-/** An ensemble of server processes with proxies between all of them, which can delay and drop packets. */
+/** The test fixture of `zoospec conform peer --real`: server processes whose election and quorum traffic passes fault-injecting proxies. */
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { QuorumPacket } from '../../core/wire/peer/quorum-packet.js'

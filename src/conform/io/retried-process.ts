@@ -1,4 +1,4 @@
-/** A server's process that a busy port doesn't stop: another program may hold it, or the server's killed predecessor. */
+/** The process of a server under test. Its start is retried while a port is in use, by another program or by its killed predecessor. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { isFree } from '../../base/io/free-ports.js'
 import { ServerProcess, type ServerProcessOptions } from '../../base/io/server-process.js'

@@ -1,4 +1,4 @@
-/** A TCP proxy that reports the bytes it has passed on. */
+/** The transparent TCP proxy of `zoospec proxy`: forwards bytes unchanged, and reports them to an observer. */
 import { createConnection, createServer, type AddressInfo, type Socket } from 'node:net'
 import { listen } from '../../base/io/listening.js'
 
@@ -15,7 +15,7 @@ interface TcpProxy {
   close(): Promise<void>
 }
 
-/** Rejects when the port can't be had. */
+/** Rejects if it can't listen on the port. */
 export async function startTcpProxy(
   at: { readonly host: string; readonly port: number },
   target: { readonly host: string; readonly port: number },

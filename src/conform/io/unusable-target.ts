@@ -1,4 +1,4 @@
-/** A target that refuses what every case needs, so that no rule can be tested. */
+/** The errors for a server under test (the "target") on which no conformance case can run, for example because it doesn't start. */
 export class UnusableTarget extends Error {
   override readonly name = 'UnusableTarget'
 }

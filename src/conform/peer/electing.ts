@@ -1,4 +1,4 @@
-/** Elects a scripted member, or the server under test, as the leader. */
+/** Helpers for the cases of `zoospec conform peer`: scripted members vote so that one of them, or the server under test, becomes the leader. */
 import type { Notification } from '../../core/wire/peer/notification.js'
 import type { LearnerConnection } from './learner-connection.js'
 import type { ScriptedMember } from './scripted-member.js'

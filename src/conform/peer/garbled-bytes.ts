@@ -1,4 +1,4 @@
-/** Bytes of the server under test that are no message. No case can continue after them, so they end the run. */
+/** Reports malformed or incomplete messages on the election and quorum ports. They end the whole run of `zoospec conform peer`. */
 import { DeviationError } from '../suite/oracle/deviation.js'
 
 /** Milliseconds between the parts of a message. */

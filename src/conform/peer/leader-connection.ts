@@ -1,4 +1,4 @@
-/** A scripted learner's connection to the server under test, which leads. */
+/** A fake learner's connection to the server under test, which leads. Peer cases use it to send packets and to assert the leader's responses. */
 import type { LeaderPacket } from '../../../spec/broadcast/broadcast-types.js'
 import { OpCode } from '../../../spec/vocabulary/index.js'
 import { formatHex } from '../../core/tree/zxid.js'
@@ -57,7 +57,7 @@ export class LeaderConnection extends PacketConnection<LeaderMessage, LearnerMes
     this.send({ type: 'REQUEST', sessionId, cxid: ++this.requests, op: OpCode.reconfig, body, identities })
   }
 
-  /** The next message is to be this one. */
+  /** Asserts that this message comes next. */
   async expect(
     rule: string,
     type: 'PROPOSAL' | 'COMMIT' | 'COMMITANDACTIVATE' | 'INFORM' | 'DIFF' | 'TRUNC',

@@ -1,4 +1,4 @@
-/** Steps of scripted learners while the server under test leads. */
+/** Helpers for the cases of `zoospec conform peer` in which the server under test leads: they connect and synchronize scripted learners. */
 import { epochOf, formatHex, makeZxid } from '../../core/tree/zxid.js'
 import type { Transaction } from '../../core/tree/txn.js'
 import { electServer, dropLeader } from './electing.js'

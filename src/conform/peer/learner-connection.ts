@@ -1,4 +1,4 @@
-/** A scripted leader's connection to the server under test, which is its learner. */
+/** A fake leader's connection to the server under test, which is its learner. Peer cases use it to send packets and to assert the ACKs. */
 import type { SessionId } from '../../../spec/vocabulary/index.js'
 import { counterOf, epochOf, formatHex } from '../../core/tree/zxid.js'
 import { writeSnapshotStream } from '../../server/storage/snapshot/snapshot-stream.js'
@@ -15,7 +15,7 @@ import { PacketConnection } from './packet-connection.js'
 import { placesIn } from '../suite/oracle/failure-code.js'
 
 export class LearnerConnection extends PacketConnection<LearnerMessage, LeaderMessage> {
-  /** The number of expected acknowledgements so far. */
+  /** The zxids of the acknowledgements expected so far. */
   readonly due: bigint[] = []
   /** The zxids that the server acknowledged, in order. */
   readonly acks: bigint[] = []
@@ -24,7 +24,7 @@ export class LearnerConnection extends PacketConnection<LearnerMessage, LeaderMe
   /** Clients' sessions that are opened or closed, by their zxids. */
   private readonly sessions = new Set<bigint>()
   private pings: NodeJS.Timeout | undefined
-  /** Questions that the leader leaves to the case. */
+  /** The packet types that get no automatic answer, because the case handles them. */
   readonly unanswered = new Set<'SYNC' | 'REVALIDATE'>()
   /** Sessions that the server has heard from, as its answers to PINGs say. */
   readonly touched = new Set<SessionId>()

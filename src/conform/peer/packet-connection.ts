@@ -1,4 +1,4 @@
-/** One connection of a scripted member to a quorum port: sends packets, and queues the received ones. */
+/** The base class of `leader-connection.ts` and `learner-connection.ts`: sends quorum packets, and queues received ones for a case's assertions. */
 import type { Link, LinkListener } from '../../base/platform/peer-network.js'
 import type { QuorumMessage } from '../../core/wire/peer/quorum-message.js'
 import { packetBytes, type QuorumPacket, QuorumPacketStream } from '../../core/wire/peer/quorum-packet.js'
@@ -95,7 +95,7 @@ export abstract class PacketConnection<Heard extends QuorumMessage, Said extends
     return this.messages[this.readCount]
   }
 
-  /** Nothing more may come for so many milliseconds. */
+  /** Asserts that no message arrives within the given time. */
   async expectNothing(
     rule: string,
     milliseconds: number,
@@ -117,7 +117,7 @@ export abstract class PacketConnection<Heard extends QuorumMessage, Said extends
     throw new DeviationError(rule, code, `the connection stays open: ${why}`, ['the server closes it'])
   }
 
-  /** The next thing is to be the connection's end. */
+  /** Asserts that the connection closes without a further message. */
   async expectCloseNext(rule: string, instead: string): Promise<void> {
     const found = await this.nextWithin(this.options.replyTimeout)
     if (found === null) return

@@ -1,4 +1,4 @@
-/** The type of a peer case: what the other members of an ensemble do, and the rules that it tests. */
+/** The type of a test case of `zoospec conform peer`: a script for the other members of the ensemble, and the rules that it tests. */
 import { type ScriptedCase, rulesOf } from '../suite/scripted-cases.js'
 import type { Limit, Setup, Stage } from './stage.js'
 

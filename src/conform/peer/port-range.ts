@@ -1,4 +1,4 @@
-/** The ports that the user has chosen for all members, shared by the cases that run at the same time. */
+/** A pool of the ports that the user allows `zoospec conform peer` to use. Concurrent cases allocate from it. */
 import { portsPerMember } from '../../base/io/ensemble-processes.js'
 import { isFree } from '../../base/io/free-ports.js'
 import { UnusableTarget } from '../io/unusable-target.js'

@@ -1,4 +1,4 @@
-/** Runs peer cases, several at once, each on a server of its own. */
+/** The test runner of `zoospec conform peer`: runs cases concurrently, each on its own server process. */
 import { onOtherPorts } from '../io/retried-process.js'
 import { resultOf, type RunOptions, runScriptedCases } from '../suite/scripted-cases.js'
 import type { Result } from '../suite/result.js'

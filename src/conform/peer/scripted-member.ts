@@ -1,4 +1,4 @@
-/** A scripted member of the ensemble: its vote, its learners, and its connection as a learner. */
+/** A test double for an ensemble member, created by `stage.ts`. A case makes it vote, lead the server under test, or follow it. */
 import type { Link, PeerPort } from '../../base/platform/peer-network.js'
 import type { LearnerInfo } from '../../core/wire/peer/quorum-message.js'
 import { DeviationError } from '../suite/oracle/deviation.js'

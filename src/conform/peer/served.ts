@@ -1,4 +1,4 @@
-/** Reads the history of the server under test, through clients and from its vote. */
+/** Assertions for peer cases about the transactions that the server under test has. They read its znodes as a client, or the zxid in its vote. */
 import { formatHex, makeZxid } from '../../core/tree/zxid.js'
 import type { Transaction } from '../../core/tree/txn.js'
 import type { Notification } from '../../core/wire/peer/notification.js'

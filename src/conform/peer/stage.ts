@@ -1,4 +1,4 @@
-/** An ensemble with one server under test, whose other members are scripted. */
+/** The test fixture of `zoospec conform peer`: one real server process, in an ensemble whose other members are test doubles that a case scripts. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Client, Hello } from '../../client/recording-client.js'
 import { openClient } from '../../client/io/client-socket.js'
@@ -202,7 +202,7 @@ export class Stage {
     throw new UnusableTarget(`the server that the command starts ${what}; ${printed}`)
   }
 
-  /** Starts the server, runs a script against it, and clears the stage. */
+  /** Starts the server, runs a script against it, and tears the fixture down. */
   async run(run: () => Promise<void>): Promise<void> {
     try {
       await this.start()

@@ -1,4 +1,4 @@
-/** Steps of a scripted leader with the server under test, from FOLLOWERINFO to UPTODATE. */
+/** Helpers for peer cases: a scripted leader takes the server under test through discovery and synchronization, from FOLLOWERINFO to UPTODATE. */
 import { formatHex, makeZxid } from '../../core/tree/zxid.js'
 import type { Transaction } from '../../core/tree/txn.js'
 import type { LearnerMessage } from '../../core/wire/peer/quorum-message.js'

@@ -1,4 +1,4 @@
-/** Creates transactions for scripted members. */
+/** Builds test transactions for peer cases. Each write creates a znode named after its zxid, so a client can see which were applied. */
 import { OpCode, openAcl, type Zxid } from '../../../spec/vocabulary/index.js'
 import { counterOf, epochOf, makeZxid } from '../../core/tree/zxid.js'
 import type { DataTree } from '../../core/tree/data-tree.js'

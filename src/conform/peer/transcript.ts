@@ -1,4 +1,4 @@
-/** Records the packets between the server under test and scripted members, one line each. */
+/** Records the packets between the server under test and scripted members, one line each, for the report of a failed peer case. */
 import type { Notification } from '../../core/wire/peer/notification.js'
 import { formatHex } from '../../core/tree/zxid.js'
 

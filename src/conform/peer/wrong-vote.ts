@@ -1,4 +1,4 @@
-/** Names the wrong fields of a vote. Most cases depend on correct votes, so such a deviation ends the run. */
+/** Asserts the fields of an election vote in `zoospec conform peer`. Most cases depend on correct votes, so a mismatch ends the run. */
 import { formatHex } from '../../core/tree/zxid.js'
 import { DeviationError } from '../suite/oracle/deviation.js'
 import type { Vote } from './scripted-voter.js'

@@ -1,7 +1,4 @@
-/**
- * Chooses the ids of real servers so that as many of a scenario's elections as possible have the scenario's result. Between equal votes,
- * the greater id wins a real election.
- */
+/** Assigns sids to real servers for `run-scenario.ts`. The higher sid wins a tie, so it picks those that best reproduce the scenario's leaders. */
 import type { Server } from '../../../spec/ensemble/ensemble-server.js'
 import type { WalkedStep, WorldDoes } from '../../simulate/on-servers/walked-path.js'
 

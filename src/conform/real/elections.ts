@@ -1,6 +1,6 @@
 /**
- * Controls the elections of real servers: they can exchange votes only during a step that elects or finds a leader. The server that they
- * connect to is the leader that they found.
+ * Steers leader elections while `real-servers.ts` replays a counterexample: the proxies forward votes only during a step that elects or finds
+ * a leader. A server's next quorum connection shows which leader it has chosen.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { ProxiedEnsemble } from '../io/proxied-ensemble.js'
@@ -55,7 +55,7 @@ export class Elections {
     })
   }
 
-  /** Waits until it does. Whether it does. */
+  /** Waits until the server looks for a leader again; false after a timeout. */
   async untilLooking(name: number): Promise<boolean> {
     for (const end = performance.now() + quorumLossTime; !this.isLooking(name); await sleep(50)) {
       if (performance.now() > end) return false

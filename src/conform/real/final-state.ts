@@ -1,6 +1,6 @@
 /**
- * Checks real servers after a scenario: all serve, and all have the same tree, with every acknowledged write and without ephemerals of
- * ended sessions. Then it crashes all of them and checks again.
+ * Checks convergence and durability at the end of `zoospec conform peer --real`. All servers must serve the same tree, with every acknowledged
+ * write and without ephemerals of ended sessions. Then it crashes all of them and checks again.
  */
 import type { BrokenRule } from '../../simulate/on-servers/follow-path.js'
 import type { ProxiedEnsemble } from '../io/proxied-ensemble.js'
@@ -143,7 +143,6 @@ export function leadersOfOneEpoch({ quorum, names }: PassedPackets): BrokenRule 
   return undefined
 }
 
-// Reads the tree of each server and compares them.
 
 /** Data, Stat and ACL of each znode, as text, by its path. */
 type Tree = ReadonlyMap<string, string>

@@ -1,4 +1,4 @@
-/** Packets between real servers, held back until a step of the scenario delivers them. Pings are not held back. */
+/** Holds quorum packets in the proxies until `real-servers.ts` delivers them, in the order of the counterexample that it replays. Pings pass. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { ProxiedEnsemble } from '../io/proxied-ensemble.js'
 import { PacketType, type QuorumPacket } from '../../core/wire/peer/quorum-packet.js'
@@ -16,9 +16,9 @@ const timeout = 8000
 /** Time after which an unexpected packet is taken as the last one, in milliseconds. */
 const quiet = 3000
 /** Time in which a server processes a packet, in milliseconds. */
-const moment = 300
+const processingMs = 300
 /** After so many steps without an effect, the servers have diverged from the scenario and are no longer waited for. */
-const missesAtMost = 3
+const maxMisses = 3
 const divergedTimeout = 300
 
 export class HeldPackets {
@@ -53,7 +53,7 @@ export class HeldPackets {
     to: number,
     isWanted: (names: readonly string[]) => boolean,
   ): Promise<readonly string[]> {
-    const isLost = this.misses >= missesAtMost
+    const isLost = this.misses >= maxMisses
     const begun = performance.now()
     let [names, since] = [this.waiting(from, to), begun]
     while (!isWanted(names)) {
@@ -72,7 +72,7 @@ export class HeldPackets {
     return names
   }
 
-  /** The oldest arrives. */
+  /** Delivers the oldest held packet. */
   pass(from: number, to: number): void {
     this.ensemble.quorum.pass(from, to)
   }
@@ -115,7 +115,7 @@ export class HeldPackets {
     for (const [from, to] of pairsOf(names))
       for (let left = quorum.waiting(from, to).length; left > 0; left--) {
         quorum.pass(from, to)
-        await sleep(moment)
+        await sleep(processingMs)
       }
     for (const [from, to] of pairsOf(names)) quorum.release(from, to)
     for (const [from, to] of pairsOf(names)) this.heal(from, to)
@@ -134,6 +134,6 @@ export class HeldPackets {
   }
 }
 
-/** Each server with each other one, in both orders. */
+/** All ordered pairs of different servers. */
 export const pairsOf = (names: readonly number[]): readonly (readonly [number, number])[] =>
   names.flatMap((from) => names.filter((to) => to !== from).map((to) => [from, to] as const))

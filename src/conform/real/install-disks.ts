@@ -1,4 +1,4 @@
-/** Writes the initial disks of a scenario's servers as Apache's files, behind the history that all servers share. */
+/** Writes a counterexample's initial disks in Apache's file format for `run-scenario.ts`, on top of the history that all real servers share. */
 import type { Disk as Left, Txn } from '../../../spec/broadcast/broadcast-types.js'
 import { counterOf, epochOf } from '../../../spec/broadcast/zxid.js'
 import { OpCode, openAcl } from '../../../spec/vocabulary/index.js'

@@ -1,4 +1,4 @@
-/** The changes of members in a scenario. Validates them by the packets between the servers, and by what each server reports as active. */
+/** Sends a counterexample's `reconfig` requests for `real-servers.ts`, and validates the resulting packets and active configurations. */
 import { isQuorum, majority } from '../../../spec/quorum/quorum.js'
 import { ask } from '../../base/io/four-letter-words.js'
 import { connectClient } from '../../client/io/client-socket.js'
@@ -26,7 +26,7 @@ interface Change {
 type Proposed = Change & { readonly zxid: bigint }
 
 /** Time limit for a leader's new session, in milliseconds. */
-const committing = 5000
+const commitLimitMs = 5000
 /** Milliseconds in which servers that run freely must complete or drop a change. */
 const changeLimitMs = 120_000
 
@@ -181,7 +181,7 @@ async function settledMembers(ensemble: ProxiedEnsemble): Promise<readonly numbe
     const session = connectClient({ port: ensemble.server(name).clientPort }).then((client) =>
       client.close().then(() => true),
     )
-    if (await withLimit(session, committing).catch(() => false))
+    if (await withLimit(session, commitLimitMs).catch(() => false))
       return (await configurationOf(ensemble, name)).members
   }
   return undefined

@@ -1,6 +1,6 @@
 /**
- * Applies the steps of a scenario to real processes. Packets wait until a step delivers them. Writes to disk are not visible from outside,
- * only the packets that follow them.
+ * Maps each step of a model checker's counterexample (a "scenario") to an action on real server processes, for `run-scenario.ts`. Proxies hold
+ * each packet until a step delivers it. Disk writes can't be observed, only the packets that follow them.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Txn } from '../../../spec/broadcast/broadcast-types.js'
@@ -35,9 +35,9 @@ const settlingTime = 500
 /** Time limit for packets that a server sends at once, in milliseconds. */
 const packetWaitMs = 200
 /** Time limit for the reply to a committed write, in milliseconds. */
-const answering = 3000
+const replyLimitMs = 3000
 /** Milliseconds in which a process starts. */
-const starting = 30_000
+const startLimitMs = 30_000
 
 /** A server's role as far as it is known: the leader that it follows, or itself. */
 type Role = 'down' | 'looking' | number
@@ -310,7 +310,7 @@ export class RealServers implements LedServers {
   private async untold({ before, after }: WalkedStep): Promise<string | undefined> {
     const committed = after.world.committed.slice(before.world.committed.length)
     for (const { request } of committed)
-      if (!(await holdsWithin(() => this.writers.stateOf(request) !== 'pending', answering)))
+      if (!(await holdsWithin(() => this.writers.stateOf(request) !== 'pending', replyLimitMs)))
         return `it does not commit write ${request}: the client gets no reply`
     return undefined
   }
@@ -335,5 +335,5 @@ function nameOf(packet: Expected, { before, after }: WalkedStep): string {
 function restart(ensemble: ProxiedEnsemble, name: number, { peer }: Server): Promise<boolean> {
   const { participants, observers } = peer.ensemble
   if (![...participants, ...observers].includes(name)) ensemble.list(name, peer.ensemble)
-  return ensemble.start(name, starting)
+  return ensemble.start(name, startLimitMs)
 }

@@ -1,6 +1,6 @@
 /**
- * Replaces a scenario's single election messages by whole elections with the same result, because real servers can only be led through
- * whole ones. Servers that elect a leader do so in one step; a server that decides later finds the existing leader.
+ * Collapses a counterexample's election messages into atomic elections with the same result, because `run-scenario.ts` can't steer single
+ * votes of real servers. A quorum elects its leader in one step, and a server that decides later joins that leader.
  */
 import { isQuorum } from '../../../spec/broadcast/ensemble-quorums.js'
 import type { Server } from '../../../spec/ensemble/ensemble-server.js'

@@ -1,6 +1,6 @@
 /**
- * Formats packets so that those of a scenario and of real servers compare equal. Their zxids differ, so each is written as the scenario's
- * last write up to it.
+ * Normalizes packets to text, so that `real-servers.ts` can compare a counterexample's packets with real ones. Their zxids differ, so each
+ * zxid is replaced by the number of the last write up to it: `COMMIT up to write 2`.
  */
 import type { Packet, Txn } from '../../../spec/broadcast/broadcast-types.js'
 import { readLeaderMessage } from '../../core/wire/peer/leader-message-bytes.js'
@@ -14,15 +14,15 @@ export interface Write {
   readonly zxid: bigint
 }
 
-/** The zxid that all servers had when the scenario began. */
+/** How the real servers' epochs and zxids map to the scenario's when it begins. */
 export interface SharedHistory {
   /** How much later the servers' epochs are than the scenario's. */
   readonly epochsAhead: number
-  /** The last of the scenario's writes in a history; none if it has none. */
+  /** The scenario's writes that are on the initial disks. */
   readonly writes: readonly Write[]
 }
 
-/** A packet's content without its type. */
+/** The fields of a packet that are compared. */
 interface PacketFields {
   readonly type: string
   readonly epoch?: number

@@ -1,6 +1,6 @@
 /**
- * Extends a scenario that ends with a committed write on too few disks: the other servers crash, a client reads the write, and the others
- * elect a leader before the rest is back.
+ * Turns a write that was committed without a quorum of disks into visible data loss, for `real-servers.ts`. The servers that lack the write
+ * crash, and a client reads it from its `holders`. Then the holders crash, and the others restart and elect a leader.
  */
 import { isQuorum } from '../../../spec/broadcast/ensemble-quorums.js'
 import type { BrokenRule } from '../../simulate/on-servers/follow-path.js'

@@ -1,4 +1,4 @@
-/** Waits until all reachable servers of an ensemble serve, and restarts those that have ended. */
+/** The liveness check of `zoospec conform peer --real`: polls until all given servers serve clients, and restarts those that exit or are stuck. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { BrokenRule } from '../../simulate/on-servers/follow-path.js'
 import type { ServerStatus } from '../../base/io/four-letter-words.js'
@@ -6,17 +6,14 @@ import type { ProxiedEnsemble } from '../io/proxied-ensemble.js'
 import { epochOf } from '../../core/tree/zxid.js'
 import { masked } from '../suite/oracle/failure-code.js'
 
-/** Milliseconds in which processes start, on a machine that is busy with them. */
-const starting = 120_000
-/** Milliseconds in which they have to find a leader then, and all of them it. */
+/** Time limit for the processes to start on a busy machine. */
+const startLimitMs = 120_000
+/** Time limit for all servers to find the leader, once they run. */
 const electionLimitMs = 120_000
-/**
- * Milliseconds after which one that runs, and doesn't serve, is killed and started: a tick is long here, and a leader that waits for its
- * quorum, or has lost it, may wait for as long.
- */
+/** Milliseconds until a server that doesn't serve is restarted. Ticks are long here, and a leader without a quorum may wait a whole one. */
 const restartAfter = 30_000
-/** Starts that may fail. */
-const failuresAtMost = 3
+/** How often one server may fail to start. */
+const maxFailures = 3
 
 /** Starts the servers that don't run and waits. Returns the violated rule if they don't serve. */
 export async function untilServing(
@@ -24,10 +21,9 @@ export async function untilServing(
   names = ensemble.names,
 ): Promise<BrokenRule | undefined> {
   const failures = new Map<number, number>()
-  const latest = performance.now() + starting
+  const startDeadline = performance.now() + startLimitMs
   for (const name of names) ensemble.server(name).start()
-  /** When all of them ran, and when the last of them was started. */
-  let [begun, changed] = [latest, performance.now()]
+  let [allRunningAt, lastStartAt] = [startDeadline, performance.now()]
   for (; ; await sleep(100)) {
     for (const name of names) {
       const server = ensemble.server(name)
@@ -35,7 +31,7 @@ export async function untilServing(
       server.demandPorts()
       const failed = (failures.get(name) ?? 0) + 1
       failures.set(name, failed)
-      if (failed > failuresAtMost) {
+      if (failed > maxFailures) {
         // Each start prints the same.
         const lines = [...new Set(server.output.split('\n'))].join('\n')
         const printed = lines === '' ? '' : `: ${lines}`
@@ -48,12 +44,12 @@ export async function untilServing(
       server.start()
     }
     const statuses = await Promise.all(names.map((name) => ensemble.status(name)))
-    const silent = silentOf(names, statuses)
+    const silent = findNotServing(names, statuses)
     if (silent.length === 0) return undefined
     const now = performance.now()
-    if (!statuses.includes(undefined)) begun = Math.min(begun, now)
-    else if (now < latest) changed = now
-    if (now > begun + electionLimitMs) {
+    if (!statuses.includes(undefined)) allRunningAt = Math.min(allRunningAt, now)
+    else if (now < startDeadline) lastStartAt = now
+    if (now > allRunningAt + electionLimitMs) {
       const who = silent.length === 1 ? `server ${silent[0]} does` : `servers ${silent.join(', ')} do`
       return {
         rule: 'BROADCAST-85',
@@ -61,8 +57,8 @@ export async function untilServing(
         found: `${who} not serve clients, ${electionLimitMs / 1000} s after all were started`,
       }
     }
-    if (now < changed + restartAfter) continue
-    changed = now
+    if (now < lastStartAt + restartAfter) continue
+    lastStartAt = now
     await Promise.all(silent.map((name) => ensemble.server(name).kill()))
     for (const name of silent) {
       ensemble.restarted.add(name)
@@ -72,11 +68,11 @@ export async function untilServing(
 }
 
 /** The servers without a leader, and leaders of an old epoch. */
-function silentOf(names: readonly number[], words: readonly (ServerStatus | undefined)[]): readonly number[] {
-  const leading = words.flatMap((word) => (word?.mode === 'leader' ? [epochOf(word.zxid)] : []))
+function findNotServing(names: readonly number[], statuses: readonly (ServerStatus | undefined)[]): readonly number[] {
+  const leading = statuses.flatMap((status) => (status?.mode === 'leader' ? [epochOf(status.zxid)] : []))
   const newest = Math.max(...leading)
   return names.filter((_, at) => {
-    const word = words[at]
-    return word?.mode === undefined || (word.mode === 'leader' && epochOf(word.zxid) !== newest)
+    const status = statuses[at]
+    return status?.mode === undefined || (status.mode === 'leader' && epochOf(status.zxid) !== newest)
   })
 }

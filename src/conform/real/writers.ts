@@ -1,6 +1,6 @@
 /**
- * The clients of a scenario. Their sessions exist before it begins, because each write must be one transaction. Each session has an
- * ephemeral, which must disappear with it.
+ * The clients that send a counterexample's writes in `zoospec conform peer --real`. Their sessions are opened beforehand, because each write
+ * must be one transaction. Each session has an ephemeral, which must disappear with it.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { openAcl, type Request } from '../../../spec/vocabulary/index.js'

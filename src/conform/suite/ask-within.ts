@@ -1,4 +1,4 @@
-/** Sends one request to a target, with a time limit. */
+/** Sends one request to the server under test, with a timeout. If no valid reply comes, it throws `NoAnswer` with a diagnosis for the report. */
 import type { Reply, Request } from '../../../spec/vocabulary/index.js'
 import type { Client } from '../../client/recording-client.js'
 import { UnreadableAnswer } from '../../client/recorded-events.js'

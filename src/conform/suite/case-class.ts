@@ -1,4 +1,4 @@
-/** Finds the conformance class that a case tests. A failure has the class of its own clause, which may be another. */
+/** Finds a test case's conformance class, such as Essential (applications rely on it) or Exact (Apache does it). A failure has its clause's class. */
 import { rules } from '../../base/io/read-rules.js'
 import { type Clause, type ConformanceClass, parseRule } from '../../base/rules/rule-clauses.js'
 import { ErrorCode } from '../../../spec/vocabulary/index.js'

@@ -1,4 +1,4 @@
-/** One client of a case, with the messages that it has received and the case has not checked yet. */
+/** One client connection of a conformance case. It sends requests and pings, and buffers the server's messages until the test oracle checks them. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import {
   type ConnectRequest,

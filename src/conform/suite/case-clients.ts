@@ -1,4 +1,4 @@
-/** All clients of a case: connects them to the target and to the spec, and maps their sessions. */
+/** Manages the named clients of a conformance case: connects each to the server under test and to the reference model, and tracks its session. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type ConnectRequest, type Request, type Zxid } from '../../../spec/vocabulary/index.js'
 import { passwordOf } from '../../../spec/session/password.js'
@@ -255,7 +255,7 @@ const maxHandshakes = 20
 /** How long it is tried to get a session without a quorum, in milliseconds. */
 const noQuorumTime = 3000
 
-/** How a client connects that no line connects. */
+/** The defaults for a client without a `connect` line. */
 export const newSession: Omit<ConnectTo, 'client'> = {
   type: 'connect',
   timeOut: 10_000,

@@ -1,4 +1,4 @@
-/** Rates how unusual a case's requests are, so that a server that they bring down has answered the ordinary ones before. */
+/** Sorts conformance cases into stages from ordinary to unusual requests, so that a server that crashes on odd input has run the others first. */
 import { isPath } from '../../../spec/tree/paths.js'
 import type { Asked } from '../../../spec/service/service-events.js'
 import { CreateMode } from '../../../spec/vocabulary/index.js'

@@ -1,4 +1,4 @@
-/** Moves a case's paths below its own znode, like a client's chroot. */
+/** Isolates concurrent conformance cases: prefixes each path with the case's own znode, like a chroot, and strips the prefix for reports. */
 import type { Request } from '../../../spec/vocabulary/index.js'
 import type { Deviation } from './oracle/deviation.js'
 import { masked } from './oracle/failure-code.js'

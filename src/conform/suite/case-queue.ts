@@ -1,4 +1,4 @@
-/** The cases that need a target alone, in an order that saves restarts: each change of zoo.cfg takes one. Several targets may share it. */
+/** The work queue of `run-suite.ts` for cases that need exclusive use of a server. It groups them by zoo.cfg, since each change costs a restart. */
 import { groupBy } from '../../base/collections/group-by.js'
 
 export class CaseQueue<T> {

@@ -1,4 +1,4 @@
-/** The type of a conformance case: what clients do, and which rules it tests. The spec computes the expected results. */
+/** The type of a test case of `zoospec conform`: the clients' commands, and the rules that it tests. The spec computes the expected results. */
 import type { Request } from '../../../spec/vocabulary/index.js'
 import type { Asked } from '../../../spec/service/service-events.js'
 import type { Command } from '../../compare/scenario/scenario-command.js'
@@ -64,12 +64,12 @@ export interface Step {
 
 /** A conformance test: the clients' commands, and the rules that they test. */
 export interface Case {
-  /** Unlike that of any other: `TREE-34: a delete of another version is refused`. */
+  /** Unique, for example `TREE-34: a delete of another version is refused`. */
   readonly name: string
   readonly rules: readonly string[]
   /** Link to the bug report that the case comes from, if there is one. */
   readonly source: string | undefined
-  /** Defined if it is run only on a target that may be lost: the reason, which may be empty. */
+  /** Defined if the case may crash or damage the server: the reason, which may be empty. */
   readonly destructive: string | undefined
   /** The file, from the project's root. */
   readonly file: string

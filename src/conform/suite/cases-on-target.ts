@@ -1,4 +1,4 @@
-/** Runs cases on a target, each below a znode of its own, and cleans up. */
+/** Sets up, runs, retries and tears down each case on the server under test (the "target"), below a znode of its own. `visit-target.ts` creates it. */
 import type { Request } from '../../../spec/vocabulary/index.js'
 import { service } from '../../../spec/service/standard-service.js'
 import { Coverage } from '../../compare/traces/rule-coverage.js'

@@ -1,4 +1,4 @@
-/** Groups failed cases by cause, because one mistake can fail hundreds. */
+/** Deduplicates failures for the conformance reports: groups failed cases by symptom, because one bug can fail hundreds. */
 import { groupBy } from '../../base/collections/group-by.js'
 import { classOf, levelOf, rankOfClass } from './oracle/clauses.js'
 import { type Deviation, notReached } from './oracle/deviation.js'

@@ -1,4 +1,4 @@
-/** Compares the results of two targets: cases that only one passes, or that both fail differently. */
+/** Differential testing for `zoospec conform`: lists the cases that only one of two servers passes, or that they fail differently. */
 import type { Result } from './result.js'
 import type { SuiteRun } from './run-suite.js'
 

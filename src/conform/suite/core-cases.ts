@@ -1,4 +1,4 @@
-/** The cases for a server in development: a handshake, then creating, reading, changing and deleting znodes. */
+/** Selects the smoke tests of `zoospec conform` for a server in development: the handshake, and creating, reading, changing and deleting znodes. */
 import { type Case, serversOf } from './case.js'
 import { featuresOf } from './target/features-of.js'
 import type { Feature } from './target/target.js'

@@ -1,4 +1,4 @@
-/** Pads a request's data until its frame has a given length. */
+/** Pads a request's data until its frame has a given length. `send-requests.ts` uses it for boundary tests of `jute.maxbuffer`. */
 import type { Asked } from '../../../spec/service/service-events.js'
 import { JuteWriter, writeRequest } from '../../core/wire/index.js'
 

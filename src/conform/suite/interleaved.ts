@@ -1,4 +1,4 @@
-/** Keeps long computations from delaying the suite's pings. Its sessions would expire, and a correct server would be blamed. */
+/** Yields to the event loop during long computations. Otherwise the suite's pings would be late, and a correct server would expire its sessions. */
 import { setImmediate } from 'node:timers/promises'
 
 /** Lets timers and sockets run after each item. */

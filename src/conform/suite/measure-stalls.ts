@@ -1,4 +1,4 @@
-/** Measures for how long the suite's own process doesn't run. */
+/** Measures event loop lag, so that the client and peer suites don't blame an implementation for a timeout that their own stall has caused. */
 
 /** @returns a function that ends the measurement, and returns the longest time in which this process didn't run its timers */
 export function measureStalls(): () => number {

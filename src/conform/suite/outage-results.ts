@@ -1,4 +1,4 @@
-/** The results of cases whose target has stopped serving, before them or during them. */
+/** Builds the test results for cases before or during which the server under test (the "target") crashed or hung. */
 import { requestNames } from '../../core/wire/index.js'
 import { UnusableTarget } from '../io/unusable-target.js'
 import { NoAnswer } from './ask-within.js'
@@ -18,13 +18,13 @@ export function lostServer({ code, text }: Failure): Result {
   return broken(of, { rule, code: `${code} unknown`, why: cause, cause, allowed: [] })
 }
 
-/** The result of a case that may be innocent. */
+/** The result of a case that ran during an outage, but may not have caused it. */
 export function metOutage(each: Case, failure: Failure): Result {
   const outage = lostServer(failure)
   return { ...skipped(each, notReached(outage.deviation!.cause!)), outage }
 }
 
-/** Each failure once that these cases have met. */
+/** The distinct outages among these results. */
 export const outagesAmong = (results: readonly Result[]): readonly Result[] => [
   ...new Map(results.flatMap(({ outage, why }) => (outage ? [[why, outage] as const] : []))).values(),
 ]

@@ -1,6 +1,4 @@
-/**
- * Runs random programs of several clients as cases. fast-check shortens those that fail, and the result can be pasted into a file of cases.
- */
+/** Property-based testing for `zoospec conform --minutes`: runs random programs of several clients. fast-check shrinks a failure to a reusable case. */
 import fc from 'fast-check'
 import { parseRequest } from '../../compare/scenario/scenario-command.js'
 import type { Case } from './case.js'
@@ -127,7 +125,7 @@ function caseOf(steps: readonly (readonly string[])[], seed: number): Case {
   }
 }
 
-/** A few paths, so that clients meet; parents, children, an impossible one now and then. */
+/** Few paths, so that clients conflict: parents, children, and occasionally an invalid path. */
 const path = fc.oneof(
   { weight: 20, arbitrary: fc.constantFrom('/a', '/b', '/a/x', '/a/y', '/a/x/z', '/b/x', '/c') },
   { weight: 1, arbitrary: fc.constant('/') },

@@ -1,4 +1,4 @@
-/** The result of a case. */
+/** The result of a test case, for all conformance suites and report formats. The outcome `kept` means passed, and `broken` means failed. */
 import type { Case } from './case.js'
 import { type Deviation, wayOf } from './oracle/deviation.js'
 

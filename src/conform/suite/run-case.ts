@@ -1,4 +1,7 @@
-/** Runs a case on a target and on the spec, step by step, and compares their outputs. */
+/**
+ * The interpreter of conformance cases, called by `cases-on-target.ts`. It executes each step on the server under test (the "target") and on
+ * the spec, which is the test oracle, and compares their outputs.
+ */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Request } from '../../../spec/vocabulary/index.js'
 import type { Asked } from '../../../spec/service/service-events.js'

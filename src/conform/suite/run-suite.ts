@@ -1,4 +1,4 @@
-/** Runs cases on a target, many at once. */
+/** The test runner of `zoospec conform`. It runs most cases concurrently, and those that need the server (the "target") to themselves one by one. */
 import { UnusableTarget } from '../io/unusable-target.js'
 import { classOfCase } from './case-class.js'
 import { type Stage, stageOf } from './case-order.js'

@@ -1,4 +1,4 @@
-/** Runs cases that are programs instead of steps, several at once. */
+/** The runner that the peer and client suites share. Their cases are async functions ("scripts"), which it runs with bounded concurrency. */
 import type { Case } from './case.js'
 import { DeviationError, deviationOf, notReached } from './oracle/deviation.js'
 import { type Result, skipped } from './result.js'
@@ -33,7 +33,7 @@ export async function runScriptedCases<Each extends ScriptedCase>(
   run: (each: Each) => Promise<Result>,
 ): Promise<readonly Result[]> {
   const results: Result[] = []
-  /** What makes all other cases useless. */
+  /** The fatal failure after which the remaining cases are skipped. */
   let cause: string | undefined
   await severalAtOnce(cases.entries(), atOnce, async ([at, each]) => {
     const result = cause === undefined ? await run(each) : skipped(headingOf(each), notReached(cause))
@@ -77,10 +77,7 @@ export function headingOf({ name, rules, file }: ScriptedCase): Case {
   return { name, rules, file, source: undefined, destructive: undefined, steps: [] }
 }
 
-/**
- * Works through a list, several items at once.
- * Starts the items in their order. Rejects as soon as `work` does, and starts no other item then.
- */
+/** A pool of `atOnce` workers, which start the items in order. Rejects as soon as `work` does, and then starts no other item. */
 export async function severalAtOnce<T>(
   items: Iterable<T>,
   atOnce: number,

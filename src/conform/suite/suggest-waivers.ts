@@ -1,4 +1,4 @@
-/** Writes the waivers that accept some failures. */
+/** Generates the lines of a waiver file (a list of expected failures), which the terminal and HTML reports offer for copying. */
 import { groupBy } from '../../base/collections/group-by.js'
 import { hasRace } from './case.js'
 import { generalRuleOf, wayOf } from './oracle/deviation.js'

@@ -1,6 +1,6 @@
 /**
- * The znode that contains all of a suite's znodes, with a child for each case. Only `create`, `delete` and `getChildren` are needed to
- * create it and to clean up.
+ * Manages the scratch znode of a conformance run on the server under test (the "target"), with a child for each case. Setup and teardown need
+ * only `create`, `delete` and `getChildren`.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import {
@@ -236,7 +236,7 @@ export class SuiteRoot {
   }
 }
 
-/** While it is there, so is the run that has the znode above it. */
+/** The ephemeral that marks a run's znode as in use. */
 const runningPath = (root: string): string => `${root}/running`
 
 /** The longest time between the start of a run and its ephemeral, in milliseconds. */

@@ -1,4 +1,4 @@
-/** Sessions of the suite itself, for work outside the cases. */
+/** Opens and closes the conformance suite's own sessions, which it uses for setup, probes and teardown. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Client } from '../../client/recording-client.js'
 import { defaultReplyTimeout } from './ask-within.js'
@@ -11,7 +11,7 @@ import { codeOf } from './oracle/failure-code.js'
 export const startLimit = 6
 
 interface Starting {
-  /** Nothing is to be hoped for any more. */
+  /** Whether to stop retrying. */
   readonly hasEnded?: () => boolean
   /** Time limit for answers, in milliseconds. */
   readonly replyTimeout?: number

@@ -1,4 +1,4 @@
-/** Whether a target is conformant: violations of a MUST count unless they are waived or known, deviations from a SHOULD don't. */
+/** Computes a conformance run's verdict. A violated MUST fails it, unless a waiver (an expected failure) or the baseline covers it. A SHOULD doesn't. */
 import { titlesOf } from './earlier-titles.js'
 import { levelOf } from './oracle/clauses.js'
 import { hashText } from './report/way-of-failing.js'

@@ -1,4 +1,4 @@
-/** The options of a suite's run. */
+/** The options of `visit-target.ts`, for one conformance run against a server or an ensemble (the "target"). */
 import type { Coverage } from '../../compare/traces/rule-coverage.js'
 import type { Case } from './case.js'
 import type { VariantSpec } from './oracle/variant-spec.js'

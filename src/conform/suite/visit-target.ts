@@ -1,4 +1,7 @@
-/** Runs the suite on one target: probes it, runs the cases and cleans up. */
+/**
+ * Global setup and teardown of a conformance run (a "visit"). It connects to the server under test (the "target"), detects its features,
+ * passes the caller a `Visit` that runs cases, and cleans up. `run-suite.ts` is the main caller.
+ */
 import type { Client } from '../../client/recording-client.js'
 import { noAnswerOf, defaultReplyTimeout } from './ask-within.js'
 import type { Case } from './case.js'
@@ -74,7 +77,7 @@ class SuiteOnTarget {
   private readonly clients: Client[] = []
   private readonly replyTimeout: number
   /** Time limit for each request before the cases, in milliseconds, so that a silent server is reported soon. */
-  private readonly brief: number
+  private readonly probeTimeout: number
   private readonly heartbeat: Heartbeat
   private suiteRoot: SuiteRoot | undefined
   private outages: Outages | undefined
@@ -91,12 +94,12 @@ class SuiteOnTarget {
   ) {
     // For the suite's own requests. The user's limit holds for cases.
     this.replyTimeout = Math.max(options.replyTimeout ?? defaultReplyTimeout, minReplyTimeout)
-    this.brief = Math.max(this.replyTimeout / 2, minReplyTimeout)
+    this.probeTimeout = Math.max(this.replyTimeout / 2, minReplyTimeout)
     this.heartbeat = new Heartbeat(this.clients, this.replyTimeout)
   }
 
   async prepare(first?: (visit: Visit) => Promise<void>): Promise<Visit> {
-    const { addresses, clients, replyTimeout, brief, heartbeat, options } = this
+    const { addresses, clients, replyTimeout, probeTimeout, heartbeat, options } = this
     const address = addresses[0]!
     const { without = [], cases: chosen } = options
     // Reading all programs takes seconds. A session that was opened before could expire.
@@ -126,9 +129,9 @@ class SuiteOnTarget {
     const max = options.configured?.maxClientCnxns
     const connections =
       max === undefined
-        ? await this.unlessStopped(countAcceptedConnections(address, wanted, brief, sessionIds))
+        ? await this.unlessStopped(countAcceptedConnections(address, wanted, probeTimeout, sessionIds))
         : availableConnections(max)
-    const trial = { address, replyTimeout: brief, root, creation, without, needed }
+    const trial = { address, replyTimeout: probeTimeout, root, creation, without, needed }
     const parts = { suiteRoot, servers, outages, sessionIds, commits, connections, trial }
     if (first !== undefined) await this.unlessStopped(first(await this.beginStage(parts, true)))
     return this.beginStage(parts, false)
@@ -136,7 +139,7 @@ class SuiteOnTarget {
 
   /** Tries the operations of a stage, and detects the behaviours that its cases depend on. */
   private async beginStage(parts: Parts, isFirstStage: boolean): Promise<Visit> {
-    const { addresses, clients, brief, heartbeat, options, tried: earlier } = this
+    const { addresses, clients, probeTimeout, heartbeat, options, tried: earlier } = this
     const { suiteRoot, outages, commits, connections, trial } = parts
     const wasLost = outages.lost !== undefined
     const harmful: readonly Feature[] = allowsHarm(options) ? [] : ['reconfig']
@@ -152,7 +155,7 @@ class SuiteOnTarget {
     }
     // Each probe needs znodes that don't exist yet.
     const root = isFirstStage ? await suiteRoot.createChild('first') : suiteRoot.root
-    const known = { addresses, root, tried, connections, replyTimeout: brief, isFirstStage }
+    const known = { addresses, root, tried, connections, replyTimeout: probeTimeout, isFirstStage }
     const target =
       outages.lost !== undefined && this.target !== undefined
         ? { ...this.target, missing: tried.missing, faulty: causesByFeature(tried) }
@@ -181,14 +184,14 @@ class SuiteOnTarget {
 
   /** Cleans up, unless the target no longer answers. The verdict doesn't depend on it. */
   async leave(working: Promise<unknown>): Promise<void> {
-    const isThere = () => this.clients[0]?.isClosed === false && this.outages?.lost === undefined
+    const isReachable = () => this.clients[0]?.isClosed === false && this.outages?.lost === undefined
     this.stop()
     // Only a case itself can delete what it has protected with its own identity.
-    if (isThere() && this.hasRoot && this.options.control?.renew === undefined)
+    if (isReachable() && this.hasRoot && this.options.control?.renew === undefined)
       await withLimit(succeeds(working), finishingTime)
     this.cases?.abort()
     this.heartbeat.stop()
-    if (isThere() && this.suiteRoot !== undefined) await this.whileAnswering(this.suiteRoot.deleteAll())
+    if (isReachable() && this.suiteRoot !== undefined) await this.whileAnswering(this.suiteRoot.deleteAll())
     await Promise.all(this.clients.map(disconnect))
   }
 

@@ -1,4 +1,4 @@
-/** Waits until a condition holds. */
+/** Polling with a timeout, for the conformance suites. */
 import { setTimeout as sleep } from 'node:timers/promises'
 
 /** Calls `poll` until it returns a value. Returns undefined after `within` milliseconds. @param pause between two calls */

@@ -1,4 +1,4 @@
-/** Awaits a promise: with a time limit, or only for whether it is fulfilled. */
+/** Promise helpers of the conformance suites: timeouts, and success as a boolean. */
 
 /** A promise's value; undefined if it takes longer than the given number of milliseconds. */
 export async function withLimit<T>(wanted: Promise<T>, ms: number): Promise<T | undefined> {

@@ -1,6 +1,6 @@
 /**
- * Keeps a case's writes inside the suite's znodes. It reads the bytes that are about to be sent, and assumes the worst server: one that
- * refuses nothing, resolves `..`, and takes a null or relative path from the root.
+ * Protects a live server's data: `cases-on-target.ts` skips a case that would write outside the suite's znodes. The guard parses outgoing
+ * bytes, and assumes the worst server: one that rejects nothing, resolves `..`, and resolves a null or relative path from the root.
  */
 import { JuteReader, MarshallingError, readRequest, requestNames } from '../../core/wire/index.js'
 import { quotas } from './case-paths.js'

@@ -1,4 +1,4 @@
-/** Cases of answers that a client can't expect: unknown numbers, wrong bytes, halves, and very long ones. */
+/** Test cases of `zoospec conform client` for unexpected replies: unknown numbers, and malformed, truncated or very long frames. */
 import { writeNotification } from '../../../core/wire/index.js'
 import { getChildren, getData } from '../calls.js'
 import { clientCases } from '../client-case.js'

@@ -1,4 +1,4 @@
-/** Cases of connections: which server the client tries, and when it gives one up. */
+/** Test cases of `zoospec conform client` for failover: which server the client tries, and when it abandons a connection. */
 import { writeConnectRequest } from '../../../core/wire/index.js'
 import { exists, getData } from '../calls.js'
 import { clientCases } from '../client-case.js'

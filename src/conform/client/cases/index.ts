@@ -1,4 +1,4 @@
-/** All client cases, in the order of the report. */
+/** All test cases of `zoospec conform client`, in the order of the report. */
 import type { ClientCase } from '../client-case.js'
 import { defaultPrograms } from '../random/run-programs.js'
 import { answerCases } from './answer-cases.js'

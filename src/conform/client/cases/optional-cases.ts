@@ -1,4 +1,4 @@
-/** Cases of the calls that an adapter can answer with `unsupported`. */
+/** Test cases of `zoospec conform client` for optional features, such as multi and chroot. An adapter may answer `unsupported`. */
 import { type Call, create, exists, getChildren, getData, type Part } from '../calls.js'
 import { clientCases } from '../client-case.js'
 import { ClientStage } from '../client-stage.js'

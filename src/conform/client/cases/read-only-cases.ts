@@ -1,4 +1,4 @@
-/** Cases of a server without a quorum, for clients that accept one. */
+/** Test cases of `zoospec conform client` for read-only mode, in which a client accepts a server without a quorum. */
 import { ErrorCode } from '../../../../spec/vocabulary/index.js'
 import { formatHex } from '../../../core/tree/zxid.js'
 import { SkippedCase } from '../../suite/scripted-cases.js'

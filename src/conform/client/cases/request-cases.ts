@@ -1,4 +1,4 @@
-/** Cases of requests: their order, and what becomes of those that the end of a connection leaves without an answer. */
+/** Test cases of `zoospec conform client` for the order of requests, and for requests in flight when a connection is lost. */
 import { ErrorCode } from '../../../../spec/vocabulary/index.js'
 import { create, exists, getChildren, getData } from '../calls.js'
 import { clientCases } from '../client-case.js'

@@ -1,4 +1,4 @@
-/** Cases of refused identities, SASL and TLS. */
+/** Test cases of `zoospec conform client` for rejected credentials, SASL and TLS. */
 import { ErrorCode } from '../../../../spec/vocabulary/index.js'
 import { SkippedCase } from '../../suite/scripted-cases.js'
 import { errorOf, getData } from '../calls.js'

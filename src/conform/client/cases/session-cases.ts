@@ -1,4 +1,4 @@
-/** Cases of sessions: how a client continues one on another connection, and what it reports when one ends. */
+/** Test cases of `zoospec conform client` for sessions: keeping one alive, resuming it on a new connection, and reporting its expiry. */
 import { ErrorCode } from '../../../../spec/vocabulary/index.js'
 import { SkippedCase } from '../../suite/scripted-cases.js'
 import { exists, getData } from '../calls.js'

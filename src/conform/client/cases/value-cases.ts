@@ -1,4 +1,4 @@
-/** Cases of each call on a healthy server, and of the values that clients get wrong. */
+/** Test cases of `zoospec conform client` for each call on a healthy server, and for boundary values such as zxids above 2^53. */
 import { ErrorCode, Perms } from '../../../../spec/vocabulary/index.js'
 import { SkippedCase } from '../../suite/scripted-cases.js'
 import { type Call, create, exists, getChildren, getData } from '../calls.js'

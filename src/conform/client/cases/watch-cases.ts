@@ -1,4 +1,4 @@
-/** Cases of watches, on one connection and over several. Each case ends with a change of every znode that is still watched. */
+/** Test cases of `zoospec conform client` for watches, also across reconnections. After each case, `fire-watches.ts` triggers the remaining ones. */
 import type { Client } from '../../../client/io/connect.js'
 import { SkippedCase } from '../../suite/scripted-cases.js'
 import { type Call, create, exists, getChildren, getData } from '../calls.js'

@@ -1,4 +1,4 @@
-/** The program that drives the client under test: calls and results are lines of JSON ([format](../../../../docs/testing-a-client.md)). */
+/** Runs the adapter, a child process that drives the library under test by lines of JSON ([format](../../../../docs/testing-a-client.md)). */
 import { once } from 'node:events'
 import { createInterface } from 'node:readline'
 import { setTimeout as sleep } from 'node:timers/promises'

@@ -1,4 +1,4 @@
-/** The servers behind the proxies of one case, and their files. */
+/** Starts the embedded servers of one client case for `client-stage.ts`, and reads their transaction logs for the test oracle. */
 import { cpSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { silent } from '../../../base/platform/logger.js'

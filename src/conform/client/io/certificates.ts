@@ -1,4 +1,4 @@
-/** Certificates for the cases with TLS: an authority that the client trusts, and what servers show. */
+/** Generates a test CA and server certificates (valid, forged, and for the wrong host) for the TLS cases of `security-cases.ts`. */
 import { generateKeyPair } from 'node:crypto'
 import { createRequire } from 'node:module'
 import { createSecureContext, type SecureContext } from 'node:tls'

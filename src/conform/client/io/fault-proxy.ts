@@ -1,4 +1,4 @@
-/** A proxy before a server. A case decides what happens to each frame, to each connection and to the port. */
+/** A fault-injecting proxy between the client under test and a server. Cases use it to drop, delay or replace frames, and to cut connections. */
 import { once } from 'node:events'
 import { createConnection, createServer, type Server, type Socket } from 'node:net'
 import { type SecureContext, TLSSocket } from 'node:tls'

@@ -1,4 +1,4 @@
-/** One connection through a proxy. It records each frame in both directions, in order, with the values that the client sees. */
+/** One connection through `fault-proxy.ts`: decodes each frame, applies the case's fault (its `Fate`), and records it for the test oracle. */
 import type { Socket } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type Reply, type Request, Xid } from '../../../../spec/vocabulary/index.js'
@@ -22,7 +22,7 @@ import { clipped } from '../transcript.js'
  */
 export type Fate = 'pass' | 'drop' | 'hold' | 'cut' | Reply | Buffer
 
-/** A frame whose fate is open. */
+/** A frame in transit, for which the case may choose a fault. */
 export interface Passing {
   readonly message: ProxiedMessage
   readonly bytes: Buffer
@@ -49,7 +49,7 @@ export interface ProxyLog {
   readonly values: ServerValues
 }
 
-/** A frame that waits. It counts as lost until it is let through, so no client may know what it says. */
+/** A delayed frame. It counts as lost until it is forwarded, because the client can't know its content. */
 interface Held {
   readonly bytes: Buffer
   readonly letThrough: () => void
@@ -129,7 +129,7 @@ export class ProxyConnection {
     if (frames.length > 0) this.send('server', Buffer.concat(frames.map(({ bytes }) => bytes)))
   }
 
-  /** Lets the answers pass that wait, in chunks: the length byte by byte, and the rest in about thirty. Later ones wait behind them. */
+  /** Forwards the held replies in fragments: the length byte by byte, the rest in about thirty chunks. Later replies queue behind them. */
   async drip(): Promise<void> {
     const { server: frames } = this.waiting
     for (let held = frames[0]; held !== undefined; held = frames[0]) {

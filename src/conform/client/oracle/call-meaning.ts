@@ -1,4 +1,4 @@
-/** The request that a call needs (CLIENT-29), and the outcome that a reply means for it (CLIENT-44). */
+/** For the client suite's test oracle: maps an API call to its expected request (CLIENT-29), and a reply to the expected result (CLIENT-44). */
 import { toApplication, toServer } from '../../../../spec/client/chroot-model.js'
 import {
   ErrorCode,

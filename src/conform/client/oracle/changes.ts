@@ -1,4 +1,4 @@
-/** The changes that transactions make, as the table before WATCHER-30 lists them. */
+/** Derives znode changes from logged transactions, by the table before WATCHER-30. The client suite's oracle checks watch events against them. */
 import { parentOf } from '../../../../spec/tree/paths.js'
 import type { reaching } from '../../../../spec/watcher/watch-life-machine.js'
 import type { Transaction, Txn } from '../../../core/tree/txn.js'

@@ -1,4 +1,4 @@
-/** What a check of the oracle returns. */
+/** The signature of the checks that make up the client suite's test oracle, and a constructor for the violations that they return. */
 import type { Deviation } from '../../suite/oracle/deviation.js'
 import { clipped } from '../transcript.js'
 import type { History } from './history.js'

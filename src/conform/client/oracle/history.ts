@@ -1,7 +1,7 @@
 /**
- * What the suite has seen of a case, and how its parts belong together: requests with their replies, and calls with their requests.
- *
- * The adapter's lines and the client's frames arrive by different routes, so their order proves nothing. The oracle relies only on causes:
+ * The recorded history of a client case, which is the input of the test oracle. It pairs each request with its reply (an `Exchange`), and each
+ * API call with the requests that it may have sent. A `Conversation` is the traffic of one connection.
+ * The adapter's lines and the client's frames arrive by different routes, so their order proves nothing. The oracle relies only on causality:
  * the suite records a call or a reply before the client can react to it.
  */
 import {
@@ -121,7 +121,7 @@ export class History {
     )
   }
 
-  /** When the application was told of a state, each time. */
+  /** The times at which the client reported this connection state. */
   toldOf(state: string): readonly number[] {
     return this.recording.told.flatMap((each) =>
       each.type === 'state' && each.state === state ? [each.at] : [],

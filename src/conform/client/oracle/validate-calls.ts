@@ -1,4 +1,4 @@
-/** Validates each call: its request on the wire, its place among the others, and its outcome. */
+/** Checks of the client suite's test oracle (`validate-run.ts`): each API call sends the right request, in order, and returns the right result. */
 import { ErrorCode, type Request } from '../../../../spec/vocabulary/index.js'
 import { formatRequest } from '../../../compare/traces/format-request.js'
 import type { Deviation } from '../../suite/oracle/deviation.js'

@@ -1,4 +1,4 @@
-/** Validates what a client sends for its connections and its session: frames, handshakes, identities and xids. */
+/** Checks of the client suite's test oracle (`validate-run.ts`) for frames, handshakes, session expiry, authentication and xids. */
 import { formatHex } from '../../../core/tree/zxid.js'
 import { defaultMaxBuffer, requestNames } from '../../../core/wire/index.js'
 import { isForCall, keyOf } from './call-meaning.js'

@@ -1,4 +1,4 @@
-/** Validates the events: each has a watch and a change of its own, and each watch reports its changes. */
+/** Checks of the client suite's test oracle (`validate-run.ts`): the client delivers no spurious or duplicate watch event, and misses none. */
 import { toApplication } from '../../../../spec/client/chroot-model.js'
 import { reaching } from '../../../../spec/watcher/watch-life-machine.js'
 import type { Deviation } from '../../suite/oracle/deviation.js'
@@ -35,14 +35,14 @@ export class EventOracle {
       )
   }
 
-  /** The first event that no watch and no change explain. */
+  /** The first spurious event: one that a bipartite matching of events to claims leaves unmatched. */
   findUnfounded(): Deviation | undefined {
     const claims = groupBy(
       this.watches.all.flatMap((watch) => this.claimsOf(watch)),
       ({ path }) => path,
     )
     const taken = new Map<Claim, Event>()
-    // An earlier event gives its claim up if it can take another one.
+    // Searches an augmenting path: an earlier event releases its claim if it can take another one.
     const assign = (event: Event, tried: Set<Claim>): boolean =>
       (claims.get(event.path) ?? []).some((claim) => {
         if (tried.has(claim) || !claim.allows(event) || this.isDropped(claim.watch)) return false

@@ -1,6 +1,6 @@
 /**
- * The oracle of every case and program. It compares all that the suite has seen with the spec. A case only causes the situation, and checks
- * what takes a clock or depends on the adapter's threads.
+ * The test oracle of `zoospec conform client`: checks the recorded history of a case or random program against the spec's rules. The cases
+ * themselves only set up situations, and assert what depends on timing or on the adapter's threads.
  */
 import type { Deviation } from '../../suite/oracle/deviation.js'
 import type { Check } from './finding.js'

@@ -1,4 +1,4 @@
-/** Validates each `setWatches` by the earlier traffic (WATCHER-60). The events show whether a watch is missing in it. */
+/** A check of the client suite's test oracle: each `setWatches` must match earlier traffic (WATCHER-60). `validate-events.ts` finds omitted watches. */
 import { EventType, type Reply, type Request } from '../../../../spec/vocabulary/index.js'
 import { reaching, type WatchKind } from '../../../../spec/watcher/watch-life-machine.js'
 import { nameOf } from '../../../compare/traces/format-event.js'

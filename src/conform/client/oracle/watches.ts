@@ -1,4 +1,4 @@
-/** The application's watches: which events each of them allows, and which it needs (CLIENT-45, CLIENT-46). */
+/** A reference model of a client's watches, for the test oracle: the events that each may fire, and must fire (CLIENT-45, CLIENT-46). */
 import { toServer } from '../../../../spec/client/chroot-model.js'
 import { ErrorCode, type Request } from '../../../../spec/vocabulary/index.js'
 import { reaching, type WatchKind } from '../../../../spec/watcher/watch-life-machine.js'

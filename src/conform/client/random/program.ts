@@ -1,4 +1,4 @@
-/** Random programs for a client: calls of its application, writes of another client, and faults. */
+/** The fast-check generators of `run-programs.ts`: random sequences of API calls, writes by another client, and injected faults. */
 import fc from 'fast-check'
 
 /** The application creates `/b` as an ephemeral znode. */

@@ -1,4 +1,4 @@
-/** Runs a random program on a client of two servers that share their data. */
+/** Executes one random program of `run-programs.ts` on the client under test, against two servers that share their data. */
 import type { Client } from '../../../client/io/connect.js'
 import { type Call, create, exists } from '../calls.js'
 import type { ClientStage } from '../client-stage.js'

@@ -1,4 +1,4 @@
-/** Runs random programs on a client until the time is up or one fails. fast-check shortens that one. */
+/** Property-based testing for `zoospec conform client`: runs random programs until the time is up or one fails, which fast-check shrinks. */
 import fc from 'fast-check'
 import { numbered } from '../../../base/text/format-numbers.js'
 import type { RandomOptions } from '../../suite/random-programs.js'
@@ -22,8 +22,8 @@ export const defaultPrograms: readonly ClientCase[] = fc
     run: (stage) => runProgram(stage, steps),
   }))
 
-/** Milliseconds for shortening a program: a client that hangs takes the whole reply timeout each time. */
-const shortening = 120_000
+/** Time limit for shrinking, in milliseconds: a client that hangs takes the whole reply timeout in each attempt. */
+const shrinkLimitMs = 120_000
 
 /**
  * The result of the shortest program that fails, or of all together. Each of the concurrent runs has the next seed.
@@ -49,7 +49,7 @@ export async function runClientPrograms(
       ended?.(executed.push({ ...result, transcript: [] }))
       if (result.deviation === undefined || waiverOf(result, waivers) || isOver()) return true
       // A shorter program that breaks another rule shows another mistake.
-      if (failure === undefined) end = performance.now() + shortening
+      if (failure === undefined) end = performance.now() + shrinkLimitMs
       else if (failure.result.deviation?.rule !== result.deviation.rule) return true
       failure = { seed: own, result }
       return false

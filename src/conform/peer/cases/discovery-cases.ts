@@ -1,4 +1,4 @@
-/** Cases of discovery: a follower's first packets, and the epochs that it accepts. */
+/** Test cases of `zoospec conform peer` for Zab's discovery phase: a follower's first packets, and the epochs that it accepts. */
 import { formatHex, makeZxid } from '../../../core/tree/zxid.js'
 import { joinLeader, dropLeader } from '../electing.js'
 import { peerCases } from '../peer-case.js'

@@ -1,4 +1,4 @@
-/** Cases of a server that is looking for a leader: its votes, and who gets them. With five servers, two that agree are no quorum. */
+/** Test cases of `zoospec conform peer` for leader election: the server's votes, and their recipients. Of five servers, two are no quorum. */
 import { makeZxid } from '../../../core/tree/zxid.js'
 import type { Notification } from '../../../core/wire/peer/notification.js'
 import { electServer, expectLeading, firstVote } from '../electing.js'

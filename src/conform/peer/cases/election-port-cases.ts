@@ -1,4 +1,4 @@
-/** Cases of the election port: connections and bytes. */
+/** Test cases of `zoospec conform peer` for the election port: connection handling and wire format. */
 import { notificationBytes } from '../../../core/wire/peer/notification.js'
 import { firstVote, joinLeader } from '../electing.js'
 import { awaiting, peerCases } from '../peer-case.js'

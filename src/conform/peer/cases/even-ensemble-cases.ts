@@ -1,4 +1,4 @@
-/** Cases of four voters: exactly half of them is no quorum, in any decision. The server is 2. */
+/** Test cases of `zoospec conform peer` with four voters: exactly half of them is never a quorum. The server under test has sid 2. */
 import { makeZxid } from '../../../core/tree/zxid.js'
 import { electServer, firstVote } from '../electing.js'
 import type { LeaderConnection } from '../leader-connection.js'
@@ -6,7 +6,7 @@ import { peerCases } from '../peer-case.js'
 import type { Stage } from '../stage.js'
 
 /** Time to wait for a message that must not come, in milliseconds. */
-const moment = 300
+const silenceMs = 300
 
 /** Server 1 takes a step of the protocol, and nothing follows. Then server 3 takes it too. */
 async function halfThenQuorum(
@@ -16,7 +16,7 @@ async function halfThenQuorum(
 ): Promise<void> {
   const [one, three] = learners as [LeaderConnection, LeaderConnection]
   step(one)
-  await one.expectNothing('QUORUM-12', moment, `nothing: only two of four ${what}`)
+  await one.expectNothing('QUORUM-12', silenceMs, `nothing: only two of four ${what}`)
   step(three)
 }
 
@@ -56,7 +56,7 @@ export const evenLeaderCases = peerCases(
       async (stage) => {
         await electServer(stage)
         const one = await stage.first.follow('ELECTION-47')
-        await one.expectNothing('QUORUM-12', moment, 'nothing: only two of four have connected')
+        await one.expectNothing('QUORUM-12', silenceMs, 'nothing: only two of four have connected')
         const learners = [one, await stage.other(3).follow('ELECTION-47')]
         let epoch = 0
         for (const learner of learners) ({ epoch } = await learner.next('BROADCAST-23', 'LEADERINFO'))

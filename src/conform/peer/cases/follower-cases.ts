@@ -1,4 +1,4 @@
-/** Cases of a follower in broadcast: what it logs, acknowledges, applies and forwards. */
+/** Test cases of `zoospec conform peer` for a follower in Zab's broadcast phase: logging, acknowledging, applying and forwarding writes. */
 import { formatHex, makeZxid } from '../../../core/tree/zxid.js'
 import { dropLeader } from '../electing.js'
 import { awaiting, peerCases } from '../peer-case.js'

@@ -1,4 +1,4 @@
-/** Cases of a learner's clients: what it asks its leader, and may not answer alone. */
+/** Test cases of `zoospec conform peer` for client requests that a follower or observer may answer only after asking its leader. */
 import type { Client } from '../../../client/recording-client.js'
 import type { LeaderMessage } from '../../../core/wire/peer/quorum-message.js'
 import { succeeds } from '../../suite/with-limit.js'

@@ -1,4 +1,4 @@
-/** All cases of the ports between servers. */
+/** All test cases of `zoospec conform peer`, which tests one server against scripted ensemble members. */
 import type { PeerCase } from '../peer-case.js'
 import { discoveryCases } from './discovery-cases.js'
 import { electionCases } from './election-cases.js'
@@ -19,7 +19,7 @@ import { storageCases } from './storage-cases.js'
 import { synchronizationCases } from './synchronization-cases.js'
 import { truncationCases } from './truncation-cases.js'
 
-/** What a new member learns first, and what comes after it. */
+/** The groups of cases, in the order in which a new implementation needs them. */
 export const peerLevels = ['election', 'follower', 'leader', 'features'] as const
 export type PeerLevel = (typeof peerLevels)[number]
 

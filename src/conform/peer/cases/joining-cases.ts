@@ -1,4 +1,4 @@
-/** Cases of a server that joins an ensemble which already has a leader. */
+/** Test cases of `zoospec conform peer` for a server that joins an ensemble which already has a leader. */
 import { makeZxid } from '../../../core/tree/zxid.js'
 import { joinLeader, dropLeader, firstVote } from '../electing.js'
 import { peerCases } from '../peer-case.js'

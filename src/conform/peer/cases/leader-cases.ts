@@ -1,4 +1,4 @@
-/** Cases of a leader in broadcast: what it proposes, when it commits, and when it steps down. */
+/** Test cases of `zoospec conform peer` for a leader in Zab's broadcast phase: proposing, committing and stepping down. */
 import { makeZxid } from '../../../core/tree/zxid.js'
 import type { LeaderConnection } from '../leader-connection.js'
 import { connectLearners, establishLeader, electWithHistory, startServing } from '../leading.js'

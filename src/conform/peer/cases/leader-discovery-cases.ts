@@ -1,4 +1,4 @@
-/** Cases of a newly elected leader and its learners, until they are synchronized. */
+/** Test cases of `zoospec conform peer` for a newly elected leader, until its scripted learners are synchronized. */
 import { makeZxid } from '../../../core/tree/zxid.js'
 import { dropLeader, electServer, expectLeading, joinLeader } from '../electing.js'
 import { connectLearners, establishLeader, electWithHistory } from '../leading.js'

@@ -1,4 +1,4 @@
-/** Cases of a leader that synchronizes learners with missing or surplus transactions. They compare the learner's resulting history. */
+/** Test cases of `zoospec conform peer` for a leader whose learners have missing or surplus transactions. They check the synchronized history. */
 import { makeZxid } from '../../../core/tree/zxid.js'
 import { connectLearners, expectEachSynchronized, expectSynchronized, electWithHistory } from '../leading.js'
 import { dropLeader } from '../electing.js'

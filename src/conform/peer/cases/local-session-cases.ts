@@ -1,4 +1,4 @@
-/** Cases of local sessions: which requests of their clients reach the leader, and which make them global. */
+/** Test cases of `zoospec conform peer` for local sessions: which requests reach the leader, and which upgrade the session to a global one. */
 import { ErrorCode, OpCode, openAcl, type Request } from '../../../../spec/vocabulary/index.js'
 import type { Client } from '../../../client/recording-client.js'
 import { makeZxid } from '../../../core/tree/zxid.js'

@@ -1,4 +1,4 @@
-/** Cases of a learner that loses its leader after each packet of each kind of synchronization. */
+/** Fault injection for `zoospec conform peer`: the leader disconnects after each packet of a synchronization, and the learner must recover. */
 import type { Transaction } from '../../../core/tree/txn.js'
 import { formatHex, makeZxid } from '../../../core/tree/zxid.js'
 import { dropLeader, joinLeader } from '../electing.js'

@@ -1,4 +1,4 @@
-/** Cases of the server as an observer of three scripted voters. */
+/** Test cases of `zoospec conform peer` in which the server under test is an observer of three scripted voters. */
 import type { Transaction } from '../../../core/tree/txn.js'
 import { formatHex, makeZxid } from '../../../core/tree/zxid.js'
 import { dropLeader, firstVote, joinLeader } from '../electing.js'

@@ -1,4 +1,4 @@
-/** Cases of changing members. The server is 3; the members change from 1, 2, 3 to 3, 4, 5, so only the server is in both. */
+/** Test cases of `zoospec conform peer` for reconfiguration from members 1, 2, 3 to 3, 4, 5. Only the server under test, 3, is in both. */
 import { ErrorCode, OpCode } from '../../../../spec/vocabulary/index.js'
 import { memberLine } from '../../../base/io/ensemble-processes.js'
 import { newConfiguration, type Transaction } from '../../../core/tree/txn.js'

@@ -1,4 +1,4 @@
-/** Cases of clients after an election, before the epoch's first write: which zxid they are sent, and with which they are accepted. */
+/** Test cases of `zoospec conform peer` before an epoch's first write: the zxid in replies, and which `lastZxidSeen` a handshake may have. */
 import { OpCode, type Zxid } from '../../../../spec/vocabulary/index.js'
 import { passwordOf } from '../../../../spec/session/password.js'
 import { counterOf, formatHex, makeZxid } from '../../../core/tree/zxid.js'

@@ -1,4 +1,4 @@
-/** Cases of a follower whose history spans several logs and snapshots, or that gets a fuzzy snapshot. */
+/** Test cases of `zoospec conform peer` for a follower whose history spans several logs and snapshots, or that receives a fuzzy snapshot. */
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { OpCode } from '../../../../spec/vocabulary/index.js'
 import { makeZxid } from '../../../core/tree/zxid.js'

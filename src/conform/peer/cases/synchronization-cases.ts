@@ -1,4 +1,4 @@
-/** Cases of a follower that gets DIFF or SNAP: what it has on disk at each step, and when it starts to serve. */
+/** Test cases of `zoospec conform peer` for a follower that receives DIFF or SNAP: what is durable at each step, and when it starts to serve. */
 import { formatHex, makeZxid } from '../../../core/tree/zxid.js'
 import { electServer, dropLeader, firstVote } from '../electing.js'
 import { expectSynchronized } from '../leading.js'

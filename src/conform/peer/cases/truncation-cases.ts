@@ -1,4 +1,4 @@
-/** Cases of a follower that gets TRUNC. */
+/** Test cases of `zoospec conform peer` for a follower that must truncate its log (TRUNC). */
 import { makeZxid } from '../../../core/tree/zxid.js'
 import type { Transaction } from '../../../core/tree/txn.js'
 import { electServer, dropLeader } from '../electing.js'

@@ -1,4 +1,7 @@
-/** Caches the world's possible actions: the generator asks several times for each state, and successive states are similar. */
+/**
+ * Memoizes the enabled actions of the ensemble model's environment (its "world": crashes, elections, clients). They depend on one `view` of
+ * each server. The schedule generator asks several times for each state, and successive states differ in few fields.
+ */
 import type { UnboundedEnsemble } from '../../../check/systems/ensemble-system.js'
 import { readOf, watched } from '../../../check/values/watched.js'
 import { isSameValue } from '../../../core/machine/same-value.js'
@@ -22,7 +25,7 @@ export function cachedNetwork(network: UnboundedEnsemble): UnboundedEnsemble {
   }
 }
 
-/** Recomputes a part only if something that it has read is different now. */
+/** Memoizes one group of actions with dependency tracking. `read` has the fields that it has read of each view, or null for all. */
 function cachedPart(part: Part): WorldSteps {
   let latest: {
     readonly world: World

@@ -1,6 +1,6 @@
 /**
- * What the server under test may have on its disk beside what the spec's server has. It may log a proposal sooner, and a crash may come
- * before it has written what it has not acknowledged yet.
+ * Tracks how the real server's disk may legally differ from the model's, so that `schedule-run.ts` raises no false alarm. The server may log a
+ * proposal earlier than the model, and a crash may lose writes that it hasn't acknowledged.
  */
 import type { Disk, Packet } from '../../../../spec/broadcast/broadcast-types.js'
 import { lastLogged, recoverEpoch } from '../../../../spec/broadcast/store.js'
@@ -51,18 +51,18 @@ export class DiskTracker {
     return [disk, ...this.earlier].map(({ acceptedEpoch }) => acceptedEpoch)
   }
 
-  /** With proposals that the spec's server has not logged. */
+  /** The possible histories if the server has logged proposals earlier than the model. */
   earlyLogs({ after }: Turn): readonly History[] {
     return this.proposed.map((zxid) => historyOf(after.peer.disk.currentEpoch, zxid))
   }
 
-  /** The disk without what a crash may have lost. */
+  /** The possible histories after a restart, if the crash has lost unacknowledged writes. */
   leftByCrash({ event }: Turn): readonly History[] {
     if (event.type !== 'START') return []
     return this.earlier.map(recoverEpoch).map((disk) => historyOf(disk.currentEpoch, lastLogged(disk)))
   }
 
-  /** The rule that a server breaks which claims another history than allowed. */
+  /** The violated rule if a vote claims a history that isn't allowed. */
   brokenRule(claimed: History, expected: History): string {
     return this.isTruncated && claimed.zxid > expected.zxid ? 'BROADCAST-41' : this.writeRules[0]!
   }

@@ -1,4 +1,4 @@
-/** Checks that the real server sends the packets of the spec's server. */
+/** Assertions for `schedule-run.ts`: the real server must send the packets that the spec's model sends in the same step. */
 import { formatHex } from '../../../core/tree/zxid.js'
 import type { LeaderPacket, LearnerPacket, Txn } from '../../../../spec/broadcast/broadcast-types.js'
 import type { Server } from '../../../../spec/ensemble/ensemble-server.js'

@@ -1,6 +1,7 @@
 /**
- * Generates schedules from a seed, and chooses those worth running: the ones that would expose a known mistake, or bring the server under
- * test into the rarest situations. Rare situations are found by extending schedules that reached one.
+ * Coverage-guided test generation for `run-schedules.ts`. A schedule is a seeded random walk through the spec's ensemble model. The generator
+ * prefers walks that would expose a known bug, or that reach a rare "situation": a state of the server under test with an event and its
+ * reaction. Like a fuzzer, it keeps the walks that have reached one, and extends them.
  */
 import { setImmediate } from 'node:timers/promises'
 import { lastLogged } from '../../../../spec/broadcast/store.js'

@@ -1,7 +1,4 @@
-/**
- * Initial ensembles of schedules: the number of servers, and disks that earlier epochs may have left by the rules. An ensemble rarely
- * reaches some of these disks by itself.
- */
+/** The initial states of generated schedules: the ensemble's size, and disk contents from earlier epochs, which random walks rarely reach. */
 import type { Disk, Packet } from '../../../../spec/broadcast/broadcast-types.js'
 import type { Sid } from '../../../../spec/broadcast/zxid.js'
 import type { Server } from '../../../../spec/ensemble/ensemble-server.js'

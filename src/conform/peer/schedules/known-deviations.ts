@@ -1,4 +1,4 @@
-/** Finds the rule that a deviation violates: the rule of the known mistake that causes it, or the rule of the packet. */
+/** Chooses the rule under which `schedule-run.ts` reports a mismatch: that of a known bug with the same symptom, or that of the packet's type. */
 import { nameOfPacket } from '../../../simulate/on-servers/spec-packets.js'
 import type { Notification } from '../../../core/wire/peer/notification.js'
 import type { QuorumMessage } from '../../../core/wire/peer/quorum-message.js'
@@ -21,7 +21,7 @@ export const ruleOfPacket: Readonly<Partial<Record<QuorumMessage['type'], string
   COMMITANDACTIVATE: 'RECONFIGURATION-23',
 }
 
-/** Whether a server with the mistake sends the packet too. */
+/** The rule of a known bug whose model sends this packet too. */
 export const ruleOfSent = (
   divergences: readonly Divergence[],
   to: number,
@@ -31,7 +31,7 @@ export const ruleOfSent = (
     reaction?.sends.some((sent) => sent.to === to && nameOfPacket(sent.packet) === name),
   )?.mistake.rule
 
-/** Whether a server with the mistake sends the same vote. */
+/** The rule of a known bug whose model sends the same vote. */
 export const ruleOfVote = (
   divergences: readonly Divergence[],
   { peerEpoch, zxid }: Pick<Notification, 'peerEpoch' | 'zxid'>,

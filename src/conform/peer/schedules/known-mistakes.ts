@@ -1,4 +1,7 @@
-/** Tracks which known mistakes the schedules so far would expose, and which schedules come close to the others. */
+/**
+ * Mutation coverage for `generate-schedule.ts`. Each known bug ("mistake") is a mutant of the spec. This tracks which mutants the chosen
+ * schedules expose, and keeps the prefixes that corrupt a mutant's state without a visible effect yet. `choices` is the length of a prefix.
+ */
 import type { Random } from '../../../base/random/random.js'
 import type { KnownMistake } from './mistaken-servers.js'
 import { questions } from './questions.js'
@@ -27,12 +30,12 @@ const exposureKey = ({ id }: KnownMistake, by: Ending | 'step'): string => `${id
 const maxPaths = 20
 
 export class KnownMistakes {
-  private readonly shown = new Set<string>()
-  private readonly near = new Map<string, ScheduledEnsemble[]>()
+  private readonly exposed = new Set<string>()
+  private readonly nearMisses = new Map<string, ScheduledEnsemble[]>()
 
   /** For each mistake that no step has exposed yet: schedules in which a faulty server reaches another state than the spec's. */
   pathsNearby(): readonly (readonly ScheduledEnsemble[])[] {
-    return [...this.near].filter(([id]) => !this.shown.has(`${id} by step`)).map(([, paths]) => paths)
+    return [...this.nearMisses].filter(([id]) => !this.exposed.has(`${id} by step`)).map(([, paths]) => paths)
   }
 
   learn(schedule: ScheduledEnsemble): void {
@@ -42,19 +45,19 @@ export class KnownMistakes {
       for (const { id } of schedule.hiddenMistakes(choices)) {
         if (known.has(id)) continue
         known.add(id)
-        const paths = this.near.get(id) ?? []
-        this.near.set(id, [...paths, schedule.upTo(choices)].slice(-maxPaths))
+        const paths = this.nearMisses.get(id) ?? []
+        this.nearMisses.set(id, [...paths, schedule.upTo(choices)].slice(-maxPaths))
       }
     }
   }
 
   /** The shortest schedule with a new exposure, of a mistake with the fewest exposures so far. */
-  exposureIn(made: readonly ScheduledEnsemble[], random: Random): Exposure | undefined {
-    const found = made.flatMap((schedule) => this.exposuresIn(schedule))
+  exposureIn(candidates: readonly ScheduledEnsemble[], random: Random): Exposure | undefined {
+    const found = candidates.flatMap((schedule) => this.exposuresIn(schedule))
     if (found.length === 0) return undefined
     const mistakes = [...new Set(found.map(({ mistake }) => mistake))]
     const timesExposed = ({ id }: KnownMistake) =>
-      [...this.shown].filter((key) => key.startsWith(`${id} `)).length
+      [...this.exposed].filter((key) => key.startsWith(`${id} `)).length
     const fewest = Math.min(...mistakes.map(timesExposed))
     const drawn = random.pick(mistakes.filter((mistake) => timesExposed(mistake) === fewest))
     return found
@@ -65,23 +68,23 @@ export class KnownMistakes {
   run(schedule: ScheduledEnsemble, { choices, ending }: Prefix): void {
     for (const turn of schedule.turns)
       if (turn.choices <= choices)
-        for (const { mistake } of turn.divergences) this.shown.add(exposureKey(mistake, 'step'))
+        for (const { mistake } of turn.divergences) this.exposed.add(exposureKey(mistake, 'step'))
     for (const question of questions)
       if (question === ending)
         for (const mistake of schedule.mistakesShownBy(question, choices))
-          this.shown.add(exposureKey(mistake, question))
+          this.exposed.add(exposureKey(mistake, question))
   }
 
   private exposuresIn(schedule: ScheduledEnsemble): readonly Exposure[] {
     const found: Exposure[] = []
     for (const { choices, divergences } of schedule.turns)
       for (const { mistake } of divergences)
-        if (!this.shown.has(exposureKey(mistake, 'step')))
+        if (!this.exposed.has(exposureKey(mistake, 'step')))
           found.push({ schedule, mistake, choices, ending: undefined })
     for (let choices = 1; choices <= schedule.taken.length; choices++) {
       if (!schedule.hasTurnAfter(choices)) continue
       for (const question of questions) {
-        const isNew = (mistake: KnownMistake) => !this.shown.has(exposureKey(mistake, question))
+        const isNew = (mistake: KnownMistake) => !this.exposed.has(exposureKey(mistake, question))
         for (const mistake of schedule.mistakesShownBy(question, choices, isNew))
           found.push({ schedule, mistake, choices, ending: question })
       }

@@ -1,6 +1,6 @@
 /**
- * Models of the server under test, each with a known mistake: a variant of the spec. They take the same events as the spec's server.
- * Where a model behaves differently, the schedule exposes its mistake.
+ * Mutants of the spec's server, one for each known bug ("mistake"). `schedule.ts` runs them in lockstep with the correct model. If a mutant's
+ * visible behaviour diverges, the schedule would expose that bug in a real server. A `process` is a sid minus 1.
  */
 import { followerMachine } from '../../../../spec/broadcast/follower-machine.js'
 import { leaderMachine } from '../../../../spec/broadcast/leader-machine.js'
@@ -60,7 +60,7 @@ export interface Divergence {
   readonly reaction: Reaction | undefined
 }
 
-const ofEnsemble: readonly string[] = [serverMachine, followerMachine, leaderMachine].map(({ id }) => id)
+const ensembleMachineIds: readonly string[] = [serverMachine, followerMachine, leaderMachine].map(({ id }) => id)
 
 const { does } = named<LeaderContext, LeaderEvent>()
 
@@ -76,7 +76,7 @@ const earlyNewLeader = defineVariant({
 export function knownMistakes(setup: EnsembleSetup): readonly KnownMistake[] {
   return shippedVariants
     .map((variant) => (variant.id === earlyNewLeader.id ? earlyNewLeader : variant))
-    .filter(({ machines }) => Object.keys(machines).some((id) => ofEnsemble.includes(id)))
+    .filter(({ machines }) => Object.keys(machines).some((id) => ensembleMachineIds.includes(id)))
     .map((variant) => ({
       id: variant.id,
       rule: variant.forbidden[0]!,
@@ -146,7 +146,7 @@ export function afterEvent(
   steps: readonly ServerStep[],
 ): { readonly alike: readonly FaultyServer[]; readonly divergences: readonly Divergence[] } {
   const [{ before, event }] = steps as readonly [ServerStep]
-  const right: Reaction = {
+  const expected: Reaction = {
     server: steps.at(-1)!.after,
     sends: steps.flatMap(({ sends }) => sends),
     closes: steps.flatMap(({ closes }) => closes),
@@ -154,14 +154,14 @@ export function afterEvent(
   const alike: FaultyServer[] = []
   const divergences: Divergence[] = []
   for (const { mistake, server } of faultyServers) {
-    if (server === before && !canAffect(mistake, before.life, right.server.life)) {
-      alike.push({ mistake, server: right.server })
+    if (server === before && !canAffect(mistake, before.life, expected.server.life)) {
+      alike.push({ mistake, server: expected.server })
       continue
     }
     const reaction = reactionOf(mistake.model, process, server, event)
-    if (reaction === undefined || !isSameReaction(reaction, right)) divergences.push({ mistake, reaction })
+    if (reaction === undefined || !isSameReaction(reaction, expected)) divergences.push({ mistake, reaction })
     // Equal states share one object, which makes later comparisons fast.
-    else if (isSameValue(reaction.server, right.server)) alike.push({ mistake, server: right.server })
+    else if (isSameValue(reaction.server, expected.server)) alike.push({ mistake, server: expected.server })
     else alike.push({ mistake, server: reaction.server })
   }
   return { alike, divergences }

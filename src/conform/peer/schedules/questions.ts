@@ -1,4 +1,7 @@
-/** The questions at the end of a schedule that show a server's history: it loses its leader, is read, or crashes. */
+/**
+ * The final probes ("questions") of a generated schedule, which reveal a server's history: it loses its peers, a client reads, or it crashes.
+ * `schedule.ts` evaluates them on the spec's model and on mutants with known bugs, to find which bugs a probe would expose.
+ */
 import type { Txn } from '../../../../spec/broadcast/broadcast-types.js'
 import type { Event, Server } from '../../../../spec/ensemble/ensemble-server.js'
 import { isSameValue } from '../../../core/machine/same-value.js'
@@ -13,7 +16,7 @@ type Answer = readonly number[]
 export const canBeRead = (server: Server): boolean =>
   server.life === 'following' && server.state === 'broadcast' && server.peer.pending.length === 0
 
-/** Empty if the server does not restart, undefined if it can't be asked. */
+/** The probe's visible result: a vote, or the writes that a client reads. Empty if the server doesn't restart, undefined if it doesn't apply. */
 function answerOf(
   question: Question,
   model: ServerModel,

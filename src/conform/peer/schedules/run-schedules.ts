@@ -1,4 +1,4 @@
-/** Runs generated schedules on the server under test, and shortens those that find a deviation. */
+/** Model-based testing for `zoospec conform peer --walks`: runs generated event sequences ("schedules") on a server, and shrinks failing ones. */
 import { onOtherPorts } from '../../io/retried-process.js'
 import { DeviationError } from '../../suite/oracle/deviation.js'
 import { headingOf, type RunOptions, severalAtOnce } from '../../suite/scripted-cases.js'

@@ -1,4 +1,4 @@
-/** Compares the last zxids of two servers. */
+/** Decides whether the last zxids of the real server and of the spec's model denote the same history, when a generated schedule compares them. */
 
 const counters = 1n << 32n
 

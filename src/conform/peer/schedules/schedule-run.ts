@@ -1,6 +1,6 @@
 /**
- * Runs a schedule on a real server. The server gets the packets, clients and crashes that the spec's server gets, and must send the same
- * packets and votes.
+ * Replays one generated schedule on a real server for `run-schedules.ts`, with the spec's model as the test oracle. The server gets the
+ * model's packets, clients and crashes, and must send the same packets and votes. A `Turn` is one event with its expected reaction.
  */
 import type {
   Disk,
@@ -37,7 +37,7 @@ import { placesIn } from '../../suite/oracle/failure-code.js'
 /** Time to wait for a packet that must not come, in milliseconds. */
 const silenceMs = 15
 /** The same if a server with a known mistake would send one. */
-const longMoment = 400
+const longSilenceMs = 400
 
 /** Events that a server causes itself. */
 const ownEvents: readonly string[] = ['WRITE', 'LOG', 'SYNCHRONIZED']
@@ -131,7 +131,7 @@ export class ScheduleRun {
     const divergences = turn?.divergences ?? []
     await this.stage.pause(silenceMs)
     if (divergences.some(({ reaction }) => reaction !== undefined && reaction.sends.length > 0))
-      await holdsWithin(() => this.hasUnread, longMoment)
+      await holdsWithin(() => this.hasUnread, longSilenceMs)
     // A delay that shows on one connection can have ended another.
     for (const link of this.links.values())
       if (performance.now() - link.lastSent > this.maxDelay) this.neglected.add(link)

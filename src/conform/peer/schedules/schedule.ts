@@ -1,6 +1,7 @@
 /**
- * An ensemble of the spec that follows a schedule: a list of choices. The server under test takes all its own steps at once; everything else
- * that may happen is a choice.
+ * Executes a schedule on the spec's ensemble model, and records the expected steps ("turns") of the server under test for `schedule-run.ts`. A
+ * schedule is a list of nondeterministic choices: deliveries, faults, and steps of other servers. The internal steps of the server under test
+ * run at once. Mutants with known bugs (`faulty`) run in lockstep. A numeric `choices` is the length of a prefix.
  */
 import type { Event, Server } from '../../../../spec/ensemble/ensemble-server.js'
 import type { View, WorldAction } from '../../../../spec/ensemble/ensemble-world.js'
@@ -83,7 +84,7 @@ export class ScheduledEnsemble {
     const due = steps.find((step) => this.isOwn(step, 'give up'))
     if (due !== undefined) return [{ kind: 'world', action: due }]
     const possible = steps
-      .filter((step) => this.canBeMade(step))
+      .filter((step) => this.canInject(step))
       .map((action): Action => ({ kind: 'world', action }))
     return [...own, ...arrivals, ...possible]
   }
@@ -159,7 +160,7 @@ export class ScheduledEnsemble {
     return this.checkpoints[choices]!.state
   }
 
-  /** Whether the server under test had a turn by the last of so many choices. */
+  /** Whether the last choice of this prefix made the server under test take a step. */
   hasTurnAfter(choices: number): boolean {
     return choices > 0 && this.checkpoints[choices]!.turns > this.checkpoints[choices - 1]!.turns
   }
@@ -173,7 +174,7 @@ export class ScheduledEnsemble {
     }
     if (ending === 'loss' && (server.life === 'following' || server.life === 'leading'))
       return this.loseOthers()
-    if (ending !== 'loss' && ending !== 'read' && ending !== 'crash' && this.refuseAtLast(ending)) return
+    if (ending !== 'loss' && ending !== 'read' && ending !== 'crash' && this.endWithWrongPacket(ending)) return
     for (const act of ['crash', 'start'] as const)
       this.take({ kind: 'world', action: { do: act, server: this.tested + 1 } })
   }
@@ -196,7 +197,7 @@ export class ScheduledEnsemble {
   }
 
   /** Ends with a packet that the rules refuse: the server under test has to close the connection. */
-  private refuseAtLast(type: WrongPacketType): boolean {
+  private endWithWrongPacket(type: WrongPacketType): boolean {
     const { state } = this.latest
     const before = this.serverIn(state)
     const wrong = this.refused(this.taken.length).find(({ event }) => event.type === type)
@@ -297,16 +298,13 @@ export class ScheduledEnsemble {
     return action.do === what && 'server' in action && action.server === this.tested + 1
   }
 
-  private canBeMade(action: WorldAction): boolean {
+  private canInject(action: WorldAction): boolean {
     const isOfNetwork = ['cut', 'heal', 'silence', 'hear'].includes(action.do)
     return !isOfNetwork && !this.isOwn(action, 'snapshot') && !this.isOwn(action, 'disk error')
   }
 }
 
-/**
- * Whether a leader still has a quorum.
- * A serving leader without a quorum of up-to-date learners may step down at any time (BROADCAST-62).
- */
+/** Whether a serving leader lacks a quorum of up-to-date learners, and so may step down at any time (BROADCAST-62). */
 export function mayGiveUp(server: Server): boolean {
   if (server.life !== 'leading' || server.state !== 'broadcast') return false
   const { sid, ensemble, learners } = server.peer

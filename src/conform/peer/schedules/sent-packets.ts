@@ -1,4 +1,4 @@
-/** Sends the packets of the spec's servers to the real one. Each write creates a znode named after its zxid, so clients see which exist. */
+/** Converts the model's packets to real ones, and sends them for `schedule-run.ts`. Each write creates a znode named after its zxid. */
 import type { LeaderPacket, LearnerPacket, Txn } from '../../../../spec/broadcast/broadcast-types.js'
 import { counterOf, epochOf } from '../../../../spec/broadcast/zxid.js'
 import type { Transaction } from '../../../core/tree/txn.js'

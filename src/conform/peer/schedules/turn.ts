@@ -1,4 +1,4 @@
-/** The types of a schedule, and of what the server under test does in it. */
+/** The types of model-based peer tests. A schedule is a path through the spec's ensemble model, and a turn one step of the server under test. */
 import type { Event, Server } from '../../../../spec/ensemble/ensemble-server.js'
 import type { View, WorldAction } from '../../../../spec/ensemble/ensemble-world.js'
 import type { NetworkAction } from '../../../check/model/network.js'

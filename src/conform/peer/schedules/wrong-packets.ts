@@ -1,4 +1,4 @@
-/** Packets that the rules forbid, which a faulty server may send. */
+/** Negative tests for `schedule.ts`: lists the packets that violate the protocol in a server's current state, which it must reject. */
 import { makeZxid } from '../../../../spec/broadcast/zxid.js'
 import { lastLogged } from '../../../../spec/broadcast/store.js'
 import type { Event, Server } from '../../../../spec/ensemble/ensemble-server.js'

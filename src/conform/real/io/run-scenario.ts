@@ -1,4 +1,4 @@
-/** Runs a counterexample of the checker on an ensemble of real server processes. */
+/** Replays a counterexample of the model checker (a "scenario") on real server processes, for `zoospec conform peer --real`. */
 import { cpSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -154,7 +154,7 @@ async function startAtRest(
   return { epochsAhead: epochOf(await untilSame(ensemble)) - disk.acceptedEpoch, writes: [] }
 }
 
-/** The servers get the past that the scenario's have in common, and the sessions of its clients; then all are killed. */
+/** Creates the servers' common history and the clients' sessions, and then kills all servers. */
 async function writeHistory(
   ensemble: ProxiedEnsemble,
   writers: Writers,

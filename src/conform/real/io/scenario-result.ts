@@ -1,4 +1,4 @@
-/** Turns a scenario's outcome into the result of a case, for reports, waivers and baselines. */
+/** Converts the outcome of `zoospec conform peer --real` to a test result, for reports, waivers and baselines. */
 import { basename } from 'node:path'
 import { headingOf } from '../../suite/scripted-cases.js'
 import type { Result } from '../../suite/result.js'

@@ -1,4 +1,4 @@
-/** Writes and reads frames without the project's own codec, which is under test too. */
+/** A minimal encoder and decoder for the wire-format tests in this folder. They avoid the project's own codec, which is under test too. */
 
 export const int = (value: number): Buffer => {
   const bytes = Buffer.alloc(4)

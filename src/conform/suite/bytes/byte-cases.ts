@@ -1,4 +1,4 @@
-/** Wraps exchanges of bytes as conformance cases. */
+/** Wraps the wire-format tests ("exchanges" of raw bytes) as conformance cases, for `read-cases.ts`. */
 import type { Case } from '../case.js'
 import { placed } from '../case-paths.js'
 import type { Exchange, Exchanges } from './exchange.js'

@@ -1,4 +1,4 @@
-/** A case on the level of bytes: what the client sends, and what must come back. */
+/** The type of a wire-format test (an "exchange"): raw bytes to send, and patterns for the expected response. `run-exchange.ts` runs it. */
 
 export interface Reply {
   readonly xid: number
@@ -36,7 +36,7 @@ export interface Exchange {
   /** The tested operation, if a target may lack it. */
   readonly type?: number
   readonly source?: string
-  /** It is run only on a target that may be lost. */
+  /** It may crash or damage the server, so it runs only where that is allowed. */
   readonly isDestructive?: boolean
   /** Apache's server deviates here, as the rule says. */
   readonly isOursAlone?: boolean

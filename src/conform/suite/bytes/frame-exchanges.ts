@@ -1,4 +1,4 @@
-/** Exchanges that test frames and single requests. */
+/** Wire-format tests of `zoospec conform` for framing and single requests: raw bytes to send, and the expected replies. */
 import { ask, buffer, end, frame, int, long, no, part } from './by-hand.js'
 import type { Exchange, Exchanges } from './exchange.js'
 

@@ -1,4 +1,4 @@
-/** Exchanges that test handshakes and four-letter words. */
+/** Wire-format tests of `zoospec conform` for handshakes and four-letter words: raw bytes to send, and the expected response. */
 import { passwordOf } from '../../../../spec/session/password.js'
 import { any, ask, buffer, frame, hello, hex, int, long, no } from './by-hand.js'
 import type { Exchanges } from './exchange.js'

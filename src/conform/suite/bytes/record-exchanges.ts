@@ -1,4 +1,4 @@
-/** Exchanges that test the encoding of records. */
+/** Wire-format tests of `zoospec conform` for the encoding of records: raw bytes to send, and hexadecimal patterns of the replies. */
 import { any, ask, buffer, end, hex, int, long, no, part, ping } from './by-hand.js'
 import type { Exchange, Exchanges } from './exchange.js'
 

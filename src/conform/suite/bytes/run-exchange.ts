@@ -1,4 +1,4 @@
-/** Runs an exchange of bytes on a target and compares the response. */
+/** Runs a wire-format test (an "exchange") for `cases-on-target.ts`: sends its bytes, matches the response, and names the first wrong field. */
 import { ErrorCode, type Request } from '../../../../spec/vocabulary/index.js'
 import { exchange } from '../../io/exchange.js'
 import type { Case } from '../case.js'
@@ -258,7 +258,7 @@ export function wrongFrame(found: Buffer, { pattern, op }: Due, rule: string, la
 const missing = { found: nothing, due: 'a value' }
 const other = { found: 'another', due: 'the one that is due' }
 
-/** The first byte that does not go with a pattern. */
+/** The offset of the first byte that doesn't match a pattern. */
 function differsAt(digits: string, pattern: string): number {
   const wanted = pattern.replaceAll(/\(.*?\)\??|\.\*$/g, '').replace('.{16}', '.'.repeat(16))
   const at = [...wanted].findIndex((digit, place) => digit !== '.' && digit !== digits[place])

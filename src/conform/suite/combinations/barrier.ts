@@ -1,4 +1,4 @@
-/** Lets concurrent cases share one restart: each waits until all others have arrived, or have ended. */
+/** A cyclic barrier with which `cases-on-target.ts` lets concurrent cases share one restart. Each waits until all others have arrived or ended. */
 
 export class Barrier {
   private waiting: (() => void)[] = []

@@ -1,4 +1,4 @@
-/** The values at the edges of what is legal: the longest frames, extreme settings, and the last writes of a session. */
+/** Boundary values for the pairwise tests of `dimensions.ts`: the longest frames, extreme settings, and the last writes of a session. */
 
 /** WIRE-16 */
 export const sizes = [

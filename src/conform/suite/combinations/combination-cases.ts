@@ -1,4 +1,4 @@
-/** The cases that cover all pairs, or triples, of the dimensions' values, as far as a target allows. */
+/** Combinatorial testing for `zoospec conform`: one case for each row of a pairwise or three-way covering array over `dimensions.ts`. */
 import { Random } from '../../../base/random/random.js'
 import { parseCases } from '../case-file.js'
 import type { Case, Step } from '../case.js'

@@ -1,4 +1,4 @@
-/** Builds a covering array greedily: few rows that together contain every possible pair, or triple, of values. */
+/** Greedily builds a constrained covering array for `combination-cases.ts`: few rows that contain every feasible pair, or triple, of values. */
 import type { Random } from '../../../base/random/random.js'
 
 /** The index of one value for each dimension. A row under construction has {@link unset} for some. */

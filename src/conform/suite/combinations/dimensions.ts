@@ -1,4 +1,4 @@
-/** The dimensions that describe a generated test, and the values that exclude each other. */
+/** The parameter model of the pairwise tests: the parameters ("dimensions"), their values, and constraints. A combination has one value of each. */
 import type { Role } from '../target/target.js'
 import { subsets } from './covering-array.js'
 import { earlierWrites, endsSession, fitsInMulti } from './earlier-writes.js'

@@ -1,13 +1,13 @@
-/** The writes that may be pending when a combination's operation arrives. A server must check the operation against them (SERVICE-22). */
+/** A parameter of the pairwise tests in `dimensions.ts`: the write that is still uncommitted when the tested operation arrives (SERVICE-22). */
 import { anyDepth, type Depth, type Permission, withParent, withZnode } from './operations.js'
 
 export interface EarlierWrite {
   readonly name: string
-  /** `ACL` is the program's ACL. */
+  /** Lines of a case. `program.ts` replaces the placeholder `ACL`. */
   readonly requests: readonly string[]
-  /** The depths that it can leave. */
+  /** How many znodes of the path `/p/x/c` may exist after the write. */
   readonly leaves: readonly Depth[]
-  /** What it adds to the depth. */
+  /** By how much the write changes that number. */
   readonly growth: -1 | 0 | 1
   readonly permissions: readonly Permission[]
 }

@@ -1,4 +1,4 @@
-/** The requests that a combination tests, and the trees on which each succeeds or fails. All are about the znode `/p/x`. */
+/** A parameter of the pairwise tests in `dimensions.ts`: the request under test, on the znode `/p/x`, and the trees on which it succeeds or fails. */
 
 /** How many znodes of the path `/p/x/c` exist. */
 export type Depth = 0 | 1 | 2 | 3

@@ -1,6 +1,6 @@
 /**
- * Writes a combination as the lines of a case. Client `c` builds the tree at the leader, `a` sends the operation on its route, and `b`
- * watches on the same server. Afterwards they read back the tree, the remaining watches, and the end of the sessions.
+ * Generates the script of a pairwise test from one row of the covering array (a "combination"). Client `c` builds the tree at the leader, `a`
+ * sends the operation, and `b` watches on the same server. Then they verify the tree, the remaining watches, and the sessions' end.
  */
 import { digestOf } from '../../../../spec/acl/acl-model.js'
 import type { Role } from '../target/target.js'

@@ -1,4 +1,4 @@
-/** Runs combinations in groups that need the same configuration, and the same restart. */
+/** Runs the pairwise tests ("combinations") of `zoospec conform`, in batches that share a configuration and a restart. */
 import { ExitedAtStart, UnusableTarget } from '../../io/unusable-target.js'
 import type { Case } from '../case.js'
 import { cannotStart } from '../outage-results.js'

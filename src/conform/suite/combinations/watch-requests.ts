@@ -1,4 +1,4 @@
-/** The requests with which a combination's clients set, restore and remove their watches. */
+/** Builds the script lines that set, restore and remove watches in the pairwise tests of `program.ts`. */
 import type { WatchKind } from './dimensions.js'
 
 interface WatchRequests {

@@ -1,4 +1,4 @@
-/** Crash cases: what the clients write, and when the server is killed. */
+/** The crash-recovery tests of `zoospec conform`: the clients' workloads, and when the server is killed. `run-crashes.ts` runs them. */
 import type { Case } from '../case.js'
 import { headingOf } from '../scripted-cases.js'
 import { purging, rolling } from '../storage/settings.js'

@@ -1,4 +1,4 @@
-/** The type of a crash case: a server is killed while several clients write without waiting for replies. */
+/** The type of a crash-recovery test, in which a server is killed while several clients pipeline writes. `run-crashes.ts` runs it. */
 
 export interface Crashes {
   /**

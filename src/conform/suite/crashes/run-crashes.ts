@@ -1,6 +1,6 @@
 /**
- * Runs a crash case: three clients write without waiting, a server is killed, and the clients reconnect to their sessions. The spec then
- * applies the surviving writes in the order of their zxids, and the trees must be equal. In an ensemble, each server is killed in turn.
+ * Runs a crash-recovery test for `cases-on-target.ts`: three clients pipeline writes, a server is killed, and they reconnect. The spec then
+ * applies the surviving writes in zxid order, and the trees must be equal. In an ensemble, each server is killed in turn.
  */
 import { parseRequest } from '../../../compare/scenario/scenario-command.js'
 import { sorted } from '../../../server/storage/names.js'
@@ -101,7 +101,7 @@ export class CrashRun {
     await this.comparison.compare(this.clients.all, false)
   }
 
-  /** A crash when so many replies have come: of one server, or of all others. */
+  /** After `after` replies, kills one server, or all the others. */
   private async crash(server: number, after: number): Promise<void> {
     const { servers, control, areServing } = this.options
     const killed = this.crashes.leavesOne === true ? this.all.filter((each) => each !== server) : [server]

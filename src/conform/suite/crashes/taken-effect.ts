@@ -1,4 +1,4 @@
-/** Finds out which pending writes took effect in a crash, and in which order. */
+/** The durability check of `run-crashes.ts`: infers from the recovered tree which writes have survived a crash, and in which order. */
 import type { Reply, Zxid } from '../../../../spec/vocabulary/index.js'
 import type { Asked } from '../../../../spec/service/service-events.js'
 import { formatHex } from '../../../core/tree/zxid.js'

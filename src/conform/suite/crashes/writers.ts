@@ -1,4 +1,4 @@
-/** Clients that write without waiting for replies, until their connections end. */
+/** The load generator of `run-crashes.ts`: clients that pipeline writes until their connections close. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Reply } from '../../../../spec/vocabulary/index.js'
 import { parseRequest } from '../../../compare/scenario/scenario-command.js'

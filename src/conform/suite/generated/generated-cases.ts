@@ -1,4 +1,4 @@
-/** The generated programs of every run. Their seeds are fixed, so that a baseline can compare them. */
+/** The randomly generated cases that `read-cases.ts` adds to every run. Their seeds are fixed, so that results can be compared between runs. */
 import fc from 'fast-check'
 import type { Case } from '../case.js'
 import { parseCases } from '../case-file.js'

@@ -1,4 +1,4 @@
-/** Programs whose writes are sent without waiting, so that a server must check each against the pending ones (SERVICE-22). */
+/** Generates random conformance cases of pipelined writes. A server must validate each write against the uncommitted ones (SERVICE-22). */
 import fc from 'fast-check'
 import { setUp, type Subtree, surveyOf, writeIn } from './writes.js'
 

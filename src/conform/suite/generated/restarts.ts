@@ -1,4 +1,4 @@
-/** Programs that build state of every kind, restart all servers twice, and go on writing in between (SERVICE-70). */
+/** Generates random durability tests for `generated-cases.ts`: they build state of every kind, restart all servers, write, and restart (SERVICE-70). */
 import fc from 'fast-check'
 import { pathsIn, setUp, type Subtree, surveyOf, writeIn } from './writes.js'
 

@@ -1,4 +1,4 @@
-/** Random writes on a few paths below one znode, as commands of cases. Most of them depend on the outcome of earlier ones. */
+/** The fast-check generators of writes for `pending-writes.ts` and `restarts.ts`. They use few paths, so most writes depend on earlier ones. */
 import fc from 'fast-check'
 import { quotas } from '../case-paths.js'
 

@@ -1,4 +1,4 @@
-/** State diagrams from `docs/diagrams` that contain the violated rules, with these rules marked. */
+/** Loads the state diagrams of `docs/diagrams` that contain violated rules, and highlights those rules, for `html-report.ts`. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { findRoot } from '../../../base/io/read-rules.js'

@@ -1,4 +1,4 @@
-/** Finds the clause of the spec that a failed case violates. Its level and its class come from the spec's text. */
+/** Maps a failed case to the clause of the rule that it violates. Reports take the level (MUST or SHOULD) and the conformance class from it. */
 import {
   type Clause,
   classes,

@@ -1,4 +1,4 @@
-/** Compares the znodes that the suite has read back with the spec's. */
+/** The test oracle's state check, for `run-case.ts` and `run-crashes.ts`: compares the znodes read from the server with the reference model's. */
 import { formatValue } from '../../../compare/traces/format-event.js'
 import { differences } from '../../../compare/traces/differing-fields.js'
 import type { ParallelSpec } from './parallel-spec.js'

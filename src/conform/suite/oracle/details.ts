@@ -1,4 +1,4 @@
-/** Collects a case's wrong details. A detail doesn't change what later requests do, so the case continues. */
+/** Soft assertions for a conformance case. A "detail" is a mismatch that can't affect later requests, such as a Stat field, so the case continues. */
 import { type Deviation, type DeviationError, wayOf, withSymptoms } from './deviation.js'
 
 export interface Detail {

@@ -1,4 +1,4 @@
-/** A deviation of a target from the spec: the violated rule, the actual and the expected output. */
+/** The assertion failure of all conformance suites (a "deviation"): the violated rule, and the actual and the expected behaviour. */
 import { ErrorCode, errorName } from '../../../../spec/vocabulary/index.js'
 import { ofStat } from './wrong-output.js'
 

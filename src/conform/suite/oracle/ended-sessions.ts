@@ -1,4 +1,4 @@
-/** Checks whether a session that should be alive or over is, by reconnecting to it, and names the violated rule. */
+/** Diagnoses sessions that expire too early or too late in a conformance case. It tests whether a session is alive by reconnecting to it. */
 import type { CaseClient } from '../case-client.js'
 import type { CaseClientsOptions } from '../case-clients.js'
 import { DeviationError } from './deviation.js'

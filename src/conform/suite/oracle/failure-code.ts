@@ -1,7 +1,6 @@
 /**
- * Builds the codes by which baselines recognize a way of failing. A code is a name, followed by the facts that tell such failures of one
- * case apart: `wrong-error getData NoNode Ok`. It has no part of a message, and nothing that differs from run to run. Reports store it, so
- * a changed code makes a known failure look new.
+ * Helpers for failure fingerprints ("codes"), by which baselines and waivers recognize a failure: `wrong-error getData NoNode Ok`. A code has
+ * no message text, and nothing that varies between runs. Reports store it, so a changed code makes a known failure look new.
  */
 import { differences } from '../../../compare/traces/differing-fields.js'
 

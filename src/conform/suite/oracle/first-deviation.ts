@@ -1,6 +1,6 @@
 /**
- * Attributes a failure to the first request that deviates, in the order in which the target served them. After that request the target's
- * state differs from the spec's, and a race decides which client notices it first.
+ * Root cause analysis for `run-case.ts`: attributes a failure to the first request with a wrong reply, in the server's order of execution.
+ * After that request the server's state differs from the spec's, and a race decides which client notices it first.
  */
 import { ErrorCode, type MultiOp, type Reply, type Stat } from '../../../../spec/vocabulary/index.js'
 import { next } from '../../../../spec/service/serve-requests.js'

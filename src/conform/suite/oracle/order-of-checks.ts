@@ -1,4 +1,4 @@
-/** TREE-14: tells a wrong order of checks from a wrong error. Only the second misleads an application. */
+/** TREE-14: detects that an unexpected error code is also true of the request, so the server only validates in another order. That misleads nobody. */
 import { next } from '../../../../spec/service/serve-requests.js'
 import {
   type Checked,

@@ -1,4 +1,4 @@
-/** Compares the outputs of a case's clients with the spec's, in order. */
+/** The test oracle's main check, for `run-case.ts` and `run-crashes.ts`: compares each client's replies and notifications with the spec's, in order. */
 import { ErrorCode, Xid } from '../../../../spec/vocabulary/index.js'
 import type { ServiceOutput } from '../../../../spec/service/service-events.js'
 import { formatOutput } from '../../../compare/traces/format-event.js'
@@ -12,8 +12,8 @@ import { wrongTimes } from './unknown-times.js'
 
 export class OutputComparison {
   /**
-   * @param transcript gets a line for all that is heard
-   * @param isEnsemble what one server has told, another may not know yet
+   * @param transcript gets a line for each received message
+   * @param isEnsemble whether servers may lag behind each other
    */
   constructor(
     private readonly spec: ParallelSpec,
@@ -87,7 +87,7 @@ export class OutputComparison {
     return head?.type === 'reply' && output.type === 'reply' && head.reply.xid === output.reply.xid
   }
 
-  /** @param later what it was told behind that */
+  /** @param later the client's outputs after this one */
   private compareOne(from: CaseClient, output: ServiceOutput, later: readonly ServiceOutput[]): void {
     const { expected, times } = this.spec
     this.write(from, output)

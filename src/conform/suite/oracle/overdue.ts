@@ -1,4 +1,4 @@
-/** Decides whether a timer of the target is overdue. The reply timeout plays no part, or a longer one would accept a wrong timeout. */
+/** Decides for `expiry.ts` and `reaping.ts` whether a server's timer is overdue. It ignores the reply timeout, since a long one would hide a bug. */
 
 /** How late a timer may fire on a busy machine, in milliseconds. */
 export const tolerance = 5000

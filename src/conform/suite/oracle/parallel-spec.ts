@@ -1,6 +1,6 @@
 /**
- * Runs the spec's service in parallel to a target, with the target's zxids and session ids, to get the expected outputs. Other clients may
- * write elsewhere in the tree, so zxids may skip but never go back.
+ * The test oracle of `zoospec conform`: runs the spec as a reference model in lockstep with the server under test (the "target"), to get the
+ * expected outputs. It adopts the target's zxids and session ids. Other clients may write too, so zxids may skip but never decrease.
  */
 import {
   type ConnectRequest,

@@ -1,4 +1,4 @@
-/** Reads all znodes below a path, from the target or from the spec. */
+/** A subtree as a map of znodes, which the test oracle compares. Extracts one from the spec's tree, and asserts that all servers have the same. */
 import type { Bytes, Stat } from '../../../../spec/vocabulary/index.js'
 import { parentOf } from '../../../../spec/tree/paths.js'
 import { statOf } from '../../../../spec/tree/stat.js'

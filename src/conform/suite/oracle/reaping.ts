@@ -1,4 +1,4 @@
-/** Waits for the target to delete containers and TTL nodes, and checks that it deletes no container with a child. */
+/** Assertions of conformance cases about reaping: the server deletes empty containers and expired TTL nodes, and never a container with a child. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import {
   CreateMode,

@@ -1,4 +1,4 @@
-/** Finds the error in a reply, which for a multi is not in its header. */
+/** Extracts a reply's error code for the test oracle. A failed multi has it in one of its results instead of the header. */
 import type { ServiceOutput } from '../../../../spec/service/service-events.js'
 import { ErrorCode, type Reply } from '../../../../spec/vocabulary/index.js'
 

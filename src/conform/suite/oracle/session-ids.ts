@@ -1,4 +1,4 @@
-/** SESSION-11: checks that a target never gives a session id twice. */
+/** SESSION-11: asserts that the server under test never reuses a session id during a conformance run. */
 import { formatHex } from '../../../core/tree/zxid.js'
 import { DeviationError } from './deviation.js'
 

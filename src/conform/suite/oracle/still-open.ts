@@ -1,7 +1,7 @@
-/** Checks that the server has closed a connection. */
+/** Builds the failure for a connection that the server under test should have closed, for `case-client.ts` and `validate-output.ts`. */
 import { DeviationError } from './deviation.js'
 
-/** @param rules those that decided its end */
+/** @param rules the rules by which the spec has closed the connection */
 export function stillOpen(
   rules: readonly string[],
   why = 'the connection stays open, and the server has to close it',

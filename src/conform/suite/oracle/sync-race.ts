@@ -1,6 +1,6 @@
 /**
- * SERVICE-33 under load. An idle follower has a write before any client can ask for it, so a `sync` that skips the leader only shows while
- * more writes are on their way.
+ * A stress test of SERVICE-33 for `run-case.ts`: a read after `sync` must see every acknowledged write. An idle follower is never stale for
+ * long enough, so a `sync` that skips the leader only shows while more writes are in flight.
  */
 import { ErrorCode, type Reply, type Request } from '../../../../spec/vocabulary/index.js'
 import type { CaseClient } from '../case-client.js'

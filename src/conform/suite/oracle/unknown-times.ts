@@ -1,12 +1,12 @@
 /**
- * Maps the spec's times to the target's. The time at which a server applied a write is unknown until a Stat contains it; from then on, all
- * Stats must agree.
+ * Symbolic timestamps for the test oracle (`parallel-spec.ts`), which can't predict `ctime` and `mtime`. Each write gets a placeholder. The
+ * first Stat from the server binds it to a real time, which must be plausible, and all later Stats must agree.
  */
 import { isRecord } from '../../../compare/traces/differing-fields.js'
 import { DeviationError } from './deviation.js'
 
-/** Later than any clock. */
-const first = 1e15
+/** Placeholders count up from here, above any real time. */
+const firstPlaceholder = 1e15
 
 /**
  * SERVICE-22: the longest difference between a server's clock and ours, in milliseconds. Real clocks differ by less; a confusion of seconds
@@ -29,8 +29,8 @@ export interface Period {
 
 export class UnknownTimes {
   private count = 0
-  private readonly known = new Map<number, number>()
-  private readonly places = new Map<number, Period>()
+  private readonly bindings = new Map<number, number>()
+  private readonly periods = new Map<number, Period>()
   /** How far the server's clock may be ahead of ours, from all its times so far. */
   private ahead = { min: -Infinity, max: Infinity }
 
@@ -48,19 +48,19 @@ export class UnknownTimes {
     this.earliest = Date.now()
   }
 
-  /** A time for the next write. */
+  /** A new placeholder, for the next write. */
   next(): number {
-    const time = first + this.count++
-    this.places.set(time, { from: this.earliest, to: Date.now() })
+    const time = firstPlaceholder + this.count++
+    this.periods.set(time, { from: this.earliest, to: Date.now() })
     return time
   }
 
-  /** Between which two of our times the write with this time of the spec took place. */
+  /** The interval in which the write with this placeholder took place. */
   placeOf(time: number): Period {
-    return this.places.get(time)!
+    return this.periods.get(time)!
   }
 
-  /** Learns the target's times that the spec didn't know yet. Returns what is wrong with one, if anything. */
+  /** Binds the unbound placeholders in `expected` to the times in `actual`. Returns the first implausible time. */
   learn(expected: unknown, actual: unknown): WrongTime | undefined {
     if (!isRecord(expected) || !isRecord(actual)) return undefined
     let firstWrong: WrongTime | undefined
@@ -70,12 +70,12 @@ export class UnknownTimes {
         const wrong = this.learn(value, other)
         firstWrong ??= wrong
       } else if (
-        (value as number) >= first &&
-        !this.known.has(value as number) &&
+        (value as number) >= firstPlaceholder &&
+        !this.bindings.has(value as number) &&
         typeof other === 'number'
       ) {
-        this.known.set(value as number, other)
-        const wrong = this.validate(other, this.places.get(value as number)!)
+        this.bindings.set(value as number, other)
+        const wrong = this.validate(other, this.periods.get(value as number)!)
         if (wrong !== undefined)
           firstWrong ??= { code: `${key} ${wrong.code}`, why: `${key} ${other} ${wrong.why}` }
       }
@@ -107,7 +107,7 @@ export class UnknownTimes {
     return Object.fromEntries(
       Object.entries(value).map(([key, each]) => [
         key,
-        isTime(key) ? (this.known.get(each as number) ?? each) : this.inTargetsTime(each),
+        isTime(key) ? (this.bindings.get(each as number) ?? each) : this.inTargetsTime(each),
       ]),
     ) as T
   }

@@ -1,4 +1,4 @@
-/** Names the mistake if a client's output is missing, or is not the expected one. */
+/** Diagnoses a missing or unexpected reply or notification for `output-comparison.ts`: chooses the violated rule and the failure's message. */
 import type { ServiceOutput } from '../../../../spec/service/service-events.js'
 import { type ExpectedOutput, explainUnwatched } from '../../../compare/traces/expected-output.js'
 import { isSame, isSameOutput } from '../../../compare/traces/compare-outputs.js'

@@ -1,4 +1,4 @@
-/** The spec with a variant's changes, as the source of the expected answers. It refuses changes that the suite can't test. */
+/** The test oracle of `zoospec conform --variant`: the spec with a user's protocol change. It rejects changes that the suite can't test. */
 import type { AnyStateMachine } from 'xstate'
 import { type AbstractService, abstractService } from '../../../../spec/service/abstract-service.js'
 import { service as spec, serviceMachine } from '../../../../spec/service/standard-service.js'

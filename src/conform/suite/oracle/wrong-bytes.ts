@@ -1,4 +1,4 @@
-/** Finds bytes in a server's frame that a reader would pass over: the frame must be exactly the encoding of its content (WIRE-36). */
+/** A round-trip check of the server's frames: decoding and encoding must give the same bytes (WIRE-36). It finds what lenient decoders ignore. */
 import { ErrorCode, type Request, Xid } from '../../../../spec/vocabulary/index.js'
 import {
   JuteReader,

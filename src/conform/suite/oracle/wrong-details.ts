@@ -1,4 +1,4 @@
-/** Decides whether an output differs from the expected one only in details. */
+/** Decides for the test oracle whether a mismatch is only a "detail": one that can't affect later requests, so that the case can continue. */
 import { next } from '../../../../spec/service/serve-requests.js'
 import type { ServiceOutput } from '../../../../spec/service/service-events.js'
 import { type DifferingField, differingFields } from '../../../compare/traces/differing-fields.js'

@@ -1,4 +1,4 @@
-/** Finds the rule that an unexpected or missing notification violates. */
+/** Finds the rule that an unexpected or missing watch notification violates, for `validate-output.ts`. */
 import type { Asked } from '../../../../spec/service/service-events.js'
 import { AddWatchMode, EventType, type Notification } from '../../../../spec/vocabulary/index.js'
 import { nameOf } from '../../../compare/traces/format-event.js'
@@ -14,7 +14,7 @@ export interface Listener {
   readonly mayRead: boolean
 }
 
-/** One that no watch is for. */
+/** Diagnoses a notification that matches no watch. */
 export function unexpectedNotification({ event }: Notification, { pending, mayRead }: Listener): Mistake {
   const name = nameOf(EventType, event.type)
   const missed = ofSetWatches(event, pending)

@@ -1,7 +1,4 @@
-/**
- * Names the mistake in an unexpected output: the violated rule, and a text that is the same in every case. The field that differs decides
- * the rule.
- */
+/** Maps the wrong field of a server's reply to the violated rule, and to a message without case-specific values, by which reports group failures. */
 import type { UnreadableAnswer } from '../../../client/recorded-events.js'
 import { nothing } from '../../../base/text/changed-part.js'
 import type { DifferingField } from '../../../compare/traces/differing-fields.js'

@@ -1,4 +1,4 @@
-/** Compares the results of a run with those of earlier runs, so that only changes for the worse fail it. */
+/** Regression detection for `--baseline`: compares a conformance run with earlier JSON reports, so that only changes for the worse fail it. */
 import { hasRace, type Step } from '../case.js'
 import { titlesOf } from '../earlier-titles.js'
 import {

@@ -1,7 +1,4 @@
-/**
- * The behaviours that the suite detects and then expects in all cases. No case fails if one of them changes, so reports record them, and a
- * baseline compares them.
- */
+/** Records the server's auto-detected behaviours in the report. Cases adapt to them and don't fail if one changes, so `baseline.ts` compares them. */
 import { headingOf } from '../scripted-cases.js'
 import type { Result, Suite } from '../result.js'
 import type { Behaviour } from '../target/releases.js'

@@ -1,4 +1,4 @@
-/** Gives each case one status, from which all formats take their counts. */
+/** Gives each conformance case one status, such as passed or skipped, so that all report formats show the same counts. */
 import { numbered } from '../../../base/text/format-numbers.js'
 import { causesOf } from '../causes.js'
 import { notReached } from '../oracle/deviation.js'

@@ -1,4 +1,4 @@
-/** Says what an application would suffer from a problem of the class Essential. */
+/** Maps a failure of the conformance class Essential to its impact on applications, for `scorecard.ts` and `json-report.ts`. */
 import { ruleOfClause } from '../../../base/rules/rule-clauses.js'
 import { clauseOf } from '../oracle/clauses.js'
 import type { Result } from '../result.js'

@@ -1,4 +1,4 @@
-/** Parses what `--json` has printed, in this release or an earlier one, for a baseline. */
+/** Parses the JSON report of a conformance run for `--baseline`, in the format of this release or an earlier one. */
 import { type Choice, interrupted, type Suite, suites } from '../result.js'
 import type { EarlierResult, EarlierRun } from './baseline.js'
 import type { Behaviours } from './behaviours.js'

@@ -1,4 +1,4 @@
-/** The report as one HTML file: the verdict and the problems that count. All else is folded. */
+/** Formats a conformance report as one HTML file. The verdict and the problems that count are visible, and the rest is collapsed. */
 import { duration, numbered } from '../../../base/text/format-numbers.js'
 import { cutTo } from '../../../base/text/wrap-lines.js'
 import type { Cause } from '../causes.js'

@@ -1,4 +1,4 @@
-/** The report as JSON: one object, its results in the order of the cases. */
+/** Formats a conformance report for `--json`: one object, with the results in the order of the cases. `--baseline` reads it back. */
 import { causesOf } from '../causes.js'
 import { classOf, clauseOf, levelOf } from '../oracle/clauses.js'
 import { choicesOf, findingsOf } from '../result.js'

@@ -1,4 +1,4 @@
-/** The report as JUnit XML: a suite for each file of cases. */
+/** Formats a conformance report as JUnit XML for CI systems, with a test suite for each file of cases. */
 import { excuseOf, isWorse } from '../verdict.js'
 import type { Result } from '../result.js'
 import { formatCounts, skipUnreached } from './case-counts.js'

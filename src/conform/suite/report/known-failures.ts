@@ -1,4 +1,4 @@
-/** Recognizes a known mistake in generated programs and in races, which can meet it at any step, or not at all. */
+/** Matches a generated or racy case against all known failures in `baseline.ts`, because such a case can hit a known bug at any step. */
 import { hasRace } from '../case.js'
 import type { Result } from '../result.js'
 import { type Failure, isSameWay } from './way-of-failing.js'
@@ -11,7 +11,7 @@ export class KnownFailures {
     this.ways = [...distinct.values()]
   }
 
-  /** Whether the result is such a case, and has failed like any of them. @param isNew the case has no earlier result */
+  /** Whether the case is generated or racy, and its failure is known. @param isNew the case has no earlier result */
   explain({ case: of, deviation }: Result, isNew: boolean): boolean {
     if (deviation === undefined || (of.isGenerated !== true && !hasRace(of))) return false
     // Different mistakes can have one symptom, so it counts only if the case has no repeatable failure to compare with.

@@ -1,4 +1,4 @@
-/** Skips that the suite has introduced since its first baselines. They show a change of the suite, and none of the target. */
+/** Recognizes cases that older releases of the suite ran and this one skips, so that `baseline.ts` doesn't report them as regressions. */
 import { mayHarm, type Result } from '../result.js'
 
 /** The cases that have become destructive, by their rules. */

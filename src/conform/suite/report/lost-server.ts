@@ -1,4 +1,4 @@
-/** What the terminal advises after the server was lost: the cases in flight, and the command for the next run. */
+/** The advice of `terminal-report.ts` after the server under test crashed or hung: the cases in flight, and the command for the next run. */
 import { features } from '../target/target.js'
 import type { Report } from './report.js'
 

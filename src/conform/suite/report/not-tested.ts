@@ -1,4 +1,4 @@
-/** Finds the rules and features that a run has not tested, so that its verdict claims nothing about them. */
+/** Finds the coverage gaps of a conformance run: the rules and features that it hasn't tested, which the report lists with the verdict. */
 import { type Rule, rules } from '../../../base/io/read-rules.js'
 import { causesOf } from '../causes.js'
 import type { Result } from '../result.js'

@@ -1,4 +1,4 @@
-/** Counts the pairs of values that a run's combinations have covered, and names the others. */
+/** Measures pairwise coverage for the conformance report: counts the pairs of parameter values that a run has tested, and lists the others. */
 import { pairCases } from '../combinations/combination-cases.js'
 import { subsets } from '../combinations/covering-array.js'
 import { type Combination, dimensionNames, formatValue, maskOf } from '../combinations/dimensions.js'

@@ -1,4 +1,4 @@
-/** The sentences that the terminal and the HTML page share. */
+/** Text that `terminal-report.ts` and `html-report.ts` share: the reason for the verdict, counts of failures, and outages. */
 import { numbered } from '../../../base/text/format-numbers.js'
 import { groupBy } from '../../../base/collections/group-by.js'
 import type { Problem, Standing } from './problems.js'

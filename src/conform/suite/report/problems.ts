@@ -1,4 +1,4 @@
-/** Joins the causes that are one wrong answer, seen alone and in a multi, or in several replies. A shared rule is not enough. */
+/** Merges the failure groups of `causes.ts` into a report's "problems", if they are the same wrong answer: alone, in a multi, or in several replies. */
 import type { ConformanceClass } from '../../../base/rules/rule-clauses.js'
 import { type Cause, causesOf } from '../causes.js'
 import { groupBy } from '../../../base/collections/group-by.js'

@@ -1,4 +1,4 @@
-/** The data of a report, whatever its format. */
+/** The data of a conformance report, from which all formats are written (terminal, JSON, JUnit, TAP, HTML), and its exit code. */
 import { groupBy } from '../../../base/collections/group-by.js'
 import type { ConformanceClass } from '../../../base/rules/rule-clauses.js'
 import type { Result, Suite } from '../result.js'

@@ -1,4 +1,4 @@
-/** The terminal's last screen and the page's first: a verdict for each class, counts by subsystem, and a line for each problem. */
+/** The summary of a conformance report: a verdict for each conformance class, counts by subsystem, and a line for each problem. */
 import { groupBy } from '../../../base/collections/group-by.js'
 import type { ConformanceClass } from '../../../base/rules/rule-clauses.js'
 import { numbered } from '../../../base/text/format-numbers.js'

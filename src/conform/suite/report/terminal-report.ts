@@ -1,4 +1,4 @@
-/** The report for the terminal: the verdict, each problem with one case that shows it, then the scorecard. */
+/** Formats a conformance report for the terminal: the verdict, each problem with one example case, and then the summary tables. */
 import type { Look, Paint } from '../../../base/text/colors.js'
 import { duration, numbered } from '../../../base/text/format-numbers.js'
 import { alignColumns, cutTo } from '../../../base/text/wrap-lines.js'

@@ -1,4 +1,4 @@
-/** What a run against a variant has tested of it, and what it hasn't. */
+/** The report's section for `zoospec conform --variant`: how many cases have exercised the user's protocol change, and what is untested. */
 import type { Variant } from '../../../../spec/variants/variant.js'
 import { numbered } from '../../../base/text/format-numbers.js'
 import { type Case, hasCommand } from '../case.js'

@@ -1,15 +1,18 @@
-/** Decides whether a case has failed in the same way in two runs, whose sessions, zxids, ports and times differ. */
+/**
+ * Failure fingerprinting: decides whether two runs show the same failure, so that `baseline.ts` can tell a known one from a regression. It
+ * compares the rule, the step and the failure's `code`. For reports without codes, it compares messages with zxids, ports and times masked.
+ */
 import { createHash } from 'node:crypto'
 
-/** A failure, as a JSON report has it. */
+/** A failure in a JSON report. `why` describes the actual behaviour, and `allowed` the expected one. */
 export interface Failure {
   readonly rule: string
-  /** See `failure-code.ts`. Reports of earlier releases lack it. */
+  /** The fingerprint, such as `wrong-error getData NoNode Ok`. Reports of earlier releases lack it. */
   readonly code?: string | undefined
   readonly why: string
   readonly allowed: readonly string[]
   readonly line?: number | undefined
-  /** The mistake's own text, or else the `why` of a similar failure. */
+  /** The text by which the report groups failures: a general description of the bug, or else the `why` of a similar failure. */
   readonly cause?: string | undefined
   /** The commands at which a written case has failed. Reports of earlier releases lack them. */
   readonly step?: string | undefined
@@ -19,42 +22,42 @@ export interface Failure {
 export function isSameWay(one: Failure, other: Failure): boolean {
   const isSameStep = one.step === undefined || other.step === undefined || isSameText(one.step, other.step)
   if (one.rule !== other.rule || !isSameStep) return false
-  if (one.code === undefined || other.code === undefined) return steadyMessage(one) === steadyMessage(other)
+  if (one.code === undefined || other.code === undefined) return messageFingerprint(one) === messageFingerprint(other)
   return isSameText(one.code, other.code)
 }
 
-/** Stands in for a code or a step that a report withholds. */
+/** Replaces a code or a step in a redacted report, where it can still be compared. */
 export const hashText = (text: string): string =>
   `sha256:${createHash('sha256').update(ascii(text)).digest('hex').slice(0, 16)}`
 
 export const isSameText = (reported: string, text: string): boolean =>
   ascii(reported) === ascii(text) || reported === hashText(text)
 
-/** PowerShell's `>` garbles all other characters. */
+/** Removes apostrophes and all but printable ASCII, because PowerShell's `>` garbles other characters in a saved report. */
 export const ascii = (text: string): string => text.replaceAll(/[^ -~]|'/g, '')
 
-/** A text without any names and numbers. Failures with the same outline are one cause in a report. */
+/** Masks strings, paths and numbers. Reports group the failures whose masked messages are equal. */
 export const outlineOf = (text: string): string =>
   text.replaceAll(/"[^"]*"|0x[0-9a-f]+|\/[^\s,:]*|\d+(\.\d+)?/g, '…')
 
-/** Stands in for the code where a report has none. */
-function steadyMessage({ why, allowed, cause = why }: Failure): string {
+/** The fallback fingerprint, for a failure without a code. */
+function messageFingerprint({ why, allowed, cause = why }: Failure): string {
   // A closed connection may lose the replies to earlier requests too, so the first missing one differs from run to run.
   if (cause.endsWith(' is not answered, and the connection closed')) return 'closed'
-  if (outlineOf(cause) !== outlineOf(why)) return steady(cause, [])
-  // Where a case is a program, only its expectation shows how far it came.
+  if (outlineOf(cause) !== outlineOf(why)) return normalize(cause, [])
+  // A scripted case has no steps, so only the expected value shows where it failed.
   const expected = allowed.join(' | ')
   const zxids = [...new Set(expected.match(hexadecimal))]
-  return `${steady(why, zxids)}\n${steady(expected, zxids)}`
+  return `${normalize(why, zxids)}\n${normalize(expected, zxids)}`
 }
 
 const hexadecimal = /-?0x[0-9a-f]+/g
 
 /**
- * Removes what differs from run to run. Later lines are a server's own output.
- * @param zxids those that the case expects. Their places in this list stay, so that the loss of another write is another failure
+ * Masks the values that vary between runs. Keeps only the first line, because the others are the server's own output.
+ * @param zxids the expected zxids. Each becomes its position in unary (`<ii>`), so losing a different write is a different failure
  */
-function steady(text: string, zxids: readonly string[]): string {
+function normalize(text: string, zxids: readonly string[]): string {
   return ascii(text.split('\n')[0]!)
     .replaceAll(/zoospec-[\w-]+/g, 'zoospec')
     .replaceAll(/\/[^\s,:]*/g, (path) => path.replaceAll(/\d+/g, '#'))

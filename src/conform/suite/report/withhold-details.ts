@@ -1,4 +1,4 @@
-/** Removes the requests that may harm a server from a report, because workflows publish reports and baselines. */
+/** Redacts the requests that may crash or damage a server from a conformance report, because CI workflows publish reports and baselines. */
 import { levelOf } from '../oracle/clauses.js'
 import { notReached } from '../oracle/deviation.js'
 import type { Result } from '../result.js'

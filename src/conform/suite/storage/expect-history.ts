@@ -1,4 +1,4 @@
-/** Compares a server's tree with the result of a history, and explains the first difference. */
+/** The assertion of the recovery tests: a server's tree must equal the result of a generated history. Explains the first difference. */
 import { ErrorCode, type Request } from '../../../../spec/vocabulary/index.js'
 import { defaultSettings } from '../../../../spec/tree/default-settings.js'
 import { childrenOf, statOf } from '../../../../spec/tree/stat.js'

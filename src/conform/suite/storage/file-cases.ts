@@ -1,4 +1,4 @@
-/** Cases in which a server starts on snapshots and logs that the suite has written, in the format of `spec/files`. */
+/** The recovery tests of `zoospec conform`: a server starts on generated snapshots and logs, some fuzzy or damaged. `run-files.ts` runs them. */
 import type { Zxid } from '../../../../spec/vocabulary/index.js'
 import type { Transaction } from '../../../core/tree/txn.js'
 import { JuteWriter } from '../../../core/wire/index.js'

@@ -1,4 +1,4 @@
-/** The type of a case of files: the snapshots and logs that a server starts on. */
+/** The input of a recovery test in `run-files.ts`: the snapshots and logs that a server starts on, and the history that it must recover. */
 import type { History } from './history.js'
 import type { Snapshot } from './snapshots.js'
 

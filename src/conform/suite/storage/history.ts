@@ -1,4 +1,4 @@
-/** Generates a history of transactions from a seed. The spec computes the tree after each of them, and after each part of a multi. */
+/** Generates a seeded random transaction history for the recovery tests, with the spec's tree (a `Moment`) after each write or part of a multi. */
 import {
   type Acl,
   CreateMode,
@@ -28,7 +28,7 @@ export interface HistoryOptions {
 
 /** What the writes of a subtree can do. */
 interface Kind {
-  /** Few paths, so that writes meet. */
+  /** Few paths, so that writes conflict. */
   readonly names: readonly string[]
   /** Each creation and `setACL` brings a new ACL. Otherwise all ACLs exist before the snapshot. */
   readonly hasNewAcls?: boolean

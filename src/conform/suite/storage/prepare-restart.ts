@@ -1,4 +1,4 @@
-/** Brings the files of launched servers into a state that a case restarts them from. Throws `SkippedCase` if that isn't possible. */
+/** Prepares launched servers' files for a restart test: forces a snapshot, or adds an empty log. Throws `SkippedCase` if that isn't possible. */
 import type { Zxid } from '../../../../spec/vocabulary/index.js'
 import { sorted } from '../../../server/storage/names.js'
 import type { DataFolder } from '../../io/data-folder.js'

@@ -1,4 +1,4 @@
-/** Runs a case of files: kills the server, replaces its snapshots and logs, starts it, and compares its tree with the spec's. */
+/** Runs a recovery test for `cases-on-target.ts`: kills the server, replaces its snapshots and logs, restarts it, and checks its tree. */
 import { zxidOf } from '../../../server/storage/names.js'
 import type { DataFolder } from '../../io/data-folder.js'
 import type { Case } from '../case.js'

@@ -1,4 +1,4 @@
-/** Lines of zoo.cfg with which a server does within a case what it otherwise does after hours, or never. */
+/** Lines of zoo.cfg with which conformance cases force rare events to happen soon: log rolls, snapshots, purges, reaping, DIFF or SNAP. */
 
 /** A new log and a snapshot after at most ten transactions. Each log reserves 16 KB instead of 64 MB. */
 export const rolling: readonly string[] = ['snapCount=10', 'preAllocSize=16']

@@ -1,4 +1,4 @@
-/** Takes snapshots of a history, exact ones and fuzzy ones (FILES-46), and encodes them. */
+/** Builds and encodes snapshots of a generated history for the recovery tests: exact ones, and fuzzy ones that overlap with writes (FILES-46). */
 import type { Acl, SessionId, Zxid } from '../../../../spec/vocabulary/index.js'
 import { childrenOf } from '../../../../spec/tree/stat.js'
 import type { Znode } from '../../../../spec/tree/tree-types.js'

@@ -1,6 +1,6 @@
 /**
- * The settings that launched servers get for one case. Other cases don't get the short reaping interval, because they expect an empty
- * container to stay while they look at it.
+ * Chooses the extra zoo.cfg lines of launched servers for one conformance case. Only cases about reaping get the short reaping interval,
+ * because the others expect an empty container to stay.
  */
 import { type Case, hasCommand } from '../case.js'
 import {

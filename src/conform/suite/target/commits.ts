@@ -1,14 +1,13 @@
-/** Tests whether a server commits writes. One that doesn't may still answer every ping. */
+/** A health check for `target-servers.ts`: creates and deletes a znode, because a server that can't commit may still answer pings. */
 import type { Client } from '../../../client/recording-client.js'
 import { askWithin } from '../ask-within.js'
 import { creation } from '../suite-root.js'
 import { succeeds, withLimit } from '../with-limit.js'
 
-/** The least time limit for an answer, in milliseconds. */
-const second = 1000
+const minTimeoutMs = 1000
 
 export class Commits {
-  /** The target has committed such writes, so it is a failure if it doesn't. */
+  /** Whether the check is enabled. */
   private isStarted = false
   private count = 0
   /** When a client sent the write that it has got no reply to, by `performance.now()`. */
@@ -20,7 +19,7 @@ export class Commits {
     private readonly replyTimeout: number,
   ) {}
 
-  /** Until now every server counts as committing. It stays so for a target that doesn't answer these writes. */
+  /** Enables the check if every server answers a first write. While it is disabled, all servers count as healthy. */
   async start(clients: readonly Client[]): Promise<void> {
     const isAnswered = await Promise.all(clients.map((each) => succeeds(this.write(each))))
     this.isStarted = isAnswered.every(Boolean)
@@ -30,7 +29,7 @@ export class Commits {
   async isCommitting(client: Client): Promise<boolean> {
     if (!this.isStarted) return true
     const since = this.stuckSince.get(client) ?? performance.now()
-    const limit = Math.max(second, since + this.replyTimeout - performance.now())
+    const limit = Math.max(minTimeoutMs, since + this.replyTimeout - performance.now())
     const isAnswered = (await withLimit(succeeds(this.write(client)), limit)) === true
     if (isAnswered) this.stuckSince.delete(client)
     else this.stuckSince.set(client, since)

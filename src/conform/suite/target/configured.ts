@@ -1,6 +1,6 @@
 /**
- * The target's configuration, as its user states it. Without it, some mistakes look like another configuration: a server without quota
- * checks may have them turned off.
+ * The server's settings as the user declares them with `zoospec conform --configured`. Without them, some bugs look like configuration: a
+ * server that ignores quotas may have them turned off.
  */
 import { digestOf } from '../../../../spec/acl/acl-model.js'
 import type { Settings } from '../../../../spec/tree/tree-types.js'
@@ -8,10 +8,10 @@ import { type Case, hasCommand } from '../case.js'
 import { featuresOf } from './features-of.js'
 
 export interface Configured {
-  /** SESSION-20: in milliseconds, as the one below. */
+  /** SESSION-20: both bounds are milliseconds. */
   readonly minSessionTimeout?: number
   readonly maxSessionTimeout?: number
-  /** TREE-92: whether a hard limit refuses. */
+  /** TREE-92: whether writes beyond a hard quota are rejected. */
   readonly enforceQuota?: boolean
   /** ACL-22: the super user, as `user:digest`. */
   readonly superDigest?: string

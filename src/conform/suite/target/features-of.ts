@@ -1,4 +1,4 @@
-/** The features of a target that a case needs. */
+/** Derives the server features that a conformance case needs from its commands, so that it can be skipped if one is missing. */
 import { type AskedAcl, CreateMode, OpCode } from '../../../../spec/vocabulary/index.js'
 import type { Asked } from '../../../../spec/service/service-events.js'
 import type { Exchange } from '../bytes/exchange.js'

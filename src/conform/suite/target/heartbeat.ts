@@ -1,4 +1,4 @@
-/** Pings all servers of a target each second, which keeps the suite's own sessions alive and shows which servers answer. */
+/** Pings all servers under test each second for `visit-target.ts`. That keeps the suite's own sessions alive, and detects unresponsive servers. */
 import type { Request } from '../../../../spec/vocabulary/index.js'
 import type { Client } from '../../../client/recording-client.js'
 import { askWithin } from '../ask-within.js'
@@ -26,7 +26,7 @@ export class Heartbeat {
   private timer: NodeJS.Timeout | undefined
   /** When a client was last answered, by `performance.now()`. */
   private readonly answered = new WeakMap<Client, number>()
-  /** Some server has answered the sign. */
+  /** Whether any server has answered the probe request. */
   hasAnswered = false
 
   /** @param clients the suite's own, one for each server: others may take their places */

@@ -1,6 +1,6 @@
 /**
- * Detects that the target has ended, hangs or commits no writes, and restarts it for the remaining cases. To find the case that caused it, the suite repeats
- * the running cases one at a time.
+ * Supervises the server under test (the "target") during a conformance run: detects that it has crashed, hangs or commits no writes, and
+ * restarts it. To isolate the case that caused the outage, the suite reruns the cases in flight one at a time.
  */
 import { NoAnswer } from '../ask-within.js'
 import type { Case } from '../case.js'
@@ -24,7 +24,7 @@ interface Finished<T> {
 export class Outages {
   /** What happened to a target that doesn't serve again. */
   lost: Failure | undefined
-  private readonly gate = new Gate()
+  private readonly gate = new ReadWriteLock()
   private count = 0
   /** The number of running cases at the latest outage. */
   private suspects = 0
@@ -124,8 +124,8 @@ function valueOf<T>(found: Attempt<T>): Finished<T> {
   throw found.error
 }
 
-/** A lock for shared and exclusive work: exclusive work waits for all running work, and later work waits for it. */
-class Gate {
+/** A readers-writer lock: exclusive work waits for all running work, and later work waits for it. */
+class ReadWriteLock {
   private readonly under = new Set<Promise<unknown>>()
   private last: Promise<unknown> = Promise.resolve()
 

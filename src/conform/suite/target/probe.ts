@@ -1,4 +1,4 @@
-/** Finds out which features a target has and how it is configured, as far as clients can see. */
+/** Feature detection before the cases, for `visit-target.ts`: infers the features, limits and settings of the server under test from its replies. */
 import { ErrorCode } from '../../../../spec/vocabulary/index.js'
 import { defaultSettings } from '../../../../spec/tree/default-settings.js'
 import { askWithin, NoAnswer } from '../ask-within.js'
@@ -144,9 +144,8 @@ async function enforcesQuota(address: Address, path: string, replyTimeout: numbe
   return err === ErrorCode.QuotaExceeded
 }
 
-// WIRE-18: measures how many connections a target accepts from this machine (`maxClientCnxns`).
 
-/** The limit if `maxClientCnxns` is known, without the suite's own connection. */
+/** WIRE-18: the limit if `maxClientCnxns` is known, without the suite's own connection. */
 export const availableConnections = (max: number): number => (max === 0 ? Infinity : Math.max(1, max - 1))
 
 /** Opens up to `wanted` connections and closes them. Returns how many the target accepted: at least 1, Infinity for all. */

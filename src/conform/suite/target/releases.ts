@@ -1,4 +1,4 @@
-/** Differences between Apache's releases that clients can see, and which variant a target follows. */
+/** The differences between Apache 3.8 and 3.9 that clients can see. `probe.ts` detects each on the server under test, and the oracle then expects it. */
 import { ErrorCode, openAcl, Perms, type Request, WatcherType } from '../../../../spec/vocabulary/index.js'
 import type { Variant } from '../../../../spec/variants/variant.js'
 import { askWithin } from '../ask-within.js'

@@ -1,4 +1,4 @@
-/** Compares what a case needs with what a target offers. */
+/** Decides for `cases-on-target.ts` whether a case must be skipped, because the server under test lacks a feature or setting that it needs. */
 import { type Case, hasCommand, needsZnode, serverActionsOf, serversOf } from '../case.js'
 import { notReached } from '../oracle/deviation.js'
 import { mayHarm, notOffered, writesOutside } from '../result.js'

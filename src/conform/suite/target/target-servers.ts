@@ -1,7 +1,4 @@
-/**
- * Stops and starts the target's servers during cases, and tracks which of them run. Servers are numbered from 1, in the order of the
- * addresses.
- */
+/** Kills, restarts and health-checks the servers under test during a conformance run. They are numbered from 1, in the order of their addresses. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Client } from '../../../client/recording-client.js'
 import { statusOf } from '../../../base/io/four-letter-words.js'
@@ -268,14 +265,14 @@ export class TargetServers {
     }
   }
 
-  /** Whether the suite's own server runs, on no data. */
+  /** Restarts a launched server with an empty data directory. Returns whether that worked. */
   private async restartWithoutData(join: () => Promise<unknown>): Promise<boolean> {
     if (this.control?.renew === undefined) return false
     this.sessionIds.clear()
     return succeeds(this.control.renew().then(join))
   }
 
-  /** All of them run again, whatever a case has left. */
+  /** Brings all servers back up after a case. */
   async restore(): Promise<void> {
     if (this.paused.size > 0) await this.apply('resume', [...this.paused])
     if (this.down.size > 0) await this.apply('start', [...this.down])
@@ -306,7 +303,7 @@ export class TargetServers {
     return attempt
   }
 
-  /** All of them run, on no data. */
+  /** Restarts all servers with empty data directories. */
   async renew(start = () => this.control!.renew!()): Promise<void> {
     await start()
     this.sessionIds.clear()

@@ -1,4 +1,4 @@
-/** The server under test: its addresses, features and configuration. */
+/** The "target" of `zoospec conform`, which is the server or ensemble under test: its addresses, features, settings and process control. */
 import type { Settings } from '../../../../spec/tree/tree-types.js'
 import type { Client } from '../../../client/recording-client.js'
 import { openClient } from '../../../client/io/client-socket.js'

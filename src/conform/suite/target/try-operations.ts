@@ -1,6 +1,6 @@
 /**
- * Tries each operation once before the cases, on a connection of its own. An operation that is missing or has an unreadable reply is
- * reported once, and cases that need it are skipped.
+ * A smoke test before the conformance cases: tries each operation once, on its own connection. A missing or broken operation is reported once,
+ * and the cases that need it are skipped.
  */
 import { ErrorCode, openAcl, type Reply, type Request } from '../../../../spec/vocabulary/index.js'
 import { formatError } from '../../../compare/traces/format-event.js'

@@ -1,4 +1,4 @@
-/** Finds two differences in sessions before the cases, so that each is reported once, and cases can do without. */
+/** Smoke tests before the conformance cases: whether sessions can be resumed, and whether `closeSession` works. Each fault is then reported once. */
 import { CreateMode, ErrorCode, openAcl } from '../../../../spec/vocabulary/index.js'
 import { askWithin } from '../ask-within.js'
 import type { Result } from '../result.js'
