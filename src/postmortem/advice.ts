@@ -1,4 +1,4 @@
-/** The steps to one sound ensemble. They begin with a copy of every folder, and replace a tree only by one that contains it. */
+/** The repair steps that `zoospec postmortem` recommends. They begin with a backup, and replace a server's tree only by one that contains it. */
 import { shellWord } from '../base/text/shell-word.js'
 import { epochOf } from '../core/tree/zxid.js'
 import { fileName } from '../server/storage/names.js'

@@ -1,6 +1,7 @@
 /**
- * Compares a tree with a newer tree when the logs between them are purged. The newest change that both show is a point of both histories
- * (PROOF-36), so they must agree on all before it. After that point, the older tree must have the newer one's changes up to its own last zxid.
+ * Checks for the post-mortem that a lagging server's tree is an ancestor of a newer one, by their Stats, when the logs between them are
+ * purged. The newest change in both (`shared`) is a common ancestor (PROOF-36), so they must agree up to it. After it, the older tree must
+ * have the newer one's changes up to its own last zxid.
  */
 import type { Zxid } from '../../spec/vocabulary/index.js'
 import type { DataTree } from '../core/tree/data-tree.js'
@@ -14,7 +15,7 @@ export interface Behind {
   /** Znodes whose change the older tree has passed over, and those that the newer one seems to have deleted. */
   readonly skipped: readonly string[]
   readonly deleted: readonly string[]
-  /** A znode that the older tree has changed after that point. The newer one may never have had the change. */
+  /** A znode that the older tree has changed after the common ancestor. The newer one may never have had the change. */
   readonly unconfirmed: string | undefined
 }
 
@@ -32,16 +33,16 @@ export function compareBehind(older: DataTree, newer: DataTree): Behind {
   for (const [path, node] of older.entries()) {
     if (!isDigested(path)) continue
     if (node.czxid > shared) laterCreations.set(node.czxid, node.ctime)
-    const twin = newer.get(path)
-    const isSame = twin !== undefined && isSameCreation(node, twin)
-    if (twin !== undefined && !isSame && (twin.czxid <= shared || twin.czxid === node.czxid))
+    const inNewer = newer.get(path)
+    const isSame = inNewer !== undefined && isSameCreation(node, inNewer)
+    if (inNewer !== undefined && !isSame && (inNewer.czxid <= shared || inNewer.czxid === node.czxid))
       differing.push(path)
-    else if (node.mzxid > shared || (isSame && node.aversion > twin.aversion))
+    else if (node.mzxid > shared || (isSame && node.aversion > inNewer.aversion))
       unconfirmed ??= ephemerals.has(path) ? undefined : path || '/'
     else if (
-      twin === undefined
+      inNewer === undefined
         ? lastChildChange(newer, path) <= shared
-        : twin.mzxid <= shared && !isSameData(node, twin)
+        : inNewer.mzxid <= shared && !isSameData(node, inNewer)
     )
       differing.push(path || '/')
     else if (!isSame && !ephemerals.has(path)) deleted.push(path)
@@ -67,9 +68,9 @@ export function hasSkipped(tree: DataTree, path: string, zxid: Zxid): boolean {
 function lastShared(older: DataTree, newer: DataTree): Zxid {
   let shared = 0n
   for (const [path, node] of older.entries()) {
-    const twin = isDigested(path) ? newer.get(path) : undefined
-    if (twin !== undefined && isSameCreation(node, twin))
-      shared = later(shared, isSameData(node, twin) ? node.mzxid : node.czxid)
+    const inNewer = isDigested(path) ? newer.get(path) : undefined
+    if (inNewer !== undefined && isSameCreation(node, inNewer))
+      shared = later(shared, isSameData(node, inNewer) ? node.mzxid : node.czxid)
   }
   return shared
 }

@@ -1,4 +1,4 @@
-/** What healthy servers can have too, and an operator should still know: records above the default limit, and past fatal errors. */
+/** Warnings that `verdict.ts` adds to a post-mortem even for healthy servers: records above the default size limit, and past fatal errors. */
 import { amount } from '../base/text/format-numbers.js'
 import { maxRecordSize } from './files/scan-server.js'
 import { logsOfStart } from './findings/failing-starts.js'

@@ -1,4 +1,4 @@
-/** Whether transactions that too few disks have were committed: what shows that they were, and what shows that they can't have been. */
+/** Indirect evidence for the post-mortem on whether a transaction was committed, if fewer than a quorum of servers (its `holders`) have it. */
 import type { Zxid } from '../../spec/vocabulary/index.js'
 import type { Transaction } from '../core/tree/txn.js'
 import { counterOf, epochOf, formatHex } from '../core/tree/zxid.js'

@@ -1,4 +1,4 @@
-/** Compares the trees of all servers at one zxid. Two of them are in memory at a time. */
+/** Detects divergent replicas for the post-mortem: rebuilds each server's tree at the same zxid, and compares them. Two are in memory at a time. */
 import type { SessionId, Zxid } from '../../spec/vocabulary/index.js'
 import type { DataTree } from '../core/tree/data-tree.js'
 import { isDigested } from '../core/tree/digest/znode-digest.js'

@@ -1,4 +1,4 @@
-/** Transactions that servers logged and the history lacks. That is regular for proposals, and a loss for what was committed. */
+/** Finds logged transactions that later epochs have dropped, for `postmortem.ts`. That is normal for proposals, and data loss for committed ones. */
 import type { Zxid } from '../../spec/vocabulary/index.js'
 import { firstDropped } from '../server/storage/names.js'
 import { newConfiguration } from '../core/tree/txn.js'

@@ -1,4 +1,4 @@
-/** The different trees in the files: those that the servers would load at a start, and those that only older files have. */
+/** Lists the distinct trees that a post-mortem can recover: those that the servers would load at a start, and those that only older files have. */
 import type { Zxid } from '../../spec/vocabulary/index.js'
 import type { DataTree } from '../core/tree/data-tree.js'
 import { isDigested } from '../core/tree/digest/znode-digest.js'

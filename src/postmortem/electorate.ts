@@ -1,4 +1,4 @@
-/** Which servers can elect a leader, and whom. */
+/** Derives the voters and quorums from an ensemble's configuration, so that the post-mortem can predict which server would be elected. */
 import { QuorumVerifier } from '../core/quorum/quorum-verifier.js'
 import type { Scanned } from './files/scan-server.js'
 import type { History } from './history.js'

@@ -1,4 +1,4 @@
-/** Scans the files, settles the history and compares the trees. All findings and causes rest on the result. */
+/** The first phase of `postmortem.ts`: scans the files, reconstructs the committed history, and compares the trees. All findings use its result. */
 import type { Zxid } from '../../spec/vocabulary/index.js'
 import { compareServers } from './compare-servers.js'
 import { electorateOf } from './electorate.js'

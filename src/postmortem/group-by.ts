@@ -1,4 +1,4 @@
-/** Items with equal keys, in the order of their first ones. Node 20 has no `Map.groupBy`. */
+/** Groups items by key, in the order of each key's first appearance. Node 20 has no `Map.groupBy`. */
 export function groupBy<Item>(items: Iterable<Item>, keyOf: (item: Item) => unknown): [Item, ...Item[]][] {
   const groups = new Map<unknown, [Item, ...Item[]]>()
   for (const item of items) {

@@ -1,6 +1,6 @@
 /**
- * The history that the ensemble has settled on. An epoch's transactions have no gaps (BROADCAST-43), so it is enough to know where each
- * epoch ends: at the transaction that servers logged right before the first one of the next.
+ * Reconstructs an ensemble's transaction history from all servers' files, for `evidence.ts`. An epoch has no gaps (BROADCAST-43), so it is
+ * enough to find where each ends: at the transaction that servers logged right before the next epoch's first.
  */
 import type { Zxid } from '../../spec/vocabulary/index.js'
 import { counterOf, epochOf, makeZxid } from '../core/tree/zxid.js'
@@ -14,7 +14,7 @@ interface Segment extends Range {
   readonly isJoined: boolean
 }
 
-/** What decides where the servers' logs differ. Without it the majority does. */
+/** Evidence on which servers to believe where their logs differ. Without it, the majority decides. */
 export interface Witnesses {
   readonly trusted?: readonly Scanned[]
   /** Whether a server had another tree than the leader when an epoch began. */
@@ -67,12 +67,12 @@ export class History {
     this.segments = segments
   }
 
-  /** Whether a leader has surely gone on without a transaction. */
+  /** Whether a later epoch has certainly discarded a transaction. */
   excludes(zxid: Zxid): boolean {
     return this.excludedBy(zxid) !== undefined
   }
 
-  /** The epoch that went on without a transaction. */
+  /** The epoch that has discarded a transaction. */
   excludedBy(zxid: Zxid): number | undefined {
     if (counterOf(zxid) === 0n) return undefined
     if (zxid > this.head) return this.epoch > epochOf(zxid) ? this.epoch : undefined
@@ -114,7 +114,7 @@ function establishedEpoch({ currentEpoch, last }: Scanned, servers: readonly Sca
   return 2 * joined.length > servers.length ? currentEpoch : epochOf(last)
 }
 
-/** What most servers have right before an epoch's first transaction. Of equals the later one. */
+/** The zxid that most servers have right before an epoch's first transaction. The later one wins a tie. */
 function endBefore(epoch: number, servers: readonly Scanned[], kind: 'log' | 'snapshot'): Zxid | undefined {
   const votes = new Map<Zxid, number>()
   for (const server of servers) {

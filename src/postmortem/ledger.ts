@@ -1,4 +1,7 @@
-/** The ledger: a tree serves each committed write that a file shows, or a later write has undone it, or the write is missing. */
+/**
+ * Detects lost writes for the post-mortem, even if all servers agree. Each committed write in a log or snapshot must be visible in the tree,
+ * or superseded by a later write. Otherwise it is "unserved". A `Run` is a stretch of consecutive zxids in one log file.
+ */
 import type { Zxid } from '../../spec/vocabulary/index.js'
 import type { DataTree } from '../core/tree/data-tree.js'
 import { isDigested } from '../core/tree/digest/znode-digest.js'
@@ -104,7 +107,7 @@ function unservedOfSnapshot(tree: DataTree, servers: readonly Scanned[], plan: R
   return isIntact ? found : []
 }
 
-/** The end of a server's older logs, from a change on that the tree doesn't show. The history doesn't reach back to it. */
+/** The tail of a server's old logs, from the first write that the tree lacks. The known history can't tell whether it was committed. */
 export interface Unshown {
   readonly server: Scanned
   /** Undefined if no persistent znode or data has changed. */

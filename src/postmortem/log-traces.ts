@@ -1,4 +1,4 @@
-/** What is irregular in the order of logs: holes, repetitions, and two transactions under one zxid. */
+/** Finds anomalies in transaction logs for the post-mortem: gaps, repeated zxids, and two different transactions with the same zxid. */
 import type { Zxid } from '../../spec/vocabulary/index.js'
 import { epochOf, makeZxid } from '../core/tree/zxid.js'
 import type { Run, Scanned } from './files/scan-server.js'

@@ -1,4 +1,4 @@
-/** The members of the ensemble, from the servers' configurations. */
+/** Parses the ensemble's membership from the servers' configurations for the post-mortem, and finds conflicting lists and absent members. */
 import type { Scanned } from './files/scan-server.js'
 import { groupBy } from './group-by.js'
 import { namesOf } from './server-names.js'

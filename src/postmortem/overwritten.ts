@@ -1,6 +1,6 @@
 /**
- * Separates two histories that use the same zxids (PROOF-34). A server that got another history by SNAP still has its own in older files.
- * Those files are set aside, so that the rest shows one history.
+ * Untangles forked histories that use the same zxids (PROOF-34), for `evidence.ts`. A server that SNAP has overwritten still has its fork in
+ * older files, which are then excluded from the analysis. A `Run` is a stretch of consecutive zxids in one log file.
  */
 import type { Zxid } from '../../spec/vocabulary/index.js'
 import { counterOf, epochOf, makeZxid } from '../core/tree/zxid.js'

@@ -1,4 +1,4 @@
-/** Tells from the files of an ensemble's servers what is lost or differs, what to do, and why. */
+/** The analysis behind `zoospec postmortem`: reads the files of an ensemble's servers, and reports lost or divergent data, its cause and a repair. */
 import { adviceFor } from './advice.js'
 import { diagnose, formatCause, isAfterReconfig } from './causes/explain.js'
 import { discardedOf, endsOf, wasCommitted } from './discarded.js'

@@ -1,4 +1,4 @@
-/** Ranges of zxids within one epoch, both ends included. */
+/** Interval arithmetic on zxids for the post-mortem. A range is within one epoch, and includes both ends. */
 import type { Zxid } from '../../spec/vocabulary/index.js'
 import { formatHex } from '../core/tree/zxid.js'
 

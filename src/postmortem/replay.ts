@@ -1,6 +1,6 @@
 /**
- * Builds the tree that a server would have at a zxid: its snapshot, its logs as Apache replays them at a start, and then what a leader
- * would send it. So servers that are only behind, or have proposals that were never committed, come out equal.
+ * Simulates a server's recovery up to a zxid, for the post-mortem: loads its snapshot, replays its logs as Apache does, and applies what a
+ * leader would send. So servers that only lag, or have uncommitted proposals, get equal trees.
  */
 import type { SessionId, Zxid } from '../../spec/vocabulary/index.js'
 import { inFolder } from '../server/storage/disk.js'

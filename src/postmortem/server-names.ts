@@ -1,4 +1,4 @@
-/** Lists of servers, and their names in sentences. */
+/** Sorts, selects and formats server names for the post-mortem's messages: `servers 1, 2 and 3`. */
 
 export const inOrder = (names: Iterable<string>): string[] =>
   [...new Set(names)].sort((a, b) => a.localeCompare(b, 'en', { numeric: true }))

@@ -1,4 +1,4 @@
-/** The story of one znode: its changes, who made them from where, and which servers have them. */
+/** Builds the audit trail ("story") of one znode for `postmortem.ts`: each change, its session and address, and the servers that have logged it. */
 import type { Zxid } from '../../spec/vocabulary/index.js'
 import { numbered } from '../base/text/format-numbers.js'
 import { shellWord } from '../base/text/shell-word.js'

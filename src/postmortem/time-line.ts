@@ -1,4 +1,4 @@
-/** The course of an ensemble by epochs, from its transactions and from the servers' own logs. */
+/** Builds the timeline of `postmortem.ts`: the events of each epoch, from the transaction logs and the servers' text logs. */
 import type { Zxid } from '../../spec/vocabulary/index.js'
 import { numbered } from '../base/text/format-numbers.js'
 import { epochOf, formatHex } from '../core/tree/zxid.js'

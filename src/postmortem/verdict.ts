@@ -1,4 +1,4 @@
-/** The first lines of a post-mortem: what is lost or differs, what to do, and why. Also what its files can't show. */
+/** Writes the summary of `postmortem.ts`: the lost or divergent data, the repair, the cause, and the questions that the files leave open. */
 import { amount, duration } from '../base/text/format-numbers.js'
 import { formatHex } from '../core/tree/zxid.js'
 import { parentOf } from './behind.js'

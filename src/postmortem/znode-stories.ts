@@ -1,4 +1,4 @@
-/** Finds the transactions that changed some znodes, in all logs. */
+/** Collects the change history ("story") of given znodes from all transaction logs, for the post-mortem. */
 import type { SessionId, Zxid } from '../../spec/vocabulary/index.js'
 import type { MultiTxnPart, Transaction, Txn } from '../core/tree/txn.js'
 import { segmentsOf, transactionsOf } from './files/read-transactions.js'

@@ -1,4 +1,4 @@
-/** What was done to the servers, as far as their settings, folders and own logs record it. */
+/** Infers operator actions ("acts") for the post-mortem, such as deleted files or a standalone start, from settings, folders and text logs. */
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 import { epochOf, makeZxid } from '../../core/tree/zxid.js'
 import { fileName } from '../../server/storage/names.js'

@@ -1,4 +1,4 @@
-/** A finding gets a cause only if the evidence points to that one alone. Otherwise it gets candidates, or nothing. */
+/** Root cause analysis for `postmortem.ts`: attributes a finding to a known bug or an operator's action. Ambiguous evidence only yields candidates. */
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 import { epochOf } from '../../core/tree/zxid.js'
 import type { Evidence } from '../evidence.js'

@@ -1,4 +1,4 @@
-/** The bugs of Apache ZooKeeper that leave traces in files. `README.md` has their traces. */
+/** The catalogue of Apache ZooKeeper bugs that `explain.ts` can recognize in a server's files. `../README.md` lists their symptoms. */
 
 export interface KnownBug {
   /** The ticket; without one, the name of its variant in `spec/variants`, or of its scenario. */

@@ -1,4 +1,4 @@
-/** Reads transactions again, from the places that the scan has found. */
+/** Reads ranges of transactions for the post-mortem, by the index of `scan-server.ts`. A `Run` is a stretch of consecutive zxids in one log file. */
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 import { LogReader } from '../../server/storage/log/log-reader.js'
 import type { Transaction } from '../../core/tree/txn.js'

@@ -1,4 +1,4 @@
-/** The changes of znodes that logs and snapshots record. */
+/** Extracts the changes of single znodes from transaction logs and snapshots, so that the post-mortem can name the affected paths. */
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 import type { StoredZnode } from '../../core/tree/znode.js'
 import { epochOf } from '../../core/tree/zxid.js'

@@ -1,4 +1,4 @@
-/** Reads all logs of a server once, and keeps what it logged as runs of zxids: four bytes for each transaction. */
+/** Indexes a server's transaction logs in one pass, for the post-mortem: "runs" of consecutive zxids, and a 4-byte hash of each transaction. */
 import { OpCode, type Zxid } from '../../../spec/vocabulary/index.js'
 import { inFolder } from '../../server/storage/disk.js'
 import { reasonOf } from '../../server/storage/errors.js'
@@ -27,7 +27,7 @@ export interface Run extends Range {
   readonly isAfterDamage: boolean
 }
 
-/** A record that is more than a change of znodes. */
+/** A record of special interest, such as a reconfiguration. */
 export interface Notable {
   readonly kind: 'reconfig' | 'lone check' | 'long closeSession' | 'long write'
   readonly zxid: Zxid

@@ -1,4 +1,4 @@
-/** The files that one server has left, and how they are read. Nothing here writes. */
+/** The input of a post-mortem for one server: its folders, id, configuration and text log. The analysis only reads them. */
 import type { Compression } from '../../base/platform/compression.js'
 import type { Disk } from '../../server/storage/disk.js'
 import { type NamedFile, sorted, zxidOf } from '../../server/storage/names.js'

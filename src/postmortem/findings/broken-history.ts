@@ -1,4 +1,4 @@
-/** Files that contradict the history, or the lemmas of `spec/proof` about what disks have in common. */
+/** Invariant checks of `postmortem.ts`: finds files that contradict the reconstructed history, or the lemmas of `spec/proof` about disks. */
 import { counterOf, epochOf, makeZxid } from '../../core/tree/zxid.js'
 import { outlastsSyncLimit, signOfCommit, timeOf, winningVote } from '../commit-evidence.js'
 import type { Compared } from '../compare-servers.js'

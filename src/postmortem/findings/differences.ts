@@ -1,4 +1,4 @@
-/** Finds, for each znode that differs or that all servers lack, the wrong servers and the transaction at which they left the history. */
+/** Explains each divergent or missing znode for `postmortem.ts`: which servers are wrong, and at which transaction they left the history. */
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 import { groupsOf } from '../compare-servers.js'
 import type { Evidence } from '../evidence.js'

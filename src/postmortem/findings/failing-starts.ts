@@ -1,4 +1,4 @@
-/** Servers that would not start (BROADCAST-80), or would not join their leader (BROADCAST-85). */
+/** Checks of `postmortem.ts` that predict from a server's files that it can't start (BROADCAST-80), or can't join its leader (BROADCAST-85). */
 import { decodeLeniently } from '../../base/text/decode-text.js'
 import { epochOf } from '../../core/tree/zxid.js'
 import { inFolder } from '../../server/storage/disk.js'

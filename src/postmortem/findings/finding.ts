@@ -1,4 +1,4 @@
-/** A finding is a fact that the files show. `kinds.ts` has its words, and `../causes` its explanation. */
+/** The type of a post-mortem's finding: an anomaly that the files show. `kinds.ts` has its message, and `../causes` finds its root cause. */
 import type { SessionId, Zxid } from '../../../spec/vocabulary/index.js'
 import type { Scanned } from '../files/scan-server.js'
 import type { Range } from '../ranges.js'

@@ -1,4 +1,4 @@
-/** Writes that the servers' own logs name, and that no file may have any more. */
+/** Checks of `postmortem.ts` for lost writes that no data file shows: the servers' text logs mention zxids that their disks no longer have. */
 import { counterOf, epochOf, makeZxid } from '../../core/tree/zxid.js'
 import type { Evidence } from '../evidence.js'
 import type { Scanned } from '../files/scan-server.js'
@@ -53,7 +53,7 @@ function* forgotten({ servers, history, electorate }: Evidence): Generator<Findi
   }
 }
 
-/** No election has happened yet that would show the loss. */
+/** Finds a zxid in the text log that is newer than all data files. No election has revealed the loss yet. */
 function* beyondFiles({ name, last, currentEpoch }: Scanned, { events, history }: Evidence) {
   let [reached, offered] = [0n, 0n]
   for (const event of events.filter(({ server }) => server === name)) {
@@ -65,7 +65,7 @@ function* beyondFiles({ name, last, currentEpoch }: Scanned, { events, history }
   if (reached > later(last, history.head)) yield finding([name], reached, { kind: 'beyond files' })
 }
 
-/** A purge never removes the newest log. */
+/** The newest transaction log that the text log mentions, if that file is missing. A purge never removes the newest. */
 function missingLog(server: Scanned): bigint | undefined {
   const line = linesOf(server).findLast(
     (each) => each.kind === 'new log' || ('by' in each && each.by !== 'DIFF'),
@@ -77,14 +77,14 @@ function missingLog(server: Scanned): bigint | undefined {
 /** BROADCAST-77: standalone servers and observers log committed writes only, and Apache's TRUNC leaves no file with them. */
 function* cutCommits(server: Scanned, { events }: Evidence): Generator<Finding> {
   const syncs = events.filter((event) => event.kind === 'sync').filter((sync) => sync.server === server.name)
-  let [isAlone, isObserver, logged, wasAlone] = [false, false, 0n, false]
+  let [runsStandalone, isObserver, logged, loggedStandalone] = [false, false, 0n, false]
   for (const line of linesOf(server)) {
-    if (line.kind === 'start') isAlone = line.isStandalone === true
+    if (line.kind === 'start') runsStandalone = line.isStandalone === true
     if (line.kind === 'looking') isObserver = line.isObserver ?? (isObserver && line.zxid === undefined)
-    if (line.kind === 'new log') [logged, wasAlone] = [line.zxid, isAlone]
+    if (line.kind === 'new log') [logged, loggedStandalone] = [line.zxid, runsStandalone]
     if (line.kind !== 'sync') continue
     const { by, to = logged } = line
-    const isCertain = wasAlone && logged > to && !server.dropped.some((run) => contains(run, logged))
+    const isCertain = loggedStandalone && logged > to && !server.dropped.some((run) => contains(run, logged))
     const hadMore =
       logged > to || syncs.some((sync) => sync.by === by && sync.to === to && (sync.from ?? 0n) > to)
     if (by === 'TRUNC' && (isCertain || (isObserver && hadMore)))

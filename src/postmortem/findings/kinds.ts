@@ -1,4 +1,4 @@
-/** The words, rule and repair of each kind of finding. Reports list the kinds in this order. */
+/** The message catalogue of the post-mortem: the text, violated rule and repair of each kind of finding. Reports list the kinds in this order. */
 import { amount, bytes } from '../../base/text/format-numbers.js'
 import { shellWord } from '../../base/text/shell-word.js'
 import { epochOf, formatHex } from '../../core/tree/zxid.js'

@@ -1,4 +1,4 @@
-/** The fatal errors in a server's own log, and whether the server has recovered from them. */
+/** Finds the fatal errors in a server's text log for the post-mortem, and decides whether the server has recovered from each. */
 import { lastTimeOf, type Scanned } from '../files/scan-server.js'
 import type { ServerEvent } from './server-log.js'
 

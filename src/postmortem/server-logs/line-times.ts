@@ -1,4 +1,4 @@
-/** The times of lines in the servers' own logs, and the order of lines that have none. */
+/** Parses the timestamps in servers' text logs for the post-mortem, and joins a server's log files into one log. */
 import { emptyLog, type Line, type ServerLog, type Stamp } from './server-log.js'
 
 export const noStamp: Stamp = { time: 0, isLocal: false, date: 'none' }

@@ -1,4 +1,4 @@
-/** Puts the logs of all servers on one clock, and joins what leader and learner say of one synchronization. */
+/** Merges all servers' text logs into one timeline for `evidence.ts`. It corrects time zones, and pairs the two sides of each synchronization. */
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 import { epochOf } from '../../core/tree/zxid.js'
 import type { Scanned } from '../files/scan-server.js'

@@ -1,4 +1,4 @@
-/** Reads the lines of Apache's logs from 3.4 on, of zoospec's, and of both audit logs. */
+/** Parses a line of a server's text log into an event for the post-mortem. It knows Apache from 3.4 on, zoospec, and both audit logs. */
 import { epochOf } from '../../core/tree/zxid.js'
 import { noStamp, stampOf } from './line-times.js'
 import type { Happening, ServerLog, SyncWay } from './server-log.js'

@@ -1,4 +1,4 @@
-/** What a server's own log tells: starts, roles, synchronizations, and the addresses of sessions. */
+/** The events that the post-mortem extracts from a server's text log: starts, roles, synchronizations, and the addresses of sessions. */
 import type { SessionId, Zxid } from '../../../spec/vocabulary/index.js'
 
 export type SyncWay = 'DIFF' | 'TRUNC' | 'SNAP'

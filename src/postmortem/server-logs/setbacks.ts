@@ -1,10 +1,10 @@
-/** The moments at which a server had less than before, by its own log. PROOF-38: it keeps on disk what it has logged. */
+/** Finds rollbacks in a server's text log for the post-mortem: restarts with a lower zxid than it had logged before, which violate PROOF-38. */
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 import { counterOf } from '../../core/tree/zxid.js'
 import type { Scanned } from '../files/scan-server.js'
 import { later } from '../ranges.js'
 
-/** A start with an earlier zxid. */
+/** A restart at which the server's last zxid fell from `had` to `has`. */
 interface Regression {
   readonly name: string
   readonly had: Zxid
@@ -24,27 +24,27 @@ export const linesOf = ({ log }: Scanned) => log?.lines.toSorted((a, b) => a.tim
 export function regressionsOf(server: Scanned): Regression[] {
   const lines = linesOf(server)
   const found: Regression[] = []
-  let [stored, begun, isStarted, isAlone, hadMovedOn] = [0n, 0n, false, false, false]
-  const reaches = (has: Zxid, at: number): void => {
+  let [stored, newestLogStart, isStarted, runsStandalone, hadMovedOn] = [0n, 0n, false, false, false]
+  const observeZxid = (has: Zxid, at: number): void => {
     const mayBeEmpty = has >= stored || (has > 0n && counterOf(stored) === 0n)
-    const [had, log] = [later(stored, begun), begun > has ? begun : undefined]
+    const [had, log] = [later(stored, newestLogStart), newestLogStart > has ? newestLogStart : undefined]
     if (isStarted && (!mayBeEmpty || log !== undefined)) {
       const next = lines.slice(at).find(({ kind }) => kind === 'leads' || kind === 'sync')
       const isUnrepaired =
-        isAlone || next?.kind === 'leads' || (next?.kind === 'sync' && (next.to ?? had) < had)
+        runsStandalone || next?.kind === 'leads' || (next?.kind === 'sync' && (next.to ?? had) < had)
       found.push({ name: server.name, had, has, log, mayBeEmpty, isUnrepaired, hadMovedOn })
     }
-    ;[stored, begun, isStarted, hadMovedOn] = [has, 0n, false, false]
+    ;[stored, newestLogStart, isStarted, hadMovedOn] = [has, 0n, false, false]
   }
   for (const [at, line] of lines.entries()) {
-    if (line.kind === 'start') [isStarted, isAlone] = [true, line.isStandalone === true]
-    if (line.kind === 'sync' && line.by !== 'DIFF') stored = begun = 0n
+    if (line.kind === 'start') [isStarted, runsStandalone] = [true, line.isStandalone === true]
+    if (line.kind === 'sync' && line.by !== 'DIFF') stored = newestLogStart = 0n
     if (line.kind === 'follows' || line.kind === 'leads') hadMovedOn = true
-    if (line.kind === 'looking' && line.zxid !== undefined) reaches(later(line.zxid, 0n), at)
+    if (line.kind === 'looking' && line.zxid !== undefined) observeZxid(later(line.zxid, 0n), at)
     if (line.kind !== 'new log') continue
     // A standalone server doesn't vote, so its first log shows what it started with.
-    if (isAlone) reaches(line.zxid - 1n, at)
-    ;[stored, begun, hadMovedOn] = [line.zxid - 1n, line.zxid, false]
+    if (runsStandalone) observeZxid(line.zxid - 1n, at)
+    ;[stored, newestLogStart, hadMovedOn] = [line.zxid - 1n, line.zxid, false]
   }
   return found
 }
