@@ -1,4 +1,4 @@
-/** Builds the site's pages from the repository's files. A pure function: files in, files out. */
+/** The static site generator: a pure function from the repository's files to the site's. `tools/build/write-site.ts` does the I/O. */
 import { overviewFile } from '../diagram/overview/overviews.js'
 import { escape } from '../diagram/svg.js'
 import { formatLabel } from '../base/rules/rule-clauses.js'

@@ -1,4 +1,4 @@
-/** Which posters and drawings belong to a subsystem, and the files in which a machine can be saved. */
+/** Selects the state diagrams for each subsystem's page, simplified ("posters") and complete, and builds their download links. */
 import { chartOf } from '../diagram/chart.js'
 import { jsonOf } from '../diagram/json.js'
 import { machines, type RegisteredMachine } from '../diagram/machines.js'

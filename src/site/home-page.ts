@@ -1,4 +1,4 @@
-/** The site's first page: what zoospec is, a door for each kind of reader, the films, and links to the posters, guides and rules. */
+/** Renders the landing page for `build-site.ts`: an introduction, an entry link ("door") for each audience, the animations, and the contents. */
 import { escape } from '../diagram/svg.js'
 import type { SpecIndex } from '../base/rules/spec-index.js'
 import { mainSubsystems } from './drawn-machines.js'

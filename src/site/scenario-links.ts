@@ -1,4 +1,4 @@
-/** The scenarios of a page, which play as films and as message flows. */
+/** Builds the links that open the spec's scenario files as an animation ("film") or a sequence diagram ("message flow"), for `build-site.ts`. */
 import { escape } from '../diagram/svg.js'
 import type { SpecIndex } from '../base/rules/spec-index.js'
 

@@ -1,4 +1,4 @@
-/** Opens a drawing in a dialog: larger, smaller or as a whole, to be saved, or printed on A3. */
+/** A lightbox for the site's diagrams: opens an SVG in a dialog, where it can be zoomed, saved, or printed on A3. */
 import { saveDrawing } from './save-drawing.js'
 
 const zoomStep = 1.25

@@ -1,4 +1,4 @@
-/** Adds each address that the page writes to the browser's history, so that the back button works. */
+/** Pushes each URL of an interactive page onto the browser's history, so that the back button works. */
 
 interface Kept {
   readonly isKept: true

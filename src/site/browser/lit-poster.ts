@@ -1,4 +1,4 @@
-/** Loads a drawing of `docs/diagrams` into a page, and lights up its states and phrases by their marks. */
+/** Loads a state diagram (a "poster") of `docs/diagrams` into a page, and highlights its active states and last transitions. */
 import type { RefObject } from 'preact'
 import { useLayoutEffect, useState } from 'preact/hooks'
 import { isWithin } from '../../diagram/view.js'

@@ -1,4 +1,4 @@
-/** A click on a message flow, or on a link to a drawing, opens it on the page. With a modifier key, the link works as usual. */
+/** Opens sequence diagrams ("message flows") and linked drawings on the current page. With a modifier key, the link works as usual. */
 import { inlineDiagram } from '../inline-diagram.js'
 import { enlarge } from './enlarge-drawing.js'
 

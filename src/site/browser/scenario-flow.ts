@@ -1,4 +1,4 @@
-/** Draws a scenario as a message flow. Its engine is large, so it is loaded when somebody asks for it. */
+/** Renders a scenario file as a sequence diagram. Its dependencies are large, so `open-flows.ts` loads it lazily. */
 import { tellScenario } from '../../check/scenario/told-scenario.js'
 import { sequenceSvg } from '../../diagram/sequence/sequence-svg.js'
 import { type Sequence, sequenceOf } from '../../diagram/sequence/sequence.js'

@@ -1,4 +1,4 @@
-/** The captions of a film: one for each passage, so that equal steps are told once, and the time that each takes to read. */
+/** Builds an animation's captions for `player.ts`. Consecutive steps of one kind (a "passage") share a caption, which gets a reading time. */
 import { tellBeginning, tellPassage } from './ensemble/tell-passage.js'
 import type { Frame, Picture } from './picture.js'
 

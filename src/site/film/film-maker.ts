@@ -1,4 +1,4 @@
-/** The common interface of films: they continue by themselves, and users can intervene. */
+/** The interface between `player.ts` and the generators of animations ("films"), which produce frames on demand and accept the user's commands. */
 import type { Told } from '../../check/model/model.js'
 import type { Film, Place } from './picture.js'
 

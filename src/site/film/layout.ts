@@ -1,4 +1,4 @@
-/** Computes positions: servers around a table, clients in a row below. All in pixels, so that text keeps its size. */
+/** The geometry of the animations: servers in a ring or a row, clients, and messages in transit. All in pixels, so that text keeps its size. */
 import type { Flight, Picture, Place } from './picture.js'
 
 export interface Point {

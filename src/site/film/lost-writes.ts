@@ -1,4 +1,4 @@
-/** The committed writes of a picture that no server has any more. */
+/** Finds the committed writes that no server has in an animation frame, so that the page can cross them out. */
 import type { Picture } from './picture.js'
 
 /** As many as the stage shows. */

@@ -1,4 +1,4 @@
-/** The animation's picture of one moment, as plain data: the page that draws it imports no machine. */
+/** The view model of the site's animations ("films"): frames, servers, clients and messages as plain data, so the components import no machine. */
 import type { RecipePicture } from '../../check/model/recipe-picture.js'
 
 export type Role = 'down' | 'looking' | 'following' | 'observing' | 'leading'

@@ -1,6 +1,6 @@
 /**
- * Plays a story scene by scene: play, pause, and steps in both directions. Each text stays until it can have been read. Once the user
- * intervenes, the story's script ends: the film continues from that moment by itself, for as long as it is watched.
+ * The playback state of an animation ("film"), driven by `use-player.ts`: play, pause, seek and step. Each caption stays long enough to be
+ * read. Once the user intervenes, the scripted scenes (the "story") end, and the simulation continues freely from that moment.
  */
 import { type Caption, captionsOf, readingTime } from './captions.js'
 import type { Scene, Story } from './chapters/chapter.js'

@@ -1,4 +1,4 @@
-/** What a server does, in the words below its picture. */
+/** The label below a server in the animations, which describes its current role. */
 import type { ServerPicture } from './picture.js'
 
 export function roleText(server: ServerPicture): string {

@@ -1,4 +1,4 @@
-/** Serves the built site on this machine alone. */
+/** The static web server of `zoospec explore`. It serves the built site to localhost only. */
 import { createServer, type Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { extname, posix } from 'node:path'

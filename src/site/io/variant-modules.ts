@@ -1,4 +1,4 @@
-/** A variant or a recipe of somebody's own as modules for a browser: types taken off, and imports that a browser can follow. */
+/** Serves a user's variant or recipe as ES modules for `zoospec explore`: strips the types, and rewrites the imports for a browser. */
 import { existsSync, readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { basename, dirname, resolve } from 'node:path'
@@ -8,7 +8,7 @@ import { decodeText } from '../../base/text/decode-text.js'
 /** This package's own modules, by the names that it exports. */
 const { resolve: exportedFile } = createRequire(import.meta.url)
 
-/** Texts by address; null where there is none. Only the file itself is there, and what has been found imported by it. */
+/** Returns a module's source by its URL, or null. Only the user's file and its imports are served. */
 export function variantModules(
   file: string,
   exported: 'variant' | 'recipe' = 'variant',

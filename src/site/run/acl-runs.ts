@@ -1,4 +1,4 @@
-/** Values and words for the posters of access control. */
+/** Configures the site's interactive state diagrams of access control: initial states, the events on offer, goals and texts (see `runnable.ts`). */
 import type { AnyStateMachine } from 'xstate'
 import { type AclContext, type AclEvent, aclMachine } from '../../../spec/acl/acl-machine.js'
 import { type IdentitiesEvent, identitiesMachine } from '../../../spec/acl/identities-machine.js'

@@ -1,4 +1,4 @@
-/** Values and words for the posters of the broadcast. Leader and follower run together: each gets only what the other has sent. */
+/** Configures the site's interactive state diagrams of Zab (see `runnable.ts`). Leader and follower run together, connected by packet queues. */
 import type { Effects, Store, Txn } from '../../../spec/broadcast/broadcast-types.js'
 import { followerMachine } from '../../../spec/broadcast/follower-machine.js'
 import type { LeaderContext } from '../../../spec/broadcast/leader-context.js'

@@ -1,4 +1,4 @@
-/** The disks with which a leader and a follower meet. Server 1 leads, 2 follows, and 3 is silent. */
+/** The initial states ("situations") of the interactive diagram in `broadcast-runs.ts`. Server 1 leads, 2 follows, and 3 is silent. */
 import { type AnyMachineSnapshot, transition } from 'xstate'
 import type { Disk, Ensemble, Packet, Store } from '../../../spec/broadcast/broadcast-types.js'
 import { noEffects } from '../../../spec/broadcast/effects.js'

@@ -1,4 +1,4 @@
-/** The moves of a running poster as the reader chooses them: by a button, or by a click on an arrow. */
+/** Maps the enabled events ("moves") of an interactive state diagram to its buttons, and to clicks on its arrows. */
 import { titleOf } from './describe-step.js'
 import type { Move } from './moves.js'
 import type { Runnable } from './runnable.js'

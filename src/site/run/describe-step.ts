@@ -1,4 +1,4 @@
-/** What the reader is told about a step: what happened, what followed, and the rule that decided it. */
+/** Describes a step of an interactive state diagram for the reader: the event, its effects, and the rule that decided it. */
 import type { Move } from './moves.js'
 import type { Runnable } from './runnable.js'
 

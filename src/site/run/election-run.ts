@@ -1,4 +1,4 @@
-/** Values and words for the election's poster. The reader plays the other servers: 2 has older data than 1, and 3 has newer. */
+/** Configures the site's interactive state diagram of the election. The reader acts as server 1's peers: 2 has older data, and 3 has newer. */
 import { formatZxid, makeZxid } from '../../../spec/broadcast/zxid.js'
 import { electionMachine } from '../../../spec/election/election-machine.js'
 import type {

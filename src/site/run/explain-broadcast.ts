@@ -1,4 +1,4 @@
-/** What a step of leader or follower has sent and committed, and the rule that decided it. */
+/** Explains a step in the interactive diagram of `broadcast-runs.ts`: the packets sent, the writes committed, and the deciding rule. */
 import type { Store } from '../../../spec/broadcast/broadcast-types.js'
 import { formatZxid } from '../../../spec/broadcast/zxid.js'
 import type { Arriving, Queues } from './broadcast-situations.js'

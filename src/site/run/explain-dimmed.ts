@@ -1,4 +1,4 @@
-/** Why an arrow of a running poster can't be taken now. */
+/** Explains to the reader why a transition of an interactive state diagram is disabled (dimmed) in the current state. */
 import { inWords } from '../../diagram/poster/phrases.js'
 import { isWithin } from '../../diagram/view.js'
 import { arrowsOffering } from './choices.js'

@@ -1,4 +1,4 @@
-/** The goals of a running poster, and the shortest path to each. */
+/** Finds the shortest sequence of events to a goal of an interactive state diagram, by breadth-first search. `use-run.ts` plays it. */
 import { choicesAmong } from './choices.js'
 import { type Move, movesFrom } from './moves.js'
 import { beginRun, type Run, stateAfter } from './run-address.js'

@@ -1,6 +1,6 @@
 /**
- * The steps and states of the checker's models in the posters' words. The models' own texts are part of stored
- * counterexamples, which a replay compares line by line.
+ * Rewords a model's steps and states for the state explorer, with the labels of the simplified state diagrams ("posters"). The models' own
+ * texts can't change, because replays of stored counterexamples compare them line by line.
  */
 import { type Acl, AddWatchMode, errorName, Perms, WatcherType } from '../../../spec/vocabulary/index.js'
 import type { Told } from '../../check/model/model.js'

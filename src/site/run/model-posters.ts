@@ -1,4 +1,4 @@
-/** Where a state of the checker's models is on the posters, and which transitions a step takes there. */
+/** Maps a model's states and steps to the boxes and arrows of the state diagrams ("posters"), so that the state explorer can highlight them. */
 import type { RecipePicture } from '../../check/model/recipe-picture.js'
 import { isValue, type ShownState } from '../../check/model/shown.js'
 import type { AnyModel } from '../../check/model/space.js'

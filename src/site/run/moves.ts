@@ -1,4 +1,4 @@
-/** The moves that a running poster allows. xstate runs the spec's machines, and reports the transitions that they take. */
+/** Computes the enabled events ("moves") of an interactive state diagram: tries each candidate ("offer") with xstate, and records its transitions. */
 import {
   type AnyEventObject,
   type AnyMachineSnapshot,

@@ -1,4 +1,4 @@
-/** A run, and its address: `#poster=session&start=usual&path=CREATED.DISCONNECT`. */
+/** Encodes and parses the path through an interactive state diagram as a URL fragment: `#poster=session&start=usual&path=CREATED.DISCONNECT`. */
 import { type Move, movesFrom, startIn } from './moves.js'
 import type { RunState } from './runnable.js'
 import { runnables } from './runnables.js'

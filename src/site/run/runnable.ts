@@ -1,4 +1,4 @@
-/** What a poster needs to run, besides its machine: situations to start in, events with values, and words. */
+/** The configuration that makes a state diagram ("poster") interactive: initial states ("situations"), candidate events ("offers"), goals and texts. */
 import { type AnyEventObject, type AnyMachineSnapshot, type AnyStateMachine, initialTransition } from 'xstate'
 import type { ChartTransition } from '../../diagram/chart.js'
 

@@ -1,4 +1,4 @@
-/** The posters that run, by the names of their files. */
+/** The registry of the site's interactive state diagrams ("posters"), by the names of their files. */
 import { aclRun, identitiesRun, permissionRun } from './acl-runs.js'
 import { learnerHandlerRun, pairRun } from './broadcast-runs.js'
 import { electionRun } from './election-run.js'

@@ -1,4 +1,4 @@
-/** Values and words for the posters of sessions. */
+/** Configures the site's interactive state diagrams of sessions: initial states, the events on offer, goals and texts (see `runnable.ts`). */
 import { type KeeperStateEvent, keeperStateMachine } from '../../../spec/client/keeper-state-machine.js'
 import { type LocalSessionEvents, localSessionMachine } from '../../../spec/session/local-session-machine.js'
 import { passwordOf } from '../../../spec/session/password.js'

@@ -1,4 +1,4 @@
-/** Values and words for the poster of a watch's life. */
+/** Configures the site's interactive state diagram of a watch's life cycle: the events on offer, goals and texts (see `runnable.ts`). */
 import { ErrorCode } from '../../../spec/vocabulary/index.js'
 import {
   reaching,

@@ -1,4 +1,4 @@
-/** Values and words for the posters of the server's tables of watches. */
+/** Configures the site's interactive state diagrams of the server's watch tables: the events on offer, goals and texts (see `runnable.ts`). */
 import type { AnyStateMachine } from 'xstate'
 import { ErrorCode, WatcherType } from '../../../spec/vocabulary/index.js'
 import type { WatcherEvents } from '../../../spec/watcher/watch-events.js'

@@ -1,4 +1,4 @@
-/** The tree around the posters of watches: `/app`, which is the watched path, and at most one child. */
+/** The tiny data tree behind the interactive diagrams of watches: the watched znode `/app`, at most one child, and the possible writes. */
 import { AddWatchMode } from '../../../spec/vocabulary/index.js'
 import { eventName, type notifications } from '../../../spec/watcher/watch-events.js'
 import type { Runnable } from './runnable.js'

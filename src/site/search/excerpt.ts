@@ -1,4 +1,4 @@
-/** The passage of a found text that shows why it was found. */
+/** Extracts the snippet of a search result, with the matching words marked for highlighting. */
 import { innerWords, termOf, wordPattern } from './words.js'
 
 const excerptCharacters = 170

@@ -1,4 +1,4 @@
-/** Cuts the rendered pages into the places that the search finds, so it has every word that a reader sees. */
+/** Splits the rendered pages into the documents ("rows") of the site's full-text index, such as sections, rules and table rows. */
 import { chapters } from '../film/chapters/index.js'
 import { programLinks, type SitePage, sitePages } from '../site-pages.js'
 

@@ -1,4 +1,4 @@
-/** Ranks the site's places for a query. MiniSearch scores the words; introductions, whole phrases and exact names count more. */
+/** The site's full-text search: MiniSearch ranks by BM25, with boosts for introductions, whole phrases and exact names. */
 import MiniSearch from 'minisearch'
 import type { SearchRow } from './search-rows.js'
 import { innerWords, nameOfError, significantWords, splitWords, termOf } from './words.js'

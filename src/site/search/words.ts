@@ -1,4 +1,4 @@
-/** Splits texts and queries into words, and reduces each word to the term under which it is indexed. */
+/** The tokenizer of the site's search, for pages and queries alike: splitting, stemming, synonyms and stop words. */
 import { stemmer } from 'stemmer'
 
 /** An id such as SESSION-12 is one word, and so are -101 and "can't". */

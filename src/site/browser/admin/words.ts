@@ -1,4 +1,4 @@
-/** Formats the page's figures. */
+/** Formats sizes, durations, roles and health as text, for the admin server's status page. */
 import type { Overview, ServerRow } from '../../../server/admin/overview.js'
 
 const units = ['B', 'kB', 'MB', 'GB', 'TB']

@@ -1,4 +1,4 @@
-/** The servers that a user has set up for an election, and their model. */
+/** The input of the interactive election page: each server's zxid and epoch, their encoding in the URL, and the model built from them. */
 import { formatZxid } from '../../../../spec/election/format-election.js'
 import { epochOf, serverOf, zxidOf } from '../../../../spec/election/vote.js'
 import { majority } from '../../../../spec/quorum/quorum.js'

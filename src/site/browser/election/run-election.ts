@@ -1,4 +1,4 @@
-/** Runs an election until nothing more happens: all notifications arrive before a wait ends. */
+/** Runs the model of the interactive election page until it is quiescent. All notifications are delivered before any timer fires. */
 import { choose, type Walked } from '../explorer/walked-path.js'
 
 /** Steps that happen by themselves, by priority: a server leaves its leader only when no server is about to join it. */

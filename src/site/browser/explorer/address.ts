@@ -1,4 +1,4 @@
-/** Writes the whole path into the page's address, so that it can be shared. */
+/** Encodes the state explorer's model and path in the URL fragment, and parses them back, so that a link reproduces the path. */
 import { type Setup, systemOf, usualSetup } from './setup.js'
 
 export interface Address {

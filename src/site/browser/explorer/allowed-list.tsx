@@ -1,4 +1,4 @@
-/** The possible next steps, taken by a click, in groups: clients, service, faults. */
+/** The state explorer's list of enabled actions, as buttons in groups: clients, service, faults. */
 import { useLayoutEffect, useRef } from 'preact/hooks'
 import { RuleLinks } from './rule-links.js'
 import type { Allowed } from './walked-path.js'

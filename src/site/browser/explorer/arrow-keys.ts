@@ -1,4 +1,4 @@
-/** The arrow keys move along a path, except in fields. */
+/** A Preact hook that steps forward and back with the arrow keys, unless the focus is in an input field. */
 import { useLayoutEffect, useRef } from 'preact/hooks'
 
 export function useArrowKeys(by: (steps: number) => void): void {

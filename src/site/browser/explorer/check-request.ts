@@ -1,4 +1,4 @@
-/** Messages between the page and the checker's thread. */
+/** The messages between `use-check.ts` and the Web Worker that runs the model checker. */
 import type { Counterexample } from '../../../check/model/counterexample.js'
 import type { AloneResult } from '../../../check/engine/explore-alone.js'
 import type { Setup } from './setup.js'

@@ -1,4 +1,4 @@
-/** Runs the checker in a thread. The thread ends after its verdict, or when the page stops it. */
+/** The Web Worker that runs the model checker for `use-check.ts`. It ends after its verdict, or when the page stops it. */
 import { exploreAlone } from '../../../check/engine/explore-alone.js'
 import type { CheckAnswer, CheckRequest } from './check-request.js'
 import { loadRecipe } from './own-recipe.js'

@@ -1,4 +1,4 @@
-/** The explorer's first tab: opens what its address names. */
+/** The entry point of the state explorer's first tab: renders the model or counterexample that the URL names. */
 import { render } from 'preact'
 import { readAddress } from './address.js'
 import { ExplorerPage, type Shown, shownAt, shownOf } from './explorer-page.js'

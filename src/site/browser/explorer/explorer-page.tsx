@@ -1,4 +1,4 @@
-/** A model of the spec, taken step by step, with the path so far in the page's address. */
+/** The interactive state explorer: the user steps through a model of the spec, or runs the model checker on it. The URL stores the path. */
 import { useMemo, useState } from 'preact/hooks'
 import { writeScenario } from '../../../check/files/counterexample-scenario.js'
 import { type Counterexample, type Violation, nothingBroken } from '../../../check/model/counterexample.js'

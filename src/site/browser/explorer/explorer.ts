@@ -1,4 +1,4 @@
-/** Starts the explorer with the tab that its address names. Only that tab's code is loaded. */
+/** The entry script of the explorer page: lazily loads the tab that the URL names. */
 const tabs = new Map<string, () => Promise<unknown>>([
   ['', () => import('./explore-model.js')],
   ['play-election', () => import('../election/play-election.js')],

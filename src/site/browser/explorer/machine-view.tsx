@@ -1,4 +1,4 @@
-/** The poster of a server, client or session, with its state and its last step lit. */
+/** The state explorer's diagram ("poster") of a server, client or session, with the active state and the last transition highlighted. */
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
 import { stateId } from '../../../diagram/poster/poster-marks.js'
 import { clientsIn, findTaken, type Running, runningIn } from '../../run/model-posters.js'

@@ -1,4 +1,4 @@
-/** Opens counterexamples, and repeats their steps on the variant that the file names. */
+/** Loads a counterexample file in the browser, and replays its steps on the model and protocol variant that it names. */
 import { readJson } from '../../../check/files/counterexample-json.js'
 import { readScenario } from '../../../check/files/counterexample-scenario.js'
 import type { Counterexample } from '../../../check/model/counterexample.js'

@@ -1,4 +1,4 @@
-/** The recipe or the procedure that `zoospec explore` was given: the server on this machine has it as a module. */
+/** Dynamically imports the user's recipe or procedure in the browser. The local web server of `zoospec explore` serves it as a module. */
 import { spaceOfModel } from '../../../check/systems/recipes/recipe-space.js'
 import { procedures, procedureSpace } from '../../../check/systems/lists/procedure-space.js'
 import { ownBoundOptions, ownRecipeModel } from '../../../check/systems/recipes/own-recipe.js'

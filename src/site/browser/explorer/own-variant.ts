@@ -1,4 +1,4 @@
-/** The variant that `zoospec explore --variant` was given: the server on this machine has it as a module. */
+/** Dynamically imports the user's protocol variant in the browser. The local web server of `zoospec explore --variant` serves it as a module. */
 import type { Variant } from '../../../../spec/variants/variant.js'
 import { changedMachines, modelsFor } from '../../../check/model/model-options.js'
 import { systems } from '../../../check/systems/systems-table.js'

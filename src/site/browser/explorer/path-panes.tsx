@@ -1,4 +1,4 @@
-/** The parts that all pages of a path share: the position on it, the state, the possible steps, and the steps so far. */
+/** The shared components of pages that step through a model: the current state, the enabled actions, and the steps so far. */
 import type { ComponentChildren } from 'preact'
 import { useLayoutEffect, useMemo, useState, useRef } from 'preact/hooks'
 import type { Opening, Violation } from '../../../check/model/counterexample.js'

@@ -1,4 +1,4 @@
-/** The explored model, its bounds, and a variant of the protocol. */
+/** The state explorer's selection (a model, its bounds and a protocol variant), and the functions that build the model from it. */
 import type { ModelRequest } from '../../../check/model/counterexample.js'
 import { changedMachines } from '../../../check/model/model-options.js'
 import type { AnyModel, Space } from '../../../check/model/space.js'

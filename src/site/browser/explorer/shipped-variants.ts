@@ -1,4 +1,4 @@
-/** The variants that the spec is shipped with, by id: those that counterexamples name. */
+/** The browser's registry of protocol variants: the built-in ones by id, and a user's by file name. */
 import type { Variant } from '../../../../spec/variants/variant.js'
 import { shippedVariants, operationVariants } from '../../../check/variants/shipped-variants.js'
 

@@ -1,4 +1,4 @@
-/** Runs the model checker in a thread of the browser, for one setup. */
+/** A Preact hook that runs the model checker in a Web Worker, and reports its progress and verdict. */
 import { useLayoutEffect, useRef, useState } from 'preact/hooks'
 import type { Counterexample } from '../../../check/model/counterexample.js'
 import type { CheckAnswer, CheckRequest } from './check-request.js'

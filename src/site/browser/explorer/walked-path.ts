@@ -1,4 +1,4 @@
-/** A path through a model: its states, and the steps that the last one allows. */
+/** The state explorer's immutable path through a model, with functions that list the enabled actions, and extend or truncate the path. */
 import type { Told } from '../../../check/model/model.js'
 import type { PathStep } from '../../../check/model/counterexample.js'
 import type { RecipePicture } from '../../../check/model/recipe-picture.js'

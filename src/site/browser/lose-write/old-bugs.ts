@@ -1,4 +1,4 @@
-/** Bugs of Apache's releases that lose a write with three servers, one crash and two leaders. */
+/** The choices of `lose-a-write.tsx`: bugs of Apache's releases that lose a write with three servers, one crash and two leaders. */
 import { type Setup, usualSetup } from '../explorer/setup.js'
 
 interface OldBug {

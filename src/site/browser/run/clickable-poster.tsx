@@ -1,4 +1,4 @@
-/** A poster whose phrases are buttons. A note at a phrase offers its values, or says why it is dimmed. */
+/** An interactive state diagram ("poster") whose transition labels are buttons. A popover offers event values, or explains a disabled transition. */
 import { useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { isWithin } from '../../../diagram/view.js'
 import { clickOn } from '../../run/choices.js'

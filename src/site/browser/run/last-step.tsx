@@ -1,4 +1,4 @@
-/** The last step of a run: its phrases, what the client notices, and the text of its rules. */
+/** The panel of `run-page.tsx` that explains the last transition: its description, its effect on the client, and the text of its rules. */
 import { useLayoutEffect, useState } from 'preact/hooks'
 import { describeStep } from '../../run/describe-step.js'
 import type { Move } from '../../run/moves.js'

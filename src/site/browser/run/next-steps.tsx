@@ -1,4 +1,4 @@
-/** The moves of a run as buttons. The main ones keep their places, and the others are folded. */
+/** The buttons of `run-page.tsx` for the enabled events ("moves"). The main ones keep their positions, and the others are collapsed. */
 import { useRef } from 'preact/hooks'
 import { choicesAmong } from '../../run/choices.js'
 import { titleOf } from '../../run/describe-step.js'

@@ -1,4 +1,4 @@
-/** A running diagram, with its goals, its last step, its next ones and its variables. */
+/** The page of an interactive state diagram: the reader sends events to a machine of the spec, and sees its state, variables and goals to reach. */
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks'
 import { broadcastPair } from '../../../diagram/poster/broadcast-rows.js'
 import { inWords } from '../../../diagram/poster/phrases.js'

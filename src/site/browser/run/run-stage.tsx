@@ -1,4 +1,4 @@
-/** The drawing of a run: the overview where there is one, or the full poster with its zoom. */
+/** The diagram area of `run-page.tsx`: the one-slide overview if there is one, or the full diagram ("poster") with zoom. */
 import { useLayoutEffect, useState } from 'preact/hooks'
 import { type Shape, showsState } from '../../../diagram/overview/overview.js'
 import { overviewFile, overviews } from '../../../diagram/overview/overviews.js'

@@ -1,4 +1,4 @@
-/** Starts the page on which posters run. */
+/** The entry script of the page with the interactive state diagrams. */
 import { render } from 'preact'
 import { RunPage } from './run-page.js'
 

@@ -1,4 +1,4 @@
-/** The page's run. The address keeps its path, and Play extends it step by step. */
+/** A Preact hook with the state of `run-page.tsx`: the events sent so far, which it stores in the URL, and the autoplay towards a goal. */
 import { useLayoutEffect, useState } from 'preact/hooks'
 import { planGoal } from '../../run/goals.js'
 import type { Move } from '../../run/moves.js'

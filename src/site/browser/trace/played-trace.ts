@@ -1,4 +1,4 @@
-/** A trace with the spec's steps for each event: read once, then shown in any order. */
+/** Validates a server's trace in the browser, and stores the spec's rules and state for each event, so that the viewer can jump to any. */
 import { service } from '../../../../spec/service/standard-service.js'
 import type { Service } from '../../../../spec/service/service-state.js'
 import type { Step } from '../../../../spec/service/abstract-service.js'

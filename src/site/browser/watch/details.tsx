@@ -1,4 +1,4 @@
-/** The selected server or client: its commands, and its state machine. */
+/** The animation's panel for the selected server or client: its commands, and its state machine. */
 import type { Doable } from '../../film/film-maker.js'
 import type { Picture, Place } from '../../film/picture.js'
 import { hasPoster, MachinePoster } from '../explorer/machine-view.js'

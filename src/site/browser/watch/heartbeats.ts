@@ -1,4 +1,4 @@
-/** Moves the heartbeats between leaders and followers, and the time that a server still waits for one. */
+/** Animates the heartbeats between leaders and followers, and the countdown of a server that misses them. */
 import { type Layout, isCutOff, type Point } from '../../film/layout.js'
 import type { Picture } from '../../film/picture.js'
 

@@ -1,4 +1,4 @@
-/** Moves each message for each screen refresh, without rendering the page again. */
+/** Positions the messages in transit on each animation frame, directly in the DOM, without a Preact render. */
 import { isBlocked, isStuck, type Layout, positionOf, progressOf, waitsAt } from '../../film/layout.js'
 import type { Flight, Picture } from '../../film/picture.js'
 

@@ -1,4 +1,4 @@
-/** A server: its number, its role in shape, colour and words, and its log. */
+/** The SVG component for one server in the animation: its number, its role and its log. */
 import type { Point } from '../../film/layout.js'
 import type { LogEntry, ServerPicture } from '../../film/picture.js'
 import { roleText } from '../../film/role-text.js'

@@ -1,4 +1,4 @@
-/** The ensemble around its table, with clients below. `moving-messages.ts` moves the messages. */
+/** The SVG scene of the animation: servers in a ring, their links, clients and messages. `moving-messages.ts` moves the messages. */
 import { besideServer, clientWidth, isCutOff, type Layout, type Point, pointOf } from '../../film/layout.js'
 import type { Doable } from '../../film/film-maker.js'
 import type { ClientPicture, Flight, Frame, Picture, Place } from '../../film/picture.js'

@@ -1,4 +1,4 @@
-/** The table in the middle: the writes that are committed, or the tree that clients share. */
+/** The centre of the animation's ring of servers (the "table"): shows the committed writes, or the tree that clients share. */
 import type { Layout } from '../../film/layout.js'
 import { lostWrites } from '../../film/lost-writes.js'
 import type { Picture, Znode } from '../../film/picture.js'

@@ -1,4 +1,4 @@
-/** Advances a player's time with each screen refresh, and renders the page after a step. */
+/** A Preact hook with the animation loop: advances the `Player` on each frame, and renders the page again after a step. */
 import { useLayoutEffect, useRef, useState } from 'preact/hooks'
 import type { Player } from '../../film/player.js'
 

@@ -1,4 +1,4 @@
-/** Writes a film's moment and the user's commands into the page's address, so that others see the same. */
+/** Deep links for the animations ("films"): encodes the chapter or file, the time and the user's commands in the URL, and restores them. */
 import { chapters } from '../../film/chapters/index.js'
 import { committedWrite } from '../../film/chapters/writes.js'
 import type { Story } from '../../film/chapters/chapter.js'

@@ -1,4 +1,4 @@
-/** The page of films: ZooKeeper at work in chapters, in which users can intervene. */
+/** The player page for the animations ("films") of ZooKeeper, in which users can intervene, for example by crashing a server. */
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
 import { layoutOf } from '../../film/layout.js'
 import type { Place, Frame } from '../../film/picture.js'

@@ -1,4 +1,4 @@
-/** Starts the page of films. */
+/** The entry script of the page that plays the animations ("films"), with the list of chapters. */
 import { render } from 'preact'
 import { useLayoutEffect, useState } from 'preact/hooks'
 import { chapters } from '../../film/chapters/index.js'

@@ -1,4 +1,4 @@
-/** A chapter: a run of the spec's machines in scenes, each with a short explanation. */
+/** The builder for the chapters of the site's animated tutorial. A chapter is a scripted run of the spec's machines, in scenes with explanations. */
 import type { Detail } from '../captions.js'
 import { type FilmMaker, settle } from '../film-maker.js'
 import type { Picture } from '../picture.js'

@@ -1,4 +1,4 @@
-/** What clients can rely on: sessions, watches, versions. */
+/** Chapters of the site's animated tutorial about the guarantees for clients: sessions, watches, versions and ACLs. */
 import { ClientsFilm } from '../clients/clients-film.js'
 import { settle } from '../film-maker.js'
 import { type Chapter, Storyteller } from './chapter.js'

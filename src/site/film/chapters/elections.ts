@@ -1,4 +1,4 @@
-/** How servers find a leader. */
+/** Chapters of the site's animated tutorial about leader election. */
 import { type Chapter, cutShort, until } from './chapter.js'
 import { servingEnsemble, stoppedEnsemble, unevenEnsemble } from './ensembles.js'
 

@@ -1,4 +1,4 @@
-/** The ensembles of the chapters. Their elections exchange single messages. */
+/** The initial ensembles of the animated tutorial's chapters. Their model has each election message as a step. */
 import type { Variant } from '../../../../spec/variants/variant.js'
 import { EnsembleFilm } from '../ensemble/ensemble-film.js'
 import { endlessModel } from '../ensemble/ensemble-model.js'

@@ -1,4 +1,4 @@
-/** All chapters, in reading order. */
+/** All chapters of the site's animated tutorial, in reading order. */
 import type { Chapter } from './chapter.js'
 import { movingSession, oneWatch, permissions, versions } from './clients.js'
 import { betterVote, firstElection, leaderFails } from './elections.js'

@@ -1,4 +1,4 @@
-/** How Apache ZooKeeper could lose an acknowledged write (ZOOKEEPER-4643). */
+/** A chapter of the site's animated tutorial: how Apache ZooKeeper could lose an acknowledged write (ZOOKEEPER-4643). */
 import { variant } from '../../../../spec/variants/zookeeper-4643.js'
 import { type Chapter, cutShort, until } from './chapter.js'
 import { servingEnsemble } from './ensembles.js'

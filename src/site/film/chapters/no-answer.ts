@@ -1,4 +1,4 @@
-/** Why a client without an answer doesn't know whether its write was done. */
+/** A chapter of the site's animated tutorial: why a client without a reply can't know whether its write took effect. */
 import { type FilmMaker, settle } from '../film-maker.js'
 import { type Chapter, cutShort, until } from './chapter.js'
 import { servingEnsemble } from './ensembles.js'

@@ -1,4 +1,4 @@
-/** Why two clients may think that they hold a lock: the shortest counterexample of `zoospec check --model lock --alone`. */
+/** A chapter of the animated tutorial: two clients believe that they hold a lock, the shortest counterexample of `check --model lock --alone`. */
 import { modelForReaders } from '../recipes/recipe-model.js'
 import { RecipeFilm } from '../recipes/recipe-film.js'
 import { type Chapter, Storyteller } from './chapter.js'

@@ -1,4 +1,4 @@
-/** How a write becomes permanent, and how a server catches up. */
+/** Chapters of the site's animated tutorial: how a write is committed, and how a server catches up. */
 import { type Chapter, until } from './chapter.js'
 import { servingEnsemble } from './ensembles.js'
 

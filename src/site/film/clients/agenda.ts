@@ -1,4 +1,4 @@
-/** What is due to happen in a film of clients: messages that arrive, and steps that take time. */
+/** The event queue of the discrete-event simulation in `clients-film.ts`: message arrivals and delayed steps. Times are seconds. */
 import type { Flight, MessageKind, Place } from '../picture.js'
 
 /** Seconds that a message travels. */

@@ -1,4 +1,4 @@
-/** Films clients and their requests. The spec's service answers them, and messages take time. */
+/** Generates the tutorial's animations ("films") of clients: a discrete-event simulation in which the spec's service answers their requests. */
 import type { ServiceEvent, ServiceOutput } from '../../../../spec/service/service-events.js'
 import type { Service } from '../../../../spec/service/service-state.js'
 import { service } from '../../../../spec/service/standard-service.js'

@@ -1,4 +1,4 @@
-/** Draws the service as clients see it: one tree on all servers. */
+/** Builds the view model (`Picture`) of an animation frame from the clients' perspective, in which all servers share one tree. */
 import type { Service } from '../../../../spec/service/service-state.js'
 import type { Tree } from '../../../../spec/tree/tree-types.js'
 import { tableIn, tableNames } from '../../../../spec/watcher/watch-tables.js'

@@ -1,4 +1,4 @@
-/** Explains a client's requests, the service's steps, and the client's replies. */
+/** The captions and message labels of the client animations: requests, their execution, replies, expiry and crashes. */
 import type { ServiceOutput } from '../../../../spec/service/service-events.js'
 import type { Service } from '../../../../spec/service/service-state.js'
 import { ErrorCode, EventType, errorName, type Request } from '../../../../spec/vocabulary/index.js'

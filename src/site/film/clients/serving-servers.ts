@@ -1,4 +1,4 @@
-/** Which servers run, and which one leads: clients are served only while a quorum has a leader. */
+/** A minimal ensemble for the client animations: tracks which servers run and which leads. Clients are served only while there is a leader. */
 export class ServingServers {
   readonly isUp: boolean[]
   /** From 0; null while none leads. The largest number wins, because all have the same data. */

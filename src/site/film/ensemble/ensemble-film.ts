@@ -1,4 +1,4 @@
-/** Films a run of an ensemble's model: every step with its time, its explanation, and the messages in transit. */
+/** Generates an animation ("film") from the ensemble's model: schedules its enabled actions in time, and records a captioned frame for each. */
 import type { WorldAction } from '../../../../spec/ensemble/ensemble-world.js'
 import type { ChangingStep } from '../../../../spec/reconfiguration/own-elections.js'
 import type { AnyModel } from '../../../check/model/space.js'

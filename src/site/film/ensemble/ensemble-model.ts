@@ -1,4 +1,4 @@
-/** Models of ensembles for films, which have no bounds on events. */
+/** Builds the model checker's ensemble models without bounds on events, so that an animation can run for ever. */
 import type { Variant } from '../../../../spec/variants/variant.js'
 import type { ModelRequest } from '../../../check/model/counterexample.js'
 import type { AnyModel } from '../../../check/model/space.js'

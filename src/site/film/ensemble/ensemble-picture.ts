@@ -1,4 +1,4 @@
-/** Draws a state of the ensemble's or the election's model: each server, its log, and what is committed. */
+/** Converts a state of the ensemble or election model to an animation's view model (`Picture`): servers, their logs, and committed writes. */
 import type { Txn } from '../../../../spec/broadcast/broadcast-types.js'
 import { nobody } from '../../../../spec/election/vote.js'
 import { epochOf } from '../../../../spec/broadcast/zxid.js'

@@ -1,4 +1,4 @@
-/** Follows each message from its sending to its end, by comparing the channels before and after a step. */
+/** Tracks and labels the messages in transit for an animation, by comparing the model's channels before and after each step. */
 import type { Message } from '../../../../spec/ensemble/composed-server.js'
 import type { Txn } from '../../../../spec/broadcast/broadcast-types.js'
 import { nobody } from '../../../../spec/election/vote.js'

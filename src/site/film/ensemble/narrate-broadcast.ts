@@ -1,4 +1,4 @@
-/** Explains the steps of a leader and its learners: synchronization, then writes. */
+/** The animation's captions for Zab's synchronization and broadcast phases: one sentence for each step. `narrate.ts` calls it. */
 import type { Txn } from '../../../../spec/broadcast/broadcast-types.js'
 import { epochOf } from '../../../../spec/broadcast/zxid.js'
 import { isServing } from '../../../../spec/ensemble/ensemble-invariants.js'

@@ -1,4 +1,4 @@
-/** Explains a step of an ensemble in one sentence, for readers who are new to ZooKeeper. */
+/** Generates the animation's caption for a step of the ensemble model: one sentence, for readers who are new to ZooKeeper. */
 import type { Notification, Vote } from '../../../../spec/election/election-types.js'
 import { nobody } from '../../../../spec/election/vote.js'
 import type { WorldAction } from '../../../../spec/ensemble/ensemble-world.js'

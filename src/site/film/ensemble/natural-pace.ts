@@ -1,7 +1,4 @@
-/**
- * How long each step takes unless the user intervenes: messages travel, disks write, and servers wait before they decide. The spec leaves
- * time open, so each choice of durations is one of its runs.
- */
+/** The delays of messages, disk writes and timers by which `ensemble-film.ts` schedules an animation. The spec is untimed, so any delays are valid. */
 import type { WorldAction } from '../../../../spec/ensemble/ensemble-world.js'
 import type { NetworkAction } from '../../../check/model/network.js'
 import { type EnsembleState, partsOf } from './ensemble-picture.js'

@@ -1,4 +1,4 @@
-/** A step of one server, from which its sentence is made. */
+/** The input and output types of the caption generators `narrate.ts` and `narrate-broadcast.ts`: one server's step, and its sentence. */
 import type { Passage } from '../picture.js'
 import type { Parts } from './ensemble-picture.js'
 

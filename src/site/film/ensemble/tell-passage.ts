@@ -1,4 +1,4 @@
-/** Tells the steps of one passage in one caption: "All three servers write it to disk, and only then acknowledge it." */
+/** Summarizes consecutive animation steps of one kind (a "passage") in one sentence for `captions.ts`: "All three servers write it to disk". */
 import type { Frame, Picture, ServerPicture } from '../picture.js'
 
 /** The steps of a passage, and the pictures around them. */

@@ -1,4 +1,4 @@
-/** Films the clients of a recorded trace: their requests, the replies, and the resulting tree. */
+/** Converts a recorded server trace to an animation ("film") of its clients, for `trace-story.ts`: requests, replies and the resulting tree. */
 import type { Tree } from '../../../../spec/tree/tree-types.js'
 import type { Request } from '../../../../spec/vocabulary/index.js'
 import type { ServiceOutput } from '../../../../spec/service/service-events.js'

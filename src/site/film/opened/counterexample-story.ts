@@ -1,4 +1,4 @@
-/** A counterexample of the checker as a story: what will go wrong, the usual beginning, the steps of the failure, and the broken rule. */
+/** Converts a model checker's counterexample to an animation in scenes (a "story"): a preview, the setup, the failure, and the violated rule. */
 import type { WorldAction } from '../../../../spec/ensemble/ensemble-world.js'
 import type { Variant } from '../../../../spec/variants/variant.js'
 import { type Counterexample, nothingBroken } from '../../../check/model/counterexample.js'

@@ -1,4 +1,4 @@
-/** Finds the elections and faults of a trace that is too long for a film, one event after the other. */
+/** A streaming filter for traces that are too long to animate: selects elections, faults, and the events soon after them. */
 import type { TraceEvent } from '../../../server/trace/trace-event.js'
 
 /** The maximum number of events in a film. */

@@ -1,4 +1,4 @@
-/** Films the servers of a recorded trace: their elections, their leader, the packets between them. */
+/** Converts a recorded trace to an animation ("film") of the ensemble, for `trace-story.ts`: elections, roles, and packets between servers. */
 import type { TraceEvent } from '../../../server/trace/trace-event.js'
 import type { Film, Flight, Frame, LogEntry, MessageKind, ServerPicture } from '../picture.js'
 

@@ -1,4 +1,4 @@
-/** The time line of `zoospec postmortem --json` as a story: the finding, a scene for each epoch, and the verdict. */
+/** Converts the output of `zoospec postmortem --json` to an animation (a "story"): the finding, a scene for each epoch, and the verdict. */
 import type { Epoch, Moment, Report } from '../../../postmortem/report.js'
 import { utcTime } from '../../../base/text/utc-time.js'
 import type { Scene, Story } from '../chapters/chapter.js'

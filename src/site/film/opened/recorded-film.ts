@@ -1,4 +1,4 @@
-/** A recorded film, which users can watch but not change. */
+/** A read-only `FilmMaker`: an animation of precomputed frames, which accepts no commands from the user. */
 import type { FilmMaker } from '../film-maker.js'
 import type { Film } from '../picture.js'
 

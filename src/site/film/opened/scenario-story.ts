@@ -1,4 +1,4 @@
-/** A scenario of the spec as a story: each of its comments begins a scene. */
+/** Converts a scenario file of the spec to an animation in scenes (a "story"). Each comment of the file begins a scene. */
 import { tellScenario } from '../../../check/scenario/told-scenario.js'
 import type { Scene, Story } from '../chapters/chapter.js'
 import { EnsembleFilm } from '../ensemble/ensemble-film.js'

@@ -1,4 +1,4 @@
-/** Films the steps of any model: its processes, their messages, and the changes. */
+/** The generic animation ("film") for models without one of their own: shows each step's processes, messages and changed variables. */
 import type { Counterexample, PathStep } from '../../../check/model/counterexample.js'
 import { formatValue } from '../../../base/text/changed-part.js'
 import type { Flight, Frame, Picture, Place } from '../picture.js'

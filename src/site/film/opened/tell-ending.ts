@@ -1,7 +1,4 @@
-/**
- * What the end of a counterexample means for clients. A broken rule doesn't say what follows, so each prediction is played on
- * the model first, and told only if it comes true.
- */
+/** Writes the last caption of `counterexample-story.ts`: the violation's consequence for clients. It verifies each claim by running the model further. */
 import { type FilmMaker, settle } from '../film-maker.js'
 import type { Picture, ServerPicture } from '../picture.js'
 

@@ -1,4 +1,4 @@
-/** A recorded trace as a story: of a server's clients, or of the servers of an ensemble. */
+/** Converts a recorded trace to an animation in scenes (a "story"), either of a server's clients or of an ensemble's servers. */
 import type { Story } from '../chapters/chapter.js'
 import { filmOfClients, type RecordedEvent } from './client-trace-film.js'
 import { filmOfMembers } from './member-trace-film.js'

@@ -1,4 +1,4 @@
-/** Films clients of a recipe, step by step: the model lists the possible steps, and the user chooses. */
+/** Generates the animation ("film") of a client recipe such as a lock: the model lists the enabled steps, and the user chooses. */
 import type { AnyModel } from '../../../check/model/space.js'
 import { canonical } from '../../../check/values/canonical.js'
 import type { Doable, FilmMaker } from '../film-maker.js'

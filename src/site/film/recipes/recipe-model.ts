@@ -1,4 +1,4 @@
-/** Models of recipes for readers, who take single steps. */
+/** Builds a recipe's model, such as the lock's, for the site's animations. Unlike the checker's, it never renames or renumbers anything. */
 import type { Variant } from '../../../../spec/variants/variant.js'
 import type { ModelRequest } from '../../../check/model/counterexample.js'
 import type { AnyModel } from '../../../check/model/space.js'
