@@ -1,4 +1,4 @@
-/** The content of a diagram: a machine's states and transitions as plain data, in the machine's order. All formats are drawn from it. */
+/** The intermediate form of all state diagrams (a "chart"): an xstate machine's states and transitions as plain data, in the machine's order. */
 import type { AnyStateMachine, AnyStateNode } from 'xstate'
 import { rulesOf } from '../core/machine/compile.js'
 

@@ -1,4 +1,4 @@
-/** Writes a chart for Graphviz: states with substates are clusters. */
+/** Renders a state machine in Graphviz's DOT language for `draw.ts`. Compound states become clusters. */
 import { allStates, allTransitions, type Chart, type ChartState } from './chart.js'
 import { formatDetails, formatTransition } from './label.js'
 

@@ -1,4 +1,4 @@
-/** Draws machines as files of a format. The same machine always gives the same bytes. */
+/** Renders a state machine as SVG, Mermaid, DOT or JSON, for `zoospec diagrams` and the site. The output is deterministic. */
 import type { AnyStateMachine } from 'xstate'
 import { chartOf } from './chart.js'
 import { dotOf } from './dot.js'

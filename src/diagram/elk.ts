@@ -1,4 +1,4 @@
-/** The layout library for ES modules: its types declare a default export, but the module itself is the class. */
+/** Loads the graph layout library ELK for `layout.ts`. Its types declare a default export, but the module itself is the class. */
 import { createRequire } from 'node:module'
 import type { ELK } from 'elkjs/lib/elk-api.js'
 

@@ -1,4 +1,4 @@
-/** The two levels of a drawing: the reference has all that a machine says of its states and transitions, a poster has plain words. */
+/** The level of detail that `layout.ts` draws. The `reference` level shows events, guards and actions; a simplified "poster" has plain phrases. */
 import { allStates, type ChartState } from './chart.js'
 import { stateLines, transitionLines, type Widths } from './label.js'
 import type { Line } from './text-width.js'

@@ -1,4 +1,4 @@
-/** Splits a machine into pictures: one, or if that is too large, one with closed states and one for each of these. */
+/** Paginates a state diagram for `draw.ts`. If it is too large, compound states are collapsed ("closed"), and each gets a picture of its own. */
 import { allStates, type Chart, type ChartState } from './chart.js'
 import { fits, page, place, placeTightly, type Drawing } from './layout.js'
 import { closable, isWithin, viewOf } from './view.js'

@@ -1,4 +1,4 @@
-/** The layout of all machines takes half a minute, so drawings are kept with a digest of what they were made from. */
+/** The SVG cache of `zoospec diagrams`, keyed by a hash of the machine and the drawing code. Laying out all machines takes half a minute. */
 import { createHash } from 'node:crypto'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'

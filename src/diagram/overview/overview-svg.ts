@@ -1,4 +1,4 @@
-/** Draws an overview. It has the marks of a poster, so a page can run it. */
+/** Renders an overview (a state diagram that fits one slide) as SVG for `posters.ts`, with the attributes by which the site highlights steps. */
 import { allTransitions, type Chart } from '../chart.js'
 import type { Point } from '../layout.js'
 import { anyOf, inWords } from '../poster/phrases.js'

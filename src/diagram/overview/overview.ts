@@ -1,6 +1,6 @@
 /**
- * The content of an overview. The machine decides which arrows there are, with their ends, labels, colours and rules.
- * A layout places them, and captions the states.
+ * The model of an overview, a state diagram that fits one slide, for `overview-svg.ts`. The arrows come from the machine's transitions with
+ * `meta.brief`. Coordinates and captions come from a fixed `Layout`.
  */
 import { allStates, allTransitions, type Chart, type ChartState, type ChartTransition } from '../chart.js'
 import { type Look, lookOf } from '../poster/phrases.js'

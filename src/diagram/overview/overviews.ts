@@ -1,4 +1,4 @@
-/** The layouts of the overviews. The content of a wide one has 896 × 424 px, and a narrow one is 440 px wide. */
+/** Fixed coordinates and captions of the overviews (state diagrams that fit one slide). A wide one has 896 × 424 px; a narrow one is 440 px wide. */
 import type { Lane, Layout, Shape } from './overview.js'
 
 const election: Lane = {

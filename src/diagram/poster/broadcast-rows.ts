@@ -1,4 +1,4 @@
-/** The order of the steps on the poster of leader and follower: that of a normal start, then of one write. */
+/** The rows of the leader and follower diagram that `pair-poster.ts` draws: the steps of a normal start, then those of one write. */
 import type { Pair } from './pair-poster.js'
 
 /** From top to bottom. A message arrives with the step beside it. */

@@ -1,4 +1,4 @@
-/** A general arrow begins at a state with substates, and claims to hold in each of them. This module finds its exceptions. */
+/** For `machine-poster.ts`: a compound state's transition (a "general arrow") seems to apply in all substates. This finds those that override it. */
 import { allStates, type ChartState, type ChartTransition } from '../chart.js'
 import { isWithin } from '../view.js'
 import { anyOf, inWords, phrasesOf } from './phrases.js'

@@ -1,4 +1,4 @@
-/** The poster of a machine: its states, and the plain phrases of its transitions. */
+/** Renders a "poster" as SVG for `posters.ts`: a simplified state diagram, labelled with plain phrases instead of events and guards. */
 import { allStates, type Chart, type ChartState } from '../chart.js'
 import { type Drawing, place, type PlacedArrow, type PlacedState } from '../layout.js'
 import type { Level } from '../level.js'

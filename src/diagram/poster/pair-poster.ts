@@ -1,6 +1,6 @@
 /**
- * The poster of two machines side by side, with the messages between them. Time goes down: each row has a step of the left machine,
- * one of the right machine, and a message from one to the other. Other ways are drawn at the outer sides, and errors at the bottom.
+ * Renders two state machines side by side as SVG for `posters.ts`, with their messages between them as in a sequence diagram. Each row has a
+ * step of each machine and one message. Alternatives to the normal path ("way") are at the outer sides, and errors at the bottom.
  */
 import { allStates, allTransitions, type Chart, type ChartState, type ChartTransition } from '../chart.js'
 import { escape, num, pathData } from '../svg.js'

@@ -1,7 +1,4 @@
-/**
- * The words of a poster. They stand in the machine, as the `description` of each state and transition, so that whoever changes a
- * transition sees its phrase.
- */
+/** Reads and formats the labels ("phrases") of posters, the simplified state diagrams. Each is the `description` of a state or transition. */
 import { allTransitions, type Chart, type ChartTransition } from '../chart.js'
 import { type Style, wrapText } from '../text-width.js'
 import { isWithin } from '../view.js'

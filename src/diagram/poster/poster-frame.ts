@@ -1,4 +1,4 @@
-/** What all posters share: their looks, heads of arrows, and the legend. The colours are those of the film. */
+/** The SVG that all posters (simplified state diagrams) share: style sheet, arrowheads and legend. The colours match the site's animations. */
 import type { ChartTransition } from '../chart.js'
 import { escape, num } from '../svg.js'
 import { fontSize, textWidth } from '../text-width.js'

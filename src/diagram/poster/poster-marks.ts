@@ -1,4 +1,4 @@
-/** The marks by which a page finds states and transitions on a poster, to light them up. */
+/** The ids ("marks") of states and transitions in a diagram's SVG, by which the site's scripts find and highlight them. */
 import type { ChartTransition } from '../chart.js'
 import { escape } from '../svg.js'
 import { phrasesOf } from './phrases.js'

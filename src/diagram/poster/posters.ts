@@ -1,4 +1,4 @@
-/** All posters and overviews, by name. */
+/** The registry of all posters (simplified state diagrams) and overviews (their one-slide versions), for `zoospec diagrams` and the site. */
 import { briefs, parts, passings } from '../../../spec/answers/composition.js'
 import { type Chart, chartOf, type ChartState, type ChartTransition } from '../chart.js'
 import { machines } from '../machines.js'

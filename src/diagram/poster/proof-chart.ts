@@ -1,4 +1,7 @@
-/** The abstract protocol as a chart: its steps are the states. Each condition stands in its step, or on the arrow from a step that makes it true. */
+/**
+ * Converts the abstract protocol of `spec/proof` to a state diagram for `posters.ts`. Each action is a box. A precondition is shown in its
+ * box, or on an arrow from the action that establishes it.
+ */
 import type { Step } from '../../../spec/proof/protocol.js'
 import { steps } from '../../../spec/proof/zab-steps.js'
 import type { Chart, ChartState, ChartTransition, Way } from '../chart.js'

@@ -1,4 +1,4 @@
-/** Places the names of messages beside their arrows, where they touch no arrow, mark or other name. */
+/** Label placement for `sequence-svg.ts`: tries positions along a message's arrow, and picks the best one that overlaps nothing. */
 
 export type Point = readonly [x: number, y: number]
 export type Segment = readonly [from: Point, to: Point]
