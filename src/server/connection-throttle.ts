@@ -1,6 +1,6 @@
 /**
- * WIRE-83: limits how fast clients open and renew sessions. Each takes tokens from a bucket that fills with time. In addition,
- * sessions can be refused with a probability that rises while the bucket is empty, so that clients come back at different times.
+ * WIRE-83: a token bucket that limits how fast clients open and renew sessions. It can also drop handshakes at random, with a probability that
+ * rises while the bucket is empty, so that clients retry at different times.
  */
 import type { ServerConfig } from './config/config.js'
 

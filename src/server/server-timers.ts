@@ -1,4 +1,4 @@
-/** Actions that a server repeats until it stops. */
+/** The periodic timers of a standalone server or ensemble member, which are all cancelled when it stops. */
 import type { Cancel, Clock } from '../base/platform/clock.js'
 
 export class ServerTimers {

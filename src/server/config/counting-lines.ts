@@ -1,7 +1,4 @@
-/**
- * Which of several lines for one key counts, as in Apache ZooKeeper: the last one of `zoo.cfg`, and an option of Java's only
- * where `zoo.cfg` lacks the key.
- */
+/** Resolves duplicate keys for `read-config.ts` with Apache's precedence: the last line of `zoo.cfg` wins, and overrides Java's system properties. */
 import { ConfigError } from './config-error.js'
 import type { Property } from './properties.js'
 import { grantsAccess } from './strict-keys.js'

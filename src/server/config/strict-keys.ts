@@ -1,7 +1,4 @@
-/**
- * Which lines of a `zoo.cfg` must be right. The server doesn't start with a wrong one. It warns about every other wrong line,
- * and uses the default.
- */
+/** Classifies the keys of `zoo.cfg` for `read-config.ts`. An invalid value of a strict key stops the start; others get a warning and their default. */
 import { refusedKeys } from './refused-keys.js'
 
 /** Keys that keep clients or servers out, or limit what they may do. */

@@ -1,4 +1,4 @@
-/** What follows a member's configuration while it runs: its elections, `/zookeeper/config` and its client port. */
+/** Applies reconfigurations to a running member for `ensemble-server.ts`: updates its elections, `/zookeeper/config` and its client ports. */
 import type { DataTree } from '../../core/tree/data-tree.js'
 import { configPath } from '../../core/tree/paths.js'
 import type { ClientPorts } from '../client-ports.js'
@@ -6,7 +6,7 @@ import { ClientAddress } from './client-address.js'
 import type { EnsembleOptions, EnsembleOutside } from './ensemble-options.js'
 import { configText } from '../config/ensemble-config.js'
 
-/** The member, as far as it follows. */
+/** The parts of the server that a reconfiguration affects. */
 interface Following {
   readonly tree: DataTree
   /** The voters, or their quorums, have changed. */

@@ -1,4 +1,4 @@
-/** WIRE-84: the bytes in a member's queues for replication and files. Decoded transactions count by their weight. */
+/** WIRE-84: the types for a member's memory accounting, in bytes for each queue. Decoded transactions count by their estimated size in memory. */
 
 export interface RoleBytes {
   /** Transactions that are proposed and not applied: a leader's window, or what a learner keeps. */

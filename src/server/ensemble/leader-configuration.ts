@@ -1,4 +1,4 @@
-/** A leader's part in changes of the ensemble's configuration, and whether it can lead by the new one. */
+/** The leader's side of dynamic reconfiguration, for `leader-service.ts`: stores the new configuration, and decides whether it can keep leading. */
 import { ErrorCode } from '../../../spec/vocabulary/index.js'
 import type { LeaderCore } from '../../core/broadcast/leader-core.js'
 import { StorageError } from '../storage/errors.js'

@@ -1,4 +1,4 @@
-/** A learner as its leader shows it, with the counters of its connection. */
+/** A leader's monitoring data about one learner: its role, its progress, and the packet counters of its connection. */
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 import type { Link } from '../../base/platform/peer-network.js'
 import type { LeaderMessage, LearnerMessage } from '../../core/wire/peer/quorum-message.js'

@@ -1,6 +1,6 @@
 /**
- * Backup and restoration of a member. A leader restores for the whole ensemble: it replaces its data, and an election makes the
- * others take them over. What it reports then is that of spec/restoration.
+ * Backup and restore on an ensemble member, for `ensemble-server.ts`. Only the leader restores: it replaces its data, and the others receive
+ * that data after a new election. `spec/restoration` defines the reported outcomes.
  */
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 import type { DataTree } from '../../core/tree/data-tree.js'

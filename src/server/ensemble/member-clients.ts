@@ -1,4 +1,4 @@
-/** Serves a member's clients: by the core of its role, by one that only reads, or by none while there is no leader. */
+/** Routes a member's client connections: to the `ServerCore` of its current role, or without a leader to a read-only core or `NotServing`. */
 import type { SessionIds } from '../../core/session/session-ids.js'
 import type { Tracer } from '../trace/trace-event.js'
 import { makeZxid } from '../../core/tree/zxid.js'

@@ -1,4 +1,4 @@
-/** What a member's roles need from the ensemble's configuration. */
+/** Derives a server's `Membership` from the ensemble's configuration: its role, ports, quorums and peer addresses, for elections and Zab. */
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 import type { Quorums } from '../../core/broadcast/quorums.js'
 import { withSharedNames } from '../../core/election/known-addresses.js'

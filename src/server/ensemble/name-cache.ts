@@ -1,4 +1,4 @@
-/** ENSEMBLE-25: the last answer of the name service for each member's host, so that a failover doesn't depend on that service. */
+/** ENSEMBLE-25: a DNS cache with the last answer for each member's host, so that a failover doesn't depend on DNS. */
 import type { Clock } from '../../base/platform/clock.js'
 import { reasonOf } from '../../base/platform/connect-first.js'
 import type { Logger } from '../../base/platform/logger.js'

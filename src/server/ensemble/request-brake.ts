@@ -1,6 +1,6 @@
 /**
- * WIRE-84: decides when a leader stops reading a learner whose forwarded requests pile up. Apache's learners bound only their number.
- * The ACKs that make room may be behind further requests, so the leader reads on whenever the pile has stopped shrinking.
+ * WIRE-84: back pressure for `learner-links.ts`, which stops reading a learner whose forwarded requests queue up. Apache's learners bound only
+ * their number. The ACKs that drain the queue may be behind further requests, so reading resumes whenever the queue stops shrinking.
  */
 export class RequestBrake {
   /** The bytes that waited at the last look. */

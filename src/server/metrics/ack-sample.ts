@@ -1,4 +1,4 @@
-/** Follows one proposal a second to each server's acknowledgement, which shows who slows an ensemble down. */
+/** Measures each server's ACK latency for `leader-metrics.ts` by sampling one proposal a second, which shows who slows an ensemble down. */
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 import type { TxnHeader } from '../../core/tree/txn.js'
 

@@ -1,4 +1,4 @@
-/** A metric as it is read: Apache's name, its type in Prometheus, and a value for each set of labels. */
+/** A metric family, as `mntr` and Prometheus export it: Apache's name, its type, and a sample for each set of labels. */
 import type { Summary } from './summary.js'
 
 export type Labels = Readonly<Record<string, string>>

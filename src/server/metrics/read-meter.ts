@@ -1,4 +1,4 @@
-/** Measures replies to reads by namespace. Of reads that arrive together the first stands for all, so that a full pipeline stays fast. */
+/** Records reply sizes of reads by top-level znode, for `replies.ts`. For speed it samples the first read of a batch, weighted by the batch's size. */
 import type { Keyed } from './metric-group.js'
 import { NamespaceSizes } from './namespace-sizes.js'
 import type { Summary } from './summary.js'
@@ -8,7 +8,7 @@ export class ReadMeter {
   private input = -1
   private sample: Summary | undefined
   private bytes = 0
-  /** Reads that the sample has yet to stand for. */
+  /** The further reads of the current batch, which aren't recorded yet. */
   private alike = 0
 
   constructor(sizes: Keyed<Summary>) {

@@ -1,6 +1,6 @@
 /**
- * Quantiles of the last ten minutes, as Apache's for Prometheus, so that an alert ends when its reason does. Keeps a copy of
- * each histogram every two minutes; the summaries themselves don't know of it.
+ * Quantiles over a sliding window of ten minutes for the Prometheus endpoint, as in Apache, so that an alert ends with its cause. It keeps a
+ * copy of each cumulative histogram every two minutes.
  */
 import type { Histogram } from './histogram.js'
 import type { Summary } from './summary.js'

@@ -1,4 +1,4 @@
-/** Many measured values in brief: how many, their sum, the extremes and quantiles. */
+/** A summary metric: the count, sum, minimum, maximum and quantiles of the observed values. */
 import { Histogram } from './histogram.js'
 
 const maxInt = 2 ** 31 - 1

@@ -1,4 +1,4 @@
-/** BROADCAST-87: notices a write or fsync of the log or of an epoch that doesn't return. A large snapshot's may take any time. */
+/** BROADCAST-87: a watchdog for hanging writes and fsyncs of the log and the epoch files. Snapshots are exempt, since they may take any time. */
 import type { Logger } from '../../base/platform/logger.js'
 import { QueueAge } from '../../base/collections/queue-age.js'
 

@@ -1,4 +1,4 @@
-/** Writes a data directory with given epochs, snapshot and log, as a stopped server leaves it. */
+/** Writes a data directory with given epochs, snapshot and log. The simulation and the conformance suite start servers on such directories. */
 import type { DataTree } from '../../core/tree/data-tree.js'
 import type { Transaction } from '../../core/tree/txn.js'
 import { JuteWriter } from '../../core/wire/index.js'

@@ -1,4 +1,4 @@
-/** Servers prove who they are before they speak: a layer between an election or quorum port and the network. */
+/** A decorator of `PeerNetwork` that authenticates election and quorum connections by SASL. `peer-security.ts` installs it. */
 import type { Cancel, Clock } from '../../../base/platform/clock.js'
 import { reasonOf } from '../../../base/platform/connect-first.js'
 import type { Logger } from '../../../base/platform/logger.js'

@@ -1,4 +1,4 @@
-/** A connection whose first message leaves at once, and the others only after the authentication (AUTHENTICATION-62). */
+/** A connection of `authenticated-network.ts` that sends its first message at once, and buffers the rest until SASL succeeds (AUTHENTICATION-62). */
 import type { Link } from '../../../base/platform/peer-network.js'
 
 export class GreetingLink implements Link {
@@ -33,7 +33,7 @@ export class GreetingLink implements Link {
     this.greeted()
   }
 
-  /** The other server is convinced. */
+  /** Sends the buffered messages, once authentication has succeeded. */
   release(): void {
     this.state = 'open'
     for (const bytes of this.held.splice(0)) this.link.send(bytes)

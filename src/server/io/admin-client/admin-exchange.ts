@@ -1,4 +1,4 @@
-/** One command to an admin server, and the watch over it. */
+/** One HTTP request of `admin-client.ts` to an admin server, with timeouts and progress reports. */
 import type { ClientRequest, IncomingMessage } from 'node:http'
 import type { Readable } from 'node:stream'
 import { type ConnectionOptions, connect } from 'node:tls'

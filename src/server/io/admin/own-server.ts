@@ -1,4 +1,4 @@
-/** A server in this process, as its admin server sees it. */
+/** Adapts a standalone server or ensemble member in this process to the admin server's interface, for `open-admin.ts`. */
 import { hostname } from 'node:os'
 import type { Administered } from '../../admin/administered.js'
 import { isSecret } from '../../admin/without-secrets.js'

@@ -1,13 +1,10 @@
-/**
- * Keeps a connection to the admin server while its command is at work: a snapshot and a restoration can take minutes. A client that prefers
- * it gets signs of it, and so can tell a server at work from a lost connection.
- */
+/** A keep-alive for admin commands that take minutes, such as a restore: resets the socket's idle timeout, and sends `102 Processing` on request. */
 import type { IncomingMessage, ServerResponse } from 'node:http'
 
 /** The value of the headers `Prefer` and `Preference-Applied`, as RFC 7240 defines them. */
 export const processing = 'processing'
 
-/** @returns ends it */
+/** @returns a function that stops the keep-alive */
 export function showWork(request: IncomingMessage, response: ServerResponse): () => void {
   const { socket } = request
   const idle = socket.timeout ?? 0

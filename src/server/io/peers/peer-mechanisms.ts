@@ -1,4 +1,4 @@
-/** How servers prove to each other who they are, as `zoo.cfg` and the JAAS file configure it (AUTHENTICATION-66, AUTHENTICATION-68). */
+/** Builds the SASL mechanisms between servers from `zoo.cfg` and the JAAS file, for `peer-security.ts` (AUTHENTICATION-66, AUTHENTICATION-68). */
 import { DigestMd5Client, DigestMd5Server, quorumService } from '../../../base/sasl/digest-md5.js'
 import { SaslError, type SaslMechanism, NamedExchange } from '../../../base/sasl/exchange.js'
 import { GssapiClient, GssapiServer } from '../../../base/sasl/gssapi.js'

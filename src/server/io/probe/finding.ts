@@ -1,4 +1,4 @@
-/** What a probe has found out about a server. */
+/** The result of a health probe by `zoospec status`. */
 
 export type Finding =
   | {

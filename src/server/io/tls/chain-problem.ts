@@ -1,4 +1,4 @@
-/** Validates a chain of certificates whose signatures fit: each may do what it does there, and is valid now (TLS-24). */
+/** X.509 path validation after the signatures are verified: checks each certificate's permitted uses and validity period (TLS-24). */
 import type { X509Certificate, KeyObject } from 'node:crypto'
 import { type CertificateFields, certificateFields, isTrue } from '../../../base/tls/certificate-fields.js'
 import { contentOf, derValues, oidOf } from '../../../base/tls/der.js'

@@ -1,4 +1,4 @@
-/** Looks at the first bytes of a connection: they show whether a client speaks TLS. */
+/** Protocol sniffing: peeks at a connection's first bytes to tell TLS from plain text. */
 import type { Socket } from 'node:net'
 import { isTls } from '../../../core/wire/foreign-protocol.js'
 import { clearTimeout, setTimeout } from '../../../base/io/real-time.js'

@@ -1,4 +1,4 @@
-/** Whether a certificate names the host that shows it: by its address, or by a name that belongs to the address (TLS-64). */
+/** Hostname verification: whether a certificate names its peer's IP address, or a host name of that address (TLS-64). */
 import type { X509Certificate } from 'node:crypto'
 import { lookupService } from 'node:dns/promises'
 import { isIP } from 'node:net'

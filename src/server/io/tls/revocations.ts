@@ -1,4 +1,4 @@
-/** The revocation lists of a trust store: whether they revoke a certificate, and whether they still hold. */
+/** Checks certificates against a trust store's revocation lists (CRLs), and that those lists are current. */
 import { constants, verify, type X509Certificate } from 'node:crypto'
 import { certificateFields } from '../../../base/tls/certificate-fields.js'
 import { type RevocationList, revocationList } from '../../../base/tls/revocation-list.js'

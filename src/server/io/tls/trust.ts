@@ -1,4 +1,4 @@
-/** Whether a trust store vouches for a certificate, as Java decides it (TLS-21, TLS-23 to TLS-25). */
+/** Builds and validates the path from a peer's certificate to a trust anchor, as Java does (TLS-21, TLS-23 to TLS-25). */
 import type { X509Certificate } from 'node:crypto'
 import { reasonOf } from '../../storage/errors.js'
 import { certificateFields } from '../../../base/tls/certificate-fields.js'
@@ -6,16 +6,16 @@ import { distinguishedName, subjectName } from '../../../base/tls/subject-name.j
 import { type CertifiedUse, chainProblem, datesProblem } from './chain-problem.js'
 import type { Revocations } from './revocations.js'
 
-/** What the other side shows. */
+/** The certificate chain that the peer presents. */
 interface Shown {
   /** Its own certificate first. */
   readonly certificates: readonly X509Certificate[]
   readonly use: CertifiedUse
-  /** OpenSSL has found a way to the trust store, too. It knows every kind of revocation list. */
+  /** Whether OpenSSL has verified the chain too. It supports every kind of revocation list. */
   readonly isVerified: boolean
 }
 
-/** As many as Java reads: each costs a check of a signature, and a stranger chooses them. */
+/** Java's limit. Each certificate costs a signature check, and an unauthenticated peer chooses them. */
 const maxChainLength = 10
 
 export class Trust {

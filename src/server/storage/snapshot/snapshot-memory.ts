@@ -1,4 +1,4 @@
-/** WIRE-84: the memory that unfinished snapshots take: those of a server's files, or the one for a learner. */
+/** WIRE-84: accounts for the memory of snapshots in progress, to disk or to a learner: copied old versions of znodes, and the largest chunk. */
 import type { FrozenTree } from '../../../core/tree/frozen-tree.js'
 import type { JuteWriter } from '../../../core/wire/index.js'
 
