@@ -1,4 +1,4 @@
-/** The snapshots or logs that a name means: one file, or those of a data directory. */
+/** Resolves a path argument of `zoospec log` or `zoospec snapshot` to files: the named one, or those of a data directory. */
 import { statSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { InputError } from '../../check/model/input-error.js'

@@ -1,4 +1,4 @@
-/** The kinds of flags. Each has its line of the help, and reads its text into a typed value. */
+/** The flag types of the command-line parser. Each has its help text, and parses its argument into a typed value. */
 import { unexpected } from '../usage.js'
 import { checkWritable, checkWritableFolder } from './output-files.js'
 

@@ -1,4 +1,4 @@
-/** Values that logs and snapshots have, on the command line: zxids, sessions, paths, and how data are shown. */
+/** Parses the command-line values that refer to logs and snapshots: zxids, session ids, paths, and the display format of data. */
 import { pathProblem } from '../../core/tree/paths.js'
 import { UsageError, unexpected } from '../usage.js'
 

@@ -1,4 +1,4 @@
-/** Shows how far a backup or a restoration over HTTP is. */
+/** Prints the progress of `zoospec backup` and `zoospec restore` over HTTP. */
 import type { Transfer } from '../../server/io/admin-client/admin-client.js'
 import { bytes as amountOf } from '../../base/text/format-numbers.js'
 import { type Output, progress } from '../terminal/output.js'

@@ -1,4 +1,4 @@
-/** What `zoospec check` does at larger bounds after a complete run. */
+/** After an exhaustive run of `zoospec check`: searches for violations at larger model bounds, and suggests the bounds to check next. */
 import { type CheckResult, type Progress, violationsIn } from '../../check/engine/check-result.js'
 import type { ModelRequest } from '../../check/model/counterexample.js'
 import { formatLargest, formatRaisedBounds } from '../../check/larger-bounds/format-larger-bounds.js'
@@ -33,7 +33,7 @@ export const isFurtherModel = (
   remaining.some((each) => each.model === request.model) ||
   (variant !== undefined && model?.small !== undefined && requests[0]!.model !== request.model)
 
-/** Searches beyond a variant's runs. Every model has its cheap passes before any has the dear ones, and a violation ends all. */
+/** Searches beyond a variant's bounds. All models get their cheap passes before any gets an expensive one, and a violation ends the search. */
 export async function searchModels(
   on: Engine,
   runs: readonly CompleteRun[],

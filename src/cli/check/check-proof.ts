@@ -1,4 +1,4 @@
-/** The line `proof` of a verdict, and the exit code of `check --proof`. */
+/** The refinement check of `zoospec check`: whether the ensemble model stays within the proved abstract protocol. It yields the line `proof`. */
 import { refusedAxiom, refusedStep } from '../../../spec/proof/meaning.js'
 import { changedProtocol, listChanges } from '../../../spec/proof/protocol.js'
 import { zab } from '../../../spec/proof/zab-lemmas.js'

@@ -1,4 +1,4 @@
-/** Checks the models of one plan: each within its bounds, then a variant beyond them. Results are printed in the plan's order. */
+/** Runs the model checker for `check-verb.ts`: each model within its bounds, then a variant at larger bounds. Results are printed in a fixed order. */
 import { join } from 'node:path'
 import type { Variant } from '../../../spec/variants/variant.js'
 import { amount } from '../../base/text/format-numbers.js'

@@ -1,4 +1,4 @@
-/** Prints the runs of one plan, saves their counterexamples, and keeps them for the report. */
+/** Prints each model's result for `zoospec check`, saves its counterexamples, and collects both for the HTML report. */
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { type CheckResult, violationsIn } from '../../check/engine/check-result.js'

@@ -1,4 +1,4 @@
-/** `zoospec merge`: makes one verdict of the parts of a run. */
+/** `zoospec merge`: combines the reports of a sharded run (its "parts") into one verdict. */
 import { readdirSync, readFileSync, statSync } from 'node:fs'
 import { join, dirname } from 'node:path'
 import { formatMerged } from '../../base/shards/format-merged.js'

@@ -1,4 +1,4 @@
-/** The flags of verbs whose work several machines can share. */
+/** The flags `--shard` and `--report`, with which a subcommand runs one shard (a "part") of its work on each of several machines. */
 import { readShard, type Shard } from '../../base/shards/shard.js'
 import * as flag from '../arguments/flag.js'
 import type { Values } from '../arguments/syntax.js'

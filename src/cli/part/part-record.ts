@@ -1,4 +1,4 @@
-/** Keeps the report of a part while it runs, so that a part that is killed leaves behind what it found. */
+/** Saves the report of a shard (a "part") periodically for `zoospec merge`, so that its findings survive if the process is killed. */
 import { mkdirSync, renameSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import {

@@ -1,4 +1,4 @@
-/** A post-mortem for people: a few short lines, then a screen for each question. */
+/** Formats the report of `zoospec postmortem` for the terminal: a short summary, then the details by section. */
 import type { ZnodeState } from '../../postmortem/compare-servers.js'
 import type { TreeSummary } from '../../postmortem/distinct-trees.js'
 import { contains, formatRange, sizeOf } from '../../postmortem/ranges.js'

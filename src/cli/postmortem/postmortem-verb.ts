@@ -1,4 +1,4 @@
-/** `zoospec postmortem`: of files, or of running servers. */
+/** `zoospec postmortem`: diagnoses lost or divergent data, from an ensemble's files or by querying its running servers. */
 import { existsSync } from 'node:fs'
 import { bytes } from '../../base/text/format-numbers.js'
 import { InputError } from '../../check/model/input-error.js'

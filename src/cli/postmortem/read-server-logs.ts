@@ -1,4 +1,4 @@
-/** Reads the servers' own logs, whatever their size, and gives each to its server. */
+/** Reads text logs of any size for `zoospec postmortem`, and assigns each to its server. */
 import { createReadStream, statSync } from 'node:fs'
 import { pipeline } from 'node:stream'
 import { createGunzip } from 'node:zlib'

@@ -1,4 +1,4 @@
-/** `--recover DIR`: the transactions that the history lacks as a list, and each distinct tree as a backup. */
+/** `zoospec postmortem --recover DIR`: exports the discarded transactions as a list, and each distinct tree as a backup. */
 import { appendFileSync, existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { numbered } from '../../base/text/format-numbers.js'

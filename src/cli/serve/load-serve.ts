@@ -1,4 +1,4 @@
-/** Loads `zoospec serve` from the one file that the build makes of its modules, unless they were compiled again since. */
+/** Loads `zoospec serve` from its single-file bundle, or from its modules if the bundle is stale. */
 import { statSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import type { VerbModule } from '../verb.js'

@@ -1,4 +1,4 @@
-/** Prints what a simulated run came to, and shortens the schedule of one that failed. */
+/** Prints the outcome of a run of `zoospec simulate`, and shrinks the schedule of a failed one. */
 import type { Schedule } from '../../simulate/ensemble/fault.js'
 import type { ProofResult } from '../../simulate/ensemble/oracle/proof-steps.js'
 import type { Violation } from '../../simulate/ensemble/oracle/violation.js'

@@ -1,4 +1,4 @@
-/** Where the server of a `zoo.cfg`, or of a container's variables, can be asked. */
+/** Finds the addresses that `zoospec status` probes, from a `zoo.cfg` or a container's environment variables. */
 import { resolve } from 'node:path'
 import type { ConnectionOptions } from 'node:tls'
 import { addressText } from '../../base/platform/connect-first.js'

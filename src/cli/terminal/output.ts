@@ -1,4 +1,4 @@
-/** A verb's output: the terminal with its width and colours, or a test's list. */
+/** The output interface of subcommands, which tests can replace, and its implementation for the terminal: width, colours and progress line. */
 import { once } from 'node:events'
 import { paintFor, type Look } from '../../base/text/colors.js'
 import type { ProgressSink } from '../../check/report/progress-line.js'
