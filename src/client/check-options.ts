@@ -1,4 +1,4 @@
-/** Refuses options that would be ignored or misread without a word: JavaScript has no compiler that finds them. */
+/** Validates the options of the client's API calls at run time, so that a misspelled name or a wrong type throws instead of being ignored. */
 import { closest } from '../base/text/nearest-name.js'
 import type { Call } from './client-types.js'
 import { ZooKeeperError } from './zookeeper-error.js'

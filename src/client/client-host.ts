@@ -1,4 +1,4 @@
-/** What a client's connection needs, and what it reports. */
+/** The interfaces around the sans-I/O `session-connection.ts`: the host that provides sockets, clock and randomness, and the events it emits. */
 import type { Notification, SessionId } from '../../spec/vocabulary/index.js'
 import type { SaslExchange } from '../base/sasl/exchange.js'
 import type { LeaseClock } from './session/session-lease.js'

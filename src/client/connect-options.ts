@@ -1,4 +1,4 @@
-/** The options of `connect`, which are often part of a program's whole configuration. */
+/** Validates the options of `connect`, which are often part of a program's whole configuration. */
 import { amongOthers, flag, optionProblem, type OptionKind, signal } from './check-options.js'
 
 const object: OptionKind = {

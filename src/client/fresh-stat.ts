@@ -1,3 +1,4 @@
+/** Reads a znode's Stat after a `sync`, so that the client can check whether a write with a lost reply took effect. */
 import type { Stat } from '../../spec/vocabulary/index.js'
 import type { Ask } from './client-types.js'
 import { hasCode } from './zookeeper-error.js'

@@ -1,4 +1,4 @@
-/** JSON of objects that have bigints, which `JSON.stringify` refuses. */
+/** Adds a hidden `toJSON` to the client's results, because `JSON.stringify` throws on their bigints. */
 
 /** Decimal text keeps all digits. */
 function toJSON(this: object): object {

@@ -1,4 +1,4 @@
-/** The longest requests that servers can take, and store: they keep the client's names with each znode (CLIENT-38). */
+/** Tells `request-writer.ts` if a request is too long for the servers, counting the identities to which `auth` ACL entries expand (CLIENT-38). */
 import type { AskedAcl, Request } from '../../spec/vocabulary/index.js'
 import type { Identity, SessionOptions } from './client-host.js'
 

@@ -1,4 +1,4 @@
-/** Waiting for signals. Many waiters of one signal are one listener, since Node.js warns of more than ten. */
+/** Cancellation helpers for `AbortSignal`. All waiters of a signal share one listener, since Node.js warns of more than ten. */
 
 class Waiters {
   private readonly actions = new Set<() => void>()

@@ -1,4 +1,4 @@
-/** The events that a client records, in the order of arrival. */
+/** The events that the test client of `recording-client.ts` records in their order of arrival, and its errors. */
 import type { ConnectResponse, Notification, Reply, Request } from '../../spec/vocabulary/index.js'
 
 /** One thing that arrived. `sequence` counts from 0, over all kinds. */

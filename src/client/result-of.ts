@@ -1,4 +1,4 @@
-/** Requests as promises: of the result, or of the server's error (CLIENT-44). */
+/** Wraps a client's request in a promise, which resolves to its result or rejects with the server's error (CLIENT-44). */
 import { errorName, type Reply, type Request, type Result } from '../../spec/vocabulary/index.js'
 import { withJson } from './json.js'
 import { onAbort } from './or-aborted.js'

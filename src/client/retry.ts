@@ -1,4 +1,4 @@
-/** Repeats calls that fail because of the connection, unless that could repeat an effect. */
+/** Implements `Client.retry`: repeats a call after transient errors, with randomized backoff, unless a write could take effect twice. */
 import type { Ask, Call, RetryOptions } from './client-types.js'
 import { hadNoEffect, wasNeverSent } from './session/lost-writes.js'
 import { orAborted } from './or-aborted.js'

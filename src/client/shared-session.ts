@@ -1,4 +1,4 @@
-/** The parts of a client, for all that have the same session. */
+/** The state that all `Client` objects of one session share. `Client.at` creates further ones, which differ only in their chroot. */
 import type { ClientState } from './client-types.js'
 import type { Latest } from './watches/latest.js'
 import type { OwnEphemerals } from './session/own-ephemerals.js'

@@ -1,4 +1,4 @@
-/** Makes a client of a host, and waits until its session is open. */
+/** Assembles a `Client` on real or simulated sockets and timers, and waits until its session is open. `connect` and the simulation call it. */
 import type { ConnectOptions } from './client-types.js'
 import type { Latest } from './watches/latest.js'
 import { orAborted } from './or-aborted.js'

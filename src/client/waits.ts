@@ -1,4 +1,4 @@
-/** Keeps the process alive while anything waits, with one promise for all: 100,000 loops may wait. */
+/** A reference count that keeps the process alive while any watch iterator waits. All share one promise, because there may be 100,000. */
 export class Waits {
   private count = 0
   private letGo: (() => void) | undefined

@@ -1,4 +1,4 @@
-/** The client's API for znodes: promises for requests, loops for changes. */
+/** The client's API for znodes: promises for requests, and async iterators for watches. `recipes/client.ts` extends it with the recipes. */
 import {
   ErrorCode,
   type MultiResult,

@@ -1,4 +1,4 @@
-/** A double barrier: several clients get in together, and out together (BARRIER-10 to BARRIER-22). */
+/** The double barrier behind `Client.barrier`: a group of clients enters together, and leaves together (BARRIER-10 to BARRIER-22). */
 import type { Call } from '../client-types.js'
 import { ZooKeeperError } from '../zookeeper-error.js'
 import { contend } from './contend.js'

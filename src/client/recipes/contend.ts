@@ -1,4 +1,4 @@
-/** An attempt to get something with a znode of the client's own, in whatever session. */
+/** The retry loop that locks, semaphores and barriers share. Each attempt competes with a new ephemeral znode, in the current session. */
 import type { Call, Data } from '../client-types.js'
 import { orAborted } from '../or-aborted.js'
 import { OwnZnode } from './own-znode.js'
@@ -10,7 +10,7 @@ interface Contender {
   readonly data: Data
   /** Makes an id that no other client has. */
   newId(): string
-  /** What else remains to be done after a failed attempt, once the client's znode is gone. */
+  /** Further cleanup after a failed attempt, once the client's znode is deleted. */
   left?(): Promise<void>
 }
 

@@ -1,4 +1,4 @@
-/** The znodes that contend for a lock, by name and number. */
+/** Parses and orders the sequential znodes in a lock's folder, which form its wait queue. It understands Curator's and kazoo's names. */
 import { bySequence } from './sequence.js'
 
 /** `read` and `write`: of a lock that readers share. */

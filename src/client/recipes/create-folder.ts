@@ -1,4 +1,4 @@
-/** Folders of recipes: containers, which the server deletes some time after their last child. */
+/** Creates a recipe's parent znode (its "folder") as a container, which the server deletes some time after its last child. */
 import { createBelow } from '../create-parents.js'
 import { hasCode, ZooKeeperError } from '../zookeeper-error.js'
 import type { RecipeClient } from './recipe-client.js'

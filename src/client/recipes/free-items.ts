@@ -1,17 +1,17 @@
-/** Finds items of a queue for all who take from it in this client: they read one list, and don't want the same item (QUEUE-20). */
+/** Distributes a queue's unclaimed items among one client's concurrent `take` calls, which share one watch and get different items (QUEUE-20). */
 import { onAbort } from '../or-aborted.js'
 import { ZooKeeperError } from '../zookeeper-error.js'
 import type { RecipeClient } from './recipe-client.js'
 import { bySequence, isUnordered } from './sequence.js'
 
 interface Taker {
-  /** The number of the list that had a wrong item for it; 0 at first. */
+  /** The number of the child listing that gave it a stale item; 0 at first. */
   readonly failedWith: number
   readonly found: (item: FreeItem) => void
   readonly fail: (error: unknown) => void
 }
 
-/** An item that nobody handled when the list was read. */
+/** An item that was unclaimed in the child listing with the number `list`. */
 export interface FreeItem {
   readonly name: string
   readonly list: number
@@ -28,13 +28,13 @@ export class FreeItems {
   constructor(
     private readonly client: RecipeClient,
     private readonly folder: string,
-    /** Called when nobody takes any more. */
+    /** Called when the last consumer has left. */
     private readonly left: () => void,
   ) {}
 
   /**
-   * Resolves to the oldest item that nobody handles, in the order of the calls. @param failed the last one, if another client was
-   * faster: then only a newer list helps
+   * Resolves to the oldest unclaimed item, in the order of the calls.
+   * @param failed the previous item, if another client claimed it first. The call then waits for a newer listing
    */
   next(signal: AbortSignal, failed?: FreeItem): Promise<FreeItem> {
     return new Promise((resolve, reject) => {
@@ -67,7 +67,7 @@ export class FreeItems {
     if (this.given.has(name)) this.given.set(name, { isClaimed: true })
   }
 
-  /** The taker has given up before it knew. If the item is claimed all the same, the list will change. */
+  /** Returns an item whose claim was cancelled. If the claim succeeds anyway, the watch reports it. */
   giveBack({ name }: FreeItem): void {
     if (this.given.delete(name)) this.free.unshift(name)
     this.give()
@@ -87,7 +87,7 @@ export class FreeItems {
     this.reading = undefined
     this.free = []
     if (!reading.signal.aborted) for (const taker of this.takers) taker.fail(failure)
-    // Somebody has come since the last one left.
+    // A new consumer has arrived while the watch was being cancelled.
     else if (this.takers.size > 0) void this.read()
     if (this.takers.size === 0) this.left()
   }

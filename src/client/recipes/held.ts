@@ -1,4 +1,4 @@
-/** What a client holds while its session exists: a lock, a place, an item. */
+/** The base class for resources that a client holds through an ephemeral znode: locks, semaphore leases, barrier places and queue items. */
 import { endingCall } from '../check-options.js'
 import type { Call, Lease, Session } from '../client-types.js'
 import type { Hold } from '../session/quorum-lease.js'

@@ -1,4 +1,4 @@
-/** The results of a `multi` that took effect, though its answer was lost: read from the znodes that it has changed. */
+/** Reconstructs the results of a `multi` that took effect but lost its reply, by reading the znodes that it has changed. `lock.ts` calls it. */
 import type { Call, CreatedTogether, Operation, Stat } from '../client-types.js'
 import { ZooKeeperError } from '../zookeeper-error.js'
 import { childOf } from './contenders.js'

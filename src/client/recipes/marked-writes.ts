@@ -1,4 +1,7 @@
-/** Writes that take effect once, even if an answer is lost (COUNTER-11 to COUNTER-13). */
+/**
+ * Exactly-once writes for counters, queues and topics (COUNTER-11 to COUNTER-13). Each write is a `multi` that also flips an alternating bit
+ * in an ephemeral znode, the "mark". After a lost reply, reading the mark shows whether the write took effect.
+ */
 import type { Call, CreatedTogether, Data, Operation } from '../client-types.js'
 import { orAborted } from '../or-aborted.js'
 import { orNull } from '../result-of.js'
@@ -14,7 +17,7 @@ interface Mark {
   readonly path: string
   readonly session: bigint
   exists: boolean
-  /** What it gets next: 0 and 1 in turn. */
+  /** The bit that the next write stores. */
   turn: bigint
 }
 
@@ -78,7 +81,7 @@ export class MarkedWrites {
           if (await this.write(fence === undefined ? [create] : [fence, create], call, true))
             return void this.added++
         } catch (error) {
-          // Only a counter that has stopped repeats a name.
+          // A sequential name exists already only if the folder's sequence numbers are exhausted.
           if (error instanceof ExhaustedFolder || hasCode(error, 'NodeExists')) {
             await this.withdraw(prefix)
             throw error instanceof ExhaustedFolder ? error : new ExhaustedFolder(this.folder)

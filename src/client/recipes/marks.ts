@@ -1,4 +1,4 @@
-/** The marks of a client, one for each folder that it writes to, however many objects the application makes. */
+/** An LRU cache of one `MarkedWrites` (exactly-once writes through a marker znode) for each folder, shared by all of a client's recipe objects. */
 import { MarkedWrites } from './marked-writes.js'
 import type { RecipeClient } from './recipe-client.js'
 

@@ -1,4 +1,4 @@
-/** Membership in a group, kept over sessions (MEMBERSHIP-10 to MEMBERSHIP-33). */
+/** Group membership for `Client.join`: an ephemeral znode that is created again in each new session (MEMBERSHIP-10 to MEMBERSHIP-33). */
 import { callOptions, checkOptions, endingCall } from '../check-options.js'
 import type { Call, Data, Session, Stat } from '../client-types.js'
 import { onAbort, orAborted } from '../or-aborted.js'

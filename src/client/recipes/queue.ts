@@ -1,4 +1,4 @@
-/** A queue whose items are handled by one client at a time, until one has finished them (QUEUE-10 to QUEUE-24). */
+/** The work queue behind `Client.queue`. A consumer claims an item with an ephemeral znode, and deletes it when done (QUEUE-10 to QUEUE-24). */
 import type { Call, Data, Session } from '../client-types.js'
 import { callOptions, checkOptions, waitOptions } from '../check-options.js'
 import type { Hold } from '../session/quorum-lease.js'

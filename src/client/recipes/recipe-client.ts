@@ -1,4 +1,4 @@
-/** What recipes need of a client. */
+/** The subset of the client's API on which the recipes (locks, queues and so on) depend. */
 import type {
   Call,
   ClientState,

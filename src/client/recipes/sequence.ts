@@ -1,4 +1,4 @@
-/** The numbers at the end of sequential znodes' names, and the end of their counter (TREE-42, TREE-44, LOCK-16). */
+/** Parses and orders the numbers of sequential znodes for the recipes, and detects an exhausted counter (TREE-42, TREE-44, LOCK-16). */
 import type { Stat } from '../client-types.js'
 import { type Effect, ZooKeeperError } from '../zookeeper-error.js'
 

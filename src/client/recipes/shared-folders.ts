@@ -1,4 +1,4 @@
-/** What all recipe objects of a client share, since applications make a new object for each call. */
+/** The state for each folder that all recipe objects of a client share, since applications may create a new object for each call. */
 import { FreeItems } from './free-items.js'
 import { Marks } from './marks.js'
 import type { RecipeClient } from './recipe-client.js'

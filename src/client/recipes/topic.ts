@@ -1,4 +1,4 @@
-/** Events that each reader sees, from the time when it began to read (TOPIC-10 to TOPIC-24). */
+/** Publish/subscribe for `Client.topic`: each subscriber receives every event published after it has subscribed (TOPIC-10 to TOPIC-24). */
 import type { Call, Data, Session } from '../client-types.js'
 import { checkOptions, waitOptions } from '../check-options.js'
 import { onAbort, orAborted } from '../or-aborted.js'

@@ -1,4 +1,4 @@
-/** The znodes below a path, kept up to date in memory (VALUE-14 to VALUE-16). */
+/** The tree cache behind `Client.tree`: a copy of a subtree in memory, which a watch keeps up to date (VALUE-14 to VALUE-16). */
 import { parentOf } from '../../core/tree/paths.js'
 import { callOptions, checkOptions } from '../check-options.js'
 import type { Call, Znode } from '../client-types.js'

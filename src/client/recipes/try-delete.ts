@@ -1,4 +1,4 @@
-/** Deletion of a znode that goes with the session. */
+/** One attempt of a recipe to delete a znode. It reports a lost reply, so that the caller can retry. */
 import type { Session } from '../client-types.js'
 import { ZooKeeperError } from '../zookeeper-error.js'
 import type { RecipeClient } from './recipe-client.js'

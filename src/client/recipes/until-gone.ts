@@ -1,8 +1,8 @@
-/** Waiting for a removal that may not come to its end: ZooKeeper can be away (CLIENT-25). */
+/** Bounds a recipe's wait for the deletion of its ephemeral znode, which would otherwise hang while ZooKeeper is unreachable (CLIENT-25). */
 import type { Call, Session } from '../client-types.js'
 import { onAbort, orAborted } from '../or-aborted.js'
 
-/** Resolves when it is done, or when a working ensemble has removed everything of the session. The removal runs on. */
+/** Resolves when `removal` does, or when a working ensemble would have expired the session. The removal continues in the background. */
 export async function untilGone(
   removal: Promise<void>,
   { gone }: Session,

@@ -1,4 +1,4 @@
-/** When a client pings, and when it leaves a silent server (CLIENT-20, CLIENT-21, CLIENT-26). One for each connection. */
+/** The heartbeat timing of one connection: when the client pings, and when it abandons a silent server (CLIENT-20, CLIENT-21, CLIENT-26). */
 import { Fifo } from '../../base/collections/fifo.js'
 
 export class KeepAlive {

@@ -1,4 +1,4 @@
-/** What is known of writes that failed with their connection or session. */
+/** Decides whether a write that failed with its connection or session is safe to retry: it was never sent, or a Stat shows that it had no effect. */
 import type { MultiOp, Request } from '../../../spec/vocabulary/index.js'
 import type { Ask } from '../client-types.js'
 import { freshStat } from '../fresh-stat.js'

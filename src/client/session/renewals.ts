@@ -1,7 +1,7 @@
 /**
- * When a connection renews the lease of its locks, and how far (CLIENT-52 to CLIENT-55).
- * From one request until the renewal that relies on the next, there pass a `pingInterval`, a `reportDelay` and three round trips.
- * At `maxLatency` that is 39/40 of the timeout. All constants are parts of the timeout.
+ * Computes for `quorum-lease.ts` when to renew the lease of a client's locks, and until when it then holds (CLIENT-52 to CLIENT-55). A `Touch`
+ * is an answered request, which extends the session once the leader has heard of it. All constants are fractions of the session timeout. From
+ * one touch to the renewal that relies on the next, there pass a `pingInterval`, a `reportDelay` and three round trips: at most 39/40.
  */
 
 /** CLIENT-54: a holder keeps its lease while no answer takes longer. */

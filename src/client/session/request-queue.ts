@@ -1,4 +1,4 @@
-/** The requests of a client: those that wait for a connection, and those that wait for their answer. */
+/** The request queues of `session-connection.ts`: unsent requests, and those in flight. After a disconnection, it resends or fails each. */
 import type { Reply, Request } from '../../../spec/vocabulary/index.js'
 import { Fifo } from '../../base/collections/fifo.js'
 import { lostBy } from './lost-writes.js'

@@ -1,4 +1,4 @@
-/** The client's session, as its handshakes with servers make it: which one it asks for, and which one a server grants. */
+/** The client's side of the handshake, for `session-connection.ts`: writes the connect request, reads the response, and stores the granted session. */
 import type { SessionId } from '../../../spec/vocabulary/index.js'
 import {
   type JuteReader,

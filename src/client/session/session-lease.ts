@@ -1,4 +1,4 @@
-/** A time in which the client's session exists for certain: it ends before the session can (CLIENT-22, CLIENT-23). */
+/** A client-side lease: the time during which the session certainly exists. It ends before the session can expire (CLIENT-22, CLIENT-23). */
 import type { Cancel } from '../../base/platform/clock.js'
 import type { Lease } from '../client-types.js'
 import { ZooKeeperError } from '../zookeeper-error.js'

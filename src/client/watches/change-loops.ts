@@ -1,4 +1,4 @@
-/** The client's loops: over the events of watched znodes, over the newest values of one, and over the client's states. */
+/** The async iterators ("loops") behind the client's `watch`, `watchData`, `watchChildren` and `states`. */
 import { EventType, type EventTypeName, type Stat } from '../../../spec/vocabulary/index.js'
 import { checkOptions, waitOptions, watchOptions, callOptions } from '../check-options.js'
 import type { Call, ClientState, WatchEvent, Znode } from '../client-types.js'

@@ -1,3 +1,4 @@
+/** A dirty flag that an async iterator can await, for `change-loops.ts` and the tree cache. */
 import { orAborted } from '../or-aborted.js'
 
 /** Lets a loop wait for changes: those that happen while it is busy count as one. */

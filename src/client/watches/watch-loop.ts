@@ -1,4 +1,4 @@
-/** What the loops over the changes of a znode share: the watch, the signal, and the wait for a change. */
+/** The base class of the async iterators ("loops") in `change-loops.ts`: registers the watch, waits for changes, and handles cancellation. */
 import type { Stat } from '../../../spec/vocabulary/index.js'
 import { checkOptions, type Options } from '../check-options.js'
 import type { Call, Znode } from '../client-types.js'
