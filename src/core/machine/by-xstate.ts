@@ -1,4 +1,4 @@
-/** Steps by xstate's own `transition`, for the machines with parallel states that no compiler takes. */
+/** Steps a machine with xstate's own `transition`. It is the fallback for parallel states that this folder's compilers don't support. */
 import { type AnyMachineSnapshot, type AnyStateMachine, type EventObject, transition } from 'xstate'
 import { CompileError } from './structure.js'
 

@@ -1,4 +1,4 @@
-/** Resolves guards and actions to functions as xstate does, for both compilers. Other forms are refused. */
+/** Resolves a machine's guards and actions to functions as xstate does, for `compile.ts` and `compile-pure.ts`. It rejects other forms. */
 import type { AnyStateMachine, AnyStateNode } from 'xstate'
 import { CompileError, type Params, stateValueOf, type Transition } from './structure.js'
 

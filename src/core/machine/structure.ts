@@ -1,4 +1,4 @@
-/** Reads the structure of xstate machines for both compilers. */
+/** Helpers that traverse xstate's state nodes, for the state machine compilers `compile.ts` and `compile-pure.ts`. */
 import type { AnyStateNode, StateValue } from 'xstate'
 
 /** An unsupported feature of a machine. */

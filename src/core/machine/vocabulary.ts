@@ -1,4 +1,4 @@
-/** The parts of xstate that a compiled machine can't have. Each is refused with its place and with what to write instead. */
+/** Rejects the xstate features that the state machine compilers don't support. Each error names the location and an alternative. */
 import type { AnyStateNode } from 'xstate'
 import { CompileError, isEnd, lineage } from './structure.js'
 

@@ -1,4 +1,4 @@
-/** Stores each distinct ACL once. Records and snapshots refer to ACLs by number. */
+/** Interns ACLs for `znode-records.ts`: each distinct list is stored once, and records and snapshots refer to it by number. */
 import { type Acl, openAcl, unknownAcl } from '../../../spec/vocabulary/index.js'
 import { TextMap } from '../../base/collections/text-map.js'
 

@@ -1,4 +1,4 @@
-/** SERVICE-72: the tree as it was after one transaction, while later ones are applied. A snapshot is exactly that. */
+/** SERVICE-72: a copy-on-write view of the tree at one zxid, which a snapshot iterates while writes continue. `znode-table.ts` creates it. */
 import type { Acl, Zxid } from '../../../spec/vocabulary/index.js'
 import { none } from './records/column.js'
 import { type Descent, Walk } from './records/families.js'
@@ -10,7 +10,7 @@ export class FrozenTree {
   readonly aclLists: readonly (readonly Acl[])[]
   private readonly links: Descent
   private readonly walk: Walk
-  /** Znodes that have changed or gone since, as they were, by id. */
+  /** The old versions of znodes that were changed or deleted since, by id. */
   private readonly before = new Map<number, Znode>()
   /** The bytes of these znodes. */
   keptBytes = 0
@@ -28,7 +28,7 @@ export class FrozenTree {
     this.walk = new Walk(this.links, records.get('')?.id ?? none)
   }
 
-  /** A znode is about to change or to go. */
+  /** Saves a copy of a znode before it is changed or deleted, unless the iteration has passed it. */
   keep(node: Znode): void {
     const isAwaited = (this.links.next[node.id] ?? none) !== none && this.passed[node.id] === 0
     if (!isAwaited || this.before.has(node.id)) return

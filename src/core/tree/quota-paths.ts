@@ -1,4 +1,4 @@
-/** The paths that have a quota. They form a tree of names, so a search reads its path once, however deep that is (WIRE-85). */
+/** A trie of the paths that have a quota, for `quota-counts.ts`. A lookup reads its path once, however deep that is (WIRE-85). */
 import { TextMap } from '../../base/collections/text-map.js'
 
 class Branch {

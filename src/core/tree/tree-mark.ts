@@ -1,7 +1,4 @@
-/**
- * A digest of a tree that shows later whether another tree descends from it, by each znode's counts of created and existing
- * children.
- */
+/** A fingerprint of a tree: its zxid and the root's children. `member-data.ts` uses it to detect that a later tree lacks some of its transactions. */
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 import type { DataTree } from './data-tree.js'
 

@@ -1,4 +1,4 @@
-/** Names the field at which a record can't be decoded further. */
+/** Finds the field at which decoding a malformed record fails, for error messages. */
 import { JuteReader } from './jute-reader.js'
 
 /** The value of each field from the first unreadable one on. */

@@ -1,4 +1,4 @@
-/** CRC-32 as zlib has it, for short inputs: a call into zlib takes longer than these few steps. */
+/** CRC-32 in JavaScript, with zlib's results. For short inputs, it is faster than a native call. */
 import { viewOf } from '../../../base/collections/copy-bytes.js'
 
 /** Continues a checksum over more bytes; it begins as 0. */

@@ -1,4 +1,4 @@
-/** A sum of 64 bits in two halves: every write changes one, and integers of 32 bits need no memory of their own. */
+/** A 64-bit sum in two 32-bit halves, for the tree's digest. Every write updates it, and a bigint would allocate each time. */
 
 /** Signed numbers of 32 bits. */
 export interface Halves {

@@ -1,4 +1,4 @@
-/** A column has an integer for each znode, at the znode's id. */
+/** A growable `Int32Array` with one value for each znode id. The tree stores links and sizes in such columns (a struct of arrays). */
 
 /** In place of an id. */
 export const none = -1

@@ -1,4 +1,4 @@
-/** Gives out ids, and links them to a tree. Siblings form a ring in the order of their creation, and the parent has the last one. */
+/** Allocates znode ids, and stores the tree's links in typed arrays. Siblings form a circular doubly linked list, in the order of their creation. */
 import { newColumn, none, withPlace } from './column.js'
 
 /** The links that a walk from parents to children needs. An unused id has no next sibling. */
@@ -12,9 +12,9 @@ export class Families implements Descent {
   next = newColumn()
   private previous = newColumn()
   private parent = newColumn()
-  /** The ids below it were given out. */
+  /** The lowest id that was never allocated. */
   private end = 0
-  /** Unused ids form a list, by `previous`. */
+  /** The head of the free list, which is linked by `previous`. */
   private unused = none
 
   /** @returns an id without parent and children */

@@ -1,4 +1,4 @@
-/** Finds ids by a hash: an open table with linear probing. The caller compares the keys. */
+/** An open-addressing hash table with linear probing, by which `znode-records.ts` finds a path's id. The caller compares the keys. */
 import { none } from './column.js'
 
 export class HashIndex {

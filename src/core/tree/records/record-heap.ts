@@ -1,6 +1,6 @@
 /**
- * Keeps records of bytes in a few large buffers, where the garbage collector has nothing to look at. Records are appended to the
- * newest chunk. A chunk that is mostly unused is emptied into the newest one, so the heap is less than twice its records.
+ * A compacting arena allocator for znode records: a few large buffers, which the garbage collector needn't scan. Records are appended to the
+ * newest chunk. A mostly unused chunk is evacuated into that one, so the heap is less than twice its live records.
  */
 import { copyBytes, viewOf } from '../../../base/collections/copy-bytes.js'
 import { newColumn, none, withPlace } from './column.js'
