@@ -54,7 +54,6 @@ export const errorOf = ({ error }: Extract<Answer, { readonly type: 'error' }>):
 export const isUnsupported = (answer: Answer | undefined): boolean =>
   answer?.type === 'error' && answer.error === 'unsupported'
 
-
 export const create = (path: string, data = '', ephemeral = false): Call => ({
   op: 'create',
   path,

@@ -143,7 +143,6 @@ export function leadersOfOneEpoch({ quorum, names }: PassedPackets): BrokenRule 
   return undefined
 }
 
-
 /** Data, Stat and ACL of each znode, as text, by its path. */
 type Tree = ReadonlyMap<string, string>
 

@@ -1,6 +1,7 @@
 /**
  * Maps each step of a model checker's counterexample (a "scenario") to an action on real server processes, for `run-scenario.ts`. Proxies hold
- * each packet until a step delivers it. Disk writes can't be observed, only the packets that follow them.
+ * each packet until a step delivers it. Disk writes can't be observed, only the packets that follow them. A `Match` reports whether the
+ * servers did the `same` as the model, something else (`other`), or couldn't take the step (`none`).
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Txn } from '../../../spec/broadcast/broadcast-types.js'
@@ -36,7 +37,6 @@ const settlingTime = 500
 const packetWaitMs = 200
 /** Time limit for the reply to a committed write, in milliseconds. */
 const replyLimitMs = 3000
-/** Milliseconds in which a process starts. */
 const startLimitMs = 30_000
 
 /** A server's role as far as it is known: the leader that it follows, or itself. */
@@ -49,7 +49,7 @@ export class RealServers implements LedServers {
   private found: BrokenRule | undefined
   /** Set in scenarios whose members change. */
   private changes: MemberChanges | undefined
-  /** A server has left its leader for no reason that the rules know. */
+  /** The violation if a learner has left its leader without a valid reason. */
   private left: BrokenRule | undefined
   private readonly packets: HeldPackets
   private readonly elections: Elections
@@ -58,7 +58,7 @@ export class RealServers implements LedServers {
    * An ACKEPOCH, to which the leader replies with the learner's synchronization. If the scenario has a commit before that, both must be
    * delivered together.
    */
-  private late: (() => void) | undefined
+  private deferredDelivery: (() => void) | undefined
 
   constructor(
     private readonly ensemble: ProxiedEnsemble,
@@ -96,7 +96,7 @@ export class RealServers implements LedServers {
   }
 
   async letGo(last: WalkedStep): Promise<void> {
-    this.arrive()
+    this.deliverDeferred()
     if (this.changes !== undefined) {
       await sleep(settlingTime)
       this.found = this.broken ?? (await this.changes.validateActive()) ?? (await this.checkMembers(last))
@@ -144,10 +144,10 @@ export class RealServers implements LedServers {
       for (let passed = 0; passed <= place; passed++) this.packets.pass(from, to)
     }
     const leader = [step.before, step.after].map(({ locals }) => locals[to - 1]!) as [Server, Server]
-    if (expected?.type === 'ACKEPOCH' && isLate(...leader)) this.late = pass
+    if (expected?.type === 'ACKEPOCH' && isLate(...leader)) this.deferredDelivery = pass
     else {
       pass()
-      this.arrive()
+      this.deliverDeferred()
     }
     if (expected === null && this.roles[to - 1] === from) this.roles[to - 1] = 'looking'
     const missingReply = await this.untold(step)
@@ -176,7 +176,7 @@ export class RealServers implements LedServers {
     step: WalkedStep,
   ): Promise<Match> {
     const wanted = expected.map((packet) => nameOf(packet, step))
-    this.arrive()
+    this.deliverDeferred()
     const isSame = (all: readonly string[]) => all.join() === wanted.join()
     let found = await this.packets.until(from, to, (all) => all.some((name) => name.startsWith('NEWLEADER')))
     if (!isSame(found)) {
@@ -200,10 +200,10 @@ export class RealServers implements LedServers {
   }
 
   async act(action: Action, step: WalkedStep): Promise<Match> {
-    this.arrive()
+    this.deliverDeferred()
     const { ensemble } = this
     switch (action.do) {
-      // Its disks are those with which the servers have started.
+      // The model picks initial disks here. They were installed before the servers started.
       case 'find':
         return same
       case 'begin':
@@ -277,9 +277,9 @@ export class RealServers implements LedServers {
     }
   }
 
-  private arrive(): void {
-    this.late?.()
-    this.late = undefined
+  private deliverDeferred(): void {
+    this.deferredDelivery?.()
+    this.deferredDelivery = undefined
   }
 
   /** BROADCAST-60, BROADCAST-82: only the leader of an old epoch loses its learners by itself (BROADCAST-26). */
@@ -298,7 +298,7 @@ export class RealServers implements LedServers {
     return typeof role === 'number' && this.elections.isLooking(name) ? 'looking' : role
   }
 
-  /** It notices its closed connections; a leader without a quorum notices once a tick. */
+  /** Closes a server's connections, and waits until it starts an election. A leader notices its lost quorum only once a tick. */
   private async giveUp(name: number): Promise<Match> {
     this.packets.loseAll(name)
     if (!(await this.elections.untilLooking(name))) return none('it does not give up')
@@ -306,7 +306,7 @@ export class RealServers implements LedServers {
     return same
   }
 
-  /** Whether a client gets no reply to a write that the scenario's step has committed. */
+  /** Describes the first write that the step has committed in the model, but whose real client gets no reply. */
   private async untold({ before, after }: WalkedStep): Promise<string | undefined> {
     const committed = after.world.committed.slice(before.world.committed.length)
     for (const { request } of committed)

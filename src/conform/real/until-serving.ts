@@ -68,7 +68,10 @@ export async function untilServing(
 }
 
 /** The servers without a leader, and leaders of an old epoch. */
-function findNotServing(names: readonly number[], statuses: readonly (ServerStatus | undefined)[]): readonly number[] {
+function findNotServing(
+  names: readonly number[],
+  statuses: readonly (ServerStatus | undefined)[],
+): readonly number[] {
   const leading = statuses.flatMap((status) => (status?.mode === 'leader' ? [epochOf(status.zxid)] : []))
   const newest = Math.max(...leading)
   return names.filter((_, at) => {

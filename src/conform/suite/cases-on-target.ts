@@ -56,7 +56,7 @@ export interface SuiteParts {
 }
 
 /** The result of a case, and whether the suite could clean up and write after it. */
-interface Done {
+interface Attempt {
   readonly result: Result
   readonly isClean: boolean
   /** The suite or the target was too slow for the failure to count. */
@@ -77,21 +77,21 @@ const maxBatchTries = 3
 export class CasesOnTarget {
   private readonly running = new Set<CaseClients>()
   private isStopped = false
-  /** Whether the servers obey the interval that the suite gives them; undefined until a case needs it. */
+  /** Whether the servers obey the short reaping interval that the suite configures; undefined until a case needs it. */
   private reapsOften: boolean | undefined
   private hasLocalSessions: boolean | undefined
 
   constructor(
     private readonly target: Target,
-    private readonly side: SuiteParts,
+    private readonly parts: SuiteParts,
     private readonly options: VisitOptions,
   ) {}
 
   async run(each: Case, isAlone = false): Promise<Result> {
-    const { outages } = this.side
+    const { outages } = this.parts
     const reason = this.findReasonToSkip(each)
     if (reason !== undefined) return skipped(each, reason)
-    const isFine = ({ result, isClean }: Done) => result.outcome !== 'broken' && isClean
+    const isFine = ({ result, isClean }: Attempt) => result.outcome !== 'broken' && isClean
     const work = () => this.runOnAll(each)
     try {
       const { value, failure } = await (isAlone || needsTargetAlone(each, this.options)
@@ -113,9 +113,9 @@ export class CasesOnTarget {
       .filter((each) => !chosen.includes(each))
       .map((each) => skipped(each, this.findReasonToSkip(each)!))
     if (chosen.length === 0) return others
-    const isFine = (all: readonly Done[]) => all.every(({ result }) => result.outcome !== 'broken')
+    const isFine = (all: readonly Attempt[]) => all.every(({ result }) => result.outcome !== 'broken')
     try {
-      const { value, failure } = await this.side.outages.runAlone(() => this.runTogether(chosen), isFine)
+      const { value, failure } = await this.parts.outages.runAlone(() => this.runTogether(chosen), isFine)
       if (value === undefined) throw new UnusableTarget(`the server ${failure!.text}`)
       const again = value.filter(({ isDoubtful }) => isDoubtful === true && tries > 1)
       const settled = value.filter((each) => !again.includes(each)).map(({ result }) => result)
@@ -132,25 +132,25 @@ export class CasesOnTarget {
     }
   }
 
-  private async runTogether(cases: readonly Case[]): Promise<readonly Done[]> {
+  private async runTogether(cases: readonly Case[]): Promise<readonly Attempt[]> {
     const why = await this.configureFor(cases[0]!)
     if (why !== undefined) return cases.map((each) => ({ result: skipped(each, why), isClean: true }))
     const batch = new Barrier(cases.length)
     const all = await Promise.all(
       cases.map((each) =>
-        this.runFrom(each, { first: 0, isLast: true, batch })
+        this.runRound(each, { first: 0, isLast: true, batch })
           .catch((error: unknown) => ({ result: cannotStart(each, error), isClean: true }))
           .finally(() => batch.leave()),
       ),
     )
     // All cases may have ended between a kill and a start. If the servers don't start, a case has failed for that.
-    await succeeds(this.side.servers.restore())
+    await succeeds(this.parts.servers.restore())
     return all
   }
 
   /** Restarts launched servers with the settings that a case needs. Returns why it must be skipped, if they don't obey. */
   private async configureFor(each: Case): Promise<string | undefined> {
-    const { servers } = this.side
+    const { servers } = this.parts
     const { replyTimeout = defaultReplyTimeout } = this.options
     const lines = linesFor(each, this.options)
     if (each.combination === undefined) await servers.runWith(lines)
@@ -162,8 +162,8 @@ export class CasesOnTarget {
     return this.hasLocalSessions ? undefined : 'the server ignores localSessionsEnabled in zoo.cfg'
   }
 
-  /** A case is run with each server as its first, because a leader and its followers run different code. */
-  private async runOnAll(each: Case): Promise<Done> {
+  /** Runs a case once for each rotation of the servers, because a leader and its followers run different code. */
+  private async runOnAll(each: Case): Promise<Attempt> {
     const { address, addresses } = this.target
     const why = this.findReasonToSkip(each)
     if (why !== undefined) return { result: skipped(each, why), isClean: true }
@@ -188,7 +188,7 @@ export class CasesOnTarget {
     const failures: Result[] = []
     for (let first = 0; ; first++) {
       const isLast = first === rounds - 1
-      const { result, isClean } = await this.runFrom(each, { first, isLast })
+      const { result, isClean } = await this.runRound(each, { first, isLast })
       seconds += result.seconds
       unchecked.push(...(result.unchecked ?? []))
       if (result.outcome === 'broken') failures.push(...findingsOf(result))
@@ -199,7 +199,7 @@ export class CasesOnTarget {
   }
 
   private async obeysInterval(): Promise<boolean> {
-    const { servers, suiteRoot } = this.side
+    const { servers, suiteRoot } = this.parts
     const { replyTimeout = defaultReplyTimeout } = this.options
     const offers = (feature: Feature) => !this.target.missing.has(feature) && !this.target.faulty.has(feature)
     const ask = (request: Request) => askWithin(servers.clientOn(1)!, request, replyTimeout)
@@ -221,7 +221,7 @@ export class CasesOnTarget {
   private findReasonToSkip(each: Case): string | undefined {
     const { faulty } = this.target
     if (this.isStopped) return interrupted
-    const { lost } = this.side.outages
+    const { lost } = this.parts.outages
     if (lost !== undefined) {
       const cause = `the server ${lost.text}`
       return notReached([...faulty.values()].find((each) => each.startsWith(cause)) ?? cause)
@@ -229,16 +229,16 @@ export class CasesOnTarget {
     return findSkipReason(each, this.target, this.options)
   }
 
-  private async runFrom(each: Case, round: Round, tries = 5): Promise<Done> {
+  private async runRound(each: Case, round: Round, tries = 5): Promise<Attempt> {
     const { first, isLast, batch } = round
     const { target } = this
-    const { suiteRoot, servers, probe, sessionIds } = this.side
+    const { suiteRoot, servers, probe, sessionIds } = this.parts
     const { replyTimeout = defaultReplyTimeout, coverage } = this.options
     const { addresses } = target
     await servers.runWith(linesFor(each, this.options)) // a failed try has renewed them
     const began = performance.now()
     const needsQuotas = featuresOf(each).has('quotas')
-    // If a target sends too much detail, only the rule about that fails, and the suite ignores the detail elsewhere.
+    // If the server notifies clients of unreadable znodes, only the cases of that rule fail. The others expect it.
     const tellsUnreadable = target.settings.tellsUnreadable === true && !each.rules.includes('WATCHER-39')
     const local = each.combination?.route.isLocal === true && {
       localSessions: true,
@@ -306,7 +306,7 @@ export class CasesOnTarget {
     if (each.files !== undefined) paths.push(historyRoot)
     const { ended, isClean } =
       batch === undefined
-        ? await cleanUp({ ...this.side, control: this.options.control }, each, paths, {
+        ? await cleanUp({ ...this.parts, control: this.options.control }, each, paths, {
             isBroken: deviation !== undefined,
             isLast,
           })
@@ -315,7 +315,7 @@ export class CasesOnTarget {
     const isDoubtful = isUnclear === true || isLate === true
     // If the target no longer answers, a repetition would only lose the result.
     if (isDoubtful && isClean && tries > 1 && batch === undefined && !this.isStopped)
-      return this.runFrom(each, round, tries - 1)
+      return this.runRound(each, round, tries - 1)
     const seconds = (performance.now() - began) / 1000
     const own = (text: string) => unplaced(text, root)
     const common = {
@@ -367,7 +367,7 @@ export class CasesOnTarget {
     }
     if (each.files !== undefined) {
       const folder = control!.dataFolderOf!(1)
-      return runFiles(each, each.files(), { servers: this.side.servers, folder, root, replyTimeout })
+      return runFiles(each, each.files(), { servers: this.parts.servers, folder, root, replyTimeout })
     }
     const script =
       each.crashes === undefined

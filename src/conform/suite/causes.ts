@@ -8,7 +8,7 @@ import { excuseOf, waiverOf, type Waivers } from './verdict.js'
 
 /** One symptom of a mistake, with the cases that show it. `report/problems.ts` joins related ones. */
 export interface Cause {
-  /** In words that fit all of its cases. */
+  /** A description without case-specific values. */
   readonly text: string
   readonly rule: string
   /** The case that shows it best, among those of its gravest class. */
@@ -55,14 +55,14 @@ function causeOf(results: readonly Broken[], all: readonly Result[], waivers: Wa
   return { text: cause ?? why, rule, example, results, unreached: [...ended, ...notBegun], cost, ...excuse }
 }
 
-/** A case that names the violated rule has tested what it is for. */
+/** Whether the case was written to test the violated rule. */
 const isAbout = ({ case: { rules }, deviation }: Result): boolean => rules.includes(deviation!.rule)
 
-/** If no case names the rule, one without remaining steps has. */
+/** Whether the case has failed at its last step, or after it. */
 const isAtEnd = ({ case: { steps }, deviation }: Broken): boolean =>
   deviation.line === undefined || deviation.line === steps.at(-1)?.line
 
-/** One mistake may show under several rules: most cases show it under its own. */
+/** The failures with the most frequent rule. One bug may be reported under several, and that one is most likely right. */
 function ofMostFrequentRule(results: readonly Broken[]): readonly Broken[] {
   const byRule = groupBy(results, ({ deviation }) => deviation.rule)
   return [...byRule.values()].reduce((one, other) => (other.length > one.length ? other : one))
@@ -71,7 +71,7 @@ function ofMostFrequentRule(results: readonly Broken[]): readonly Broken[] {
 const shortest = (results: readonly Broken[]): Broken =>
   results.reduce((one, other) => (other.transcript.length < one.transcript.length ? other : one))
 
-/** Without the case's own names and numbers, if the mistake has no text of its own. */
+/** The grouping key: the failure's general description, or else its rule and its message with values masked. */
 export function symptomOf({ rule, why, cause }: Deviation): string {
   return cause ?? `${rule} ${outlineOf(why)}`
 }

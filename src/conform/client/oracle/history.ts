@@ -27,7 +27,7 @@ export interface Frame {
     readonly endedAt?: number | undefined
   }
   readonly length: number
-  /** Whether the other side doesn't get it. */
+  /** Whether the proxy has withheld it from the receiver. */
   readonly isLost: boolean
   /** The request of a reply. */
   readonly answered: Frame | undefined
@@ -67,7 +67,7 @@ export interface Exchange {
 
 export type Replied = Exchange & Required<Pick<Exchange, 'reply'>>
 
-/** A call that needs a request. Equal calls can't be told apart on the wire, so a call has all exchanges that can be its own. */
+/** An API call with its expected request (`needed`) and its result (`told`). Equal calls look alike on the wire, so it lists all candidates. */
 export interface Performed {
   readonly id: number
   readonly call: RequestCall
@@ -128,7 +128,7 @@ export class History {
     )
   }
 
-  /** Whether the client may end its session by its own clock at a time (CLIENT-85). Only frames that it has certainly read count. */
+  /** Whether the client may declare its session expired at `now`, by its own timeout (CLIENT-85). Only frames that it has certainly read count. */
   isTimedOut(now: number): boolean {
     const welcomed = this.conversations.filter((each) => isWelcomed(each) && each.response!.at < now)
     const last = welcomed.findLast(({ readUntil }) => readUntil > 0) ?? welcomed[0]
@@ -144,7 +144,7 @@ export class History {
     return now >= Math.max(last.response!.at, answer ?? 0, beforePing ?? 0) + timeout
   }
 
-  /** When the client first reported an end of its session that its own clock allows; Infinity if it never did. */
+  /** When the client first reported `Expired` after such a timeout; Infinity if it never did. */
   get timedOutAt(): number {
     const endedAt = this.conversations.find(endsSession)?.response!.at ?? Infinity
     return this.toldOf('Expired').find((at) => at < endedAt && this.isTimedOut(at)) ?? Infinity

@@ -7,25 +7,25 @@ import { isForCall } from './call-meaning.js'
 import { type Change, type ChangeKind, reportedBy } from './changes.js'
 import { type Conversation, endsSession, type History, isWelcomed, type Replied } from './history.js'
 
-/** An event that the application got, with the server's path. */
+/** A watch event that the client has delivered. `path` includes the chroot. */
 export interface Event {
   readonly kind: ChangeKind
   readonly path: string
-  /** As the application got it. */
+  /** The path as delivered, without the chroot. */
   readonly shownPath: string
   readonly at: number
   readonly date: number
 }
 
 export interface Watch {
-  /** Its call. */
+  /** The id of the call that has set it. */
   readonly id: number
   readonly kind: WatchKind
-  /** The server's path. */
+  /** Includes the chroot. */
   readonly path: string
   /** The exchanges that can have set it. */
   readonly replies: readonly Replied[]
-  /** The changes at its path, or below it too, from the first of these until it was removed. */
+  /** The changes that it covers, from its registration until its removal. */
   readonly changes: readonly Change[]
   /** Whether the client has connected again since. */
   readonly isLeft: boolean

@@ -19,18 +19,18 @@ import { type Prefix, KnownMistakes } from './known-mistakes.js'
 import { ScheduledEnsemble } from './schedule.js'
 import type { Schedule, Turn, Action } from './turn.js'
 
-/** Choices of a schedule, for each of its servers. */
+/** The length of a new schedule, per server. */
 const choicesPerServer = 24
 /** Number of schedules kept for each situation, because not all can be extended. */
 const pathsPerSituation = 3
-/** Schedules that are generated for each that is run. */
+/** How many candidates are generated for each schedule that is run. */
 const candidates = 40
 
 export class ScheduleGenerator {
   private readonly random: Random
   /** How many schedules reached each situation, and the latest of them. */
   private readonly situations = new Map<string, { times: number; paths: readonly ScheduledEnsemble[] }>()
-  private readonly outcome = new Set<string>()
+  private readonly testedSituations = new Set<string>()
   /** How many schedules ended with each wrong packet. */
   private readonly wrongPackets = new Map<string, number>()
   private readonly known = new KnownMistakes()
@@ -57,7 +57,7 @@ export class ScheduleGenerator {
     const made: ScheduledEnsemble[] = []
     const disk = this.made++ % 2 === 0 ? undefined : this.nextDisk()
     for (; made.length < candidates; await setImmediate()) {
-      // One in four starts from the start, or every other one if it tests a disk.
+      // A quarter of the candidates start from an initial state, or half of them with an initial disk. The others extend earlier ones.
       const isNew = this.random.below(4) < (disk === undefined ? 1 : 2)
       const initial = disk === undefined ? fresh : this.afterCrash(disk)
       made.push(this.extend((isNew ? undefined : this.pathToExtend()) ?? new ScheduledEnsemble(initial)))
@@ -79,7 +79,8 @@ export class ScheduleGenerator {
   }
 
   private run(schedule: ScheduledEnsemble, { choices, ending }: Prefix): Schedule {
-    for (const turn of schedule.turns) if (turn.choices <= choices) this.outcome.add(situationOf(turn))
+    for (const turn of schedule.turns)
+      if (turn.choices <= choices) this.testedSituations.add(situationOf(turn))
     this.known.run(schedule, { choices, ending })
     return { initial: schedule.initial, choices: schedule.taken.slice(0, choices), ending }
   }
@@ -120,7 +121,7 @@ export class ScheduleGenerator {
     return this.situations.size > 0 ? this.rarestPath() : undefined
   }
 
-  /** A schedule that reached the rarest of some random situations. */
+  /** Tournament selection: a schedule that has reached the rarest of eight random situations. */
   private rarestPath(): ScheduledEnsemble {
     const all = [...this.situations.values()]
     const some = Array.from({ length: 8 }, () => this.random.pick(all))
@@ -166,7 +167,7 @@ export class ScheduleGenerator {
   private scoreOf({ turns }: ScheduledEnsemble): number {
     const situations = [...new Set(turns.map(situationOf))]
     return situations.reduce(
-      (sum, each) => sum + (this.outcome.has(each) ? 0.1 : 1) / this.situations.get(each)!.times,
+      (sum, each) => sum + (this.testedSituations.has(each) ? 0.1 : 1) / this.situations.get(each)!.times,
       0,
     )
   }

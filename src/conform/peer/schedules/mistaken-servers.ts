@@ -60,7 +60,9 @@ export interface Divergence {
   readonly reaction: Reaction | undefined
 }
 
-const ensembleMachineIds: readonly string[] = [serverMachine, followerMachine, leaderMachine].map(({ id }) => id)
+const ensembleMachineIds: readonly string[] = [serverMachine, followerMachine, leaderMachine].map(
+  ({ id }) => id,
+)
 
 const { does } = named<LeaderContext, LeaderEvent>()
 

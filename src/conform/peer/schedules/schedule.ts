@@ -174,7 +174,8 @@ export class ScheduledEnsemble {
     }
     if (ending === 'loss' && (server.life === 'following' || server.life === 'leading'))
       return this.loseOthers()
-    if (ending !== 'loss' && ending !== 'read' && ending !== 'crash' && this.endWithWrongPacket(ending)) return
+    if (ending !== 'loss' && ending !== 'read' && ending !== 'crash' && this.endWithWrongPacket(ending))
+      return
     for (const act of ['crash', 'start'] as const)
       this.take({ kind: 'world', action: { do: act, server: this.tested + 1 } })
   }

@@ -1,4 +1,4 @@
-/** TREE-14: detects that an unexpected error code is also true of the request, so the server only validates in another order. That misleads nobody. */
+/** TREE-14: recognizes a wrong error code that also applies to the request. The server then only validates in another order, a milder failure. */
 import { next } from '../../../../spec/service/serve-requests.js'
 import {
   type Checked,

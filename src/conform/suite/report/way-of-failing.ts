@@ -22,7 +22,8 @@ export interface Failure {
 export function isSameWay(one: Failure, other: Failure): boolean {
   const isSameStep = one.step === undefined || other.step === undefined || isSameText(one.step, other.step)
   if (one.rule !== other.rule || !isSameStep) return false
-  if (one.code === undefined || other.code === undefined) return messageFingerprint(one) === messageFingerprint(other)
+  if (one.code === undefined || other.code === undefined)
+    return messageFingerprint(one) === messageFingerprint(other)
   return isSameText(one.code, other.code)
 }
 

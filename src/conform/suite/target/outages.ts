@@ -13,22 +13,21 @@ export interface Outage extends Failure {
   readonly cases: readonly Case[]
 }
 
-/** The result of some work; `failure` if the target ended or hung during it. */
+/** The result of some work; `failure` if the target crashed or hung during it. */
 interface Finished<T> {
-  /** Undefined if it could not be done, or if other work may have ended the target. */
+  /** Undefined if the work couldn't run, or if other work may have crashed the target. */
   readonly value?: T
-  /** What happened to the target. */
   readonly failure?: Failure
 }
 
 export class Outages {
-  /** What happened to a target that doesn't serve again. */
+  /** Set once the target is down for good. */
   lost: Failure | undefined
-  private readonly gate = new ReadWriteLock()
+  private readonly lock = new ReadWriteLock()
   private count = 0
   /** The number of running cases at the latest outage. */
   private suspects = 0
-  private looking: Promise<Failure | undefined> | undefined
+  private runningCheck: Promise<Failure | undefined> | undefined
   private readonly running = new Set<Case>()
 
   constructor(
@@ -56,7 +55,7 @@ export class Outages {
     if (failure === undefined) return valueOf(first)
     if (this.lost !== undefined) return { ...(this.suspects === 1 && first), failure: this.lost }
     const repeat = async () => {
-      // Another suspect may have ended the new servers as well.
+      // Another rerun may have crashed the restarted servers too.
       await this.check()
       if (this.lost !== undefined) throw new UnusableTarget(this.lost.text)
       return work()
@@ -73,35 +72,35 @@ export class Outages {
         const failure = this.lost ?? (await this.check())
         if (failure === undefined) return valueOf(found)
         if ('value' in found) return { ...found, failure }
-        // Work that could not even begin did not end the target; earlier work did, with a delay.
+        // Work that couldn't begin didn't crash the target. Earlier work did, with a delay.
         if (this.lost !== undefined || times === maxAttempts) return { failure }
       }
     })
   }
 
   private during<T>(mode: 'together' | 'alone', of: Case | undefined, work: () => Promise<T>): Promise<T> {
-    return this.gate[mode](() => {
+    return this.lock[mode](() => {
       if (of === undefined) return work()
       this.running.add(of)
       return work().finally(() => this.running.delete(of))
     })
   }
 
-  /** What has happened to the target since the last check; undefined while it answers. Afterwards it serves again or is {@link lost}. */
+  /** Runs a health check, and returns the failure, if any. Afterwards the target serves again or is {@link lost}. */
   async check(): Promise<Failure | undefined> {
     // A check that is under way may have missed the latest work.
-    const earlier = await this.looking
+    const earlier = await this.runningCheck
     if (earlier !== undefined || this.lost !== undefined) return earlier ?? this.lost
-    this.looking ??= this.servers.checkServers().then((failure) => {
+    this.runningCheck ??= this.servers.checkServers().then((failure) => {
       if (failure !== undefined) {
         this.count++
         this.record(failure)
       }
       if (failure?.isPermanent === true) this.lost = failure
-      this.looking = undefined
+      this.runningCheck = undefined
       return failure
     })
-    return this.looking
+    return this.runningCheck
   }
 }
 
@@ -126,7 +125,7 @@ function valueOf<T>(found: Attempt<T>): Finished<T> {
 
 /** A readers-writer lock: exclusive work waits for all running work, and later work waits for it. */
 class ReadWriteLock {
-  private readonly under = new Set<Promise<unknown>>()
+  private readonly readers = new Set<Promise<unknown>>()
   private last: Promise<unknown> = Promise.resolve()
 
   async together<T>(work: () => Promise<T>): Promise<T> {
@@ -135,16 +134,16 @@ class ReadWriteLock {
       await last
     }
     const doing = work()
-    this.under.add(doing)
+    this.readers.add(doing)
     try {
       return await doing
     } finally {
-      this.under.delete(doing)
+      this.readers.delete(doing)
     }
   }
 
   alone<T>(work: () => Promise<T>): Promise<T> {
-    const doing = this.last.then(() => Promise.allSettled([...this.under])).then(work)
+    const doing = this.last.then(() => Promise.allSettled([...this.readers])).then(work)
     this.last = doing.catch(() => {})
     return doing
   }

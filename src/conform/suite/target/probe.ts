@@ -144,7 +144,6 @@ async function enforcesQuota(address: Address, path: string, replyTimeout: numbe
   return err === ErrorCode.QuotaExceeded
 }
 
-
 /** WIRE-18: the limit if `maxClientCnxns` is known, without the suite's own connection. */
 export const availableConnections = (max: number): number => (max === 0 ? Infinity : Math.max(1, max - 1))
 

@@ -24,7 +24,7 @@ export interface Failure {
   readonly isPermanent: boolean
 }
 
-/** The first may cause the later ones, on other servers. */
+/** By severity: an earlier symptom may cause the later ones on other servers. */
 const allSymptoms = ['down', 'silent', 'not-committing'] as const
 type Symptom = (typeof allSymptoms)[number]
 
@@ -58,10 +58,10 @@ export class TargetServers {
   /** What each server has answered to `srvr` since the last crash or start. */
   private modes: Promise<readonly (string | undefined)[]> | undefined
   private reconfiguring: Promise<unknown> = Promise.resolve()
-  /** Why the servers have not served with some lines of zoo.cfg. */
+  /** The failed starts, by their extra lines of zoo.cfg. */
   private readonly failedStarts = new Map<string, 'exited' | Error>()
 
-  /** @param clients the suite's own, one for each server; from now on one for each that runs */
+  /** @param clients the suite's own clients. This class updates the array, so that it has one for each running server */
   constructor(
     private readonly addresses: readonly Address[],
     private readonly control: ServerControl | undefined,
@@ -107,10 +107,7 @@ export class TargetServers {
     return this.connections.get(server)
   }
 
-  /**
-   * Afterwards the running servers serve, if they are a quorum. Throws {@link DeviationError} if they don't within a long time, although
-   * they have their data.
-   */
+  /** Kills, starts, pauses or resumes servers. After a kill or start, a running quorum must serve in time, or it throws {@link DeviationError}. */
   async apply(action: ServerAction, servers: readonly number[]): Promise<void> {
     const concerned = servers.filter((each) => (action === 'start') === this.down.has(each))
     const act = (server: number) =>
@@ -225,10 +222,10 @@ export class TargetServers {
     return succeeds(connect(this.addresses[server - 1]!, undefined, limit).then(disconnect))
   }
 
-  /** The suite has a session again on a server that did not answer, if it serves again. */
-  private async reconnect(server: number, says: Symptom): Promise<Failure> {
+  /** Reconnects to an unhealthy server, after restarting it if necessary. Returns the diagnosis. */
+  private async reconnect(server: number, symptom: Symptom): Promise<Failure> {
     this.modes = undefined
-    const isSilent = says !== 'down'
+    const isSilent = symptom !== 'down'
     this.connections.get(server)?.destroy()
     const join = async (limit?: number): Promise<void> => {
       const client = await this.sessionOn(server, limit)
@@ -242,26 +239,26 @@ export class TargetServers {
     const isKnownToRun = this.control?.hasEnded?.(server) === false
     try {
       await join(this.control === undefined || isKnownToRun ? this.replyTimeout : this.replyTimeout / 5)
-      if (isSilent) return outage(says)
+      if (isSilent) return outage(symptom)
       return outage(isKnownToRun ? 'closed' : 'closed-or-down')
     } catch {
-      if (this.control === undefined) return outage(says, true)
+      if (this.control === undefined) return outage(symptom, true)
     }
     try {
       await this.control.kill(server).catch(() => {}) // it may be gone
       await this.control.start(server)
       await join()
-      return outage(says)
+      return outage(symptom)
     } catch (error) {
       // The cause may be in the server's data and end it at each start.
       const isNew = this.all.length === 1 && (await this.restartWithoutData(() => join()))
       if (isNew)
         return {
-          code: `${says} data-lost`,
-          text: `${failureTexts[says]}, and restarts only without its data`,
+          code: `${symptom} data-lost`,
+          text: `${failureTexts[symptom]}, and restarts only without its data`,
           isPermanent: false,
         }
-      return withoutRestart(outage(says), error)
+      return withoutRestart(outage(symptom), error)
     }
   }
 
@@ -278,7 +275,7 @@ export class TargetServers {
     if (this.down.size > 0) await this.apply('start', [...this.down])
   }
 
-  /** All of them run with these further lines of zoo.cfg. If they ran with others, their data is gone. */
+  /** Ensures that all servers run with these extra lines of zoo.cfg. A change restarts them without their data. */
   async runWith(lines: readonly string[]): Promise<void> {
     const { renewWith, linesInEffect = [] } = this.control ?? {}
     if (renewWith !== undefined && lines.join() !== linesInEffect.join())
