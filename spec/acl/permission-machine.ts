@@ -10,6 +10,7 @@ import { setup } from 'xstate'
 import { named } from '../notation/named.js'
 import { type Acl, Perms, type Request } from '../vocabulary/index.js'
 import { type AclContext, decide, guards as aclGuards } from './acl-machine.js'
+import { aliasEarlierStates } from './earlier-states.js'
 
 export interface PermissionContext extends AclContext {
   /** The ACL that decides, and the bits of `Perms` of which the request needs one. */
@@ -220,3 +221,5 @@ export const permissionMachine = setup({
     NoAuth: { type: 'final', description: 'the request fails; connection and session continue' },
   },
 })
+
+aliasEarlierStates(permissionMachine)

@@ -3,7 +3,7 @@
  * that exist.
  */
 import { createMachine, type AnyStateMachine, type AnyStateNode } from 'xstate'
-import { acceptEarlierStates } from './earlier-names.js'
+import { acceptEarlierStates, translateStates } from './earlier-names.js'
 import type { MachineAddition, MachinePatch, StateAddition, StatePatch } from './state-patch.js'
 import { type Change, VariantError } from './variant.js'
 
@@ -35,7 +35,7 @@ export function patch<Machine extends AnyStateMachine = never, Brought extends s
   change: [Machine] extends [never] ? StatePatch : MachinePatch<Machine, Brought>,
 ): Change {
   return acceptEarlierStates((machine) => {
-    const config = patchedState(machine, '', machine.config, change as Fields)
+    const config = patchedState(machine, '', machine.config, translateStates(machine, change))
     return remade(machine, withoutOrphans(machine.root, config, config))
   })
 }
@@ -63,7 +63,7 @@ export function add<
   Sent extends string = never,
 >(addition: [Machine] extends [never] ? StateAddition : MachineAddition<Machine, Brought, Sent>): Change {
   return acceptEarlierStates((machine) =>
-    remade(machine, extendedState(machine, '', machine.config, addition as Fields)),
+    remade(machine, extendedState(machine, '', machine.config, translateStates(machine, addition))),
   )
 }
 

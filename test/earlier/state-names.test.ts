@@ -33,6 +33,12 @@ const changes: Readonly<Record<string, Change>> = {
     patch({ states: { firstCheck: { always: 'thirdCheck' } } }),
     patch({ states: { checkingEntries: { description: 'the only check' } } }),
   ),
+  'a patch with names of both versions': patch({
+    states: {
+      firstCheck: { always: { '#3': { target: 'thirdCheck' } } },
+      checkingEntries: { description: 'last' },
+    },
+  }),
   'a function that edits the definition': ({ config, implementations }) =>
     createMachine(
       { ...config, states: { ...config.states, secondCheck: { always: 'NoAuth' } } },
@@ -70,4 +76,25 @@ test('a variant’s file can read a state by its earlier name, and must still re
   )
   t.is(decide(varied(permissionMachine, variant)), 'NoAuth')
   await t.throwsAsync(load('() => {}'), { message: /must return a machine, found nothing/ })
+})
+
+test('a program finds a state by its earlier name, also in a changed machine', (t) => {
+  const changed = [
+    permissionMachine.provide({}),
+    withoutSuper(permissionMachine),
+    ...Object.values(changes).map(vary),
+  ]
+  for (const machine of [permissionMachine, ...changed] as AnyStateMachine[]) {
+    const state = machine.states['checkingEntries']!
+    t.is(machine.states['thirdCheck'], state)
+    t.is(machine.getStateNodeById('permission.thirdCheck'), state)
+    t.is(machine.config.states!['thirdCheck'], state.config)
+    t.false(Object.keys(machine.states).includes('thirdCheck'))
+  }
+})
+
+test('a patch with both names of one state is refused', (t) => {
+  t.throws(() => vary(patch({ states: { thirdCheck: {}, checkingEntries: {} } })), {
+    message: /are the same state/,
+  })
 })
