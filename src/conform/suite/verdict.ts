@@ -1,4 +1,5 @@
 /** Computes a conformance run's verdict. A violated MUST fails it, unless a waiver (an expected failure) or the baseline covers it. A SHOULD doesn't. */
+import { earlierRulesOf } from './earlier-rules.js'
 import { titlesOf } from './earlier-titles.js'
 import { levelOf } from './oracle/clauses.js'
 import { hashText } from './report/way-of-failing.js'
@@ -40,7 +41,7 @@ function keysWithCode(result: Result, found: Deviation): readonly string[] {
   if (code === undefined) return []
   const prefixes = code.split(' ').map((_, at, words) => words.slice(0, words.length - at).join(' '))
   const codes = [hashText(code), ...prefixes]
-  return scopesOf(result, [rule, generalRuleOf(found)]).flatMap((scope) =>
+  return scopesOf(result, [rule, generalRuleOf(found), ...earlierRulesOf(result)]).flatMap((scope) =>
     codes.map((each) => `${scope} as "${each}"`),
   )
 }
@@ -48,10 +49,12 @@ function keysWithCode(result: Result, found: Deviation): readonly string[] {
 const withoutCode = (key: string): string => key.replace(/ as ".*"$/, '')
 
 /** The rule that a result violates, and those of its symptoms. */
-export const violatedRules = ({ deviation, withheld: found = deviation }: Result): readonly string[] =>
-  found === undefined
-    ? []
-    : [...[found, ...(found.symptoms ?? [])].map(({ rule }) => rule), generalRuleOf(found)]
+export function violatedRules(result: Result): readonly string[] {
+  const found = result.withheld ?? result.deviation
+  if (found === undefined) return []
+  const rules = [found, ...(found.symptoms ?? [])].map(({ rule }) => rule)
+  return [...rules, generalRuleOf(found), ...earlierRulesOf(result)]
+}
 
 const rulesOf = (result: Result): readonly string[] => [...violatedRules(result), ...result.case.rules]
 

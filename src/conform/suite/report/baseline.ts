@@ -1,5 +1,6 @@
 /** Regression detection for `--baseline`: compares a conformance run with earlier JSON reports, so that only changes for the worse fail it. */
 import { hasRace, type Step } from '../case.js'
+import { earlierRulesOf } from '../earlier-rules.js'
 import { titlesOf } from '../earlier-titles.js'
 import {
   type Choice,
@@ -166,7 +167,8 @@ function compareOutcomes(result: Result, earlier: readonly EarlierResult[]): Com
       : undefined
   // A step that the case no longer has can't be compared.
   const exists = ({ step = '' }: Failure) => of.steps.some((each) => isSameText(step, formatStep(each)))
-  const ways = [failure, ...(result.deviation!.symptoms ?? [])].map((each) => ({
+  const renamed = earlierRulesOf(result).map((rule) => ({ ...failure, rule }))
+  const ways = [failure, ...renamed, ...(result.deviation!.symptoms ?? [])].map((each) => ({
     ...each,
     step: failure.step,
   }))

@@ -1,5 +1,6 @@
 /** Matches a generated or racy case against all known failures in `baseline.ts`, because such a case can hit a known bug at any step. */
 import { hasRace } from '../case.js'
+import { earlierRulesOf } from '../earlier-rules.js'
 import type { Result } from '../result.js'
 import { type Failure, isSameWay } from './way-of-failing.js'
 
@@ -12,10 +13,12 @@ export class KnownFailures {
   }
 
   /** Whether the case is generated or racy, and its failure is known. @param isNew the case has no earlier result */
-  explain({ case: of, deviation }: Result, isNew: boolean): boolean {
+  explain(result: Result, isNew: boolean): boolean {
+    const { case: of, deviation } = result
     if (deviation === undefined || (of.isGenerated !== true && !hasRace(of))) return false
+    const renamed = earlierRulesOf(result).map((rule) => ({ ...deviation, rule }))
     // Different mistakes can have one symptom, so it counts only if the case has no repeatable failure to compare with.
-    const symptoms = isNew || hasRace(of) ? (deviation.symptoms ?? []) : []
+    const symptoms = isNew || hasRace(of) ? [...(deviation.symptoms ?? []), ...renamed] : []
     return [deviation, ...symptoms].some((now) => this.ways.some((known) => isSameMistake(known, now)))
   }
 }
