@@ -2,6 +2,7 @@
 import { oneLine } from '../model/step-lines.js'
 import { type Counterexample, nothingBroken, type PathStep, type Violation } from '../model/counterexample.js'
 import type { ShownState } from '../model/shown.js'
+import { toEarlierWording } from './earlier-wording.js'
 import { isRefusal, type Refusal, type ModelWalk } from './model-walk.js'
 import { isSameState, isSameStep } from './same-step.js'
 
@@ -25,27 +26,40 @@ export interface Replay {
  * Takes the steps until a violation, a refusal, or the end of the path.
  * @param validatesRefusal whether the goal is searched for where a step is refused. At large bounds that takes minutes
  */
-export function replay(counterexample: Counterexample, spec: ModelWalk, validatesRefusal = true): Replay {
+export function replay(
+  counterexample: Counterexample,
+  spec: ModelWalk,
+  validatesRefusal = true,
+): Replay & { readonly hasSameSteps: boolean } {
   const start = spec.start(counterexample.start)
   const steps: PathStep[] = []
-  let differs = isSameState(start, counterexample.start) ? null : 0
-  const end = (violation: Violation | null, diverged: Replay['diverged'] = null): Replay => ({
+  const reword = (text: string) => toEarlierWording(spec.plain.name, text)
+  let differs =
+    isSameState(start, counterexample.start) || isSameState(start, counterexample.start, reword) ? null : 0
+  let hasSameSteps = true
+  const end = (violation: Violation | null, diverged: Replay['diverged'] = null) => ({
     start,
     steps,
     diverged,
     differs,
+    hasSameSteps,
     violation,
     end: spec.plain.show(spec.state),
   })
   const atStart = spec.violation(false)
   if (atStart !== null) return end(atStart)
   for (const recorded of counterexample.steps) {
+    const before = spec.state
     const taken = spec.step(recorded.action)
     if (isRefusal(taken))
       return end(spec.violation(validatesRefusal), { at: steps.length + 1, refusal: taken })
     steps.push(taken)
-    if (differs === null && !isAsRecorded(counterexample, steps.length - 1, taken, spec))
-      differs = steps.length
+    if (hasSameSteps && !isAsRecorded(counterexample, steps.length - 1, taken, spec)) {
+      // Files of earlier versions have codes as numbers, as traces do.
+      const { tracedText: text } = spec.plain.tell(before, taken.action, spec.state)
+      hasSameSteps = text !== undefined && isSameStep({ ...taken, text }, recorded, spec.processes, reword)
+    }
+    if (!hasSameSteps) differs ??= steps.length
     const broken = spec.violation(false)
     if (broken !== null) return end(broken)
   }
@@ -74,7 +88,7 @@ const laterStates = 20_000
  * instead, it may notice the same bug a few steps later, so the path is continued.
  */
 export function validateReplay(counterexample: Counterexample, spec: ModelWalk): Replay {
-  const replayed = replay(counterexample, spec)
+  const { hasSameSteps, ...replayed } = replay(counterexample, spec)
   const recorded = counterexample.violation
   const { rule, kind } = recorded
   if (replayed.violation !== null || rule === nothingBroken.rule) return replayed
@@ -87,9 +101,7 @@ export function validateReplay(counterexample: Counterexample, spec: ModelWalk):
       ? { ...replayed, undecided: `the search for the goal ${rule} reached its limit` }
       : replayed
 
-  const isUnchanged =
-    replayed.diverged === null &&
-    replayed.steps.every((taken, at) => isAsRecorded(counterexample, at, taken, spec))
+  const isUnchanged = replayed.diverged === null && hasSameSteps
   if (!isUnchanged && checks.some(({ name }) => name === recorded.name)) return replayed
   const later = spec.wayToViolation(rule, laterStates)
   if (later === null)

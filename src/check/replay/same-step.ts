@@ -4,16 +4,24 @@ import type { PathStep } from '../model/counterexample.js'
 import type { ShownState } from '../model/shown.js'
 import { oneLine, stepLines } from '../model/step-lines.js'
 
-export function isSameStep(taken: PathStep, recorded: PathStep, processes: readonly string[]): boolean {
+/** Applied to the replayed lines. */
+type Reword = (text: string) => string
+
+export function isSameStep(
+  taken: PathStep,
+  recorded: PathStep,
+  processes: readonly string[],
+  reword: Reword = String,
+): boolean {
   const textOf = (step: PathStep) => [oneLine(step.text), ...stepLines(step, processes)].join('\n')
-  return textOf(taken) === textOf(recorded)
+  return reword(textOf(taken)) === textOf(recorded)
 }
 
-export function isSameState(a: ShownState, b: ShownState): boolean {
+export function isSameState(a: ShownState, b: ShownState, reword: Reword = String): boolean {
   const textOf = (of: ShownState) =>
     Object.entries(of)
       .map(([name, part]) => oneLine(`${name}: ${formatPart(part)}`))
       .sort()
       .join('\n')
-  return textOf(a) === textOf(b)
+  return reword(textOf(a)) === textOf(b)
 }
