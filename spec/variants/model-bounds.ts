@@ -81,7 +81,7 @@ export const modelBounds = {
     later: 'boolean',
     symmetry: 'boolean',
   },
-  service: { sessions: 'number', requests: 'number', symmetry: 'boolean' },
+  service: { sessions: 'number', requests: 'number', scenes: 'boolean', symmetry: 'boolean' },
   session: { sessions: 'number', connections: 'number', failovers: 'boolean' },
   lease: {
     timeout: 'number',

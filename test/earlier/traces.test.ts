@@ -9,6 +9,7 @@ import test from 'ava'
 import { service } from '../../spec/service/standard-service.js'
 import { main as traces } from '../../src/cli/traces/traces-verb.js'
 import { traceCheckWith } from '../../src/compare/traces/check-trace.js'
+import { temporaryFile } from '../support/folders.js'
 import { kept } from '../support/output.js'
 
 /** The flags that the changelog's upgrade steps name. */
@@ -45,3 +46,28 @@ for (const commit of ['fecbd58d', '5ab5cf12']) {
     t.is(await traceCheckWith(service, lines, { json: false, write }), 0, text())
   })
 }
+
+for (const [machine, guard, flags, hasScenes] of [
+  ['session', 'isOverdue', [], false],
+  ['session', 'isOverdue', ['--scenes'], true],
+  ['acl', 'schemeIsIp', [], true],
+  ['acl', 'schemeIsIp', ['--no-scenes'], false],
+] as const)
+  test(`walks of the service with a changed ${[machine, ...flags].join(' ')} have ${hasScenes ? '' : 'no '}scenes`, async (t) => {
+    const change = `${machine}: (old) => old.provide({ guards: { ${guard}: () => false } })`
+    const text = `export const variant = { id: 'own', title: 'own', forbidden: [], bounds: {}, machines: { ${change} } }`
+    const args = '--model service --sessions 1 --count 5 --states 20 --variant'.split(' ')
+    const output = kept()
+    await traces([...args, temporaryFile(t, 'own.mjs', text), ...flags], output)
+    t.is(output.text().includes('"name":"setUp"'), hasScenes)
+    if (!hasScenes) t.regex(output.text(), /"name":"connect"/)
+  })
+
+test('walks of lease have stalls and releases only with their flags', async (t) => {
+  for (const flags of [[], ['--stalls', '--releases']]) {
+    const output = kept()
+    await traces([...'--model lease --count 20 --states 300'.split(' '), ...flags], output)
+    for (const event of [/"event":\{[^}]*"stalls"/, /"name":"release"/])
+      t.is(event.test(output.text()), flags.length > 0)
+  }
+})

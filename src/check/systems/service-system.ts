@@ -24,6 +24,11 @@ import { brokenOf, rulesOf } from './statements.js'
 export const serviceBounds = {
   sessions: { default: 2, min: 1, about: 'client sessions' },
   requests: { default: 2, about: 'requests from all sessions together' },
+  scenes: {
+    default: true,
+    onlyIfGiven: true,
+    about: "a variant's clients also send many kinds of requests, from prepared states",
+  },
   symmetry: clientSymmetry,
 } satisfies BoundOptions
 
@@ -48,9 +53,10 @@ export function service(
   const repertoire = findRepertoire(bounds.sessions, variant)
   const scenes = new SceneRuns(checked, repertoire, bounds.requests)
   const queues = queueRuns(checked, bounds)
-  const limits = queueLimits(bounds, variant)
+  const limits = queueLimits(bounds, bounds.scenes ? variant : undefined)
   // A scene's runs end with their requests, so a variant's goal would be unreachable there.
-  const hasScenes = variant !== undefined && !variant.goals?.some(({ model }) => model === 'service')
+  const hasScenes =
+    bounds.scenes && variant !== undefined && !variant.goals?.some(({ model }) => model === 'service')
   coverage.describeSent = () => [...formatQueued(limits), ...(hasScenes ? repertoire.describe() : [])]
   const setUpsIn = (state: ServiceState) => (queues.isFirst(state) ? scenes.setUps() : [])
   const serviceIn = (state: State) =>

@@ -3,6 +3,7 @@ import { once } from 'node:events'
 import { createWriteStream, mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { finished } from 'node:stream/promises'
+import type { Variant } from '../../../spec/variants/variant.js'
 import { isModelFile } from '../../check/io/counterexample-files.js'
 import { spaceOf } from '../../check/io/requested-space.js'
 import type { ModelRequest } from '../../check/model/counterexample.js'
@@ -52,8 +53,9 @@ export async function main(args: readonly string[], output: Output = terminal())
     throw new UsageError('--format itf writes one file for each walk, and needs --out FOLDER')
   const checkOut = format === 'itf' ? checkWritableFolder : checkWritable
   if (out !== undefined) checkOut(out, '--out')
-  const request = await requestOf(flags)
-  const space = await spaceOf(withoutOptionalEvents(request))
+  const variant = await givenVariant(flags)
+  const request = requestOf(flags, variant)
+  const space = await spaceOf(withoutOptionalEvents(request, variant))
   const { names, ways, isWhole } = findStepKinds(space, flags.states)
   const walks = coveringWalks(space, ways, { seed, count: flags.count, steps: flags.steps })
   const keep =
@@ -76,8 +78,8 @@ export async function main(args: readonly string[], output: Output = terminal())
 }
 
 /** The model to walk, without symmetry: a server keeps its name from step to step. */
-async function requestOf(flags: Flags): Promise<ModelRequest> {
-  const [request] = modelRequests(flags, systems, await givenVariant(flags))
+function requestOf(flags: Flags, variant: Variant | undefined): ModelRequest {
+  const [request] = modelRequests(flags, systems, variant)
   if (request === undefined || isModelFile(request.model)) return request!
   // A driver knows only the events that it was written for, so it must ask for failovers.
   const unwanted = flags.given.has('failovers') ? ['symmetry'] : ['symmetry', 'failovers']
@@ -88,13 +90,23 @@ async function requestOf(flags: Flags): Promise<ModelRequest> {
 }
 
 /** A driver must ask for these events too. The header names their bounds only if they are given. */
-function withoutOptionalEvents(request: ModelRequest): ModelRequest {
+function withoutOptionalEvents(request: ModelRequest, variant: Variant | undefined): ModelRequest {
   const { bounds = {} } = systemNamed(request.model) ?? {}
-  const off = ['self-expiry', 'further-samples']
+  const off = [
+    'self-expiry',
+    'further-samples',
+    'stalls',
+    'releases',
+    ...(variant && needsScenes(variant) ? [] : ['scenes']),
+  ]
     .filter((name) => name in bounds)
     .map((name) => [name, false] as const)
   return { ...request, bounds: { ...Object.fromEntries(off), ...request.bounds } }
 }
+
+/** Without scenes, clients open, resume and lose sessions, but send so few kinds of requests that they can miss any other change. */
+const needsScenes = ({ machines, requests, samples }: Variant): boolean =>
+  (requests ?? samples) !== undefined || Object.keys(machines).some((id) => id !== 'session')
 
 interface TraceWriter {
   write(number: number, trace: readonly TracedState[]): Promise<void>
