@@ -34,6 +34,7 @@
  * - `kinds: create2 | multi create` below the heading repeats the case for each kind, which replaces `KIND` in the heading and the commands.
  * - `destructive` or `destructive: why` below the heading marks a case that may stop a target or damage its data.
  */
+import { hintAtLookAlike, normalizeSpaces, normalizeUnquotedSpaces } from '../../base/text/pasted-text.js'
 import { CommandError, parseCommand, parseRequest } from '../../compare/scenario/scenario-command.js'
 import type { Case, CaseCommand, Step } from './case.js'
 import { roles, serverActions } from './target/target.js'
@@ -46,7 +47,7 @@ export class CaseFileError extends Error {
   }
 }
 
-const heading = /^# ([A-Z]+-\d+(?:, [A-Z]+-\d+)*): (.+)$/
+const heading = /^# +([A-Z]+-\d+(?:, +[A-Z]+-\d+)*) *: (.+)$/
 
 interface Draft {
   readonly name: string
@@ -64,7 +65,7 @@ const unnamed = 'SERVICE-12: your own program'
  * {@link CaseFileError}.
  */
 export function parseProgram(text: string, file: string): readonly Case[] {
-  const lines = text.split('\n').map((line) => (/^\s*</.test(line) ? '' : line.replace(/^\s*> ?/, '')))
+  const lines = text.split('\n').map((line) => (/^\s*</.test(line) ? '' : line.replace(/^\s*>\p{Zs}?/u, '')))
   return parseCases(lines.join('\n'), file, `# ${unnamed}`)
 }
 
@@ -86,10 +87,11 @@ export function parseProgram(text: string, file: string): readonly Case[] {
  */
 export function parseCases(text: string, file: string, before?: string): readonly Case[] {
   const drafts: Draft[] = []
-  for (const [at, written] of withEachKind(text.split('\n'))) {
+  const lines = normalizeUnquotedSpaces(text.replace(/^\uFEFF/, '')).split('\n')
+  for (const [at, written] of withEachKind(lines)) {
     const line = written.trimEnd()
     const fail = (why: string): never => {
-      throw new CaseFileError(file, at + 1, why)
+      throw new CaseFileError(file, at + 1, why + hintAtLookAlike(line))
     }
     if (line.trim() === '' || line.startsWith('//')) continue
     if (line.startsWith('#')) {
@@ -136,10 +138,10 @@ function withEachKind(lines: readonly string[]): readonly (readonly [number, str
 const alternatives = (text: string): readonly string[] => text.split('|').map((each) => each.trim())
 
 function draftOf(line: string): Draft | undefined {
-  const [, ids, says] = heading.exec(line) ?? []
+  const [, ids, says] = heading.exec(normalizeSpaces(line)) ?? []
   if (ids === undefined || says === undefined) return undefined
-  const rules = ids.split(', ')
-  return { name: `${ids}: ${says}`, rules, source: undefined, destructive: undefined, steps: [] }
+  const rules = ids.split(/, +/)
+  return { name: `${rules.join(', ')}: ${says}`, rules, source: undefined, destructive: undefined, steps: [] }
 }
 
 const maxRepetitions = 10_000

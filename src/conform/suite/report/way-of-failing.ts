@@ -3,6 +3,7 @@
  * compares the rule, the step and the failure's `code`. For reports without codes, it compares messages with zxids, ports and times masked.
  */
 import { createHash } from 'node:crypto'
+import { normalizeSpaces } from '../../../base/text/pasted-text.js'
 
 /** A failure in a JSON report. `why` describes the actual behaviour, and `allowed` the expected one. */
 export interface Failure {
@@ -35,7 +36,7 @@ export const isSameText = (reported: string, text: string): boolean =>
   ascii(reported) === ascii(text) || reported === hashText(text)
 
 /** Removes apostrophes and all but printable ASCII, because PowerShell's `>` garbles other characters in a saved report. */
-export const ascii = (text: string): string => text.replaceAll(/[^ -~]|'/g, '')
+export const ascii = (text: string): string => normalizeSpaces(text).replaceAll(/[^ -~]|'/g, '')
 
 /** Masks strings, paths and numbers. Reports group the failures whose masked messages are equal. */
 export const outlineOf = (text: string): string =>
