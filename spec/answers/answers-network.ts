@@ -78,6 +78,7 @@ export function answersNetwork(
       return { locals: locals.map((server, process) => withClients(parts[process]!, server)), world: known }
     },
 
+    // A server's spontaneous events: the ensemble's, and an ANSWER for each client that it can answer now.
     events: (process: number, local: AnsweringServer): readonly AnsweringEvent[] => [
       ...network.events(process, local.server),
       ...[...new Set(local.clients.waiting.map(({ client }) => client))]
@@ -104,6 +105,7 @@ export function answersNetwork(
       rule: 'SERVICE-12',
       name: 'each client gets its answers, or loses its connection',
       holds: (world: AnswersWorld): boolean => areAnswered(world),
+      // The goal must always be reachable without restarting a server or healing a link. `lacks` explains a failure.
       endures: (): boolean => true,
       lacks: ({ clients: known }: AnswersWorld): string => {
         const at = known.findIndex(({ waiting }) => waiting.length > 0)
@@ -146,7 +148,7 @@ export function answersNetwork(
   }
 }
 
-/** The invariants of an ensemble, of servers that also have clients. */
+/** Adapts the ensemble's invariants to servers with clients. Those about replies replace the ensemble's of the same rule. */
 function invariantsOf(of: ReturnType<typeof ensembleNetwork>['invariants']) {
   const ownRules = ofAnswers.map(({ rule }) => rule)
   return {

@@ -30,6 +30,7 @@ interface Unanswered {
 
 const lost = -1
 
+/** The model's state outside the servers: network faults, the committed writes, and here the clients. */
 export interface AnswersWorld extends World {
   readonly clients: readonly Client[]
   /** Whether clients record `missed` under a deposed leader. It adds states, and SERVICE-33 doesn't need it. */
@@ -55,7 +56,7 @@ export const newClients = (clients: number): readonly Client[] =>
 
 const kinds: readonly Kind[] = ['write', 'read', 'sync']
 
-/** ANSWERS-10: each client can send a request to its server. Clients are alike, so they come in the order of their names. */
+/** ANSWERS-10: the requests that clients can send to server `sid`. Unused clients are alike, so only the first may start. */
 export function requests(
   world: AnswersWorld,
   { isServing, acceptedEpoch }: View,
@@ -139,7 +140,7 @@ function findMissed({ waiting: [next] }: Client, { tree }: Answer): Pick<Client,
   return tree < due ? { missed: due } : {}
 }
 
-/** The promise that an answer breaks. */
+/** The guarantee that an answer violates, or null. `tree` is the last zxid that the server had applied when it answered. */
 function wrongAnswer(
   { clients, committed }: AnswersWorld,
   server: Sid,

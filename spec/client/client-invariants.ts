@@ -3,6 +3,10 @@ import { type Invariant, statement } from '../notation/invariant.js'
 import type { ClientWorld } from './client-world.js'
 import { isWithin } from '../notation/is-within.js'
 
+/**
+ * Requests are numbered in the order of the calls, up to `asked`. `writes` lists those that the service has applied, and
+ * `outcomes` what the client has reported. `value` is the client's state; `relied` is the session that the application knows.
+ */
 export const clientInvariants: readonly Invariant<[world: ClientWorld]>[] = [
   {
     rule: 'CLIENT-60',

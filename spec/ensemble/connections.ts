@@ -34,6 +34,7 @@ export function overConnections<Step extends Made>(before: Server, event: Event,
   const ended = new Set(remembered)
   if (event.type === 'CLOSED') ended.add(event.from)
   if (opens(event) && 'from' in event) ended.delete(event.from)
+  // Packets with `isLast` go out before the step's closes. All others follow the closes, and are lost on a closed connection.
   const last = step.sends.filter(({ to, isLast }) => isLast === true && !ended.has(to))
   const closes = [...new Set(step.closes)].filter((sid) => !ended.has(sid))
   for (const sid of closes) ended.add(sid)
@@ -47,6 +48,7 @@ function isOnItsWay({ to, packet }: Send, ended: Set<Sid>): boolean {
   return !ended.has(to)
 }
 
+/** Stores the closed connections that the role still uses. Without any, `ended` is omitted, so that equal states look equal. */
 function remembering(server: Server, ended: ReadonlySet<Sid>): Server {
   const counted = peersOf(server).filter((sid) => ended.has(sid))
   if (counted.length > 0) return { ...server, ended: counted } as Server

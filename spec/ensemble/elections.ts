@@ -21,7 +21,9 @@ export interface WorldRules {
   readonly anyTie: boolean
 }
 
-/** Every possible result of an election in a state. */
+/**
+ * The generators of election steps. `world` has the network's faults; `views` summarizes each server, with its role as `life`.
+ */
 export function electionSteps(rules: WorldRules): readonly PossibleSteps[] {
   const { participants, observers } = rules.ensemble
   const all = [...participants, ...observers]
@@ -43,7 +45,7 @@ function elections(
   { ensemble, anyTie }: WorldRules,
 ): readonly WorldStep[] {
   const looking = ensemble.participants.filter((sid) => viewOf(views, sid).life === 'looking')
-  // ELECTION-14
+  // ELECTION-14: the quorum system may bar some voters from leading.
   const eligible = looking.filter((sid) => mayLead(ensemble, sid))
   return eligible.flatMap((leader) => {
     const voters = looking.filter(

@@ -87,12 +87,13 @@ export const ofWorld: readonly Invariant<[World]>[] = [
 
 const isAnother = (a: Txn, b: Txn): boolean => a.zxid === b.zxid && a.request !== b.request
 
+/** The input of an invariant of one server: its index (sid - 1) and its state. `local.life` is its role. */
 export interface Each<Local = Server> {
   readonly process: number
   readonly local: Local
 }
 
-/** The first zxid that doesn't directly follow the one before it. A restoration ends its epoch anywhere (RESTORATION-21). */
+/** The first zxid that doesn't directly follow its predecessor. A restored backup may jump to `lastCounter` (RESTORATION-21). */
 function holeIn(txns: readonly Txn[]): number | null {
   const isHole = ({ zxid }: Txn, at: number): boolean =>
     counterOf(zxid) !== lastCounter && !follows(zxid, txns[at - 1]?.zxid ?? 0)
@@ -136,6 +137,7 @@ export const ofEach: readonly Invariant<[Each]>[] = [
     name: 'what a start would find is a state that the service was in',
     broken({ local }) {
       const { snapshot, log } = local.peer.disk
+      // A fuzzy snapshot can contain transactions after its zxid. The first of these must be in the log too.
       const later = snapshot.txns.find(({ zxid }) => zxid > snapshot.zxid)
       const isLogged = later === undefined || log.some(({ request }) => request === later.request)
       const hole = holeIn(
@@ -267,7 +269,7 @@ function findUndurable(
   return null
 }
 
-/** BROADCAST-79: how a step may not change a server's epochs. */
+/** BROADCAST-79: describes a step that lowers one of a server's epochs; null for any other. */
 export function epochsWentBack(before: Disk, after: Disk): string | null {
   for (const what of ['acceptedEpoch', 'currentEpoch'] as const) {
     if (after[what] < before[what]) return `${what} went from ${before[what]} to ${after[what]}`

@@ -68,7 +68,7 @@ export type Seen =
   | { readonly type: 'ignored'; readonly request: number }
   | { readonly type: 'broken'; readonly rule: string; readonly found: string }
 
-/** Events that a server can cause at any time. */
+/** A server's disk completes a write: of a proposal to its log (LOG), or any other that it waits for (WRITE). */
 const ownEvents = ['WRITE', 'LOG'] as const
 
 export function ensembleNetwork(machines: Machines, setup: EnsembleSetup) {
@@ -167,6 +167,7 @@ export function ensembleNetwork(machines: Machines, setup: EnsembleSetup) {
         .map((sid) => sid - 1)
     },
 
+    // The summary of a server that the world's steps read. Fields that don't matter in its role are 0.
     view(_process: number, server: Server): View {
       const { life, peer } = server
       const isLooking = life === 'looking'
@@ -264,7 +265,7 @@ const synchronized = (to: Sid, fuzzy: readonly Txn[], holds = false): Event => (
   ...(holds ? { holds } : {}),
 })
 
-/** The transactions that a snapshot may have caught: any of those applied since its start. */
+/** Every subset of the transactions applied since a snapshot began. A fuzzy snapshot may contain any of them. */
 function caughtBy(snapshot: Snapshot | null, txns: readonly Txn[]): readonly (readonly Txn[])[] {
   if (snapshot === null) return [[]]
   return subsets(txns.filter((txn) => !snapshot.txns.some(({ request }) => request === txn.request)))

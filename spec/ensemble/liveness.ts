@@ -9,7 +9,12 @@ import { reaches, sidsWhere, type View, viewOf, type World } from './ensemble-wo
 export const servesAll = ({ committed }: World, { isServing, isBehind, served }: View): boolean =>
   isServing && !isBehind && served === committed.length
 
+/**
+ * The goal: from every state, one in which `holds` is true must be reachable. `world` has the network's faults and the committed
+ * writes; `views` has a summary of each server, at index sid - 1.
+ */
 export function livenessOf(ensemble: Ensemble) {
+  // The sid of a serving leader, or 0.
   const leaderIn = (views: readonly View[]): Sid =>
     views.findIndex(({ life, isServing }) => life === 'leading' && isServing) + 1
 
@@ -78,7 +83,7 @@ export function livenessOf(ensemble: Ensemble) {
   }
 }
 
-/** The largest sets of servers that all reach each other. */
+/** Splits servers into sets that all reach each other. A silent server is alone. A cut of 1 from 2 gives [2, 3] and [1, 3]. */
 export function connectedSets(world: World, sids: readonly Sid[]): readonly (readonly Sid[])[] {
   const alone = sids.length > 1 ? sids.find((sid) => world.silent?.includes(sid)) : undefined
   const without = (sid: Sid) =>

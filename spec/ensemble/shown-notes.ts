@@ -9,7 +9,7 @@ import { isServing } from './ensemble-invariants.js'
 import type { Event, Server, ServerStep } from './ensemble-server.js'
 import type { Served } from './ensemble-world.js'
 
-/** The notes of a step, and those that its effects imply. */
+/** The notes that a step has emitted, plus the missing ones that a serving leader's change of state implies. */
 export function shownNotes(before: Server, event: Event, { server, notes }: ServerStep): readonly Note[] {
   if (before.life !== 'leading' || server.life !== 'leading' || !isServing(server)) return notes
   const { epoch, sid, database } = server.peer
@@ -39,14 +39,16 @@ export function servedNotes(before: Server, after: Server): readonly Served[] {
 }
 
 const has = (txns: readonly Txn[], txn: Txn): boolean => txns.some((other) => isSame(other, txn))
-const openOf = ({ outstanding }: LeaderContext): readonly Txn[] => outstanding.map(({ txn }) => txn)
+const outstandingTxns = ({ outstanding }: LeaderContext): readonly Txn[] => outstanding.map(({ txn }) => txn)
 
 /** The transactions that a leader makes of a client's request. */
 export function proposalsOf(event: Event, before: LeaderContext, after: LeaderContext): readonly Txn[] {
   if (!('request' in event)) return []
-  return openOf(after).filter((txn) => txn.request === event.request && !has(openOf(before), txn))
+  return outstandingTxns(after).filter(
+    (txn) => txn.request === event.request && !has(outstandingTxns(before), txn),
+  )
 }
 
 /** The proposals that a leader has applied, and no longer waits for. */
 const commitsOf = (before: LeaderContext, after: LeaderContext): readonly Txn[] =>
-  openOf(before).filter((txn) => !has(openOf(after), txn) && has(after.database.txns, txn))
+  outstandingTxns(before).filter((txn) => !has(outstandingTxns(after), txn) && has(after.database.txns, txn))

@@ -22,7 +22,7 @@ import {
 import { serverName } from '../quorum/server-name.js'
 import type { Event } from './server-state.js'
 
-/** One generator of steps for each kind. `elections.ts` has the elections. */
+/** One generator for each kind of step; `elections.ts` has the elections. A `View` summarizes a server; `life` is its role. */
 export function worldSteps(ensemble: Ensemble): readonly PossibleSteps[] {
   const all = [...ensemble.participants, ...ensemble.observers]
   const byEach = (steps: (world: World, view: View, name: string, sid: Sid) => readonly WorldStep[]) =>
@@ -41,7 +41,7 @@ export function worldSteps(ensemble: Ensemble): readonly PossibleSteps[] {
 /** Whether a server's role accepts requests and disk errors; its machine decides when. */
 const hasRole = (life: View['life']): boolean => life === 'leading' || life === 'following'
 
-/** A step that is one event of one server. */
+/** A step that sends one event to one server. The checker numbers processes from 0, hence `sid - 1`. */
 const stepOf = (
   world: World,
   sid: Sid,
@@ -74,6 +74,7 @@ function requests(world: World, { life, hasToSave }: View, name: string, sid: Si
 
 /** ENSEMBLE-23: no server waits forever for others that don't answer. */
 function givingUp(world: World, views: readonly View[], ensemble: Ensemble, sid: Sid): readonly WorldStep[] {
+  // `knows` is the configuration as this server knows it. It differs only in models of reconfiguration.
   const { life, leader, isServing, isUnaccepted, knows = ensemble, alsoNeeds } = viewOf(views, sid)
   const giveUp = (why: string) => [
     stepOf(world, sid, 'give up', { type: 'GIVE_UP' }, 'ENSEMBLE-23', `${serverName(sid, ensemble)} ${why}`),
@@ -93,7 +94,7 @@ function givingUp(world: World, views: readonly View[], ensemble: Ensemble, sid:
       reaches(world, sid, other) &&
       (view.isServing || !needsServing),
   )
-  // Before it serves, it also needs servers that accept its epoch.
+  // Until the leader serves, it also needs a quorum that accepts its epoch.
   const hasQuorum = isQuorum(knows, followers, 'write') && (isServing || isQuorum(knows, followers, 'epoch'))
   const canCommit = alsoNeeds === undefined || areEnoughFor(alsoNeeds, followers)
   return hasQuorum && canCommit ? [] : giveUp('has no quorum, and stops leading')
@@ -126,6 +127,7 @@ function faults(world: World, { life }: View, name: string, sid: Sid): readonly 
   return steps.map((step) => ({ ...step, isFault: true }))
 }
 
+/** Partitions or heals each pair of servers. `world.cut` lists the partitions; a step's `cut` closes connections. */
 function links(world: World, all: readonly Sid[], ensemble: Ensemble): readonly WorldStep[] {
   return all.flatMap((a) =>
     all
@@ -167,7 +169,7 @@ function links(world: World, all: readonly Sid[], ensemble: Ensemble): readonly 
   )
 }
 
-/** ENSEMBLE-34, ENSEMBLE-35 */
+/** Isolates a server without closing its connections (ENSEMBLE-34), or ends that isolation, which closes them (ENSEMBLE-35). */
 function silences(
   world: World,
   { life }: View,

@@ -71,6 +71,8 @@ function tableStepper({ config, states, implementations }: AnyStateMachine): Ste
         guard === undefined || guards[guard as string]!({ context, event })
       const first = states[value]!.transitions.get(event.type)?.find(isEnabled)
       if (first === undefined) return null
+      // Take the event's transition, then eventless (`always`) ones until none is enabled. Assignments run; other actions are
+      // listed.
       const actions: string[] = []
       for (
         let taken: typeof first | undefined = first;
@@ -91,6 +93,7 @@ function tableStepper({ config, states, implementations }: AnyStateMachine): Ste
 
 /** Whether a machine has only top-level states and their transitions, whose guards and actions are named functions. */
 export function isFlat({ root, implementations: { guards, actions } }: AnyStateMachine): boolean {
+  // xstate's built-in actions have `resolve`, and its guards `check`. Of these, only `assign` with a function is supported.
   const isFunction = (value: unknown): boolean =>
     typeof value === 'function' &&
     ('assignment' in value ? isFunction(value.assignment) : !('resolve' in value || 'check' in value))

@@ -5,7 +5,7 @@ import type { Guard, Step } from './protocol.js'
 /** The facts that hold. A key is a relation with its first arguments, as in `acked 1 2`; its value lists the last ones, ascending. */
 export type State = Readonly<Record<string, readonly number[]>>
 
-/** What the sorts consist of. Epochs and zxids are ordered as numbers. */
+/** The finite domain of each sort (type), such as servers or quorums. Epochs and zxids are ordered as numbers. */
 export interface Universe {
   readonly elements: Readonly<Record<Sort, readonly number[]>>
   isMember(server: number, sort: Sort, quorum: number): boolean
@@ -31,7 +31,9 @@ export const lackedGuard = (
 ): Guard | undefined =>
   Object.values(step.guards).find((guard) => !holds(guard.holds, universe, state, given))
 
-/** The state after a step's effects. */
+/**
+ * The state after a step. An effect redefines one key: it lists each value for which the effect's formula held before the step.
+ */
 export function after({ effects }: Step, universe: Universe, state: State, given: Arguments): State {
   const scope: Scope = { universe, state, given, bound: [] }
   const next = { ...state }
@@ -84,6 +86,7 @@ function keyOf(relation: string, first: readonly Term[]): (scope: Scope) => stri
   return (scope) => values.reduce((key, value) => `${key} ${value(scope)}`, relation)
 }
 
+/** Compiles a formula to a closure. `depth` counts the quantified variables around it. Quantifiers become nested loops. */
 function compile(formula: Formula, depth: number): Test {
   if (formula.is === 'fact') {
     const key = keyOf(formula.relation, formula.terms.slice(0, -1))

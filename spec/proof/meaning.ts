@@ -51,7 +51,8 @@ function hasQuantifier(formula: Formula, test: (quantified: Quantified) => boole
 function open(formula: Quantified, outer: readonly Term[]): { body: Formula; unlimited: readonly Term[] } {
   const variables = variablesOf(formula)
   const body = formula.body(...variables)
-  // A limited variable can limit another one, as in "a is before b, and b has started".
+  // A variable is limited if an unused value makes the body true under `all`, or false under `some`, and so can't matter. In "all
+  // e: started(e) implies …", e is limited. One can limit another: "a is before b, and b has started".
   const narrow = (left: readonly Term[]): readonly Term[] => {
     const fewer = left.filter((each) => truthWith(each, body, [...outer, ...left]) !== (formula.is === 'all'))
     return fewer.length < left.length ? narrow(fewer) : left

@@ -3,13 +3,16 @@ import type { ErrorName } from '../vocabulary/index.js'
 import type { Change, Data, SeenZnode } from './request.js'
 
 export interface Znode {
-  /** With `{me}` for the id of the client that created it. */
+  /**
+   * Recipes put a unique client id into names. The placeholder `{me}` stands for the creator's, so clients are interchangeable.
+   */
   readonly path: string
   readonly data: Data
+  /** Like `created`, a ten-digit number of the write that set it; `zero` until the first setData. */
   readonly version: string
   readonly created: string
   readonly isEphemeral: boolean
-  /** The client that created it, while that matters: it can still be at it, or its session owns the znode. */
+  /** The creator's index, while its operation is in progress or its session owns the znode; then null. */
   readonly client: number | null
   /** Whether the client did so in an earlier session. */
   readonly isFormer: boolean
@@ -21,7 +24,7 @@ export const zero = numberText(0)
 /** The znodes of one moment, in the order of their creation. */
 export type Znodes = readonly Znode[]
 
-/** A znode's path, as a client hears it. */
+/** A path as the client `reader` sees it: with `{me}` for its own id, `{before}` for its earlier session's, or `{other}`. */
 export function pathFor({ path, client, isFormer }: Znode, reader: number): string {
   if (!path.includes('{me}') || (client === reader && !isFormer)) return path
   return path.replace('{me}', client === reader ? '{before}' : '{other}')
@@ -44,7 +47,7 @@ export function seen(znode: Znode | undefined, reader: number): SeenZnode | null
   }
 }
 
-/** The znodes after a client's write, or why it has no effect. @param number of the next znode */
+/** Applies a client's changes atomically, or returns the error. @param number this write's sequence number, and new version */
 export function written(
   before: Znodes,
   changes: readonly Change[],

@@ -9,7 +9,7 @@ import { sidsWhere, type World } from '../ensemble/ensemble-world.js'
 import { formatMembers, formatTxn } from '../ensemble/format-ensemble.js'
 import type { Invariant } from '../notation/invariant.js'
 
-/** The members that were made active last. */
+/** The latest committed configuration, or the initial one (`first`). `activations` is the history of committed changes. */
 const latest = ({ activations = [] }: World, first: Ensemble): Ensemble => {
   const last = activations.at(-1)
   return last === undefined ? first : withMembers(first, last.members)
@@ -107,9 +107,10 @@ const ofAllViews = (first: Ensemble): readonly Invariant<[ChangingViews]>[] => [
   },
 ]
 
+/** Grouped by what they read: the global history (`world`), one server (`each`), both (`known`), or summaries of all servers. */
 export const changingInvariants = { world: ofWorld, each: ofEach, known: ofKnown, views: ofAllViews }
 
-/** RECONFIGURATION-83: how a step may not change what a server knows. */
+/** RECONFIGURATION-83: describes a step that lowers the version of a server's configuration; null for any other. */
 export function wentBack(before: Ensemble, after: Ensemble): string | null {
   const [from = 0, to = 0] = [before.version, after.version]
   return to < from ? `its active members went from version ${formatZxid(from)} to ${formatZxid(to)}` : null

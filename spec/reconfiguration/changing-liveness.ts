@@ -7,7 +7,9 @@ import type { Sid } from '../broadcast/zxid.js'
 import { connectedSets, servesAll } from '../ensemble/liveness.js'
 import { reaches, sidsWhere, viewOf, type World } from '../ensemble/ensemble-world.js'
 
-/** What some servers know: the newest active members, and pending ones that are newer. */
+/**
+ * The configurations whose quorums these servers need: the newest active one that any of them `knows`, and newer pending ones.
+ */
 function inForce(views: readonly OwnView[], sids: readonly Sid[]): readonly Ensemble[] {
   const known = sids.map((sid) => viewOf(views, sid).knows)
   const newest = Math.max(...known.map(({ version }) => version!))
@@ -18,6 +20,10 @@ function inForce(views: readonly OwnView[], sids: readonly Sid[]): readonly Ense
   return [active, ...pending].map((members) => ({ ...members, pending: null }))
 }
 
+/**
+ * A state in which `holds` is true must stay reachable. Where `endures` is true, that must work without restarting a server or
+ * healing a link. `views` has a summary of each server, and `world` the network's faults and the committed writes.
+ */
 export const canGoOn = {
   rule: 'RECONFIGURATION-85',
   name: 'quorums of the active and the pending members can come to serve all that was committed',

@@ -12,7 +12,10 @@ import type { Invariant } from '../notation/invariant.js'
 import type { OperatedWorld } from './operator-steps.js'
 import type { Procedure } from './procedure.js'
 
-/** BROADCAST-71, also in the epoch of the committed write: servers of another list may count epochs anew. */
+/**
+ * BROADCAST-71: describes a committed write that a newly established leader lacks, or returns null. Writes of the leader's own
+ * epoch count too, because servers with another member list can reuse an epoch.
+ */
 export function lostBy({ committed }: World, note: Note): string | null {
   if (note.type !== 'established') return null
   const { epoch, leader, history } = note
@@ -28,7 +31,7 @@ export const noWriteIsLost = noted('BROADCAST-71', 'no committed write is lost')
 
 const listOf = ({ knows }: Pick<OwnView, 'knows'>): string => formatMembers(knows).slice(1, -1)
 
-/** The servers that lead with a quorum of their own list. */
+/** The servers that lead with a quorum of their own member list (`knows`). */
 const leadersIn = (views: readonly OwnView[]): readonly Sid[] =>
   sidsWhere(views, ({ life, isServing, knows }, sid) => {
     const supporters = sidsWhere(
@@ -49,7 +52,10 @@ export const oneEnsembleServes: Invariant<[{ readonly views: readonly OwnView[] 
   },
 }
 
-/** RECONFIGURATION-85: the operator comes to the end, and then all servers that run serve all committed writes. */
+/**
+ * RECONFIGURATION-85: the operator can finish all steps, and then all running servers serve all committed writes. The servers in
+ * `returning` may not stay down. `lacks` explains a failure.
+ */
 export const comesBack = ({ steps }: Procedure, returning: readonly Sid[]) => ({
   rule: 'RECONFIGURATION-85',
   name: 'the procedure ends, and all running servers serve',

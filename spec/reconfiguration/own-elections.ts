@@ -22,7 +22,7 @@ import {
 } from '../ensemble/ensemble-world.js'
 import { subsets } from '../notation/subsets.js'
 
-/** The part of a server's state that the world sees, with the members as this server knows them. */
+/** A summary of a server for the model's environment ("world"). `life` is its role, and `knows` its own configuration. */
 export type OwnView = View & { readonly knows: Ensemble }
 
 /** A step of an ensemble whose members change. */
@@ -37,6 +37,7 @@ export type ChangingStep = Omit<WorldStep, 'action'> & {
 
 export type ChangingPart = PossibleSteps<World, OwnView, ChangingStep>
 
+/** The generators of election steps. @param anyTie whether any server can win among equal histories, not only the highest sid */
 export const electionsByOwnLists = (all: readonly Sid[], anyTie: boolean): readonly ChangingPart[] => [
   (world, views) => elections(world, views, all, anyTie),
   (world, views) => all.flatMap((sid) => joins(world, views, sid)),
@@ -76,7 +77,9 @@ const elected = (sid: Sid, leader: Sid, members: Configuration | undefined) => (
   event: { type: 'ELECTED', leader, ...(members === undefined ? {} : { members }) } as const,
 })
 
-/** All have adopted the newest members among theirs. Who has no vote in them proposes nobody, however recent its data is. */
+/**
+ * Whether a group elects `leader`, after all adopt its newest configuration. A non-voter can't object, however recent its data.
+ */
 function haveElected(
   views: readonly OwnView[],
   group: readonly Sid[],
@@ -107,7 +110,7 @@ function joins(world: World, views: readonly OwnView[], sid: Sid): readonly Chan
   return views.flatMap(({ life, knows }, at) => {
     const leader = at + 1
     if (life !== 'leading' || !reaches(world, sid, leader)) return []
-    // BROADCAST-68
+    // BROADCAST-68: a server with a newer configuration than the leader's can't join it.
     if ((own.knows.version ?? 0) > (knows.version ?? 0)) return []
     const after = activate(own.knows, activeOf(knows))
     if (!willVote(after, leader)) return []
@@ -139,7 +142,7 @@ function hasQuorumFor(
     )
   const followers = reached((view) => view.leader === leader)
   const voters = [sid, ...reached((view) => view.leader === leader || view.life === 'looking')]
-  // RECONFIGURATION-44, and ELECTION-52
+  // Settled servers need no quorum of a pending configuration (RECONFIGURATION-44). With looking ones, they do (ELECTION-52).
   return isQuorum({ ...knows, pending: null }, followers, 'epoch') || isQuorum(knows, voters, 'epoch')
 }
 

@@ -6,6 +6,7 @@ import type { Server } from '../ensemble/ensemble-server.js'
 import type { Invariant } from '../notation/invariant.js'
 import type { RestoringWorld } from './restoring-world.js'
 
+/** The transaction that installs the backup, once it is committed. `restoration.state` is what the operator was told. */
 const restored = ({ restoration, committed }: RestoringWorld): Txn | undefined =>
   committed.find(({ request }) => request === restoration?.request)
 
@@ -41,6 +42,7 @@ export const ofRestorations: readonly Invariant<[RestoringWorld]>[] = [
   },
 ]
 
+/** One server's state (`local`), with the model's global history (`world`). */
 export interface Known {
   readonly local: Server
   readonly world: RestoringWorld

@@ -1,6 +1,6 @@
 /** Offline restore: chooses a backup's zxid in a stopped server's data directory. Each is restored alone, yet all need the same zxid. */
 
-/** The epochs of restorations are multiples of it: no ensemble elects so many leaders between two restorations. */
+/** A restore rounds the epoch up to a multiple of this, so that servers whose epochs differ a little choose the same one. */
 export const epochStride = 100_000
 
 /** Epochs are positive numbers of 32 bits, and a leader needs one after the restoration's. */
@@ -22,7 +22,7 @@ export interface StoppedFolder {
 export interface StoredBackup {
   /** The epoch of its last transaction. */
   readonly epoch: number
-  /** Computed from its content. */
+  /** The counter of the restored zxid. It is computed from the backup's content, so all servers get the same. */
   readonly counter: number
 }
 
@@ -35,17 +35,18 @@ export type ChosenZxid =
 export function restoredZxid(folder: StoppedFolder, backup: StoredBackup, named?: RestoredZxid): ChosenZxid {
   const { counter } = backup
   const latest = Math.max(folder.acceptedEpoch, folder.last.epoch, backup.epoch)
-  const isAgain = (epoch: number) =>
+  const isRetry = (epoch: number) =>
     epoch === latest && epoch > backup.epoch && isUnserved(folder, { epoch, counter })
   if (named !== undefined) {
     if (named.counter !== counter) return { kind: 'refused', rule: 'RESTORATION-43' }
     const isLater = named.epoch > latest && named.epoch <= lastUsable
-    return isLater || isAgain(named.epoch)
+    return isLater || isRetry(named.epoch)
       ? { kind: 'zxid', zxid: named, rule: 'RESTORATION-42' }
       : { kind: 'refused', rule: 'RESTORATION-41' }
   }
-  if (latest > 0 && latest % epochStride === 0 && isAgain(latest))
+  if (latest > 0 && latest % epochStride === 0 && isRetry(latest))
     return { kind: 'zxid', zxid: { epoch: latest, counter }, rule: 'RESTORATION-44' }
+  // Epochs 7 and 9 both give 100,000. The upper half of a stride is refused: another folder may be past the multiple.
   const epoch = (Math.floor(latest / epochStride) + 1) * epochStride
   return latest % epochStride < epochStride / 2 && epoch <= lastUsable
     ? { kind: 'zxid', zxid: { epoch, counter }, rule: 'RESTORATION-41' }

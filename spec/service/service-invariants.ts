@@ -9,7 +9,7 @@ export interface Broken {
   readonly found: string
 }
 
-/** The owners that are not sessions: containers, and TTL nodes (top byte 0xff). */
+/** Whether an `ephemeralOwner` is a session id. 0 marks a persistent znode, 0x80… a container, and a top byte 0xff a TTL node. */
 function isSessionOwner(owner: bigint): boolean {
   const unsigned = BigInt.asUintN(64, owner)
   if (unsigned === 0n || unsigned === 0x8000000000000000n) return false

@@ -11,7 +11,7 @@ import type { Asked, At, Check, Znode } from './tree-types.js'
 
 export type { Asked, Check }
 
-/** A request at its place in the order. */
+/** A request with its tree, client and settings (`Asked`), and the zxid and time at which it runs (`at`). */
 export interface Case extends Asked {
   readonly at: At
   /** How the parts of a multi end, if a variant's machine has evaluated them. */
@@ -36,7 +36,7 @@ const is =
 
 const nodeOf = (asked: Asked): Znode | undefined => at(asked.tree, fields(asked).path)
 const parentNode = (asked: Asked): Znode | undefined => at(asked.tree, parentOf(fields(asked).path)!)
-/** Asks the machine `permission` (ACL-50). A variant can use a check for another request, which is then asked as the first of `ops`. */
+/** Builds an ACL check (ACL-50) for the operations `ops`. If a variant uses it for another one, that is treated as `ops[0]`. */
 const may =
   (exists: Check, ...ops: readonly Asked['request']['op'][]): Check =>
   (asked) => {
@@ -52,6 +52,7 @@ const isOfSession = (asked: Asked, node: Znode | undefined): boolean =>
   node !== undefined && sessionOf(node.ephemeralOwner, asked.settings) !== undefined
 const hasSlashAndNoNul = ({ path }: Fields): boolean => parentOf(path) !== undefined && !path.includes('\0')
 
+/** The path that a create would make, with its sequence number if it has one. */
 const pathToBe = (asked: Asked): string =>
   createdPath(fields(asked).path, fields(asked).flags, parentNode(asked)!)
 
@@ -82,6 +83,7 @@ export const ttlFitsMode: Check = (asked) => {
 export const pathHasParent: Check = (asked) => hasSlashAndNoNul(fields(asked))
 export const pathIsDeletable: Check = (asked) =>
   hasSlashAndNoNul(fields(asked)) && !specialPaths.has(fields(asked).path)
+/** Whether the path is valid. */
 export const pathIsOne: Check = (asked) => isPath(fields(asked).path)
 export const pathToBeIsOne: Check = (asked) => isPath(pathToBe(asked))
 export const pathHasNoNul: Check = (asked) => !fields(asked).path.includes('\0')

@@ -7,7 +7,9 @@ import type { At, Evaluation, Settings, Tree } from './tree-types.js'
 
 export type TreeInvariant = Invariant<[tree: Tree, settings: Pick<Settings, 'extendedTypes'>]>
 
-/** An invariant of a request's effect. */
+/**
+ * An invariant of a request's effect. `after` has its error, the new tree and the changes for watchers; `at` its zxid and time.
+ */
 export type TreeStepInvariant = Invariant<[before: Tree, after: Evaluation, at: At]>
 
 export const treeInvariants: readonly TreeInvariant[] = [

@@ -10,6 +10,7 @@ import type { Case } from './checks.js'
 import * as multiChecks from './multi-checks.js'
 
 export interface TreeContext {
+  /** The request, with the tree that it is checked against. Null until REQUEST arrives; one run decides one request. */
   readonly asked: Case | null
   /** The request's result: its error, 0 for success, and the rule that decided. */
   readonly outcome: { readonly err: number; readonly rule: string } | null
@@ -17,17 +18,17 @@ export interface TreeContext {
 
 export type TreeEvent = { readonly type: 'REQUEST'; readonly asked: Case }
 
-/** A check of the current request. */
-const ask =
+/** Wraps a check as a guard. The guards of REQUEST run before the request is in the context, so they read it from the event. */
+const asGuard =
   (check: (asked: Case) => boolean) =>
   ({ context, event }: { context: TreeContext; event: TreeEvent }): boolean =>
     check(context.asked ?? event.asked)
 const allChecks = { ...checks, ...multiChecks }
 const guards = Object.fromEntries(
-  Object.entries(allChecks).map(([name, check]) => [name, ask(check)]),
-) as Record<keyof typeof allChecks, ReturnType<typeof ask>>
+  Object.entries(allChecks).map(([name, check]) => [name, asGuard(check)]),
+) as Record<keyof typeof allChecks, ReturnType<typeof asGuard>>
 
-/** Refuses a request, for a check if there is one. */
+/** A transition that refuses the request; with `guard`, only if that holds. `meta.way` selects the arrow's style in diagrams. */
 const refuse = (err: ErrorName, rule: string, guard?: CheckName) => ({
   ...(guard && { guard }),
   target: '#refused' as const,
@@ -36,7 +37,7 @@ const refuse = (err: ErrorName, rule: string, guard?: CheckName) => ({
   meta: { rule, way: 'error' },
 })
 
-/** The end of the checks: the request has the effect or the answer of its rule. */
+/** A state that grants the request. `rule` is the rule of the README that defines its effect or reply. */
 const grant = (rule: string, description = 'all checks pass') => ({
   always: [
     {
@@ -48,8 +49,11 @@ const grant = (rule: string, description = 'all checks pass') => ({
   ],
 })
 
-/** A state for each check: requests that pass it continue with the next one, and at last with `end`. */
-function checked(kind: Checked, end: string) {
+/**
+ * A chain with one state for each check, which ends in the state `end`. A request that fails a check gets its `err`, unless the
+ * more specific reason `first` applies. For example, an invalid ACL gives InvalidACL, but MarshallingError if it lacks an id.
+ */
+function checkStates(kind: Checked, end: string) {
   const order = Object.entries<Must>(checkOrder[kind])
   return Object.fromEntries(
     order.map(([state, { check, err, rule, first }], at) => [
@@ -66,14 +70,14 @@ function checked(kind: Checked, end: string) {
 }
 
 /** All checks of a request, then its effect. */
-const ofKind = (kind: Checked, effect: string, description: string) => ({
+const requestState = (kind: Checked, effect: string, description: string) => ({
   description,
   initial: Object.keys(checkOrder[kind])[0]!,
-  states: { ...checked(kind, 'effect'), effect: grant(effect) },
+  states: { ...checkStates(kind, 'effect'), effect: grant(effect) },
 })
 
-/** Each kind of request has a state with its checks. */
-const takes = <Guard extends string>(guard: Guard, target: string, description: string) =>
+/** A transition to the state that checks one kind of request. */
+const dispatch = <Guard extends string>(guard: Guard, target: string, description: string) =>
   ({ guard, target, actions: 'keepRequest', description }) as const
 
 const keepRequest = assign<TreeContext, TreeEvent, undefined, TreeEvent, never>({
@@ -85,7 +89,7 @@ export const treeMachine = setup({
   guards,
   actions: {
     keepRequest,
-    /** Its earlier name, for variants (see `varied`). */
+    /** An alias of `keepRequest`, which users' variants of this machine may name. */
     look: keepRequest,
     refuse: assign({
       outcome: (_, { err, rule }: { err: ErrorName; rule: string }) => ({ err: ErrorCode[err], rule }),
@@ -101,37 +105,37 @@ export const treeMachine = setup({
     asked: {
       on: {
         REQUEST: [
-          takes('isCreate', 'create', 'create'),
-          takes('isDelete', 'delete', 'delete'),
-          takes('isReaping', 'reap', 'the service cleans up'),
-          takes('isDeleteContainer', 'deleteContainer', 'only servers may send it'),
-          takes('isSetData', 'setData', 'setData'),
-          takes('isSetAcl', 'setACL', 'setACL'),
-          takes('isCheck', 'check', 'check'),
-          takes('isExists', 'exists', 'exists'),
-          takes('isGetEphemerals', 'getEphemerals', 'getEphemerals'),
-          takes('isMultiRead', 'multiRead', 'several reads'),
-          takes('isMulti', 'multi', 'several writes'),
+          dispatch('isCreate', 'create', 'create'),
+          dispatch('isDelete', 'delete', 'delete'),
+          dispatch('isReaping', 'reap', 'the service cleans up'),
+          dispatch('isDeleteContainer', 'deleteContainer', 'only servers may send it'),
+          dispatch('isSetData', 'setData', 'setData'),
+          dispatch('isSetAcl', 'setACL', 'setACL'),
+          dispatch('isCheck', 'check', 'check'),
+          dispatch('isExists', 'exists', 'exists'),
+          dispatch('isGetEphemerals', 'getEphemerals', 'getEphemerals'),
+          dispatch('isMultiRead', 'multiRead', 'several reads'),
+          dispatch('isMulti', 'multi', 'several writes'),
           { target: 'read', actions: 'keepRequest', description: 'another read' },
         ],
       },
     },
-    create: ofKind('create', 'TREE-41', 'valid path and ACL, CREATE on the parent, a new name, quota'),
-    delete: ofKind('delete', 'TREE-50', 'DELETE on the parent, znode, version, no children'),
-    reap: ofKind('reap', 'TREE-50', 'a container or TTL node without children'),
-    setData: ofKind('setData', 'TREE-59', 'znode, WRITE on it, quota, version'),
-    setACL: ofKind('setACL', 'TREE-65', 'valid ACL, znode, ADMIN on it, version'),
-    check: ofKind('check', 'TREE-69', 'znode, READ on it, version'),
+    create: requestState('create', 'TREE-41', 'valid path and ACL, CREATE on the parent, a new name, quota'),
+    delete: requestState('delete', 'TREE-50', 'DELETE on the parent, znode, version, no children'),
+    reap: requestState('reap', 'TREE-50', 'a container or TTL node without children'),
+    setData: requestState('setData', 'TREE-59', 'znode, WRITE on it, quota, version'),
+    setACL: requestState('setACL', 'TREE-65', 'valid ACL, znode, ADMIN on it, version'),
+    check: requestState('check', 'TREE-69', 'znode, READ on it, version'),
     exists: {
       description: 'path, znode; READ on it (not before 3.8.4 and 3.9.2)',
       initial: 'path',
-      states: { ...checked('exists', 'answer'), answer: grant('TREE-70') },
+      states: { ...checkStates('exists', 'answer'), answer: grant('TREE-70') },
     },
     read: {
       description: 'znode, READ on it; for getACL, READ or ADMIN',
       initial: 'znode',
       states: {
-        ...checked('read', 'answer'),
+        ...checkStates('read', 'answer'),
         answer: {
           always: [
             { guard: 'isGetData', target: 'data' },

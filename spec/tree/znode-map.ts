@@ -6,14 +6,14 @@ import type { Tree, Znode } from './tree-types.js'
 type Names = ReadonlyMap<string, true>
 
 /** For each tree, the children's names by path. */
-const known = new WeakMap<Tree, ReadonlyMap<string, Names>>()
+const childIndexes = new WeakMap<Tree, ReadonlyMap<string, Names>>()
 
 /** In trees with at most this many znodes, children are searched without an index. */
 const maxUnindexedSize = 32
 
-/** The tree with changed or removed znodes. */
+/** A copy of the tree with `[path, znode]` entries set; an undefined znode deletes. An existing index is carried over. */
 export function changed(tree: Tree, ...entries: readonly Change<string, Znode>[]): Tree {
-  let names = known.get(tree)
+  let names = childIndexes.get(tree)
   if (names === undefined) return changedMap(tree, ...entries)
   const createdOrDeleted = entries.filter(([path, node]) => tree.has(path) !== (node !== undefined))
   const after = changedMap(tree, ...entries)
@@ -25,7 +25,7 @@ export function changed(tree: Tree, ...entries: readonly Change<string, Znode>[]
     ])
     names = changedMap(names, [parent, below])
   }
-  known.set(after, names)
+  childIndexes.set(after, names)
   return after
 }
 
@@ -43,7 +43,7 @@ const isBelow = (path: string, parent: string): boolean => path !== '/' && paren
 const nameOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1)
 
 function namesIn(tree: Tree): ReadonlyMap<string, Names> {
-  const found = known.get(tree)
+  const found = childIndexes.get(tree)
   if (found !== undefined) return found
   const names = new Map<string, Map<string, true>>()
   for (const path of tree.keys()) {
@@ -52,6 +52,6 @@ function namesIn(tree: Tree): ReadonlyMap<string, Names> {
     const below = names.get(parent) ?? new Map<string, true>()
     names.set(parent, below.set(nameOf(path), true))
   }
-  known.set(tree, names)
+  childIndexes.set(tree, names)
   return names
 }

@@ -55,7 +55,10 @@ const restored: Readonly<Partial<Record<WatcherEvents['type'], WatchKind>>> = {
 
 export class WatchLives {
   private readonly unset: Watch
-  /** The state of each kind of watch when it is set. A table stores it as the watch's mode, and any other as `state:kind`. */
+  /**
+   * The state of a newly set watch of each kind. A table stores such a watch as its plain mode, such as `standard`. A watch in
+   * any other state, which a variant may add, is stored as `state:kind`.
+   */
   private readonly fresh = {} as Record<WatchKind, Watch>
 
   constructor(
@@ -71,6 +74,7 @@ export class WatchLives {
     }
   }
 
+  /** Applies an event to `modes`, which has one entry for each watch table. Returns them with the notifications (`tells`). */
   readonly effect: EffectOf = (modes, event) => {
     const inTables = this.tables(modes, event)
     if (event.type === 'CONNECTION_LOST') return inTables
@@ -82,10 +86,12 @@ export class WatchLives {
       for (const [table, mode] of setIn(modes)) {
         if (own.type === 'CHANGE' ? isOtherHalf(table, mode, own.change) : inTables.modes[table] === mode)
           continue
+        // The znode existed before unless this change creates it, and exists afterwards unless it deletes it.
         const watch = this.step(this.load(table, mode, !isHere('created')), own, tells)
         after[table] = this.store(table, watch, !isHere('deleted'))
       }
     } else {
+      // A read or addWatch starts from no watch. An entry of setWatches starts from a watch that has lost its connection.
       const kind = restored[event.type]
       const before = kind ? this.step(this.fresh[kind], { type: 'CONNECTION_LOST' }) : this.unset
       const exists = 'err' in own ? own.err !== ErrorCode.NoNode : 'node' in own && own.node !== undefined
@@ -127,7 +133,7 @@ export class WatchLives {
     return after
   }
 
-  /** @param exists whether the znode exists. That tells a data watch from an exist watch, which share a table */
+  /** Decodes a table's entry. @param exists whether the znode exists: data and exist watches share a table */
   private load(table: TableName, mode: string, exists: boolean): Watch {
     const [value, kind] = mode.split(':') as [string, WatchKind?]
     if (kind !== undefined) return { value, context: { kind } }
@@ -152,7 +158,7 @@ export const plainMode = (stored: string): string => kinds[stored.split(':')[1] 
 const isOtherHalf = (table: TableName, mode: Mode, type: keyof typeof eventTypes): boolean =>
   (table === 'data' || table === 'child') && plainMode(mode) !== 'standard' && !waitsFor(table, { type })
 
-/** An event of the tables as a single watch gets it. */
+/** Converts an event of the tables' machine to one of `watchLife`. */
 function translate(event: WatcherEvents): WatchLifeEvent {
   if ('err' in event) return { type: 'READ', op: reads[event.type], err: event.err }
   if ('mode' in event || 'kind' in event) return event

@@ -47,16 +47,16 @@ const titleHeight = 24
 const groupGap = 5
 const dot = 12
 
-type Way = Readonly<Record<string, string>>
+type ElkOptions = Readonly<Record<string, string>>
 interface Layout {
-  readonly way: Way
+  readonly way: ElkOptions
   readonly widths: Widths
   readonly level: Level
 }
 /** The content of each of ELK's nodes. */
 type Shown = Map<string, Omit<PlacedState, keyof Box>>
 
-const spacing: Way = {
+const spacing: ElkOptions = {
   'elk.algorithm': 'layered',
   'elk.hierarchyHandling': 'INCLUDE_CHILDREN',
   'elk.edgeRouting': 'ORTHOGONAL',
@@ -76,15 +76,15 @@ const spacing: Way = {
 }
 
 // Regions without an arrow between them are laid out separately, side by side.
-const apart: Way = { 'elk.hierarchyHandling': 'SEPARATE_CHILDREN' }
-const regions: Way = { ...apart, 'elk.algorithm': 'rectpacking', 'elk.aspectRatio': '1.6' }
+const apart: ElkOptions = { 'elk.hierarchyHandling': 'SEPARATE_CHILDREN' }
+const regions: ElkOptions = { ...apart, 'elk.algorithm': 'rectpacking', 'elk.aspectRatio': '1.6' }
 
 // Layouts, the preferred one first.
 const down = { 'elk.direction': 'DOWN' }
 const right = { 'elk.direction': 'RIGHT' }
 const straight = { 'elk.layered.nodePlacement.strategy': 'BRANDES_KOEPF' }
 const short = { 'elk.layered.nodePlacement.strategy': 'NETWORK_SIMPLEX' }
-const ways: readonly Way[] = [
+const ways: readonly ElkOptions[] = [
   { ...down, ...straight },
   { ...down, ...short },
   { ...right, ...short },
@@ -116,6 +116,7 @@ export function fits({ width, height }: Drawing): boolean {
   return width <= page.width && height <= page.height
 }
 
+/** Lower is better. Exceeding the page costs most, above all in width. Within the page, the smaller drawing wins. */
 function cost({ width, height }: Drawing): number {
   return Math.max(0, width - page.width) * 20 + Math.max(0, height - page.height) * 5 + width * 0.4 + height
 }
@@ -209,6 +210,7 @@ function nodeOf(state: ChartState, view: View, layout: Layout, shown: Shown): El
   }
 }
 
+/** Whether the view shows this parallel state, and no arrow leaves one of its regions. */
 function isOfRegions(state: ChartState, view: View): boolean {
   const regionOf = ({ path }: End) => state.states.find((inner) => isWithin(path, inner.path))
   return (

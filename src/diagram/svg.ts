@@ -32,7 +32,7 @@ tspan.is-removed{fill:#b3261e;stroke:none}
 tspan.is-changed{fill:#9a6700;stroke:none}
 `.trim()
 
-/** Signs in front of names that only one of two versions has. These are drawn in colour, and dashed if they were removed. */
+/** For a diff of two machines: the prefixes of added, removed and changed names. These are coloured, and dashed if removed. */
 type Signs = Readonly<Record<'added' | 'removed' | 'changed', string>>
 
 /** The SVG document. `title` is for screen readers. */
@@ -49,16 +49,17 @@ export function svgOf(drawing: Drawing, title: string, signs?: Signs): string {
     ...states.map((state) => stateSvg(state, mark)),
     ...arrows.map(
       (arrow) =>
-        `<path class="arrow${is(arrowMark(arrow, mark))}" d="${pathData(arrow.points)}" marker-end="url(#head)"/>`,
+        `<path class="arrow${markClass(arrowMark(arrow, mark))}" d="${pathData(arrow.points)}" marker-end="url(#head)"/>`,
     ),
     ...arrows.flatMap((arrow) => labelSvg(arrow, mark)),
     '</svg>\n',
   ].join('\n')
 }
 
+/** Returns `added`, `removed` or `changed` for a text with that prefix, and otherwise ''. */
 type MarkOf = (text: string) => string
 
-function is(mark: string): string {
+function markClass(mark: string): string {
   return mark === '' ? '' : ` is-${mark}`
 }
 
@@ -75,7 +76,7 @@ function stateSvg(state: PlacedState, mark: MarkOf): string {
   const isFrame = kind === 'compound'
   const round = kind === 'outside' || kind === 'any' ? height / 2 : isFrame ? 8 : 7
   const shape = `x="${num(x)}" y="${num(y)}" width="${num(width)}" height="${num(height)}" rx="${num(round)}"`
-  const parts = [`<rect class="${kind}${is(mark(title))}" ${shape}/>`]
+  const parts = [`<rect class="${kind}${markClass(mark(title))}" ${shape}/>`]
   if (kind === 'final') {
     parts.push(
       `<rect class="inner" x="${num(x + 3)}" y="${num(y + 3)}" width="${num(width - 6)}" height="${num(height - 6)}" rx="5"/>`,
@@ -93,7 +94,7 @@ function stateSvg(state: PlacedState, mark: MarkOf): string {
     if (!isFrame) parts.push(`<path class="rulebar" d="M${num(x + 1)} ${num(top)}H${num(x + width - 1)}"/>`)
     let of = ''
     lines.forEach((line, at) => {
-      // Continued lines are indented.
+      // An indented line continues the previous one, and inherits its mark.
       const first = line[0]?.text ?? ''
       if (!first.startsWith('\u00a0')) of = mark(first)
       parts.push(lineSvg(line, x + 14, top + 13 + at * lineHeight, (text) => of || mark(text)))
@@ -126,7 +127,7 @@ function lineSvg(line: Line, x: number, y: number, mark: MarkOf): string {
     line[0] === undefined ? 0 : textWidth({ ...line[0], text: /^\u00a0*/.exec(line[0].text)?.[0] ?? '' })
   const spans = line.map(({ text, style }, at) => {
     const gap = at === 0 ? '' : ` dx="${spanGap}"`
-    return `<tspan class="${style}${is(mark(text))}"${gap}>${escape(text.replace(/^\u00a0+/, ''))}</tspan>`
+    return `<tspan class="${style}${markClass(mark(text))}"${gap}>${escape(text.replace(/^\u00a0+/, ''))}</tspan>`
   })
   return `<text x="${num(x + indent)}" y="${num(y)}">${spans.join('')}</text>`
 }

@@ -48,14 +48,14 @@ const regular =
     .map(Number)
 const boldFactor = 1.1
 const bold: ReadonlySet<Style> = new Set(['title', 'event', 'strong'])
-const missing = 1000
+const unknownCharacterWidth = 1000
 
 /** Width in px. */
 export function textWidth({ text, style }: Span): number {
   let sum = 0
   for (const character of text) {
     const code = character === '\u00a0' ? 32 : (character.codePointAt(0) ?? 0)
-    sum += regular[code - 32] ?? missing
+    sum += regular[code - 32] ?? unknownCharacterWidth
   }
   return (sum / 1000) * fontSize[style] * (bold.has(style) ? boldFactor : 1)
 }

@@ -17,7 +17,7 @@ interface NameChange {
 }
 
 export class SimulatedDisk implements Disk {
-  /** By path. */
+  /** The files by path, as programs see them: `durableNames` plus the `nameChanges` whose folders aren't synced yet. */
   private readonly names = new Map<string, SimulatedFile>()
   private readonly durableNames = new Map<string, SimulatedFile>()
   private nameChanges: NameChange[] = []
@@ -46,7 +46,7 @@ export class SimulatedDisk implements Disk {
     return this.names.keys()
   }
 
-  /** Ends the oldest sync: the content of its file at the time of the call is durable. */
+  /** Ends the oldest fsync. The content that its file had when it began is then durable. */
   finishSync(): void {
     this.syncs.shift()?.()
   }
@@ -55,7 +55,7 @@ export class SimulatedDisk implements Disk {
     for (let left = this.hungSyncs.length; left > 0; left--) this.hungSyncs.shift()?.()
   }
 
-  /** The disk after a crash of the machine, partly random. */
+  /** The disk after a power loss. A random prefix of the unsynced name changes survives, and each file may lose unsynced data. */
   afterCrash(random: Pick<Random, 'part'>, kind: CrashKind): SimulatedDisk {
     const found = new SimulatedDisk(this.folders)
     const names = new Map(this.durableNames)
@@ -138,6 +138,7 @@ export class SimulatedDisk implements Disk {
     this.fault('truncate', file)
     const cut = this.fileAt(file)
     cut.change({ kind: 'size', size })
+    // `beginSync` returns the function that completes the fsync.
     cut.beginSync()()
     this.synced()
   }

@@ -37,7 +37,9 @@ export function resignationWorld(machine: Machine, quorum: number) {
   const hasLeader = (voters: readonly Voter[]): boolean =>
     inState(voters, 'leading').length > 0 && inState(voters, 'leading', 'following').length >= quorum
 
-  /** The event of a step for its voter; null if the world doesn't bring it about. */
+  /**
+   * The event that a step sends to its voter, or null if it can't occur. `ready` counts the followers with no proposal waiting.
+   */
   function eventOf(voters: readonly Voter[], { kind, at }: ResignationStep): ResignationEvent | null {
     const voter = voters[at]!
     const followers = inState(voters, 'following')
@@ -103,7 +105,9 @@ export function resignationWorld(machine: Machine, quorum: number) {
       isDone: isServed,
       lacks: (voters: readonly Voter[]): string =>
         `${voters.filter(works).length} of ${voters.length} disks work, and no leader stays`,
-      /** The way to the goal may need no fault, no repair, no `initLimit`, and no luck with the winner: the slowest disk wins. */
+      /**
+       * Steps that a path to the goal may not use: faults, repairs, `initLimit`, and electing any but the slowest looking voter.
+       */
       isFault: ({ kind, at }: ResignationStep, voters: readonly Voter[]): boolean =>
         kind === 'elect'
           ? inState(voters, 'looking').some((other) => isFaster(voters[at]!, other))

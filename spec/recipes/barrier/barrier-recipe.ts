@@ -6,9 +6,10 @@ import { numberOf } from '../request.js'
 import type { Znodes } from '../znodes.js'
 import { type BarrierContext, barrierMachine, size } from './barrier-machine.js'
 
+/** Each waiting client has a sequential "member" znode. The znode `gate-N` admits all members with numbers up to N. */
 const isGate = ({ path }: { readonly path: string }): boolean => path.startsWith('/barrier/gate-')
 
-/** How many members a new gate lets in that no gate has let in before. */
+/** Counts the members that a new gate admits, and that no existing gate does. */
 function newcomers(znodes: Znodes, gate: string): number {
   const gates = znodes.filter(isGate)
   const isLetIn = (path: string): boolean => gates.some((each) => numberOf(path) <= numberOf(each.path))
@@ -59,6 +60,7 @@ export const barrierRecipe: Recipe<BarrierContext> = {
     rule: 'BARRIER-32',
     name: 'clients get in when enough have come, and out when all want to',
     holds(world) {
+      // No client may wait needlessly: too few are entering, none of them is admitted, and leavers still wait for a member.
       const entering = clientsIn(world, 'entering')
       const gates = znodesIn(world).filter(isGate)
       const isWelcome = (own: string | null): boolean =>

@@ -17,6 +17,7 @@ export const counterRecipe: Recipe<CounterContext> = {
       rule: 'COUNTER-20',
       name: 'each change counts once, and an unsure one at most once',
       broken(world: RecipeWorld<CounterContext>) {
+        // Each change adds 1, even SET. Replies can be lost, so the value lies between the confirmed and the started changes.
         const value = valueIn(world)
         const counted = world.clients.reduce((sum, { context }) => sum + context.counted, 0)
         const { ADD: added = 0, SET: set = 0 } = world.called ?? {}

@@ -22,13 +22,16 @@ const wroteIn = ({ znodes: [now = []] }: World) => now.find(({ path }) => path =
 
 const calls = { ACQUIRE: 'wants the lock', RELEASE: 'no longer wants the lock' }
 
+/**
+ * `ahead` is the znode that a client waits for. `isUnaware`: the client has lost its session or znode, and doesn't know it yet.
+ */
 export const lockRecipe: Recipe<LockContext> = {
   name: 'lock',
   machine: lockMachine,
   calls: { ...calls, TRY: 'wants the lock if it is free' },
   znodes: { '/report': zero },
   watchesOwnIn: 'holding',
-  // LOCK-23
+  // LOCK-23: a holder writes its fencing token to `/report`, in a multi that fails if its lock znode (`own`) is gone.
   writes: {
     in: 'holding',
     words: 'writes through the lock',

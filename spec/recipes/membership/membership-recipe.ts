@@ -10,6 +10,9 @@ function ownerIn({ znodes: [now = []] }: RecipeWorld): number | null {
   return znode === undefined || znode.isFormer ? null : znode.client
 }
 
+/**
+ * `listed` is the state of a member. `isUnaware` excuses a client that has lost its session or znode, and doesn't know it yet.
+ */
 export const membershipRecipe: Recipe<MemberContext> = {
   name: 'membership',
   machine: membershipMachine,

@@ -5,6 +5,7 @@ import { firstFree, isItem, type QueueContext, queueMachine } from './queue-mach
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((total, number) => total + number, 0)
 
+/** `broken` describes a violation, or returns null. Its `world` has all clients and znodes; `isOver` marks an ended session. */
 export const queueRecipe: Recipe<QueueContext> = {
   name: 'queue',
   machine: queueMachine,
@@ -31,6 +32,8 @@ export const queueRecipe: Recipe<QueueContext> = {
       rule: 'QUEUE-31',
       name: 'each item that was put in is there once, until it is finished',
       broken(world: RecipeWorld<QueueContext>) {
+        // Replies can be lost, so only a range is known. `put` and `finished` count confirmed results, and `called` counts
+        // attempts. After 3 PUTs with 2 confirmed, and 1 unconfirmed FINISH, the queue must hold 1 to 3 items.
         const { clients, called = {} } = world
         const there = znodesIn(world).filter(({ path }) => isItem(path)).length
         const put = sum(clients.map(({ context }) => context.put))
@@ -44,7 +47,9 @@ export const queueRecipe: Recipe<QueueContext> = {
       },
     },
   ],
+  // Items are sequential znodes, so the checker can exhaust their counter. That needs no further invariants.
   atLastNumber: [],
+  // Liveness: without further faults, a state must be reachable in which no client waits while an item is unclaimed.
   goal: {
     rule: 'QUEUE-32',
     name: 'a client that wants an item gets one if there is one',

@@ -8,6 +8,10 @@ import { isEvent, type TopicContext, topicMachine } from './topic-machine.js'
 const eventsIn = ({ znodes: [now = []] }: RecipeWorld): readonly string[] =>
   now.map(({ path }) => path).filter(isEvent)
 
+/**
+ * Events are sequential znodes. A subscriber is in the state `following`, and `seen` is the number of its last event. `isOver`
+ * marks an ended session. `atLastNumber` is checked when the counter of sequence numbers can run out.
+ */
 export const topicRecipe: Recipe<TopicContext> = {
   name: 'topic',
   machine: topicMachine,

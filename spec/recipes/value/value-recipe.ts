@@ -5,9 +5,10 @@ import type { SeenZnode } from '../request.js'
 import { find, seen, zero } from '../znodes.js'
 import { type ValueContext, valueMachine } from './value-machine.js'
 
-/** The number of the write that made the value. */
-const ageOf = ({ created, version }: SeenZnode): string => (version === zero ? created : version)
+/** The write that made a value; later ones are greater. In this model, `version` is the number of the last setData, or `zero`. */
+const writeNumberOf = ({ created, version }: SeenZnode): string => (version === zero ? created : version)
 
+/** `shown` is the value that a client has passed to its application. The reader -1 is an observer that is no client. */
 export const valueRecipe: Recipe<ValueContext> = {
   name: 'value',
   machine: valueMachine,
@@ -21,7 +22,7 @@ export const valueRecipe: Recipe<ValueContext> = {
       broken(after: RecipeWorld<ValueContext>, before: RecipeWorld<ValueContext>) {
         const at = after.clients.findIndex(({ context: { shown } }, client) => {
           const last = before.clients[client]!.context.shown
-          return shown !== null && last !== null && ageOf(shown) < ageOf(last)
+          return shown !== null && last !== null && writeNumberOf(shown) < writeNumberOf(last)
         })
         return at === -1 ? null : `client ${at + 1} shows an older value than before`
       },
@@ -31,6 +32,7 @@ export const valueRecipe: Recipe<ValueContext> = {
       name: 'a client that waits for a change shows the value that its server had last',
       broken(world: RecipeWorld<ValueContext>) {
         const now = seen(find(znodesIn(world), '/config', -1), -1)!
+        // `read.answer` identifies what the client last read. If that is current, no watch will fire, so it must be shown.
         const at = `${now.created}.${now.version}`
         const stale = clientsIn(world, 'watching.waiting').find(
           ({ isOver, read, context }) =>

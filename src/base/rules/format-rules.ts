@@ -7,8 +7,8 @@ import { classes, formatLabel } from './rule-clauses.js'
 import type { IndexedRow, IndexedRule, IndexedTransition, Place, PlaceKind } from './spec-index.js'
 import { isPlainWord, singular, wordPattern } from './word-patterns.js'
 
-/** The number of listed rules for a common word. */
-const listed = 30
+/** Further matching rules are only counted. */
+const maxListed = 30
 
 const kinds: Readonly<Record<PlaceKind, string>> = {
   machine: 'machine',
@@ -18,25 +18,28 @@ const kinds: Readonly<Record<PlaceKind, string>> = {
   case: 'cases',
 }
 
-/** A single rule is shown in full, several by their beginnings. For a topic, fields and packets of that name follow the rules. */
-export function formatFound({ rows, rules }: Found, asked: string, look: Look): string {
+/**
+ * Formats the matches of a query: rules, and `rows` of the spec's tables. A single rule is shown in full, several with one line
+ * each. Rows come first. But for a topic (a plain word or a subsystem) only definitions do, and other rows follow the rules.
+ */
+export function formatFound({ rows, rules }: Found, query: string, look: Look): string {
   const { paint } = look
-  const isTopic = isPlainWord(asked) || rules.some(({ subsystem }) => subsystem === asked.toLowerCase())
-  const later = isTopic ? rows.filter((row) => !isDefinition(row)) : []
-  const ordered = isTopic ? byRelevance(rules, asked) : rules
-  const parts = rows.filter((row) => !later.includes(row)).map((row) => formatRow(row, look))
+  const isTopic = isPlainWord(query) || rules.some(({ subsystem }) => subsystem === query.toLowerCase())
+  const rowsAfterRules = isTopic ? rows.filter((row) => !isDefinition(row)) : []
+  const ordered = isTopic ? byRelevance(rules, query) : rules
+  const parts = rows.filter((row) => !rowsAfterRules.includes(row)).map((row) => formatRow(row, look))
   if (rules.length === 1) parts.push(formatRule(rules[0]!, look))
   else if (rules.length > 0) {
-    const more = rules.length - listed
+    const more = rules.length - maxListed
     parts.push(
       [
         paint.strong(`${rules.length} rules mention it`),
-        ...ordered.slice(0, listed).map((rule) => formatFirstWords(rule, look)),
+        ...ordered.slice(0, maxListed).map((rule) => formatFirstWords(rule, look)),
         ...(more > 0 ? [paint.faint(`  and ${more} more (--json has them all)`)] : []),
       ].join('\n'),
     )
   }
-  parts.push(...later.map((row) => formatRow(row, look)))
+  parts.push(...rowsAfterRules.map((row) => formatRow(row, look)))
   return `${parts.join('\n\n')}\n`
 }
 
@@ -52,6 +55,7 @@ function byRelevance(rules: readonly IndexedRule[], word: string): readonly Inde
 }
 
 function formatFirstWords({ id, clauses }: IndexedRule, { width, paint }: Look): string {
+  // The first paragraph, unwrapped. The id's column and its spaces take 2 + 13 + 2 = 17 characters.
   const [line = ''] = markdownLines(clauses[0]!.text.split(/\n\n|\n\|/)[0]!, 10_000)
   return `  ${paint.rule(padTo(id, 13))}  ${cutTo(line, width - 17)}`
 }
@@ -76,6 +80,7 @@ function formatRule(rule: IndexedRule, { width, paint }: Look): string {
     .join('\n\n')
   const row = (name: string, lines: readonly string[]) =>
     lines.map((line, number) => `  ${paint.faint(padTo(number === 0 ? name : '', 11))}  ${line}`)
+  // The label's column and its spaces take 2 + 11 + 2 = 15 characters.
   const wrapped = (words: string) => wrapWords(words, width - 15)
   return [
     `${paint.rule(id)}  ${paint.strong(heading)}  ${paint.faint(at(place))}`,
@@ -93,12 +98,15 @@ function formatRule(rule: IndexedRule, { width, paint }: Look): string {
       transitions.flatMap((each) => wrapped(formatTransition(each))),
     ),
     ...(Object.keys(kinds) as PlaceKind[]).flatMap((kind) => row(kinds[kind], places[kind].map(at))),
+    // Why the rule has no test, case or the like; then the servers that deviate from it.
     ...without.flatMap(({ kind, because }) => row(`no ${kind}`, wrapped(because))),
     ...otherwise.flatMap(({ server, does }) => row('otherwise', wrapped(`${server}: ${does}`))),
   ].join('\n')
 }
 
-/** `session attached: RENEW #2 [passwordIsRight] -> closing`. */
+/**
+ * `session attached: RENEW #2 [passwordIsRight] -> closing`. `turn` is its position among the state's transitions on that event.
+ */
 function formatTransition({ machine, source, event, turn, guard, target }: IndexedTransition): string {
   return [
     `${machine}${source === '' ? '' : ` ${source}`}: ${event === '' ? 'at once' : event}`,

@@ -11,7 +11,7 @@ export function closest(word: string, candidates: readonly string[], max: number
   let min = max + 1
   for (const candidate of candidates) {
     if (Math.abs(candidate.length - word.length) >= min) continue
-    const distance = slips(word.toLowerCase(), candidate.toLowerCase())
+    const distance = editDistance(word.toLowerCase(), candidate.toLowerCase())
     if (distance < min) {
       min = distance
       best = candidate
@@ -21,7 +21,8 @@ export function closest(word: string, candidates: readonly string[], max: number
 }
 
 /** The number of missing, additional, wrong or swapped letters between two words. */
-function slips(from: string, to: string): number {
+function editDistance(from: string, to: string): number {
+  // Damerau-Levenshtein: `next[j]` is the distance of the first i and j letters. `row` is for i - 1, and `last` for i - 2.
   let last: number[] = []
   let row = Array.from({ length: to.length + 1 }, (_, column) => column)
   for (let i = 1; i <= from.length; i++) {

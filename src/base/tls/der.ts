@@ -18,14 +18,14 @@ export function derValues(bytes: Uint8Array): readonly Der[] {
   return values
 }
 
-/** The same where one must be there. */
+/** Like `derValues`, but requires at least one value. */
 export function someValues(bytes: Uint8Array): readonly [Der, ...Der[]] {
   const [first, ...rest] = derValues(bytes)
   if (first === undefined) throw new RangeError('no DER value where one is expected')
   return [first, ...rest]
 }
 
-/** The same where two must be there. */
+/** Like `derValues`, but requires at least two values. */
 export function twoValues(bytes: Uint8Array): readonly [Der, Der, ...Der[]] {
   const [first, second, ...rest] = someValues(bytes)
   if (second === undefined) throw new RangeError('one DER value where two are expected')
@@ -41,7 +41,7 @@ function valueAt(bytes: Uint8Array, at: number): Der {
   let length = first ?? Infinity
   if (length >= 0x80) {
     const end = start + (length & 0x7f)
-    // Longer values than 4 GB don't exist, nor does a length that is left open.
+    // Long form: the low 7 bits count the length's bytes. Only 1 to 4 are accepted; Infinity fails the check below.
     length = end > start && end <= start + 4 ? 0 : Infinity
     while (start < end) length = length * 256 + (bytes[start++] ?? Infinity)
   }
@@ -53,7 +53,7 @@ function valueAt(bytes: Uint8Array, at: number): Der {
   }
 }
 
-/** An object identifier: `2.5.4.3`. */
+/** Decodes an object identifier, such as `2.5.4.3`. Each number is in base 128; a set high bit means that more bytes follow. */
 export function oidOf(content: Uint8Array): string {
   const numbers: number[] = []
   let number = 0
@@ -63,7 +63,7 @@ export function oidOf(content: Uint8Array): string {
     numbers.push(number)
     number = 0
   }
-  // The first two numbers share one.
+  // The first two numbers are encoded as one: 40 × first + second.
   const [both = 0, ...rest] = numbers
   const first = Math.min(2, Math.floor(both / 40))
   return [first, both - 40 * first, ...rest].join('.')

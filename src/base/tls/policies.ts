@@ -9,12 +9,13 @@ export const policyIds = {
   inhibitAny: '2.5.29.54',
 }
 const anyPolicy = '2.5.29.32.0'
+/** The tag of `requireExplicitPolicy` in the policy constraints. */
 const demandTag = 0x80
 
-/** Stricter than the RFC: a demand holds for the whole chain at once. @param chain the highest authority first */
+/** Stricter than the RFC: a requirement applies to the whole chain, and skips no certificates. @param chain the root first */
 export function hasDemandedPolicy(chain: readonly CertificateFields[]): boolean {
   if (!chain.some(demandsPolicy)) return true
-  /** Undefined: any. */
+  /** The policies that all certificates so far share; undefined while they allow any policy. */
   let common: readonly string[] | undefined
   for (const { extensions } of chain) {
     const own = namesIn(extensions.get(policyIds.policies)?.value).map(([name]) => name!)
@@ -36,7 +37,7 @@ function demandsPolicy({ extensions }: CertificateFields): boolean {
   )
 }
 
-/** Each entry of both lists begins with identifiers. */
+/** Decodes each entry's object identifiers: a policy begins with its own, and a mapping is `[from, to]`. */
 function namesIn(list: Uint8Array | undefined): readonly (readonly string[])[] {
   if (list === undefined) return []
   return derValues(contentOf(list)).map(({ content }) =>

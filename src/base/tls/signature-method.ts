@@ -2,7 +2,7 @@
 import { contentOf, type Der, derValues, oidOf, someValues } from './der.js'
 
 export interface SignatureMethod {
-  /** Null: the method has its own. */
+  /** Null for Ed25519 and Ed448, whose hash is built in. */
   readonly hash: string | null
   /** For RSA in its newer form, PSS. */
   readonly saltLength?: number
@@ -34,7 +34,7 @@ const pssHashes: Readonly<Record<string, string>> = {
   '2.16.840.1.101.3.4.2.3': 'sha512',
 }
 
-/** Undefined if the signature proves nothing. @param algorithm as a certificate or a revocation list names it */
+/** Returns undefined for an unknown or insecure algorithm. @param algorithm an AlgorithmIdentifier */
 export function signatureMethod(algorithm: Der): SignatureMethod | undefined {
   const [id, parameters] = someValues(algorithm.content)
   const name = oidOf(id.content)
@@ -42,6 +42,7 @@ export function signatureMethod(algorithm: Der): SignatureMethod | undefined {
     const hash = hashes[name]
     return hash === undefined ? undefined : { hash }
   }
+  // PSS has optional parameters, tagged 0xa0 + n: 0 is the hash (default sha1), and 2 the salt's length (default 20).
   const given = derValues(parameters?.content ?? new Uint8Array())
   const valueOf = (at: number): Der | undefined => {
     const found = given.find(({ tag }) => tag === 0xa0 + at)

@@ -17,7 +17,7 @@ export interface Lost extends Fingerprint {
   readonly depth: number
 }
 
-/** The shallowest one; of several, always the same. */
+/** The state with the smaller depth. The fingerprint breaks ties, so the result is deterministic. */
 export function shallowerOf(one: Lost | null, other: Lost | null): Lost | null {
   if (one === null || other === null) return one ?? other
   const order = one.depth - other.depth || one.high - other.high || one.low - other.low
@@ -28,7 +28,7 @@ export function shallowerOf(one: Lost | null, other: Lost | null): Lost | null {
 const questionWidth = 3
 const questionsInMessage = 1 << 14
 
-/** States here whose marks another process waits for: pairs of the index here and the number there. */
+/** Another process's subscriptions. Each pair is a state's index in our table, and the subscriber's number for that state. */
 interface Waiting {
   readonly process: number
   readonly pairs: Int32Array
@@ -49,7 +49,7 @@ export class BackwardSearch {
     this.markedElsewhere = new Uint8Array(elsewhere.length)
   }
 
-  /** The others' states of which this process must know whether they are marked. */
+  /** Yields a question for each remote successor, batched by owner. A record of `elsewhere` is `low, high, owner`. */
   *questions(): Generator<Ints> {
     const { elsewhere, options } = this.part
     const { records, length } = elsewhere
@@ -110,7 +110,7 @@ export class BackwardSearch {
     return { first, standstill }
   }
 
-  /** Removes the marked ones of the states that a process waits for. @returns their numbers there */
+  /** Ends the subscriptions whose states are marked. @returns the subscriber's numbers for those states */
   private answer(waiting: Waiting): Int32Array {
     const { pairs, length } = waiting
     const numbers: number[] = []

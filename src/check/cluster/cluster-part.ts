@@ -11,7 +11,13 @@ import {
   type Report,
   type Thread,
 } from '../engine/explorer.js'
-import { makeSharedCounters, type SharedCounters, total } from '../engine/shared-counters.js'
+import {
+  distinctStates,
+  generatedStates,
+  makeSharedCounters,
+  type SharedCounters,
+  total,
+} from '../engine/shared-counters.js'
 import { BatchUnpacker, BatchPacker } from '../engine/state-batch.js'
 import { noParent, Visited } from '../engine/visited.js'
 import type { Space } from '../model/space.js'
@@ -22,7 +28,7 @@ import { labelWidth, Outbox, ownerOf, type Parcel } from './parcel.js'
 export interface PartOptions {
   /** This process, from 0. */
   readonly number: number
-  /** How many there are. */
+  /** The number of processes. */
   readonly of: number
   readonly thread: Thread
   /** Different violations after which it stops. */
@@ -51,9 +57,10 @@ const maxCapacity = 2 ** 30
 export class ClusterPart implements RemoteStates {
   readonly explorer: Explorer
   visited: Visited
-  /** Parents in other tables: the halves of the fingerprint, and the depth. */
+  /** Parents that other processes own, as `low, high, depth`. `visited` refers to record r as parent `noParent - 1 - r`. */
   readonly parents = new IntLog()
   readonly elsewhere = new StatesElsewhere()
+  /** In the edge log, remote state k of `elsewhere` has the index `first + k`. */
   readonly first = maxCapacity
   private readonly shared: SharedCounters = makeSharedCounters(1)
   private readonly outboxes: readonly Outbox[]
@@ -74,17 +81,17 @@ export class ClusterPart implements RemoteStates {
   }
 
   get generated(): number {
-    return total(this.shared, 0)
+    return total(this.shared, generatedStates)
   }
 
   get distinct(): number {
-    return total(this.shared, 1)
+    return total(this.shared, distinctStates)
   }
 
   /** Sets the counts of an earlier run. */
   count(generated: number, distinct: number): void {
-    this.shared.counts[0] = generated
-    this.shared.counts[1] = distinct
+    this.shared.counts[generatedStates] = generated
+    this.shared.counts[distinctStates] = distinct
   }
 
   /** Finds the own initial states. */
@@ -138,13 +145,14 @@ export class ClusterPart implements RemoteStates {
     return [...ready, ...rest.filter((each): each is Addressed => each.parcel !== null)]
   }
 
-  /** Takes a parcel, whose states belong to the next level. @param depth that of their parents @returns false without memory */
+  /** Adds a parcel's states to the next level. @param depth the depth of their parents @returns false if out of memory */
   arrive({ labels, ...batch }: Parcel, from: number, depth: number): boolean {
     const rows = this.unpackers[from]!.unpack(batch)
     const { slots } = this.space
     const count = labels.length / labelWidth
     while (this.distinct + count >= this.visited.growthThreshold) if (!this.grow()) return false
     for (let state = 0; state < count; state++) {
+      // A label is the state's fingerprint (2 ints), its parent's (2 ints), and 1 if the state violates an invariant.
       const at = state * labelWidth
       const row = rows.subarray(state * slots, (state + 1) * slots)
       const fingerprint = { low: labels[at]!, high: labels[at + 1]! }

@@ -17,7 +17,7 @@ export class ClusterPaths {
     private readonly run: { readonly space: Space; readonly request: ModelRequest },
   ) {}
 
-  /** A shortest path to a state. */
+  /** A shortest path to a state. Its owner returns the ancestors that it has, and the `next` one, which another process owns. */
   async to(state: Fingerprint): Promise<RebuiltPath> {
     const steps: Fingerprint[] = []
     for (let at: Fingerprint | null = state; at !== null;) {
@@ -26,6 +26,7 @@ export class ClusterPaths {
       steps.push(...trail.steps)
       at = trail.next
     }
+    // The mask -1 compares all bits of the fingerprints.
     return pathThrough(this.run.space, steps.reverse(), -1)
   }
 
@@ -44,8 +45,10 @@ export class ClusterPaths {
     const { goal } = space.plain
     if (goal === undefined) return []
     await this.spreadMarks()
+    // Each process reports its shallowest state that can't reach the goal, and its shallowest dead end (`standstill`).
     const lost = (await this.ask({ do: 'lost' })).flatMap((result) => result.lost ?? [])
     const first = lost.map((each) => each.first).reduce(shallowerOf, null)
+    // The model may also require that all requests are served in at least one state.
     const isDone = goal.isDone === undefined || lost.some((each) => each.isDone)
     if (first === null && isDone) return []
     const start = firstState(space)
@@ -57,6 +60,7 @@ export class ClusterPaths {
     return [await this.explain(standstill ?? first, violationOf, standstill === null ? loopFrom : undefined)]
   }
 
+  /** Marks backwards, up to a fixed point: the states that reach the goal, then those that the model's bounds excuse. */
   private async spreadMarks(): Promise<void> {
     await this.ask({ do: 'ask' })
     for (const aim of ['goal', 'last try'] as const)
@@ -69,6 +73,7 @@ export class ClusterPaths {
 function firstState(space: Space): Fingerprint {
   let first: Lost | null = null
   space.initial(() => {
+    // The table of visited states stores a half that is 0 as 1.
     first = shallowerOf(first, { low: space.low || 1, high: space.high || 1, depth: 0 })
   })
   return first!

@@ -2,7 +2,9 @@
 import type { Covered, TransitionCount } from './coverage.js'
 import { formatTransition } from './format-transition.js'
 
-/** Their models choose requests from samples. In an ensemble, transitions for faults beyond the bounds are expected to stay untaken. */
+/**
+ * Only these machines are checked: their inputs are samples. The ensemble's have transitions for faults that a run may exclude.
+ */
 const clientFacing = ['acl', 'permission', 'service', 'session', 'tree', 'watcher', 'watches', 'watchLife']
 
 /** Whether a variant differs from the spec, and no part of it is untested. True without a variant. */
@@ -25,7 +27,7 @@ function inMachines({ transitions, exercised }: Covered): readonly string[] {
     const own = transitions.filter(({ machine }) => machine === id)
     const untaken = own.filter(({ isOriginal, taken }) => isOriginal && taken === 0)
     if (untaken.length > 0) return untaken.map((each) => `${formatTransition(each)}: ${explain(each, own)}`)
-    // A difference in one machine says nothing about the change of another.
+    // The run counts as exercised if any machine behaved differently. That can hide a changed machine that never did.
     const isHidden = exercised === true && transitions.some(({ differs }) => differs)
     const isIdle = own.some(({ change }) => change !== undefined) && !own.some(({ differs }) => differs)
     return isHidden && isIdle ? [`${id}: no step of this machine differs from the spec`] : []

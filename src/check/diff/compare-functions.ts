@@ -42,8 +42,9 @@ export function compareFunctions(
         Object.hasOwn(all, name) ? sourceOf(all[name]) : null,
       ) as [string | null, string | null]
       const isComparable = one !== null && other !== null && !isOneCheckout
-      // What `named` makes carries its function; an older checkout's doesn't, and only its files tell.
-      if (isComparable && (sameSource(one, other) || carries(was[name]) !== carries(is[name]))) return []
+      // The spec's wrapper `named` exposes its function as `of`. If only one checkout's does, the sources can't be compared.
+      if (isComparable && (sameSource(one, other) || exposesWrapped(was[name]) !== exposesWrapped(is[name])))
+        return []
       const whole = (all: Readonly<Record<string, unknown>>): string | null =>
         Object.hasOwn(all, name) ? sourceWith(all[name], capturedBy) : null
       const uses = usesOf(other === null ? before : after, name)
@@ -52,7 +53,7 @@ export function compareFunctions(
   })
 }
 
-const carries = (made: unknown): boolean => typeof made === 'function' && 'of' in made
+const exposesWrapped = (made: unknown): boolean => typeof made === 'function' && 'of' in made
 
 function usesOf(machine: AnyStateMachine, name: string): readonly FunctionUse[] {
   const chart = chartOf(machine)
@@ -71,7 +72,7 @@ function usesOf(machine: AnyStateMachine, name: string): readonly FunctionUse[] 
   return [...inStates, ...inTransitions]
 }
 
-/** The names in a transition; guards are joined to others by words. */
+/** The names of a transition's guards and actions. A compound guard, such as `a and b`, is split into words. */
 export function namesOf(transition: {
   readonly guard: string | undefined
   readonly actions: readonly string[]

@@ -65,7 +65,7 @@ export function compareMachines(
   })
 }
 
-/** A state, with the texts of functions that stand in the definition without a name. */
+/** A state, with the source text of each transition's inline (unnamed) guard and actions. */
 interface Found {
   readonly state: ChartState
   readonly unnamed: readonly string[]
@@ -125,14 +125,14 @@ function stateFields(before: ChartState, after: ChartState): FieldChange[] {
   return changes(of(before), of(after))
 }
 
-/** A transition's place in its list, and its identity. */
-interface Turn {
+/** A transition, with the source text of its inline functions. */
+interface SourcedTransition {
   readonly transition: ChartTransition
   readonly unnamed: string
 }
 
 function compareTransitions(from: Found | undefined, to: Found | undefined): TransitionDiff[] {
-  const turns = (found: Found | undefined): Turn[] =>
+  const turns = (found: Found | undefined): SourcedTransition[] =>
     (found?.state.transitions ?? []).map((transition, at) => ({
       transition,
       unnamed: found?.unnamed[at] ?? '',
@@ -140,12 +140,16 @@ function compareTransitions(from: Found | undefined, to: Found | undefined): Tra
   const [before, after] = [turns(from), turns(to)]
   const events = [...new Set([...before, ...after].map(({ transition }) => transition.event))]
   return events.flatMap((event) => {
-    const of = (all: readonly Turn[]) => all.filter(({ transition }) => transition.event === event)
+    const of = (all: readonly SourcedTransition[]) =>
+      all.filter(({ transition }) => transition.event === event)
     return compareEvent(of(before), of(after))
   })
 }
 
-function compareEvent(before: readonly Turn[], after: readonly Turn[]): TransitionDiff[] {
+function compareEvent(
+  before: readonly SourcedTransition[],
+  after: readonly SourcedTransition[],
+): TransitionDiff[] {
   const pairs = pairsOf(before, after)
   const inOrder = isAscending(after.flatMap((turn) => indexIn(before, pairs.get(turn))))
   const left = before.filter((turn) => ![...pairs.values()].includes(turn))
@@ -167,11 +171,14 @@ function compareEvent(before: readonly Turn[], after: readonly Turn[]): Transiti
   return [...compared, ...left.map(({ transition }): TransitionDiff => ({ kind: 'removed', transition }))]
 }
 
-/** Pairs the transitions of both versions: equal ones first, then by rule, guard and target, then the remaining ones. */
-function pairsOf(before: readonly Turn[], after: readonly Turn[]): ReadonlyMap<Turn, Turn> {
-  const pairs = new Map<Turn, Turn>()
-  const taken = new Set<Turn>()
-  const ways: readonly ((turn: Turn) => string)[] = [
+/** Maps new transitions to old ones: equal ones first, then by rule, guard and target. If one of each is left, they pair too. */
+function pairsOf(
+  before: readonly SourcedTransition[],
+  after: readonly SourcedTransition[],
+): ReadonlyMap<SourcedTransition, SourcedTransition> {
+  const pairs = new Map<SourcedTransition, SourcedTransition>()
+  const taken = new Set<SourcedTransition>()
+  const ways: readonly ((turn: SourcedTransition) => string)[] = [
     ({ transition, unnamed }) => JSON.stringify([{ ...transition, turn: 0 }, unnamed]),
     ({ transition }) => (transition.rules.length === 0 ? '' : list(transition.rules)),
     ({ transition }) => transition.guard ?? '',
@@ -193,8 +200,8 @@ function pairsOf(before: readonly Turn[], after: readonly Turn[]): ReadonlyMap<T
   return pairs
 }
 
-function transitionFields(before: Turn, after: Turn): FieldChange[] {
-  const of = ({ transition, unnamed }: Turn) => ({
+function transitionFields(before: SourcedTransition, after: SourcedTransition): FieldChange[] {
+  const of = ({ transition, unnamed }: SourcedTransition) => ({
     guard: transition.guard,
     target: transition.target ?? '(stays)',
     actions: list(transition.actions),
@@ -219,7 +226,7 @@ function list(values: readonly string[]): string {
   return values.join(', ')
 }
 
-function indexIn(turns: readonly Turn[], turn: Turn | undefined): number[] {
+function indexIn(turns: readonly SourcedTransition[], turn: SourcedTransition | undefined): number[] {
   return turn === undefined ? [] : [turns.indexOf(turn)]
 }
 

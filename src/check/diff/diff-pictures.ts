@@ -12,7 +12,7 @@ import { linesOf } from './function-source.js'
 import type { MachineDiff, StateDiff } from './compare-machines.js'
 
 export interface DiffFile extends NamedFile {
-  /** A part without a change keeps its file, which only names the pictures to open. */
+  /** Set for a placeholder: a part of the diagram has no change, and its file only names the pictures that have one. */
   readonly isUnchanged?: true
 }
 
@@ -41,7 +41,10 @@ export async function diffFiles(machines: readonly MachineDiff[]): Promise<DiffF
   return files
 }
 
-/** The parts whose pictures show a change; the outermost if none does. @param parts outermost first */
+/**
+ * A large machine is drawn in `parts`: state paths, outermost ('') first. Returns those that show a change, or else the
+ * outermost.
+ */
 function partsWithChange(machine: MachineDiff, parts: readonly string[]): readonly string[] {
   const paths = [
     ...changedStates(machine).keys(),
@@ -60,7 +63,7 @@ const noteSvg = (text: string): string =>
   `<svg xmlns="http://www.w3.org/2000/svg" width="${Math.ceil(textWidth({ text, style: 'title' })) + 24}" height="36" style="background:#fff">` +
   `<text x="12" y="23" font-family="sans-serif" font-size="14">${escape(text)}</text></svg>\n`
 
-/** A function of both versions, where the diagram names it, for a page that shows `diff` blocks in colours. */
+/** A Markdown section for a replaced guard or action: where it is used, and both versions as a `diff` block. */
 function functionText({ kind, name, before, after, uses }: ReplacedFunction): string {
   const used = uses.map(({ at, rules }) => `- ${at}${rules.map((rule) => ` ${rule}`).join('')}\n`).join('')
   const marked = (sign: string, text: string | null) =>

@@ -1,6 +1,6 @@
 /** Extracts and normalizes the source text of an xstate guard or action, so that `zoospec diff` can compare and print it. */
 
-/** A captured variable. */
+/** A variable of a function's closure, with the source text of its value. */
 export interface Captured {
   readonly name: string
   readonly text: string
@@ -16,7 +16,9 @@ export function sourceWith(value: unknown, capturedBy: (made: unknown) => readon
   return [...linesOf(text), ...below].join('\n')
 }
 
-/** The source. For xstate's own actions, and for functions made by `named`, the function that they contain. */
+/**
+ * The source text of a value. A wrapper shows what it wraps: xstate's actions their arguments, and the spec's `named` its `of`.
+ */
 export function sourceOf(value: unknown): string {
   if (typeof value === 'function') {
     if ('of' in value && typeof value.of === 'function') return sourceOf(value.of)

@@ -9,23 +9,31 @@ import type { VersionComparison } from '../diff/format-comparison.js'
 import type { CheckResult, Progress } from '../engine/check-result.js'
 import type { Version } from '../diff/spec-version.js'
 
-/** The requests to make of both, but for the variant. */
+/**
+ * The models and bounds to check in both versions. A variant can name its model. Otherwise they are those that run a `changed`
+ * machine, or, if none is changed, those of the added invariants.
+ */
 function requestsOf(
   changed: readonly string[],
   models: readonly ModelOption[],
   versions: readonly Version[],
 ): readonly ModelRequest[] {
-  const shown: Readonly<Record<string, number | boolean | string>> = Object.assign(
+  const declaredBounds: Readonly<Record<string, number | boolean | string>> = Object.assign(
     {},
     ...versions.map(({ variant }) => variant?.bounds ?? {}),
   )
   const validated = versions
     .flatMap(({ variant }) => variant?.invariants ?? [])
     .map(({ model }): string => model)
-  const named = shown['model'] === undefined ? (changed.length === 0 ? validated : null) : [shown['model']]
+  const named =
+    declaredBounds['model'] === undefined
+      ? changed.length === 0
+        ? validated
+        : null
+      : [declaredBounds['model']]
   const asked =
     named === null
-      ? modelsFor(models, changed, Object.keys(shown))
+      ? modelsFor(models, changed, Object.keys(declaredBounds))
       : models.filter(({ name }) => named.includes(name))
   const all = versions.reduce(
     (chosen, { variant }) => (variant ? withFinalPass(chosen, variant, models) : chosen),
@@ -35,7 +43,7 @@ function requestsOf(
     model: name,
     bounds: {
       ...defaultsOf({ bounds }),
-      ...Object.fromEntries(Object.entries(shown).filter(([bound]) => Object.hasOwn(bounds, bound))),
+      ...Object.fromEntries(Object.entries(declaredBounds).filter(([bound]) => Object.hasOwn(bounds, bound))),
     },
   }))
   return requests.map((request) => withinFinalPass(request, asked, models))

@@ -22,7 +22,15 @@ import {
   collisionProbability,
   progressOf,
 } from '../engine/check-result.js'
-import { type Counter, counterAt, type SharedCounters, stopAll, total } from '../engine/shared-counters.js'
+import {
+  type Counter,
+  counterAt,
+  distinctStates,
+  generatedStates,
+  type SharedCounters,
+  stopAll,
+  total,
+} from '../engine/shared-counters.js'
 import { verdictOf } from '../engine/verdict.js'
 import type { Space } from '../model/space.js'
 import type { Visited } from '../engine/visited.js'
@@ -39,11 +47,12 @@ export class Exploration {
   private readonly findings = new Map<string, Finding>()
   /** A reason why the run would never end. */
   private endless: Counterexample | null = null
-  /** The depth at which variables that grow without end are searched. */
+  /** The next depth at which to search for a variable that grows without end. */
   private growthAt = 150
+  /** The number of new states at each depth. `waiting` is the size of the current level. */
   private readonly levels: number[] = []
   private waiting = 0
-  private readonly bounds: string[] = []
+  private readonly reachedLimits: string[] = []
   private stopped: string | null = null
   private coveredBefore: Covered = { transitions: [] }
   private readonly rate = rateMeter()
@@ -114,8 +123,8 @@ export class Exploration {
     const { workers, shared } = this
     this.started -= standing.seconds * 1000
     this.levels.push(...standing.levels)
-    shared.counts[counterAt(0, 0)] = standing.generated
-    shared.counts[counterAt(0, 1)] = standing.distinct
+    shared.counts[counterAt(0, generatedStates)] = standing.generated
+    shared.counts[counterAt(0, distinctStates)] = standing.distinct
     for (const finding of standing.findings) this.findings.set(keyOf(finding.violation), finding)
     for (const [which, batches] of [
       ['waiting', waiting],
@@ -143,8 +152,8 @@ export class Exploration {
     writeCheckpoint(checkpoint.directory, {
       identity: this.identity,
       standing: {
-        generated: this.count(0),
-        distinct: this.count(1),
+        generated: this.count(generatedStates),
+        distinct: this.count(distinctStates),
         seconds: this.seconds(),
         levels: this.levels,
         findings: [...this.findings.values()],
@@ -199,14 +208,14 @@ export class Exploration {
 
   /** Whether a report ends the run. Records the reason. */
   private isEnd(status: Report['status']): boolean {
-    if (status === 'limit') this.reach(`${this.options.maxStates} states`)
+    if (status === 'limit') this.recordLimit(`${this.options.maxStates} states`)
     if (status === 'heap')
       this.stop(`${outOfMemory}: the heap of a thread is; give node --max-old-space-size`)
     return status === 'limit' || status === 'heap' || status === 'stopped'
   }
 
   private async nextLevel(): Promise<void> {
-    this.workers.push(...(await this.others.joining(this.count(1), this.visited)))
+    this.workers.push(...(await this.others.joining(this.count(distinctStates), this.visited)))
     const sizes = await Promise.all(this.workers.map((worker) => worker.advance()))
     await balanceWorkers(this.workers, sizes)
     this.waiting = sizes.reduce((sum, size) => sum + size, 0)
@@ -220,13 +229,14 @@ export class Exploration {
     const { maxDepth = Infinity, maxStates = Infinity } = this.options
     if (this.endless !== null || this.stopped !== null) return true
     if (this.findings.size >= this.settings.maxViolations) return true
-    if (this.depth() >= maxDepth) return this.reach(`depth ${maxDepth}`)
-    if (this.waiting > 0 && this.count(1) >= maxStates) return this.reach(`${maxStates} states`)
+    if (this.depth() >= maxDepth) return this.recordLimit(`depth ${maxDepth}`)
+    if (this.waiting > 0 && this.count(distinctStates) >= maxStates)
+      return this.recordLimit(`${maxStates} states`)
     return false
   }
 
-  private reach(bound: string): true {
-    if (!this.bounds.includes(bound)) this.bounds.push(bound)
+  private recordLimit(bound: string): true {
+    if (!this.reachedLimits.includes(bound)) this.reachedLimits.push(bound)
     return true
   }
 
@@ -241,6 +251,7 @@ export class Exploration {
   /** Doubles the table. @returns false without memory for it */
   private async grow(): Promise<boolean> {
     const limit = this.options.memoryLimit ?? memoryLimitOfMachine()
+    // Growing also allocates a map of old to new indexes, which is a sixth of the new table's size.
     const needed = memoryTaken() + this.visited.bytesGrown * 1.2
     try {
       if (needed > limit) throw new RangeError('allocation failed')
@@ -272,7 +283,7 @@ export class Exploration {
   }
 
   private reportProgress(): void {
-    const [generated, distinct] = [this.count(0), this.count(1)]
+    const [generated, distinct] = [this.count(generatedStates), this.count(distinctStates)]
     this.options.progress?.({
       ...progressOf(this.levels, distinct),
       generated,
@@ -297,7 +308,7 @@ export class Exploration {
     return found === null ? [] : [found]
   }
 
-  /** Whether every state was expanded, also those of a level that ended early. */
+  /** Whether every state was expanded. A level that ends early leaves `waiting` above 0. */
   private isExhausted(): boolean {
     return this.waiting === 0
   }
@@ -308,7 +319,7 @@ export class Exploration {
 
   private result(violations: readonly Counterexample[], covered: Covered): CheckResult {
     this.lookAtMemory()
-    const [generated, distinct] = [this.count(0), this.count(1)]
+    const [generated, distinct] = [this.count(generatedStates), this.count(distinctStates)]
     const exhausted = this.isExhausted()
     return {
       verdict: verdictOf(violations, exhausted && this.stopped === null, covered),
@@ -317,7 +328,7 @@ export class Exploration {
       depth: Math.max(this.depth(), ...violations.map(({ steps }) => steps.length)),
       seconds: this.seconds(),
       exhausted,
-      bounds: this.bounds,
+      bounds: this.reachedLimits,
       stopped: this.stopped,
       reductions: this.space.reductions,
       collision: collisionProbability(distinct, generated, 2 * this.settings.fingerprintBits),

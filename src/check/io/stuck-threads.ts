@@ -10,7 +10,7 @@ import type { Counterexample } from '../model/counterexample.js'
 import { confirmed } from '../replay/confirmed.js'
 import { latest } from '../../core/machine/compile-pure.js'
 
-/** A process with a smaller share of a processor was kept waiting, by a busy machine or a pause. */
+/** With less than this share of a CPU, a timeout proves nothing: the machine was busy, or the process paused. */
 const minShare = 0.1
 /** After this many time limits without progress, low CPU use is no excuse: a function can also block. */
 const maxWait = 16
@@ -38,7 +38,7 @@ export function watchThreads(
       if (now - thread.at < thread.wait) continue
       const found = neverReturning(explored(), index, callTimeout, thread.wait >= maxWait * callTimeout)
       if (found !== null) return onStuck(found)
-      // It was only slow.
+      // The step was only slow. Wait longer before examining this thread again.
       thread.wait *= 4
     }
   }
@@ -73,11 +73,12 @@ function neverReturning(
       asked = null
     }
   }
-  // With more time, what is only slow gets farther; what never returns is where it was.
+  // Run the step with two time limits, and count the calls (`latest` tracks guards and actions). A slow step makes more calls in
+  // more time. An endless loop stops at the same call.
   const calls = [callTimeout / 2, callTimeout].map((milliseconds) => {
     const before = latest.calls
     invariants = 0
-    // Only this time counts: finding the state takes a processor too.
+    // Measure the CPU use of this call alone, without that of rebuilding the state.
     const [usage, began] = [process.cpuUsage(), performance.now()]
     if (endsWithin(milliseconds, ask)) return null
     const { user, system } = process.cpuUsage(usage)

@@ -52,6 +52,7 @@ export function checkAdditions(
 ): void {
   if (!isFields(requests)) return wrong('requests', 'an object of new requests by their op', requests)
   for (const [op, request] of Object.entries(requests)) {
+    // `reap` and `malformed` have no opcode, but the spec uses them internally.
     if (op in OpCode || op === 'reap' || op === 'malformed')
       wrong('each key of requests', "an op that the spec doesn't have", op)
     const { kind, evaluate, watchesLike } = checkFields(request, `requests.${op}`, requestFields, wrong)

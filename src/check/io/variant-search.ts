@@ -54,8 +54,9 @@ interface Task {
   run(stop: AbortSignal): Promise<readonly Probe[]>
 }
 
+/** The number of random walks at each set of bounds, by pass. */
 const randomWalks = { glance: 20, wide: firstWalks, near: 600 }
-/** With two servers, steps are so cheap that `wide` takes more. */
+/** The lengths of guided walks. In corners with two servers, steps are so cheap that `wide` takes `twoServers` of them. */
 const guidedSteps = { wide: 4000, twoServers: 20_000, deep: 40_000, unexercised: 200_000 }
 
 /** All passes of one search. */
@@ -127,7 +128,10 @@ export class VariantSearch {
     }
   }
 
-  /** What was searched, the fewest flags for a violation, and where the variant differs if its own run showed no difference. */
+  /**
+   * Builds the report. `ahead` has what was searched, and any violation at the smallest bounds found. If the variant behaved like
+   * the spec in its own run, `exercise` has the nearest bounds at which it differs, or null if the search found none.
+   */
   async finish(): Promise<{ readonly ahead: Ahead } & Partial<Difference>> {
     const { prober, probes } = this
     const found = probes.find(isBroken)
@@ -202,10 +206,10 @@ export class VariantSearch {
     const unwalked = unfinished.filter((bounds) =>
       this.probesAt(bounds).every(({ walks, isCut }) => walks < firstWalks && !isCut),
     )
-    const isOpen = this.hasUnexercisedPart()
+    const searchesEverywhere = this.hasUnexercisedPart()
     // A leader of many learners has so many states that a guided walk never gets far.
     const guided = unfinished.filter(
-      (bounds) => serversIn(bounds) <= maxServers && (isOpen || this.isCorner(bounds)),
+      (bounds) => serversIn(bounds) <= maxServers && (searchesEverywhere || this.isCorner(bounds)),
     )
     const stepsAt = (bounds: Bounds) =>
       serversIn(bounds) === 2 && this.isCorner(bounds) ? guidedSteps.twoServers : guidedSteps.wide
@@ -216,17 +220,19 @@ export class VariantSearch {
   }
 
   private deep(): readonly Task[] {
-    const isOpen = this.hasUnexercisedPart()
+    const searchesEverywhere = this.hasUnexercisedPart()
     return this.rankCorners()
-      .filter(({ bounds, isDeep }) => isDeep && (isOpen || this.differs(bounds)))
-      .map(({ bounds }) => this.guidedWalk(bounds, isOpen ? guidedSteps.unexercised : guidedSteps.deep))
+      .filter(({ bounds, isDeep }) => isDeep && (searchesEverywhere || this.differs(bounds)))
+      .map(({ bounds }) =>
+        this.guidedWalk(bounds, searchesEverywhere ? guidedSteps.unexercised : guidedSteps.deep),
+      )
   }
 
   private rest(): readonly Task[] {
-    const isOpen = this.options.isThorough === true || this.hasUnexercisedPart()
+    const searchesEverywhere = this.options.isThorough === true || this.hasUnexercisedPart()
     return this.thorough(
       true,
-      this.rankCorners().filter(({ bounds }) => isOpen || this.differs(bounds)),
+      this.rankCorners().filter(({ bounds }) => searchesEverywhere || this.differs(bounds)),
     )
   }
 
@@ -274,7 +280,7 @@ export class VariantSearch {
     return probes
   }
 
-  /** A mistake just beyond the variant's bounds must not wait for the slow states of larger ensembles. */
+  /** Corners where the variant differs come first, then those with its own number of servers, since larger ensembles are slow. */
   private rankCorners(): readonly Corner[] {
     const hasOwnSize = (bounds: Bounds) => bounds['servers'] === this.run.request.bounds['servers']
     const rank = ({ bounds }: Corner) => 2 * Number(this.differs(bounds)) + Number(hasOwnSize(bounds))
@@ -295,7 +301,10 @@ export class VariantSearch {
     return ranked.toSorted((a, b) => isFirst(b) - isFirst(a))
   }
 
-  /** Also where that is unknown: the walks there failed, or the variant changes no machine. */
+  /**
+   * Whether the variant behaves unlike the spec at these bounds. True also if unknown: the walks failed, or no machine is
+   * changed.
+   */
   private differs(bounds: Bounds): boolean {
     return coveredByAll(this.probesAt(bounds).map(({ covered }) => covered)).exercised !== false
   }

@@ -10,6 +10,7 @@ import { type Verdict, verdictOfWalks } from '../engine/verdict.js'
 import { type Covered, coveredByAll } from '../coverage/coverage.js'
 import {
   counterAt,
+  generatedStates,
   makeSharedCounters,
   type SharedCounters,
   stopAll,
@@ -25,6 +26,7 @@ import { Walker } from '../engine/walker.js'
 /** The default length of a walk. */
 export const usualDepth = 200
 
+/** Defaults are in parentheses. */
 interface WalkOptions {
   readonly request: ModelRequest
   /** A walk depends only on the seed, its number and the model. */
@@ -33,17 +35,17 @@ interface WalkOptions {
   readonly walks: number
   /** No further walk begins once a thread has generated so many states (no limit). */
   readonly maxSteps?: number
-  /** Steps of a walk. */
+  /** The maximum length of a walk. */
   readonly depth: number
-  /** Whether the walks are the slices of one guided walk. It takes one thread. */
+  /** Whether each walk continues one coverage-guided search (`guided-walker.ts`). It runs on one thread. */
   readonly guided?: boolean
   /** Threads (1). More than one need a `SpaceSource`. */
   readonly workers?: number
-  /** The number of the first walk (0): to go on, or to take one again. */
+  /** The number of the first walk (0), to continue an earlier run or to repeat a walk. */
   readonly first?: number
   /** Takes only a part of the walks (all). */
   readonly shard?: Shard | undefined
-  /** Counts the steps, and prefers those that earlier walks took seldom; `{}` counts alone. */
+  /** The step counts of earlier runs; walks then prefer rare steps. `{}` only turns counting on. */
   readonly earlier?: WalkedSteps
   /** Different violations (rule and name) after which the walks stop (1). */
   readonly maxViolations?: number
@@ -74,7 +76,7 @@ interface WalkResult {
 /** One thread's results. `met` has the violations. */
 export interface ThreadWalks {
   readonly met: readonly MetByWalk[]
-  /** Whether `maxSteps` has ended them. */
+  /** Whether the thread stopped at `maxSteps`. */
   readonly isCut?: boolean
   readonly covered: Covered
   readonly walked: WalkedSteps
@@ -88,8 +90,10 @@ export interface MetByWalk {
   readonly counterexample: Counterexample
 }
 
-/** Milliseconds between two looks at the signal. */
-const turn = 25
+/** Milliseconds after which a thread yields to the event loop, so that an abort and the progress timer are handled. */
+const timeSlice = 25
+/** The index of the shared counter in which each thread counts its walks. */
+const finishedWalks = 1
 
 /** A thread's share of the walks: every `stride`th one, from `first` on. */
 export interface WalkStart {
@@ -104,10 +108,13 @@ export interface WalkStart {
 
 type PlainWalkOptions = Omit<WalkOptions, 'signal' | 'progress'>
 
-/** The next walks of a thread that walks through one space after the other. */
+/** The next job for a thread that is reused for several models. */
 export type WalkRequest = Pick<WalkStart, 'source' | 'options'>
 
-/** Takes walks until they are done, enough is met, or the signal says so. What the model throws is a violation. */
+/**
+ * Runs walks until all are done, `maxViolations` are found, or the signal aborts. An exception in the model is a violation. A
+ * `Space` is the model with states encoded as integers; a `SpaceSource` lets another thread build its own.
+ */
 export async function walk(given: Space | SpaceSource, options: WalkOptions): Promise<WalkResult> {
   const { signal, progress, workers = 1, seed, maxViolations = 1, ...others } = options
   const started = performance.now()
@@ -117,20 +124,20 @@ export async function walk(given: Space | SpaceSource, options: WalkOptions): Pr
   signal?.addEventListener('abort', stop)
   const rate = rateMeter()
   const tellProgress = () => {
-    const generated = total(shared, 0)
-    progress?.({ walks: total(shared, 1), generated, ratePerSecond: rate(generated) })
+    const generated = total(shared, generatedStates)
+    progress?.({ walks: total(shared, finishedWalks), generated, ratePerSecond: rate(generated) })
   }
   const timer = progress && setInterval(tellProgress, 1000)
   const plain = { ...others, seed, maxViolations }
   try {
-    const threads = await Promise.all(shares(given, plain, workers, shared))
-    const violations = differentOf(threads.flatMap(({ met }) => met)).slice(0, maxViolations)
+    const threads = await Promise.all(startThreads(given, plain, workers, shared))
+    const violations = distinctViolations(threads.flatMap(({ met }) => met)).slice(0, maxViolations)
     const counterexamples = violations.map(({ counterexample }) => counterexample)
     return {
       verdict: verdictOfWalks(counterexamples, signal?.aborted === true),
       seed,
-      walks: total(shared, 1),
-      generated: total(shared, 0),
+      walks: total(shared, finishedWalks),
+      generated: total(shared, generatedStates),
       seconds: (performance.now() - started) / 1000,
       violations,
       covered: coveredByAll(threads.map(({ covered }) => covered)),
@@ -142,8 +149,8 @@ export async function walk(given: Space | SpaceSource, options: WalkOptions): Pr
   }
 }
 
-/** Each thread's walks. */
-function shares(
+/** Deals the walks round-robin to shards, then threads. In shard 1 of 2, two threads take 0, 4, 8 … and 2, 6, 10 …. */
+function startThreads(
   given: Space | SpaceSource,
   options: PlainWalkOptions,
   workers: number,
@@ -171,7 +178,7 @@ function walkInThread(start: WalkStart): Promise<ThreadWalks> {
   })
 }
 
-/** Takes a thread's share of the walks, here. */
+/** Runs a share of the walks in the calling thread. */
 export async function takeWalks(
   space: Space,
   start: Omit<WalkStart, 'task' | 'source'>,
@@ -183,16 +190,16 @@ export async function takeWalks(
     ? new GuidedWalker(space, options.seed)
     : new Walker(space, options.seed, rare)
   const met = new Map<string, MetByWalk>()
-  let turnEnds = performance.now() + turn
+  let sliceEnd = performance.now() + timeSlice
   for (let number = start.first; number < first + walks && shared.stop[0] === 0; number += stride) {
     walkOnce(space, walker, number, options, met)
-    shared.counts[counterAt(thread, 0)] = walker.generated
-    shared.counts[counterAt(thread, 1)]!++
+    shared.counts[counterAt(thread, generatedStates)] = walker.generated
+    shared.counts[counterAt(thread, finishedWalks)]!++
     if (met.size >= maxViolations) stopAll(shared)
     if (walker.generated >= maxSteps) break
-    if (performance.now() < turnEnds) continue
+    if (performance.now() < sliceEnd) continue
     await new Promise<void>((resolve) => setImmediate(resolve))
-    turnEnds = performance.now() + turn
+    sliceEnd = performance.now() + timeSlice
   }
   return {
     met: [...met.values()],
@@ -202,8 +209,8 @@ export async function takeWalks(
   }
 }
 
-/** The first of those that break the same thing, by the number of the walk. */
-function differentOf(met: readonly MetByWalk[]): MetByWalk[] {
+/** Keeps one counterexample for each violation: that of the walk with the lowest number. */
+function distinctViolations(met: readonly MetByWalk[]): MetByWalk[] {
   const different = new Map<string, MetByWalk>()
   for (const one of met.toSorted((a, b) => a.walk - b.walk)) {
     const key = keyOf(one.counterexample.violation)
@@ -212,7 +219,7 @@ function differentOf(met: readonly MetByWalk[]): MetByWalk[] {
   return [...different.values()]
 }
 
-/** Takes a walk, and keeps what it met unless the same was met before. */
+/** Runs one walk. If it finds a new violation, shrinks the path, confirms it by a replay, and adds it to `met`. */
 function walkOnce(
   space: Space,
   walker: Walker | GuidedWalker,

@@ -38,7 +38,7 @@ function poolWorker(ask: (call: WorkerCall) => Promise<unknown>, end: () => Prom
   return { ...Object.fromEntries(calls), end }
 }
 
-/** The worker in this thread. It begins after a moment, so that the others are asked at the same time. */
+/** The worker in this thread. Its calls are deferred by a microtask, so that the other threads get theirs before it blocks. */
 export function localWorker(worker: ExplorerWorker): PoolWorker {
   let sliceEnds = performance.now() + timeSliceMs
   const soon = <T>(result: () => T | Promise<T>): Promise<T> => Promise.resolve().then(result)
@@ -59,9 +59,9 @@ export function localWorker(worker: ExplorerWorker): PoolWorker {
   return { ...poolWorker(ask, async () => {}), explore: (milliseconds) => soon(() => explore(milliseconds)) }
 }
 
-/** The thread of the last short run. Loading and compiling the checker anew takes longer than most runs at larger bounds. */
+/** An idle thread, kept for the next run. Loading the checker in a new one takes longer than most short runs. */
 let spare: ExplorerThread | undefined
-/** Milliseconds. A longer run may leave much memory behind. */
+/** A thread is reused only after a run of at most this many milliseconds. A longer one may leave much memory behind. */
 const shortRun = 10_000
 
 /** A worker in a thread of its own. */

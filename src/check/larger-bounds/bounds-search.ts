@@ -17,13 +17,14 @@ export interface Estimated extends RaisedBounds {
   readonly seconds: number
 }
 
-/** The least rate assumed: short runs are slow because of their start. */
+/** The lowest states per second that an estimate assumes. A short run measures less, because of its start-up time. */
 const defaultMinRate = 30_000
 /** Each step of `service` runs the whole service, and compares its trees. */
 const minRateOfService = 1000
 
 export class BoundsSearch {
   private readonly explored: Explored[] = []
+  /** The keys of the bounds that were explored, or returned by `next`. */
   private readonly given = new Set<string>()
 
   /** @param ranked the bounds to begin with, in this order */

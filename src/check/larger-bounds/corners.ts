@@ -3,11 +3,11 @@ import type { ModelOption } from '../model/model-options.js'
 import { type Bounds, isIncluded, keyOfBounds } from './raise-bounds.js'
 
 export interface Corner {
-  /** The bounds that it doesn't name stay as they are. */
+  /** Limits of the model, such as the number of crashes. Omitted ones keep the values of the main check. */
   readonly bounds: Bounds
-  /** Whether seconds suffice for all its states, or for those of its short paths. The other corners get only walks. */
+  /** Whether all states, or all up to a small depth, can be explored in seconds. Other corners get only random walks. */
   readonly isSmall: boolean
-  /** Whether it has histories that only several faults bring about. It gets a long guided walk. */
+  /** Whether some of its states need several faults to reach. Such a corner gets a long guided walk. */
   readonly isDeep?: true
 }
 
@@ -16,7 +16,7 @@ const large = (bounds: Bounds): Corner => ({ bounds, isSmall: false })
 const deep = (bounds: Bounds): Corner => ({ ...large(bounds), isDeep: true })
 const manyServers = [5, 6, 7]
 
-/** The corners of each model. Those that find most of the corpus's mistakes for their cost come first. */
+/** The corners of each model, ordered by how many of our sample bugs they find for their cost. */
 export const corners: Readonly<Record<string, readonly Corner[]>> = {
   ensemble: [
     small({ servers: 4, epochs: 1, transactions: 1, crashes: 0 }),
@@ -72,7 +72,7 @@ export const corners: Readonly<Record<string, readonly Corner[]>> = {
   ],
 }
 
-/** A model's corners with all bounds filled in from `own`, within the model's limits. Those that `own` includes are left out. */
+/** Completes a model's corners from `own`, the main check's bounds, and clamps them. Drops duplicates, and those within `own`. */
 export function cornersAround(own: Bounds, model: Pick<ModelOption, 'name' | 'bounds'>): readonly Corner[] {
   const limited = ([name, value]: [string, Bounds[string]]) => {
     const { min = 0, max = Infinity } = model.bounds[name]!

@@ -27,7 +27,9 @@ export function byDemand(
   return raised.toSorted((a, b) => rankOf(b) - rankOf(a))
 }
 
-/** The share of steps that take a transition changed by the variant. */
+/**
+ * The share of steps that take a transition that the variant has edited (`change`), and that behaved unlike the spec (`differs`).
+ */
 export function shareOfChange({ transitions }: Covered): number {
   const sum = (counts: readonly { readonly taken: number }[]) =>
     counts.reduce((all, { taken }) => all + taken, 0)
@@ -72,7 +74,7 @@ export function boundsToWalk(bounds: Bounds, model: Model, covered: Covered): re
   return alone.length < 2 ? alone : [...alone, once, allRaised(once, bounds, model)]
 }
 
-/** Raises every bound that could be raised at first. */
+/** Raises by one step each of `bounds` that `usefulBounds` would raise in `from`. */
 function allRaised(bounds: Bounds, from: Bounds, model: Model): Bounds {
   return usefulBounds(from, model).reduce(
     (all, { raised }) => boundsAbove(all, model).find((larger) => larger.raised === raised)?.bounds ?? all,
@@ -80,6 +82,6 @@ function allRaised(bounds: Bounds, from: Bounds, model: Model): Bounds {
   )
 }
 
-/** Corners have the large ensembles. Two servers get a third, since only then can one be left behind. */
+/** `servers` is raised only from 2 to 3, where one can be left behind. `corners.ts` covers larger ensembles. */
 const usefulBounds = (bounds: Bounds, model: Model) =>
   boundsAbove(bounds, model).filter(({ raised }) => raised !== 'servers' || bounds['servers'] === 2)

@@ -10,6 +10,7 @@ export interface RaisedBounds {
   readonly bounds: Bounds
 }
 
+/** Every set of bounds in which exactly one is raised by one step. */
 export function boundsAbove(
   bounds: Bounds,
   { bounds: options }: Pick<ModelOption, 'bounds'>,
@@ -20,7 +21,10 @@ export function boundsAbove(
   })
 }
 
-/** The next value; null at the maximum. A switch is turned on, unless it is a reduction or a demand. */
+/**
+ * A bound's next value, or null if none allows more behaviour: at `max`, or at a 0 that means unlimited (`zeroIsAny`). A switch
+ * is turned on, unless it prunes states (`reduces`) or adds a requirement (`demands`).
+ */
 function raisedOnce(
   value: Bounds[string] | undefined,
   { max = Infinity, reduces, zeroIsAny, demands }: BoundOption,

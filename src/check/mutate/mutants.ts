@@ -17,12 +17,12 @@ export type Operator = (typeof operators)[number]
 
 /** A machine with one mistake. */
 export interface SpecMutant {
-  /** Stable while the place's state, event, turn and names are: `session/attached.RENEW#1/drop-action-welcome`. */
+  /** `machine/state.EVENT#position/mutation`, such as `session/attached.RENEW#1/drop-action-welcome`. Duplicates get `~2`, …. */
   readonly id: string
   readonly machine: string
   readonly operator: Operator
   readonly description: string
-  /** The rules at its place. */
+  /** The rule ids of the mutated transition. */
   readonly rules: readonly string[]
   readonly variant: Variant
 }
@@ -82,6 +82,7 @@ export function mutantsOf(machine: AnyStateMachine): readonly SpecMutant[] {
     })
   }
 
+  // A site is a transition. `site.with(patch)` builds the change that edits it, or removes it for null.
   const sites = sitesOf(machine)
   for (const site of sites) {
     const { id, guard, rules } = site
@@ -109,7 +110,7 @@ function negated(site: Site): Change {
   return (machine) => {
     const guards = machine.implementations.guards as Readonly<Record<string, unknown>>
     const guard = typeof name === 'string' ? guards[name] : undefined
-    // xstate's own and, or and not are no plain functions: its not takes them.
+    // Guards built with xstate's `and`, `or` or `not` (they have `check`) can't be called directly, so xstate negates them.
     if (typeof name !== 'string' || typeof guard !== 'function' || 'check' in guard)
       return site.with({ guard: not(rawGuard as Parameters<typeof not>[0]) as never })(machine)
     const other = `not ${name}`
@@ -135,7 +136,7 @@ function sentEarly(site: Site, sites: readonly Site[]): { description: string; c
   }
 }
 
-/** A durable transition's state and the next one, the other way round. */
+/** Swaps the state that waits for a disk write with the next one: first → second → third becomes second → first → third. */
 function swappedWithNext(site: Site, sites: readonly Site[]): { description: string; change: Change } | null {
   const { source: first, target: second } = site
   if (second === undefined || second === first) return null

@@ -68,7 +68,7 @@ export const usualBounds: Readonly<Record<string, readonly Bounds[]>> = {
   value: recipes,
 }
 
-/** The model and the bounds for a mutant that needs more. They are checked first, and completely. */
+/** The model and size for a mutant that survives `usualBounds`. This size is checked first, and exhaustively. */
 interface Far {
   readonly system: string
   readonly bounds: Bounds
@@ -96,7 +96,7 @@ const aDiskFails: Far = {
 }
 const laterRound: Far = { system: 'election', bounds: { servers: 3, rounds: 2, epochs: 1 } }
 
-/** By the id of the mutant, or by its beginning up to a `*`. */
+/** Keys are mutant ids (`machine/state.EVENT/mutation`). A trailing `*` matches any rest. */
 const far: Readonly<Record<string, Far>> = {
   'server/following.CLOSED/remove': cutFromAnother,
   'follower/synchronization.CLOSED/drop-action-forgetSynchronization': whileSynchronized,

@@ -8,7 +8,7 @@ import type { MutantRow, MutationReport } from './run-mutants.js'
 export function formatMutation({ rows, unexcused, stale, isWhole }: MutationReport, look: Look): string {
   const { paint } = look
   const lines = [
-    ...shareLines(rows),
+    ...killTable(rows),
     '',
     ...ruleLines(rows),
     ...section(
@@ -29,7 +29,7 @@ export function formatMutation({ rows, unexcused, stale, isWhole }: MutationRepo
           ...stale.map(({ survivor, why }) => `  ${survivor.mutant}: ${why}`),
           '',
         ]),
-    sum(rows, unexcused.length, isWhole),
+    summaryLine(rows, unexcused.length, isWhole),
   ]
   return `${lines.join('\n')}\n`
 }
@@ -45,11 +45,12 @@ export function formatRow({ mutant, verdict, survivor }: MutantRow, { paint }: L
   return `${mutant.id}  ${result}  ${paint.faint(`${amount(verdict.states)} states, ${duration(verdict.seconds)}`)}`
 }
 
+/** Whether a mutant survived, and has an entry (`survivor`) in the list of known survivors, which gives the reason. */
 function isExcused({ verdict, survivor }: MutantRow): boolean {
   return verdict.killedBy === null && survivor !== undefined
 }
 
-function shareLines(rows: readonly MutantRow[]): string[] {
+function killTable(rows: readonly MutantRow[]): string[] {
   const machines = [...new Set(rows.map(({ mutant }) => mutant.machine))]
   const used = operators.filter((operator) => rows.some(({ mutant }) => mutant.operator === operator))
   const cell = (of: readonly MutantRow[]) => {
@@ -106,7 +107,7 @@ function section(
   ]
 }
 
-function sum(rows: readonly MutantRow[], unexcused: number, isWhole: boolean): string {
+function summaryLine(rows: readonly MutantRow[], unexcused: number, isWhole: boolean): string {
   const killed = rows.filter(({ verdict }) => verdict.killedBy !== null).length
   const share = rows.length === 0 ? 0 : Math.floor((1000 * killed) / rows.length) / 10
   const seconds = rows.reduce((all, { verdict }) => all + verdict.seconds, 0)

@@ -8,9 +8,10 @@ import { findLimit, runEpoch, runEpochs } from './long-runs.js'
 
 const [walks, maxWalkLength] = [20, 30]
 
-/** What the protocol can't do; undefined if it does all. */
+/** Describes what no example run achieves, such as taking some step; undefined if the check passes. */
 export function contradictionIn(protocol: Protocol): string | undefined {
   const { steps } = protocol
+  // A finite model of the axioms. `runEpochs` gives the states of a run in it without faults.
   const universe = findWorld(protocol, smallEnsembles, [2, 2])
   if (universe === undefined) return 'the axioms hold in none of the examples, which have 2 to 5 servers'
   const random = new Random(1)

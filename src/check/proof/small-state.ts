@@ -38,7 +38,7 @@ const sizesTried: readonly Sizes[] = (
   WriteQuorum: quorums,
 }))
 
-/** Throws an Error if the solver's state is no counterexample when it is computed. */
+/** Tries growing sizes until the solver finds a state. Throws an Error if our own evaluation finds no violation in it. */
 export async function smallCounterexample(
   protocol: Protocol,
   obligation: Obligation,
@@ -74,6 +74,7 @@ async function readState(
     ...termsOf('epochOf', ['Zxid']),
     ...parameters,
   ])
+  // Parses the solver's pairs of term and value: `((acked 1 2) true)` gives `acked 1 2` and `true`.
   const values = new Map(
     [...answer.matchAll(/\(\(?(\w+(?: \d+)*)\)?\s+(true|false|\d+)\)/g)].map(([, term, value]) => [
       term!,
@@ -124,7 +125,7 @@ const nouns: Readonly<Record<Sort, string>> = {
   WriteQuorum: 'quorum',
 }
 
-/** Lines in the spec's words. */
+/** Describes the state, the step, and the facts that it adds and removes. `says` is a sentence with `$1`, `$2` for arguments. */
 export function formatSmallState(
   { relations }: Protocol,
   { step }: Obligation,

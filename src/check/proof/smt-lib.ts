@@ -22,11 +22,11 @@ import type { Protocol } from '../../../spec/proof/protocol.js'
 import type { Obligation } from './obligations.js'
 
 export interface Solver {
-  /** With its version. */
+  /** The solver's name and version. */
   readonly name: string
   /** How many scripts it solves at once. */
   readonly width: number
-  /** What it prints for a script. Its work is limited, not its time; each later attempt has another seed and twice the work. */
+  /** Returns the solver's output. Its work is limited, not its time; each later attempt has another seed and twice the work. */
   solve(script: string, attempt: number): Promise<string>
 }
 
@@ -38,7 +38,7 @@ interface Printing {
   readonly sizes: Sizes | undefined
 }
 
-/** What `logic.ts` says of orders. Integers have it anyway. */
+/** The axioms that make `upTo` (≤) a total order on epochs and on zxids. Integers don't need them. */
 const orders: readonly Formula[] = ([Epoch, Zxid] as const).flatMap((sort) => [
   all([sort, sort], (a, b) =>
     and(or(upTo(a, b), upTo(b, a)), implies(and(upTo(a, b), upTo(b, a)), same(a, b))),
@@ -86,7 +86,9 @@ export function scriptOf(
 
 export const elements = (size: number): readonly number[] => Array.from({ length: size }, (_, at) => at + 1)
 
-/** A relation after the step. */
+/**
+ * Defines a relation's value after the step, `NAMEAfter`: `holds` where its leading arguments equal `first`, otherwise unchanged.
+ */
 function define({ relation, first, sort, holds }: Assignment, printing: Printing): string {
   const last = { sort, name: 'last' }
   const others = first.map((term, at) => ({ sort: term.sort, name: `first${at}` }))

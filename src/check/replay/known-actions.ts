@@ -4,8 +4,8 @@ import type { NetworkAction } from '../model/network.js'
 import type { AnyModel } from '../model/space.js'
 import { canonical, isFields } from '../values/canonical.js'
 
-/** The most states searched for the actions of a model without a vocabulary. */
-const enough = 20_000
+/** A model's `vocabulary` lists the names of its actions. Without one, up to this many states are searched for them. */
+const maxSearchedStates = 20_000
 const maxListed = 100
 
 /**
@@ -77,7 +77,7 @@ function unseen(model: AnyModel, action: unknown): string | null {
   const queue = [...model.initial()]
   const seen = new Set(queue.map(canonical))
   for (let at = 0; at < queue.length; at++) {
-    // A model that chooses among its actions has more than a search takes.
+    // `actions` may be pruned for the search. `allActions` also has the omitted ones, which a replay accepts.
     const all = model.allActions?.(queue[at])
     if (all?.some((each) => formOf(each) === wanted)) return null
     for (const each of (at === 0 && all) || model.actions(queue[at])) {
@@ -86,7 +86,7 @@ function unseen(model: AnyModel, action: unknown): string | null {
       forms.add(form)
       const after = model.next(queue[at], each)
       const key = canonical(after)
-      if (seen.size >= enough || seen.has(key)) continue
+      if (seen.size >= maxSearchedStates || seen.has(key)) continue
       seen.add(key)
       queue.push(after)
     }

@@ -46,6 +46,7 @@ export function replay(
     violation,
     end: spec.plain.show(spec.state),
   })
+  // The argument of `violation` says whether to check the liveness goal too, which needs a search.
   const atStart = spec.violation(false)
   if (atStart !== null) return end(atStart)
   for (const recorded of counterexample.steps) {
@@ -73,7 +74,7 @@ function isAsRecorded(
   spec: ModelWalk,
 ): boolean {
   const recorded = steps[at]!
-  // A scenario keeps only the words of the steps that it shows as one.
+  // A scenario file summarizes its first steps (`opening`) without their changes, so only their texts can be compared.
   const isWords = at < (opening?.steps ?? 0) && recorded.changes.length === 0
   return isWords
     ? oneLine(taken.text) === oneLine(recorded.text)
@@ -102,6 +103,7 @@ export function validateReplay(counterexample: Counterexample, spec: ModelWalk):
       : replayed
 
   const isUnchanged = replayed.diverged === null && hasSameSteps
+  // The behaviour has changed, and the same invariant still exists: the bug is fixed.
   if (!isUnchanged && checks.some(({ name }) => name === recorded.name)) return replayed
   const later = spec.wayToViolation(rule, laterStates)
   if (later === null)

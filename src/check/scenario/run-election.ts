@@ -71,6 +71,7 @@ class Run {
   private weights: ReadonlyMap<Sid, number> = new Map()
   private groups: readonly (readonly Sid[])[] = []
   private capacity = 1
+  /** Each server's last zxid and epoch, which the command `has` sets. */
   private readonly has = new Map<Sid, History>()
   private network: ElectionNetwork | undefined
   private locals: readonly ElectionLocal[] = []
@@ -128,6 +129,7 @@ class Run {
     }
   }
 
+  /** The election's model. It is built on first use, so the commands that configure it must come first. */
   private get running(): ElectionNetwork {
     if (this.network !== undefined) return this.network
     const ensemble: Ensemble = { quorums: [this.quorums()], observers: this.observers }
@@ -158,7 +160,7 @@ class Run {
     return []
   }
 
-  /** An event that the world causes for a server. */
+  /** Runs a step of the environment for a server. Returns the lines of output. */
   private happen(type: 'start' | 'crash' | 'look' | 'establish', sid: Sid): string[] {
     const process = this.processOf(sid)
     const views = this.locals.map((local, at) => this.running.view(at, local))
@@ -214,7 +216,7 @@ class Run {
     this.world = { ...this.world, channels: channels.with(from, channels[from]!.with(to, channel)) }
   }
 
-  /** One event of one server: a line. `cause`: the step of the world that it comes from, if any. */
+  /** Applies an event to a server, records the step, and returns its line of output. `cause`: the environment's step, if any. */
   private take(
     process: number,
     event: ElectionEvent,
@@ -282,10 +284,10 @@ class Run {
   }
 }
 
-/** What happens to a server by itself. */
+/** The events that have no `cause` in the environment. */
 type Own = On<'NOTIFICATION' | 'RESEND' | 'SETTLE'>
 
-/** A step in the words of the models of ensembles. */
+/** Converts a step to the action format of the checker's ensemble models. */
 function actionOf(
   process: number,
   event: ElectionEvent,

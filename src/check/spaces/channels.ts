@@ -12,9 +12,12 @@ export const empty = 0
 /** The token of the end of a connection. */
 export const mark = 0
 
-/** Contents by number. A message's token is its number plus one; {@link mark} is the end of a connection. */
+/** A `content` is the id of a queue of tokens. A message's token is its id plus one; {@link mark} is the end of a connection. */
 export class Channels<Message> implements Components {
   readonly hashes = new Hashes()
+  /**
+   * By content id. For the queue [a, b, c]: `shorter` is the id of [a, b], `last` is c, and `first` is a. `marks` counts marks.
+   */
   private readonly shorter: number[] = [empty]
   private readonly last: number[] = [mark]
   private readonly first: number[] = [mark]
@@ -108,6 +111,7 @@ export class Channels<Message> implements Components {
     return this.intern(JSON.parse(text) as (Message | null)[])
   }
 
+  /** Allocates the id of a new queue, and hashes it from the shorter queue's hash and the token's. A mark has a fixed hash. */
   private extend(content: number, token: number): number {
     const hashes = this.messages.hashes
     const low = token === mark ? 0x27d4eb2f : hashes.low[token - 1]!

@@ -6,7 +6,7 @@ import type { Model } from '../model/model.js'
 import { type AnyModel, type Components, type Emit, type Space } from '../model/space.js'
 import { PlainSpace } from './plain-space.js'
 
-/** How states are split into slots. */
+/** How states are split into slots. `{ a, b }` becomes the row `[id of a, id of b, id of any other fields]`. */
 interface Layout {
   readonly slots: number
   split(state: unknown): readonly unknown[]
@@ -27,6 +27,7 @@ class ModelSpace extends PlainSpace {
   private readonly layout: Layout
   private readonly actions = new Interner<unknown>()
   private beforeParts: readonly unknown[] = []
+  /** The successor that is being emitted, and its action. The callback reads them through `broken` and `code`. */
   private after: unknown
   private step: unknown
 
@@ -104,6 +105,7 @@ class ModelSpace extends PlainSpace {
       if (parts[slot] === this.beforeParts[slot]) continue
       const id = this.parts[slot]!.intern(parts[slot])
       if (id === this.next[slot]) continue
+      // XOR the old value's hash out of the fingerprint (`low`, `high`), and the new one in.
       this.toggle(slot, this.next[slot]!)
       this.toggle(slot, id)
       this.next[slot] = id

@@ -2,7 +2,7 @@
 import type { NetworkTables } from './network-tables.js'
 import type { NetworkAction, NetworkState } from '../model/network.js'
 
-/** The class of a step: arrival, process, world. */
+/** 0: a message arrives or is lost. 1: a process takes a step of its own. 2: the environment ("world") acts, as in a crash. */
 export type StepClass = 0 | 1 | 2
 
 /**
@@ -29,7 +29,10 @@ export function actionOf(tables: NetworkTables, code: number): NetworkAction<unk
   return { kind: 'deliver', from, to: channel % n, lane }
 }
 
-/** The slot of a channel. */
+/**
+ * A channel's index in a row. A row has the `n` processes, then n × n channels for each lane (an independent set of channels),
+ * and last the world. With 2 processes and 1 lane: `p0, p1, 0→0, 0→1, 1→0, 1→1, world`.
+ */
 export function slotOf(n: number, lane: number, from: number, to: number): number {
   return n + (lane * n + from) * n + to
 }
@@ -47,7 +50,7 @@ export function decodeRow(tables: NetworkTables, row: Int32Array): NetworkState<
   }
 }
 
-/** By slot: lane, sender, receiver of the channels; three bytes each. */
+/** A look-up table with three bytes for each channel's slot: lane, sender, receiver. */
 export function endsOfChannels(n: number, slots: number): Uint8Array {
   const ends = new Uint8Array(slots * 3)
   for (let slot = n; slot < slots - 1; slot++) {

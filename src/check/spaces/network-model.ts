@@ -101,6 +101,7 @@ export function networkModel<Local, Event, Message, World, Note, View>(
       stepper.step(process, step)
       for (const rule of step.rules) rules.add(rule)
     }
+    // The step is attributed to a process only if it doesn't affect several.
     const [only, more] = [...found.crashed, ...found.events.map(({ process }) => process)]
     const process = only !== undefined && (more === undefined || more === only) ? { process: only } : {}
     const description = {
@@ -148,7 +149,7 @@ export function networkModel<Local, Event, Message, World, Note, View>(
     }
   }
 
-  /** Whether it is a fault, or a repair that the way to the goal may not wait for. */
+  /** Whether a path to the goal must avoid a step: a fault, or a repair while the system must work without it (`endures`). */
   function isFault(state: State, name: unknown): boolean {
     const step = worldSteps(state).get(canonical(name))
     if (step?.isRepair === true) return network.goal?.endures?.(state.world, viewsOf(state)) ?? false
@@ -238,10 +239,10 @@ function initialState<Local, Event, Message, World, Note, View>(
   return { ...network.initial(), channels: each(() => each(() => each((): Message[] => [])), network.lanes) }
 }
 
-/** Whether something waits before the end of a connection. */
+/** Whether a channel has messages ahead of a connection's end, which is queued as null. */
 const endsLater = (content: readonly unknown[]): boolean => content.includes(null) && content[0] !== null
 
-/** The loss of what waits before the end of each connection. */
+/** The actions that lose such messages. Only lane 0 (the first set of channels) has connections. */
 const lossesIn = (state: NetworkState<unknown, unknown, unknown>) =>
   channelsIn(state)
     .filter(({ lane, content }) => lane === 0 && endsLater(content))

@@ -31,6 +31,7 @@ export abstract class NetworkRow extends Space {
     symmetry: boolean,
   ) {
     const n = network.processes.length
+    // A process's connections are a bit set in one integer.
     if (n > 30) throw new RangeError(`${n} processes; a network takes at most 30`)
     super(n + network.lanes * n * n + 1)
     this.n = n
@@ -45,13 +46,14 @@ export abstract class NetworkRow extends Space {
   }
 
   protected override settle(): void {
-    // An interrupted step has left its changes.
+    // Undo the changes of a step that an exception has interrupted.
     this.restore()
     super.settle()
     if (this.hasFingerprints) this.symmetry?.settle(this.current)
     this.canonize()
   }
 
+  /** Sends a message. Except for mail, it is lost across a partition, or if the receiver has already closed the connection. */
   protected deliverLater(from: number, lane: number, to: number, token: number): void {
     const { channels } = this.tables
     const slot = slotOf(this.n, lane, from, to)
@@ -71,7 +73,10 @@ export abstract class NetworkRow extends Space {
     return at
   }
 
-  /** @param isAfterLast whether the packets on their way to the peer still arrive */
+  /**
+   * Closes a connection, and drops its packets. If the peer has closed it first, its mark is consumed. Otherwise the peer gets a
+   * mark, unless the link is silent. With `isAfterLast`, the packets on their way to the peer still arrive.
+   */
   protected close(process: number, peer: number, isAfterLast: boolean): void {
     const { channels } = this.tables
     const incoming = slotOf(this.n, 0, peer, process)

@@ -47,8 +47,9 @@ export class NetworkSpace extends NetworkRow {
   readonly kinds: readonly string[]
   private readonly verdicts: NetworkVerdicts
   private readonly regions: Regions
+  /** Lane, sender and receiver of each channel, at `slot * 3`. */
   private readonly ends: Uint8Array
-  /** The step that led to `next`; {@link code} encodes both in one number. */
+  /** The step that led to `next`. Class 0 is a delivery or loss, 1 a process's own step, and 2 a step of the world. */
   private stepClass: StepClass = 0
   private stepNumber = 0
   private worldStepsAt = -1
@@ -148,6 +149,7 @@ export class NetworkSpace extends NetworkRow {
     super.settle()
   }
 
+  /** Emits the steps that a process takes by itself. Their memo entry is a count, then `event, step, kind` for each. */
   private ownSteps(process: number, emit: Emit): void {
     const { tables, n } = this
     const key = this.current[process]! * n + process
@@ -163,6 +165,7 @@ export class NetworkSpace extends NetworkRow {
     }
   }
 
+  /** Emits the delivery of a channel's first message. Tables are keyed by `state id * n + process`. */
   private delivery(slot: number, emit: Emit): void {
     const { tables, ends } = this
     const to = ends[slot * 3 + 2]!
@@ -208,6 +211,7 @@ export class NetworkSpace extends NetworkRow {
     return this.worldStepsAt
   }
 
+  /** Emits the environment's steps, such as crashes. Their memo entry is `flags, count, step, step, …`. */
   private worldSteps(emit: Emit): void {
     const { world } = this.tables
     const at = this.firstWorldStep() + 1
@@ -239,6 +243,7 @@ export class NetworkSpace extends NetworkRow {
     this.put(process, tables.after[step]!)
     tables.uses[step]!++
     this.processSteps[this.stepCount++] = step
+    // Three lists, each preceded by its length. `peer + n` encodes a close that comes after some last packets.
     const { words } = tables.effects
     let at = tables.effectsAt[step]!
     for (let left = words[at++]!; left > 0; left--) {
@@ -252,6 +257,7 @@ export class NetworkSpace extends NetworkRow {
       this.put(this.worldSlot, tables.learn(this.next[this.worldSlot]!, words[at++]!))
   }
 
+  /** Passes the successor in `next` to the caller, and resets `next` to `current`. */
   protected send(emit: Emit): void {
     this.canonize()
     emit()
@@ -306,5 +312,5 @@ function hashOf({ hashes }: { readonly hashes: Hashes }, number: number, slot: n
   return mixLow(slot, hashes.low[number]!, hashes.high[number]!)
 }
 
-/** Over all renamings, so that it's the same for each of them. */
+/** Sums the hashes of all permutations, so that symmetric states get the same region. */
 const sumOf = (terms: readonly number[]): number => terms.reduce((sum, term) => (sum + term) | 0, 0)

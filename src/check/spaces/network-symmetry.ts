@@ -36,7 +36,7 @@ export class NetworkSymmetry {
     this.currentSums = new Int32Array(renamings.length * 2)
   }
 
-  /** A process in a state (see `NetworkValues`), under each renaming. */
+  /** A process's key (`state id * n + process`) under each renaming. */
   renamingsOf(key: number): readonly number[] {
     const { n } = this.tables
     const local = Math.floor(key / n)
@@ -55,7 +55,10 @@ export class NetworkSymmetry {
     this.currentSums.set(this.sums)
   }
 
-  /** Finds the least fingerprint of a successor. @param changed the slots in which it may differ, `count` of them */
+  /**
+   * Sets `low` and `high` to the least fingerprint of the successor `next`. The first `count` entries of `changed` are the slots
+   * in which it may differ from `current`. The arguments `low` and `high` are its fingerprint without renaming.
+   */
   choose(
     current: Int32Array,
     next: Int32Array,
@@ -128,7 +131,7 @@ class RenamedHashes {
   }
 }
 
-/** What renames the components of each slot. */
+/** Builds each slot's `Renamer`. A row has the `n` processes, then n × n channels for each lane, then the environment (world). */
 function renamers(
   tables: NetworkTables,
   renamings: Renamings,
@@ -139,6 +142,7 @@ function renamers(
   const { message } = network.symmetry!
   const { permutations } = renamings
   const ofMessages = new RenamedValues(renamings, messages, message)
+  // A channel's token is a message's id plus 1, or `mark` for the end of a connection.
   const ofChannels = (content: number, renaming: number) =>
     channels.of(
       channels
@@ -220,6 +224,7 @@ export class RenamedValues {
     return this.numbers.get(at)
   }
 
+  /** Renames a value in every way. The renamings of the results follow by composition, without calling `rename` again. */
   private make(number: number): void {
     const { renamings, values } = this
     const { count, permutations } = renamings

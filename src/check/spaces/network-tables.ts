@@ -10,7 +10,7 @@ import { Column, PairTable, Pool } from '../values/int-tables.js'
 import { type AnyNetwork, NetworkValues } from './network-values.js'
 import { CachedWorldSteps } from './world-steps.js'
 
-/** A step that is not allowed. */
+/** The step id that means "not allowed". Index 0 of the tables below is a placeholder for it. */
 export const refusal = 0
 const unknownStep = -1
 
@@ -31,6 +31,7 @@ export class NetworkTables extends NetworkValues {
   readonly ownSteps = new Pool()
   readonly world: CachedWorldSteps
 
+  /** The memo tables of the methods below. Each returns -1 for an entry that isn't computed yet. */
   private readonly ownStepsAt = new Column()
   private readonly steps = new PairTable()
   private readonly arrivals = new PairTable()
@@ -75,7 +76,7 @@ export class NetworkTables extends NetworkValues {
     return known === unknownStep ? this.makeStep(key, event) : known
   }
 
-  /** Whether a process leaves the messages of a lane in their channel. */
+  /** Whether a process can't receive on a lane (a set of channels, one for each pair of processes) in its current state. */
   isBusy(key: number, lane: number): boolean {
     const at = key * this.network.lanes + lane
     const known = this.busy.get(at)
@@ -85,7 +86,7 @@ export class NetworkTables extends NetworkValues {
     return busy
   }
 
-  /** The content of a mail channel after one more token. */
+  /** Appends a token to a connectionless ("mail") channel, where the model decides which older messages it replaces. */
   queue(content: number, token: number): number {
     const known = this.queued.get(content, token)
     if (known !== -1) return known
@@ -116,7 +117,7 @@ export class NetworkTables extends NetworkValues {
     return kind
   }
 
-  /** The world after a note. */
+  /** The world after a note, by which a process reports an event such as a commit. `noteKey` is `note id * n + process`. */
   learn(world: number, noteKey: number): number {
     const known = this.learnt.get(world, noteKey)
     if (known !== -1) return known

@@ -6,6 +6,7 @@ import type { Invariant } from '../model/model.js'
 import type { NetworkTables } from './network-tables.js'
 import { Column, PairTable } from '../values/int-tables.js'
 
+/** The cached verdicts. A table returns -1 for one that isn't computed yet. */
 const holds = 0
 const broken = 1
 
@@ -99,6 +100,7 @@ export class NetworkVerdicts {
     return verdict
   }
 
+  /** `overview` is the id of the world together with each process's view, the part of its state that the world reads. */
   private viewsVerdict(overview: number): number {
     const known = this.views.get(overview)
     if (known !== -1) return known

@@ -9,7 +9,10 @@ import type { Part } from '../model/in-parts.js'
 import { readOf, watched } from '../values/watched.js'
 import type { NetworkValues } from './network-values.js'
 
-/** Flags of a state: the goal holds, it may have no next step, and others. */
+/**
+ * A state's flags for the liveness check. `goal`: the goal holds. `end`: having no successor is no deadlock. `over`, `lastTry`:
+ * the bounds allow no further, or only the current, attempt. `done`: all requests are served. `endures`: no repair may be needed.
+ */
 export const goalFlag = 1
 export const endFlag = 2
 export const overFlag = 4
@@ -30,7 +33,7 @@ export interface NumberedWorldStep {
 }
 
 export class CachedWorldSteps {
-  /** Flags ({@link goalFlag}, {@link endFlag}, {@link overFlag}, {@link lastTryFlag}, {@link doneFlag}, {@link enduresFlag}), count, then numbers in `steps`. */
+  /** One entry for each overview: its flags, the number of its steps, then their indexes in `steps`. */
   readonly entries = new Pool()
   readonly steps: NumberedWorldStep[] = []
   private readonly entryAt = new Column()

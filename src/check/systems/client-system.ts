@@ -24,6 +24,7 @@ export const clientBounds = {
   },
 } satisfies BoundOptions
 
+/** The steps that the liveness goal may rely on. Most others count as faults, and the goal must be reachable without them. */
 const progress: readonly ClientStep['kind'][] = ['attempt', 'serve', 'answer', 'report']
 
 export function client(
@@ -34,6 +35,7 @@ export function client(
   const coverage = new Coverage()
   const machine = coveredMachine(clientMachine, variant, coverage)
 
+  /** Applies a step to the "world" (application, network and service), and passes the resulting event to the client's machine. */
   function stepped(before: ClientWorld, step: ClientStep) {
     const { world, event } = serve(before, step)
     const taken = event && machine.step(world.value, world.context, event)
@@ -77,7 +79,10 @@ export function client(
   }
 }
 
-/** A server closes the connection of an ended session. A read-only one does so when it finds a quorum. */
+/**
+ * Whether the server must close the connection, so that its loss is no fault: its session isn't the service's `living` one. That
+ * session has ended, or belongs to a read-only server, which closes it on finding a quorum.
+ */
 const isCut = ({ connection, living }: ClientWorld): boolean =>
   connection !== null && connection.session !== 0 && connection.session !== living
 

@@ -36,6 +36,7 @@ type ElectionSystem = Network<
   ElectionView
 >
 
+/** Counterexamples show each `story` step. None of an election's steps is folded into their summarized opening. */
 const worldStages: Readonly<Record<ElectionWorldAction['type'], Stage>> = {
   start: 'story',
   deliver: 'story',
@@ -88,6 +89,7 @@ export function electionWithin(bounds: ElectionBounds, step: StepElection): Elec
     reaches: () => true,
     worldSteps: (world, views) => network.worldSteps(world, views),
     learn: (world, process, note) => network.learn(world, process, note),
+    // Grouped by what they read: the environment (`world`), one server (`each`), two (`pair`), one and the world (`known`).
     invariants: {
       world: Object.entries(stepRules).map(([rule, name]) => ({
         rule,

@@ -23,6 +23,7 @@ function orders(values: readonly number[]): readonly (readonly number[])[] {
 }
 
 type Rename = (sid: Sid) => Sid
+/** A sid is its process's index plus 1. Sid 0 means no server. */
 export const renamedSid = (sid: Sid, to: readonly number[]): Sid => (sid === 0 ? 0 : to[sid - 1]! + 1)
 const ascending = (a: number, b: number): number => a - b
 
@@ -98,7 +99,7 @@ export const symmetryOf = <Known extends World>({
 }: Pick<EnsembleSetup, 'servers' | 'observers'>) =>
   renamingBy<Known>(permutationsOf(servers, servers + observers))
 
-/** The same for some renamings, each of which leaves every list of members as it is. */
+/** Like `symmetryOf`, for the given permutations. Each must map every list of members to itself. */
 export function renamingBy<Known extends World>(permutations: readonly (readonly number[])[]) {
   // A server is renamed in several ways, and finding its added fields takes longer than renaming it.
   const added = new WeakMap<Server, Fields>()

@@ -48,14 +48,16 @@ export const leaseBounds = {
 
 interface LeaseState {
   readonly world: LeaseWorld
-  /** The budgets. Each fault allows one more connection. */
+  /** The faults and connects that are still allowed. Each fault allows one more connect. */
   readonly faults: number
   readonly connections: number
 }
 
 const isFault = ({ kind }: LeaseStep): boolean => ['cut', 'heal', 'crash', 'disconnect', 'die'].includes(kind)
 
-/** The client has no lease, and can't get another. Only a dead client is followed until its session ends. */
+/**
+ * Whether a run ends: the client's lease has no time `left`, and it can't reconnect. A dead client's run ends with its session.
+ */
 const isOver = ({ world, connections }: LeaseState): boolean =>
   world.deadFor === null
     ? world.connection === null && connections === 0 && world.client.context.left === 0
@@ -69,7 +71,7 @@ function withoutRepeats(world: LeaseWorld, steps: readonly LeaseStep[]): readonl
   return steps.filter((step) => !(areIdle && step.kind === 'connect' && step.sid === 2))
 }
 
-/** A partition that never heals delivers nothing. */
+/** Drops the packets to (`down`) and from (`up`) a follower behind a partition that can no longer heal. */
 function withoutCutPackets(world: LeaseWorld): LeaseWorld {
   const servers = world.servers.map((server, at) =>
     isLinked(world, sids[at]!) ? server : { ...server, down: [], up: [] },
@@ -82,6 +84,7 @@ export function lease(
   variant?: Variant,
 ): Model<LeaseState, LeaseStep> {
   const bounds = withDefaults(leaseBounds, given)
+  // The model counts in half ticks.
   const timing = { timeout: 2 * bounds.timeout, syncLimit: 2 * bounds['sync-limit'], delay: bounds.delay }
   const isAboutRenewal = !bounds['any-answer'] && Object.keys(variant?.machines ?? {}).join() !== 'session'
   const { stalls = isAboutRenewal, releases = isAboutRenewal } = given
@@ -136,7 +139,7 @@ export function lease(
   }
 
   function actions({ world, faults, connections }: LeaseState): readonly LeaseStep[] {
-    // The two followers are alike at first.
+    // The first step connects the client to the leader (3) or to follower 1. Follower 2 would be symmetric.
     if (faults === bounds.failures && connections > 0) return [1, 3].map((sid) => ({ kind: 'connect', sid }))
     if (isOver({ world, faults, connections })) return []
     const handles: Handles = {
@@ -158,13 +161,13 @@ export function lease(
 
   function next(before: LeaseState, step: LeaseStep): LeaseState {
     const after = take(before.world, step).world
-    // A lost connection covers the rest of a dead client's lease.
+    // A dead client's state is reset. Runs with a lost connection already check the rest of its lease.
     const world = step.kind === 'die' ? { ...after, client: newClient() } : after
-    // A death leaves the budget, so that a dead client's session also meets a failover.
+    // The client's death costs no fault, so that it can be combined with a failover.
     const spent = Number(isFault(step) && step.kind !== 'die')
     const faults = before.faults - spent
     const connections = before.connections + spent - Number(step.kind === 'connect')
-    // Nobody will hear of this server again, and its timers would multiply the states.
+    // Crash a partitioned server that nobody can reach again, because its timers would multiply the states.
     const { cut, connection } = world
     const isForgotten = cut !== null && faults + connections === 0 && cut !== connection?.sid
     const rest = isForgotten ? take(world, { kind: 'crash', sid: cut }).world : world
@@ -185,7 +188,7 @@ export function lease(
       broken: ({ world }) => each.broken(world, timing),
     })),
     mayEnd: isOver,
-    // A client that never has a lease violates no invariant.
+    // A client that never gets a lease would satisfy all invariants. So `isDone` requires some state in which it has one.
     goal: {
       rule: 'CLIENT-51',
       name: 'the client gets a lease',

@@ -43,7 +43,7 @@ export function refinement(
     ...network,
     name: refinementName,
     replaced: variant?.replaces?.filter((rule) => rule === network.refusalRule) ?? [],
-    // The world's steps copy the fields that they don't know.
+    // The cast is safe: the environment's steps copy unknown fields, so they keep `abstract`.
     worldSteps: network.worldSteps as unknown as WorldSteps<Event, RefinedWorld, View>,
     initial() {
       const { locals, world } = network.initial()
@@ -52,6 +52,7 @@ export function refinement(
     step(process, server, event) {
       const step = network.step(process, server, event)
       if (step === null) return null
+      // A step reports the server's proof-relevant variables in a note. `learn` then advances the abstract state to match.
       const seen = observe(step.local, step.notes)
       const isNew = JSON.stringify(seen) !== JSON.stringify(observe(server, []))
       return isNew ? { ...step, notes: [...step.notes, { type: 'observed', seen } as const] } : step
@@ -122,7 +123,7 @@ function observe(server: Server, notes: readonly Seen[]): Observed {
   }
 }
 
-/** Servers that begin with a history have it from an epoch 1, which server 1 led. */
+/** The abstract state for servers that start with data. Replays an epoch 1: all join server 1, it proposes, and all log. */
 function firstState({ initial, follow }: Refinement, locals: readonly Server[]): State | Departure {
   const all = locals.map((server) => observe(server, []))
   const empty = { currentEpoch: 0, disk: [], leader: 1 }
@@ -158,7 +159,7 @@ function withoutSpent(state: State): State {
 
 const serversOf = new Map(zab.relations.map(({ id, sorts }) => [id, sorts.map((sort) => sort === 'Server')]))
 
-/** No relation has a server as its last argument, so only keys change. */
+/** Permutes the server ids of a state. They occur only in its keys, since no relation has a server as its last argument. */
 function renamed(state: State, to: readonly number[]): State {
   const entries = Object.entries(state).map(([key, facts]) => {
     const [relation, ...first] = key.split(' ')

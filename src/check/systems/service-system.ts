@@ -40,6 +40,7 @@ export interface ServiceModel extends Model<State, Action> {
   serviceIn(state: State): Service<Watches>
 }
 
+/** A scene is a prepared tree with sessions. A run enters one by the action `setUp`, and then takes only `move` actions. */
 const isScene = (state: State): state is SceneState => 'scene' in state
 
 /** The model within bounds, with the spec's machines or a variant's. */
@@ -96,6 +97,8 @@ export function service(
       rule: 'SERVICE-56',
       name: 'every session can end',
       holds: (state) => isScene(state) || queues.hasNoSession(state),
+      // Against vacuous runs, some state must have served the most requests. If only a lone session may send that many, one
+      // counts.
       ...(limits.sessions > 0 && {
         isDone: (state) =>
           !isScene(state) &&

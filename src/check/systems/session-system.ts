@@ -51,10 +51,10 @@ export const sessionBounds = {
 } satisfies BoundOptions
 
 export interface SessionState {
-  /** The time since the last tick. */
+  /** The half ticks since the last tick. All times in a state are relative; the machine sees the constant `epoch` plus this. */
   readonly phase: number
   readonly machines: readonly (PlainSession | null)[]
-  /** How long each client has been silent. It stops with the clock. */
+  /** The half ticks for which each client has been silent. It stops growing when `overdueIn` reaches its minimum. */
   readonly silent: readonly number[]
   readonly broken: readonly Broken[]
 }
@@ -63,7 +63,7 @@ const statements: readonly Statement[] = [
   ...sessionInvariants,
   ...sessionStepInvariants,
   ...effectInvariants,
-  // Last: a rule that is broken says more than that something differs.
+  // These come last, because a violated rule is a more useful report than a difference from the spec.
   agree,
   openAlike,
 ]
@@ -81,10 +81,10 @@ export function session(
   const all = Array.from({ length: sessions }, (_, at) => at)
   const none = all.map(() => null)
 
-  const places = Array.from({ length: connections }, (_, at) => at + 1)
+  const connectionIds = Array.from({ length: connections }, (_, at) => at + 1)
   /** Connections that no session is on. */
   const free = ({ machines }: SessionState): readonly number[] =>
-    places.filter((connection) => !machines.some((each) => each?.connection === connection))
+    connectionIds.filter((connection) => !machines.some((each) => each?.connection === connection))
 
   function actionsOn(state: SessionState, at: number): readonly SessionAction[] {
     const known = state.machines[at]
@@ -101,7 +101,7 @@ export function session(
     const others = [
       ...kinds.map((kind) => ({ kind, session: at })),
       ...(known.isOrdered ? [{ kind: 'ended' as const, session: at }] : []),
-      ...places.map((each) => ({ kind: 'learner silent' as const, session: at, connection: each })),
+      ...connectionIds.map((each) => ({ kind: 'learner silent' as const, session: at, connection: each })),
       ...(failovers ? timeOuts : []).map((timeOut) => ({
         kind: 'new leader' as const,
         session: at,
@@ -112,7 +112,7 @@ export function session(
     const now = epoch + state.phase
     const check = (time: number) =>
       machine.can(known.value, context, eventOf({ kind: 'check expiry', session: at }, time))
-    if (known.overdueIn === latest(state.phase) && !check(now) && check(now + muchLater))
+    if (known.overdueIn === minOverdueIn(state.phase) && !check(now) && check(now + muchLater))
       throw new Error(
         `the clock of the model session stops ${ticksAfterDeadline} tick after a session is overdue, and this change waits longer`,
       )
@@ -126,7 +126,9 @@ export function session(
     return machine.step(value, context, eventOf(action, epoch + state.phase))
   }
 
-  /** The spec's step with what a client, the network or a new leader does, for a machine that ignores it. */
+  /**
+   * The spec's step on an outside event (of a client, the network or a new leader), which a variant may not ignore; else null.
+   */
   function ignored(state: SessionState, action: SessionStep) {
     if (!isChanged) return null
     const before = machineState(state, action.session)
@@ -182,7 +184,7 @@ export function session(
       rule: variant?.replaces?.includes('SESSION-33') ? 'SESSION-31' : 'SESSION-33',
       name: 'every session can end',
       holds: ({ machines }) => machines.every((each) => each === null || isIn('ended', each)),
-      // It must not take its client for that: one that hangs for ever, on an open connection, is what expiry is for.
+      // The goal must be reachable without the client's help: expiry exists for clients that hang on an open connection.
       isFault: ({ kind }) =>
         ['open', 'learner silent', 'new leader'].includes(kind) || outside.includes(kind),
     },
@@ -209,7 +211,7 @@ export function session(
 /** What clients and the network do, whether a machine takes it or not. */
 const outside: readonly SessionAction['kind'][] = ['renew', 'touch', 'disconnect', 'close']
 
-/** They say that a session outlives a wrong password, and its connection. A variant that replaces one may end the session there. */
+/** By these rules a session survives a wrong password and a lost connection. A variant that replaces one may end it there. */
 const survivalRules = ['SESSION-41', 'SESSION-46']
 
 const timeOuts = [settings.minSessionTimeout, settings.maxSessionTimeout].map(toHalfTicks)
@@ -218,7 +220,7 @@ const timeOuts = [settings.minSessionTimeout, settings.maxSessionTimeout].map(to
 const muchLater = 1000 * tick
 
 /** The least value of `overdueIn`: the clock stops there. */
-const latest = (phase: number): number => -(phase + ticksAfterDeadline * tick)
+const minOverdueIn = (phase: number): number => -(phase + ticksAfterDeadline * tick)
 
 type Move = Exclude<SessionAction, { kind: 'pass' }>
 
@@ -266,9 +268,9 @@ function stateAfter(
 ): SessionState {
   const known = machines[at]
   const isEnding = isOver({ value, connection })
-  // When one that is about to end would have been overdue plays no part any more.
+  // The deadline of a closing session no longer matters, so it is normalized to 0.
   const overdueIn = isEnding ? 0 : overdueAt(expiresAt, phase)
-  // An ordered transaction takes effect once, or a new leader lacks it.
+  // `isOrdered`: a closeSession is pending. That ends when it is applied, or when a new leader has lost it.
   const staysOrdered = known?.isOrdered === true && kind !== 'ended' && kind !== 'new leader'
   const isOrdered = staysOrdered || actions.includes('orderCloseSession')
   const isEmptied = isEnding && (known?.isEmptied === true || actions.includes('deleteEphemerals'))
@@ -297,12 +299,12 @@ function tracedSession(known: PlainSession | null) {
 }
 
 const overdueAt = (expiresAt: number, phase: number): number =>
-  Math.max(latest(phase), toHalfTicks(expiresAt - toMs(epoch + phase)))
+  Math.max(minOverdueIn(phase), toHalfTicks(expiresAt - toMs(epoch + phase)))
 
 /** Half a tick later. */
 function passed(state: SessionState): SessionState {
   const phase = (state.phase + 1) % tick
-  const later = (overdueIn: number): number => Math.max(latest(phase), overdueIn - 1)
+  const later = (overdueIn: number): number => Math.max(minOverdueIn(phase), overdueIn - 1)
   return {
     phase,
     machines: state.machines.map((each) =>

@@ -21,7 +21,9 @@ type Outcome = Step<Server, Packet, Seen> | null
 /** With more servers, only renamings that exchange two are tried. */
 const fewServers = 3
 
-/** @param copy another network of the same variant, whose steps are not counted */
+/**
+ * Wraps a model, so that an asymmetric step throws. @param copy a second instance, which keeps repeated steps out of the coverage
+ */
 export function withSymmetryCheck<
   Event extends NamedEvent,
   Known extends World,
@@ -42,7 +44,7 @@ export function withSymmetryCheck<
   ): void {
     for (const to of renamings) {
       const renamed = local(server, to)
-      // A state with `renamedBy` equals no other, so symmetry doesn't apply to it.
+      // `renamedBy` marks a state whose added variables may hold server ids. It is never merged, so it needs no check.
       if ('renamedBy' in renamed || isSame(to, renamed)) continue
       throw new MachineFailure(
         `${processes[process]} and ${processes[to[process]!]} react differently to ${event}: the variant depends on the names of servers. ` +
@@ -113,7 +115,7 @@ function isRenamed(
 
 const byReceiver = (a: { readonly to: number }, b: { readonly to: number }): number => a.to - b.to
 
-/** `renamedBy` marks a value with variables of a variant. Nobody knows whether their numbers are names of servers, so either may be right. */
+/** Compares a renamed value. In a variant's added variables (`renamedBy`), a number may or may not be a server id: both pass. */
 const isSameRenamed = (renamed: object, other: object, to: Renaming): boolean =>
   isSameValue(renamed, other) || ('renamedBy' in renamed && canBeRenamed(renamed, other, to))
 

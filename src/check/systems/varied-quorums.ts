@@ -12,7 +12,7 @@ interface EnsembleSize {
   readonly symmetry?: boolean
 }
 
-/** The part of the setup with a variant's quorums. Quorums other than the spec's count as a difference. */
+/** Returns a variant's quorum rules for the model's setup. If they aren't majorities, the variant counts as exercised. */
 export function variedQuorums(
   variant: Variant | undefined,
   { servers, symmetry = false }: EnsembleSize,
@@ -31,11 +31,12 @@ export function variedQuorums(
   return { quorums: rules }
 }
 
-/** Whether a quorum system depends only on the number of servers. */
+/** Whether all servers are treated alike: all or none may lead, and the listed quorums are all subsets of one size. */
 function isSymmetric(system: QuorumSystem): boolean {
   if (system.kind !== 'listed') return true
   const { voters, quorums, leaders } = system
   const size = quorums[0]?.length ?? 0
+  // The binomial coefficient: the number of subsets of `size` voters.
   const ofThisSize = voters.reduce(
     (sets, _, at) => (at < size ? (sets * (voters.length - at)) / (at + 1) : sets),
     1,

@@ -27,7 +27,7 @@ interface WireState {
   readonly value: string
   readonly answered: boolean
   readonly outstanding: number
-  /** Replies that are due. */
+  /** The replies due, counted from the actions `take` and `reply`. It checks the machine's own count, `outstanding`. */
   readonly owed: number
   /** The client has asked to close its session. */
   readonly isLeaving: boolean
@@ -63,7 +63,7 @@ const events: readonly WireEvents[] = [
   ...frames.map((frame) => ({ type: 'REQUEST' as const, frame })),
 ]
 
-/** The replies of the machine's actions. */
+/** The machine's actions that send something to the client. `answers` are those that answer the handshake. */
 const sends: ReadonlySet<string> = new Set([
   'welcome',
   'refuse',
@@ -100,7 +100,7 @@ const statements: readonly Statement[] = [
   alike,
 ]
 
-/** Without these, no connection could end in order: the goal finds that. */
+/** A variant that ignores one of these can't close in order. The goal reports that, so `ignored` needn't. */
 const progress: readonly WireEvents['type'][] = [
   ...(['HANDSHAKE', 'ESTABLISHED', 'REVALIDATED', 'SESSION_CLOSED', 'SENT'] as const),
 ]
@@ -120,7 +120,7 @@ export function wire(
     outstanding: state.outstanding,
   })
   const start = machine.initial()
-  /** The spec's step with an event that the machine ignores. */
+  /** The spec's step on an event. If a variant has none there, that is reported as a difference. */
   const ignored = (state: WireState, event: WireEvents) =>
     spec === null || progress.includes(event.type) ? null : spec(state.value, contextOf(state), event)
 
@@ -132,7 +132,7 @@ export function wire(
     actions(state) {
       if (state.broken.length > 0) return []
       const can = (event: WireEvents) => machine.can(state.value, contextOf(state), event)
-      // The bound comes first: a variant that answers otherwise only beyond it is not exercised.
+      // Filter by the bound before `can`, so that a difference beyond the bound doesn't count as exercised.
       const within = events.filter(({ type }) => type !== 'REQUEST' || state.outstanding < max)
       const taken = within.filter(can)
       // A state that takes nothing is a deadlock.

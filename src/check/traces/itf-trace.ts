@@ -13,6 +13,7 @@ interface TraceSource {
 const unit = { '#tup': [] }
 
 export function itfOf(states: readonly TracedState[], { source, description }: TraceSource): unknown {
+  // Every state lists the parameters of all events, as `Some` or `None`.
   const picked = new Set(
     states.flatMap(({ event }) => Object.keys(event ?? {}).filter((key) => key !== 'name')),
   )

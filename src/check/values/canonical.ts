@@ -41,7 +41,7 @@ function ofObject(value: object): string {
   return `${text}}`
 }
 
-/** Most values have few keys, and are made with them in the same order again and again. */
+/** Skips the sort if the keys are in order already. */
 function sortedKeys(fields: object): readonly string[] {
   const keys = Object.keys(fields)
   for (let at = 1; at < keys.length; at++) if (keys[at - 1]! > keys[at]!) return keys.sort()

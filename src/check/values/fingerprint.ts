@@ -76,7 +76,7 @@ export function widened(words: Int32Array, fill: number): Int32Array<ArrayBuffer
   return twice
 }
 
-/** Caches the hash of each component, mixed with its slot. A state's fingerprint is the XOR of these. */
+/** Caches the hash of each interned value (component), mixed with its position in the state (slot). A fingerprint XORs these. */
 export class SlotHashes {
   /** By the component's number, low and high half side by side; both are 0 where nothing was computed yet. */
   words = new Int32Array(128)
@@ -86,7 +86,7 @@ export class SlotHashes {
     private readonly slot: number,
   ) {}
 
-  /** Where a component's hash begins. */
+  /** The offset of a component's hash in `words`. Computes the hash on first use. */
   of(id: number): number {
     const at = id * 2
     if (at >= this.words.length || (this.words[at]! | this.words[at + 1]!) === 0) this.add(id)

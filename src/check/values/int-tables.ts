@@ -26,7 +26,9 @@ export class Pool {
   }
 }
 
-/** From pairs of ints to an int >= 0. Open addressing, at most half full. */
+/**
+ * Maps pairs of ints to an int >= 0, by open addressing, at most half full. An entry is `a, b, value`; value -1 marks it free.
+ */
 export class PairTable {
   private words = new Int32Array(3 * 256).fill(-1)
   private mask = 255
@@ -35,7 +37,7 @@ export class PairTable {
   /** The value of a pair, or -1. */
   get(a: number, b: number): number {
     const { words, mask } = this
-    for (let at = place(a, b) & mask; ; at = (at + 1) & mask) {
+    for (let at = hashPair(a, b) & mask; ; at = (at + 1) & mask) {
       const base = at * 3
       if (words[base] === a && words[base + 1] === b) return words[base + 2]!
       if (words[base + 2] === -1) return -1
@@ -46,7 +48,7 @@ export class PairTable {
   add(a: number, b: number, value: number): void {
     if (this.count * 2 > this.mask) this.grow()
     const { words, mask } = this
-    let at = place(a, b) & mask
+    let at = hashPair(a, b) & mask
     while (words[at * 3 + 2] !== -1) at = (at + 1) & mask
     words[at * 3] = a
     words[at * 3 + 1] = b
@@ -64,9 +66,9 @@ export class PairTable {
   }
 }
 
-/** Numbers tuples of `width` ints, in the order in which they are first seen. */
+/** Interns tuples of `width` ints: ids count from 0. `keys` has the tuples in id order, and `buckets` is a hash table of ids. */
 export class TupleTable {
-  private places = new Int32Array(256).fill(-1)
+  private buckets = new Int32Array(256).fill(-1)
   private mask = 255
   private keys: Int32Array
   count = 0
@@ -75,15 +77,15 @@ export class TupleTable {
     this.keys = new Int32Array(64 * width)
   }
 
-  /** The tuple's number, `count` before the call when it is new. Read from `tuple[0..width)`. */
+  /** Returns the id of `tuple[0..width)`. A new tuple gets the next id. */
   intern(tuple: Int32Array): number {
-    const { places, mask } = this
+    const { buckets, mask } = this
     let at = this.hash(tuple, 0) & mask
-    for (; places[at] !== -1; at = (at + 1) & mask) if (this.equal(places[at]!, tuple)) return places[at]!
+    for (; buckets[at] !== -1; at = (at + 1) & mask) if (this.equal(buckets[at]!, tuple)) return buckets[at]!
     const number = this.count++
     if (number * this.width === this.keys.length) this.keys = widened(this.keys, 0)
     for (let i = 0; i < this.width; i++) this.keys[number * this.width + i] = tuple[i]!
-    places[at] = number
+    buckets[at] = number
     if (this.count * 2 > mask) this.grow()
     return number
   }
@@ -106,22 +108,22 @@ export class TupleTable {
 
   private hash(words: Int32Array, base: number): number {
     let hash = 0
-    for (let i = 0; i < this.width; i++) hash = place(hash, words[base + i]!)
+    for (let i = 0; i < this.width; i++) hash = hashPair(hash, words[base + i]!)
     return hash
   }
 
   private grow(): void {
     this.mask = this.mask * 2 + 1
-    this.places = new Int32Array(this.mask + 1).fill(-1)
+    this.buckets = new Int32Array(this.mask + 1).fill(-1)
     for (let number = 0; number < this.count; number++) {
       let at = this.hash(this.keys, number * this.width) & this.mask
-      while (this.places[at] !== -1) at = (at + 1) & this.mask
-      this.places[at] = number
+      while (this.buckets[at] !== -1) at = (at + 1) & this.mask
+      this.buckets[at] = number
     }
   }
 }
 
-function place(a: number, b: number): number {
+function hashPair(a: number, b: number): number {
   const word = Math.imul(a, 0x9e3779b1) ^ Math.imul(b + 0x7f4a7c15, 0x85ebca6b)
   return Math.imul(word ^ (word >>> 15), 0x2c1b3c6d) ^ (word >>> 16)
 }

@@ -14,7 +14,9 @@ export function neverTests({ never = [] }: ModelOption, variant: Variant): boole
   return events !== null && events.every((event) => never.includes(event))
 }
 
-/** Null if the variant changes more than the transitions of leader and follower. */
+/**
+ * The events of the changed transitions. Null if there are none, or if more than transitions of leader and follower has changed.
+ */
 export function changedEvents(variant: Variant): readonly string[] | null {
   const { machines, quorums, invariants = [], goals = [] } = variant
   const own = [followerMachine, leaderMachine] as readonly AnyStateMachine[]
@@ -36,7 +38,7 @@ export function eventsApart(one: AnyStateMachine, other: AnyStateMachine): reado
   )
 }
 
-/** Where a machine's timeouts lead, and when they count. Other actions on the way don't change them. */
+/** A comparable text of a machine's timeout transitions (GIVE_UP): source, guard and target, without their actions. */
 const timeoutsOf = (machine: AnyStateMachine): string =>
   JSON.stringify(
     transitionsOf(machine)

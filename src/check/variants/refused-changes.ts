@@ -11,7 +11,7 @@ import { findIgnoredKeys, formatIgnoredKey } from './ignored-keys.js'
 /** The states of a server (ENSEMBLE-20 to 31). The models elect, connect, crash and start servers by them. */
 const states = ['down', 'looking', 'following', 'leading']
 
-/** An error message; null for a machine that the models can run. @param machine the spec's */
+/** Why the models can't run a changed machine, or null. @param made the changed machine @param machine the spec's original */
 export function refusalOf(made: AnyStateMachine, machine = made): string | null {
   return (
     misplacedPart(made, machine) ??
@@ -21,7 +21,7 @@ export function refusalOf(made: AnyStateMachine, machine = made): string | null 
   )
 }
 
-/** Without the key that was meant, the verdict would be about another change. */
+/** xstate silently ignores a misspelled key, so the checker would verify a change that the user didn't mean. */
 function misspelledKey({ root }: AnyStateMachine): string | null {
   const key = findIgnoredKeys(root).find(({ meant }) => meant !== undefined)
   return key === undefined ? null : `machine ${formatIgnoredKey(key)}`
@@ -42,7 +42,7 @@ function unsupportedPart(made: AnyStateMachine, machine: AnyStateMachine): strin
   }
 }
 
-/** The machines whose models make the first state themselves, and where a change of it belongs. */
+/** The models build these machines' initial states themselves. Each value is the advice for a user who changes that state. */
 const startedByModels: Readonly<Record<string, string>> = {
   server: 'change the transitions on START and ELECTED, or the context of follower or leader',
   restoration: 'change the transitions on LEADS',
@@ -55,7 +55,7 @@ function changedStart(made: AnyStateMachine, machine: AnyStateMachine): string |
   const advice = startedByModels[made.id]
   if (advice === undefined) return null
   const [now, before] = [firstStates(made.root), firstStates(machine.root)]
-  // A server begins in the middle of its life, and enters `down` by a crash.
+  // An entry action is refused only if it would never run. A server's first state, `down`, is entered again by a crash.
   const entered = made.id === 'server' ? [made.root] : now
   // These machines enter their first states again when a watch fires.
   const isOfWatches = made.id === 'watcher' || made.id === 'watches'

@@ -41,7 +41,7 @@ function resultInOrder(result: Result): Result {
       return { ...result, children: [...result.children].sort() }
     case 'getEphemerals':
       return { ...result, ephemerals: [...result.ephemerals].sort() }
-    case 'whoAmI': // SERVICE-38
+    case 'whoAmI': // SERVICE-38: the identities have no order.
       return { ...result, clientInfo: [...result.clientInfo].sort(byIdentity) }
     case 'multi':
       return { ...result, results: result.results.map((part) => asCreate2(part)) }
@@ -64,7 +64,7 @@ function byIdentity(a: ClientInfo, b: ClientInfo): number {
   return one < other ? -1 : one > other ? 1 : 0
 }
 
-/** TREE-82: a multi's results are the same for creations with and without a Stat. */
+/** TREE-82: in a multi's reply, the result of createContainer or createTTL has the type create2. */
 function asCreate2(part: MultiResult): MultiResult {
   return part.op === 'createContainer' || part.op === 'createTTL'
     ? { ...(part as CreateResult), op: 'create2' }

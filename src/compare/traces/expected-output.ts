@@ -29,7 +29,7 @@ export class ExpectedOutputs {
   private readonly queues = new Map<ConnectionId, ExpectedOutput[]>()
   private steps = 0
 
-  /** @param known fills in what the spec could not know when it spoke */
+  /** @param known completes an expected output with values that became known only after the spec produced it */
   constructor(private readonly known: (output: ServiceOutput) => ServiceOutput = (output) => output) {}
 
   first(connection: ConnectionId): ExpectedOutput | undefined {
@@ -129,6 +129,7 @@ function ruleOfExpected(head: ExpectedOutput, queue: readonly ExpectedOutput[]):
   if (head.output.type !== 'notification')
     return head.rules.includes('SESSION-52') ? 'SESSION-52' : 'SERVICE-10'
   if (head.rules.includes('SERVICE-43')) return 'SERVICE-43'
+  // Whether the client's own write caused the notification, so that it must precede that write's reply.
   const isOwn = queue.some(({ step, output }) => step === head.step && output.type === 'reply')
   return isOwn ? 'SERVICE-42' : 'SERVICE-40'
 }
@@ -140,6 +141,7 @@ function difference(
   fields: readonly DifferingField[],
 ): { rule: string; why: string } {
   const due = head.output
+  // Prefer a subsystem's specific rule, such as the tree's, to the service's general ones.
   const decided = head.rules.find((id) => !id.startsWith('SERVICE-')) ?? head.rules[0] ?? 'SERVICE-12'
   const wrong = (rule: string, what: string) => ({ rule, why: `${formatOutput(found)}: ${what}` })
   if (due.type === 'reply' && found.type === 'reply') {

@@ -35,6 +35,7 @@ export class LeaderValidator {
   /** The learners' sids by connection, because several observers may have the same sid. */
   private readonly sids = new Map<number, Sid>()
   private readonly unanswered = new Map<number, Record<Question, number>>()
+  /** The rule that a rejection cites: that of the spec's latest transition. */
   private rule = defaultRule
   /** Connections that the spec's leader closes in the current turn. */
   private ending: readonly Sid[] = []
@@ -59,6 +60,7 @@ export class LeaderValidator {
     }
   }
 
+  /** Feeds the turn's input to the spec, collects the packets that are `due`, and compares state, closes and sent packets. */
   private turn({ before, after, vars }: TraceEvent, input: Input): void {
     const { spec } = this
     const {
@@ -83,6 +85,7 @@ export class LeaderValidator {
         sent.filter(({ to }) => to === connection),
       )
     if (committedFrom !== undefined) this.dropLogBefore(Number(committedFrom))
+    // A leader may synchronize from its log on disk. For this turn, the spec's committed log is extended by what it sent.
     const { committedLog } = spec.context.database
     if (input.type === 'ACKEPOCH') this.useLog([...this.olderLog(input, sent), ...committedLog])
     for (const each of this.mapInput(input, before !== after && after === 'left')) {
@@ -235,7 +238,7 @@ export class LeaderValidator {
     return (stage === 'newLeader' || stage === 'acked' || stage === 'uptodate') && event.zxid <= last
   }
 
-  /** Several observers may have the same sid (BROADCAST-68), so each counts by its connection. */
+  /** Several observers may have the same sid (BROADCAST-68), so each gets its negated connection number as its sid. */
   private addLearner({ learner, sid, type }: LearnerInfo): void {
     this.sids.set(learner, type === 'OBSERVERINFO' ? -learner : sid)
   }
@@ -259,7 +262,9 @@ export class LeaderValidator {
     return asked
   }
 
-  /** The service's validator checks the transactions' content; here only the log's last record counts. */
+  /**
+   * Drops the spec leader's log and applied transactions, which would only grow. The service's validator checks their content.
+   */
   private shorten(): void {
     const { spec } = this
     const { disk, database } = spec.context
@@ -333,7 +338,7 @@ function chooseAsSent(spec: SpecLeader, sid: Sid, sent: readonly SentPacket[]): 
   else spec.holding.add(sid)
 }
 
-/** Nothing was to be held back so far, and now the leader sends such a packet before UPTODATE. */
+/** Corrects the guess that a leader holds packets back: it had none to hold, and now sends one before UPTODATE. */
 function release(spec: SpecLeader, sid: Sid, [first]: readonly SentPacket[]): void {
   const { isHeld, ...learner } = learnerOf(spec.context, sid) ?? { queue: [] }
   if (isHeld !== true || learner.queue.length > 0 || first === undefined) return

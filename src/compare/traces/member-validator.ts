@@ -32,7 +32,7 @@ export class MemberValidator {
     return this.accept(event)
   }
 
-  /** Don't call it again after a rejection. */
+  /** Checks a well-formed event. Must not be called again after a rejection. */
   accept(event: TraceEvent): Rejection | undefined {
     const { subsystem, input } = event
     if (input.type === 'ENSEMBLE' || input.type === 'RECONFIGURED')
@@ -86,7 +86,7 @@ export function checkTransition(event: TraceEvent): Rejection | undefined {
   const from = states[before] ?? [before]
   const to = states[after] ?? [after]
   const types = events[input.type] ?? [input.type]
-  if (from.some((state) => to.includes(state))) return undefined // no step of the spec
+  if (from.some((state) => to.includes(state))) return undefined // The spec may stay in its state.
   const possible = from.flatMap((state) => transitionsFrom(root, state))
   const isReached = (target: string) => to.some((state) => state === target || state.startsWith(`${target}.`))
   if (possible.some(({ type, target }) => types.includes(type) && isReached(target))) return undefined

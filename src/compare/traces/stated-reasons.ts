@@ -21,8 +21,9 @@ export class StatedReasons {
     const isLearner = subsystem === 'learner'
     if (input.type === 'BEGIN') this.timeouts = input.timeouts as Timeouts | undefined
     if (input.type === 'BEGIN' || (isLearner && leaderPackets.has(input.type))) this.waitsSince = time
+    // `before` and `after` are the machine's states. Only the step into `left`, which ends the role, is checked.
     if (after !== 'left' || before === 'left') return undefined
-    // An established leader also gives up for learners that lag, however recently it has heard them.
+    // HALF_TICK is the timer. A leader in `broadcast` isn't checked: it also quits if its learners answer, but lag.
     if (input.type === 'HALF_TICK' && this.timeouts !== undefined && (isLearner || before !== 'broadcast'))
       return this.checkTimeout(event, this.timeouts)
     if (['HALF_TICK', 'GIVE_UP', 'LOG_FAILED'].includes(input.type))

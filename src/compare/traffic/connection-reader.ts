@@ -15,7 +15,7 @@ import type { ProxiedMessage, Side } from './proxied-message.js'
 
 /** Neither side is bound by the other's `jute.maxbuffer`. */
 const maxFrameLength = 0x3fff_ffff
-/** A length in ASCII letters would be a frame of a gigabyte and more. */
+/** A four-letter command, such as `ruok`. As a frame's length it would exceed a gigabyte, so it is unambiguous. */
 const word = /^[a-z]{4}$/
 
 export class ConnectionReader {
@@ -26,22 +26,23 @@ export class ConnectionReader {
   private readonly reader = new JuteReader(Buffer.alloc(0))
   /** Requests without a reply, in order. */
   private readonly pending: { readonly xid: number; readonly op: Request['op'] | undefined }[] = []
+  /** The client's first bytes, until there are four to test for a command; then undefined. */
   private first: Buffer | undefined = Buffer.alloc(0)
   private isGreeted = { client: false, server: false }
-  private isBlind = false
+  private hasStopped = false
 
   constructor(private readonly tell: (message: ProxiedMessage) => void) {}
 
   /** Bytes that one side has sent. */
   read(from: Side, bytes: Buffer): void {
-    if (this.isBlind) return
+    if (this.hasStopped) return
     if (from === 'client' && this.first !== undefined) {
       const first = Buffer.concat([this.first, bytes])
       this.first = first.length < 4 ? first : undefined
       if (first.length < 4) return
       const text = first.toString('latin1', 0, 4)
       if (word.test(text)) {
-        this.isBlind = true
+        this.hasStopped = true
         return this.tell({ type: 'word', word: text })
       }
       bytes = first
@@ -52,7 +53,7 @@ export class ConnectionReader {
       while (splitter.next())
         this.frame(from, this.reader.reset(splitter.bytes, splitter.start, splitter.end))
     } catch (error) {
-      this.isBlind = true
+      this.hasStopped = true
       this.tell({ type: 'unreadable', from, why: error instanceof Error ? error.message : String(error) })
     }
   }

@@ -26,13 +26,13 @@ export class SessionView {
   readonly pending: SeenRequest[] = []
   /** Changes that the client must be notified of before it sees newer data: the zxid of each, by path. */
   readonly due = new Map<string, Zxid>()
-  /** How many notifications the standard watches may still send. */
+  /** For each path, how many notifications its one-time watches may still send. */
   private readonly standard = { data: new Map<string, number>(), child: new Map<string, number>() }
   private readonly persistent = new Set<string>()
   private readonly recursive = new Set<string>()
   /** Paths with a certain data watch, which the client may read. */
   private readonly certain = new Set<string>()
-  /** All paths that were watched so. */
+  /** Every path on which getData has set a watch, for the clean-up when the connection closes. */
   readonly read = new Set<string>()
 
   ask(asked: SeenRequest): void {
@@ -49,7 +49,7 @@ export class SessionView {
     for (const path of request.persistentRecursiveWatches) this.recursive.add(path)
   }
 
-  /** The watch that a failed request has set. */
+  /** Records the watch that an answered request has set. Of failed requests, only `exists` with NoNode sets one. */
   leaveWatch(request: Request, err: number): void {
     const isLeft = err === ErrorCode.Ok || (request.op === 'exists' && err === ErrorCode.NoNode)
     if (!isLeft) return
@@ -76,7 +76,7 @@ export class SessionView {
         ? ['data', 'child']
         : [type === EventType.NodeChildrenChanged ? 'child' : 'data']
     const given = tables.find((table) => (this.standard[table].get(path) ?? 0) > 0)
-    // One notification may use up a watch in both tables, or be one of two: the second may still come.
+    // A deletion may fire a data and a child watch with one notification or with two. So only one watch is consumed.
     if (given !== undefined) this.allow(given, path, -1)
     if (given !== undefined || this.persistent.has(path)) return true
     return type !== EventType.NodeChildrenChanged && this.hasRecursiveAbove(path)

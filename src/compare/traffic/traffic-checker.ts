@@ -33,10 +33,11 @@ export class TrafficChecker {
   private readonly sessions = new Map<number, SessionId>()
   /** Connections with a data watch, by path. */
   private readonly watchers = new Map<string, Set<number>>()
+  /** The zxid of the newest write whose reply has passed the proxy, on any connection. */
   private acknowledged: Zxid = 0n
   validated = 0
 
-  /** The violations; empty if there are none. */
+  /** Processes the next message of a connection, and returns its violations. */
   take(connection: number, message: ProxiedMessage): readonly Finding[] {
     const view = this.viewOf(connection)
     switch (message.type) {
@@ -95,7 +96,10 @@ export class TrafficChecker {
     return findings
   }
 
-  /** SERVICE-20, SERVICE-24, SERVICE-30, SERVICE-40 */
+  /**
+   * Checks a reply's zxid. It must not decrease (SERVICE-24), and a write's must follow all that were `acknowledged` before its
+   * request (SERVICE-20). No Stat may be newer (SERVICE-30), and no notification up to it outstanding (SERVICE-40).
+   */
   private zxids(connection: number, request: Request, acknowledged: Zxid, reply: Reply): Finding[] {
     const view = this.viewOf(connection)
     const { zxid } = reply
@@ -172,7 +176,7 @@ export class TrafficChecker {
   }
 }
 
-/** WIRE-31 */
+/** WIRE-31: only the replies to authentication and to unknown operations may pass earlier requests. */
 function mayOvertake({ request }: SeenRequest, { err }: Reply): boolean {
   if (request === undefined) return err === ErrorCode.Unimplemented
   return request.op === 'auth' || request.op === 'sasl'

@@ -1,6 +1,10 @@
 /** Fixed coordinates and captions of the overviews (state diagrams that fit one slide). A wide one has 896 × 424 px; a narrow one is 440 px wide. */
 import type { Lane, Layout, Shape } from './overview.js'
 
+/**
+ * A lane draws one machine. A box is `[x, y, width, height]`. A route is `[x, y, width]` of an arrow's label, then the points
+ * that the arrow passes. A packet is `[fromX, toX, y]`.
+ */
 const election: Lane = {
   colour: 'looking',
   boxes: {
@@ -275,7 +279,7 @@ const composition: Lane = {
   },
 }
 
-/** By the names of their posters. */
+/** The overviews, by the name of the detailed diagram (poster) that each summarizes. */
 export const overviews: ReadonlyMap<string, Layout> = new Map<string, Layout>([
   [
     'election',

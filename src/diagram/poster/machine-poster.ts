@@ -11,7 +11,7 @@ import { arrowGroup, type Colour, headOf, posterSvg } from './poster-frame.js'
 import { markPhrases, stateMark } from './poster-marks.js'
 
 export interface PosterStyle {
-  /** The film's colour of the normal way. */
+  /** The colour of the normal path ("way"), as in the site's animation. */
   readonly colour: Colour
   /** States that are drawn without their content. */
   readonly closed?: readonly string[]
@@ -45,7 +45,7 @@ function meaningOf(state: ChartState, width: number): Line[] {
 }
 
 const level: Level = {
-  // States keep the machine's order, so that a film and a poster are read in the same direction.
+  // States keep the machine's order, so that the poster reads in the same direction as the animation.
   options: { 'elk.layered.cycleBreaking.strategy': 'DEPTH_FIRST' },
   optionsOf(link) {
     const weight = link.from.kind === 'initial' || lookOfLink(link) === 'normal' ? '20' : '1'
@@ -76,7 +76,7 @@ function byLook(link: Link): Link[] {
   }))
 }
 
-/** Arrows to the same state with the same phrases become one, from a place that names all their states. */
+/** Merges arrows with the same target and phrases. The merged arrow starts at a box that lists their sources. */
 function joined(links: readonly Link[]): Link[] {
   const groups = new Map<string, Link[]>()
   for (const [at, link] of links.entries()) {
@@ -144,7 +144,7 @@ function partsOf(
   ]
 }
 
-/** Where a frame's text begins: at the left, or behind the arrows that would cross it. */
+/** The x of a compound state's title: at the left edge, or to the right of the arrows that would cross it. */
 function clearOf(arrows: readonly PlacedArrow[], { x, y, width, title, lines }: PlacedState): number {
   const wide = Math.max(textWidth({ text: title, style: 'title' }), ...lines.map(lineWidth))
   const crossings = arrows.flatMap(({ points }) =>

@@ -22,12 +22,12 @@ interface PairRow {
   readonly client?: 'request' | 'reply'
 }
 
-/** Its name and its phrase are those of the receiver's step. */
+/** A row's message. Its label comes from the transition that receives it. */
 interface PairMessage {
   readonly to: Side
-  /** Its colour in the film. */
+  /** Selects its colour, as in the site's animation. */
   readonly kind: 'epoch' | 'write' | 'ack'
-  /** A step of the receiver off the normal way, whose message can come instead. */
+  /** An alternative step of the receiver, whose message can arrive instead. */
   readonly or?: string
 }
 
@@ -52,7 +52,7 @@ const [skipWidth, asideWidth] = [136, 154]
 const [arrowAt, textAt] = [22, 38]
 const rowHeight = 15
 
-/** A state in the normal way, with the rows in which it begins and ends. */
+/** A state on the normal path, with the rows that enter and leave it. `from` is -1 for the first state. */
 interface Stay {
   readonly path: string
   readonly from: number
@@ -105,7 +105,7 @@ export function pairPoster(machines: Readonly<Record<Side, Chart>>, pair: Pair):
 
 type Lane = ReturnType<typeof laneOf>
 
-/** The heights of the rows: a box and a message have room for their text, and a phrase has two lines. */
+/** The y of each row, far enough below the previous one for the text of boxes and messages. */
 function rowPlaces(
   messages: readonly (LabelledMessage | undefined)[],
   lanes: Readonly<Record<Side, Lane>>,
@@ -123,6 +123,7 @@ function rowPlaces(
 /** The top and the bottom of a box. */
 type Span = readonly [top: number, bottom: number]
 
+/** Measures and draws one machine's half of the poster, in px. The left half mirrors the right. A phase is a top-level state. */
 function laneOf(side: Side, chart: Chart, { rows, colours }: Pair) {
   const steps = rows.map((row) => row[side])
   const stays = staysOf(steps, chart)
@@ -247,7 +248,7 @@ function laneOf(side: Side, chart: Chart, { rows, colours }: Pair) {
     ]
   }
 
-  /** At the bottom: why it leaves each phase. */
+  /** Draws the errors that end each phase. They lead to the final state, whose name `left` is not the side. */
   function errorsSvg(top: number): { readonly parts: readonly string[]; readonly height: number } {
     const failures = arrowsOf(chart).filter(({ way }) => way === 'error')
     const phases = [...new Set(failures.map(({ source }) => phaseOf(source)))]
@@ -286,7 +287,7 @@ function laneOf(side: Side, chart: Chart, { rows, colours }: Pair) {
 
   return {
     width,
-    /** The first possible place of a row below the earlier ones. */
+    /** The minimum y of row `at`, given the y of the rows above it. */
     earliest(at: number, places: readonly number[]): number {
       const step = steps[at]
       const stay = stays.find(({ from, to }) => from < at && at <= to)

@@ -14,7 +14,7 @@ export interface Box {
 export interface Drawn {
   readonly arrows: readonly (readonly Segment[])[]
   readonly marks: readonly Box[]
-  /** A label may cover a lifeline, but rather doesn't. */
+  /** The x of each lifeline. Covering one is allowed, at a cost. */
   readonly lifelines: readonly number[]
   /** Labels stay inside it. */
   readonly area: Box
@@ -49,7 +49,8 @@ export function placeLabel(width: number, own: readonly Segment[], drawn: Drawn)
       !others.some((segment) => crosses(segment, around))
     )
   }
-  // Readers give a label to the nearest arrow, and look for it at the head, in the row of its step.
+  // The cost is in px of distance from the own arrow. Readers attribute a label to the nearest arrow, so another one that is
+  // nearer costs most. Covered lifelines cost less. The last term prefers the arrow's head, where readers look.
   const costOf = ({ left, top, right, bottom }: Box): number => {
     const center: Point = [(left + right) / 2, (top + bottom) / 2]
     const nearest = (segments: readonly Segment[]) =>

@@ -36,12 +36,13 @@ text{font-family:Inter,"Helvetica Neue",Helvetica,Arial,"DejaVu Sans",sans-serif
 `.trim()
 
 const margin = 14
-const numbers = 38
+const numberColumn = 38
 const headerHeight = 46
 const lineHeight = 15
-const words = 480
+const textColumn = 480
 
-interface Place {
+/** The coordinates of the diagram, in px. `x` has one for each lifeline. */
+interface Grid {
   readonly width: number
   readonly x: readonly number[]
   /** The left edge of the steps' text. */
@@ -117,7 +118,7 @@ function layOut(sequence: Sequence) {
     messages
       .filter((message) => crowded.has(message) && message.ends === step?.number && !isNamedBy(step, message))
       .map((message) => `${lifelines[message.from]} to ${lifelines[message.to]}: ${labelText(message)}`)
-      .flatMap((text) => wrapText(text, 'note', words).map((text): Line => [{ text, style: 'note' }]))
+      .flatMap((text) => wrapText(text, 'note', textColumn).map((text): Line => [{ text, style: 'note' }]))
   for (;;) {
     const rows = plain.map(({ step, lines }) => ({ step, lines: [...lines, ...listed(step)] }))
     const last = listed()
@@ -141,7 +142,7 @@ const isNamedBy = (step: SequenceStep | undefined, message: SequenceMessage): bo
 function placeLabels(
   { steps, messages }: Sequence,
   wanted: readonly SequenceMessage[],
-  place: Place,
+  place: Grid,
 ): Label[] {
   const { x, y, wordsX, bottom } = place
   const arrows = new Map(messages.map((message) => [message, segmentsOf(message, place)]))
@@ -154,7 +155,7 @@ function placeLabels(
       message.ends === undefined ? [] : boxAround(arrows.get(message)!.at(-1)![1], 6),
     ),
   ]
-  const area = { left: margin + numbers - 4, top: headerHeight - 4, right: wordsX - 8, bottom }
+  const area = { left: margin + numberColumn - 4, top: headerHeight - 4, right: wordsX - 8, bottom }
   const drawn = { arrows: [...arrows.values()], marks, lifelines: x, area }
   return wanted.flatMap((message) => {
     const type = isNamedBy(steps[(message.ends ?? 0) - 1], message) ? message.text.split(' ', 1) : []
@@ -169,15 +170,15 @@ function placeLabels(
 }
 
 /** @param lastLines lines of text below the last step */
-function placeOf({ lifelines, messages }: Sequence, rows: readonly Row[], lastLines: number): Place {
+function placeOf({ lifelines, messages }: Sequence, rows: readonly Row[], lastLines: number): Grid {
   const widest = Math.max(60, ...lifelines.map((name) => textWidth({ text: name, style: 'title' }) + 34))
   const longest = Math.max(0, ...messages.map(({ text }) => textWidth({ text, style: 'action' })))
   const max = Math.max(90, 520 / Math.max(1, lifelines.length))
   const count = Math.max(1, lifelines.length)
   // The longest label must fit into the chart, though not necessarily between two lifelines.
   const gap = Math.max(widest, Math.min(Math.max(longest + 30, 100), max), (longest + 90) / count)
-  const x = lifelines.map((_, at) => margin + numbers + gap * (at + 0.5))
-  const wordsX = margin + numbers + gap * lifelines.length + 10
+  const x = lifelines.map((_, at) => margin + numberColumn + gap * (at + 0.5))
+  const wordsX = margin + numberColumn + gap * lifelines.length + 10
   const y = [headerHeight + 4]
   let at = headerHeight + 20
   for (const { step, lines } of rows) {
@@ -188,24 +189,26 @@ function placeOf({ lifelines, messages }: Sequence, rows: readonly Row[], lastLi
   y.push(at)
   const isUnderWay = messages.some(({ ends }) => ends === undefined)
   const bottom = at + Math.max(lastLines * lineHeight, isUnderWay ? 18 : 0)
-  return { width: wordsX + words + margin, x, wordsX, y, bottom }
+  return { width: wordsX + textColumn + margin, x, wordsX, y, bottom }
 }
 
 function rowOf(step: SequenceStep, lifelines: readonly string[]): Row {
   const own = step.at.length === 1 ? lifelines[step.at[0]!] : undefined
-  const [first = [], ...more] = wrapText(step.text, 'event', words).map((text): Line => [
+  const [first = [], ...more] = wrapText(step.text, 'event', textColumn).map((text): Line => [
     { text, style: 'event' },
   ])
   const rules = { text: step.rules.join(' '), style: 'rule' as const }
   const last = more.at(-1) ?? first
-  const isBeside = textWidth(last[0] ?? rules) + textWidth(rules) + 12 <= words
-  const changes = formatChanges(step.changes, own).flatMap((part) => wrapText(part, 'action', words))
+  const isBeside = textWidth(last[0] ?? rules) + textWidth(rules) + 12 <= textColumn
+  const changes = formatChanges(step.changes, own).flatMap((part) => wrapText(part, 'action', textColumn))
   return {
     step,
     lines: [
       ...(rules.text !== '' && isBeside ? [first, ...more].with(-1, [...last, rules]) : [first, ...more]),
-      ...(isBeside ? [] : wrapText(rules.text, 'rule', words).map((text): Line => [{ text, style: 'rule' }])),
-      ...changes.map((text): Line => [{ text: text.replaceAll(bound, ' '), style: 'action' }]),
+      ...(isBeside
+        ? []
+        : wrapText(rules.text, 'rule', textColumn).map((text): Line => [{ text, style: 'rule' }])),
+      ...changes.map((text): Line => [{ text: text.replaceAll(noBreakSpace, ' '), style: 'action' }]),
     ],
   }
 }
@@ -217,17 +220,17 @@ function formatChanges(changes: readonly DrawnChange[], own: string | undefined)
     const field = change.field === undefined ? '' : `${change.field} `
     const text = field + formatChange(change).replace(' -> ', ' → ')
     // A change that fits on one line is not wrapped.
-    const isShort = textWidth({ text, style: 'action' }) < words - 8
+    const isShort = textWidth({ text, style: 'action' }) < textColumn - 8
     const whose = change.what === '' || change.what === own ? '' : `${change.what}: `
-    parts.set(whose, [...(parts.get(whose) ?? []), isShort ? text.replaceAll(' ', bound) : text])
+    parts.set(whose, [...(parts.get(whose) ?? []), isShort ? text.replaceAll(' ', noBreakSpace) : text])
   }
   return [...parts].map(([whose, texts]) => whose + texts.join('; '))
 }
 
 /** A space that doesn't wrap. */
-const bound = '\u00a0'
+const noBreakSpace = '\u00a0'
 
-function lifelines(sequence: Sequence, { x, y }: Place, bottom: number): string[] {
+function lifelines(sequence: Sequence, { x, y }: Grid, bottom: number): string[] {
   const downs = downTimes(sequence)
   return sequence.lifelines.flatMap((name, at) => {
     const center = x[at] ?? 0
@@ -248,8 +251,8 @@ function lifelines(sequence: Sequence, { x, y }: Place, bottom: number): string[
   })
 }
 
-/** From its sending to its end. Messages that don't arrive end halfway, and one to the sender itself is a loop. */
-function segmentsOf({ from, to, sent, ends, lost }: SequenceMessage, { x, y }: Place): readonly Segment[] {
+/** A message's line, from row `sent` to row `ends`. One that doesn't arrive stops midway, and one to its sender is a loop. */
+function segmentsOf({ from, to, sent, ends, lost }: SequenceMessage, { x, y }: Grid): readonly Segment[] {
   const [fromX, toX] = [x[from] ?? 0, x[to] ?? 0]
   const [fromY, toY] = [y[sent] ?? 0, y[ends ?? y.length - 1] ?? 0]
   const part = lost ? 0.6 : ends === undefined ? 0.5 : 1
@@ -265,7 +268,7 @@ function segmentsOf({ from, to, sent, ends, lost }: SequenceMessage, { x, y }: P
   return way.map((point, at) => [way[at - 1] ?? [fromX, fromY], point])
 }
 
-function arrow(message: SequenceMessage, place: Place): string {
+function arrow(message: SequenceMessage, place: Grid): string {
   const segments = segmentsOf(message, place)
   const points = [segments[0]![0], ...segments.map(([, to]) => to)]
   const line = `d="M${points.map((point) => point.map(num).join(' ')).join('L')}"`
@@ -281,7 +284,7 @@ function labelAt({ message, text, box: { left, top, right, bottom } }: Label): s
   ]
 }
 
-function stepMarks({ step, lines }: Row, { x, y, wordsX }: Place): string[] {
+function stepMarks({ step, lines }: Row, { x, y, wordsX }: Grid): string[] {
   const top = y[step.number]!
   const marks = step.at.map((at) => {
     const center = x[at] ?? 0
@@ -289,7 +292,7 @@ function stepMarks({ step, lines }: Row, { x, y, wordsX }: Place): string[] {
     return `<circle class="${step.kind}" cx="${num(center)}" cy="${num(top)}" r="4.5"/>`
   })
   return [
-    `<text class="note" text-anchor="end" x="${margin + numbers - 10}" y="${num(top + 4)}">${step.label}</text>`,
+    `<text class="note" text-anchor="end" x="${margin + numberColumn - 10}" y="${num(top + 4)}">${step.label}</text>`,
     ...marks,
     ...lines.map((chunks, at) =>
       textAt(chunks, wordsX, top + 4 + at * lineHeight, at === 0 && step.kind === 'crash' ? 'badtext' : ''),

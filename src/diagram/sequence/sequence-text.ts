@@ -7,32 +7,34 @@ import { downTimes, type Sequence, type SequenceMessage, type SequenceStep } fro
 type Ink = 'faint' | 'strong' | 'bad'
 type Cell = readonly [character: string, ink: Ink]
 
-const minWords = 28
+const minTextWidth = 28
 /** A comfortable width for text. */
-const goodWords = 56
+const goodTextWidth = 56
 
 /** The diagram. Below about 60 columns, the steps' text goes under each row. */
 export function formatSequence(sequence: Sequence, { width, paint }: Look): string {
   const { lifelines, steps, messages } = sequence
   const count = Math.max(1, lifelines.length)
+  // A row has `lead` columns for the step's number, `gap` columns for each lifeline, and then the step's text.
   const lead = Math.max(3, ...steps.map(({ label }) => label.length)) + 2
   const longest = Math.max(...lifelines.map((name) => name.length), 1)
-  const wide = (texts: readonly string[], more: number) =>
+  const gapFor = (texts: readonly string[], more: number) =>
     Math.max(longest + 2, ...texts.map(({ length }) => length + more), 10)
   const texts = messages.map(({ text }) => text)
-  const whole = Math.min(30, wide(texts, 9))
-  const isRoomy = width - lead - whole * count >= goodWords
+  const fullGap = Math.min(30, gapFor(texts, 9))
+  const isRoomy = width - lead - fullGap * count >= goodTextWidth
   // The step's text describes the message, so its type is enough at the arrow.
   const types = texts.map((text) => text.replace(/ .*/s, ''))
-  const wanted = isRoomy ? whole : Math.min(whole, wide(types, 5))
-  const gap = Math.max(8, Math.min(wanted, Math.floor((width - lead - minWords) / count)))
+  const wanted = isRoomy ? fullGap : Math.min(fullGap, gapFor(types, 5))
+  const gap = Math.max(8, Math.min(wanted, Math.floor((width - lead - minTextWidth) / count)))
   const chart = lead + gap * count
-  const beside = width - chart >= minWords
+  const beside = width - chart >= minTextWidth
   const freeWidth = beside ? width - chart : width - lead - 2
   const column = (lifeline: number) => lead + Math.floor(gap / 2) + gap * lifeline
   const downs = downTimes(sequence)
   const labelOf = (row: number): string => steps[row - 1]?.label ?? 'the start'
 
+  // A row with only lifelines, dashed where a process is down. `step + 0.5` is a row between two steps.
   const blank = (step: number): Cell[] => {
     const cells: Cell[] = Array.from({ length: chart }, () => [' ', 'faint'])
     lifelines.forEach((_, at) => {
@@ -67,10 +69,10 @@ export function formatSequence(sequence: Sequence, { width, paint }: Look): stri
     for (let at = low; at <= high; at++) cells[at] = [dash, ink]
     const head = end === 'taken' ? (right ? '▶' : '◀') : end === 'lost' ? '✗' : '…'
     cells[right ? high : low] = [head, ink]
-    if (end !== 'taken') return // its words stand beside it
+    if (end !== 'taken') return // Such a message is named in the text column.
     const since = message.sent < step - 1 && message.sent > 0 ? ` (${labelOf(message.sent)})` : ''
     const space = high - low - 2
-    // The step's text has all of it; here only what fits, but never half a zxid.
+    // The step's text has the full message. The arrow shows it, or its first word, so that no zxid is cut.
     const words = wholeOrFirst(message.text, space - since.length)
     const label = words === '' ? wholeOrFirst(message.text, space) : words + since
     if (label !== '') write(cells, low + 1 + Math.max(0, Math.floor((space - label.length) / 2)), label, ink)

@@ -11,10 +11,11 @@ export class ClientPort implements Listener {
   private readonly links = new Map<ConnectionNumber, Link>()
   private readonly inbounds = new Map<ConnectionNumber, Inbound>()
   private next = 1
-  /** All ports that it had. Only the current one takes new connections. */
+  /** Every port that the server has listened on. Only `current` accepts new connections. */
   private readonly ports = new Map<number, PeerPort>()
   private current = 0
   private waiting: (() => void)[] = []
+  /** Each connection's writes that are not completely sent, oldest first. */
   private readonly kept = new Map<ConnectionNumber, readonly Uint8Array[]>()
 
   /** @param highWaterMark bytes that may wait for a client before its connection counts as full */
@@ -23,7 +24,10 @@ export class ClientPort implements Listener {
     private readonly highWaterMark = 16 * 1024,
   ) {}
 
-  /** The memory that unsent writes keep alive beyond twice their size, on the connection with the most. Its oldest write doesn't count. */
+  /**
+   * An unsent write is a slice that keeps its whole buffer alive. This sums the buffer bytes beyond twice each write's size,
+   * without the oldest write, and returns the largest sum of any connection.
+   */
   get maxWasted(): number {
     let max = 0
     for (const writes of this.kept.values())
@@ -76,7 +80,7 @@ export class ClientPort implements Listener {
     return new Promise((resolve) => this.waiting.push(resolve))
   }
 
-  /** Like a socket, it keeps the bytes that the system has no room for, and so the whole buffer that they are in. */
+  /** Returns `taken` if the kernel accepted all bytes, `kept` if some wait in memory, and `full` from `highWaterMark` on. */
   send(id: ConnectionNumber, bytes: Uint8Array): 'taken' | 'kept' | 'full' {
     const link = this.links.get(id)
     if (link === undefined) return 'taken'

@@ -8,14 +8,14 @@ type Item = Buffer | 'end'
 /** What a connection needs from its network. */
 export interface Wires {
   readonly queue: EventQueue
-  /** Bytes that the systems at both ends hold for a program that does not read. */
+  /** The bytes that both kernels buffer for a program that does not read. */
   readonly capacity: number
   /** The bytes of a socket's send buffer. If set, it replaces `capacity`, and sockets report progress and close as on Linux. */
   readonly socketBuffer: number | undefined
   readonly pausedUntil: ReadonlyMap<string, number>
   /** The most bytes that arrive at once. */
   readSize(from: string, to: string): number
-  /** The bytes per second of each connection; Infinity unless the link is thin. */
+  /** The bytes per second of each connection; Infinity unless a fault limits the bandwidth (a "thin" link). */
   rate(from: string, to: string): number
   /** Milliseconds until the next chunk arrives. */
   delay(): number
@@ -87,15 +87,18 @@ export class End implements Link {
   private receivedAt = 0
   private listener: LinkListener | undefined
   private readonly queue: Item[] = []
+  /** The bytes in `queue`: sent by the program, and not yet delivered. */
   private queued = 0
   /** The queued bytes that the socket's send buffer has accepted. */
   private buffered = 0
   /** A thin link is busy with the previous chunk until this time. */
   private busyUntil = 0
+  /** This end is closed. `isClosing` only means that its `end` is queued. */
   private isOver = false
   private isPaused = false
   private isSending = false
   private isClosing = false
+  /** A send didn't fit into the buffers, so the listener is owed a `drained`. */
   private hasOverflowed = false
 
   constructor(
@@ -162,7 +165,7 @@ export class End implements Link {
     this.close()
   }
 
-  /** Ends this end, whatever is on its way to it. */
+  /** Closes this end in a later event, and discards input that is in transit. */
   endLater(): void {
     this.connection.network.queue.after(0, () => this.finish())
   }
@@ -235,7 +238,7 @@ export class End implements Link {
     const { network } = this.connection
     if (this.connection.isDropped || network.isCut(this.host, other.host) || network.isOff(other.host)) return
     if (other.isOver) {
-      // No program is there: the other system rejects it.
+      // The receiver is closed. If its program is gone too, its kernel resets the connection.
       this.queue.length = 0
       if (other.isGone) this.endLater()
       return

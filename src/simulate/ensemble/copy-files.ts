@@ -11,7 +11,7 @@ const interval = 20_000
 
 type Watched = Pick<SimulatedEnsemble, 'members' | 'network' | 'queue'>
 
-/** Looks from time to time, as long as the simulation runs. */
+/** Checks the servers periodically, as long as the simulation runs. */
 export function copyFilesRegularly(ensemble: Watched): void {
   ensemble.queue.after(interval, () => {
     copyFiles(ensemble)
@@ -21,6 +21,7 @@ export function copyFilesRegularly(ensemble: Watched): void {
 
 function copyFiles({ members, network }: Watched): void {
   for (const member of members) {
+    // `kept` has the configurations on disk: `active`, and the last proposed one (`seen`). A server with a `core` is serving.
     const { kept, server } = member
     if (server?.isStarted !== true || server.core !== undefined) continue
     const active = newestActive(members)
@@ -54,7 +55,7 @@ function knowsAnyVoter({ sid, kept }: SimulatedMember, network: SimulatedEnsembl
   )
 }
 
-/** Whether a pending configuration has a server's vote, and that server doesn't know it. */
+/** Whether `seen` is a pending configuration that makes a server a voter, and that server's own files don't. */
 function needs(
   seen: EnsembleConfig | undefined,
   { sid, kept }: SimulatedMember,

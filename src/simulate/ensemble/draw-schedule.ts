@@ -17,7 +17,7 @@ export const faultTypes = (): readonly Fault['type'][] => [
   'reconfigure',
 ]
 
-/** The stream of a seed that the schedule is drawn from; the run draws from others. */
+/** One seed gives independent random streams. Each part of a schedule, and the run itself, uses its own. */
 const stream = 1
 
 /** The input for drawing a fault. */
@@ -31,6 +31,7 @@ interface Draw {
   readonly for: number
 }
 
+/** A generator of one kind of fault. `weight` is its relative probability. */
 interface Kind {
   readonly type: Fault['type']
   readonly weight: number
@@ -56,7 +57,7 @@ const lasting: typeof once = (type, weight, draw, isFor) => {
 }
 
 const isSeveral = ({ servers, observers }: Size) => servers + observers > 1
-/** Other clients lose their connections, and pause, by themselves. */
+/** Only clients of recipes need injected client faults. The others disconnect and pause by themselves. */
 const hasRecipes = ({ recipes }: Size) => recipes !== undefined
 const cuts = ['ordered', 'scattered'] as const
 const server = ({ sid }: Draw) => ({ sid })
@@ -90,7 +91,9 @@ const kinds: readonly Kind[] = [
   once('resetClient', 20, client, hasRecipes),
 ]
 
-/** Up to one of the clients' session timeouts. Half of the draws are below a quarter of it, where locks can still be held. */
+/**
+ * A delay in ms, up to one of the clients' session timeouts. Squaring puts half below a quarter of it, where locks still work.
+ */
 const drawLatency = ({ random }: Draw): number =>
   Math.ceil(random.pick([1000, 1500, 4000, 10_000]) * (1 - random.part()) ** 2)
 
@@ -133,7 +136,7 @@ export function drawSchedule(seed: number, size: Size, only?: readonly Fault['ty
   return { seed, ...size, faults }
 }
 
-/** Faults that a server can't wait out. @param unit that of the run's limits, in bytes */
+/** Faults that stall a server without an error. @param unit the bytes by which the run's memory limits are scaled */
 const stallingKinds = (unit: number): readonly Kind[] => [
   lasting('hungDisk', 40, ({ random, sid }) => ({ sid, files: random.pick(['log', 'all'] as const) })),
   lasting('thinLink', 50, ({ random, sid }) => ({
@@ -168,7 +171,7 @@ const loadKinds: readonly Kind[] = [
   lasting('restartXids', 1, () => ({})),
 ]
 const livenessStream = 7
-/** Milliseconds of the liveness phase in which further faults begin, after a calm in which restarted servers look up the others. */
+/** In the liveness phase, faults begin within this many ms after `calm`, in which restarted servers resolve their peers. */
 const onset = 6000
 
 /** Draws a schedule with a liveness phase. @param only the kinds of the servers' faults; all by default */
@@ -176,7 +179,7 @@ export function drawLivenessSchedule(seed: number, size: Size, only?: readonly F
   const random = new Random(seed, livenessStream)
   const { unit } = drawLimits(seed).scale
   const quorum = allSids(size).slice(0, size.servers)
-  // The highest sid usually leads, and a faulty leader is the hardest case.
+  // Shrink to a minimal majority. Prefer to drop the highest sid: it usually leads, and a faulty leader is the hardest case.
   while (2 * (quorum.length - 1) > size.servers)
     quorum.splice(random.below(3) === 0 ? -1 : random.below(quorum.length), 1)
   const socketBuffer = unit * random.pick([1 / 16, 1, 4])
@@ -232,7 +235,7 @@ function drawFailures(
   only: readonly Fault['type'][] | undefined,
 ): readonly Timed[] {
   const random = new Random(seed, stream)
-  // Some runs are calm, some are not; and each has some kinds of faults only, so that a few of them meet often.
+  // Swarm testing: each run has its own fault rate and a random subset of the kinds, so that those often coincide.
   const every = random.pick([2000, 5000, 10_000, 30_000])
   const possible = kinds.filter(({ isFor }) => isFor(size))
   const some = possible.filter(() => random.below(2) === 0)
@@ -243,7 +246,7 @@ function drawFailures(
   return withChanges(faults, drawChanges(seed, size, only))
 }
 
-/** @param every the mean milliseconds between two faults */
+/** Draws faults as a Poisson process. @param every the mean milliseconds between two faults */
 function drawFaults(random: Random, size: Size, chosen: readonly Kind[], every: number): readonly Timed[] {
   const faults: Timed[] = []
   for (let at = calm; chosen.length > 0 && at < size.duration;) {
@@ -284,7 +287,7 @@ const changesStream = 4
 /** Milliseconds at the start without faults. */
 const calm = 3000
 
-/** @param only the kinds of faults that are asked for: without one there are no changes */
+/** Draws reconfigurations, but only if `only` names them. */
 function drawChanges(seed: number, size: Members, only?: readonly Fault['type'][]): readonly Timed[] {
   if (only?.includes('reconfigure') !== true) return []
   const random = new Random(seed, changesStream)
@@ -297,7 +300,7 @@ function drawChanges(seed: number, size: Members, only?: readonly Fault['type'][
   return changes
 }
 
-/** Each server votes, observes or is left out. Usually they keep their ports. */
+/** Each server votes (60 %), observes (20 %) or is left out; `first` always votes. One member in 8 gets other ports. */
 function drawMembers(random: Random, count: number): Fault {
   const all = Array.from({ length: count }, (_, at) => at + 1)
   const first = 1 + random.below(count)
@@ -308,7 +311,7 @@ function drawMembers(random: Random, count: number): Fault {
   return { type: 'reconfigure', voters, observers, moved }
 }
 
-/** Faults by time. No disk is lost while members change, because every server may vote then. */
+/** Merges both by time. Drops `wipe`: only an observer may lose its disk, and any server may become a voter. */
 function withChanges(faults: readonly Timed[], changes: readonly Timed[]): readonly Timed[] {
   if (changes.length === 0) return faults
   return [...faults.filter(({ fault }) => fault.type !== 'wipe'), ...changes].sort((a, b) => a.at - b.at)

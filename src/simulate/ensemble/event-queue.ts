@@ -5,7 +5,7 @@ interface Scheduled {
   readonly action: () => void
 }
 
-/** Events that run in one turn of the event loop, which settles promises between two of them. */
+/** The `setImmediate` callbacks that are queued at once. Each runs one event, and Node settles promises between them. */
 const batchSize = 64
 
 export class EventQueue {
@@ -16,12 +16,12 @@ export class EventQueue {
   private readonly heap: Scheduled[] = []
   private order = 0
 
-  /** Something happens `delay` milliseconds from now. */
+  /** Schedules an action `delay` milliseconds from now. */
   after(delay: number, action: () => void): void {
     this.at(this.now + Math.max(0, delay), action)
   }
 
-  /** Something happens at a time that has not passed. */
+  /** Schedules an action. `time` must not be in the past. */
   at(time: number, action: () => void): void {
     this.heap.push({ time, order: this.order++, action })
     this.siftUp(this.heap.length - 1)
@@ -53,12 +53,12 @@ export class EventQueue {
         } catch (error) {
           return finish(() => reject(error as Error))
         }
-        if (left === 0) ask()
+        if (left === 0) scheduleBatch()
       }
-      const ask = () => {
+      const scheduleBatch = () => {
         for (left = 0; left < batchSize; left++) setImmediate(next)
       }
-      ask()
+      scheduleBatch()
     })
   }
 

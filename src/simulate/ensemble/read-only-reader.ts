@@ -13,13 +13,14 @@ import type { SpecOrder } from './oracle/spec-order.js'
 import { Violation } from './oracle/violation.js'
 
 interface ReadOnlyReaderOptions extends ClientMachine {
+  /** The committed history, replayed on the spec. `order.at(zxid)` is the state at that zxid. */
   readonly order: SpecOrder
   validate(work: () => void): void
 }
 
 /** Milliseconds between two connections, and between two reads, at most. */
-const rest = 1500
-const pace = 300
+const maxConnectPause = 1500
+const maxReadPause = 300
 const timeOut = 4000
 const paths = ['/r0', '/r1', '/r2', '/queue', '/held']
 
@@ -35,7 +36,7 @@ export class ReadOnlyReader {
   start(): void {
     if (this.isOver) return
     const { queue, random } = this.options
-    queue.after(random.part() * rest, () => void this.connect().finally(() => this.start()))
+    queue.after(random.part() * maxConnectPause, () => void this.connect().finally(() => this.start()))
   }
 
   /** Connects no more. */
@@ -59,15 +60,15 @@ export class ReadOnlyReader {
     if (response === undefined || response.timeOut === 0) return client.destroy()
     try {
       if (response.readOnly === true) await this.read(client)
-      else await this.lookOn(client)
+      else await this.checkWritableServer(client)
     } catch {
-      // Its server has found a leader, or is down.
+      // The connection was lost: the server has left read-only mode, or is down.
     }
     client.destroy()
   }
 
   /** A server that serves writes shows nothing older than the read-only ones did (SERVICE-54). */
-  private async lookOn(client: Client): Promise<void> {
+  private async checkWritableServer(client: Client): Promise<void> {
     await this.ask(client, { op: 'exists', path: '/r0', watch: false })
     await client.request({ op: 'closeSession' })
   }
@@ -84,7 +85,7 @@ export class ReadOnlyReader {
         if (refused.err !== ErrorCode.NotReadOnly)
           throw new Violation('SERVICE-82', `a read-only server answers a write with ${refused.err}`)
       })
-      await new Promise<void>((resolve) => queue.after(random.part() * pace, resolve))
+      await new Promise<void>((resolve) => queue.after(random.part() * maxReadPause, resolve))
     }
   }
 

@@ -29,7 +29,7 @@ const overloadFields: Readonly<Record<OverloadFault['type'], Readonly<Record<str
 /** The most abusive clients of one fault. */
 const maxClients = 2000
 
-/** The fields of each kind of fault: `sid` is a server's number, the others are ranges. */
+/** The type of each field of each fault, as `problemOf` checks it. A list is an enumeration; `place` is a client's index. */
 const fields: Readonly<Record<Fault['type'], Readonly<Record<string, Field>>>> = {
   crash: { sid: 'sid', kind: ['kill', 'ordered', 'scattered'], for: 'time' },
   powerLoss: { kind: ['ordered', 'scattered'], for: 'time' },
@@ -192,7 +192,7 @@ function readTimed(value: unknown, place: string, size: Omit<Schedule, 'faults'>
   return timed
 }
 
-/** The valid values; undefined if the value is valid. */
+/** Describes what was expected instead of an invalid value; undefined if the value is valid. */
 function problemOf(field: Field, value: unknown, { servers, observers }: Omit<Schedule, 'faults'>) {
   const all = servers + observers
   const isSid = (of: unknown) => isWhole(of) && of >= 1 && of <= all

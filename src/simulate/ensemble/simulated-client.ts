@@ -20,6 +20,7 @@ const connectTimeout = 1000
 
 export class SimulatedClient implements EnsembleClient {
   private session: KeptSession | undefined
+  /** The oracle that validates all replies and notifications of the current session. */
   private history: ClientHistory | undefined
   private connection: Client | undefined
   /** The number of the current connection, to distinguish requests. */
@@ -31,10 +32,11 @@ export class SimulatedClient implements EnsembleClient {
   private inFlight = new Map<number, Request>()
   private watchesToSet: SetWatches | undefined
   private heardAt = 0
+  /** Before `silentUntil` the client sends nothing. Before `restsUntil` it sends only pings. */
   private silentUntil = 0
   private restsUntil = 0
-  private isBusy = true
-  private isCalm = false
+  private sendsLoad = true
+  private haveFaultsEnded = false
   /** It has sent closeSession, and sends no more requests on that connection. */
   private isLeaving = false
   private isOver = false
@@ -58,12 +60,12 @@ export class SimulatedClient implements EnsembleClient {
   }
 
   endFaults(): void {
-    this.isCalm = true
+    this.haveFaultsEnded = true
     this.silentUntil = 0
   }
 
   stopLoad(): void {
-    this.isBusy = false
+    this.sendsLoad = false
   }
 
   vanish(): void {
@@ -71,7 +73,7 @@ export class SimulatedClient implements EnsembleClient {
     this.connection?.destroy()
   }
 
-  /** Its connections end at any moment, so it has nothing more to do here. */
+  /** The same as `vanish`: this client has no orderly shutdown. */
   end(): void {
     this.vanish()
   }
@@ -93,16 +95,16 @@ export class SimulatedClient implements EnsembleClient {
     return xid
   }
 
-  /** Works now, and again after a random pause. */
+  /** The main loop: pings, sends requests, and schedules itself again after a random pause. */
   private work(): void {
     if (this.isOver) return
     const { queue, random, minPause = 0 } = this.options
-    queue.after(random.part() * Math.min(maxPause, this.connectTimeout / 4), () => this.work())
+    queue.after(random.part() * Math.min(maxPause, this.timeout / 4), () => this.work())
     const { connection } = this
     if (connection === undefined || !this.isReady || queue.now < this.silentUntil) return
     this.endSilence()
     this.keepAlive(connection)
-    if (!this.isBusy || this.isLeaving || !this.isReady || queue.now < this.restsUntil) return
+    if (!this.sendsLoad || this.isLeaving || !this.isReady || queue.now < this.restsUntil) return
     this.restsUntil = queue.now + minPause
     if (this.workload.isPrompt !== true || this.inFlight.size === 0) this.askSome(connection)
     if (!this.isLeaving) this.misbehave(connection)
@@ -130,17 +132,17 @@ export class SimulatedClient implements EnsembleClient {
       for (let left = random.below(4); left > 0; left--) this.ask(connection, this.workload.write())
       if (draw < 3) this.leave(connection)
       else this.useTwoConnections(connection)
-    } else if (draw === 8 && !this.isCalm) this.pause(random.part() * 2 * this.connectTimeout)
+    } else if (draw === 8 && !this.haveFaultsEnded) this.pause(random.part() * 2 * this.timeout)
   }
 
   private keepAlive(connection: Client): void {
     const silence = this.options.queue.now - this.heardAt
-    if (silence > (this.connectTimeout * 2) / 3) connection.destroy()
-    else if (silence > this.connectTimeout / 3) void connection.ping().catch(() => {})
+    if (silence > (this.timeout * 2) / 3) connection.destroy()
+    else if (silence > this.timeout / 3) void connection.ping().catch(() => {})
   }
 
-  /** Milliseconds of silence after which its session ends. */
-  private get connectTimeout(): number {
+  /** The session's timeout in milliseconds, or `connectTimeout` while there is no session. */
+  private get timeout(): number {
     return this.session?.timeOut ?? connectTimeout
   }
 
@@ -166,7 +168,7 @@ export class SimulatedClient implements EnsembleClient {
     queue.after(random.part() * 40, writeOn)
   }
 
-  private connectLater(max = this.connectTimeout / 4): void {
+  private connectLater(max = this.timeout / 4): void {
     const { queue, random } = this.options
     queue.after(random.part() * max, () => {
       if (!this.isOver) void this.connect()
@@ -175,7 +177,7 @@ export class SimulatedClient implements EnsembleClient {
 
   private async connect(): Promise<void> {
     try {
-      await connectToAny(this.options, this.connectTimeout / 3, (link, host) => this.use(link, host))
+      await connectToAny(this.options, this.timeout / 3, (link, host) => this.use(link, host))
     } catch {
       this.connectLater()
     }
@@ -189,7 +191,7 @@ export class SimulatedClient implements EnsembleClient {
     this.serverEpoch = this.options.epochAt(host)
     this.heardAt = queue.now
     const asked = this.greet(client, host)
-    queue.after(this.connectTimeout / 3, () => {
+    queue.after(this.timeout / 3, () => {
       if (client.response === undefined) client.destroy()
     })
     return {
@@ -209,6 +211,7 @@ export class SimulatedClient implements EnsembleClient {
   private greet(client: Client, host: string): Hello {
     const { random, timeOut, greeted } = this.options
     const { session, history } = this
+    // One reconnect in 30 deliberately sends a wrong password.
     const hasPassword = session === undefined || random.below(30) > 0
     const own = session && { sessionId: session.id, passwd: hasPassword ? session.passwd : Buffer.alloc(16) }
     history?.claims()
@@ -244,13 +247,14 @@ export class SimulatedClient implements EnsembleClient {
   }
 
   private get writesAgain(): boolean {
-    const isActive = !this.isCalm && !this.isLeaving && this.options.queue.now >= this.silentUntil
+    const isActive = !this.haveFaultsEnded && !this.isLeaving && this.options.queue.now >= this.silentUntil
     return this.workload.isPrompt === true && isActive && this.inFlight.size === 0
   }
 
   private connected(connection: Client, response: ConnectResponse, asked: Hello): void {
     this.options.sessionOpened(asked, response)
     const { timeOut, sessionId, passwd } = response
+    // A timeout of 0 is a refusal. With the right password, it means that the session has expired.
     if (timeOut === 0) {
       this.history?.refused()
       if (asked.hasPassword) {

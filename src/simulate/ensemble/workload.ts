@@ -16,6 +16,7 @@ const own = [
   { perms: 1, id: { scheme: 'world', id: 'anyone' } },
 ]
 const users = 2
+/** The number of znodes `/r0`, `/r1` … that always exist. All clients read and overwrite them. */
 const registers = 4
 const names = 3
 const longQueue = 10
@@ -62,6 +63,7 @@ export class Workload implements Requests {
       return this.begin()
     }
     if (this.random.below(6) === 0) return this.rare()
+    // The thresholds are cumulative: 30 % plain writes, 8 % conditional writes, 18 % getData, and so on.
     const draw = this.random.below(1000)
     if (draw < 300) return this.write()
     if (draw < 380) {
@@ -69,9 +71,9 @@ export class Workload implements Requests {
       return this.set(path, this.versions.get(path) ?? 0)
     }
     if (draw < 560) return { op: 'getData', path: this.register(), watch: this.random.below(3) === 0 }
-    if (draw < 620) return { op: 'exists', path: this.any(), watch: this.random.below(2) === 0 }
-    if (draw < 680) return this.create(this.any(), CreateMode.persistent)
-    if (draw < 730) return { op: 'delete', path: this.any(), version: -1 }
+    if (draw < 620) return { op: 'exists', path: this.transientPath(), watch: this.random.below(2) === 0 }
+    if (draw < 680) return this.create(this.transientPath(), CreateMode.persistent)
+    if (draw < 730) return { op: 'delete', path: this.transientPath(), version: -1 }
     if (draw < 780) return this.createEphemeral()
     if (draw < 810) return this.deleteEphemeral()
     // A queue is emptied as fast as it fills.
@@ -140,7 +142,7 @@ export class Workload implements Requests {
   }
 
   private watchable(): string {
-    return this.random.pick(['/held', '/queue', this.register(), this.any(), '/box0'])
+    return this.random.pick(['/held', '/queue', this.register(), this.transientPath(), '/box0'])
   }
 
   /** A reply has arrived. */
@@ -165,11 +167,11 @@ export class Workload implements Requests {
     return `/r${this.random.below(registers)}`
   }
 
-  private any(): string {
+  private transientPath(): string {
     return `/x${this.random.below(names)}`
   }
 
-  /** Every value is another one, and now and then a large one. */
+  /** A unique value. One in 50 is large. */
   private value(): Buffer {
     const text = `${this.name} ${this.count++} `
     return Buffer.from(this.random.below(50) === 0 ? text.padEnd(8000, '.') : text)

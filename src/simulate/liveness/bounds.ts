@@ -2,7 +2,7 @@
 import type { Limits } from '../../server/limits.js'
 import type { Schedule, Timing } from '../ensemble/fault.js'
 
-/** The milliseconds of a tick in bounds. BROADCAST-86 and WIRE-92 have no shorter ticks. */
+/** The tick in which deadlines are counted, in ms. BROADCAST-86 and WIRE-92 use it even if the servers' `tickTime` is shorter. */
 export const tickTime = 2000
 export const sampleInterval = tickTime / 2
 
@@ -27,17 +27,17 @@ export const livenessKeys = (setting: Setting): Readonly<Record<string, number>>
   maxSessionTimeout: 5 * tickTime,
 })
 
-/** The session timeout of probes. */
+/** The session timeout of probes, the test clients whose progress is timed. */
 export const probeTimeout = 3 * tickTime
 
 /** WIRE-92: the bytes per second at which a client has not stalled. At full scale that is 64 KiB. */
 export const minRate = (limits: Limits): number => limits.outputChunk
 
-/** Milliseconds. */
+/** The deadlines, in milliseconds. */
 export interface Bounds {
   /** BROADCAST-86: until a write commits under a healthy leader. */
   readonly commit: number
-  /** BROADCAST-86: the time that one failing leader can add, and all that may fail in the phase. */
+  /** BROADCAST-86: the time that one failing leader can add. `failover` is the total if every voter outside the quorum does. */
   readonly oneFailover: number
   readonly failover: number
   /** Until a server notices that a connection is silent. */
@@ -52,6 +52,7 @@ export interface Bounds {
   readonly answer: number
 }
 
+/** The numbers of ticks come from the rules that `Bounds` names. For example, a failover may take 2 × (`syncLimit` + 3) ticks. */
 export function deriveBounds(setting: Setting): Bounds {
   const timing = timingOf(setting)
   const faultyVoters = Math.floor((setting.servers - 1) / 2)

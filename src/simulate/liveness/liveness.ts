@@ -191,7 +191,7 @@ export class Liveness {
         )
   }
 
-  /** Compares all unfinished waits with their bounds. */
+  /** Checks three kinds of waits against their deadlines: for a commit, for a dead client's expiry, and for a reply. */
   check(): void {
     const { deadlines } = this
     const { roles, queue } = this.ensemble
@@ -231,7 +231,7 @@ export class Liveness {
       }
   }
 
-  /** Ends the phase early, once the longest bound has run out under one healthy leader. */
+  /** Ends the phase early, once one healthy leader has lasted for the longest deadline. */
   endIfStable(): void {
     const { queue, schedule } = this.ensemble
     const { stableSince, bounds } = this.deadlines
@@ -242,7 +242,7 @@ export class Liveness {
     for (const probe of this.probes.keys()) probe.die(true)
   }
 
-  /** A member's writes stand for those of the members that can't be expected to follow this leader. */
+  /** Restarts a writer's deadline after a successful round. Also that of writers whose servers needn't follow this leader. */
   private committed(writer: Writer): void {
     const { kind } = writer
     const leader = this.leader!
@@ -269,7 +269,7 @@ export class Liveness {
     const { order, queue } = this.ensemble
     const { sessionId } = probe
     const place = this.probes.get(probe)!
-    // WIRE-86: the server may not have read its pings meanwhile.
+    // WIRE-86: if other readers blocked the probe for a whole timeout, the server may not have read its pings.
     const isStarved =
       probe.blockedAt >= probe.unservedSince && queue.now - probe.unservedSince >= probeTimeout
     if (this.isProtected(probe) && !isStarved)
@@ -306,7 +306,7 @@ export class Liveness {
     return counts.reduce((sum, count) => sum + count, 0) > 1
   }
 
-  /** Whether neither a probe nor a fault justifies the end of its connection or its session. Slow uploads yield (WIRE-92). */
+  /** Whether the server must keep a probe's connection and session: no fault excuses it. Slow uploads may be closed (WIRE-92). */
   private isProtected(probe: Probe): boolean {
     const { kind, member, core } = this.probes.get(probe)!
     if (probe.sessionId === 0n || this.ensemble.handshakes.isAtRisk(probe.sessionId)) return false

@@ -7,10 +7,10 @@ import { deriveBounds, sampleInterval, tickTime, timingOf } from './bounds.js'
 import { isLoad } from './phase.js'
 import { probeLoads } from './probe-loads.js'
 
-/** The milliseconds between a probe's writes that are no outage. */
+/** The longest gap, in ms, between the writes of a probe (a test client) that doesn't count as an outage. */
 const usualGap = probeLoads.shortWriter.maxRest + tickTime / 2
 
-/** A run as far as it got. */
+/** The downtime of a run, measured up to the time `end`. */
 export interface Downtime {
   readonly end: number
   /** The times of the samples without a recent write. */
@@ -19,9 +19,9 @@ export interface Downtime {
 
 export class Outages {
   readonly samples: number[] = []
-  /** The milliseconds for which no bound applied. */
+  /** The total milliseconds in which no deadline applied. */
   unboundedMs = 0
-  /** The last time at which no bound applied. */
+  /** The last time at which no deadline applied. */
   excusedAt = 0
   private writtenAt = 0
   private faultyAt = 0
@@ -41,10 +41,11 @@ export class Outages {
     const leaders = quorum
       .flatMap(({ elected }) => (elected ? [members[elected.leader - 1]!] : []))
       .filter(({ isUp }) => isUp)
-    // Chance decides these, so they would blur the comparison of two runs.
+    // These outages depend on chance. They aren't counted, because they would blur `compareDowntime`.
     const isUnlucky =
       quorum.some((each) => this.isInterrupted(each)) || leaders.some((each) => this.isBadlyLinked(each))
     if (!isUnlucky && queue.now - this.writtenAt > usualGap) this.samples.push(queue.now)
+    // A server has no `core` until it serves clients. So this leader has a slow disk, and is still establishing its epoch.
     const isTooSlow = leaders.some(({ diskFactor, server }) => diskFactor > 1 && server!.core === undefined)
     if (!isUnlucky && !isTooSlow) return
     this.excusedAt = queue.now
@@ -72,7 +73,7 @@ export class Outages {
     if (!/^(leading|following|observing)\./.test(server.state)) return false
     // Discovery and synchronization each have that timeout.
     if (queue.now - elected.at > 2 * (initLimit + 1) * tick) return false
-    // The votes that it has counted may be a tick old.
+    // The election may have counted votes that were a tick old, so faults from then on matter.
     const since = elected.at - tickTime
     // The leader waits for its quorum, so the fault of any voter counts, unless a cut has kept it out of this election.
     const { host } = members[elected.leader - 1]!
@@ -99,7 +100,10 @@ export class Outages {
   }
 }
 
-/** The watchdogs may cost one failover for each fault. @param baseline the same schedule without them */
+/**
+ * Checks that the servers' stall watchdogs add at most one `detection` time of downtime for each fault. `baseline` is a run of
+ * the same schedule without watchdogs.
+ */
 export function compareDowntime(schedule: Schedule, own: Downtime, baseline: Downtime): void {
   // A fault of all members is one fault.
   const starts = [...new Set(schedule.faults.filter(({ fault }) => !isLoad(fault)).map(({ at }) => at))]

@@ -2,19 +2,25 @@
 import type { Fault, Schedule, Timed } from '../ensemble/fault.js'
 import { deriveBounds, probeTimeout, type Setting, tickTime } from './bounds.js'
 
-/** The faults of clients. They are load: they keep their own length, and extend no bound. */
+/** Whether a fault only affects clients. Such a fault counts as load: it isn't extended, and postpones no deadline. */
 export const isLoad = (fault: Fault): boolean =>
   'client' in fault || ['rudeClients', 'probeClients', 'restartXids'].includes(fault.type)
 
-/** Milliseconds in which each bound can run out after the last fault. */
+/**
+ * The milliseconds that the run continues after the last fault begins, so that a missed deadline (`bounds.ts`) can show. It is
+ * the time for a failover, then for a dead test client's session to time out and be expired, plus one tick.
+ */
 export function observationTime(setting: Setting): number {
   const { failover, expiry, lateReports } = deriveBounds(setting)
   return failover + probeTimeout + expiry + lateReports + tickTime
 }
 
-/** The start of the phase, and of each later fault of the servers. */
-export function faultTimes({ duration, faults }: Schedule): readonly number[] {
-  return [duration, ...faults.filter(({ at, fault }) => at > duration && !isLoad(fault)).map(({ at }) => at)]
+/** The start of the phase, and of each server fault in it. The phase begins when the schedule's `duration` has passed. */
+export function faultTimes({ duration: phaseStart, faults }: Schedule): readonly number[] {
+  return [
+    phaseStart,
+    ...faults.filter(({ at, fault }) => at > phaseStart && !isLoad(fault)).map(({ at }) => at),
+  ]
 }
 
 /** The time at which all faults end. */
@@ -24,22 +30,26 @@ export function endOfFaults(schedule: Schedule): number {
     : Math.max(...faultTimes(schedule)) + observationTime(schedule)
 }
 
-/** A schedule's faults, of which those that reach its liveness phase last until the end. */
+/**
+ * A schedule's faults, with each server fault that is active in the liveness phase extended to the phase's end. `at` is a fault's
+ * start, and `for` its length. With a phase from 60 s to 130 s, a fault at 50 s for 15 s gets 80 s; one for 5 s is unchanged.
+ */
 export function extendFaults(schedule: Schedule): readonly Timed[] {
   if (schedule.liveness === undefined) return schedule.faults
   const end = endOfFaults(schedule)
   return schedule.faults.map(({ at, fault }) => {
     if (!('for' in fault) || isLoad(fault) || at + fault.for < schedule.duration) return { at, fault }
-    // The leader may be in the quorum, and healing can't end its pause.
+    // The quorum is healed when the phase begins, but a pause can't be ended early. So the leader's pause ends there.
     return { at, fault: { ...fault, for: (fault.type === 'pauseLeader' ? schedule.duration : end) - at } }
   })
 }
 
-/** Whether a quorum stays healthy and connected under a fault. It can replace connections, and knows its members' addresses. */
+/** Whether the servers of `quorum` stay healthy and connected to each other under a fault. */
 export function sparesQuorum(fault: Fault, quorum: readonly number[]): boolean {
   if (isLoad(fault)) return true
   if ('sid' in fault) return !quorum.includes(fault.sid)
   if (fault.type === 'cut') return !quorum.includes(fault.from) || !quorum.includes(fault.to)
   if (fault.type === 'split') return new Set(quorum.map((sid) => fault.side.includes(sid))).size === 1
+  // These are harmless: servers replace broken connections, and have already resolved each other's addresses.
   return ['reset', 'dropConnections', 'failLookups'].includes(fault.type)
 }

@@ -18,7 +18,7 @@ interface ProbeOptions extends EnsembleClientOptions {
   readonly limits: Limits
   readonly wires: SimulatedNetwork
   onReply(): void
-  /** All requests of a round have succeeded. */
+  /** Called when all requests of a round (one batch of `load`) have succeeded. */
   onRound(): void
   onEnd(): void
 }
@@ -28,7 +28,7 @@ const maxLastWait = 100
 const pingReplySize = 20
 
 export class Probe implements LinkListener {
-  /** The time since which the server owes it bytes; Infinity if everything is answered. */
+  /** The time since which the probe has waited without progress; Infinity if everything is answered. */
   waitsSince: number
   /** The last time at which other readers held memory that its replies may need. */
   blockedAt = -Infinity
@@ -61,7 +61,7 @@ export class Probe implements LinkListener {
     return this.client.sessionId
   }
 
-  /** Like `waitsSince`, but bytes that it reads late from the socket's buffer are no service. */
+  /** Like `waitsSince`, but no later than the server's last send: reading old bytes from the socket's buffer isn't progress. */
   get unservedSince(): number {
     return this.waitsSince === Infinity
       ? Infinity
@@ -130,7 +130,7 @@ export class Probe implements LinkListener {
     const { queue, random, load } = this.options
     if (this.answered < this.sent) return
     if (this.isSetUp && !this.hasFailed) this.options.onRound()
-    // The first round of a writer ends an outage, so a rest would count against the server.
+    // A writer's first round marks the end of an outage. A pause before it would count as the server's downtime.
     const isUrgent = !this.isSetUp && load.dies !== true
     queue.after(isUrgent ? 0 : random.part() * load.maxRest, () => this.sendRound())
   }
@@ -139,10 +139,12 @@ export class Probe implements LinkListener {
     const { name, queue, random, load, limits, wires } = this.options
     if (this.client.isClosed) return
     this.isSetUp = true
+    // A "thin" link runs at, or at twice, the lowest rate that the server must tolerate.
     const rate = minRate(limits) * random.pick([1, 1, 2])
     if (load.thinLink === 'down') wires.setRate(this.link.peer, name, rate)
     if (load.thinLink === 'up') wires.setRate(name, this.link.peer, rate)
     this.send(load.round(`/${name}`, limits))
+    // The time to upload a frame of the maximum size doesn't count against the server.
     if (load.thinLink === 'up') this.waitsSince += (1000 * limits.frame) / rate
     if (load.dies === true) queue.after(random.part() * maxLastWait, () => this.die(random.below(2) === 0))
   }

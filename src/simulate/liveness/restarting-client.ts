@@ -20,7 +20,7 @@ import { probeTimeout } from './bounds.js'
 
 /** Milliseconds: the life of a connection, and the most until the client abandons a write. */
 const connectionLife = 1000
-const maxHaste = 5
+const maxAbandonDelay = 5
 
 export class RestartingClient {
   /** The writes that have reused the xid of an unanswered one. */
@@ -44,7 +44,7 @@ export class RestartingClient {
     connectToAny(this.options, connectionLife, (link) => this.use(link)).catch(() => this.connectLater())
   }
 
-  /** One of its transactions, with the serial number as its xid. A write that its session's state has failed has none. */
+  /** Replaces the xid in one of its transactions by the write's serial number. Any but a create has no data, and gets 0. */
   identify(transaction: Transaction): Transaction {
     const { header, txn } = transaction
     const cxid = txn.op === 'create' ? Number(Buffer.from(txn.data!).toString()) : 0
@@ -92,6 +92,7 @@ export class RestartingClient {
 
   private connected(client: Client, granted: ConnectResponse): void {
     const { options, serial } = this
+    // A timeout of 0 means that the session has expired.
     if (granted.timeOut === 0) {
       this.session = undefined
       this.isUnanswered = false
@@ -112,7 +113,7 @@ export class RestartingClient {
     if (this.isUnanswered) this.reusedXids++
     this.isUnanswered = true
     if (options.random.below(2) === 0)
-      options.queue.after(options.random.part() * maxHaste, () => client.destroy())
+      options.queue.after(options.random.part() * maxAbandonDelay, () => client.destroy())
   }
 
   private replied(reply: Reply): void {

@@ -7,8 +7,9 @@ import type { BrokenRule, LedServers } from './follow-path.js'
 import { nameOfMessage, nameOfPacket, nameOfTold, nameOfVote } from './spec-packets.js'
 import type { WalkedStep, WorldDoes } from './walked-path.js'
 
+/** Each step returns `same` if the servers did as the model, `other` if they did it differently, or `none` if they couldn't. */
 export class SimulatedServers implements LedServers {
-  /** The writes of the scenario, not those of the final check. */
+  /** The clients of the counterexample, each with one write. `letGo` saves them before its final check adds more. */
   private writers: SteeredEnsemble['clients'] | undefined
 
   constructor(private readonly servers: SteeredEnsemble) {}
@@ -106,7 +107,7 @@ export class SimulatedServers implements LedServers {
   async act(action: WorldDoes): Promise<Match> {
     const { servers } = this
     switch (action.do) {
-      // Its disks are those with which the servers have started.
+      // This step chooses the initial disks, and the servers were started with those.
       case 'find':
         return same
       case 'elect':
@@ -156,7 +157,7 @@ export class SimulatedServers implements LedServers {
     }
   }
 
-  /** Ties are anybody's, as the scenario likes; a better vote wins, whatever the scenario has. */
+  /** Elects the counterexample's `leader`, which wins ties. If another server of the quorum has a better vote, that one wins. */
   private async elect(leader: number, quorum: readonly number[]): Promise<Match> {
     const { servers } = this
     const busy = quorum.find((sid) => !servers.elections.isLooking(sid))

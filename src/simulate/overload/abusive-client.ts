@@ -10,7 +10,7 @@ import type { Hello } from '../ensemble/oracle/handshake.js'
 import { Violation } from '../ensemble/oracle/violation.js'
 import type { AbusiveLoad } from './abusive-loads.js'
 
-/** Milliseconds: its session's timeout, between its pings, and at most between its rounds. */
+/** In ms: the session timeout, the ping interval, and the longest pause between rounds. A round is a batch of requests. */
 const timeOut = 1500
 const pingInterval = 200
 const maxRest = 1000
@@ -27,6 +27,7 @@ export class AbusiveClient implements LinkListener {
   private answered = 0
   /** The time of its last round. */
   private sentAt = 0
+  /** Whether the load's set-up requests are answered, and its rounds have begun. Until then the client reads normally. */
   private isSetUp = false
   private isRetiring = false
 
@@ -140,6 +141,7 @@ export class AbusiveClient implements LinkListener {
     this.options.queue.after(pingInterval, () => this.ping())
   }
 
+  /** Announces a frame of the maximum size, and withholds its last 4 bytes. */
   private stall(): void {
     const start = Buffer.alloc(this.limits.frame)
     start.writeInt32BE(this.limits.frame)

@@ -15,7 +15,7 @@ interface Draw {
 }
 
 export interface AbusiveLoad {
-  /** The most clients of one fault. */
+  /** The maximum number of clients that one fault starts with this load. */
   readonly max: number
   /** Its first requests, whose replies it reads at once. */
   setUp?(draw: Draw): readonly Request[]
@@ -28,12 +28,13 @@ export interface AbusiveLoad {
   readonly mayBeClosed?: true
 }
 
-/** Long znodes that clients share. */
+/** The number of large znodes that clients share. */
 const documents = 32
 
 const times = <T>(count: number, make: (at: number) => T): T[] =>
   Array.from({ length: Math.ceil(count) }, (_, at) => make(at))
 const document = (at: number): string => `/document${at % documents}`
+/** Data that nearly fills the largest request (`limits.frame` bytes), leaving 100 bytes for the other fields. */
 const longData = ({ limits, random }: Draw): Buffer => Buffer.alloc(limits.frame - 100, random.below(256))
 const get = (path: string) => ({ op: 'getData', path, watch: false }) as const
 const set = (path: string, data: Buffer): Request => ({ op: 'setData', path, data, version: -1 })

@@ -6,7 +6,7 @@ import { Violation } from '../ensemble/oracle/violation.js'
 import type { SimulatedMember } from '../ensemble/simulated-member.js'
 
 export class MemoryOracle {
-  /** The weight of the heaviest transaction so far. */
+  /** The largest weight of a transaction so far: the bytes that it counts for in the server's queues. */
   private heaviest = 0
 
   constructor(
@@ -28,10 +28,11 @@ export class MemoryOracle {
 
   private checkClients(sid: bigint, { connections, context, notifications, state }: ServerCore): void {
     const { limits, heaviest } = this
+    // The largest possible request. `limits.frame` is the maximum size of a client's packet.
     const request = entryOverhead + limits.frame + limits.identities
     let input = 0
     for (const { backlog, splitter } of connections.values()) {
-      // Each connection may have one more read than it asked for.
+      // A connection's own allowance, plus one more socket read. Only the excess counts against the shared limit.
       const own = limits.connectionInput + limits.outputChunk + 2 * entryOverhead
       input += Math.max(0, (backlog?.bytes ?? 0) + (splitter?.buffered ?? 0) - own)
     }
@@ -50,7 +51,7 @@ export class MemoryOracle {
   private checkReplication(sid: bigint, held: HeldBytes): void {
     const { limits, heaviest } = this
     const window = 2 * (limits.proposals + heaviest)
-    // A learner keeps all of its synchronization, until it may log and apply it.
+    // A learner buffers all that the leader sends during synchronization, until it may log and apply that.
     const synchronization = limits.learnerBacklog
     atMost(sid, 'proposals', held.proposals, window + synchronization)
     atMost(sid, 'forwarded requests', held.forwarded, this.learners * limits.forwardedAhead)

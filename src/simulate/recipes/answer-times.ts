@@ -2,13 +2,14 @@
 export class AnswerTimes {
   private pending: { readonly xid: number; readonly sentAt: number }[] = []
   private maxLatency = 0
-  /** When an answer was late, a connection began, or a pause ends. */
+  /** The last time that excuses a lost lock: a late reply, a new connection, or the end of a pause, which may lie ahead. */
   private disturbedAt = -Infinity
 
   constructor(private readonly clock: { readonly now: number }) {}
 
   connected(timeout: number): void {
     this.pending = []
+    // The rule applies only while every reply arrives within a fifth of the session timeout.
     this.maxLatency = timeout / 5
     this.disturb()
   }

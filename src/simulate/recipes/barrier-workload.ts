@@ -9,7 +9,7 @@ const numberOf = (path: string): number => Number(path.slice(-10))
 
 export class BarrierWorkload implements RecipeWorkload {
   readonly progress = 'BARRIER-32'
-  /** The numbers of all gates of a folder, by the zxid that created it: numbers begin again in a new one. */
+  /** The gates seen so far, by their parent's czxid, because sequence numbers restart if the parent is recreated. */
   private readonly gates = new Map<bigint, Set<number>>()
 
   constructor(private readonly committed: Committed) {}
@@ -26,7 +26,9 @@ export class BarrierWorkload implements RecipeWorkload {
       throw new Violation('BARRIER-31', `${user.name} is out before all others are`)
   }
 
-  /** BARRIER-30 */
+  /**
+   * BARRIER-30: each new gate must admit enough clients. The znode `gate-N` admits the members after the previous gate, up to N.
+   */
   check(): void {
     const { tree } = this.committed
     for (const path of tree.keys()) {

@@ -4,6 +4,7 @@ import { formatHex } from '../../core/tree/zxid.js'
 import { Violation } from '../ensemble/oracle/violation.js'
 import type { Committed } from './recipe-workload.js'
 
+/** A znode in the lock's queue. `token` is its fencing token, the czxid. */
 interface Contender {
   readonly path: string
   readonly owner: SessionId
@@ -18,7 +19,9 @@ const numberOf = ({ path }: Contender): number => Number(path.slice(-10))
 export class Holders {
   /** By token. */
   private readonly holding = new Map<bigint, Contender>()
-  /** The greatest tokens of all holders, and of those that have held the lock alone. */
+  /**
+   * The greatest token of any holder, which a writer's must exceed, and of any writer (`alone`), which a reader's must exceed.
+   */
   private newest = { any: 0n, alone: 0n }
 
   constructor(
@@ -29,7 +32,7 @@ export class Holders {
   /** A client gets the lock. */
   add(token: bigint): void {
     const own = this.contenders().find((each) => each.token === token)
-    // Its session has ended, and it doesn't know yet (LOCK-22).
+    // The znode is gone: the client's session has ended, and the client doesn't know yet (LOCK-22).
     if (own === undefined) return
     this.holding.set(token, own)
     const { any, alone } = this.newest

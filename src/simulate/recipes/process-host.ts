@@ -18,13 +18,13 @@ const maxAttempt = 60_000
 
 export class ProcessHost implements Runtime {
   connection!: SessionConnection
-  /** When an answer last began a lease after a gap, without a handshake. */
+  /** When a reply last restored the client's lapsed lease (its certainty that the session lives) without a reconnect. */
   leaseResumedAt = -Infinity
   private link: Link | undefined
-  /** The number of the newest connection. Older ones are nobody's. */
+  /** The number of the newest connection. Events of older ones are ignored. */
   private connections = 0
   /** Selects the next server. */
-  private turn: number | undefined
+  private nextHost: number | undefined
   private isStopped = false
   private isKilled = false
   /** The client's timers that have yet to run. */
@@ -37,9 +37,9 @@ export class ProcessHost implements Runtime {
   open(): void {
     const number = ++this.connections
     const { hosts, random } = this.options
-    // CLIENT-10
-    this.turn ??= random.below(hosts.length)
-    const host = hosts[this.turn++ % hosts.length]!
+    // CLIENT-10: the servers are tried in turn, from a random one.
+    this.nextHost ??= random.below(hosts.length)
+    const host = hosts[this.nextHost++ % hosts.length]!
     connectToAny({ ...this.options, hosts: [host] }, maxAttempt, (link) => this.use(link, number)).catch(() =>
       this.lost(number),
     )
@@ -70,9 +70,9 @@ export class ProcessHost implements Runtime {
     return () => void this.timers.delete(timer)
   }
 
-  /** For the application, whose timers are its own affair. */
+  /** A timer of the application. Unlike those of `after`, it doesn't count as a leak of the client. */
   later(ms: number, action: () => void): void {
-    this.options.queue.after(ms, () => this.happen(action))
+    this.options.queue.after(ms, () => this.runOrDefer(action))
   }
 
   /** The resources that the client has not released. */
@@ -110,7 +110,7 @@ export class ProcessHost implements Runtime {
     this.catchUp()
   }
 
-  /** The system closes its connection, unless the whole machine is dead. */
+  /** Kills the process. In half of the cases its machine dies too, so that the connection isn't closed. */
   kill(): void {
     this.isKilled = true
     if (this.options.random.below(2) === 0) this.link?.close()
@@ -118,7 +118,7 @@ export class ProcessHost implements Runtime {
 
   private use(link: Link, number: number): LinkListener {
     const ifCurrent = (action: () => void) =>
-      this.happen(() => {
+      this.runOrDefer(() => {
         if (number === this.connections) action()
       })
     if (number === this.connections) this.link = link
@@ -141,20 +141,20 @@ export class ProcessHost implements Runtime {
   }
 
   private lost(number: number): void {
-    this.happen(() => {
+    this.runOrDefer(() => {
       if (number !== this.connections) return
       this.link = undefined
       this.connection.lost()
     })
   }
 
-  private happen(action: () => void): void {
+  private runOrDefer(action: () => void): void {
     if (this.isKilled) return
     if (this.isStopped || this.held.length > 0) this.held.push(action)
     else action()
   }
 
-  /** Each thing that is held happens in a turn of its own, so that promises settle in between. */
+  /** Runs the deferred callbacks, each in its own event, so that promises settle in between. */
   private catchUp(): void {
     if (this.isStopped || this.isKilled) return
     this.held.shift()?.()

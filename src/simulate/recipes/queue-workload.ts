@@ -11,7 +11,9 @@ const folder = '/queue'
 export class QueueWorkload implements RecipeWorkload {
   readonly progress = 'QUEUE-32'
   private count = 0
-  /** Items that are in the queue for certain, until somebody begins to finish them. */
+  /**
+   * The items whose put was confirmed. `ending` has those whose finish was attempted, and `finished` those where it succeeded.
+   */
   private readonly there = new Set<string>()
   private readonly ending = new Set<string>()
   private readonly finished = new Set<string>()
@@ -67,7 +69,7 @@ export class QueueWorkload implements RecipeWorkload {
     const session = user.client.session.id
     user.tell(`handles ${name}`)
     user.holds(item)
-    // Its session may have ended, and it doesn't know yet.
+    // If the client's session has ended without its knowledge, another client may rightly have the item.
     if (!this.committed.isAlive(session)) return name
     const other = this.handled.get(name)
     if (other !== undefined && this.committed.isAlive(other))

@@ -22,9 +22,9 @@ const maxPause = 1500
 
 /** Milliseconds for which a graceful shutdown waits for work in progress. */
 const shutdownGrace = 3000
-/** How long it may still be busy afterwards: with pauses of its own, and for the session's timeout with a server that doesn't answer. */
+/** Further milliseconds for the application's own pauses during a shutdown. The deadline also adds a session timeout. */
 const maxEnd = 8000
-/** Pauses between attempts are shorter, in milliseconds. */
+/** An upper limit of the library's retry delay, in ms. Leaks are checked this long after it has closed. */
 const maxPauseOfClient = 1000
 
 class TimedOut extends Error {}
@@ -72,17 +72,17 @@ export class RecipeClient implements EnsembleClient {
     return this.client!.session.timeout
   }
 
-  /** Whether the client relies on a session. */
+  /** Whether the client's lease on this session is valid: it is sure that the session hasn't expired. */
   reliesOn(session: bigint): boolean {
     return this.client?.session.id === session && this.client.session.lease.isValid
   }
 
-  /** Whether the client sees `isHeld` of something that it has in a session. */
+  /** Whether the client believes that it holds a lock, or the like, in this session. */
   holdsIn(session: bigint): boolean {
     return this.sessionId === session && this.held.some(({ isHeld }) => isHeld)
   }
 
-  /** CLIENT-24: for how many milliseconds its lease may be wrong, if it began after a gap, and after this time. */
+  /** CLIENT-24: the milliseconds for which the lease may be wrong, if it lapsed and was resumed after `since`; otherwise 0. */
   unconfirmedLease(since: number): number {
     return this.host.leaseResumedAt > since ? (this.sessionTimeout * 2) / 3 : 0
   }
@@ -221,6 +221,7 @@ export class RecipeClient implements EnsembleClient {
     })
   }
 
+  /** The interface for a workload. `isLast` marks its final use after the load has stopped, which is never aborted. */
   private user(client: Client, isLast: boolean): User {
     const { name, random, tell, clients } = this.options
     return {

@@ -13,7 +13,7 @@ export class TopicWorkload implements RecipeWorkload {
   /** All events in their order, and the zxid of the last one. */
   private readonly events: string[] = []
   private newest: Zxid = 0n
-  /** The place of the last event that each client has read. */
+  /** For each client, the index in `events` of the last one that it has read. */
   private readonly read = new Map<string, number>()
 
   constructor(private readonly committed: Committed) {}
@@ -29,7 +29,9 @@ export class TopicWorkload implements RecipeWorkload {
     }
   }
 
-  /** TOPIC-22, TOPIC-24: none is left out or comes again, unless the session has ended. */
+  /**
+   * TOPIC-22, TOPIC-24: no event is repeated or skipped. Only at the start, or after null (a lost session), may some be missed.
+   */
   async observe(user: User): Promise<void> {
     const { name } = user
     let mayMiss = true

@@ -13,7 +13,7 @@ interface Held {
   readonly pass: () => void
 }
 
-/** The end of a snapshot's stream, which has no packets. */
+/** A snapshot follows SNAP as raw bytes, not as packets. ZooKeeper ends it with this signature. */
 const snapshotEnd = Buffer.from('BenWasHere')
 const packetLimit = 1 << 24
 
@@ -73,7 +73,7 @@ export class HeldPackets {
   open(): void {
     const queues = [...this.queues.values()]
     // Later packets must stay behind the waiting ones.
-    for (let queue = queues.find(isLong); queue !== undefined; queue = queues.find(isLong))
+    for (let queue = queues.find(isNonEmpty); queue !== undefined; queue = queues.find(isNonEmpty))
       queue.shift()!.pass()
     this.isOpen = true
   }
@@ -137,7 +137,7 @@ class HeldLink implements Link {
     }
   }
 
-  /** Each is a whole packet, or a chunk of a snapshot. */
+  /** Holds back what the server sends. Each call must have one whole packet, or a chunk of a snapshot. */
   send(bytes: Uint8Array): void {
     const copy = Buffer.from(bytes)
     if (this.snapshot !== undefined) {
@@ -184,7 +184,7 @@ class HeldLink implements Link {
   }
 }
 
-const isLong = (list: readonly unknown[]): boolean => list.length > 0
+const isNonEmpty = (list: readonly unknown[]): boolean => list.length > 0
 
 function keepOnly<T>(list: T[], isKept: (item: T) => boolean): void {
   list.splice(0, list.length, ...list.filter(isKept))

@@ -22,16 +22,19 @@ class Interrupted extends Error {}
 
 export class ClusterProcess {
   private readonly id = randomUUID()
+  /** The coordinator's order to begin an attempt, until `attempt` consumes it. */
   private begun: Of<'begin'> | null = null
   private over: Of<'over'> | null = null
   private failure: Error | null = null
-  /** Whether the attempt is over, because messages may be lost or the coordinator calls. */
+  /** Whether the attempt must be abandoned: messages may be lost, or the coordinator has started a new roll call. */
   private isCutOff = false
+  /** The id of the current attempt; '' between attempts. Messages with another id are dropped. */
   private run = ''
+  /** The inbox, by step. The coordinator sends one task for each step, and numbers them from 0. */
   private readonly steps = new Map<number, OfStep[]>()
   private wake: () => void = () => {}
   private part: ClusterPart | undefined
-  /** Milliseconds since the last report of progress, and how many of them it waited. */
+  /** The time of the last progress report. `waited` has the idle milliseconds since then. */
   private reportedAt = performance.now()
   private waited = 0
   private waitedInAll = 0
@@ -62,7 +65,7 @@ export class ClusterProcess {
     try {
       for (;;)
         try {
-          while (this.begun === null) await this.woken()
+          while (this.begun === null) await this.waitForMessage()
           await this.attempt(this.begun)
         } catch (error) {
           if (!(error instanceof Interrupted)) throw error
@@ -116,6 +119,7 @@ export class ClusterProcess {
     this.wake()
   }
 
+  /** Announces this process and the depths of its checkpoints. `call` is the id of the roll call that it answers, or ''. */
   private sayHello(call: string): void {
     const { number, identity } = this.options
     const folders = checkpointFolders(this.options)
@@ -137,7 +141,7 @@ export class ClusterProcess {
       run: this.run,
       mail: this.mail,
       arrived: (step) => this.arrived(step),
-      woken: (milliseconds) => this.woken(milliseconds),
+      woken: (milliseconds) => this.waitForMessage(milliseconds),
       waited: () => this.waitedInAll - waitedBefore,
       worked: async () => {
         this.tellProgress()
@@ -164,11 +168,11 @@ export class ClusterProcess {
     for (;;) {
       const found = this.steps.get(step)?.find((message) => message.kind === 'task')
       if (found !== undefined) return found.task
-      await this.woken()
+      await this.waitForMessage()
     }
   }
 
-  /** The messages of a step that were not looked at yet, but for its task. */
+  /** Removes and returns the messages that have arrived for a step. */
   private arrived(step: number): readonly OfStep[] {
     const messages = this.steps.get(step) ?? []
     this.steps.set(step, [])
@@ -189,7 +193,7 @@ export class ClusterProcess {
   }
 
   /** Waits for a message or a timeout. */
-  private async woken(milliseconds = progressEvery): Promise<void> {
+  private async waitForMessage(milliseconds = progressEvery): Promise<void> {
     this.checkInterruption()
     const began = performance.now()
     await new Promise<void>((resolve) => {

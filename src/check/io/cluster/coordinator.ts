@@ -26,6 +26,7 @@ import type { Space } from '../../model/space.js'
 import { rateMeter } from '../memory.js'
 
 export interface CoordinatorOptions {
+  /** The number of processes. Each owns one "part" of the states. */
   readonly of: number
   readonly request: ModelRequest
   readonly identity: Identity
@@ -46,7 +47,7 @@ export interface CoordinatorOptions {
 const [firstSave, maxSaveInterval] = [5000, 60_000]
 
 /** Milliseconds in which an interrupted run may finish its level. */
-const lastLevel = 5000
+const interruptGraceMs = 5000
 
 /** A process has lost messages, or was started again: all begin again from the last checkpoint. */
 class Restart extends Error {}
@@ -57,7 +58,9 @@ type Hello = Extract<ClusterMessage, { kind: 'hello' }>
 
 export class Coordinator {
   private readonly started = performance.now()
+  /** The id of the latest roll call. Only a `hello` with this id makes a process a member. */
   private call = ''
+  /** The id of the current attempt; '' during a roll call. `step` numbers the attempt's tasks. */
   private run = ''
   private step = 0
   private readonly members = new Map<number, Hello>()
@@ -67,6 +70,7 @@ export class Coordinator {
   private mustRestart: string | null = null
   private failure: Error | null = null
   private wake: () => void = () => {}
+  /** The number of new states at each depth. */
   private levels: number[] = []
   private generated = 0
   private distinct = 0
@@ -105,7 +109,7 @@ export class Coordinator {
     }
   }
 
-  /** Ends the run, since the process beside it can't continue. */
+  /** Ends the run, because the worker in the coordinator's own process has failed. */
   fail(error: Error): void {
     this.failure = error
     this.wake()
@@ -137,7 +141,7 @@ export class Coordinator {
         'All need the same flags, files and version of zoospec; another run needs another database'
       this.mail.send(hello.part, { kind: 'refused', process: hello.process, why: other })
     } else if (hello.call === this.call && this.call !== '') this.members.set(hello.part, hello)
-    // It has started, or lost something. While all are called, only this one needs another call.
+    // The process has just started, or has lost messages. During a roll call it is enough to call it again.
     else if (this.run === '') this.mail.send(hello.part, { kind: 'join', call: this.call })
     else this.restart(`part ${hello.part + 1} was started again`)
   }
@@ -157,13 +161,14 @@ export class Coordinator {
     this.sendAll({ kind: 'join', call: this.call })
     while (this.members.size < of) {
       if (this.options.signal?.aborted) throw new GivenUp()
-      await this.woken(1000)
+      await this.waitForMessage(1000)
     }
   }
 
   private async attempt(): Promise<CheckResult> {
     const { of } = this.options
     const members = Array.from({ length: of }, (_, part) => this.members.get(part)!)
+    // Resume from the deepest checkpoint that every process has.
     const common = members[0]!.saved.filter((depth) => members.every(({ saved }) => saved.includes(depth)))
     const from = common.length === 0 ? null : Math.max(...common)
     this.run = randomUUID()
@@ -177,7 +182,9 @@ export class Coordinator {
     const findings = new Map<string, Finding>()
     const bounds: string[] = []
     let stopped: string | null = null
+    // At this depth, and at each doubling of it, a path is searched for a variable that grows without end.
     let growthAt = 150
+    // Records a level's findings and failures, and returns the size of the next level.
     const keep = (results: readonly TaskResult[]): number => {
       for (const finding of results.flatMap((result) => result.findings)) {
         const key = keyOf(finding.violation)
@@ -224,9 +231,9 @@ export class Coordinator {
     this.sendAll({ kind: 'task', run, step, task })
     let interruptedAt = Infinity
     while (this.results.size < of) {
-      await this.woken(1000)
+      await this.waitForMessage(1000)
       if (signal?.aborted) interruptedAt = Math.min(interruptedAt, performance.now())
-      if (performance.now() - interruptedAt > lastLevel) throw new GivenUp()
+      if (performance.now() - interruptedAt > interruptGraceMs) throw new GivenUp()
     }
     this.step++
     const results = Array.from({ length: of }, (_, part) => this.results.get(part)!)
@@ -259,7 +266,7 @@ export class Coordinator {
     return true
   }
 
-  private async woken(milliseconds: number): Promise<void> {
+  private async waitForMessage(milliseconds: number): Promise<void> {
     await new Promise<void>((resolve) => {
       const timer = setTimeout(resolve, milliseconds)
       this.wake = () => {

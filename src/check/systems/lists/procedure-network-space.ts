@@ -43,12 +43,13 @@ export class ProcedureNetworkSpace extends NetworkSpace {
     return false
   }
 
-  /** The first step that a process takes by itself at once, or {@link refusal}. */
+  /** A process's first prompt step that needs no message, or {@link refusal}. `key` is `state id * n + process`. */
   private ownPromptStep(key: number): number {
     const known = this.ownPromptSteps.get(key)
     if (known !== -1) return known
     const { ownSteps, events, locals } = this.tables
     const server = locals.value(Math.floor(key / this.n)) as Server
+    // The memo entry is a count, then `event, step, kind` for each step.
     const first = this.tables.ownStepsOf(key)
     const last = first + 1 + ownSteps.words[first]! * 3
     let at = first + 1
@@ -73,14 +74,14 @@ export class ProcedureNetworkSpace extends NetworkSpace {
     const head = tables.channels.head(content)
     if (tables.isBusy(key, 0) || !this.isPrompt(this.next[to]!, head)) return false
     const step = tables.arrival(key, from, 0, head)
-    // The state shows the refusal when it is expanded.
+    // No transition handles the message. It stays queued, and is reported when the state is expanded.
     if (step === refusal) return false
     this.put(slot, tables.channels.tail(content))
     this.take(to, step)
     return true
   }
 
-  /** Whether a server takes a token at once. */
+  /** Whether a server in state `local` handles a token at once. A token is a message's id plus 1, or `mark` for a close. */
   private isPrompt(local: number, token: number): boolean {
     const known = this.promptTokens.get(local, token)
     if (known !== -1) return known === 1
@@ -123,7 +124,7 @@ export function withPromptSteps(network: AnyNetwork): Model<State, Action> {
   const nextPrompt = (state: State): Action | undefined =>
     plain.actions(state).find((action) => isPrompt(state, action))
 
-  /** The steps that one leads to, itself first, and the state after them. */
+  /** Runs an action and all prompt steps after it. Returns these steps and the final state. */
   function stepsFrom(state: State, action: Action) {
     const steps = []
     let at = state
@@ -147,7 +148,7 @@ export function withPromptSteps(network: AnyNetwork): Model<State, Action> {
   }
 }
 
-/** Messages that were sent before a step, or are in flight after it. */
+/** Omits the messages that are both sent and received within the combined step. */
 function withoutPrompt(messages: readonly ToldMessage[]): readonly ToldMessage[] {
   const left: ToldMessage[] = []
   for (const message of messages) {

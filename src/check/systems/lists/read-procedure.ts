@@ -22,7 +22,7 @@ const forms = {
 type Verb = keyof typeof forms
 const verbs = Object.keys(forms) as readonly Verb[]
 
-/** What a procedure can't say, and how to check it. */
+/** Hints for verbs that users may try, but that procedures don't have. */
 const elsewhere: Readonly<Record<string, string>> = {
   crash: 'crashes can happen at any time: add --bounds crashes=1',
   write: 'clients write at any time: --bounds writes=2 adds a write',
@@ -32,6 +32,7 @@ const elsewhere: Readonly<Record<string, string>> = {
   remove: 'write the whole list that a server gets, as in "restart 1 with 1 2"',
 }
 
+/** The conditions of `wait until`, by their accepted spellings. */
 const sights: Readonly<Record<string, Sight>> = {
   serves: 'serve',
   serve: 'serve',
@@ -81,31 +82,31 @@ class ProcedureReader {
     if (verb !== 'members' && !this.hasBegun)
       return refuse(`name first the servers that run, as in "${forms.members}"`)
     const rest = line.slice(verb.length + 1)
-    const wanted = (): never => refuse(`expected a line like "${forms[verb]}", found "${line}"`)
-    const sidsIn = (list: string) => readSids(wordsIn(list), wanted, refuse)
-    const membersIn = (list: string) => readList(list, wanted, refuse)
+    const malformed = (): never => refuse(`expected a line like "${forms[verb]}", found "${line}"`)
+    const sidsIn = (list: string) => readSids(wordsIn(list), malformed, refuse)
+    const membersIn = (list: string) => readList(list, malformed, refuse)
     switch (verb) {
       case 'members':
         return this.begin(membersIn(rest), refuse)
       case 'wait': {
-        const [, list = '', sight = ''] = /^until ([\d ,]+) (\D+)$/.exec(rest) ?? wanted()
+        const [, list = '', sight = ''] = /^until ([\d ,]+) (\D+)$/.exec(rest) ?? malformed()
         return this.wait(sidsIn(list), sight, line, refuse)
       }
       case 'expect': {
-        const [, list = ''] = /^([\d ,]+) to come back$/.exec(rest) ?? wanted()
+        const [, list = ''] = /^([\d ,]+) to come back$/.exec(rest) ?? malformed()
         return this.expect(sidsIn(list), line, refuse)
       }
       case 'stop':
       case 'wipe': {
         const servers = sidsIn(rest)
-        this.demand(servers, verb === 'stop', refuse)
+        this.requireRunning(servers, verb === 'stop', refuse)
         for (const sid of servers) this.running.delete(sid)
         this.steps.push({ do: verb, servers, text: line })
         return
       }
       case 'start':
       case 'restart': {
-        const [, servers = '', list = ''] = /^([\d ,]+) with (\d.*)$/.exec(rest) ?? wanted()
+        const [, servers = '', list = ''] = /^([\d ,]+) with (\d.*)$/.exec(rest) ?? malformed()
         return this.start(verb, sidsIn(servers), membersIn(list), list, refuse)
       }
     }
@@ -125,7 +126,7 @@ class ProcedureReader {
   }
 
   private expect(servers: readonly Sid[], text: string, refuse: Refuse): void {
-    this.demand(servers, false, refuse)
+    this.requireRunning(servers, false, refuse)
     const unknown = servers.find((sid) => !this.known.has(sid))
     if (unknown !== undefined) refuse(`server ${unknown} has never run, so it can't come back; start it`)
     for (const sid of servers) this.running.add(sid)
@@ -138,7 +139,7 @@ class ProcedureReader {
       return refuse(
         `you can wait until servers ${[...new Set(Object.values(sights))].join(', ')}, not "${sight}"`,
       )
-    this.demand(servers, true, refuse)
+    this.requireRunning(servers, true, refuse)
     this.steps.push({ do: 'wait', servers, until, text })
   }
 
@@ -149,7 +150,7 @@ class ProcedureReader {
     text: string,
     refuse: Refuse,
   ): void {
-    this.demand(servers, verb === 'restart', refuse)
+    this.requireRunning(servers, verb === 'restart', refuse)
     const missing = servers.find((sid) => !allOf(list).includes(sid))
     if (missing !== undefined) refuse(`server ${missing} is not in the list that it gets: ${text}`)
     if (verb === 'restart')
@@ -163,7 +164,7 @@ class ProcedureReader {
     this.known.add(sid)
   }
 
-  private demand(servers: readonly Sid[], isRunning: boolean, refuse: Refuse): void {
+  private requireRunning(servers: readonly Sid[], isRunning: boolean, refuse: Refuse): void {
     const odd = servers.find((sid) => this.running.has(sid) !== isRunning)
     if (odd !== undefined)
       refuse(
@@ -185,8 +186,8 @@ type Refuse = (mistake: string) => never
 const parts = ['observers', 'groups', 'weights'] as const
 type Part = (typeof parts)[number]
 
-/** @param wanted reports that the text is no list at all */
-function readList(text: string, wanted: () => never, refuse: Refuse): Members {
+/** @param malformed reports that the text is no list at all */
+function readList(text: string, malformed: () => never, refuse: Refuse): Members {
   const words = text.split(/[ ,]+/).filter((word) => word !== '')
   const given: Partial<Record<Part, readonly string[]>> = {}
   const starts = words.flatMap((word, at) => (/^\p{L}/u.test(word) ? [at] : []))
@@ -201,8 +202,8 @@ function readList(text: string, wanted: () => never, refuse: Refuse): Members {
     given[part] = words.slice(at + 1, starts[index + 1])
     if (given[part].length === 0) refuse(`name servers after "${part}", as in "${listExample}"`)
   })
-  const participants = readSids(words.slice(0, starts[0]), wanted, refuse)
-  const observers = given.observers === undefined ? [] : readSids(given.observers, wanted, refuse)
+  const participants = readSids(words.slice(0, starts[0]), malformed, refuse)
+  const observers = given.observers === undefined ? [] : readSids(given.observers, malformed, refuse)
   const both = observers.find((sid) => participants.includes(sid))
   if (both !== undefined) refuse(`server ${both} is a voter and an observer; name it once`)
   if (observers.length > 0 && participants.length === 1)
@@ -211,7 +212,7 @@ function readList(text: string, wanted: () => never, refuse: Refuse): Members {
   return { participants, observers, groups: readGroups(participants, given, refuse) }
 }
 
-/** QUORUM-20, QUORUM-22 */
+/** Parses hierarchical quorums (QUORUM-20, QUORUM-22). By default, all voters form one group, and each has weight 1. */
 function readGroups(
   participants: readonly Sid[],
   { groups = [participants.join(':')], weights = [] }: Partial<Record<Part, readonly string[]>>,
@@ -236,8 +237,8 @@ function readGroups(
   return split.map((group) => group.map((sid) => ({ sid, weight: weightOf.get(sid) ?? 1 })))
 }
 
-function readSids(words: readonly string[], wanted: () => never, refuse: Refuse): readonly Sid[] {
-  if (words.length === 0 || !words.every((word) => /^\d+$/.test(word))) wanted()
+function readSids(words: readonly string[], malformed: () => never, refuse: Refuse): readonly Sid[] {
+  if (words.length === 0 || !words.every((word) => /^\d+$/.test(word))) malformed()
   const sids = words.map(Number)
   const odd = sids.find((sid) => sid < 1 || sid > maxServers)
   if (odd !== undefined) refuse(`number your servers from 1 to ${maxServers}, found ${odd}`)

@@ -31,5 +31,6 @@ export function counted<Counted extends Counts>(
 }
 
 const abandons = ({ kind }: RecipeStep): boolean => kind === 'abandon' || kind === 'restart'
+/** Whether a step loses a connection, a write (`change`) or its reply. */
 const loses = (step: RecipeStep): boolean =>
   step.kind === 'reconnect' || (step.kind === 'change' && step.fate !== 'done')

@@ -59,11 +59,14 @@ const isNothing = (data: Data): boolean => data === null || (Array.isArray(data)
 
 const nameOf = (client: number): string => `client ${client + 1}`
 
-/** The id that a client has chosen for its session, in words. */
+/** A readable name for the unique id that a client puts into its znodes' names. */
 const idOf = ({ client, isFormer }: Pick<Znode, 'client' | 'isFormer'>): string =>
   client === null ? 'other' : `${isFormer ? 'former ' : ''}${nameOf(client)}`
 
-/** `/lock/{me}-lock-0000000007` as `/lock/client 1-lock-7`. */
+/**
+ * Replaces the model's placeholders for client ids: `/lock/{me}-lock-0000000007` becomes `/lock/client 1-lock-7`. `{me}` is the
+ * client `reader`, `{before}` its earlier session, and `{other}` another client.
+ */
 export function withNames(text: string, reader: number, { znodes }: RecipeWorld): string {
   const isAnothers = (end: string) => (znode: Znode) =>
     znode.client !== null && znode.client !== reader && short(znode.path).endsWith(`{me}${end}`)
@@ -86,7 +89,7 @@ function ownerOf(znode: Znode): string | null {
   return znode.client === null ? 'an abandoned session' : `an earlier session of ${nameOf(znode.client)}`
 }
 
-/** The znodes now, then those that servers still have that are behind. */
+/** The current znodes, then deleted ones that stale reads still return. A client can read the first `lag` of `earlier`. */
 function znodesOf({ clients, znodes: [now = [], ...earlier] }: RecipeWorld): readonly PicturedZnode[] {
   const isSame = (one: Znode) => (other: Znode) => one.created === other.created && one.path === other.path
   const all = [...now]
@@ -109,7 +112,7 @@ function znodesOf({ clients, znodes: [now = [], ...earlier] }: RecipeWorld): rea
           .filter((view) => view.clients.length > 0)
         return { path: pathOf(znode), data: shownData(znode), owner: ownerOf(znode), isGone, older }
       })
-      // Nobody can see it any more.
+      // Drop deleted znodes that no client can read any more.
       .filter(({ isGone, older }) => !isGone || older.length > 0)
   )
 }

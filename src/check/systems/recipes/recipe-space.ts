@@ -23,7 +23,7 @@ class RecipeSpace extends PlainSpace {
   readonly components: readonly Components[]
   readonly reductions: readonly string[]
   readonly kinds: readonly string[]
-  /** The number of clients, and the slot of the service. That of the counts follows. */
+  /** The number of clients. In a row, slot `n` is the service (the znodes), and slot `n + 1` the counters and violations. */
   private readonly n: number
   private readonly values: RecipeValues
   private readonly steps: RecipeSteps
@@ -31,7 +31,7 @@ class RecipeSpace extends PlainSpace {
   private readonly asksAll: boolean
   /** The successor before it is written to `next`. */
   private readonly row: Int32Array
-  /** The clients in their order, and the place of each in it. */
+  /** Buffers of `sortClients`: `order` maps a sorted position to a client, and `place` is the inverse. */
   private readonly order: Int32Array
   private readonly place: Int32Array
   declare protected before: RecipeState
@@ -60,7 +60,7 @@ class RecipeSpace extends PlainSpace {
 
   initial(emit: Emit): void {
     for (const state of this.plain.initial()) {
-      this.number(state as RecipeState)
+      this.encode(state as RecipeState)
       this.current.set(this.row)
       this.settle()
       emit()
@@ -119,6 +119,7 @@ class RecipeSpace extends PlainSpace {
     this.fill(steps.outcomeOf(step, at, this.before), recorded, step.step, at)
     this.reduce()
     for (let slot = 0; slot < slots; slot++) {
+      // `toggle` XORs a slot's hash out of the fingerprint (`low`, `high`), or into it.
       if (row[slot] === next[slot]) continue
       this.toggle(slot, next[slot]!)
       this.toggle(slot, row[slot]!)
@@ -130,7 +131,10 @@ class RecipeSpace extends PlainSpace {
     this.high = this.currentHigh
   }
 
-  /** Writes the state after a step to `row`, with the service's numbers and the violations of the step. */
+  /**
+   * Writes the unreduced successor to `row`. A write adds to the other clients' lag. Versions that no client can read are
+   * dropped.
+   */
   private fill(outcome: Outcome, recorded: number, step: RecipeStep, at: number): void {
     const { client: own, isWrite, service, broken } = outcome
     const { current, n, row, values } = this
@@ -160,7 +164,7 @@ class RecipeSpace extends PlainSpace {
     return counts.intern({ ...counts.value(recorded), broken })
   }
 
-  /** Reduces `row`, like the plain model. */
+  /** Canonicalizes `row`, like the plain model: renumbers the znodes' sequence numbers from 1, and sorts the clients. */
   private reduce(): void {
     const { n, row, values } = this
     let used = values.service.numbersIn(row[n]!)
@@ -171,7 +175,7 @@ class RecipeSpace extends PlainSpace {
       used |= numbers
     }
     if (isLarge) return this.reduceSlowly()
-    // Without a gap in the set they are 1, 2, 3 ... already.
+    // `used` is a bit set of the sequence numbers. If it has no gap (0b0111), they are 1, 2, 3 … already.
     if ((used & (used + 1)) !== 0) {
       for (let at = 0; at < n; at++) row[at] = values.clients.fromOne(row[at]!, used)
       row[n] = values.service.fromOne(row[n]!, used)
@@ -182,10 +186,10 @@ class RecipeSpace extends PlainSpace {
 
   private reduceSlowly(): void {
     const smaller = renumbered(this.decode(this.row))
-    this.number(this.parts.symmetry ? ordered(smaller) : smaller)
+    this.encode(this.parts.symmetry ? ordered(smaller) : smaller)
   }
 
-  private number({ clients, next, znodes, ...recorded }: RecipeState): void {
+  private encode({ clients, next, znodes, ...recorded }: RecipeState): void {
     const { n, row, values } = this
     clients.forEach((client, at) => (row[at] = values.clients.intern(client)))
     row[n] = values.service.intern({ next, znodes })

@@ -26,19 +26,22 @@ import { byWhom, pictureOf, withNames } from './recipe-picture.js'
 import { ordered, renumbered, within } from './recipe-reductions.js'
 import { showWorld, stepText } from './recipe-words.js'
 
+/** The limits that keep the model finite. */
 export interface RecipeBounds {
   readonly clients: number
   /** How many writes a server may be behind. */
   readonly lag: number
-  /** How often each application begins something, how many sessions end, and how many writes, answers or connections are lost; 0 for any number. */
+  /** The maximum of calls that each application starts, such as acquiring a lock. Here and in the next two, 0 means unlimited. */
   readonly calls: number
+  /** The maximum of expired sessions. */
   readonly ends: number
+  /** The maximum of lost writes, replies and connections. */
   readonly losses: number
-  /** How many sessions clients abandon, which then live on for a while. */
+  /** The maximum of sessions that clients abandon, which then live on until they expire. Here 0 means none. */
   readonly abandoned: number
   /** Whether an operator deletes znodes of clients; by default nobody does. */
   readonly deletions?: boolean
-  /** Whether the counter of sequential znodes reaches its end; by default it doesn't. */
+  /** Whether the counter of sequential znodes can reach its maximum; by default it can't. */
   readonly exhaustion?: boolean
   /** Whether sessions end and answers get lost at all; by default they do. */
   readonly faults?: boolean
@@ -47,10 +50,11 @@ export interface RecipeBounds {
 }
 
 export interface Client extends RecipeClient<unknown> {
-  /** How often its application may still begin something; absent for any number. */
+  /** The calls that its application may still start; absent if unlimited. */
   readonly left?: number
 }
 
+/** The "world" (clients and znodes), the remaining budget of faults, and the violations of the last step. */
 export interface RecipeState extends RecipeWorld<unknown>, Counts {
   readonly clients: readonly Client[]
   readonly broken: readonly Broken[]
@@ -58,11 +62,13 @@ export interface RecipeState extends RecipeWorld<unknown>, Counts {
 
 /** A model of a recipe, with the parts of its steps. */
 export interface RecipeModel extends Model<RecipeState, RecipeStep> {
-  /** Absent where clients and znodes keep their names and numbers. */
+  /** Absent in the model for counterexamples (`isForReaders`). */
   readonly parts?: RecipeParts
 }
 
-/** What a step reads and changes: one client, the service, and counts. Of the other clients, only the lag may change. */
+/**
+ * The parts of a step, which `recipe-space.ts` memoizes. A step affects one client, the znodes, the counters, and others' lag.
+ */
 export interface RecipeParts extends Pick<RecipeBounds, 'lag' | 'symmetry'> {
   /** The model's invariants that read only the violations which a state records. */
   readonly recorded: readonly Invariant<RecipeState>[]
@@ -72,7 +78,7 @@ export interface RecipeParts extends Pick<RecipeBounds, 'lag' | 'symmetry'> {
   stepsOfService(state: RecipeState): readonly RecipeStep[]
   /** The counters after a step; null if the bounds disable it. */
   counted(before: Counts, step: RecipeStep): Counts | null
-  /** The state after a step, with the service's numbers. */
+  /** The state after a step, before sequence numbers are renumbered and clients are sorted. */
   after(state: RecipeState, step: RecipeStep): RecipeState
   /** The rules that a step violates. */
   validate(after: RecipeWorld, before: RecipeWorld, step: RecipeStep): readonly Broken[]
@@ -80,12 +86,12 @@ export interface RecipeParts extends Pick<RecipeBounds, 'lag' | 'symmetry'> {
 
 const unanswered: Statement = statement('recipe', 'the machine has a transition for each answer')
 
-/** @param isForReaders whether clients and znodes keep their names and numbers */
+/** @param isForReaders for printing counterexamples: don't sort the clients, or renumber the sequential znodes */
 export function recipeModel<Context>(
   recipe: Recipe<Context>,
   bounds: RecipeBounds,
   variant?: Variant,
-  also: readonly RecipeInvariant<Context>[] = [],
+  extraInvariants: readonly RecipeInvariant<Context>[] = [],
   isForReaders = false,
 ): RecipeModel {
   const { clients, lag, calls, faults = true, symmetry } = bounds
@@ -95,11 +101,12 @@ export function recipeModel<Context>(
     unknown,
     Answer | { readonly type: string }
   >
-  const made = varied(recipe.machine, variant)
-  const first = machine.initial(undefined)
-  const requestIn = requestsOf<unknown>(made)
-  const requests: typeof requestIn = (client) => {
-    const request = requestIn(client)
+  const variedMachine = varied(recipe.machine, variant)
+  const idle = machine.initial(undefined)
+  const uncheckedRequest = requestsOf<unknown>(variedMachine)
+  // The request that a client's current state sends. Also rejects malformed ones, and notes if a variant changes one.
+  const pendingRequest: typeof uncheckedRequest = (client) => {
+    const request = uncheckedRequest(client)
     const mistake = request === null ? null : mistakeIn(request)
     if (mistake !== null) throw new Error(`${client.value} asks wrongly: ${mistake}`)
     if (isAsInSpec && !isSameRequest(client, request)) {
@@ -109,18 +116,21 @@ export function recipeModel<Context>(
     return request
   }
   /** Whether a variant's clients have asked for the same as the spec's so far. */
-  let isAsInSpec = made !== recipe.machine
+  let isAsInSpec = variedMachine !== recipe.machine
   const requestInSpec = requestsOf<unknown>(recipe.machine)
-  const isSameRequest = (client: Parameters<typeof requestIn>[0], request: Request | null): boolean => {
+  const isSameRequest = (
+    client: Parameters<typeof uncheckedRequest>[0],
+    request: Request | null,
+  ): boolean => {
     try {
       return canonical(requestInSpec(client)) === canonical(request)
     } catch {
-      return false // It needs variables that the variant has replaced.
+      return false // The spec's request reads variables that the variant has replaced.
     }
   }
   const atEnd = bounds.exhaustion === true ? (recipe.atLastNumber ?? []) : []
   const invariants = [
-    ...also,
+    ...extraInvariants,
     ...recipe.invariants,
     ...atEnd,
   ] as unknown as readonly RecipeInvariant<unknown>[]
@@ -128,36 +138,37 @@ export function recipeModel<Context>(
   const writes = recipe.writes as Recipe['writes']
 
   /** What the step's client asks for or writes. */
-  const asked = (client: Client, step: RecipeStep): Request | null =>
-    step.kind === 'write' ? writes!.changes(client.context) : requests(client)
+  const requestOfStep = (client: Client, step: RecipeStep): Request | null =>
+    step.kind === 'write' ? writes!.changes(client.context) : pendingRequest(client)
 
-  const askedIn = (state: RecipeState, step: RecipeStep): Request | null =>
-    'client' in step ? asked(state.clients[step.client]!, step) : null
+  const requestToShow = (state: RecipeState, step: RecipeStep): Request | null =>
+    'client' in step ? requestOfStep(state.clients[step.client]!, step) : null
 
   function stepsOf(state: RecipeState, at: number): readonly RecipeStep[] {
     const client = state.clients[at]!
     const { value, context, left } = client
-    const mayCall = value !== first.value || left !== 0
-    const begun = mayCall ? Object.keys(recipe.calls) : []
+    // Only a call from the idle state counts against the limit, so a client can always finish what it has started.
+    const mayCall = value !== idle.value || left !== 0
+    const callTypes = mayCall ? Object.keys(recipe.calls) : []
     return [
-      ...begun
+      ...callTypes
         .filter((type) => machine.can(value, context, { type }))
         .map((call) => ({ kind: 'call', client: at, call }) as const),
       ...(writes?.in === value && writes.changes(context) !== null
         ? [{ kind: 'write', client: at } as const]
         : []),
-      ...stepsOfClient(state, at, requests(client), recipe.hasPersistentWatch).filter(
+      ...stepsOfClient(state, at, pendingRequest(client), recipe.hasPersistentWatch).filter(
         (step) => !('lag' in step) || step.lag <= lag,
       ),
       ...(bounds.deletions === true ? stepsOfOperator(state, at, recipe.watchesOwnIn) : []),
-      ...(bounds.exhaustion === true ? stepsOfCounter(state, at, requests(client)) : []),
+      ...(bounds.exhaustion === true ? stepsOfCounter(state, at, pendingRequest(client)) : []),
       ...(abandoned > 0 && !client.isOver
         ? (['abandon', 'restart'] as const).map((kind) => ({ kind, client: at }))
         : []),
     ]
   }
 
-  /** The state after a step with the service's numbers, and the rules that allow it. */
+  /** Lets the service handle a step, and feeds its answer to the client's machine. Also returns the rules of that transition. */
   function stepped(state: RecipeState, step: RecipeStep) {
     if (step.kind === 'expire abandoned')
       return { after: serve(state, step, null).world as RecipeState, rules: [] }
@@ -166,15 +177,15 @@ export function recipeModel<Context>(
     const { world, answer } =
       step.kind === 'call'
         ? { world: state, answer: { type: step.call } }
-        : serve(state, step, asked(client, step))
+        : serve(state, step, requestOfStep(client, step))
     const served = counted(recipe, world as RecipeState, step)
-    const to = (change: Partial<Client>, from = served): RecipeState => ({
+    const updateClient = (change: Partial<Client>, from = served): RecipeState => ({
       ...from,
       clients: from.clients.with(at, { ...from.clients[at]!, ...change }),
     })
     if (step.kind === 'restart') {
-      const context = restarted(recipe, first.context as Context, client.context as Context)
-      return { after: to({ ...first, context, read: null }), rules: [] }
+      const context = restarted(recipe, idle.context as Context, client.context as Context)
+      return { after: updateClient({ ...idle, context, read: null }), rules: [] }
     }
     if (answer === null) return { after: served, rules: [] }
     const taken = machine.step(client.value, client.context, answer)
@@ -186,22 +197,23 @@ export function recipeModel<Context>(
       return { after: { ...served, broken }, rules: [] }
     }
     const { value, context, transition } = taken
-    const isWaiting = requests(taken) === 'change'
+    // The request `change` waits for a watch on the client's last read. Otherwise that read needn't be kept.
+    const isWaiting = pendingRequest(taken) === 'change'
     const { read, left } = served.clients[at]!
     if (isWaiting && read === null)
       throw new Error(
         `${value} waits for a change of what was read last, but ${client.value} read nothing: read again before it`,
       )
-    const after = to({
+    const after = updateClient({
       value,
       context,
       read: isWaiting ? read : null,
-      ...(left !== undefined && step.kind === 'call' && client.value === first.value
+      ...(left !== undefined && step.kind === 'call' && client.value === idle.value
         ? { left: left - 1 }
         : {}),
     })
     return {
-      after: value === first.value ? (forgotten(after, at) as RecipeState) : after,
+      after: value === idle.value ? (forgotten(after, at) as RecipeState) : after,
       rules: transition.rules,
     }
   }
@@ -227,7 +239,7 @@ export function recipeModel<Context>(
     coverage,
     processes: Array.from({ length: clients }, (_, at) => `client ${at + 1}`),
     initial: () => {
-      const world = firstWorld(clients, first.value, first.context, recipe.znodes)
+      const world = firstWorld(clients, idle.value, idle.context, recipe.znodes)
       const bounded = world.clients.map((client) => ({ ...client, ...(calls === 0 ? {} : { left: calls }) }))
       return [
         {
@@ -235,6 +247,7 @@ export function recipeModel<Context>(
           clients: bounded,
           abandoned,
           broken: [],
+          // In a state, 0 means that the budget is used up, and an unlimited budget is absent.
           ...(faults && ends === 0 ? {} : { ends }),
           ...(faults && losses === 0 ? {} : { losses }),
         },
@@ -278,14 +291,14 @@ export function recipeModel<Context>(
       ? {
           unreduced: () => ({
             bounds: { symmetry: false },
-            model: recipeModel(recipe, { ...bounds, symmetry: false }, variant, also),
+            model: recipeModel(recipe, { ...bounds, symmetry: false }, variant, extraInvariants),
             key: (state) => canonical(ordered(state)),
           }),
         }
       : {}),
-    forReaders: () => recipeModel(recipe, { ...bounds, symmetry: false }, variant, also, true),
+    forReaders: () => recipeModel(recipe, { ...bounds, symmetry: false }, variant, extraInvariants, true),
     tell(state, step) {
-      const text = stepText(step, askedIn(state, step), recipe)
+      const text = stepText(step, requestToShow(state, step), recipe)
       return {
         text: isForReaders && 'client' in step ? withNames(text, step.client, state) : text,
         rules: stepped(state, step).rules,
@@ -297,8 +310,8 @@ export function recipeModel<Context>(
     picture: (state, last) =>
       pictureOf(
         state,
-        { id: made.id, requests },
-        last && { before: last.before, step: last.action, asked: askedIn(last.before, last.action) },
+        { id: variedMachine.id, requests: pendingRequest },
+        last && { before: last.before, step: last.action, asked: requestToShow(last.before, last.action) },
       ),
   }
 }

@@ -87,6 +87,7 @@ export function showWorld({ clients, znodes }: RecipeWorld): ShownState {
 /** `/lock/client 2-lock-7`, with its data. */
 function znodeText(znode: Znode): string {
   const name = znode.client === null ? 'other' : `client ${znode.client + 1}`
+  // The reader -1 is no client, so every client's id appears as `{other}`.
   const path = short(pathFor(znode, -1).replace('{other}', name))
   return znode.data === null ? path : `${path} = ${dataText(znode.data)}`
 }

@@ -1,7 +1,7 @@
 /** Validates at run time the ZooKeeper requests of a user's recipe (a client algorithm), since its file is not type-checked. */
 import { didYouMean } from '../../model/input-error.js'
 
-/** Each request's fields, the first with its path. */
+/** The optional fields of each request. Its name is the key of its path: `{ delete: '/a', version }`. */
 const shapes: Readonly<Record<string, readonly string[]>> = {
   create: ['data', 'ephemeral', 'sequential'],
   setData: ['data', 'version'],
@@ -13,7 +13,7 @@ const shapes: Readonly<Record<string, readonly string[]>> = {
 }
 const changes = ['create', 'setData', 'delete', 'check']
 
-/** What is wrong with a request; null if nothing is. */
+/** Describes a request's mistake, or returns null. The string `change` waits for a watch, and a list of writes is a multi. */
 export function mistakeIn(request: unknown): string | null {
   if (request === 'change') return null
   if (Array.isArray(request)) {

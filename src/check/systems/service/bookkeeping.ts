@@ -33,6 +33,7 @@ function checkStats({ before, after, changes, zxid }: Write): readonly Broken[] 
     const was = before.get(path)
     if (is.acl.some(({ id }) => id.scheme === 'auth'))
       broken.push({ ...resolved, found: `the ACL of ${path} has one` })
+    // A new or recreated znode has no earlier Stat to compare with.
     if (was?.czxid !== is.czxid) continue
     const has = (type: Change['type']) => changes.some((each) => each.type === type && each.path === path)
     const children = (type: Change['type']) =>
@@ -68,6 +69,7 @@ function checkQuotas({ before, after, changes, settings }: Write): readonly Brok
     before,
   )
   return [...before.keys()].flatMap((counts) => {
+    // If `counts` is a quota's `zookeeper_stats` znode, `root` is the subtree that it counts.
     const root = quotaFor(counts, countName)
     if (root === undefined) return []
     const [is, due] = [after, expected].map((tree) =>

@@ -8,7 +8,7 @@ import type { Taken } from './taken.js'
 /** A watch that a client has set and that, as far as it knows, has not fired. */
 export interface ClientWatch {
   readonly path: string
-  /** Whether the node existed at that time. */
+  /** `data` if the znode existed when the watch was set, and `exist` if not. */
   readonly kind: 'data' | 'exist'
   /** The node has changed since, and the client was not notified. */
   readonly missed: boolean
@@ -62,6 +62,7 @@ function hearReply(
 ): { watches: readonly ClientWatch[]; complaints: readonly Broken[] } {
   const request = event.type === 'serve' ? before.connections.get(connection)?.waiting[0]?.request : undefined
   if (request?.op === 'setWatches') {
+    // An exist watch fires on reconnect only if the znode exists now. A creation and deletion in between go unnoticed.
     const untold = watches.filter(({ kind, missed, path }) =>
       kind === 'data' ? missed : after.tree.has(path),
     )

@@ -8,7 +8,7 @@ import { clientRequests, setWatches, watchable } from './client-requests.js'
 import { bare, read, sessionOf, type PlainClient, type PlainNode, type ServiceState } from './plain-state.js'
 import type { ClientWatch } from './client-watches.js'
 
-/** What a client knows beside the service. */
+/** A client's own state, which the spec's `Service` lacks. `started`: it has had a session. */
 export interface Known {
   readonly started: boolean
   /** The xid of the last request that was served. */
@@ -16,7 +16,10 @@ export interface Known {
   readonly watches: readonly ClientWatch[]
 }
 
-/** Converts the spec's state. @param from the plain state before @param before the spec's state before */
+/**
+ * Encodes the state `after` a step. `left` is the remaining budget of requests. The previous state is given encoded (`from`) and
+ * unencoded (`before`), so that unchanged clients keep their JSON text.
+ */
 export function encode(
   after: Service<Watches>,
   known: readonly Known[],
@@ -24,10 +27,11 @@ export function encode(
   from: ServiceState,
   before: Service<Watches>,
 ): Omit<ServiceState, 'broken'> {
-  const awaited = new Set(known.flatMap(({ watches }) => watches.map(({ path }) => path)))
+  const watchedPaths = new Set(known.flatMap(({ watches }) => watches.map(({ path }) => path)))
+  // Besides the last zxid, only those that setWatches compares are kept: of watched znodes, and of watching clients.
   const order = orderOf([
     after.zxid,
-    ...[...after.tree].filter(([path]) => awaited.has(path)).map(([, { mzxid }]) => mzxid),
+    ...[...after.tree].filter(([path]) => watchedPaths.has(path)).map(([, { mzxid }]) => mzxid),
     ...known.flatMap(({ watches }, at) =>
       watches.length === 0 ? [] : [after.sessions.get(sessionOf(at))?.seen ?? 0n],
     ),
@@ -38,7 +42,7 @@ export function encode(
     if (!isWatching && isUntouched(before, after, sessionOf(at))) return text
     return JSON.stringify(encodeClient(after, each, at, order))
   })
-  const nodes = encodeNodes(after.tree, awaited, order)
+  const nodes = encodeNodes(after.tree, watchedPaths, order)
   return { nodes, zxid: order.get(after.zxid)!, clients, left }
 }
 
@@ -50,12 +54,16 @@ function isUntouched(before: Service, after: Service, id: SessionId): boolean {
   return true
 }
 
-function encodeNodes(tree: Tree, awaited: ReadonlySet<string>, order: ReadonlyMap<bigint, number>): string {
+function encodeNodes(
+  tree: Tree,
+  watchedPaths: ReadonlySet<string>,
+  order: ReadonlyMap<bigint, number>,
+): string {
   const nodes: PlainNode[] = []
   for (const [path, { ephemeralOwner, version, cversion, mzxid }] of tree) {
     if (bare.has(path)) continue
     const owner = ephemeralOwner === containerOwner ? ('container' as const) : Number(ephemeralOwner)
-    nodes.push({ path, owner, version, cversion, mzxid: awaited.has(path) ? order.get(mzxid)! : 0 })
+    nodes.push({ path, owner, version, cversion, mzxid: watchedPaths.has(path) ? order.get(mzxid)! : 0 })
   }
   nodes.sort((a, b) => (a.path < b.path ? -1 : 1))
   return JSON.stringify(nodes)
@@ -69,21 +77,23 @@ function encodeClient(
 ): PlainClient {
   const session = after.sessions.get(sessionOf(at))
   const own = [...after.connections.values()].filter((each) => each.session === sessionOf(at))
-  // On a connection that is gone, setWatches comes to nothing: it might as well not wait.
-  const heldOn = own
+  // setWatches has no effect on a closed connection, so it is dropped there.
+  const relevant = own
     .map((each) => (each.life === 'open' ? each : { ...each, waiting: each.waiting.filter(hasEffect) }))
     .filter(({ life, waiting }) => life === 'open' || waiting.length > 0)
-  const xids = heldOn.flatMap(({ waiting }) => waiting.filter(hasEffect).map(({ xid }) => xid))
-  const sooner = [...new Set(xids)].filter((xid) => xid < served).length
+  // Xids become ranks relative to the last served one: with 7 served, the waiting 5, 8 and 9 become -1, 1 and 2.
+  const xids = relevant.flatMap(({ waiting }) => waiting.filter(hasEffect).map(({ xid }) => xid))
+  const rankOfServed = [...new Set(xids)].filter((xid) => xid < served).length
   const places = new Map([...new Set([...xids, served])].sort((a, b) => a - b).map((xid, n) => [xid, n]))
-  const connections = heldOn.map(({ id, life, waiting }) => ({
+  const connections = relevant.map(({ id, life, waiting }) => ({
     isOpen: life === 'open',
     waiting: waiting.map(({ xid, request, isLate }) => {
+      // A request is stored as its index in `clientRequests`.
       const letter =
         request.op === 'setWatches'
           ? setWatches
           : clientRequests.findIndex((each) => each.request === request)
-      return { xid: letter === setWatches ? 0 : places.get(xid)! - sooner, letter, isLate }
+      return { xid: letter === setWatches ? 0 : places.get(xid)! - rankOfServed, letter, isLate }
     }),
     watched: watchedBy(after.watches.data, id),
   }))
@@ -104,7 +114,7 @@ export function watchedBy(table: WatchTable, connection: number): readonly strin
   return watchable.filter((path) => table.get(path)?.has(connection) === true)
 }
 
-/** Zxids by their order, from 0, which is always one of them. */
+/** Maps zxids to their ranks: 0, 5, 9 become 0, 1, 2. Zxid 0 is always included. */
 function orderOf(zxids: readonly bigint[]): ReadonlyMap<bigint, number> {
   const sorted = [...new Set([0n, ...zxids])].sort((a, b) => (a < b ? -1 : 1))
   return new Map(sorted.map((zxid, at) => [zxid, at]))

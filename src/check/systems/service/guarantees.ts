@@ -13,7 +13,7 @@ import { formatError } from '../format-codes.js'
 import { notificationStatements } from './client-watches.js'
 import { listWatches, replyIn, servedIn, type Taken } from './taken.js'
 
-/** The names of the spec's invariants, which have only rules there. */
+/** Display names for the spec's invariants, which report only rule ids. */
 const specNames: Readonly<Record<string, string>> = {
   'SERVICE-12': 'each request that is served gets one reply, with its xid',
   'SERVICE-20': 'writes have places in one order, and nothing changes without one',
@@ -26,7 +26,10 @@ const specNames: Readonly<Record<string, string>> = {
   'SERVICE-59': 'what belongs to a session exists only while it does',
 }
 
-/** The reply of a step, unless it is one of those without a zxid (SERVICE-13, SERVICE-34, SERVICE-35, WIRE-58). */
+/**
+ * The reply of a step, unless it rightly has no zxid: authentication, an unknown operation, or a missing SASL login (SERVICE-13,
+ * SERVICE-34, SERVICE-35, WIRE-58).
+ */
 function replyOf(taken: Taken): Reply | undefined {
   const reply = replyIn(taken.after)
   if (reply === undefined || reply.zxid > 0n) return reply
@@ -36,6 +39,9 @@ function replyOf(taken: Taken): Reply | undefined {
   return op === 'auth' || op === 'sasl' || isTurnedAway ? undefined : reply
 }
 
+/**
+ * `Taken` is a step: `before`, `event`, `after`. A session is `givenUp` once its expiry is decided; `heard` is its last contact.
+ */
 const stepGuarantees: readonly Invariant<Taken>[] = [
   {
     rule: 'SERVICE-11',
@@ -167,7 +173,7 @@ const stepGuarantees: readonly Invariant<Taken>[] = [
   },
 ]
 
-/** The other step invariants of the tree are about an evaluation, which the service doesn't show. */
+/** The tree's other step invariants read a request's error and list of changes, which a step of the service doesn't expose. */
 const ofWrites = treeStepInvariants.filter(({ rule }) => rule === 'TREE-21' || rule === 'TREE-61')
 
 /** What the model checks across several steps. */

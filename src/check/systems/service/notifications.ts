@@ -45,7 +45,10 @@ export const ruleOfEvent = (type: number): string =>
 export const isSameNotification = (a: Fired, b: Fired): boolean =>
   a.connection === b.connection && a.event.type === b.event.type && a.event.path === b.event.path
 
-/** @param isCompared whether the spec has the step too, so that a comparison finds notifications without a change */
+/**
+ * Reports notifications that are missing, forbidden by an ACL, or surplus, and wrongly kept or consumed watches. `isCompared`:
+ * the step is also compared with the spec's, which already finds notifications without a change.
+ */
 export function checkNotifications(
   taken: Taken,
   changes: readonly ZnodeChange[],
@@ -155,7 +158,7 @@ const fireAll = (
     watches,
   )
 
-/** The watches that clients have after a step, by the reply and the watch machines, and that the server lacks. */
+/** Reports silently dropped watches: the watch machines say that a client still has them, but the server's tables lack them. */
 export function findDropped(
   taken: Taken,
   changes: readonly ZnodeChange[],
@@ -180,7 +183,7 @@ export function findDropped(
   return listWatches(record).flatMap(({ table, path, connection, mode }) => {
     const isKept = modeIn(tableIn(after.watches as Watches, table), path, connection) !== undefined
     if (isKept || after.connections.get(connection)?.life !== 'open') return []
-    // Its client has asked for a removal, or a change that the client may not see has used it up.
+    // No violation if the client asked for a removal, or if a change that it may not see can have consumed the watch.
     const isAsked =
       request?.op === 'removeWatches' && event.type === 'serve' && event.connection === connection
     if (isAsked || (mode === 'standard' && (after.tree !== before.tree || !mayRead(connection, path))))

@@ -37,7 +37,7 @@ interface TreeStep {
 /** What a request does to a znode, and the znode whose ACL must permit that. */
 type Access = readonly [does: keyof typeof needs, path: string, guardedBy: string]
 
-/** @param settings those with which `permits` asks the variant's machine */
+/** Reports each access that the ACLs don't allow to the client `by`. @param settings may select a variant's permission check */
 export function checkPermissions(
   { before, after }: TreeStep,
   { request, by }: Served,
@@ -55,13 +55,14 @@ export function checkPermissions(
   })
 }
 
+/** Derives the write accesses of a request from its effect on the tree. */
 export function findWrites(
   { before, after }: TreeStep,
   { request, by }: Served,
   changes: readonly Change[],
 ): readonly Access[] {
   if (before.tree === after.tree) return []
-  // ACL-60
+  // ACL-60: an ephemeral znode is deleted with its session, without any permission.
   const endsWithSession = (path: string): boolean => {
     const owner = sessionOf(before.tree.get(path)!.ephemeralOwner, before.settings)
     return (
@@ -88,7 +89,10 @@ export function findWrites(
   return accesses
 }
 
-/** The znodes whose data, name or digests a new or changed request shows to its client, who didn't send them. */
+/**
+ * Derives a request's read accesses by searching its reply for each znode's data, name and digests. Values that the client sent
+ * itself don't count. Data that is copied into a znode that the client may read does.
+ */
 export function findReads(
   { before, after }: TreeStep,
   { request, by }: Served,
@@ -96,27 +100,27 @@ export function findReads(
   isRead: boolean,
 ): readonly Access[] {
   if (reply?.err !== ErrorCode.Ok) return []
-  const [known, shown] = [contentOf(request), contentOf(reply.result)]
-  const isRevealed = (content: string) => shown.has(content) && !known.has(content)
+  const [sentByClient, shown] = [contentOf(request), contentOf(reply.result)]
+  const isRevealed = (content: string) => shown.has(content) && !sentByClient.has(content)
   const accesses: Access[] = isRead && 'path' in request ? [['reads', request.path, request.path]] : []
   const copied = contentOf(readableWrites({ before, after }, by))
-  const isCopied = (content: string) => copied.has(content) && !known.has(content)
+  const isCopied = (content: string) => copied.has(content) && !sentByClient.has(content)
   const isUnmasked = (id: Id) =>
     id.scheme === 'digest' && isRevealed(id.id) && !by.identities.some((own) => isSameValue(own, id))
   for (const [path, { data, version, acl, ephemeralOwner }] of before.tree) {
-    if (acl.some(({ id }) => isUnmasked(id) && hasOwnId(before.tree, path, id)))
+    if (acl.some(({ id }) => isUnmasked(id) && hasUniqueId(before.tree, path, id)))
       accesses.push(['unmasks', `a digest of ${path}`, path])
-    // Data that an earlier request has written can be a constant that this one writes again.
-    if (data?.length && version === 0 && isCopied(decode(data)) && hasOwnData(before.tree, path))
+    // Only data of version 0 counts. Later data may be a constant that an earlier request wrote, and this one writes again.
+    if (data?.length && version === 0 && isCopied(decode(data)) && hasUniqueData(before.tree, path))
       accesses.push(['reveals', `a copy of the data of ${path}`, path])
-    if (data?.length && isRevealed(decode(data)) && hasOwnData(before.tree, path))
+    if (data?.length && isRevealed(decode(data)) && hasUniqueData(before.tree, path))
       accesses.push(['reveals', `the data of ${path}`, path])
     // TREE-77: a client may list its own ephemerals.
     if (
       path !== '/' &&
       ephemeralOwner !== by.sessionId &&
       isRevealed(nameOf(path)) &&
-      hasOwnName(before.tree, path)
+      hasUniqueName(before.tree, path)
     )
       accesses.push(['reveals', path, parentOf(path)!])
   }
@@ -135,11 +139,11 @@ const decode = (data: Uint8Array): string => decoder.decode(data)
 const nameOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1)
 
 // If two znodes share their data, name or digest, a reply doesn't show which of them it reveals.
-const hasOwnData = (tree: Tree, path: string): boolean =>
+const hasUniqueData = (tree: Tree, path: string): boolean =>
   [...tree].every(([other, { data }]) => other === path || !isSameValue(data, tree.get(path)!.data))
-const hasOwnName = (tree: Tree, path: string): boolean =>
+const hasUniqueName = (tree: Tree, path: string): boolean =>
   [...tree.keys()].every((other) => other === path || nameOf(other) !== nameOf(path))
-const hasOwnId = (tree: Tree, path: string, id: Id): boolean =>
+const hasUniqueId = (tree: Tree, path: string, id: Id): boolean =>
   [...tree].every(([other, { acl }]) => other === path || !acl.some((entry) => isSameValue(entry.id, id)))
 
 /** The data, the keys, the strings and their segments in a value. */

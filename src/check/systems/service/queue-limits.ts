@@ -18,10 +18,12 @@ export interface QueueLimits extends Bounds {
   readonly shared: number
 }
 
+/** The less a variant can affect the queues, the lower the limits. `sessions: 0` skips these runs. */
 export function queueLimits({ sessions, requests }: Bounds, variant: Variant | undefined): QueueLimits {
   const whole = { sessions, requests, alone: requests, shared: requests }
   if (variant === undefined || variant.goals?.some(({ model }) => model === 'service')) return whole
   const { machines, invariants = [] } = variant
+  // One request less, but not below `min`. A model with a single session isn't reduced.
   const fewer = (min: number): number => (sessions > 1 && requests > min ? requests - 1 : requests)
   if (invariants.some(({ model }) => model === 'service'))
     return { ...whole, alone: fewer(2), shared: fewer(2) }
@@ -31,6 +33,7 @@ export function queueLimits({ sessions, requests }: Bounds, variant: Variant | u
   return { ...limited, sessions: 'tree' in machines ? 1 : 0 }
 }
 
+/** Whether a run is still within the limits after an action. `left` is its remaining budget of requests. */
 export function isWithin(
   limits: QueueLimits,
   { clients, left }: ServiceView,

@@ -56,6 +56,10 @@ const nodeOf = (path: string, owner: PlainNode['owner']): PlainNode => ({
   mzxid: 0,
 })
 
+/**
+ * A state has three forms: compact for the checker (`ServiceState`), parsed (`viewOf`), and the spec's `Service` (`decode`). An
+ * action runs on the last one, and is encoded again. `left` is the remaining budget of requests.
+ */
 export function queueRuns(checked: CheckedService, { sessions, requests, symmetry }: Bounds) {
   const sorted = (state: ServiceState): ServiceState => rename(state, canonicalPlaces(state))
   const settle = (state: ServiceState): ServiceState => (symmetry ? sorted(state) : state)
@@ -66,7 +70,7 @@ export function queueRuns(checked: CheckedService, { sessions, requests, symmetr
     watches: [],
   }))
   const nodes = [nodeOf(node, 0), nodeOf(container, 'container')]
-  /** The outcomes of the last `actions`, for `next`. */
+  /** `actions` must run each action to see whether it is enabled. This caches the outcomes for `next`. */
   let known: { readonly from: ServiceState; readonly outcomes: Map<ServiceAction, Outcome> } | null = null
   const outcomeOf = (state: ServiceState, action: ServiceAction): Outcome => {
     const found = known?.from === state ? known.outcomes.get(action) : undefined
@@ -104,7 +108,7 @@ export function queueRuns(checked: CheckedService, { sessions, requests, symmetr
       ),
     hasNoSession: (state: ServiceState) =>
       viewOf(state).clients.every(({ session }) => session === 'none' || session === 'over'),
-    /** Whether so many clients have had their session, so many requests are answered, and a write has taken effect. */
+    /** Whether `served` sessions have ended, `asked` requests are answered, and a write has taken effect. */
     isDone(state: ServiceState, served: number, asked: number): boolean {
       const { left, clients, nodes } = viewOf(state)
       const isAnswered = clients.every(({ connections }) =>
@@ -195,7 +199,7 @@ function advance(known: Known, taken: Taken, client: number, broken: Broken[]): 
   return { started, served: servedBy(known.served, taken, isOwn, broken), watches: followed.watches }
 }
 
-/** The last request of a client that was served; an earlier one that takes a zxid after it is out of order. */
+/** Updates the highest xid served for a client. Reports a request with a lower xid that still takes effect as a write. */
 function servedBy(
   served: number,
   { before, event, after }: Taken,
@@ -213,7 +217,7 @@ function servedBy(
   return Math.max(served, xid)
 }
 
-/** Where the service's watches are not what its clients wait for: all that they do, once setWatches is answered. */
+/** Checks that the service has exactly the watches that each client expects, or none while its setWatches is still queued. */
 function unwatched(service: Service<Watches>, known: readonly Known[]): readonly Broken[] {
   const broken: Broken[] = []
   for (const { id, life, session, waiting } of service.connections.values()) {

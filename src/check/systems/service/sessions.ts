@@ -23,10 +23,11 @@ export function checkSessions(taken: Taken): readonly Broken[] {
   const ids = changed.map(({ id }) => id)
   const [was, is] = [sessionsOf(before, ids), sessionsOf(after, ids)]
   const heardBefore = new Map(ids.map((id) => [id, before.sessions.get(id)?.heard ?? event.now]))
-  // A step can touch a session, but only at its own time.
+  // `heard` is a session's last contact. A step may only set it to the current time, so that is what the invariants get.
   const heard = new Map(
     changed.map(({ id, heard }) => [id, heard === heardBefore.get(id) ? heard : event.now]),
   )
+  // Only closeSession may end a session before its timeout. Any other step is checked like an expiry.
   const cause = servedIn(taken)?.request.op === 'closeSession' ? 'other' : 'expiry'
   return [
     ...violationsOf(sessionInvariants, found, is, after.settings, heard),

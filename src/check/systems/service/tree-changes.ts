@@ -12,6 +12,7 @@ export function findChanges(before: Tree, after: Tree): readonly ZnodeChange[] {
     const [was, is] = [before.get(path), after.get(path)]
     if (was === is) continue
     const add = (type: Change['type'], { acl }: Znode) => changes.push({ type, path, acl })
+    // The same czxid means the same znode. Otherwise it was deleted, created, or both.
     if (was !== undefined && is?.czxid === was.czxid) {
       if (isWritten(path, was, is)) add('dataChanged', was)
       // A child that came and went within the step shows only here.
@@ -29,6 +30,6 @@ export function findChanges(before: Tree, after: Tree): readonly ZnodeChange[] {
   return changes
 }
 
-/** The counts of a quota change without a write (TREE-93). */
+/** Whether a znode's data was set. A quota's usage counts change without a write (TREE-93), so there only the version counts. */
 const isWritten = (path: string, was: Znode, is: Znode): boolean =>
   was.version !== is.version || (!isSameValue(was.data, is.data) && quotaFor(path, countName) === undefined)

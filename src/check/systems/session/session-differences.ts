@@ -35,7 +35,7 @@ const effects = [
   'closeConnection',
 ]
 
-/** The state of the spec that a state is in. A new top-level state is an open session. */
+/** Maps a variant's state to the spec's top-level state. An added one counts as an open session. */
 export function specStateOf(value: string, connection: number | null): string {
   const outer = value.split('.')[0]!
   if (spec.values.includes(outer)) return outer
@@ -70,6 +70,7 @@ export function openingDifferences(
     : [differs(openAlike, difference, ['SESSION-16', 'SESSION-30', 'SESSION-82'])]
 }
 
+/** The observable outcome of a step. `life` is `open`, `closing` or `ended`. */
 interface Noticed {
   readonly life: string
   readonly effects: readonly string[]
@@ -108,7 +109,8 @@ function compare(found: Noticed, expected: Noticed, example: () => string): Diff
 }
 
 /**
- * The spec's rule has changed. The variant's counts too if it refuses, or is new for the event. Otherwise the rule of a renewal
+ * The rules that a variant may declare as replaced to excuse a difference: that of the spec's transition, and that of its own if
+ * it refuses or the rule is new for the event. Its own doesn't always count, because the rule of a renewal
  * would excuse a renewal with a wrong password.
  */
 function changedRules({ type }: SessionEvents, found: Noticed, expected: Noticed): readonly string[] {

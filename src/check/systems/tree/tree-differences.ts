@@ -9,6 +9,7 @@ import { type Broken, comparison, differs } from '../statements.js'
 
 export const sameDecision = comparison('TREE-30', 'decide the same, by the same rule')
 
+/** The tree, the request, its client, its zxid and time, and the server's settings. */
 type Asked = Parameters<Evaluate>
 
 /** The requests that have checks, each with the rule of its effect. */
@@ -67,7 +68,7 @@ function differingOutcome(found: Evaluation, expected: Evaluation): string | nul
 const isSameTree = (one: Tree, other: Tree): boolean =>
   one === other || isSameValue(new Map(one), new Map(other))
 
-/** A multi differs by the rules of its parts, if these differ as requests of their own. */
+/** Compares a multi's operations one by one, so that a difference cites the rule of the operation that causes it. */
 function differencesInParts(
   sides: Evaluators,
   [before, request, by, at, settings]: Asked,
@@ -89,21 +90,21 @@ function differencesInParts(
 }
 
 /**
- * A variant that passes a check at which the spec refuses changes that check, whatever it does afterwards. One that refuses
- * earlier than the spec changes its own check, and narrows the rule of the request's effect.
+ * The rules that a difference changes. If the variant passes a check that fails in the spec, that check's rule has changed.
+ * If it refuses earlier than the spec, the rule of its own check has, and so has the rule of the request's effect.
  */
 function changedRules(op: string, found: Evaluation, expected: Evaluation): readonly string[] {
   const checked = checkedRequests[op]
   if (checked === undefined || found.err === ErrorCode.Ok) return rulesOfCheck(expected)
   const [checks, effect] = checked
   const order = Object.values<Must>(checkOrder[checks])
-  const turnOf = ({ err, rule }: Evaluation): number =>
+  const positionOf = ({ err, rule }: Evaluation): number =>
     err === ErrorCode.Ok
       ? order.length
       : order.findIndex((must) => must.rule === rule || must.first?.rule === rule)
   // A check that the variant adds has no place in the spec's order.
-  if (turnOf(found) === -1) return [...rulesOfCheck(found), effect, expected.rule]
-  return turnOf(found) < turnOf(expected) ? [...rulesOfCheck(found), effect] : rulesOfCheck(expected)
+  if (positionOf(found) === -1) return [...rulesOfCheck(found), effect, expected.rule]
+  return positionOf(found) < positionOf(expected) ? [...rulesOfCheck(found), effect] : rulesOfCheck(expected)
 }
 
 /** ACL-50 restates every check of a permission. */

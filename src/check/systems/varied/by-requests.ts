@@ -9,11 +9,16 @@ import type { Submodels } from '../../../../spec/service/submodels.js'
 import { type NewRequests, withNewRequests } from '../../../../spec/variants/new-requests.js'
 import type { Request } from '../../../../spec/vocabulary/index.js'
 
+/**
+ * Extends the functions to which the service delegates: `evaluate` runs a request on the tree, and `watch` registers its watch.
+ * `requests` has the added types by their `op`. `W` is the type of the watch table.
+ */
 export function submodelsWithRequests<W>(
   submodels: Submodels<W>,
   requests: NewRequests | undefined,
 ): Submodels<W> {
   if (requests === undefined) return submodels
+  // An added request with `watchesLike: 'getData'` sets the watch that getData would.
   const asWatching = (request: Request) =>
     ({ ...request, op: requests[request.op]?.watchesLike ?? request.op }) as Request
   return {
@@ -29,7 +34,9 @@ export function withNewWrites(machine: ServiceMachine, requests: NewRequests | u
   if (requests === undefined) return machine
   const { when } = named<Service, ServiceEvent>()
   const isAnyWrite = when<'serve'>((service, event) => {
+    // `next` is the connection's oldest waiting request, which the event `serve` handles.
     const added = requests[next(service, event.connection)?.request.op ?? '']
+    // Other requests keep the spec's guard: a write isn't served while it waits for its local session to become global.
     return added ? added.kind === 'write' : isWrite(service, event) && !waitsToOwn(service, event.connection)
   })
   return machine.provide({ guards: { isWrite: isAnyWrite } })

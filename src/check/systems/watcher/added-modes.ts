@@ -18,7 +18,7 @@ import { plainMode } from '../../../../spec/watcher/watch-lives.js'
 import { tablesIn, type WatchRelease } from './watch-release.js'
 import { changes, happen, paths, watchActions, type WatcherStep } from './watcher-steps.js'
 
-/** A client's watches in one table. */
+/** What a mode means: a persistent or recursive watch (`lasting`), a one-time watch (`hasStandard`), or both. */
 interface Held {
   readonly lasting: Exclude<Mode, 'standard'> | null
   readonly hasStandard: boolean
@@ -42,7 +42,7 @@ const steps: readonly WatcherStep[] = [
 export class AddedModes {
   private readonly known: Partial<Record<Table, ReadonlyMap<string, Held>>> = {}
 
-  /** @param effect that of the variant's machine */
+  /** @param release the variant's `machine` and the spec's (`usual`) @param effect the step function of the variant's machine */
   constructor(
     private readonly release: WatchRelease,
     private readonly effect: EffectOf,
@@ -89,7 +89,10 @@ export class AddedModes {
   }
 }
 
-/** `none` comes first: a read that leads to the same mode with and without a persistent watch has replaced that watch (WATCHER-12). */
+/**
+ * Searches breadth-first from the spec's modes. The first path to a new mode defines its meaning: a read in `persistent` gives
+ * "both watches". `none` is searched first: if the read leads there too, it has replaced the persistent watch (WATCHER-12).
+ */
 function exploreModes(table: Table, from: readonly string[], effect: EffectOf): ReadonlyMap<string, Held> {
   const found = new Map(from.map((mode) => [mode, ofSpec[mode]!]))
   for (const [mode, held] of found)
@@ -102,6 +105,7 @@ function exploreModes(table: Table, from: readonly string[], effect: EffectOf): 
   return found
 }
 
+/** The watches that a client expects after a step. A `deed` is its own request. A notification consumes the one-time watch. */
 function heldAfter(held: Held, step: WatcherStep, isTold: boolean): Held {
   if (step.kind !== 'deed') return isTold ? { ...held, hasStandard: false } : held
   const { deed } = step

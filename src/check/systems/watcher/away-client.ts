@@ -5,10 +5,16 @@ import type { Modes } from '../../../../spec/watcher/watch-tables.js'
 import type { Awaited, PlainWatch } from './plain-watch.js'
 import { paths, type WatchAction, type WatcherAction, type WatcherStep } from './watcher-steps.js'
 
+/**
+ * Whether a client is disconnected. `own` has its entry for each path; `awaited` holds the one-time watches that it remembers.
+ */
 export const isAway = (own: readonly PlainWatch[]): boolean =>
   own.some(({ awaited }) => awaited !== undefined)
 
-/** What a connection's client waits for at a path after an action. @param modes the watches that are left there */
+/**
+ * Updates what a disconnected client remembers of a path (an index into `paths`). A disconnect records its one-time watches, a
+ * matching change becomes `missed`, and `back` clears both. A `deed` is a request. `modes` are the watches left on the server.
+ */
 export function awaitedAfter(
   action: WatcherAction,
   connection: number,
@@ -33,7 +39,7 @@ const isAwaited = (awaited: Awaited, change: Pick<Change, 'type'>): boolean =>
 export const missedBy = (own: readonly PlainWatch[]): readonly Change[] =>
   own.flatMap(({ awaited }, path) => (awaited?.missed ? [{ type: awaited.missed, path: paths[path]! }] : []))
 
-/** The node as a client sees it whose last zxid is 1. */
+/** The znode after each kind of missed change. The client last saw zxid 1, and the change has zxid 2. */
 const nodeAfter = {
   created: { mzxid: 2, pzxid: 1 },
   deleted: null,

@@ -12,7 +12,7 @@ import type { AddedModes } from './added-modes.js'
 export const sameWatches = comparison('WATCHER-12', 'keep the same watches')
 export const sameTold = comparison('WATCHER-35', 'tell the same')
 
-/** An effect, with the transitions that cause it. */
+/** A step's result, with its transitions: the watch in each table (`modes`), and the notifications (`tells`). */
 export interface TakenEffect extends Effect {
   readonly taken: readonly Transition[]
 }
@@ -25,7 +25,10 @@ export interface ComparedStep {
   readonly expected: TakenEffect
 }
 
-/** @param spec the unchanged machine */
+/**
+ * One violation for each table that differs, and one if the notifications do. Each cites the rules that decided the step. `spec`
+ * is the unchanged machine, and `added` maps the variant's new watch modes to the spec's.
+ */
 export function watchDifferences(
   spec: AnyStateMachine,
   added: AddedModes,
@@ -38,6 +41,7 @@ export function watchDifferences(
     format: (effect: Effect) => string,
   ): Broken => {
     const [own, usual] = [rulesIn(tables, found), rulesIn(tables, expected)]
+    // Without READ permission, a separate rule decides: one for a change (which has `at`), and one for setWatches.
     const ofRead = isUnreadable(event) ? ['at' in event ? 'WATCHER-39' : 'WATCHER-67'] : []
     const decided = [...ofRead, ...(usual.length > 0 ? usual : rulesOfEvent(spec, tables, event))]
     const difference = {
@@ -71,7 +75,7 @@ export const formatEffect = (effect: Effect): string =>
 
 const modeIn = (modes: Modes, table: TableName): string => modes[table] ?? 'none'
 
-/** A transition outside the tables concerns them all. */
+/** Whether a transition affects one of the tables. Each table is a region `watching.TABLE`; other transitions affect all. */
 const concerns = (tables: readonly string[], { source: { path } }: Transition): boolean =>
   path[0] !== 'watching' || path.length < 2 || tables.includes(path[1]!)
 
@@ -79,7 +83,7 @@ const rulesIn = (tables: readonly TableName[], { taken }: TakenEffect): readonly
   ...new Set(taken.filter((each) => concerns(tables, each)).flatMap(({ meta }) => rulesOf(meta))),
 ]
 
-/** Where the spec takes no transition, the event's rule decides that nothing happens: that of these tables, if they have one. */
+/** The rules to cite if the spec ignores an event: those of its first transition on that event, preferably in these tables. */
 function rulesOfEvent(
   spec: AnyStateMachine,
   tables: readonly TableName[],

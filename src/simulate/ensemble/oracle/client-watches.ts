@@ -17,21 +17,22 @@ import { Violation } from './violation.js'
 
 export type SetWatches = Extract<Request, { readonly op: 'setWatches2' }>
 
-/** The one connection that the watches are of. */
+/** The spec's watch tables are keyed by connection. These have only one. */
 const client = 1
 const watchRequests = new Set<Request['op']>(['addWatch', 'removeWatches'])
 
 interface Due {
   readonly event: WatcherEvent
   readonly zxid: Zxid
+  /** The end of a session deletes its ephemerals in any order, so that commit's events may arrive in any order. */
   readonly isUnordered: boolean
 }
 
 export class ClientWatches {
   private watches: Watches = noWatches
-  /** Paths at which something is waited for that was not there. */
+  /** The paths whose data watch was set on a missing znode. On reconnect, they are sent as exist watches. */
   private readonly absent = new Set<string>()
-  /** The next commit for the watches. */
+  /** The index of the first commit that isn't applied to `watches` yet. */
   private next: number
   /** The events that the client must get, oldest first. */
   private due: Due[] = []
@@ -67,7 +68,7 @@ export class ClientWatches {
     return hasWatches ? request : undefined
   }
 
-  /** The watches are set again. Earlier events are those that the client had missed (WATCHER-60 to 66). */
+  /** Handles the reply to setWatches. The events before it must be exactly those that the client missed (WATCHER-60 to 66). */
   setAgain(request: SetWatches, zxid: Zxid): void {
     if (this.missed === undefined) return this.setMore(request, zxid)
     const told = this.missed
@@ -94,7 +95,7 @@ export class ClientWatches {
       )
   }
 
-  /** A client sends persistent and recursive watches one after the other, and they miss nothing (WATCHER-64). */
+  /** Handles a further setWatches, with persistent or recursive watches. These report no missed events (WATCHER-64). */
   private setMore(request: SetWatches, zxid: Zxid): void {
     this.reach(zxid)
     this.watches = watch(this.watches, client, request, 0, () => undefined, watchesEffect).watches

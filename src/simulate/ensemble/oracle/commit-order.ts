@@ -17,6 +17,7 @@ const kept = 20_000
 
 export class CommitOrder {
   last: Zxid = 0n
+  /** The committed transactions, in order. The first server to commit one fixes its position; `last` is the newest. */
   private readonly placed = new Map<Zxid, Placed>()
   /** All transactions in any log. */
   private readonly logged = new Map<Zxid, Placed>()
@@ -110,7 +111,7 @@ export class CommitOrder {
     this.compare(sid, recent)
   }
 
-  /** A server's data is the committed one, without gaps. */
+  /** Checks that a server's recent transactions are all committed, and that none is missing between them. */
   private compare(sid: bigint, recent: readonly Transaction[]): void {
     for (const transaction of recent) {
       const { zxid } = transaction.header
@@ -152,7 +153,7 @@ export class CommitOrder {
   }
 }
 
-/** The end of a session that lists no paths is encoded without its digest. */
+/** Drops the digest of a closeSession without paths. Its encoding has none, so copies that were decoded lack it. */
 function asEncoded(transaction: Transaction): Transaction {
   const { header, txn } = transaction
   return txn.op === 'closeSession' && txn.paths === null ? { header, txn } : transaction

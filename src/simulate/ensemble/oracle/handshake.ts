@@ -32,7 +32,9 @@ interface HandshakesOptions {
   readonly expiryDelay: number
 }
 
-/** Times the handshakes and the ends of sessions, which SESSION-27 and SESSION-53 relate. */
+/**
+ * Records when sessions end, for two exceptions: expiry during a slow handshake (SESSION-27), and a deposed leader (SESSION-53).
+ */
 export class Handshakes {
   private readonly ends = new Map<SessionId, { readonly epoch: number; readonly at: number }>()
   private readonly atRiskUntil = new Map<SessionId, number>()
@@ -87,6 +89,7 @@ export function validateHandshake(
 ): void {
   const { timeOut, sessionId } = response
   const name = `session ${formatHex(asked.session)}`
+  // A timeout of 0 is a refusal.
   if (timeOut === 0) {
     if (asked.session === 0n)
       throw new Violation('SERVICE-50', 'a client that requests a new session gets none')

@@ -6,7 +6,7 @@ import { maxPause, slowestDisk } from '../../overload/small-limits.js'
 import type { EventQueue } from '../event-queue.js'
 import type { Fault } from '../fault.js'
 
-/** The two servers of a link. A server's own machine has its sid twice. */
+/** Where a fault acts: `[1, 2]` is the link between servers 1 and 2, and `[1, 1]` is the machine of server 1. */
 type Place = readonly [number, number]
 
 interface Entry {

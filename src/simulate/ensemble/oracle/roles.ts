@@ -11,6 +11,7 @@ import { Violation } from './violation.js'
 /** A server's time as the leader, or as a learner of one leader. */
 export interface Term {
   readonly member: SimulatedMember
+  /** The identity of the member's process. A restart replaces it. */
   readonly server: object
   readonly epoch: number
   /** The sid of the epoch's leader. */
@@ -21,6 +22,7 @@ export interface Term {
 
 export class Roles {
   private readonly terms = new Map<number, Term>()
+  /** The leader's sid by epoch. The other maps are by sid. */
   private readonly leaders = new Map<number, number>()
   private readonly lastEpochs = new Map<number, number>()
   private readonly endTimes = new Map<number, number>()
@@ -58,12 +60,12 @@ export class Roles {
     return this.lastEpochs.get(sid) ?? 0
   }
 
-  /** SESSION-53: whether a server may still ask a leader from before an epoch. */
+  /** SESSION-53: whether a leader of an epoch before `epoch` still serves, and server `sid` may be following it. */
   hasLeaderBefore(sid: number, epoch: number): boolean {
     return [...this.leaders.keys()].some((led) => this.epochOf(sid) <= led && led < epoch && this.isLed(led))
   }
 
-  /** Whether a term lasts, and no fault keeps the reports of its sessions from the leader. */
+  /** Whether a term continues under the newest leader, and no fault keeps its session heartbeats from that leader. */
   isUndisturbed(term: Term | undefined): boolean {
     if (term === undefined) return false
     const sid = Number(term.member.sid)
@@ -95,6 +97,7 @@ export class Roles {
 
   private hasCause(sid: number, term: Term): boolean {
     const { epoch, leader } = term
+    // Whether a reconfiguration ends the term.
     const isDisplaced = ({ member, config }: Term) =>
       this.active.displaces(member.sid, BigInt(leader), config)
     const isFaulty = (each: number) =>
@@ -119,5 +122,6 @@ export class Roles {
 /** An observer acknowledges nothing, even if a pending configuration gives it a vote. */
 const observes = ({ member, config }: Term): boolean => config.members.get(member.sid)?.role === 'observer'
 
+/** Whether the term's process still runs and serves clients. It has a `core` only then. */
 const isServing = ({ member, server }: Term): boolean =>
   member.server === server && member.server.core !== undefined

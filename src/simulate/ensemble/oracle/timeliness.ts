@@ -18,6 +18,7 @@ interface Contact {
 }
 
 export class Timeliness {
+  /** A term is a server's time in one role under one leader. Each term starts with fresh contacts. */
   private readonly contacts = new WeakMap<Term, Map<SimulatedMember, Contact>>()
   private dueAt = 0
 
@@ -58,6 +59,7 @@ export class Timeliness {
     const contacts = this.contacts.get(term) ?? new Map<SimulatedMember, Contact>()
     const known = contacts.get(other)
     const mayBeJoining = leads(term) && this.roles.termOf(Number(other.sid))?.epoch !== term.epoch
+    // Silence doesn't count before the first check, while the server's own clock is slow, or while it is paused.
     const heardAt = Math.max(
       known === undefined || clockError.rate < 1 ? queue.now : 0,
       pausedUntil.get(host) ?? 0,

@@ -4,7 +4,7 @@ import { isFields } from '../../../values/canonical.js'
 import { sessionOf } from '../plain-state.js'
 import { alice, forAnyone, isAbsolute, onlyFor, permissions, usualPaths } from './catalogue.js'
 
-/** The values of the kinds that depend on the variant and its bounds. */
+/** The replacements for paths and session ids. They depend on the user's samples, and on the number of sessions. */
 export interface Values {
   readonly paths: readonly string[]
   readonly sessions: readonly bigint[]
@@ -27,7 +27,7 @@ const acls = [
   [],
 ]
 
-/** An argument, also one inside a list or a record, with its other values. */
+/** An argument: `keys` is its path within the request, such as `ops, 0, version`, and `others` has its replacements. */
 interface Argument {
   readonly keys: readonly string[]
   readonly others: readonly unknown[]
@@ -58,6 +58,7 @@ function findArguments(value: unknown, values: Values, keys: readonly string[] =
   return Object.entries(value).flatMap(([key, inner]) => findArguments(inner, values, [...keys, key]))
 }
 
+/** Guesses an argument's kind from its value and name, since users can add requests. Returns that kind's values, if any. */
 function valuesLike(value: unknown, name: string, values: Values): readonly unknown[] | undefined {
   const namesSession = /(session|owner)(id)?$/i.test(name)
   if (isAbsolute(value)) return values.paths

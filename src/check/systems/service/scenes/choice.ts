@@ -16,14 +16,15 @@ export interface Reaching {
   readonly move: string
   /** Whether it needs no follow-up for that. */
   readonly isDirect: boolean
+  /** Whether the outcome differs from the spec's. A new request always does. */
   readonly differs: boolean
-  /** The operation and the rules that decided. */
+  /** The move's equivalence class: its operation, `differs`, and the rules that decided it. */
   readonly kind: string
   /** Moves that differ from the spec count most, then those that change the state. */
   readonly weight: number
 }
 
-/** With these limits, three requests take seconds. */
+/** These limits keep a check with three requests within seconds. */
 const maxChosen = 12
 const maxChosenInScene = 3
 
@@ -73,7 +74,7 @@ export class Probe {
   }
 }
 
-/** The search takes the same step, and reports the failure with its path. */
+/** Ignores an exception. The main search takes the same step later, and reports it with a counterexample. */
 function unlessFailing<Result>(step: () => Result): Result | undefined {
   try {
     return step()

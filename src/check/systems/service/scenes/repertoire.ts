@@ -16,21 +16,21 @@ import { buildScenes, type Scene } from './scenes.js'
 type Moves = ReadonlyMap<string, Move>
 
 interface Choice {
-  /** The moves that reach the change in some scene. */
+  /** The moves that execute a part of the variant's change in some scene. `chosen` are the few selected for longer runs. */
   readonly reaching: readonly string[]
   readonly chosen: readonly Reaching[]
   /** The operations in which the variant differs from the spec. */
   readonly changedOps: ReadonlySet<string>
 }
 
-/** The moves that a sample adds to the catalogue, with one other argument and with two. */
+/** The variations of a sample request: with one argument replaced (`singles`), and with two (`pairs`). */
 interface Variations {
   readonly op: string
   readonly singles: readonly string[]
   readonly pairs: readonly string[]
 }
 
-/** Descriptions abbreviate long data, so different moves with the same one get a mark. */
+/** Adds a move under its description, and returns that. Descriptions abbreviate data, so collisions get a trailing `'`. */
 function register(described: Map<string, Move>, move: Move): string {
   let text = formatMove(move)
   while (!isSameValue(described.get(text) ?? move, move)) text += "'"
@@ -47,6 +47,7 @@ export function byDescription(moves: readonly Move[]): Moves {
 export class Repertoire {
   readonly scenes: readonly Scene[]
   readonly all: Moves
+  /** The standard requests and faults. `withRare` adds the rare ones, and `all` also the variations. */
   private readonly usual: Moves
   private readonly withRare: Moves
   /** The variations of the variant's samples, and of the spec's. */
@@ -85,8 +86,9 @@ export class Repertoire {
   }
 
   /**
-   * The moves that a search takes after some others. A run has chosen moves, and any one other in the first two places.
-   * A run with a variation has two moves.
+   * The moves that may follow `earlier`. A run consists of chosen moves (C), and one other move (x) that must first occur in the
+   * first two places: `x C C` and `C x x` are tried, but `C C x` isn't.
+   * A run with a variation ends after two moves.
    */
   movesAfter(scene: Scene, earlier: readonly string[]): readonly string[] {
     if (earlier.length === 0) return [...this.movesOf(scene).keys(), ...this.variationsIn(scene)]
