@@ -10,14 +10,14 @@ import { sessionTimeout } from './server-values.js'
 import { clipped, shortened } from './transcript.js'
 
 export interface Outcome {
-  /** It lacks the findings of the verdict: which of them count depends on the other cases. */
+  /** The result without the oracle's findings. The caller adds those, because which of them count depends on the other cases. */
   readonly result: Result
-  /** Undefined if the case was skipped, or if the oracle has ended it. */
+  /** The oracle's findings. Undefined if the case was skipped, or if a fatal finding is already the result. */
   readonly verdict?: Verdict
   readonly strayLine: string | undefined
 }
 
-/** Milliseconds. A client takes a suite that stalls for longer for a silent server. */
+/** Milliseconds. If the suite stalls for longer, a client may react as if the server had fallen silent. */
 const maxStall = 1000
 /** After this many silent milliseconds a client disconnects, which can look like the reaction that a case expects. */
 const silence = (2 / 3) * sessionTimeout
@@ -36,9 +36,10 @@ export async function runClientCase(each: ClientCase, options: ClientStageOption
       return stage.clear()
     })
     const { result, verdict, strayLine } = outcome
-    // What the oracle finds doesn't depend on the time.
+    // The oracle's findings don't depend on timing, so they count despite a stall.
     if (result.outcome === 'broken' ? verdict === undefined : verdict?.findings.length) return outcome
-    // Some clients leave sooner. The calls and events that they lose with the connection can hide a mistake.
+    // A pass tolerates a longer stall, unless the client disconnected: calls and events lost with the connection can hide a
+    // mistake.
     if (stall < (result.outcome === 'kept' && !hasLeft ? silence : maxStall)) return outcome
     if (tried < tries) continue
     return result.outcome === 'skipped' ? outcome : { result: skipped(result.case, suiteStalled), strayLine }

@@ -8,13 +8,13 @@ import type { ConnectRequest, ConnectResponse, Reply, Request, Stat } from '../.
 export const sessionTimeout = 4000
 
 export class ServerValues {
-  /** The server's own timeout is long, so that only cases end sessions. */
+  /** The timeout that the client is told. The server's real one is long, so that no session expires unless a case wants it. */
   timeout = sessionTimeout
   /** It is added to each zxid above 0. */
   zxidOffset = 0n
   /** Whether session ids are negative and odd, and passwords have zero bytes and are no UTF-8. */
   hasAwkwardSessions = false
-  /** The server's welcomes, by the ids that the client sees. */
+  /** The server's real handshake responses ("welcomes"), by the session ids that the client sees. */
   private readonly sessions = new Map<bigint, ConnectResponse>()
 
   showZxid(zxid: bigint): bigint {
@@ -57,7 +57,10 @@ export class ServerValues {
     return zxid > this.zxidOffset ? zxid - this.zxidOffset : zxid > 0n ? 0n : zxid
   }
 
-  /** Servers with a number from 128 on have negative ids. A double can't hold an odd one. */
+  /**
+   * Makes an id negative, as those of servers from sid 128 on are, and odd, so that a client that stores it as a double corrupts
+   * it.
+   */
   private showSession(id: bigint): bigint {
     if (id === 0n || !this.hasAwkwardSessions) return id
     return BigInt.asIntN(64, (0xabn << 56n) | (BigInt.asUintN(55, id) << 1n) | 1n)

@@ -32,7 +32,7 @@ function cutAll<T>(cut: CutOne<T>): Cut<T> {
 }
 
 const packetLimit = 1 << 28
-/** The end of a snapshot's stream, with its length. */
+/** A snapshot has no length, but ends with this signature: a string with its 4-byte length (10, written as `\n`). */
 const snapshotEnd = Buffer.from('\0\0\0\nBenWasHere')
 
 /** Splits the traffic of the quorum port. SNAP includes its snapshot. */
@@ -48,7 +48,10 @@ export const cutPackets: () => Cut<QuorumPacket> = () =>
     return end === -1 ? undefined : { what, bytes: bytes.subarray(0, end + snapshotEnd.length) }
   })
 
-/** Type, zxid, data, and the sender's identities as pairs of strings. */
+/**
+ * The size of the first packet; undefined while it is incomplete. A packet has a type (4 bytes), a zxid (8), data with its length
+ * (4), and a count (4) of identities, each of two strings. A length or count of -1 means null.
+ */
 function packetLength(bytes: Buffer): number | undefined {
   if (bytes.length < 20) return undefined
   let at = 16 + Math.max(0, bytes.readInt32BE(12))
@@ -66,7 +69,7 @@ export type ElectionChunk = Notification | 'hello'
 
 /**
  * Notifications, each with its length before it.
- * @param address where the server that has opened the connection is to be called back; undefined for the other direction
+ * @param address replaces the sender's address in the initial message; undefined for the direction without that message
  */
 export function cutNotifications(address: HostPort | undefined): Cut<ElectionChunk> {
   const cut = cutAll<ElectionChunk>((bytes) => {

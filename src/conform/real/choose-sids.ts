@@ -2,18 +2,19 @@
 import type { Server } from '../../../spec/ensemble/ensemble-server.js'
 import type { WalkedStep, WorldDoes } from '../../simulate/on-servers/walked-path.js'
 
-/** @returns the id of each server, in order; 1, 2, ... where that will do */
+/** @returns the real sid for each of the scenario's servers; 1, 2, … unless another order wins more ties */
 export function chooseSids(path: readonly WalkedStep[]): readonly number[] {
-  const lost = path.flatMap(tiesOf)
+  const allTies = path.flatMap(tiesOf)
   const names = path[0]!.before.locals.map((_, at) => at + 1)
   const winsOf = (ties: readonly Tie[], sids: readonly number[]) =>
     ties.filter(({ leader, rival }) => sids[leader - 1]! > sids[rival - 1]!).length
-  const wins = (sids: readonly number[]) => winsOf(lost, sids)
+  const wins = (sids: readonly number[]) => winsOf(allTies, sids)
   const first = tiesOfBeginning(path[0]!)
   const possible = permutations(names).filter((sids) => winsOf(first, sids) === first.length)
   return possible.reduce((best, sids) => (wins(sids) > wins(best) ? sids : best))
 }
 
+/** Two servers with equal votes, of which the scenario elects `leader`. So that one needs the higher sid. */
 interface Tie {
   readonly leader: number
   readonly rival: number
@@ -38,7 +39,10 @@ function tiesOf({ action, before }: WalkedStep): readonly Tie[] {
     .map((rival) => ({ leader, rival }))
 }
 
-/** The epoch and the last transaction, because real servers may have another zxid for the same state. */
+/**
+ * A key that is equal for tied votes. It uses the last transaction, because real servers may have another zxid for the same
+ * state.
+ */
 function voteOf({ peer: { disk, database } }: Server): string {
   return `${disk.currentEpoch} ${database.txns.at(-1)?.zxid ?? 0}`
 }

@@ -2,6 +2,8 @@
  * Maps each step of a model checker's counterexample (a "scenario") to an action on real server processes, for `run-scenario.ts`. Proxies hold
  * each packet until a step delivers it. Disk writes can't be observed, only the packets that follow them. A `Match` reports whether the
  * servers did the `same` as the model, something else (`other`), or couldn't take the step (`none`).
+ *
+ * A server's `name` is its number in the scenario. `Expected` is a packet of the model, or null for the end of a connection.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Txn } from '../../../spec/broadcast/broadcast-types.js'
@@ -95,6 +97,7 @@ export class RealServers implements LedServers {
     ])
   }
 
+  /** Ends the scenario: releases all held packets, lets the servers run freely, and checks their final state. */
   async letGo(last: WalkedStep): Promise<void> {
     this.deliverDeferred()
     if (this.changes !== undefined) {
@@ -150,7 +153,7 @@ export class RealServers implements LedServers {
       this.deliverDeferred()
     }
     if (expected === null && this.roles[to - 1] === from) this.roles[to - 1] = 'looking'
-    const missingReply = await this.untold(step)
+    const missingReply = await this.findUnanswered(step)
     if (missingReply !== undefined) return other(missingReply)
     return place === 0 ? same : other(`it receives ${names.slice(0, place).join(', ')} first`)
   }
@@ -191,8 +194,8 @@ export class RealServers implements LedServers {
   }
 
   async log(_: number, step: WalkedStep): Promise<Match> {
-    const untold = await this.untold(step)
-    return untold === undefined ? same : other(untold)
+    const missingReply = await this.findUnanswered(step)
+    return missingReply === undefined ? same : other(missingReply)
   }
 
   write(): Promise<Match> {
@@ -282,7 +285,10 @@ export class RealServers implements LedServers {
     this.deferredDelivery = undefined
   }
 
-  /** BROADCAST-60, BROADCAST-82: only the leader of an old epoch loses its learners by itself (BROADCAST-26). */
+  /**
+   * BROADCAST-60, BROADCAST-82: records a learner that leaves its leader for no reason. An old epoch in LEADERINFO is one
+   * (BROADCAST-26).
+   */
   private validateLeaving({ who, whom, heard }: Leaving<QuorumPacket>): void {
     const isLearner = this.roles[who - 1] === whom && this.roles[whom - 1] === whom
     const last = heard.at(-1)
@@ -307,7 +313,7 @@ export class RealServers implements LedServers {
   }
 
   /** Describes the first write that the step has committed in the model, but whose real client gets no reply. */
-  private async untold({ before, after }: WalkedStep): Promise<string | undefined> {
+  private async findUnanswered({ before, after }: WalkedStep): Promise<string | undefined> {
     const committed = after.world.committed.slice(before.world.committed.length)
     for (const { request } of committed)
       if (!(await holdsWithin(() => this.writers.stateOf(request) !== 'pending', replyLimitMs)))

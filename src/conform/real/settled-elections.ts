@@ -8,7 +8,7 @@ import type { WalkedStep, WorldDoes } from '../../simulate/on-servers/walked-pat
 
 export type Election = Extract<WorldDoes, { readonly do: 'elect' | 'join' }>
 
-/** A server becomes a follower or the leader. */
+/** At step `at` of the path, a looking server becomes a follower or the leader. */
 interface Settlement {
   readonly at: number
   readonly server: number
@@ -21,11 +21,13 @@ export function settledElections(path: readonly WalkedStep[]): ReadonlyMap<Walke
   const settlements = path.flatMap((step, at) => settlementsOf(step, at))
   for (const { at: begun, leader, server } of settlements) {
     if (server !== leader) continue
+    // A settlement belongs to this election if whichever of the two servers settled first kept its role until the other did.
     const isOfThis = ({ at, server: other, leader: chosen }: Settlement) =>
       chosen === leader && keepsLeader(path, other, at, begun) && keepsLeader(path, leader, begun, at)
     const electing = electorate(path[begun]!, settlements.filter(isOfThis), leader)
     if (electing === undefined) continue
     const settled = Math.max(...electing.map(({ at }) => at))
+    // Elect at the first settlement at which each member of the quorum has settled, or keeps looking until it does.
     const isReady = (at: number) =>
       electing.every((each) => each.at < at || isLookingUntil(path, each.server, at, each.at))
     const first = electing.map(({ at }) => at).toSorted((a, b) => a - b)

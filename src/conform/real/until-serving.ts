@@ -23,6 +23,7 @@ export async function untilServing(
   const failures = new Map<number, number>()
   const startDeadline = performance.now() + startLimitMs
   for (const name of names) ensemble.server(name).start()
+  // The election limit runs from when all servers first answer, or from the start deadline. Restarts wait for that too.
   let [allRunningAt, lastStartAt] = [startDeadline, performance.now()]
   for (; ; await sleep(100)) {
     for (const name of names) {
@@ -44,23 +45,24 @@ export async function untilServing(
       server.start()
     }
     const statuses = await Promise.all(names.map((name) => ensemble.status(name)))
-    const silent = findNotServing(names, statuses)
-    if (silent.length === 0) return undefined
+    const notServing = findNotServing(names, statuses)
+    if (notServing.length === 0) return undefined
     const now = performance.now()
     if (!statuses.includes(undefined)) allRunningAt = Math.min(allRunningAt, now)
     else if (now < startDeadline) lastStartAt = now
     if (now > allRunningAt + electionLimitMs) {
-      const who = silent.length === 1 ? `server ${silent[0]} does` : `servers ${silent.join(', ')} do`
+      const who =
+        notServing.length === 1 ? `server ${notServing[0]} does` : `servers ${notServing.join(', ')} do`
       return {
         rule: 'BROADCAST-85',
-        code: `does-not-serve ${silent.length === 1 ? 'one' : 'several'}`,
+        code: `does-not-serve ${notServing.length === 1 ? 'one' : 'several'}`,
         found: `${who} not serve clients, ${electionLimitMs / 1000} s after all were started`,
       }
     }
     if (now < lastStartAt + restartAfter) continue
     lastStartAt = now
-    await Promise.all(silent.map((name) => ensemble.server(name).kill()))
-    for (const name of silent) {
+    await Promise.all(notServing.map((name) => ensemble.server(name).kill()))
+    for (const name of notServing) {
       ensemble.restarted.add(name)
       ensemble.server(name).start()
     }

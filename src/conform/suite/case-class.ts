@@ -17,7 +17,7 @@ export function clausesOf(id: string): readonly Clause[] {
   return parsed.get(id)!
 }
 
-/** The first MUST that binds the suite's target. */
+/** A rule's first MUST clause for the side under test, client or server; otherwise its first clause. */
 export function mainClause(id: string, suite?: Suite): Clause | undefined {
   const all = clausesOf(id)
   const own = all.filter((each) => (each.class === 'Client') === (suite === 'client'))
@@ -57,7 +57,7 @@ export const exactTitles: Readonly<Record<string, RegExp>> = {
 export const exactClauseOf = ({ name }: Case): string | undefined =>
   Object.keys(exactTitles).find((id) => exactTitles[id]!.test(name))
 
-/** Whether a case sends what no application relies on. */
+/** Whether a case tests what no application relies on: odd input, a feature of the class Exact, or malformed bytes. */
 export function isBeyondEssential(each: Case): boolean {
   if (each.steps.some(hasOddInput) || rulesOfExactFeatures(each).length > 0) return true
   const { closes = false, replies = [] } = each.exchange?.('') ?? {}
@@ -71,7 +71,7 @@ export function classOfCase(each: Case, suite?: Suite): ConformanceClass {
   if (each.files !== undefined) return 'Files'
   const named = each.rules.map((id) => mainClause(id)?.class)
   if (named.includes('Hardening')) return 'Hardening'
-  if (each.name.includes(' is reported before ')) return 'Exact' // TREE-14
+  if (each.name.includes(' is reported before ')) return 'Exact' // TREE-14: which of two errors wins
   return named.includes('Exact') || exactClauseOf(each) !== undefined || isBeyondEssential(each)
     ? 'Exact'
     : 'Essential'

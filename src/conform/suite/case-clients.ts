@@ -1,4 +1,10 @@
-/** Manages the named clients of a conformance case: connects each to the server under test and to the reference model, and tracks its session. */
+/**
+ * Manages the named clients of a conformance case: connects each to the server under test and to the reference model, and tracks
+ * its session.
+ *
+ * A client `isIgnored` once its connection's outputs are no longer compared, as after a crash or a move of its session. It
+ * `isSilent` if the case has stopped its pings, so that its session expires.
+ */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type ConnectRequest, type Request, type Zxid } from '../../../spec/vocabulary/index.js'
 import { passwordOf } from '../../../spec/session/password.js'
@@ -92,7 +98,9 @@ export class CaseClients {
     }
   }
 
-  /** The last connection of each recorded session that had ephemerals, was asked for, or is due to expire. No other can explain a failure. */
+  /**
+   * The clients of late sessions whose expiry could explain a failure: they had ephemerals, were resumed, or are meant to expire.
+   */
   get lateClients(): readonly CaseClient[] {
     return [...this.late.keys()]
       .map((id) => this.latestOf(id))
@@ -138,7 +146,7 @@ export class CaseClients {
     const asked = session === undefined ? undefined : (this.sessions.get(session) ?? unknownSession)
     const hello: ConnectRequest = {
       protocolVersion: 0,
-      // Reconnecting clients send the last zxid that they have seen.
+      // `seen` is an offset from the newest zxid. With 0, the client sends the last zxid that it has really seen.
       lastZxidSeen: wanted.seen === 0n ? this.seenBy(asked?.id) : this.spec.zxid + wanted.seen,
       timeOut: wanted.timeOut,
       sessionId: asked?.id ?? 0n,
@@ -172,7 +180,7 @@ export class CaseClients {
     return [this.spec.seenBy(session), ...zxids].reduce((one, other) => (one > other ? one : other))
   }
 
-  /** Pings in time, however slow the machine is. */
+  /** Keeps the sessions alive by pings while `work` runs. */
   keepAliveDuring<T>(work: () => Promise<T>): Promise<T> {
     const pings = setInterval(() => {
       for (const each of this.all) if (!each.isSilent && !each.isIgnored) each.keepAlive()
@@ -207,7 +215,10 @@ export class CaseClients {
     return lastZxidSeen > 0n && !this.all.some(hasShown)
   }
 
-  /** A member of an ensemble may close handshakes while it has no role, and once more if it may have lagged. */
+  /**
+   * Connects, and retries a closed handshake while an ensemble's server has no role, and once more if it may have lagged.
+   * @param mayKnow false if the handshake claims a future zxid on purpose, so that closing it is correct
+   */
   private async openConnection(name: string, server: number, hello: ConnectRequest, mayKnow: boolean) {
     const { replyTimeout, isEnsemble, isServing, probe } = this.options
     const id = ++this.connections
@@ -249,7 +260,7 @@ export class CaseClients {
 
 export const lacksRole = (role: Role): string => `no server answers srvr with "Mode: ${role}"`
 
-/** A listening socket may have a backlog of only 50. */
+/** The number of concurrent handshakes. A listening socket may have a backlog of only 50. */
 const maxHandshakes = 20
 
 /** How long it is tried to get a session without a quorum, in milliseconds. */

@@ -22,7 +22,7 @@ export type Stage = 'ordinary' | 'rarer' | 'unusual'
 
 export function stageOf(each: Case): Stage {
   if ((each.exchange ?? each.destructive) !== undefined || each.steps.some(hasOddInput)) return 'unusual'
-  // The suite learns its own address by `whoAmI`.
+  // For an ACL of the scheme `ip`, the suite asks for its own address by `whoAmI`, which is a rarer operation.
   const needsAddress = each.steps.some(({ text }) => text.some((line) => /\bip:/.test(line)))
   const isOrdinary = !needsAddress && [...featuresOf(each)].every((feature) => ordinaryFeatures.has(feature))
   return isOrdinary ? 'ordinary' : 'rarer'
@@ -33,6 +33,7 @@ export const hasOddInput = ({ commands }: Step): boolean => commands.some(isOddC
 function isOddCommand(command: CaseCommand): boolean {
   if (command.type === 'connect') return command.timeOut <= 0
   if (command.type === 'keeping') return command.requests.some(isOddRequest)
+  // Libraries send `check` only inside a multi.
   return command.type === 'request' && (command.request.op === 'check' || isOddRequest(command.request))
 }
 
@@ -44,6 +45,7 @@ function isOddRequest(request: Asked): boolean {
   if ('acl' in request && request.acl === null) return true
   if (request.op !== 'create' && request.op !== 'create2') return 'path' in request && !isPath(request.path)
   const { path, flags } = request
-  const number = flags >= CreateMode.persistentSequential ? '0' : ''
-  return flags < 0 || flags > CreateMode.ephemeralSequential || !isPath(path + number)
+  // The server appends digits to a sequential path, so `/a/` is valid there.
+  const suffix = flags >= CreateMode.persistentSequential ? '0' : ''
+  return flags < 0 || flags > CreateMode.ephemeralSequential || !isPath(path + suffix)
 }

@@ -67,6 +67,7 @@ interface Attempt {
 interface Round {
   /** Which of the target's servers is the case's first, from 0. */
   readonly first: number
+  /** Whether this is the case's last rotation of the servers. */
   readonly isLast: boolean
   /** Set if the case shares its restarts. It is then repeated with its batch, and its znodes stay until the run ends. */
   readonly batch?: Barrier
@@ -87,6 +88,9 @@ export class CasesOnTarget {
     private readonly options: VisitOptions,
   ) {}
 
+  /**
+   * `outages` runs the case, and reports a `failure` if the server went down. `value` is missing if the case never got a result.
+   */
   async run(each: Case, isAlone = false): Promise<Result> {
     const { outages } = this.parts
     const reason = this.findReasonToSkip(each)
@@ -229,6 +233,7 @@ export class CasesOnTarget {
     return findSkipReason(each, this.target, this.options)
   }
 
+  /** Runs a case once in a fresh znode, beside the spec's model, and cleans up. A doubtful failure is retried. */
   private async runRound(each: Case, round: Round, tries = 5): Promise<Attempt> {
     const { first, isLast, batch } = round
     const { target } = this
@@ -249,6 +254,7 @@ export class CasesOnTarget {
       ? await suiteRoot.createCaseRoot({ ...target, settings }, needsQuotas)
       : suiteRoot.withoutZnode({ ...target, settings })
     const steps = new Coverage()
+    // Maps the case's server numbers to the target's, rotated by `first`. Both count from 1.
     const numberOf = (server: number) => 1 + ((first + server - 1) % addresses.length)
     const addressOf = (server: number) => addresses[numberOf(server) - 1]!
     const isEnsemble = addresses.length > 1
@@ -289,7 +295,7 @@ export class CasesOnTarget {
       probe,
       sessionIds,
       checkInterval: configuredFor(each, this.options).checkInterval ?? 0,
-      // Half of the least timeout unless configured (SESSION-21).
+      // By default, the minimum session timeout is two ticks (SESSION-21).
       tickTime: target.settings.minSessionTimeout / 2,
     }
     const clients = new CaseClients(spec, options)

@@ -16,8 +16,10 @@ interface Parts {
 }
 
 /**
- * Deletes a case's znodes, and writes on each server. Returns what is wrong if the target has ended.
- * A target that has lost data in a crash may lose more, and a destructive case may have spoilt it, so the next case gets new data.
+ * Deletes a case's znodes, and writes on each server. A server that has lost data in a crash may lose more, and a destructive
+ * case may have spoilt it, so those restart with empty data (`renew`).
+ * @returns `ended` if the case has left the server unable to serve. `isClean` is false for a problem that the caller must
+ * diagnose
  */
 export async function cleanUp(
   { control, servers, suiteRoot, outages }: Parts,

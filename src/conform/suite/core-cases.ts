@@ -13,7 +13,7 @@ export function isCore(each: Case): boolean {
   if (![...featuresOf(each)].every((feature) => core.has(feature))) return false
   if (exchange !== undefined) {
     const { sent, closes } = exchange('/')
-    return sent === undefined && closes === undefined // a handshake
+    return sent === undefined && closes === undefined // of the cases in raw bytes, only successful handshakes
   }
   // No session moves or expires, and all requests are readable.
   return steps.every(({ commands }) =>

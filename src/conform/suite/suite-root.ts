@@ -1,6 +1,9 @@
 /**
  * Manages the scratch znode of a conformance run on the server under test (the "target"), with a child for each case. Setup and teardown need
  * only `create`, `delete` and `getChildren`.
+ *
+ * The layout is `/zoospec-ID/1`, `/zoospec-ID/2`, … for the cases, and the ephemeral `/zoospec-ID/running`. Cases with quotas
+ * also get the same path below `/zookeeper/quota` (`quotas`).
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import {
@@ -38,7 +41,7 @@ export const creation = (path: string, text = '', acl = openAcl): Request => ({
 })
 
 export class SuiteRoot {
-  private count = 0
+  private caseCount = 0
   /** Created and not yet deleted znodes, for servers without `getChildren`. */
   private readonly made = new Set<string>()
   /** Whether the target has an operation, as far as it is known. */
@@ -47,7 +50,7 @@ export class SuiteRoot {
   isClosed = false
 
   /**
-   * @param clients one for each server of the target; the first works, the others see that theirs keep up
+   * @param clients one for each server of the target; the first sends the requests, the others only check for lag
    * @param replyTimeout how long an answer may take, in milliseconds
    */
   constructor(
@@ -62,7 +65,7 @@ export class SuiteRoot {
     if (err === ErrorCode.Unimplemented) throw missingOperation('create')
     if (err !== ErrorCode.Ok && err !== ErrorCode.NodeExists) throw unusable(this.root, err)
     const running = runningPath(this.root)
-    // It may be that of a session which was lost. A server without ephemerals can do without it.
+    // An existing marker may belong to a lost session, so replace it. Errors are ignored: the target may lack ephemerals.
     if (err === ErrorCode.NodeExists && this.offers('delete'))
       await this.ask({ op: 'delete', path: running, version: -1 })
     await this.create(running, undefined, CreateMode.ephemeral)
@@ -83,25 +86,25 @@ export class SuiteRoot {
     }
   }
 
-  /** A run that has just begun creates its ephemeral immediately, so a second look is enough. */
+  /** A run that has just begun may not have created its marker yet, so a missing marker is checked twice. */
   private async isRunning(root: string): Promise<boolean> {
     if ((await this.statOf(runningPath(root))) !== undefined) return true
     await sleep(startupTime)
     return (await this.statOf(runningPath(root))) !== undefined
   }
 
-  /** Creates a znode for a case. Returns the target's tree around it, as it must be after these writes. */
+  /** Creates a znode for a case. `initial` has the znodes that must exist now, from which the spec's model starts the case. */
   async createCaseRoot(
     { settings, clientAddress }: Target,
     withQuotas: boolean,
   ): Promise<{ readonly root: string; readonly initial: InitialState }> {
-    const root = `${this.root}/${++this.count}`
+    const root = `${this.root}/${++this.caseCount}`
     const since = Date.now()
     if (withQuotas) {
-      await this.create(quotas + this.root) // it is there, unless the target has lost its data
-      await this.make(quotas + root)
+      await this.create(quotas + this.root) // exists already, unless the target has lost its data
+      await this.createOrThrow(quotas + root)
     }
-    const zxid = await this.make(root)
+    const zxid = await this.createOrThrow(root)
     const paths = [this.root, ...(withQuotas ? [quotas + this.root, quotas + root] : []), root]
     const nodes = new Map(
       paths.map((path) => [path, newZnode(zxid, path === this.root ? purpose : undefined)]),
@@ -110,7 +113,7 @@ export class SuiteRoot {
     return { root, initial: { settings, zxid, nodes, address: clientAddress, since } }
   }
 
-  /** Returns its path, also if the target can't create it. */
+  /** Creates a child of the suite's znode. Returns its path even if the creation fails. */
   async createChild(name: string): Promise<string> {
     const path = `${this.root}/${name}`
     if (this.offers('create')) await this.create(path).catch(noAnswerOf)
@@ -179,27 +182,30 @@ export class SuiteRoot {
     return false
   }
 
-  /** Deletes a znode and all below it, as far as this client may. Whether it is gone. */
+  /** Deletes a subtree, as far as this client's permissions allow. Returns whether it is gone. */
   async deleteSubtree(path: string): Promise<boolean> {
     if (!this.offers('delete')) return false
     if (this.clients.length > 1) await this.ask({ op: 'sync', path })
     return this.remove(path)
   }
 
-  private async remove(path: string, isOpen = false): Promise<boolean> {
+  private async remove(path: string, hasOpenedAcl = false): Promise<boolean> {
     const names = await this.childrenOf(path)
     await Promise.all(names.map((name) => this.removeChild(path, name)))
     const { err } = await this.ask({ op: 'delete', path, version: -1 })
     if (err === ErrorCode.Ok || err === ErrorCode.NoNode) return this.made.delete(path) || true
-    // A variant may let a znode's own ACL protect it.
+    // An ACL may have kept the children from being deleted (NotEmpty). In a protocol variant, it may protect the znode itself.
     const isProtected = err === ErrorCode.NotEmpty || err === ErrorCode.NoAuth
-    if (!isProtected || isOpen || !this.offers('setACL')) return false
+    if (!isProtected || hasOpenedAcl || !this.offers('setACL')) return false
     // A client without other permissions may still have ADMIN and change the ACL.
     const opened = await this.ask({ op: 'setACL', path, acl: openAcl, version: -1 })
     return opened.err === ErrorCode.Ok && this.remove(path, true)
   }
 
-  /** A server that has accepted a name such as `..` may resolve it, so the clean-up doesn't descend there. */
+  /**
+   * A faulty server may list a child such as `..`, and resolve that path to another znode. Such a child is deleted without
+   * recursion, and only if its path stays within the suite's znode (`top`).
+   */
   private async removeChild(parent: string, name: string): Promise<void> {
     const path = `${parent}/${name}`
     const [top] = /^.*?\/zoospec-[^/]+/.exec(parent) ?? [parent]
@@ -207,7 +213,7 @@ export class SuiteRoot {
     else if (isBelow(path, top)) await this.ask({ op: 'delete', path, version: -1 })
   }
 
-  /** For a target without `getChildren`, the znodes that the suite knows. */
+  /** The names of a znode's children. If the target lacks `getChildren`, only those that this class has created. */
   private async childrenOf(path: string): Promise<readonly string[]> {
     if (!this.offers('getChildren'))
       return [...this.made]
@@ -222,8 +228,8 @@ export class SuiteRoot {
     return askWithin(this.clients[0]!, request, this.replyTimeout)
   }
 
-  /** The zxid of its creation. */
-  private async make(path: string): Promise<Zxid> {
+  /** Creates a znode and returns the zxid of that write. Throws if it fails. */
+  private async createOrThrow(path: string): Promise<Zxid> {
     const { err, zxid } = await this.create(path)
     if (err === ErrorCode.Ok) return zxid
     throw unusable(path, err)

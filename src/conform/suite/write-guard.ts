@@ -40,7 +40,7 @@ export function isBelow(path: string, root: string): boolean {
 
 const writes = new Set(['create', 'create2', 'createContainer', 'createTTL', 'delete', 'setData', 'setACL'])
 
-/** A path that can't be read counts as the root. */
+/** The paths that a request writes. An unreadable path counts as the root. A frame begins with 4 bytes each of xid and opcode. */
 function writtenPaths(frame: Buffer): readonly string[] {
   const op = frame.length < 8 ? undefined : requestNames.get(frame.readInt32BE(4))
   if (op === undefined) return []

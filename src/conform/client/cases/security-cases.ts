@@ -1,4 +1,9 @@
-/** Test cases of `zoospec conform client` for rejected credentials, SASL and TLS. */
+/**
+ * Test cases of `zoospec conform client` for rejected credentials, SASL and TLS.
+ *
+ * `stage` drives the library through an adapter program and a proxy. A rule id as an argument names the rule that fails if the
+ * step does. `until` and `soon` wait for a value other than undefined, but only `until` fails without one.
+ */
 import { ErrorCode } from '../../../../spec/vocabulary/index.js'
 import { SkippedCase } from '../../suite/scripted-cases.js'
 import { errorOf, getData } from '../calls.js'
@@ -18,7 +23,7 @@ function falsify(proxy: FaultProxy, op: 'auth' | 'sasl', right: RegExp, wrong: s
       : undefined
 }
 
-/** The next connection's credentials are refused: calls fail, and not as if trying again could help. */
+/** After the server refuses the credentials, calls must fail, and the application must learn of AuthFailed. */
 async function expectRefusal(stage: ClientStage): Promise<void> {
   const isRefused = () =>
     stage.seen('reply').find(({ message: { reply } }) => reply.err === ErrorCode.AuthFailed)

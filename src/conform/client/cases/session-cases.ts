@@ -1,4 +1,11 @@
-/** Test cases of `zoospec conform client` for sessions: keeping one alive, resuming it on a new connection, and reporting its expiry. */
+/**
+ * Test cases of `zoospec conform client` for sessions: keeping one alive, resuming it on a new connection, and reporting its
+ * expiry.
+ *
+ * `stage` drives the client library through a proxy, and a "welcome" is the response that accepts a handshake. A rule id as an
+ * argument names the rule that fails if the step does. `until` and `soon` wait for a value other than undefined, but only `until`
+ * fails without one. `chooses` records a permitted behaviour. A test oracle also checks all traffic afterwards.
+ */
 import { ErrorCode } from '../../../../spec/vocabulary/index.js'
 import { SkippedCase } from '../../suite/scripted-cases.js'
 import { exists, getData } from '../calls.js'
@@ -11,7 +18,8 @@ export const sessionCases = clientCases('session-cases.ts', {
   'CLIENT-13, CLIENT-14: a client continues its session on the next connection': async (stage) => {
     const proxy = await stage.proxy()
     await stage.start(proxy)
-    // The zxid of an error counts, and that of a read which shows the writes of others.
+    // The next handshake must carry the last reply's zxid, even if that reply was an error or a read after another client's
+    // write.
     for (const call of [read, getData('/none'), exists('/a')]) {
       await (await stage.other()).setData('/a', 'two')
       await stage.perform('CLIENT-66', call)
@@ -119,7 +127,7 @@ export const sessionCases = clientCases('session-cases.ts', {
     const sent = stage.seen('request').map(({ at }) => at)
     const times = [...sent.filter((at) => at > began), performance.now()]
     const longest = Math.max(...times.map((at, index) => at - (times[index - 1] ?? began)))
-    // Twice the rule's third: this machine may be busy.
+    // The rule asks for a ping after a third of the timeout. Allow twice that, because this machine may be busy.
     if (longest > (2 / 3) * sessionTimeout)
       stage.deviates(
         'CLIENT-20',

@@ -58,12 +58,14 @@ interface Held {
 const maxFrameLength = 0x3fff_ffff
 
 export class ProxyConnection {
+  /** The held frames, by the side that sent them. */
   private readonly waiting: Record<Side, Held[]> = { client: [], server: [] }
   private readonly sockets: Record<Side, Socket>
   private readonly decoded: ProxiedMessage[] = []
   private readonly reader = new ConnectionReader((message) => void this.decoded.push(message))
   /** The requests without a reply, with the xids that their replies will have. */
   private readonly unanswered: { readonly xid: number; readonly frame: Seen }[] = []
+  /** Since when the server has been silent with a request unanswered; undefined if none is. */
   private owedSince: number | undefined
   private maxPastDelay = 0
   private closer: 'the client' | 'the server' | undefined
@@ -71,7 +73,7 @@ export class ProxyConnection {
   isCut = false
   /** From 1, over all proxies of the case. */
   readonly number: number
-  /** What the client uses it for: a four-letter word, or a session. Undefined before its first bytes. */
+  /** Whether the client sends a four-letter word or opens a session. Undefined before its first four bytes. */
   purpose: 'word' | 'session' | undefined
   /** When the client first got bytes that no server would send. */
   garbledAt: number | undefined
@@ -109,7 +111,7 @@ export class ProxyConnection {
     return Math.max(this.maxPastDelay, open)
   }
 
-  /** Whether an answer waits. */
+  /** Whether a frame of the server is being held. */
   get isHolding(): boolean {
     return this.waiting.server.length > 0
   }
@@ -159,6 +161,7 @@ export class ProxyConnection {
     this.log.lines.push(`${this.number} ${text}`)
   }
 
+  /** Relays one direction: a four-letter word as it is, and a session frame by frame through `pass`. */
   private carry(from: Side, to: Socket): void {
     const source = this.sockets[from]
     const splitter = new FrameSplitter(maxFrameLength)
@@ -199,7 +202,7 @@ export class ProxyConnection {
     source.on('close', () => to.destroySoon())
   }
 
-  /** @param decoded undefined behind a frame that couldn't be read */
+  /** Asks the case for a frame's fate, records it, and applies it. @param decoded undefined after an unreadable frame */
   private pass(from: Side, original: Buffer, decoded: ProxiedMessage | undefined): void {
     if (this.isCut) return
     if (decoded === undefined) return this.send(from, original)
@@ -245,7 +248,10 @@ export class ProxyConnection {
 
 const remarks = { pass: '', drop: ' (lost)', hold: ' (delayed)', cut: ' (lost, and the connection ends)' }
 
-/** @returns the message as the client sees it, and the bytes for the other side */
+/**
+ * A case can show the client other values than the server's, such as another timeout. This maps between the two.
+ * @returns the message as the client sees it, and the bytes for the other side
+ */
 function translate(message: ProxiedMessage, bytes: Buffer, values: ServerValues): [ProxiedMessage, Buffer] {
   if (message.type === 'connect')
     return [message, encode((writer) => writeConnectRequest(writer, values.realHandshake(message.request)))]

@@ -1,4 +1,9 @@
-/** For the client suite's test oracle: maps an API call to its expected request (CLIENT-29), and a reply to the expected result (CLIENT-44). */
+/**
+ * For the client suite's test oracle: maps an API call to its expected request (CLIENT-29), and a reply to the expected result
+ * (CLIENT-44).
+ *
+ * An adapter is the small program that drives the library under test, and prints each call's result (an `Answer`).
+ */
 import { toApplication, toServer } from '../../../../spec/client/chroot-model.js'
 import {
   ErrorCode,
@@ -15,7 +20,7 @@ import type { Answer, Part, RequestCall } from '../calls.js'
 
 const ofConnections = new Set(['ping', 'auth', 'sasl', 'setWatches', 'setWatches2', 'closeSession'])
 
-/** Whether a request can be a call's. The others keep the connection and the session. */
+/** Whether an API call can cause this request. The others only maintain the connection and the session. */
 export const isForCall = ({ op }: Request): boolean => !ofConnections.has(op)
 
 export const isWrite = ({ op }: Request): boolean => /^(create.*|delete|setData|setACL|multi)$/.test(op)
@@ -27,6 +32,7 @@ export function requestFor(call: RequestCall, chroot: string): Request {
   switch (call.op) {
     case 'create':
     case 'createSequential': {
+      // The create mode: 1 is ephemeral, and 2 is sequential.
       const flags = Number(call.ephemeral) + (call.op === 'create' ? 0 : 2)
       return { op: 'create', path, data: Buffer.from(call.data), acl: openAcl, flags }
     }
@@ -67,7 +73,7 @@ export function keyOf(request: Request): string {
 export const canServe = (sent: Request, needed: Request): boolean =>
   sent.op.startsWith(needed.op) || (needed.op === 'exists' && sent.op === 'getData')
 
-/** An outcome that a reply allows. */
+/** The expected result of a call: its text for reports, and a test of the actual answer. */
 interface Outcome {
   readonly text: string
   readonly allows: (answer: Answer) => boolean
@@ -116,6 +122,7 @@ const value = (expected: unknown, is = (given: unknown): boolean => given === ex
 const { NoNode, NoAuth, BadVersion, NodeExists, NotEmpty } = ErrorCode
 const everydayErrors = new Set<number>([NoNode, NoAuth, BadVersion, NodeExists, NotEmpty])
 
+/** An error code that ZooKeeper doesn't define may be reported as any error but ConnectionLoss. */
 const failure = (err: number): Outcome => ({
   text: formatError(err),
   allows: (answer) =>

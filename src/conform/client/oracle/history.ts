@@ -36,6 +36,7 @@ export interface Frame {
 
 export interface Recording {
   readonly calls: readonly { readonly call: Call; readonly at: number }[]
+  /** What the library has delivered to the application: results, watch events and connection states. */
   readonly told: readonly Told[]
   readonly frames: readonly Frame[]
   readonly chroot: string
@@ -52,7 +53,9 @@ export interface Conversation {
   response?: ConnectResponse & { readonly at: number }
   readonly frames: Frame[]
   readonly exchanges: Exchange[]
-  /** The client has certainly read the frames up to this time, because the application got the result of one. */
+  /**
+   * The client has certainly read the frames up to this time, because the application got the result of one. 0 without a result.
+   */
   readUntil: number
 }
 
@@ -110,6 +113,7 @@ export class History {
           (each.reply.at < told.at && outcomeOf(call, each.reply, recording.chroot).allows(told.answer)))
       return [{ id: index + 1, call, at, needed, told, sent, replies: sent.filter(explains) }]
     })
+    // A result proves that the earliest candidate reply was read, provided that all candidates are on one connection.
     for (const { told, replies } of this.calls) {
       const [first] = replies
       if (told && first && first.conversation === replies.at(-1)!.conversation)
@@ -150,7 +154,7 @@ export class History {
     return this.toldOf('Expired').find((at) => at < endedAt && this.isTimedOut(at)) ?? Infinity
   }
 
-  /** Whether that end follows an injected fault, on the last connection that served the application or on a later one. */
+  /** Whether `timedOutAt` follows an injected fault, on the last connection that served the application or on a later one. */
   get isTimedOutByFault(): boolean {
     const { timedOutAt } = this
     if (timedOutAt === Infinity) return false
@@ -239,4 +243,5 @@ function fits(
 export const endsSession = ({ handshake: { sessionId }, response }: Conversation): boolean =>
   response !== undefined && (response.timeOut <= 0 || (sessionId !== 0n && sessionId !== response.sessionId))
 
+/** Whether the server accepted the handshake. A refusal has a timeout of 0. */
 export const isWelcomed = ({ response }: Conversation): boolean => (response?.timeOut ?? 0) > 0

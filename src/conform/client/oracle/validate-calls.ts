@@ -1,4 +1,11 @@
-/** Checks of the client suite's test oracle (`validate-run.ts`): each API call sends the right request, in order, and returns the right result. */
+/**
+ * Checks of the client suite's test oracle (`validate-run.ts`): each API call sends the right request, in order, and returns the
+ * right result.
+ *
+ * Of a call, `needed` is the request that it should send, `sent` the matching requests on the wire, and `told` the result that
+ * the application got. `replies` are those of `sent` whose reply explains that result. `at` is a time, and a conversation is one
+ * connection. `finding` takes the rule, a code, what was found, and what is allowed.
+ */
 import { ErrorCode, type Request } from '../../../../spec/vocabulary/index.js'
 import { formatRequest } from '../../../compare/traces/format-request.js'
 import type { Deviation } from '../../suite/oracle/deviation.js'
@@ -26,6 +33,7 @@ export const validateWrites: Check = (history) => {
       sent.add(own)
       continue
     }
+    // No call accounts for this write. It is a repetition, a pending call's request with wrong fields, or invented.
     const unsent = calls.filter((each) => each.at < at && !sent.has(each) && (each.told?.at ?? Infinity) > at)
     const meant = unsent.find(({ needed }) => pathsOf(needed) === pathsOf(request))
     if (equal.length > 0 && meant === undefined)
@@ -47,7 +55,9 @@ export const validateWrites: Check = (history) => {
   return undefined
 }
 
-/** Each result is what a server has answered to the call's request, and so is each error of a server. */
+/**
+ * Each call has at most one result. A success, or an error that only a server can know, must match a reply to the call's request.
+ */
 export const validateResults: Check = (history) => {
   const answered = new Set<number>()
   for (const told of history.recording.told) {
@@ -58,7 +68,7 @@ export const validateResults: Check = (history) => {
   }
   for (const performed of history.calls) {
     const { id, call, needed, told, sent, replies, at } = performed
-    if (told === undefined || replies.length > 0 || !isOfServers(told.answer)) continue
+    if (told === undefined || replies.length > 0 || !needsServerReply(told.answer)) continue
     const outcome = masked(formatAnswer(told.answer))
     const gets = `call ${id} gets ${formatAnswer(told.answer)}`
     const reply = sent.findLast((each) => each.reply && each.reply.at < told.at)?.reply
@@ -94,14 +104,14 @@ export const validateOwnErrors: Check = (history) => {
   const { calls, conversations, closedAt } = history
   const endedAt = conversations.find(endsSession)?.response!.at ?? Infinity
   const { timedOutAt } = history
-  // A call can fail before the end is reported.
+  // A call can fail by the client's own session timeout before the client reports Expired.
   const isExpired = (at: number): boolean =>
     at >= Math.min(endedAt, timedOutAt) || (timedOutAt < Infinity && history.isTimedOut(at))
   for (const { id, call, at, needed, told, sent, replies } of calls) {
     if (
       told?.answer.type !== 'error' ||
       replies.length > 0 ||
-      isOfServers(told.answer) ||
+      needsServerReply(told.answer) ||
       // A closed library has errors of its own.
       told.at > closedAt ||
       history.isGarbledDuring(at, told.at)
@@ -156,15 +166,17 @@ export const validateOwnErrors: Check = (history) => {
   return undefined
 }
 
-/** The answered requests can be picked so that their order is that of the calls. */
+/**
+ * Requests are sent in the order of their calls. Equal calls look alike, so each gets the earliest request that keeps the order.
+ */
 export const validateOrder: Check = ({ calls }) => {
   let last = { id: 0, at: 0 }
   for (const { id, needed, told, replies } of calls) {
     // A read can wait for its persistent watch (CLIENT-40), and overtakes writes on a read-only server (CLIENT-72).
-    const isFree = ({ request, conversation }: Exchange): boolean =>
+    const mayBeReordered = ({ request, conversation }: Exchange): boolean =>
       conversation.response?.readOnly === true ||
       ('watch' in needed && 'watch' in request && needed.watch !== request.watch)
-    if (told === undefined || replies.length === 0 || replies.some(isFree)) continue
+    if (told === undefined || replies.length === 0 || replies.some(mayBeReordered)) continue
     const own = replies.find(({ at }) => at >= last.at)
     if (own === undefined)
       return finding(
@@ -204,7 +216,8 @@ const serverErrors = new Set<unknown>([
   NotEmpty,
 ])
 
-const isOfServers = (answer: Answer): boolean => answer.type === 'result' || serverErrors.has(answer.error)
+const needsServerReply = (answer: Answer): boolean =>
+  answer.type === 'result' || serverErrors.has(answer.error)
 
 const formatAnswer = (answer: Answer): string =>
   clipped(answer.type === 'error' ? errorOf(answer) : JSON.stringify(answer.result))

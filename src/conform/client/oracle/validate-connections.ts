@@ -1,4 +1,10 @@
-/** Checks of the client suite's test oracle (`validate-run.ts`) for frames, handshakes, session expiry, authentication and xids. */
+/**
+ * Checks of the client suite's test oracle (`validate-run.ts`) for frames, handshakes, session expiry, authentication and xids.
+ *
+ * A conversation is the traffic of one connection, and a "welcome" the response that accepts its handshake. The client has
+ * certainly read it up to the time `readUntil`, which is 0 without such proof. `finding` takes the rule, a code, what was found,
+ * and what is allowed.
+ */
 import { formatHex } from '../../../core/tree/zxid.js'
 import { defaultMaxBuffer, requestNames } from '../../../core/wire/index.js'
 import { isForCall, keyOf } from './call-meaning.js'
@@ -23,7 +29,7 @@ export const validateFrames: Check = ({ recording }) => {
         `${where} has protocolVersion ${message.request.protocolVersion}`,
         '0',
       )
-    // A server grants its least timeout instead, so a client that sends seconds works until that is too short.
+    // Below 100, the client presumably sends seconds. That is easy to miss, because a server grants its minimum timeout instead.
     if (message.type === 'connect' && message.request.timeOut > 0 && message.request.timeOut < 100)
       return finding(
         'WIRE-20',
@@ -60,8 +66,10 @@ export const validateFrames: Check = ({ recording }) => {
 
 /** Each handshake names the client's session with its password, and no zxid that it can't have seen. */
 export const validateSessions: Check = (history) => {
-  // A client may have missed a welcome or a refusal, so several sessions can be its own.
+  // The ids that the client may ask for, with their passwords; 0 asks for a new session. There can be several, because the client
+  // may have missed a response.
   const own = new Map<bigint, Uint8Array | undefined>([[0n, undefined]])
+  // Sessions that a read-only server granted, and second sessions that the client must not use (see `findAbandonment`).
   const readOnly = new Set<bigint>()
   const spare = new Set<bigint>()
   for (const conversation of history.conversations) {
@@ -124,7 +132,9 @@ function findAbandonment(conversation: Conversation, own: string): ReturnType<Ch
   return finding('CLIENT-70', 'session-abandoned', `${where} serves calls in a second session`, allowed)
 }
 
-/** A refusal has no sign of a read-only server, but such a server refuses no session of its own. */
+/**
+ * Whether a server with a quorum answered. Refusals lack the readOnly flag, but a read-only server never refuses its own session.
+ */
 const isWritable = ({ response }: Conversation): boolean =>
   response !== undefined && response.readOnly !== true
 
@@ -181,6 +191,7 @@ export const validateExpiry: Check = (history) => {
 
 /** The order after a welcome: SASL, identities, watches, and then the calls. */
 export const validateOpening: Check = ({ conversations }) => {
+  // The identities that the client has sent so far, and `sasl` if it has used SASL. Each new connection must repeat them.
   const proved = new Set<string>()
   for (const { exchanges, connection } of conversations) {
     const where = `connection ${connection.number}`

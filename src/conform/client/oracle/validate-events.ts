@@ -1,4 +1,10 @@
-/** Checks of the client suite's test oracle (`validate-run.ts`): the client delivers no spurious or duplicate watch event, and misses none. */
+/**
+ * Checks of the client suite's test oracle (`validate-run.ts`): the client delivers no spurious or duplicate watch event, and
+ * misses none.
+ *
+ * A watch `isLeft` if the client has reconnected since setting it. A library may then restore it, or drop it and report the lost
+ * connection. `finding` takes the rule, a code, what was found, and what is allowed.
+ */
 import { toApplication } from '../../../../spec/client/chroot-model.js'
 import { reaching } from '../../../../spec/watcher/watch-life-machine.js'
 import type { Deviation } from '../../suite/oracle/deviation.js'
@@ -19,7 +25,7 @@ interface Claim {
 
 export class EventOracle {
   readonly watches: Watches
-  /** Whether the client sets a watch by itself, as it must to keep watches over connections. */
+  /** Whether the library restores watches after a reconnection: by `setWatches`, or by requests that no API call asked for. */
   private readonly isRestoring: boolean
 
   constructor(private readonly history: History) {
@@ -110,6 +116,7 @@ export class EventOracle {
     return !this.isNotified(watch, watch.path, (connection) => own.some((each) => each === connection))
   }
 
+  /** Whether a server sent a notification for `path` after the watch was set, on a connection that `isOn` accepts. */
   private isNotified({ replies }: Watch, path: string, isOn: (connection: object) => boolean): boolean {
     return this.history.recording.frames.some(
       ({ message, connection, at, isLost }) =>
@@ -121,6 +128,10 @@ export class EventOracle {
     )
   }
 
+  /**
+   * Names the fault behind a spurious event: a dropped watch fired, or the event is a duplicate, invented, or a garbled due
+   * event.
+   */
   private explain(event: Event, claims: readonly Claim[]): Deviation {
     const { all } = this.watches
     const got = `${event.kind} ${masked(event.shownPath)}`

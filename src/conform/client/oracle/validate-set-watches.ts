@@ -1,4 +1,10 @@
-/** A check of the client suite's test oracle: each `setWatches` must match earlier traffic (WATCHER-60). `validate-events.ts` finds omitted watches. */
+/**
+ * A check of the client suite's test oracle: each `setWatches` must match earlier traffic (WATCHER-60). `validate-events.ts`
+ * finds omitted watches.
+ *
+ * A conversation is the traffic of one connection. `reaching` lists the changes that fire each kind of watch. `finding` takes the
+ * rule, a code, what was found, and what is allowed.
+ */
 import { EventType, type Reply, type Request } from '../../../../spec/vocabulary/index.js'
 import { reaching, type WatchKind } from '../../../../spec/watcher/watch-life-machine.js'
 import { nameOf } from '../../../compare/traces/format-event.js'
@@ -17,7 +23,7 @@ export const validateSetWatches: Check = (history) => {
   const held = new Set<string>()
   for (const conversation of history.conversations) {
     const where = `setWatches on connection ${conversation.connection.number}`
-    const meanwhile = new Set(
+    const setOnThisConnection = new Set(
       conversation.exchanges.flatMap(({ request, reply }) => watchSetBy(request, reply)),
     )
     for (const { request } of conversation.exchanges) {
@@ -25,6 +31,8 @@ export const validateSetWatches: Check = (history) => {
       const entries = entriesOf(request)
       const { min, max } = history.seenBefore(conversation)
       const { relativeZxid } = request
+      // The server compares only data and child watches with `relativeZxid`. It must be a zxid that the client can have seen
+      // last.
       const isUsed = entries.some(([kind]) => kind === 'data' || kind === 'child')
       if (isUsed && (relativeZxid < min || relativeZxid > max)) {
         const effect = relativeZxid < min ? 'watches fire without a change' : 'changes are missed'
@@ -37,7 +45,7 @@ export const validateSetWatches: Check = (history) => {
         )
       }
       for (const [kind, path] of entries) {
-        if (held.has(`${kind} ${path}`) || meanwhile.has(`${kind} ${path}`)) continue
+        if (held.has(`${kind} ${path}`) || setOnThisConnection.has(`${kind} ${path}`)) continue
         const isUnrooted =
           history.recording.chroot !== '' && !`${path}/`.startsWith(`${history.recording.chroot}/`)
         const right = kinds.find((each) => held.has(`${each} ${path}`))
@@ -49,7 +57,7 @@ export const validateSetWatches: Check = (history) => {
         )
       }
     }
-    follow(conversation, held)
+    updateHeld(conversation, held)
   }
   return undefined
 }
@@ -73,8 +81,10 @@ function watchSetBy(request: Request, reply: Reply | undefined): readonly string
   return kind && 'path' in request ? [`${kind} ${request.path}`] : []
 }
 
-/** A watch counts from a reply that the client may have read, until a frame that it has certainly read. */
-function follow({ frames, readUntil }: Conversation, held: Set<string>): void {
+/**
+ * Adds each watch whose reply the client may have read. Removes one only if the client has certainly read its event or removal.
+ */
+function updateHeld({ frames, readUntil }: Conversation, held: Set<string>): void {
   for (const { message, answered, isLost, at } of frames) {
     const asked = answered?.message ?? message
     const request = asked.type === 'request' ? asked.request : undefined

@@ -1,4 +1,9 @@
-/** A reference model of a client's watches, for the test oracle: the events that each may fire, and must fire (CLIENT-45, CLIENT-46). */
+/**
+ * A reference model of a client's watches, for the test oracle: the events that each may fire, and must fire (CLIENT-45,
+ * CLIENT-46).
+ *
+ * `reaching` lists the changes of the tree that fire each kind of watch. A conversation is the traffic of one connection.
+ */
 import { toServer } from '../../../../spec/client/chroot-model.js'
 import { ErrorCode, type Request } from '../../../../spec/vocabulary/index.js'
 import { reaching, type WatchKind } from '../../../../spec/watcher/watch-life-machine.js'
@@ -13,6 +18,7 @@ export interface Event {
   readonly path: string
   /** The path as delivered, without the chroot. */
   readonly shownPath: string
+  /** `at` is monotonic time, to compare with frames. `date` is wall-clock time, to compare with changes of the tree. */
   readonly at: number
   readonly date: number
 }
@@ -27,7 +33,7 @@ export interface Watch {
   readonly replies: readonly Replied[]
   /** The changes that it covers, from its registration until its removal. */
   readonly changes: readonly Change[]
-  /** Whether the client has connected again since. */
+  /** Whether the client has left the connection on which it set the watch, for a newer one. */
   readonly isLeft: boolean
   /** Whether it has not ended with its session or its client, or by `removeWatches`. */
   readonly isAlive: boolean
@@ -35,7 +41,7 @@ export interface Watch {
 
 export const isOneTime = (kind: WatchKind): boolean => kind !== 'persistent' && kind !== 'recursive'
 
-/** WATCHER-21 to WATCHER-25 */
+/** The kind of watch that a request sets, given its reply's error code (WATCHER-21 to WATCHER-25). */
 export function kindSetBy(request: Request, err: number): WatchKind | undefined {
   if (request.op === 'addWatch' && err === ErrorCode.Ok)
     return request.mode === 0 ? 'persistent' : 'recursive'
@@ -55,6 +61,7 @@ export class Watches {
   readonly all: readonly Watch[]
   readonly events: readonly Event[]
   private readonly eventsByPath: ReadonlyMap<string, readonly Event[]>
+  /** The last connection whose handshake was accepted. */
   private readonly last: Conversation | undefined
 
   constructor(private readonly history: History) {
@@ -114,6 +121,7 @@ export class Watches {
     if (!watch.isAlive || this.hasFired(watch)) return undefined
     const due = this.due(watch)
     if (isOneTime(watch.kind)) return due[0]
+    // A persistent watch needs an event for each change. Equal changes look alike, so compare their numbers from each one on.
     const count = (all: readonly (Change | Event)[], like: Change): number =>
       all.filter(({ kind, path, date }) => kind === like.kind && path === like.path && date >= like.date)
         .length
@@ -134,7 +142,7 @@ export class Watches {
     const all = recording.readChanges()
     const byPath = groupBy(all, ({ path }) => path)
     const removals = calls.filter(({ call, replies }) => call.op === 'removeWatches' && replies.length > 0)
-    // CLIENT-85: no handshake shows this end of a session.
+    // CLIENT-85: when the client ended the session by its own timeout, which no handshake shows; 0 if it never did.
     const givenUpAt = this.history.isTimedOutByFault ? this.history.timedOutAt : 0
     return set.map((watch) => {
       const { id, kind, path, replies } = watch

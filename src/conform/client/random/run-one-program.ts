@@ -28,13 +28,13 @@ class Script {
     private readonly proxies: readonly FaultProxy[],
   ) {}
 
-  /** @param data what a write stores: no other write has it */
+  /** @param data a value that is unique to this step, by which the oracle recognizes its write */
   async step(step: Step, data: string): Promise<void> {
     const { adapter } = this.stage
     if (step.type === 'wait') await this.settle()
     else if (step.type === 'fault') await this.cause(step.fault)
     else if (step.type === 'read') adapter.call({ op: step.op, path: step.path, watch: step.watch })
-    // A delete has no data. It is recognized by its path, so the application makes one for each.
+    // A delete has no data, so only its path identifies it. Another client therefore sends any second delete of a path.
     else if (step.type === 'other' || (step.op === 'delete' && this.deleted.has(step.path)))
       await this.writeAsOther(step.op, step.path, data)
     else adapter.call(this.callOf(step.op, step.path, data))
@@ -42,6 +42,7 @@ class Script {
 
   private callOf(op: WriteOp, path: string, data: string): Call {
     if (op === 'delete') this.deleted.add(path)
+    // `/b` is ephemeral.
     if (op === 'create') return create(path, data, path === '/b')
     return op === 'delete' ? { op, path } : { op, path, data }
   }
@@ -81,7 +82,7 @@ class Script {
     for (const proxy of this.proxies) if (!proxy.isOpen) await proxy.open()
   }
 
-  /** The faults that wait take effect, and then every call gets its answer. */
+  /** Gives pending faults a moment to strike, removes them, and then requires an answer to every call. */
   async settle(): Promise<void> {
     const { stage, proxies } = this
     const isAnswered = () => stage.adapter.calls.every((_, at) => stage.adapter.answerTo(at + 1)) || undefined
@@ -89,12 +90,13 @@ class Script {
     for (const proxy of proxies) proxy.decide = () => undefined
     for (const connection of stage.connections) connection.release()
     if (stage.latest.endedAt === undefined) await this.heal()
+    // The rule to blame for a missing answer: reconnecting at all, or trying the other server while one is closed.
     const rule = proxies.every(({ isOpen }) => isOpen) ? 'CLIENT-66' : 'CLIENT-10'
     for (const at of stage.adapter.calls.keys())
       await stage.answer(at + 1, this.hasExpired ? 'CLIENT-34' : rule)
     if (!this.hasExpired) await stage.eventually(probe, rule)
     else {
-      // The first may fail with the session. After the second, the client works or has ended (CLIENT-80).
+      // The first probe may fail with the old session. By the second, the client has a new one or has ended (CLIENT-80).
       for (let times = 0; times < 2; times++)
         await stage.lastingAnswer(probe, rule === 'CLIENT-10' ? rule : 'CLIENT-80')
       const isTold = () => stage.toldStates('Expired') > 0 || undefined

@@ -26,7 +26,7 @@ export const defaultPrograms: readonly ClientCase[] = fc
 const shrinkLimitMs = 120_000
 
 /**
- * The result of the shortest program that fails, or of all together. Each of the concurrent runs has the next seed.
+ * Returns the shrunk failing program's result, or else one summary. Concurrent workers use consecutive seeds.
  * @param ofCases the results of the cases: a mistake that they report doesn't end the run if the client still works after it
  */
 export async function runClientPrograms(
@@ -41,6 +41,7 @@ export async function runClientPrograms(
   let failure: { readonly seed: number; readonly result: Result } | undefined
   const run = async (own: number): Promise<void> => {
     const property = fc.asyncProperty(programs(), async (steps) => {
+      // The first worker that fails shrinks its program, and the others stop. `PreconditionFailure(true)` interrupts fast-check.
       const isOver = () => failure !== undefined && failure.seed !== own
       if (isOver() || performance.now() > end) throw new fc.PreconditionFailure(true)
       const result = withFindings(await runClientCase(caseOf(steps, own), options), (rule) =>

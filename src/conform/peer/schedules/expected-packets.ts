@@ -10,10 +10,10 @@ import { holdsWithin } from '../../suite/wait-until.js'
 import { isSameHistory } from './same-history.js'
 import { placesIn } from '../../suite/oracle/failure-code.js'
 
-/** Time for a packet that a leader may hold back, in milliseconds. */
+/** Milliseconds after which a packet counts as held back (see {@link isHeldBack}). */
 const packetWaitMs = 400
 
-/** The server is a learner. */
+/** Checks the packets of a server that is a learner. @param rule the rule that fails on a mismatch */
 export async function expectFromLearner(
   link: LearnerConnection,
   rule: string,
@@ -22,6 +22,7 @@ export async function expectFromLearner(
   for (const packet of packets) {
     if (packet.type === 'ACK') {
       const zxid = BigInt(packet.zxid)
+      // A zxid can be acknowledged more than once, so wait for as many ACKs as the model has sent.
       link.due.push(zxid)
       await link.expectAck(rule, zxid, link.due.filter((each) => each === zxid).length)
       continue
@@ -39,7 +40,9 @@ export async function expectFromLearner(
   }
 }
 
-/** The server leads. A synchronization is validated by the learner's history afterwards. */
+/**
+ * Checks the packets of a server that leads. A synchronization is compared by its effect on the learner, not packet by packet.
+ */
 export async function expectFromLeader(
   link: LeaderConnection,
   rule: string,
@@ -65,7 +68,10 @@ async function expectNext(link: LeaderConnection, rule: string, packet: LeaderPa
     throw new DeviationError(rule, `wrong-packet ${found.type}`, nameOfMessage(found), [wanted])
 }
 
-/** Whether the leader sends the next packet after UPTODATE. The first one shows it. */
+/**
+ * A leader may delay outstanding proposals until after UPTODATE. `link.heldBack` collects them, and is undefined once that is
+ * over. If one packet is held back, so are all later ones.
+ */
 async function isHeldBack(link: LeaderConnection): Promise<boolean> {
   if (link.heldBack === undefined || link.heldBack.length > 0) return link.heldBack !== undefined
   return !(await holdsWithin(() => link.unread !== undefined || link.isEnded, packetWaitMs))
@@ -89,7 +95,7 @@ async function expectSynchronization(
       `outstanding proposals: ${listed(found.pending)}`,
       [listed(wanted.pending)],
     )
-  // A snapshot of sessions doesn't show which transactions it contains.
+  // After a SNAP the history isn't compared: the snapshot doesn't show which transactions it contains.
   if (found.snapshot === undefined && found.has.join() !== wanted.has.join())
     throw new DeviationError(
       'BROADCAST-33',
@@ -99,7 +105,7 @@ async function expectSynchronization(
     )
 }
 
-/** A learner's history after packets. */
+/** Applies packets to a learner's history: `has` are the committed zxids, and `pending` the uncommitted proposals. */
 function after(history: readonly bigint[], packets: readonly LeaderPacket[]) {
   let has = [...history]
   const pending: bigint[] = []

@@ -2,6 +2,9 @@
  * Coverage-guided test generation for `run-schedules.ts`. A schedule is a seeded random walk through the spec's ensemble model. The generator
  * prefers walks that would expose a known bug, or that reach a rare "situation": a state of the server under test with an event and its
  * reaction. Like a fuzzer, it keeps the walks that have reached one, and extends them.
+ *
+ * A choice is one step of a walk, and a numeric `choices` the length of a prefix. A turn is a step of the server under test. The
+ * "world" is the model's environment, which causes faults, elections and requests. A "mistake" is a known bug.
  */
 import { setImmediate } from 'node:timers/promises'
 import { lastLogged } from '../../../../spec/broadcast/store.js'
@@ -38,8 +41,10 @@ export class ScheduleGenerator {
   /** Initial disks that no schedule has used yet. */
   private disks: readonly EnsemblesWithDisk[] = []
   private allDisks: readonly EnsemblesWithDisk[] | undefined
+  /** The number of schedules so far. Every second one draws its new candidates from prepared disks. */
   private made = 0
 
+  /** Serializes calls of `next`, so that a seed always gives the same sequence. */
   private latest: Promise<Schedule | undefined> = Promise.resolve(undefined)
 
   constructor(seed: number) {
@@ -78,6 +83,7 @@ export class ScheduleGenerator {
     )
   }
 
+  /** Records a prefix as tested, and returns it as the schedule to run. */
   private run(schedule: ScheduledEnsemble, { choices, ending }: Prefix): Schedule {
     for (const turn of schedule.turns)
       if (turn.choices <= choices) this.testedSituations.add(situationOf(turn))
@@ -142,6 +148,7 @@ export class ScheduleGenerator {
       let drawn = random.part() * total
       const chosen = choices.find((each) => (drawn -= weights.of(each)) < 0)
       if (chosen === undefined) break
+      // Undo a choice after which a real server could step down at any time: its packets would be unpredictable.
       if (schedule.go(chosen) && schedule.isUncertain) schedule.back()
     }
     this.learn(schedule)
@@ -249,7 +256,7 @@ class ChoiceWeights {
   of(action: Action): number {
     if (action.kind === 'world') {
       const { do: what } = action.action as WorldAction
-      // Nothing is drawn for it, so that a seed keeps its schedules.
+      // This action never occurs. Drawing a factor for it would shift the random numbers, and change each seed's schedules.
       if (what === 'hand over') return 0
       return weights[what] * this.factor(what)
     }

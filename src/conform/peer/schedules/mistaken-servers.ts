@@ -139,7 +139,7 @@ const roles: Readonly<Partial<Record<Life, string>>> = {
 }
 
 /**
- * The faulty servers after an event, without those that behave differently from now on.
+ * Applies an event to each mutant. Those that react like the spec's server are `alike`, and the others `divergences`.
  * @param steps of the spec's server: it takes the event, and then continues by itself
  */
 export function afterEvent(
@@ -156,6 +156,7 @@ export function afterEvent(
   const alike: FaultyServer[] = []
   const divergences: Divergence[] = []
   for (const { mistake, server } of faultyServers) {
+    // Shortcut: a mutant in the correct state, whose bug is in another role's machine, reacts correctly.
     if (server === before && !canAffect(mistake, before.life, expected.server.life)) {
       alike.push({ mistake, server: expected.server })
       continue

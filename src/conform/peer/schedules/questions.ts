@@ -44,6 +44,7 @@ export function exposedBy(
   server: Server,
   faulty: readonly FaultyServer[],
 ): readonly FaultyServer[] {
+  // A mutant in the correct state can differ only if its bug is in the machine that the probe runs. `looking` selects no role's.
   const life = question === 'loss' ? server.life : 'looking'
   const asked = faulty.filter((each) => each.server !== server || canAffect(each.mistake, life))
   const wanted = asked.length === 0 ? undefined : answerOf(question, spec, process, server)

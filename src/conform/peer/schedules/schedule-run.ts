@@ -1,6 +1,9 @@
 /**
  * Replays one generated schedule on a real server for `run-schedules.ts`, with the spec's model as the test oracle. The server gets the
  * model's packets, clients and crashes, and must send the same packets and votes. A `Turn` is one event with its expected reaction.
+ *
+ * `stage` has the server's process and the scripted members around it. `divergences` are the reactions of servers with known
+ * bugs: one that matches names the violated rule.
  */
 import type {
   Disk,
@@ -43,11 +46,12 @@ const longSilenceMs = 400
 const ownEvents: readonly string[] = ['WRITE', 'LOG', 'SYNCHRONIZED']
 
 export class ScheduleRun {
+  /** The scripted members' connections with the server, by their sids. */
   private readonly links = new Map<number, LearnerConnection | LeaderConnection>()
   private readonly disk = new DiskTracker()
-  /** The server has another history than the spec's, which is allowed: they can't be compared any more. */
+  /** Set when the server's history differs from the model's in a permitted way, which ends the comparison. */
   private hasDiverged = false
-  /** The number of choices before the last turn. */
+  /** The length of the schedule's prefix that has been run. */
   choices = 0
   /** Why a deviation does not count. */
   excuse: string | undefined
@@ -68,7 +72,7 @@ export class ScheduleRun {
     try {
       await this.runTurns(ensemble)
     } catch (error) {
-      // A timeout closes the neglected connection, and doesn't end the process.
+      // The suite's own slowness can excuse a closed connection, but never an exit of the process.
       if (!this.stage.isRunning) this.excuse = undefined
       else if ([...this.neglected].some(({ isEnded }) => isEnded))
         this.excuse = 'the machine was too slow for a verdict'
@@ -106,7 +110,7 @@ export class ScheduleRun {
       if (!(error instanceof DeviationError) || turn === undefined || turn.event.type === 'START') throw error
       // A process that exits closes its connections first.
       if (!(await holdsWithin(() => !this.stage.isRunning, 500))) throw error
-      // This rule has the server stop.
+      // This rule lets the server exit at such a packet.
       if (turn.isRefused && turn.rules.includes('BROADCAST-55')) return
       throw new DeviationError(turn.rules[0]!, 'exits', 'its process exits', [
         'it continues, or looks for a leader again',
@@ -399,7 +403,9 @@ async function expectReads(
   ])
 }
 
-/** The server's own proposals create no znode, unless another leader repeats them. */
+/**
+ * The server's own proposals are the sessions that the suite requested. They create no znode, unless another leader repeats them.
+ */
 const proposedBy = ({ before, after }: Turn): readonly Txn[] =>
   before.life === 'leading' && after.life === 'leading' ? after.peer.outstanding.map(({ txn }) => txn) : []
 

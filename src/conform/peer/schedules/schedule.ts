@@ -2,6 +2,9 @@
  * Executes a schedule on the spec's ensemble model, and records the expected steps ("turns") of the server under test for `schedule-run.ts`. A
  * schedule is a list of nondeterministic choices: deliveries, faults, and steps of other servers. The internal steps of the server under test
  * run at once. Mutants with known bugs (`faulty`) run in lockstep. A numeric `choices` is the length of a prefix.
+ *
+ * The "world" is the model's environment, which causes faults, election results and client requests. `locals` are the servers'
+ * states, and `channels[lane][from][to]` the packets in transit. A leader "gives up" when it steps down.
  */
 import type { Event, Server } from '../../../../spec/ensemble/ensemble-server.js'
 import type { View, WorldAction } from '../../../../spec/ensemble/ensemble-world.js'
@@ -32,7 +35,7 @@ interface Checkpoint {
 export class ScheduledEnsemble {
   private readonly network
   private readonly model
-  /** The process of the server under test. */
+  /** The index ("process") of the server under test in the model: its sid minus 1. */
   private readonly tested: number
   /** Before the first choice, and after each. */
   private readonly checkpoints: Checkpoint[]
@@ -80,7 +83,7 @@ export class ScheduledEnsemble {
       ),
     )
     const steps = this.network.worldSteps(world, this.views).map(({ action }) => action as WorldAction)
-    // A server without a quorum gives up at any time.
+    // The suite can't delay a real server's timeout. So once the server under test can give up, that is the only choice.
     const due = steps.find((step) => this.isOwn(step, 'give up'))
     if (due !== undefined) return [{ kind: 'world', action: due }]
     const possible = steps
@@ -95,7 +98,7 @@ export class ScheduledEnsemble {
     return this.choices().some((each) => canonical(each) === name) && this.go(action)
   }
 
-  /** Applies one of {@link choices}. */
+  /** Like {@link take}, for an action that is known to be among {@link choices}. */
   go(action: Action): boolean {
     const { state: before, faulty } = this.latest
     const event = this.eventOf(action)
@@ -138,7 +141,7 @@ export class ScheduledEnsemble {
     return wrongPackets(server).filter(({ event }) => this.network.step(this.tested, server, event) === null)
   }
 
-  /** Mistakes that have led to another state after so many choices, but not to other behaviour. */
+  /** The known bugs whose mutants have another state after this prefix, but have behaved correctly so far. */
   hiddenMistakes(choices: number): readonly KnownMistake[] {
     const server = this.serverAt(choices)
     const { faulty } = this.checkpoints[choices]!
@@ -165,7 +168,7 @@ export class ScheduledEnsemble {
     return choices > 0 && this.checkpoints[choices]!.turns > this.checkpoints[choices - 1]!.turns
   }
 
-  /** Adds an ending; a crash if that one is not possible. */
+  /** Appends the schedule's ending. If the state doesn't allow it, a crash and restart take its place. */
   end(ending: Ending): void {
     const server = this.serverAt(this.taken.length)
     if (ending === 'read' && canBeRead(server)) {
@@ -267,7 +270,7 @@ export class ScheduledEnsemble {
     }
   }
 
-  /** The event that an action is for the server under test. */
+  /** The event that an action causes at the server under test; undefined if it concerns only other servers. */
   private eventOf(action: Action): Event | undefined {
     const { state } = this.latest
     if (action.kind === 'local') return action.process === this.tested ? action.event : undefined
@@ -275,6 +278,7 @@ export class ScheduledEnsemble {
       const { from, to, lane } = action
       if (to !== this.tested) return undefined
       const [head = null] = state.channels[lane]![from]![to]!
+      // A null in a channel marks the end of the connection.
       return head === null ? this.network.closed(from) : this.network.arrival(from, lane, head)
     }
     if (action.kind === 'lose') return undefined

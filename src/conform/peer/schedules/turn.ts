@@ -1,4 +1,8 @@
-/** The types of model-based peer tests. A schedule is a path through the spec's ensemble model, and a turn one step of the server under test. */
+/**
+ * The types of model-based peer tests, in which the suite simulates all servers of an ensemble but one. A schedule is a path
+ * through the spec's ensemble model, and a turn is one step of the server under test on that path. The "world" is the model's
+ * environment: it causes crashes, starts, election results and client requests.
+ */
 import type { Event, Server } from '../../../../spec/ensemble/ensemble-server.js'
 import type { View, WorldAction } from '../../../../spec/ensemble/ensemble-world.js'
 import type { NetworkAction } from '../../../check/model/network.js'
@@ -6,27 +10,33 @@ import type { InitialEnsemble } from './initial-disks.js'
 import type { ServerStep, Divergence } from './mistaken-servers.js'
 import type { WrongPacketType } from './wrong-packets.js'
 
+/** A nondeterministic choice of the model: a packet's delivery or loss, a server's internal step, or an action of the world. */
 export type Action = NetworkAction<Event>
 
 /** An event of the server under test, and the expected reaction. */
 export interface Turn extends ServerStep {
-  /** In the spec's words. */
+  /** Formats the step as a sentence. */
   readonly describe: () => string
-  /** The action of the world that caused the event. */
+  /** The action of the world that caused the event; undefined for a packet or an internal step. */
   readonly world: WorldAction | undefined
+  /** The ids of the rules that prescribe the reaction. */
   readonly rules: readonly string[]
-  /** The number of choices so far. */
+  /** How many of {@link Schedule.choices} have been applied, including the one that caused this turn. */
   readonly choices: number
-  /** Reactions of faulty servers to this turn and the steps after it. */
+  /** The known bugs that this turn's choice exposes, each with the reaction of a server that has the bug. */
   readonly divergences: readonly Divergence[]
-  /** The rules refuse the packet, and the server closes the connection. */
+  /** Set if the event is a packet that the rules forbid, so that the server must close the connection. */
   readonly isRefused?: true
-  /** All servers before the turn, in the order of their sids, and the world's view of them. */
+  /** The model's state of each server before the turn, in the order of their sids. */
   readonly servers: readonly Server[]
+  /** The part of each of those states that the world depends on, such as the server's role, leader and vote. */
   readonly views: readonly View[]
 }
 
-/** Reveals the history of the server under test: by its vote after a crash, its vote after the loss of all others, or the reads of its clients. */
+/**
+ * A final probe that reveals which transactions the server under test has. `crash` restarts it and `loss` crashes its leader or
+ * followers: either way, its next vote shows its last zxid. `read` has clients read its tree.
+ */
 export type Question = 'crash' | 'loss' | 'read'
 
 /** How a schedule ends: with a wrong packet from another server, or with a question. */

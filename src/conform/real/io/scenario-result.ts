@@ -4,22 +4,31 @@ import { headingOf } from '../../suite/scripted-cases.js'
 import type { Result } from '../../suite/result.js'
 import type { Outcome } from './run-scenario.js'
 
-/** The rules that are checked after every scenario. */
+/**
+ * The rules that are checked after every scenario, in this order: one leader per epoch, agreement, servers can start, no
+ * undefined packet, progress; one order of writes, no client sees an older state, silent sessions expire.
+ */
 const checked = [
   ...['BROADCAST-70', 'BROADCAST-74', 'BROADCAST-80', 'BROADCAST-82', 'BROADCAST-85'],
   ...['SERVICE-20', 'SERVICE-24', 'SERVICE-56'],
 ]
 
-/** The case has the file's name and no rules, so a waiver has to name the violated one. */
+/**
+ * The result is named after the scenario's file. Its heading lists no rules, so a waiver has to name the violated rule. `broken`
+ * is the violation, if any. `exited` are servers that ended by themselves, and `restarted` those that the suite had to restart.
+ */
 export function scenarioResult(
   file: string,
   { steps, broken, exited, restarted }: Outcome,
   seconds: number,
 ): Result {
+  // The numbers of the steps at which the real servers did something else than the scenario says. That is no violation.
   const unmatched = steps.flatMap(({ match }, at) => (match.as === 'same' ? [] : [at + 1]))
   const transcript = steps.map(({ text, match }) =>
     match.as === 'same' ? text : `${text} (not so: ${match.why})`,
   )
+  // An exit leaves open whether the server can start. An exit or a restart leaves open whether progress was possible without
+  // help.
   const undecided = [
     ...(exited.length > 0 ? ['BROADCAST-80'] : []),
     ...(exited.length + restarted.length > 0 ? ['BROADCAST-85'] : []),

@@ -1,4 +1,10 @@
-/** Runs a wire-format test (an "exchange") for `cases-on-target.ts`: sends its bytes, matches the response, and names the first wrong field. */
+/**
+ * Runs a wire-format test (an "exchange") for `cases-on-target.ts`: sends its bytes, matches the response, and names the first
+ * wrong field.
+ *
+ * An expected ("due") frame is a regular expression over its hexadecimal digits, two per byte. `hello` is the handshake and
+ * `welcome` its response. Unless the server must close the connection, a final ping shows that it is still open.
+ */
 import { ErrorCode, type Request } from '../../../../spec/vocabulary/index.js'
 import { exchange } from '../../io/exchange.js'
 import type { Case } from '../case.js'
@@ -28,14 +34,16 @@ import type { Exchange, Reply } from './exchange.js'
 import { masked } from '../oracle/failure-code.js'
 
 interface Wrong {
-  /** The exchange's own by default. */
+  /** The violated rule, if it isn't that of the exchange. */
   readonly rule?: string
   readonly code: string
   readonly why: string
   /** As in `Deviation`. */
   readonly cause?: string
   readonly allowed: readonly string[]
-  /** Another write may have come between the replies, such as the end of a session, so a wrong difference counts only if it is repeated. */
+  /**
+   * Set if another write, such as a session's expiry, could explain the wrong zxids. The failure then counts only if it repeats.
+   */
   readonly isUnclear?: boolean
 }
 
@@ -62,9 +70,9 @@ export async function runBytes(
 ): Promise<Outcome> {
   const variant = maxBuffer === undefined ? {} : asked.forLimit?.(maxBuffer)
   const first = asked.hello ?? hello()
-  const withHandshake = first.subarray(4 + (framesOf(first)[0]?.length ?? first.length))
+  const afterHandshake = first.subarray(4 + (framesOf(first)[0]?.length ?? first.length))
   const streams = [{ ...asked, ...variant }, ...(asked.otherwise ?? [])].map(({ sent = [] }) =>
-    Buffer.concat([withHandshake, ...sent]),
+    Buffer.concat([afterHandshake, ...sent]),
   )
   if (!streams.every(admits)) return { deviation: undefined, transcript: [] }
   const { wrong, transcript } = await runExchange(address, { ...asked, ...variant }, replyTimeout)
@@ -85,17 +93,18 @@ export async function runExchange(
   if (first?.wrong !== undefined) return first
   const outcome = await compareExchange(address, asked, replyTimeout)
   if (outcome.wrong === undefined || otherwise.length === 0) return outcome
+  // `otherwise` is a second permitted behaviour, as a series of exchanges that must all pass.
   const transcript: string[] = []
   for (const [at, each] of otherwise.entries()) {
     const { wrong, transcript: lines } = await runExchange(address, { rule, title, ...each }, replyTimeout)
     transcript.push(...lines)
-    // A server that comes as far as the last of several exchanges has chosen this behaviour.
+    // If only the last of several fails, the server has evidently chosen this behaviour. Otherwise report the original failure.
     if (wrong !== undefined) return at > 0 && at === otherwise.length - 1 ? { wrong, transcript } : outcome
   }
   return { wrong: undefined, transcript }
 }
 
-/** WIRE-41 */
+/** WIRE-41: a server that lacks an operation answers Unimplemented, and closes the connection. */
 const refusalOf = ({ sent = [] }: Exchange) => ({
   sent,
   replies: sent.map((frame) => ({
@@ -178,6 +187,7 @@ async function compareExchange(address: Address, asked: Exchange, replyTimeout: 
         cause: found.cause!,
       })
   }
+  // `asked.zxids` has the expected increment from each reply's zxid to the next.
   const zxids = frames.slice(1).map((each) => headerOf(each).zxid)
   const isCounted = (asked.zxids ?? []).every((more, at) => zxids[at + 1]! - zxids[at]! === more)
   if (isCounted) return { wrong: undefined, transcript }
@@ -235,7 +245,7 @@ interface WrongFrame extends Mistake {
 /**
  * Names the first field in which a frame differs from the expected one.
  * @param rule of the case, unless a field has one of its own
- * @param later what the frame would be right for, where that is due later
+ * @param later a later expected frame that this one matches, which means that it came out of order
  */
 export function wrongFrame(found: Buffer, { pattern, op }: Due, rule: string, later?: Due): WrongFrame {
   if (later !== undefined) {
@@ -262,7 +272,7 @@ const other = { found: 'another', due: 'the one that is due' }
 function differsAt(digits: string, pattern: string): number {
   const wanted = pattern.replaceAll(/\(.*?\)\??|\.\*$/g, '').replace('.{16}', '.'.repeat(16))
   const at = [...wanted].findIndex((digit, place) => digit !== '.' && digit !== digits[place])
-  // If all digits match, a condition is violated or bytes are left over.
+  // If all digits match, the pattern's negative lookahead has failed, or bytes are left over.
   const condition = pattern.indexOf('(?!')
   if (at === -1 && digits.length >= wanted.length && condition !== -1) return condition >> 1
   return (at === -1 ? Math.min(digits.length, wanted.length) : Math.min(at, digits.length)) >> 1

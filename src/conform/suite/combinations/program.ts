@@ -1,6 +1,10 @@
 /**
  * Generates the script of a pairwise test from one row of the covering array (a "combination"). Client `c` builds the tree at the leader, `a`
  * sends the operation, and `b` watches on the same server. Then they verify the tree, the remaining watches, and the sessions' end.
+ *
+ * The operation targets `/p/x`. `origin` is how its server got the tree, `route` which server that is, and `pending` an
+ * uncommitted write just before it. `m` is the session of `a` after a move. An indented line is sent without waiting for the
+ * previous reply, and `{1..N}` repeats a line.
  */
 import { digestOf } from '../../../../spec/acl/acl-model.js'
 import type { Role } from '../target/target.js'
@@ -152,7 +156,7 @@ class Program {
     ]
   }
 
-  /** The two watchers take the kinds in opposite orders. Whatever the history does to one, the other has a watch left. */
+  /** `a` and `b` set the kinds of watches in opposite orders, so that after a removal one of them still has each kind. */
   private watch(): Lines {
     const { watches, watchHistory, number } = this.of
     const [own, other] = [watches.kinds, watches.kinds.toReversed()]
@@ -191,7 +195,7 @@ class Program {
       ...when(pendingFrom === 'another session', ...by('c', pending.requests)),
       ...when(pendingFrom === 'the pipeline', ...by('a', pending.requests)),
       ...by('a', operation.isInMulti ? [`multi ${parts.join('; ')}`] : parts),
-      // The operation is pending in its turn, and this number depends on it.
+      // This create runs while the operation is pending, and its sequence number depends on it.
       ...when(operation.isWrite === true, 'a: create /p/t mode=persistentSequential'),
     ]
     return [
@@ -204,6 +208,7 @@ class Program {
   /** The version that the operation names. A wrong one is the committed version, if a pending write changes that. */
   private version(): number {
     const { operation, failure, pending } = this.of
+    // The permission `a` (ADMIN) means setACL, which names the ACL's version. `buildTree` has set the data twice.
     const [write, committed] =
       operation.permission === 'a' ? ['setACL', this.acl === openAcl ? 0 : 1] : ['setData', 2]
     const has = (op: string) => pending.requests.some((request) => request.startsWith(`${op} /p/x `))

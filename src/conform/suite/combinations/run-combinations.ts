@@ -19,7 +19,9 @@ interface Options extends VisitOptions {
 /** Three clients, and a further connection for a session that moves, and for one that has ended. */
 const connectionsPerCase = 5
 
-/** The first three need no settings, so each has to recover what the earlier ones have written. */
+/**
+ * How a server got its tree, in the order of running. The first three share settings, so each recovers the earlier ones' data.
+ */
 const origins: readonly Combination['origin'][] = ['memory', 'log', 'new leader', 'snapshot', 'DIFF', 'SNAP']
 
 /** After a restart, all clients of a batch must return within one session timeout. */
@@ -28,7 +30,7 @@ const maxBatchSize = 100
 /**
  * Uses an ensemble with an observer if one can be started, and otherwise the visit's target. A server may refuse observers by exiting. If it
  * keeps running without serving, the observer's cases fail.
- * @param rounds each takes all its restarts before the next one begins
+ * @param rounds lists of cases; each list is finished, with all its restarts, before the next begins
  */
 export async function runCombinations(
   visit: Visit,

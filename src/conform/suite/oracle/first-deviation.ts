@@ -1,6 +1,8 @@
 /**
  * Root cause analysis for `run-case.ts`: attributes a failure to the first request with a wrong reply, in the server's order of execution.
  * After that request the server's state differs from the spec's, and a race decides which client notices it first.
+ *
+ * `due` is the spec's value, and `found` the server's. A `Served` is a request as the spec executed it, with the state `before`.
  */
 import { ErrorCode, type MultiOp, type Reply, type Stat } from '../../../../spec/vocabulary/index.js'
 import { next } from '../../../../spec/service/serve-requests.js'
@@ -63,7 +65,7 @@ export function traceBack(
       code: 'pending-acl-ignored',
       cause: 'a write is checked against the ACL from before a pending setACL',
     })
-  // Such a case fails alike in each run, and was written for the output that it notices.
+  // A scripted case without a race always fails in the same way, so the output that it was written to check stays the cause.
   if (of.isGenerated !== true && !hasRace(of)) return [noticed]
   if (wrong?.part === undefined) return [error, noticed]
   return causedBy(wrongPart(served, wrong, error.rule))
@@ -107,6 +109,7 @@ export async function blamePzxid(
       const due = spec.subtree(path).get(path)?.stat.pzxid
       const found = (await statOf(path).catch(() => undefined))?.pzxid
       if (due === undefined || found === undefined) continue
+      // The pzxid explains nothing if both values are on the same side of `relativeZxid`.
       if (found > request.relativeZxid === due > request.relativeZxid) continue
       const { rule, code, cause } = wrongPzxid()
       return new DeviationError(
@@ -134,6 +137,7 @@ function findWrongReply(spec: ParallelSpec, clients: readonly CaseClient[]): Wro
     if (found === undefined) return undefined
     const output = { ...due, reply: found }
     spec.times.learn(due, output)
+    // The reply is right, or differs only in details that can't affect later requests.
     if (findWrongDetails(spec, output, spec.times.inTargetsTime(due)) !== undefined) continue
     const expected = { output: due, rules: served.rules, step: 0, unordered: false }
     return { served, found, due: due.reply, error: unexpectedOutput(spec, from, output, expected, []) }

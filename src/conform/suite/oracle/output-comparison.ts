@@ -30,7 +30,7 @@ export class OutputComparison {
     const newest = this.isEnsemble ? this.spec.zxid : 0n
     for (const each of clients) {
       if (each.isIgnored) {
-        each.newOutputs() // of its old watches, or of its end
+        each.newOutputs() // discards what a connection gets after its client has left it
         continue
       }
       if (!this.spec.isOpen(each.id)) await this.awaitEnd(each)
@@ -61,7 +61,9 @@ export class OutputComparison {
     this.transcript.push(`< ${name}: ${formatOutput(output).replace(/^connection \d+: /, '')}`)
   }
 
-  /** WIRE-31: replies that may overtake others are compared in order. */
+  /**
+   * WIRE-31: replies to auth, SASL and unknown requests may overtake others. They wait in `early` until the spec expects them.
+   */
   private compareInOrder(from: CaseClient, outputs: readonly ServiceOutput[]): void {
     const early: ServiceOutput[] = []
     const waiting = [...outputs]
@@ -82,6 +84,7 @@ export class OutputComparison {
     for (const output of early) this.compareOne(from, output, [])
   }
 
+  /** Whether an output is the reply that the spec expects next. */
   private isDue(output: ServiceOutput): boolean {
     const head = this.spec.expected.first(output.connection)?.output
     return head?.type === 'reply' && output.type === 'reply' && head.reply.xid === output.reply.xid
@@ -102,7 +105,10 @@ export class OutputComparison {
       throw unexpectedOutput(this.spec, from, output, head, later)
   }
 
-  /** Takes an output for the expected one if only details are wrong, and notes those. */
+  /**
+   * Accepts an output whose wrong fields are only "details", which can't affect later requests. They are reported, and the case
+   * continues.
+   */
   private acceptDetails(from: CaseClient, output: ServiceOutput): boolean {
     const { spec } = this
     const head = spec.expected.first(from.id)
@@ -124,7 +130,7 @@ export class OutputComparison {
   /** A connection that stays open after `closeSession` is a detail: the client closes it. */
   private async awaitEnd(each: CaseClient): Promise<void> {
     await each.end(this.spec.expected.rulesOfEnd(each.id)).catch(async (error: DeviationError) => {
-      // Otherwise the session may be in another state than the spec's.
+      // If the connection should have closed for another reason, the session's state may differ from the spec's.
       if (error.rule !== 'SERVICE-57') throw error
       this.spec.details.note(error)
       each.client.destroy()

@@ -54,7 +54,7 @@ export interface Served extends Pick<Service, 'outputs' | 'rules'> {
 export class ParallelSpec {
   readonly times: UnknownTimes
   readonly expected = new ExpectedOutputs((output) => this.times.inTargetsTime(output))
-  /** Only its reply shows the zxid of such a write. */
+  /** Whether a write has failed. It uses up a zxid, which only its reply shows. */
   hasFailedWrite = false
   hasRestarted = false
   /** The requests since {@link begin}, in the order in which the target has served them. */
@@ -142,7 +142,7 @@ export class ParallelSpec {
     const { session } = this.state.connections.get(connection)!
     if (isToBeGlobal(this.state, { session }))
       this.driver.step({ type: 'makeGlobal', session, isUnnumbered: true, now: this.now() })
-    // SESSION-94
+    // SESSION-94: closing a local session is no write.
     const isLocalEnd = request.op === 'closeSession' && this.state.sessions.get(session)?.isLocal === true
     const isWrite = isWriteRequest(request) && !isLocalEnd
     if (this.initial.isEnsemble === true && zxid > 0n && zxid < this.state.zxid && !isWrite)
@@ -227,7 +227,7 @@ export class ParallelSpec {
     return subtreeOf(this.state.tree, root, this.state.settings)
   }
 
-  /** Whether a client may read a znode, or might when it was last there. */
+  /** Whether a client may read a znode. A deleted znode counts with its last ACL. */
   mayRead(connection: ConnectionId, path: string): boolean {
     const { tree, history, connections, settings } = this.state
     let node = tree.get(path)
@@ -324,6 +324,7 @@ export class ParallelSpec {
         this.seen.set(session, output.reply.zxid)
   }
 
+  /** A new placeholder for a time. The target's first Stat with it supplies the real value. */
   private now(): number {
     return this.times.next()
   }

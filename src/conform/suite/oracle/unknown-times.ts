@@ -13,7 +13,7 @@ const firstPlaceholder = 1e15
  * and milliseconds or of time zones causes more.
  */
 const tolerance = 10 * 60_000
-/** How much faster or slower than ours it may have gone during a case, in milliseconds. */
+/** How far the server's clock may drift from ours during a case, in milliseconds. */
 const drift = 1000
 
 interface WrongTime {
@@ -31,7 +31,7 @@ export class UnknownTimes {
   private count = 0
   private readonly bindings = new Map<number, number>()
   private readonly periods = new Map<number, Period>()
-  /** How far the server's clock may be ahead of ours, from all its times so far. */
+  /** The range of offsets of the server's clock from ours that fits all its times so far. */
   private ahead = { min: -Infinity, max: Infinity }
 
   /**
@@ -83,6 +83,9 @@ export class UnknownTimes {
     return firstWrong
   }
 
+  /**
+   * A write between 100 and 110 by our clock, with the time 150, implies an offset of 40 to 50. All writes' ranges must overlap.
+   */
   private validate(actual: number, { from, to }: Period): WrongTime | undefined {
     const min = actual - to
     const max = actual - from

@@ -21,7 +21,7 @@ import type { DifferingField } from '../../../compare/traces/differing-fields.js
 import { isZnodeDetail } from './wrong-details.js'
 
 /**
- * Names the mistake in an unexpected output.
+ * Names the mistake in an `output` that the client `from` has received. `head` is what the spec expects next for it, if anything.
  * @param later the client's outputs after it
  * @param field the wrong field to name; by default the gravest
  */
@@ -73,7 +73,7 @@ export function unexpectedOutput(
       cause: 'a valid handshake is refused',
     })
   const op = operationOf(from, head.output)
-  // A detail may be waived, so it must not stand for another field.
+  // Minor Stat fields ("details") come last: users can waive them, and such a waiver must not hide another wrong field.
   const fields = field
     ? [field]
     : (found.fields ?? []).toSorted((a, b) => Number(isZnodeDetail(a)) - Number(isZnodeDetail(b)))
@@ -115,11 +115,14 @@ export function missingOutput(spec: ParallelSpec, from: CaseClient): DeviationEr
 function missing(spec: ParallelSpec, from: CaseClient, { output, rules }: ExpectedOutput): Mistake {
   if (output.type !== 'notification') throw new Error(`${output.type} is no notification`)
   const client = listener(spec, from, output.notification.event.path)
-  // A write's notification can be due while a `setWatches` is pending. That request is blamed only for its own.
+  // A pending `setWatches` is blamed only for the notifications that it triggers itself, not for those of another client's write.
   const pending = rules.includes('SERVICE-43') ? client.pending : undefined
   return missingNotification(output.notification, { ...client, pending })
 }
 
+/**
+ * The facts about a client that explain a wrong notification: its requests, its oldest unanswered one, and its read permission.
+ */
 function listener(spec: ParallelSpec, from: CaseClient, path: string): Listener {
   const pending = spec.expected
     .awaited(from.id)

@@ -17,6 +17,7 @@ import { DeviationError } from './deviation.js'
 /** The request that a frame answers: `connect` for the handshake, undefined for an unknown one or none. */
 export type Answered = Request['op'] | 'connect' | undefined
 
+/** How to report a mismatch: `kind` goes into the failure's code, and `subject` into its message. */
 interface Encoded {
   readonly kind: string
   readonly subject: string
@@ -32,11 +33,13 @@ export function wrongBytes(frame: Buffer, op: Answered): DeviationError | undefi
   } catch (error) {
     if (!(error instanceof MarshallingError)) throw error
   }
+  // The expected bytes, without the length prefix.
   const due = writer.view().subarray(4)
   if (encoded === undefined || due.equals(frame)) return undefined
   const { kind, subject, rule } = encoded
   if (reader.remaining > 0) {
     const why = `${subject} has these bytes after its end: ${digitsFrom(frame, reader.offset)}`
+    // WIRE-34: an error reply is only a header. So that mistake is the same for all operations.
     const cause = rule === 'WIRE-34' ? 'an error has a record' : `${subject} has bytes after its end`
     return new DeviationError(
       rule,

@@ -9,7 +9,7 @@ import type { ParallelSpec } from './parallel-spec.js'
 export const isZnodeDetail = ({ path, found, due }: DifferingField): boolean =>
   /(^|\.)stat\.\w+$/.test(path) || (/(^|\.)data$/.test(path) && [found, due].sort().join() === '"",null')
 
-/** The wrong fields; undefined unless all are details. @param due has the target's times */
+/** The wrong fields; undefined unless all are details. @param due the expected output, with the server's timestamps filled in */
 export function findWrongDetails(
   spec: ParallelSpec,
   output: ServiceOutput,
@@ -21,6 +21,7 @@ export function findWrongDetails(
   return fields.every(isDetail) ? fields : undefined
 }
 
+/** Whether a field only informs the client, so that a wrong value leaves server and spec in the same state. */
 function isInformative(field: DifferingField, due: ServiceOutput): boolean {
   const { path } = field
   switch (due.type) {
@@ -39,13 +40,13 @@ function isInformative(field: DifferingField, due: ServiceOutput): boolean {
   }
 }
 
-/** These leave open whether the request took effect, or end the connection. */
+/** Codes that are no plain refusal: the request may have taken effect, or the connection ends. */
 const noRefusals = new Set([
   ...['Ok', 'ConnectionLoss', 'OperationTimeout', 'RuntimeInconsistency'],
   ...['SessionExpired', 'SessionMoved', 'Unimplemented', 'AuthFailed'],
 ])
 
-/** The errors that `first-deviation.ts` may trace to a pending request. */
+/** Errors that are no detail after this concurrent request, because `first-deviation.ts` may trace them to it. */
 const decidedBy: Readonly<Record<string, string>> = { NoAuth: 'setACL', NotEmpty: 'closeSession' }
 
 /** The request fails as it should, but with another error. */

@@ -1,4 +1,10 @@
-/** Maps the wrong field of a server's reply to the violated rule, and to a message without case-specific values, by which reports group failures. */
+/**
+ * Maps the wrong field of a server's reply to the violated rule, and to a message without case-specific values, by which reports
+ * group failures.
+ *
+ * `due` is the spec's value, and `found` the server's. A mistake's `code` identifies it in waivers and baselines, and `cause` is
+ * its message.
+ */
 import type { UnreadableAnswer } from '../../../client/recorded-events.js'
 import { nothing } from '../../../base/text/changed-part.js'
 import type { DifferingField } from '../../../compare/traces/differing-fields.js'
@@ -29,11 +35,12 @@ export function wrongField(
   fields: readonly DifferingField[],
   decided: string,
 ): Mistake {
-  // An error explains the rest.
+  // A wrong error code explains all other wrong fields.
   const wrong = fields.find(({ path }) => path === 'err') ?? fields[0]
   const { path, found, due } = wrong ?? { path: 'something', found: '', due: '' }
   const name = nameOfOperation(op)
   const of = (record: string, subject: string, field = path) => {
+    // Indexes become N, so that the same mistake in any part of a multi has one code.
     const anyPart = field.replaceAll(/\b\d+\b/g, 'N')
     return {
       code: `wrong-field ${record} ${anyPart} ${kindOf(found)} ${kindOf(due)}`,
@@ -115,7 +122,7 @@ const ofHandshake: ReadonlyMap<string, string> = new Map([
   ['passwd', 'SESSION-14'],
 ])
 
-/** Fields with the same meaning in all replies. The rule of the request is about the others. */
+/** The Stat fields that a general rule defines. Any other field is blamed on the request's own rule. */
 export const ofStat: ReadonlyMap<string, string> = new Map([
   ['czxid', 'TREE-20'],
   ['ctime', 'TREE-20'],

@@ -1,4 +1,10 @@
-/** Regression detection for `--baseline`: compares a conformance run with earlier JSON reports, so that only changes for the worse fail it. */
+/**
+ * Regression detection for `--baseline`: compares a conformance run with earlier JSON reports, so that only changes for the worse
+ * fail it.
+ *
+ * An outcome is `kept` (passed), `broken` (failed) or `skipped`. A `Choice` is an observed behaviour where a rule permits
+ * several.
+ */
 import { hasRace, type Step } from '../case.js'
 import { earlierRulesOf } from '../earlier-rules.js'
 import { titlesOf } from '../earlier-titles.js'
@@ -30,7 +36,7 @@ export interface EarlierResult {
   readonly name: string
   readonly outcome: Result['outcome']
   readonly failure: Failure | undefined
-  /** Undefined if its release ended each case at the first failure. */
+  /** The case's failures after the first. Undefined in reports of releases that ended each case at its first failure. */
   readonly further?: readonly Failure[] | undefined
   /** Reports of earlier releases have only the choices of the whole run. */
   readonly choices: readonly Choice[]
@@ -46,9 +52,12 @@ export interface EarlierRun {
   readonly variant?: string | undefined
 }
 
+/**
+ * How a result stands against the baseline: `known`, `worse`, `better`, `new` or `added`. Undefined if there is nothing to say.
+ */
 type Comparison = Result['baseline']
 
-/** Accepts whatever happened in one of its runs. */
+/** Accepts any behaviour that at least one of the earlier runs showed. */
 export class Baseline {
   private readonly cases = new Map<string, EarlierResult[]>()
   private readonly choices: readonly Choice[]
@@ -72,6 +81,7 @@ export class Baseline {
       const earlier = this.findEarlier(result)
       const isNew = earlier.every(({ outcome }) => outcome === 'skipped')
       const hasEndedEarly = earlier.length > 0 && earlier.every(({ failure, further }) => failure && !further)
+      // Set after the failure at which the baseline ended this case. The baseline can't know the later failures.
       let isBeyond = false
       const compareOne = (each: Result): Result => {
         const usual = this.known.explain(each, isNew) ? known : compareOutcomes(each, earlier)
@@ -98,7 +108,9 @@ export class Baseline {
     return changed.filter((each) => waiverOf(each, waivers) === undefined)
   }
 
-  /** The number of its executed cases that a run of the same suites lacks: they were not selected, or no longer exist. */
+  /**
+   * The number of cases that the baseline ran and this run of the same suites lacks: they were not selected, or no longer exist.
+   */
   countAbsent(results: readonly Result[]): number {
     const executed = new Set(results.map(({ suite }) => suite))
     const present = new Set(results.flatMap(keysOf))
@@ -144,7 +156,8 @@ function compareOutcomes(result: Result, earlier: readonly EarlierResult[]): Com
   if (why === writesOutside) return undefined
   if (outcome === 'skipped') {
     const wasAlwaysExecuted = executed.length > 0 && executed.length === earlier.length
-    // A client that passed has not used the freedom for which it is skipped now.
+    // A skip that the suite has introduced since the baseline is no regression. The exception is a client that passed then,
+    // because the skip shows that its behaviour has changed.
     const isBySuite =
       isLaterSkip(result) &&
       executed.some(
@@ -156,7 +169,8 @@ function compareOutcomes(result: Result, earlier: readonly EarlierResult[]): Com
     const isLost = wasAlwaysExecuted && !hasFailedForIt && !isBySuite && why !== interrupted && isSameCase
     return isLost ? worse(`played in the baseline, and skipped now: ${why!}`) : undefined
   }
-  // A report has an operation's trial only if it fails, and a search by seed is meant to find something new.
+  // Two kinds of absent case aren't excused as `added`: an operation's probe (`faultFile`), which reports list only if it fails,
+  // and a seeded random case, which is meant to find new failures.
   if (earlier.length === 0 && of.file !== faultFile && !isSeeded(result))
     return added('the baseline lacks this case')
   if (executed.length === 0) return { standing: 'new', text: 'the baseline has not played this case' }

@@ -19,6 +19,7 @@ export function parseEarlierRun(text: string): EarlierRun {
     throw new UnusableBaseline(`is empty; ${expected}. Don't redirect a run's output to its own baseline`)
   const values = parseValues(text)
   const [report = {}] = values
+  // Only the output of `conform peer --real` has the key `matched`.
   const run = 'matched' in report ? parseScenarios(values) : parseReport(report)
   if (run.results.every(({ outcome }) => outcome === 'skipped'))
     throw new UnusableBaseline('has no case that was played; expected the report of a complete run')
@@ -61,7 +62,7 @@ function parseReport({
   }
 }
 
-/** Earlier releases don't name the suite. */
+/** Infers the suite from the fields of the report's target, because earlier releases don't name it. */
 function suiteOf({ addresses, tickTime, port }: Fields): Suite {
   if (port !== undefined) return Array.isArray(addresses) && addresses.length > 1 ? 'ensemble' : 'server'
   return tickTime === undefined ? 'client' : 'peer'

@@ -1,4 +1,9 @@
-/** Formats a conformance report as one HTML file. The verdict and the problems that count are visible, and the rest is collapsed. */
+/**
+ * Formats a conformance report as one HTML file. The verdict and the problems that count are visible, and the rest is collapsed.
+ *
+ * A `Cause` groups the cases that fail in the same way, and a `Problem` is a main cause with its related ones. Its `standing`
+ * says whether it fails the run. `text` escapes HTML.
+ */
 import { duration, numbered } from '../../../base/text/format-numbers.js'
 import { cutTo } from '../../../base/text/wrap-lines.js'
 import type { Cause } from '../causes.js'
@@ -42,7 +47,7 @@ th{text-align:left}td,th{padding:.15rem .75rem .15rem 0;vertical-align:top}td:fi
 
 /** A longer transcript is folded, except for its end. */
 const maxOpenLines = 10
-/** Generated cases come in thousands. */
+/** The maximum length of a list. Generated cases come in thousands. */
 const maxListed = 150
 const maxTitleLength = 140
 
@@ -124,7 +129,7 @@ function formatTable(rows: readonly (readonly string[])[]): string {
   return `<table>${rows.map(formatRow).join('')}</table>`
 }
 
-/** Nothing without content. @param summary plain text @param content markup */
+/** A collapsed section; nothing if it has no content. @param summary plain text @param content markup */
 const fold = (summary: string, content: readonly string[], color?: 'warn'): readonly string[] =>
   content.length === 0
     ? []
@@ -147,7 +152,7 @@ const formatSuites = (results: readonly Result[]): string =>
 
 const formatName = ({ suite, case: { name } }: Result): string => (suite ? `${name} (${suite})` : name)
 
-/** A finding without a text of its own, such as a packet, means little without its case. */
+/** A failure without a general description (`cause`) is titled by its case: its bare finding, such as a packet, says little. */
 const formatTitle = ({ rule, text: found, example }: Cause): string =>
   cutTo(example.deviation!.cause === undefined ? example.case.name : `${rule}: ${found}`, maxTitleLength)
 

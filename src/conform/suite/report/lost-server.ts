@@ -15,6 +15,7 @@ export function adviseNextRun(report: Report): readonly string[] {
       .join(' ')}`,
   ]
   if (casesInFlight(report).length > 1) return advice('isolates the case', '--at-once', () => '1')
+  // The initial probe of a feature appears among the results only if it has failed.
   const fatal = Object.entries(features).flatMap(([feature, ops]) =>
     results.some((each) => each.case.name === `WIRE-44: ${ops.split(', ')[0]} is answered`) ? feature : [],
   )
@@ -24,6 +25,7 @@ export function adviseNextRun(report: Report): readonly string[] {
 
 type Change = [flag: string, value: (earlier: readonly string[]) => string]
 
+/** Replaces all occurrences of a flag by one, whose value is computed from the earlier values. */
 function withFlag(args: readonly string[], ...[flag, value]: Change): readonly string[] {
   const words = args.flatMap((each) =>
     each.startsWith(`${flag}=`) ? [flag, each.slice(flag.length + 1)] : each,

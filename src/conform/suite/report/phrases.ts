@@ -7,6 +7,7 @@ import { otherChanges, type Report, type SuiteOutage } from './report.js'
 /** The reason for the verdict; undefined if all cases that ran have passed. */
 export function formatReason({ results }: Report, problems: readonly Problem[]): string | undefined {
   const [first, ...others] = problems.filter(({ main }) => !main.isExcused)
+  // A regression against the baseline that is no violation, such as a newly skipped case.
   const [change] = otherChanges(results).keys()
   if (change !== undefined && first?.standing !== 'failing') return change
   if (first !== undefined) {
@@ -38,6 +39,7 @@ const maxSubjectLength = 80
 export function shortenSubject(subject: string): string {
   if (subject.length <= maxSubjectLength) return subject
   const words = subject.replaceAll(/["']/g, '').split(/\s+/)
+  // Drop `exec`, options, assignments, placeholders and redirections. Then strip folders and a Java package.
   const names = words.filter((word) => !/^(exec$|-|\w+=|$)|[{}<>]/.test(word))
   if (names.length < 2) return subject
   const [program, last] = [names[0]!, names.at(-1)!].map((word) => word.split('/').at(-1)!)

@@ -44,6 +44,7 @@ function standingOf({ waived, isExcused, results }: Cause, waivers: Waivers): St
 }
 
 function buildProblem(standing: Standing, causes: readonly Cause[]): Problem {
+  // The main cause is that of the most important class. Within a class, a single request goes before a multi.
   const rank = (cause: Cause) => 2 * rankOfClass(classOf(cause.example)) + Number(isOfMulti(cause))
   const [main, ...related] = causes.toSorted((a, b) => rank(a) - rank(b) || b.cost - a.cost)
   const results = [main!, ...related].flatMap((cause) => cause.results)
@@ -62,13 +63,14 @@ function buildProblem(standing: Standing, causes: readonly Cause[]): Problem {
 const isOfMulti = ({ example }: Cause): boolean =>
   example.deviation!.code?.startsWith('wrong-field multi') === true
 
-/** Equal for the causes of one problem. */
+/** A grouping key that is equal for the causes of one problem. A cause that stands alone is its own key. */
 function identify(cause: Cause, all: readonly Cause[]): string | Cause {
   const deviation = cause.example.deviation!
   if (/data (null ""|"" null)$/.test(deviation.code ?? '')) return 'null data'
   const errors = errorsOf(deviation)
   if (errors === undefined) return statFieldOf(deviation) ?? cause
   const wrong = `${errors.found} ${errors.due}`
+  // Forms of one operation share a key: getChildren2 counts as getChildren, and each kind of create as create.
   if (!isOfMulti(cause)) return `${errors.op?.replace(/2$|(?<=^create)\w+/, '') ?? ''} ${wrong}`
   // The reply to a multi doesn't name a failed part's operation, but the spec has used that operation's rule.
   const explains = ({ rule, example }: Cause) => {

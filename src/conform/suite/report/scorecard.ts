@@ -27,9 +27,11 @@ export function scoreClasses(report: Report): readonly ClassScore[] {
   const names = new Set([...(cases.has('Client') ? [] : ofServers), ...cases.keys(), ...failures.keys()])
   return [...names].map((name) => {
     const own = cases.get(name) ?? []
+    // The classes whose failures count here: Exact and Peer presuppose Essential.
     const binding: readonly ConformanceClass[] =
       name === 'Exact' || name === 'Peer' ? [name, 'Essential'] : [name]
     const found = binding.flatMap((each) => failures.get(each) ?? [])
+    // A case is "judged" if it ran to its end or violated such a class. It is "owed" if it should have been judged and wasn't.
     const isJudged = (each: Result) =>
       ranToEnd(each) ||
       (each.deviation !== undefined && findingsOf(each).some((one) => binding.includes(classOf(one))))
@@ -94,7 +96,7 @@ export function findKnownIn({ results }: Pick<Problem, 'results'>, { findings }:
   )?.[0]
 }
 
-/** The problems that are neither waived nor in the baseline, Essential first, and those by their harm. */
+/** The problems that are neither waived nor in the baseline, sorted by class. Essential ones come first, sorted by harm. */
 export const openProblems = (problems: readonly Problem[]): readonly Problem[] =>
   problems
     .filter(({ main }) => !main.isExcused)
@@ -119,6 +121,7 @@ export function buildProblemRow(problem: Problem, report: Report): readonly stri
   return [problem.class, clauseOf(example)?.id ?? rule, cutTo(found, maxCauseLength) + marks.join('')]
 }
 
+/** A hint at the Apache release whose shipped waivers (`report.findings`) cover the most open problems. */
 export function formatKnown(problems: readonly Problem[], report: Report): readonly string[] {
   const open = openProblems(problems)
   const [best] = [...(report.findings ?? [])]

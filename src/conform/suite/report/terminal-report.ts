@@ -1,4 +1,9 @@
-/** Formats a conformance report for the terminal: the verdict, each problem with one example case, and then the summary tables. */
+/**
+ * Formats a conformance report for the terminal: the verdict, each problem with one example case, and then the summary tables.
+ *
+ * A `Cause` groups the cases that fail in the same way. A `Problem` is a main cause with its related ones. A failure is "excused"
+ * if the user has waived it, or if the baseline (the report of an earlier run) has it too.
+ */
 import type { Look, Paint } from '../../../base/text/colors.js'
 import { duration, numbered } from '../../../base/text/format-numbers.js'
 import { alignColumns, cutTo } from '../../../base/text/wrap-lines.js'
@@ -18,9 +23,9 @@ import { exitCodeOf, otherChanges, type Report } from './report.js'
 import { formatVariant } from './variant-summary.js'
 import { suggestWaivers } from '../suggest-waivers.js'
 
-/** Lines of a rule's text. */
+/** The number of lines that are quoted from a rule. */
 const ruleLines = 6
-/** Names of cases that fail for the same reason, and of waivers that no case needs. */
+/** The number of cases, waivers or outages that a list names. */
 const namesShown = 3
 /** Generated programs have transcripts of thousands of lines. */
 const maxTranscriptLines = 80
@@ -80,7 +85,10 @@ export function formatSummary(report: Report, { paint, width }: Look): string {
   return `${lines.join('\n')}\n`
 }
 
-/** The suites of members and clients each test one class, so their last line says it all. */
+/**
+ * Only the server and ensemble suites get tables. The peer and client suites each test one class of rules, so the verdict
+ * suffices.
+ */
 function scorecardLines(report: Report, problems: readonly Problem[], paint: Paint): readonly string[] {
   if (!report.results.some(({ suite }) => suite === 'server' || suite === 'ensemble')) return []
   const rows = openProblems(problems).map((each) => buildProblemRow(each, report))
@@ -191,6 +199,7 @@ function formatProblem({ standing, main, related, suites }: Problem, layout: Lay
   const ended = new Set(unreached)
   const others = results.filter((each) => each.case.name !== name && !ended.has(each))
   const omitted = showsDetails ? 0 : Math.max(0, example.transcript.length - maxTranscriptLines)
+  // Values begin after 11 columns: 2 of indentation, 8 of label, and a space.
   const symptoms = related.map((each) =>
     cutTo(`${each.rule}, ${numbered(each.cost, 'case')}: ${each.text}`, width - 11),
   )

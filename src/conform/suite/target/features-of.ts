@@ -16,7 +16,7 @@ const byOperation = new Map<string, Feature>(
 
 const names = new Map<number, string>(Object.entries(OpCode).map(([name, code]) => [code, name]))
 
-/** What generated histories contain, and the requests that read their result. */
+/** The needs of a case that gives the server generated data files: the writes in those files, and the reads that verify them. */
 const featuresOfFiles: readonly Feature[] = [
   ...(['create2', 'containers', 'ephemerals', 'delete', 'setData', 'setACL', 'acls', 'multi'] as const),
   ...(['closeSession', 'getData', 'getChildren', 'getACL'] as const),
@@ -28,6 +28,7 @@ export async function findNeededFeatures(cases: readonly Case[]): Promise<Readon
   return needed
 }
 
+/** A case has raw bytes (`exchange`), data files to start from (`files`), writes under `crashes`, or scripted `steps`. */
 export function featuresOf({ steps, exchange, crashes, files }: Case): ReadonlySet<Feature> {
   if (exchange !== undefined) return new Set(featuresOfBytes(exchange('')))
   if (files !== undefined) return new Set(featuresOfFiles)
@@ -65,6 +66,7 @@ function resumesSession(steps: Case['steps']): boolean {
   return false
 }
 
+/** Commands other than `request` are routines of the suite. Each needs the operations that its routine sends. */
 function featuresOfCommand(command: CaseCommand): readonly Feature[] {
   switch (command.type) {
     case 'request':
@@ -104,6 +106,7 @@ function featuresOfFields(request: Exclude<Asked, { op: 'malformed' }>): readonl
   if ('watch' in request && request.watch) found.push('watches')
   if (request.op.startsWith('setWatches') || request.op === 'addWatch') found.push('watches')
   if (request.op === 'create' || request.op === 'create2') {
+    // Only the modes 0 to 3 are bit masks. From 4 on they mean containers and TTLs.
     if ((request.flags & CreateMode.ephemeral) !== 0 && request.flags < 4) found.push('ephemerals')
     if ((request.flags & CreateMode.persistentSequential) !== 0 && request.flags < 4) found.push('sequential')
   }
@@ -111,11 +114,15 @@ function featuresOfFields(request: Exclude<Asked, { op: 'malformed' }>): readonl
   return found
 }
 
+/** Whether an ACL grants all five permissions (31) to everybody. */
 function isOpen(acl: readonly AskedAcl[] | null): boolean {
   return acl?.length === 1 && acl.every(({ id, perms }) => id.scheme === 'world' && perms === 31)
 }
 
-/** The features of the readable requests; the last ping tests the connection. */
+/**
+ * The features of raw frames. After the handshake, each begins with 4 bytes of xid and 4 of opcode. Unless the server `closes`
+ * the connection, the suite adds a ping.
+ */
 function featuresOfBytes({ hello = Buffer.alloc(0), sent = [], closes, type }: Exchange): readonly Feature[] {
   const types = [...framesOf(hello).slice(1), ...sent.flatMap(framesOf)]
     .filter((frame) => frame.length >= 8)

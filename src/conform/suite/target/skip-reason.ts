@@ -8,13 +8,14 @@ import { unconfigured } from './configured.js'
 import { featuresOf } from './features-of.js'
 import type { Target } from './target.js'
 
-/** Undefined if the case can run. */
+/** Undefined if the case can run. The initial probe of the target has found which features are `missing` or `faulty`. */
 export function findSkipReason(each: Case, target: Target, options: VisitOptions): string | undefined {
   const { addresses, missing, faulty } = target
   const needed = [...featuresOf(each), ...(needsZnode(each) ? (['create'] as const) : [])]
   const lacking = needed.filter((feature) => missing.has(feature))
   const servers = serversOf(each)
   if (lacking.length > 0) return `${notOffered} ${lacking.join(', ')}`
+  // If the only fault of `closeSession` is its missing reply (`closesSilently`), cases that don't need that reply still run.
   const needsReply =
     target.closesSilently !== true || each.steps.length === 0 || each.rules.includes('SESSION-62')
   const [fault] = needed
@@ -23,6 +24,7 @@ export function findSkipReason(each: Case, target: Target, options: VisitOptions
   if (fault !== undefined) return notReached(fault)
   if (servers > addresses.length)
     return `an ensemble of ${servers} servers is needed (name all servers, or use --launch with --servers ${servers})`
+  // This rule's cases crash two servers, which leaves five or more with a quorum.
   if (each.rules.includes('SESSION-72') && addresses.length > 4)
     return 'two crashes have to force an election (use an ensemble of 3 servers)'
   const lack = unconfigured(each, target.settings, configuredFor(each, options))
@@ -30,6 +32,7 @@ export function findSkipReason(each: Case, target: Target, options: VisitOptions
   const { control } = options
   if (each.destructive !== undefined && !allowsHarm(options)) return mayHarm
   if (needed.includes('reconfig') && !allowsHarm(options)) return writesOutside
+  // The remaining checks concern cases that stop or pause servers. `control` has the user's means to do so.
   const actions = serverActionsOf(each)
   const needsManyConnections =
     each.combination !== undefined && (actions.length > 0 || each.combination.number === 'many sessions')

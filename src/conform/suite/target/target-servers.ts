@@ -57,6 +57,7 @@ export class TargetServers {
   private readonly connections: Map<number, Client>
   /** What each server has answered to `srvr` since the last crash or start. */
   private modes: Promise<readonly (string | undefined)[]> | undefined
+  /** Serializes the calls of `tryRunWith`. */
   private reconfiguring: Promise<unknown> = Promise.resolve()
   /** The failed starts, by their extra lines of zoo.cfg. */
   private readonly failedStarts = new Map<string, 'exited' | Error>()
@@ -109,6 +110,7 @@ export class TargetServers {
 
   /** Kills, starts, pauses or resumes servers. After a kill or start, a running quorum must serve in time, or it throws {@link DeviationError}. */
   async apply(action: ServerAction, servers: readonly number[]): Promise<void> {
+    // A start applies to the servers that are down, and any other action to those that aren't.
     const concerned = servers.filter((each) => (action === 'start') === this.down.has(each))
     const act = (server: number) =>
       this.control![action]!(server).catch((error: unknown) => {
@@ -216,7 +218,7 @@ export class TargetServers {
     }
   }
 
-  /** A server that has only answered handshakes so far is not tested further. */
+  /** The health check for a server that has never answered a request: it only has to accept a handshake. */
   private createsSessions(server: number): Promise<boolean> {
     const limit = Math.max(1000, this.replyTimeout / 2)
     return succeeds(connect(this.addresses[server - 1]!, undefined, limit).then(disconnect))
