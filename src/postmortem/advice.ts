@@ -17,7 +17,10 @@ export interface Advice {
   readonly steps: readonly Step[]
 }
 
-/** `savedTo`: the folder of `--recover`. */
+/**
+ * `source` has the tree to keep, at `zxid`. The `sound` servers have that tree or an earlier state of it. `isForked`: that tree
+ * is built without the others' logs. `sides` are the parts of a split brain, and `savedTo` is the folder of `--recover`.
+ */
 type Situation = Diagnosed & Keeping & Pick<Report, 'absent' | 'sides'> & { savedTo: string | undefined }
 
 const comparing = step('If the servers run, compare them directly: zoospec postmortem HOST:PORT,HOST:PORT.')
@@ -35,6 +38,7 @@ export function adviceFor(found: Situation): Advice {
   }
   const data = dataSteps(found)
   const isSplit = found.sides.length > 0
+  // Omit repairs that other steps cover: the data steps cover `minority`, and `givingOneList` covers `lists`.
   const needed = findings.filter(({ kind }) => !(kind === 'minority' ? data : kind === 'lists' && isSplit))
   // Settings and files are repaired before any server starts.
   const repairs = [...(isSplit ? [givingOneList] : []), ...needed.flatMap(({ repair }) => repair ?? [])]
@@ -67,7 +71,7 @@ function* precautions({ findings, servers, history, absent, savedTo }: Situation
   if (!savedTo) yield step('Save what only some servers have: run this command again with --recover DIR.')
 }
 
-/** A quorum that has the newest voter elects it. */
+/** The voter with the newest writes starts first, because any quorum that includes it elects it. */
 function startInOrder({ servers, history, electorate }: Situation): Step {
   const first = newestCandidate(servers, history, electorate)
   return step(
@@ -77,7 +81,10 @@ function startInOrder({ servers, history, electorate }: Situation): Step {
   )
 }
 
-/** Undefined if all servers can keep their data. An empty server votes for any other, so it must only meet sound ones. */
+/**
+ * The steps that empty the wrong servers; undefined if there are none. An empty server votes for any other, so all wrong data
+ * must be gone before it starts.
+ */
 function dataSteps(found: Situation): Advice | undefined {
   const { source, sound, servers, electorate, history, zxid, isForked, loggedAfter, reading } = found
   if (source === undefined) return leaveChoice(found)
@@ -92,6 +99,7 @@ function dataSteps(found: Situation): Advice | undefined {
   const decisive = others.find(({ name }) => electorate.isQuorum([name]))
   if (first === undefined || decisive !== undefined) return restore(decisive, found)
   const kept = namesOf(sound)
+  // Whether the sound servers can keep serving during the repair.
   const mayRun = electorate.isListed && electorate.isQuorum(kept) && (!isForked || source === history.newest)
   const more = kept.filter((name) => name !== first.name)
   const starts = [
@@ -113,6 +121,7 @@ function moveAway(servers: readonly Scanned[], mayRun: boolean): Step {
 const refill = (servers: readonly Scanned[]): Step =>
   step(`Then start ${named(namesOf(servers))}${servers.length > 1 ? `, ${oneAtATime}` : '.'} `)
 
+/** Empties all servers, and seeds one with the recovered snapshot. @param decisive a server that is a quorum by itself */
 function restore(decisive: Scanned | undefined, found: Situation): Advice {
   const { servers, electorate, zxid, savedTo = 'DIR' } = found
   const voters = servers.filter(({ name }) => electorate.mayLead(name))

@@ -12,8 +12,9 @@ import { later } from './ranges.js'
 export interface Behind {
   /** Znodes on which the trees contradict each other. */
   readonly differing: readonly string[]
-  /** Znodes whose change the older tree has passed over, and those that the newer one seems to have deleted. */
+  /** Znodes with a change that the older tree lacks, although its last zxid is later. */
   readonly skipped: readonly string[]
+  /** Persistent znodes that the newer tree seems to have deleted. */
   readonly deleted: readonly string[]
   /** A znode that the older tree has changed after the common ancestor. The newer one may never have had the change. */
   readonly unconfirmed: string | undefined
@@ -31,10 +32,13 @@ export function compareBehind(older: DataTree, newer: DataTree): Behind {
   const laterCreations = new Map<Zxid, number>()
   let unconfirmed: string | undefined
   for (const [path, node] of older.entries()) {
+    // Servers set the znodes below `/zookeeper` on their own. The root's path is `''` here.
     if (!isDigested(path)) continue
     if (node.czxid > shared) laterCreations.set(node.czxid, node.ctime)
     const inNewer = newer.get(path)
     const isSame = inNewer !== undefined && isSameCreation(node, inNewer)
+    // The branches, in order: the creations conflict; the older tree changed the znode after `shared`; the newer tree differs
+    // without a change after `shared`; the newer tree deleted it after `shared`.
     if (inNewer !== undefined && !isSame && (inNewer.czxid <= shared || inNewer.czxid === node.czxid))
       differing.push(path)
     else if (node.mzxid > shared || (isSame && node.aversion > inNewer.aversion))

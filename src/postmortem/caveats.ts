@@ -6,6 +6,7 @@ import type { Diagnosed } from './kept-tree.js'
 import { findFatalLines } from './server-logs/fatal-lines.js'
 
 export function* findCaveats({ servers, events, findings, maxDataLength }: Diagnosed): Generator<string> {
+  // The largest item that a start must read: a znode's data, or an unusual record (`notables`) in the logs that it replays.
   let size = maxDataLength
   for (const server of servers) {
     const read = logsOfStart(server)

@@ -31,7 +31,8 @@ export function signOfCommit(
   for (const server of holders) {
     const snapshots = [...server.snapshotFiles, ...server.droppedSnapshots].map(({ zxid }) => zxid)
     const ends = [...snapshots, ...allRuns(server).map(({ last }) => last)]
-    // BROADCAST-58. Apache also takes a snapshot when it is elected, but logs nothing more of that epoch.
+    // BROADCAST-58: a serving server's snapshot has only committed writes. Apache also takes one when it is elected, but then
+    // logs nothing more of that epoch. So a later zxid of the same epoch shows that the server was serving.
     const served = snapshots.find(
       (zxid) => contains(range, zxid) && ends.some((end) => end > zxid && epochOf(end) === epochOf(zxid)),
     )
@@ -49,7 +50,10 @@ export function signOfCommit(
   return usedSession(range, holders, reading)
 }
 
-/** A leader drops the followers that don't acknowledge a proposal within `syncLimit`, and so its quorum. */
+/**
+ * Whether proposals continued for more than `syncLimit` after the range's first. That implies a commit: a leader drops followers
+ * that don't acknowledge within that time, and would have lost its quorum.
+ */
 export function outlastsSyncLimit(range: Range, holder: Scanned, reading: Reading): boolean {
   const setting = (key: string) => Number(settingIn(holder.configuration, key))
   const limit = setting('syncLimit') * setting('tickTime') || usualSyncLimit
@@ -57,7 +61,10 @@ export function outlastsSyncLimit(range: Range, holder: Scanned, reading: Readin
   return holder.runs.some((run) => contains(range, run.last) && run.lastTime > first + limit)
 }
 
-/** A client gets its session when its creation is committed. Only a local session that becomes global doesn't wait (SESSION-96). */
+/**
+ * A session that was used proves that its creation was committed, because its client waits for that. The exception is a local
+ * session that is upgraded to a global one (SESSION-96).
+ */
 function usedSession(range: Range, holders: readonly Scanned[], reading: Reading): string | undefined {
   const created = new Set<bigint>()
   let next = range.first
@@ -72,7 +79,7 @@ function usedSession(range: Range, holders: readonly Scanned[], reading: Reading
   return undefined
 }
 
-/** A failed request may have been an ephemeral's creation, and a session expires without its client. */
+/** Whether a transaction proves nothing: it may be the ephemeral create of an upgrade, even a failed one, or an expiry. */
 const mayUpgrade = (txn: Transaction['txn']): boolean =>
   txn.op === 'multi'
     ? txn.txns.some(mayUpgrade)
@@ -90,6 +97,8 @@ export function provenWithout(zxid: Zxid, time: number, events: readonly ServerE
   const isWithout = (own: readonly ServerEvent[]): boolean => {
     if (!own.some((event) => event.time < time) || own.some(({ isUndated }) => isUndated === true))
       return false
+    // `mayHave`: the server has had a leader since its last vote, so it may have the proposal. A vote shows its last zxid, and
+    // settles that. A restart, TRUNC or SNAP before that vote may destroy the evidence.
     let [mayHave, hasMovedOn] = [own[0]!.kind !== 'start', false]
     for (const event of own) {
       const { kind } = event

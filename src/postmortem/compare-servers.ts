@@ -35,7 +35,12 @@ export interface Compared extends Omit<Replayed, 'tree' | 'sessions'> {
   readonly orphans: readonly { path: string; session: SessionId; servers: readonly string[] }[]
 }
 
-/** `differing` has the first znodes that differ, or that lack a write everywhere. @param apart servers with a history of their own, which get nothing from the others */
+/**
+ * Compares each tree with the first complete one (`reference`). In the result, `differing` has the znodes that differ, or that
+ * lack a committed write on all servers (`unserved`). `isCut` says that there are more than `maxZnodes` of them.
+ * @param apart servers with a history of their own, whose trees are built without the others' logs
+ * @param wanted a znode whose state on each server is returned as `asked`
+ */
 export function compareServers(
   servers: readonly Scanned[],
   plan: ReplayPlan,
@@ -51,6 +56,7 @@ export function compareServers(
   let isCut = false
   for (const server of servers) {
     const state = replay(server, plan, apart.has(server.name))
+    // A string says why there is no tree. `behind` says why the tree ends before the target zxid.
     if (typeof state === 'string' || (state.behind !== undefined && reference === undefined)) {
       uncompared.push({ server: server.name, why: typeof state === 'string' ? state : state.behind! })
       continue
@@ -64,7 +70,7 @@ export function compareServers(
       sessions.has(session) ? [] : [...paths].map((path) => ({ path, session, servers: [server.name] })),
     )
     compared.push({ ...replayed, server, unconfirmed, orphans })
-    // A leader would send a server that is behind its own tree.
+    // A server that merely lags would get the leader's tree by SNAP, so report that tree's znode.
     const synchronized = behind === undefined || unconfirmed !== undefined ? tree : reference
     asked.set(server.name, stateOf(synchronized.get(wanted)))
     const paths = behind ? [...behind.differing, ...behind.skipped] : differingPaths(reference, tree)

@@ -20,7 +20,7 @@ export interface Discarded extends Range {
   /** The epoch that went on without them. */
   readonly epoch: number
   readonly isOnQuorum: boolean
-  /** What else shows that they were committed. */
+  /** Other evidence that they were committed, as text for the report. */
   readonly sign?: string
   /** Whether the other servers' own logs prove that no quorum had them. */
   readonly isDead?: boolean
@@ -28,6 +28,10 @@ export interface Discarded extends Range {
 
 export const wasCommitted = ({ isOnQuorum, sign }: Discarded): boolean => isOnQuorum || sign !== undefined
 
+/**
+ * Splits the discarded zxids into ranges with the same holders. If an epoch ends at 5, server A has up to 7 and server B up to 9,
+ * then 6–7 belong to A and B, and 8–9 to B alone.
+ */
 export function discardedOf(evidence: Evidence): Discarded[] {
   const { history } = evidence
   // A server that has a transaction has had all before it (PROOF-36).
@@ -35,7 +39,7 @@ export function discardedOf(evidence: Evidence): Discarded[] {
     .filter(({ last }) => history.excludes(last))
     .map((each) => ({ ...each, first: later(makeZxid(epochOf(each.last), 1), history.upTo(each.last) + 1n) }))
   const parts = groupBy(held, ({ name }) => name).flatMap(merged)
-  // Each server's part ends somewhere else.
+  // The set of holders changes at each of these zxids.
   const ends = [...new Set(parts.map(({ last }) => last))].sort(byZxid)
   const lists = differentLists(evidence.servers)
   const found: Discarded[] = []
@@ -67,7 +71,9 @@ export function discardedOf(evidence: Evidence): Discarded[] {
   return [...found, ...droppedBefore(evidence)]
 }
 
-/** What a leader has had a server drop, where the logs that show the end of that epoch are purged. */
+/**
+ * Ranges in zoospec's folders `dropped.FIRST-LAST` that the history can't judge, because the logs of that epoch's end are purged.
+ */
 function droppedBefore(evidence: Evidence): Discarded[] {
   const { servers, history, members } = evidence
   return servers.flatMap((server) =>
@@ -85,7 +91,7 @@ function droppedBefore(evidence: Evidence): Discarded[] {
   )
 }
 
-/** The name of a folder tells where its transactions begin. A snapshot may have the earlier ones in place of a log. */
+/** Extends a run to the first zxid in its folder's name. The earlier transactions may be in a snapshot there, and in no log. */
 function wholeFolder({ file, first, last }: Run): Range {
   const begin = later(firstDropped(file) ?? first, makeZxid(epochOf(last), 1))
   return { first: earlier(first, begin), last }
@@ -112,7 +118,7 @@ function isDead(
   return !isMajority(mayHave, voters)
 }
 
-/** What files have, and what leaders found on a learner before they had it cut its log. */
+/** The zxids that each server is known to have had: by its files, or by the synchronizations in the text logs. */
 function holdings({ servers, events }: Evidence): { readonly name: string; readonly last: Zxid }[] {
   const inFiles = servers.flatMap((server) => endsOf(server).map((last) => ({ name: server.name, last })))
   const reported = events.flatMap((event) =>
@@ -121,7 +127,7 @@ function holdings({ servers, events }: Evidence): { readonly name: string; reado
   return [...inFiles, ...reported, ...committedSyncs(events)]
 }
 
-/** A learner is told that it is up to date when the history of its leader is committed. */
+/** The targets of DIFFs after which the learner followed. A leader sends UPTODATE only once that history is committed. */
 function committedSyncs(events: readonly ServerEvent[]) {
   return groupBy(events, ({ server }) => server).flatMap((own) =>
     own.flatMap((event, at) => {
@@ -141,7 +147,10 @@ function signInLogs({ last }: Range, { events }: Evidence): string | undefined {
 /** The last zxid of each of a server's runs and snapshots. */
 export const endsOf = (server: Scanned): Zxid[] => [...keptEnds(server), ...droppedEnds(server)]
 
-/** The voters that had to acknowledge a transaction (RECONFIGURATION-21); undefined if they aren't known. */
+/**
+ * The sets of voters that had to acknowledge a transaction (RECONFIGURATION-21): the active one, and those of reconfigurations
+ * that were pending then. Undefined if any is unknown.
+ */
 function configurationsAt(zxid: Zxid, holders: readonly string[], evidence: Evidence) {
   const { servers, history, members, reading } = evidence
   const changesOf = (some: readonly Scanned[]) => [...new Set(some.flatMap(reconfigsOf))].sort(byZxid)

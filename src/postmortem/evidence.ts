@@ -18,6 +18,8 @@ export type Evidence = Readonly<ReturnType<typeof gatherEvidence>>
 
 export function gatherEvidence(files: readonly ServerFiles[], reading: Reading, path: string | undefined) {
   const servers = files.map((each) => scanServer(each, reading))
+  // A `conflict` is a zxid with different transactions on different servers. With one, there is no common history to have holes
+  // in.
   const { conflict, overwritten } = setAsideOverwritten(servers)
   const apart = new Set(conflict && sidesOf(conflict).flat())
   const { plan, comparison } = settleHistory(servers, apart, reading, path)
@@ -38,6 +40,7 @@ function settleHistory(servers: readonly Scanned[], apart: Set<string>, reading:
     const plan: ReplayPlan = { history, target, runs: ordered.flatMap(({ runs }) => runs), reading }
     return { plan, comparison: compareServers(ordered, plan, apart, wanted) }
   }
+  // Whether `next` directly followed `last`, with no SNAP in between: a TRUNC to `last` or equal digests show that.
   const isUnbroken = (server: Scanned, last: Zxid, next: Zxid): boolean => {
     if (server.log?.lines.some((line) => line.kind === 'sync' && line.by === 'TRUNC' && line.to === last))
       return true
@@ -45,6 +48,7 @@ function settleHistory(servers: readonly Scanned[], apart: Set<string>, reading:
     const [before, after] = [last, next].map((zxid) => transactionAt(zxid, server.runs, reading)?.digest)
     return before !== undefined && before.low === after?.low && before.high === after.high
   }
+  // Whether the server's next snapshot has a write from this range.
   const hasChange = (server: Scanned, range: Range): boolean => {
     const file = server.snapshotFiles.find(({ zxid }) => zxid > range.last)
     let isFound = false
@@ -54,7 +58,7 @@ function settleHistory(servers: readonly Scanned[], apart: Set<string>, reading:
   }
   const history = new History(servers, { isUnbroken, hasChange })
   let best = attempt(history, history.head)
-  // A copy of a running server can have a snapshot that is later than all logs.
+  // A copy of a running server can have a snapshot beyond all logs, which the others can't reach. Then try the logs' end instead.
   const logged = best.plan.runs.reduce(
     (max, { last }) => (last <= history.head ? later(max, history.upTo(last)) : max),
     0n,
@@ -63,14 +67,14 @@ function settleHistory(servers: readonly Scanned[], apart: Set<string>, reading:
     const other = attempt(history, logged)
     if (other.comparison.compared.length > best.comparison.compared.length) best = other
   }
-  // Where logs differ, the digests of later transactions show which of them the leader had.
-  const leaders = best.comparison.compared
+  // If trees differ, the majority may be wrong. Rebuild the history, trusting the servers that match the leader's digests.
+  const likeLeader = best.comparison.compared
     .filter(({ agreesWithLeader }) => agreesWithLeader === true)
     .map(({ server }) => server)
   if (best.comparison.differing.size === 0) return best
   const isRefuted = (server: Scanned, epoch: number) =>
     best.comparison.compared.some((each) => each.server === server && each.refuted.has(epoch))
-  const byLeader = new History(servers, { trusted: leaders, isRefuted, isUnbroken, hasChange })
+  const byLeader = new History(servers, { trusted: likeLeader, isRefuted, isUnbroken, hasChange })
   const ends = ({ segments }: History) => segments.map(({ last }) => last).join()
   return ends(byLeader) === ends(history) ? best : attempt(byLeader, best.plan.target)
 }

@@ -1,6 +1,9 @@
 /**
  * Reconstructs an ensemble's transaction history from all servers' files, for `evidence.ts`. An epoch has no gaps (BROADCAST-43), so it is
  * enough to find where each ends: at the transaction that servers logged right before the next epoch's first.
+ *
+ * Example, as epoch:counter: two servers logged 1:7 and then 2:1, and a third ends at 1:9. So epoch 1 ends at 1:7, and the
+ * history "excludes" 1:8 and 1:9. A run is a stretch of consecutive zxids in one log file.
  */
 import type { Zxid } from '../../spec/vocabulary/index.js'
 import { counterOf, epochOf, makeZxid } from '../core/tree/zxid.js'
@@ -30,6 +33,7 @@ export class History {
   readonly segments: readonly Segment[]
   /** The server that would win an election (ELECTION-13). */
   readonly newest: Scanned
+  /** The last zxid of the history. */
   readonly head: Zxid
   /** The latest epoch that was surely established. */
   private readonly epoch: number
@@ -46,7 +50,7 @@ export class History {
     for (let last: Zxid | undefined = this.head; last !== undefined;) {
       const epoch: number = epochOf(last)
       const isCredible = (server: Scanned) => isRefuted?.(server, epoch) !== true
-      // A snapshot whose later logs are gone looks as if it had come by SNAP, right before the epoch.
+      // A snapshot marks the previous epoch's end only if no later write is known. Otherwise the logs after it are merely gone.
       const isUncut = (server: Scanned) => {
         const found = before(server, makeZxid(epoch, 1))
         return (
@@ -54,6 +58,7 @@ export class History {
           hasChange?.(server, { first: found.zxid + 1n, last: makeZxid(epoch) }) !== true
         )
       }
+      // The previous epoch's last zxid, by the most reliable evidence that exists.
       const shown =
         endBefore(epoch, trusted.filter(isCredible), 'log') ??
         endBefore(epoch, servers.filter(isCredible), 'log') ??
@@ -124,7 +129,9 @@ function endBefore(epoch: number, servers: readonly Scanned[], kind: 'log' | 'sn
   return [...votes].sort(([a, forA], [b, forB]) => forB - forA || byZxid(b, a))[0]?.[0]
 }
 
-/** Apache keeps a snapshot when TRUNC cuts its transactions, so it looks as if they had come by SNAP. */
+/**
+ * Apache keeps a snapshot whose transactions TRUNC has cut, which then looks like a SNAP. This trusts the log if `isUnbroken`.
+ */
 function endDespiteSnapshot(epoch: number, servers: readonly Scanned[], isUnbroken: Witnesses['isUnbroken']) {
   const next = makeZxid(epoch, 1)
   for (const server of servers) {
@@ -135,6 +142,7 @@ function endDespiteSnapshot(epoch: number, servers: readonly Scanned[], isUnbrok
   return undefined
 }
 
+/** The zxid that a server had right before it logged `first`, and the kind of file that shows it; undefined if unknown. */
 function before(
   { runs, snapshotFiles }: Scanned,
   first: Zxid,

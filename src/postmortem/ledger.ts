@@ -1,6 +1,9 @@
 /**
  * Detects lost writes for the post-mortem, even if all servers agree. Each committed write in a log or snapshot must be visible in the tree,
  * or superseded by a later write. Otherwise it is "unserved". A `Run` is a stretch of consecutive zxids in one log file.
+ *
+ * The history has one segment per epoch, which `isJoined` if it is known to follow the previous one directly. `target` is the
+ * zxid at which the tree was built. `isDigested` excludes the servers' own znodes below `/zookeeper`.
  */
 import type { Zxid } from '../../spec/vocabulary/index.js'
 import type { DataTree } from '../core/tree/data-tree.js'
@@ -15,7 +18,7 @@ import { contains, earlier, later, merged, overlap, type Range } from './ranges.
 import type { ReplayPlan } from './replay.js'
 import type { Change } from './znode-stories.js'
 
-/** `unnamed`: the children of a missing znode that only its counter shows. Some may have been deleted. */
+/** `unnamed`: how many children a missing znode had by its cversion, beyond those in the logs. Some may have been deleted. */
 export type Unserved = Pick<Change, 'op' | 'zxid'> & { readonly unnamed?: number }
 
 /** The zxid after which the logs of all servers together have each transaction of the history. */
@@ -43,7 +46,7 @@ export function findUnserved(tree: DataTree, servers: readonly Scanned[], plan: 
   const committed = committedRanges(tree, plan)
   const loggedAfter = findLoggedAfter(plan)
   const loggedBefore = new Map<Zxid, Zxid>()
-  // A deletion may hide in purged logs, but not after the last change of the parent's children.
+  // Whether the logs would show a deletion of this znode. They must be complete from its creation to its parent's pzxid.
   const isDeletionLogged = (path: string, created: Zxid): boolean => {
     if (created > loggedAfter) return true
     const target = lastChildChange(tree, path)
@@ -64,6 +67,7 @@ export function findUnserved(tree: DataTree, servers: readonly Scanned[], plan: 
         ? op !== 'delete' &&
           (hasSkipped(tree, path, zxid) || (op === 'create' && isDeletionLogged(path, zxid)))
         : node.czxid < zxid && (op === 'delete' || !hasChange)
+    // A deletion supersedes the znode's earlier missing writes.
     if (op === 'delete') missing.delete(path)
     if (!isMissing || isEphemeral === true || missing.has(path)) continue
     missing.set(path, { op: node === undefined ? 'create' : op, zxid })
@@ -93,6 +97,7 @@ function committedRanges(tree: DataTree, { history, target }: ReplayPlan): Range
   })
 }
 
+/** The znodes of the base snapshot that the tree lacks, or has in an older version. The caller drops those deleted since. */
 function unservedOfSnapshot(tree: DataTree, servers: readonly Scanned[], plan: ReplayPlan) {
   const found: [string, Unserved][] = []
   const base = baseSnapshot(servers, plan)
@@ -134,6 +139,7 @@ export function findUnshown(
   for (const { op, path, zxid, isEphemeral } of writesIn(segments, reading)) {
     if (op === 'setACL' || isEphemeral === true || !isDigested(path)) continue
     const changed = op === 'setData' ? tree.get(path)?.mzxid : tree.get(path)?.czxid
+    // If the tree shows this very write, it descends from this log, and the earlier writes were superseded.
     if (changed === zxid) lacking.clear()
     else if (op === 'delete' && changed === undefined) lacking.delete(path)
     else if ((changed ?? 0n) < zxid) lacking.set(path, lacking.get(path) ?? zxid)
@@ -143,7 +149,7 @@ export function findUnshown(
   return last === undefined ? [] : [{ server, path, range: { first, last } }]
 }
 
-/** Apache keeps its logs when it gets a SNAP. */
+/** The runs before the last SNAP, which Apache keeps. A SNAP shows as a snapshot whose zxid lies in a gap of the logs. */
 function runsBeforeSnap({ runs, snapshotFiles }: Scanned): Run[] {
   const beforeSnap = runs.findLastIndex(({ last }, at) => {
     const next = runs[at + 1]?.first
@@ -154,7 +160,7 @@ function runsBeforeSnap({ runs, snapshotFiles }: Scanned): Run[] {
   return runs.slice(0, beforeSnap + 1)
 }
 
-/** At a SNAP, zoospec's server drops its last epoch. What a snapshot of that epoch has was committed. */
+/** At a SNAP, zoospec's server sets its last epoch's files aside (`dropped`). Their writes up to a snapshot were committed. */
 function droppedCommits({ dropped, droppedSnapshots }: Scanned): Segment[] {
   return dropped.flatMap((run) => {
     const snapshot = droppedSnapshots.findLast(({ zxid }) => contains(run, zxid))

@@ -1,4 +1,9 @@
-/** Finds anomalies in transaction logs for the post-mortem: gaps, repeated zxids, and two different transactions with the same zxid. */
+/**
+ * Finds anomalies in transaction logs for the post-mortem: gaps, repeated zxids, and two different transactions with the same
+ * zxid.
+ *
+ * A run is a stretch of consecutive zxids in one log file. Its `marks` have a hash of each transaction.
+ */
 import type { Zxid } from '../../spec/vocabulary/index.js'
 import { epochOf, makeZxid } from '../core/tree/zxid.js'
 import type { Run, Scanned } from './files/scan-server.js'
@@ -26,6 +31,7 @@ export interface Repetition extends Range {
   readonly after: Zxid
 }
 
+/** Example: with runs 1–5 and 12–20 and a snapshot at 8, the hole 6–8 has the cause `snapshot`, and 9–11 is `unknown`. */
 export function holesOf(server: Scanned, history: History): Hole[] {
   const snapshots = server.snapshotFiles.map(({ zxid }) => zxid)
   const holes: Hole[] = []
@@ -42,7 +48,7 @@ export function holesOf(server: Scanned, history: History): Hole[] {
     isBetweenFiles = server.runs[at - 1]?.file !== run.file
     const snapshot = snapshots.findLast((zxid) => zxid < run.first)
     if (run.first > (logged ?? -1n) + 1n) {
-      // Before the oldest snapshot, a purge may have removed the one that came by SNAP.
+      // A gap before the oldest snapshot counts as covered: a purge may have removed the snapshot that came by SNAP.
       const covered = snapshot ?? run.first - 1n
       if (logged !== undefined && covered > logged) add(logged, covered, 'snapshot')
       add(later(logged ?? 0n, covered), run.first - 1n, run.isAfterDamage ? 'damage' : 'unknown')
@@ -52,12 +58,12 @@ export function holesOf(server: Scanned, history: History): Hole[] {
   return holes
 }
 
-/** A server's runs from the first on that may not follow a snapshot or the run before it. */
+/** A server's runs after the first possible gap, where a run continues neither a snapshot nor the previous run. */
 export function unfoundedRuns({ runs, snapshotFiles }: Scanned): Run[] {
   let reached = snapshotFiles[0]?.zxid ?? -1n
   for (const [at, { first, last, isAfterDamage }] of runs.entries()) {
     reached = later(reached, snapshotFiles.findLast(({ zxid }) => zxid < first)?.zxid ?? -1n)
-    // Whether a new epoch follows shows only within a file.
+    // Within an intact file, a jump of the zxid is taken as a new epoch. Between files, a file may be missing.
     const isCut = isAfterDamage || runs[at - 1]?.file !== runs[at]!.file
     if (reached < 0n || (first > reached + 1n && isCut)) return runs.slice(at)
     reached = later(reached, last)

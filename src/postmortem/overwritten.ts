@@ -1,6 +1,9 @@
 /**
  * Untangles forked histories that use the same zxids (PROOF-34), for `evidence.ts`. A server that SNAP has overwritten still has its fork in
  * older files, which are then excluded from the analysis. A `Run` is a stretch of consecutive zxids in one log file.
+ *
+ * Example: servers 1 and 2 both wrote 0x200000005, with different content. Server 2 later got a SNAP from server 1. Its old log
+ * still has the other write, which is reported as overwritten, and not as a present split brain.
  */
 import type { Zxid } from '../../spec/vocabulary/index.js'
 import { counterOf, epochOf, makeZxid } from '../core/tree/zxid.js'
@@ -24,7 +27,7 @@ interface Chain {
   readonly isCurrent: boolean
 }
 
-/** Changes the servers' lists of files. @returns also the first conflict between the histories that servers still have */
+/** Removes overwritten forks from the servers' lists of files, in place. `conflict` is the first that remains unresolved. */
 export function setAsideOverwritten(servers: readonly Scanned[]) {
   const overwritten: Overwritten[] = []
   for (;;) {
@@ -41,6 +44,7 @@ export function setAsideOverwritten(servers: readonly Scanned[]) {
   }
 }
 
+/** The side that prevailed comes first: one that a server still has, or else the one that got furthest. */
 function likeliestFirst(one: readonly Chain[], other: readonly Chain[]): number {
   const isCurrent = (side: readonly Chain[]) => Number(side.some((chain) => chain.isCurrent))
   const reach = (side: readonly Chain[]) => side.map(({ last }) => last).reduce(later)
@@ -51,7 +55,7 @@ function chainOf(run: Run): Chain {
   const { server } = run
   const isDropped = !server.runs.includes(run)
   const all = isDropped ? server.dropped : server.runs
-  // The first snapshot of the next epoch has the same tree as the end of this one.
+  // A snapshot in a gap of the logs came by SNAP. One named for the start of the next epoch is exempt: it adds no transaction.
   const hasSnapBetween = (after: Zxid, before: Zxid) =>
     server.snapshotFiles.some(
       ({ zxid }) => zxid > after && zxid < before && zxid !== makeZxid(epochOf(after) + 1),
@@ -74,13 +78,16 @@ function setAside({ server, runs, last }: Chain, parted: Zxid): Scanned {
   server.runs = server.runs.filter(isKept)
   server.dropped = server.dropped.filter(isKept)
   server.droppedSnapshots = server.droppedSnapshots.filter(isOutside)
-  // A snapshot after the server's next SNAP may have any zxid of the other history.
+  // The newest snapshot always stays: it belongs to the prevailing history, even if its zxid lies in the fork's range.
   const newest = server.snapshotFiles.at(-1)
   server.snapshotFiles = server.snapshotFiles.filter((file) => file === newest || isOutside(file))
   return { ...server, runs: [...earlier, ...runs], snapshotFiles, dropped: [], last }
 }
 
-/** A server drops its snapshots with the transactions that they show. So one that it still has in that range is of a later history. */
+/**
+ * The snapshots of a history that ends at `last`. A server drops snapshots together with their transactions, so a current
+ * snapshot within a dropped range belongs to a later history, and is left out.
+ */
 function snapshotsUpTo(server: Scanned, last: Zxid, isDropped: boolean) {
   const { snapshotFiles, dropped, droppedSnapshots } = server
   let kept = last
@@ -104,7 +111,7 @@ export function formerState(server: Scanned, last: Zxid): Scanned {
   }
 }
 
-/** A server at each point that its own logs don't continue from: before a SNAP, and at the end of what it has dropped. */
+/** A server's former states that its logs don't continue: before each SNAP, and at the end of each dropped range. */
 export function statesBeforeSnaps(server: Scanned): Scanned[] {
   const { runs, dropped, snapshotFiles } = server
   const ends = keptEnds(server).sort(byZxid)

@@ -1,6 +1,8 @@
 /**
  * Simulates a server's recovery up to a zxid, for the post-mortem: loads its snapshot, replays its logs as Apache does, and applies what a
  * leader would send. So servers that only lag, or have uncommitted proposals, get equal trees.
+ *
+ * A run is a stretch of consecutive zxids in one log file. The history "excludes" a transaction that a later epoch has discarded.
  */
 import type { SessionId, Zxid } from '../../spec/vocabulary/index.js'
 import { inFolder } from '../server/storage/disk.js'
@@ -21,7 +23,7 @@ export interface Replayed {
   readonly sessions: Map<SessionId, number>
   /** The zxid of the snapshot that it began with. */
   readonly snapshot: Zxid
-  /** Whether the digest in the last transaction that has one is that of this tree: so the leader had the same. */
+  /** Whether this tree matched the last digest in the logs, which is that of the leader's tree. */
   agreesWithLeader?: boolean
   /** The epochs whose first transaction has the digest of another tree. */
   readonly refuted: Set<number>
@@ -29,9 +31,9 @@ export interface Replayed {
   wrongDigest?: Zxid
   /** The version of digests that could not be compared. */
   unknownDigests?: number
-  /** The last transaction of which that snapshot has a part: Apache writes its snapshots while the tree changes. */
+  /** The newest zxid in that snapshot. It can exceed `snapshot`, because Apache's snapshots are fuzzy. */
   readonly reaches: Zxid
-  /** Why it ends before the target. */
+  /** Set if the tree ends before the target: the reason, for the report. */
   behind?: string
 }
 
@@ -43,7 +45,10 @@ export interface ReplayPlan {
   readonly reading: Reading
 }
 
-/** @param alone only the server's own files count, as at its start @returns the reason if they have no tree */
+/**
+ * @param alone use only the server's own files, as its start would
+ * @returns a string with the reason if the files yield no tree
+ */
 export function replay(server: Scanned, plan: ReplayPlan, alone = false): Replayed | string {
   const { history, target, runs, reading } = plan
   const begun = load(server, plan, alone)
@@ -109,7 +114,7 @@ function apply(state: Replayed, segment: Segment, reading: Reading): void {
 
 const ignore = (): void => {}
 
-/** The newest snapshot that is whole, and has nothing that the target can't have. */
+/** Loads the newest intact snapshot that isn't beyond the target. `isNewest` is false if a later one had to be passed over. */
 function load(
   server: Scanned,
   plan: ReplayPlan,
@@ -128,7 +133,7 @@ function load(
     isNewest = false
   }
   if (!isNewest) return `its snapshots have transactions that the others' logs lack`
-  // Releases before 3.5 wrote no first snapshot.
+  // Releases before 3.5 wrote no initial snapshot. Logs from the very first transaction on can be replayed on an empty tree.
   const isWhole =
     server.runs[0] !== undefined &&
     (alone || history.segments[0]!.first === server.runs[0].first) &&

@@ -18,6 +18,7 @@ const maxChanges = 10_000
 
 export function tellStory(path: string, evidence: Evidence): ZnodeStory {
   const { servers, history, repetitions, conflict, asked, reading } = evidence
+  // In a split brain (`conflict`), a zxid means another transaction on each side, so each side's logs are read separately.
   const sides = conflict === undefined ? [] : sidesOf(conflict)
   const runs = servers.flatMap(allRuns)
   const histories =
@@ -37,6 +38,7 @@ export function tellStory(path: string, evidence: Evidence): ZnodeStory {
   const changes = lines.map(({ change }) => change)
   const lineOf = ({ change, names }: (typeof lines)[number]): StoryLine => {
     const { zxid, session } = change
+    // A repeated record matters only if the znode changed between the original and the repetition.
     const again = repetitions.find(
       (each) =>
         contains(each, zxid) && changes.some((next) => next.zxid > each.last && next.zxid <= each.after),
@@ -56,6 +58,7 @@ export function tellStory(path: string, evidence: Evidence): ZnodeStory {
     }
   }
   const logsBegin = runs.map(({ first }) => first).sort(byZxid)[0] ?? null
+  // The last deletion that a client requested (no `by`), and that no later epoch has discarded.
   const deletion = changes.findLast(
     ({ op, by, zxid }) =>
       op === 'delete' && by === undefined && (sides.length > 0 || !history.excludes(zxid)),
@@ -71,6 +74,7 @@ export function tellStory(path: string, evidence: Evidence): ZnodeStory {
   }
 }
 
+/** The command that saves the tree before a deletion; undefined if no snapshot is old enough. */
 function undoOf(path: string, deletion: Change, { servers, reading }: Evidence): Step | undefined {
   // The server whose snapshots reach back furthest.
   const [server] = servers
@@ -93,7 +97,10 @@ function undoOf(path: string, deletion: Change, { servers, reading }: Evidence):
 /** Milliseconds without a deletion after which the next one is no part of the same `deleteall`. */
 const maxPause = 60_000
 
-/** `deleteall` deletes a znode last. It began with the first of its session's deletions below that znode. */
+/**
+ * Finds where a recursive deletion began, and counts the znodes `below`. `deleteall` deletes the znode itself last, so this looks
+ * for the same session's unbroken series of deletions in its subtree.
+ */
 function beginningOf(deletion: Change, path: string, { runs }: Scanned, reading: Reading) {
   let series: { first: Zxid; below: number; time: number } | undefined
   for (const range of merged(runs))

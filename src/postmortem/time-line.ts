@@ -10,9 +10,10 @@ import type { Cause, Moment } from './report.js'
 import type { ServerEvent } from './server-logs/server-log.js'
 import { inOrder, named } from './server-names.js'
 
-/** Milliseconds before its leader is established in which events belong to an epoch. */
+/** An epoch's election is assumed to begin at most this many milliseconds before its leader is established. */
 const prelude = 5000
 
+/** The epochs in order, each with its lines ("moments"). A run is a stretch of consecutive zxids in one transaction log. */
 export function epochsOf(evidence: Evidence, discarded: readonly Discarded[], causes: readonly Cause[]) {
   const { servers, history, events } = evidence
   const leaders = new Map(
@@ -37,6 +38,7 @@ export function epochsOf(evidence: Evidence, discarded: readonly Discarded[], ca
     })
   const timed = epochs.filter(({ begins }) => begins !== Infinity)
   const undated = new Set<Moment>()
+  // The events are sorted by time. They belong to the next epoch once its election has begun and this epoch's writes have ended.
   let at = 0
   for (const event of events) {
     while (at + 1 < timed.length && event.time >= Math.max(timed[at + 1]!.elected, timed[at]!.ends + 1)) at++
@@ -69,7 +71,7 @@ export function epochsOf(evidence: Evidence, discarded: readonly Discarded[], ca
   })
 }
 
-/** A server without a quorum begins election after election. */
+/** Drops a line that equals the same server's previous one: a server without a quorum begins election after election. */
 function withoutRepeats(moments: readonly Moment[]): Moment[] {
   const last = new Map<string | null, string>()
   return moments.filter(({ server, text }) => last.get(server) !== text && last.set(server, text))
@@ -94,19 +96,23 @@ const plainEvents = { stop: 'is stopped', looking: 'looks for a leader', leads: 
 
 function momentOf(event: ServerEvent): Moment {
   const { time, server, kind } = event
-  const told = (kind: Moment['kind'], text: string) => ({
+  const toMoment = (kind: Moment['kind'], text: string) => ({
     time,
     kind,
     server,
     text: `server ${server} ${text}`,
   })
-  if (kind === 'start') return told(kind, event.isStandalone === true ? 'starts standalone' : 'starts')
+  if (kind === 'start') return toMoment(kind, event.isStandalone === true ? 'starts standalone' : 'starts')
   if (kind === 'stop' || kind === 'looking' || kind === 'leads' || kind === 'follows')
-    return told(kind, plainEvents[kind])
-  if (kind === 'fatal') return told('note', `reports: ${event.text}`)
-  if (kind === 'failed truncation') return told('stop', `can't cut its log back to ${formatHex(event.to)}`)
-  if (kind !== 'sync') return told('note', 'reports that its tree has another digest than the leader’s')
+    return toMoment(kind, plainEvents[kind])
+  if (kind === 'fatal') return toMoment('note', `reports: ${event.text}`)
+  if (kind === 'failed truncation')
+    return toMoment('stop', `can't cut its log back to ${formatHex(event.to)}`)
+  if (kind !== 'sync') return toMoment('note', 'reports that its tree has another digest than the leader’s')
   const zxid = (word: string, value?: Zxid) => (value === undefined ? '' : ` ${word} ${formatHex(value)}`)
   const leader = event.leader === undefined ? '' : ` with server ${event.leader}`
-  return told(kind, `synchronizes${leader} by ${event.by}${zxid('from', event.from)}${zxid('to', event.to)}`)
+  return toMoment(
+    kind,
+    `synchronizes${leader} by ${event.by}${zxid('from', event.from)}${zxid('to', event.to)}`,
+  )
 }

@@ -12,9 +12,14 @@ import { earlier } from './ranges.js'
 import { groupBy } from './group-by.js'
 import { doing, named, namesOf, those } from './server-names.js'
 
+/** The number of affected subtrees that the summary names. */
 const leadingSubtrees = 3
 
-/** @param gist the advice in short */
+/**
+ * The first finding decides the verdict.
+ * @param absent the members whose folders weren't given
+ * @param gist the advice in one sentence; undefined without findings
+ */
 export function verdictOf(found: Diagnosed, absent: readonly string[], gist: string | undefined) {
   const { findings, uncompared } = found
   const { subtrees, leading } = countBySubtree(found)
@@ -28,7 +33,10 @@ export function verdictOf(found: Diagnosed, absent: readonly string[], gist: str
   return { verdict, sentence: summary.join('. '), summary, subtrees, unknowns } as const
 }
 
-/** Certain entries come first, and of those the largest. */
+/**
+ * Groups the affected znodes by top-level znode and state, into lines such as `/app, 12 znodes: missing on server 3`. Certain
+ * groups come first, then larger ones. `leading` are the lines for the summary. `isCut` marks a truncated list.
+ */
 function countBySubtree({ findings, explained, servers, reading, unserved, isCut }: Diagnosed) {
   const znodes = new Map(explained.map(({ path, state }) => [path, { path, state, isCut, isCertain: true }]))
   const anew = begunLater(servers)
@@ -36,7 +44,7 @@ function countBySubtree({ findings, explained, servers, reading, unserved, isCut
     const { kind, range, isCertain, acts } = finding
     if (kind !== 'overwritten' && kind !== 'lost' && kind !== 'unproven') continue
     const holders = kind === 'overwritten' ? finding.former : those(servers, finding.servers)
-    // A history that began anew shares no write with theirs.
+    // If the other servers began again from an empty tree, all writes of the holders are lost, from the first zxid on.
     const isAnew = kind === 'lost' && anew.length > 0 && !anew.some((each) => holders.includes(each))
     const paths = pathsChangedBy(isAnew ? { ...range, first: 1n } : range, holders, reading)
     const fate = isCertain ? 'lost' : acts.length > 0 ? 'perhaps lost' : 'perhaps never committed'
@@ -44,6 +52,7 @@ function countBySubtree({ findings, explained, servers, reading, unserved, isCut
     for (const path of paths.filter((each) => !znodes.has(each)))
       znodes.set(path, { path, state, isCut: paths.length === maxZnodes, isCertain })
   }
+  // A znode that all servers lack may have had children that no file names. They make the count a range.
   const everywhere = new Set(explained.flatMap(({ path, states }) => (states.length === 1 ? path : [])))
   const unnamedBelow = (path: string) => (everywhere.has(path) ? (unserved.get(path)?.unnamed ?? 0) : 0)
   const groups = groupBy(znodes.values(), ({ path, state }) => `${path.split('/')[1]}/${state}`)
@@ -58,10 +67,11 @@ function countBySubtree({ findings, explained, servers, reading, unserved, isCut
     const range = limit > group.length ? `${amount(group.length)} to ${amount(limit)}` : amount(limit)
     return `${root}, ${isCut ? `at least ${amount(group.length)}` : range} znodes: ${state}`
   })
-  const grave = groups.filter(([{ isCertain }]) => isCertain === findings[0]?.isCertain)
-  const leading = subtrees.slice(0, Math.min(grave.length, leadingSubtrees))
-  const total = `${grave.some(([each]) => each.isCut) ? 'at least ' : ''}${amount(grave.flat().length)} znodes`
-  if (grave.length > leading.length) leading.push(`And more: ${total} in all`)
+  // The summary names only the groups that are as certain as the first finding.
+  const decisive = groups.filter(([{ isCertain }]) => isCertain === findings[0]?.isCertain)
+  const leading = subtrees.slice(0, Math.min(decisive.length, leadingSubtrees))
+  const total = `${decisive.some(([each]) => each.isCut) ? 'at least ' : ''}${amount(decisive.flat().length)} znodes`
+  if (decisive.length > leading.length) leading.push(`And more: ${total} in all`)
   return { subtrees, leading }
 }
 

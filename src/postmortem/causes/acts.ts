@@ -34,9 +34,12 @@ export interface Act {
 
 export const formatAct = ({ kind, servers, file }: Act): string => words[kind](servers, file)
 
-/** A setting only permits an act, and two beginnings don't show which one is foreign. */
+/**
+ * These kinds stay guesses: a setting only makes a loss possible, and two histories (`origin`) don't show which one is foreign.
+ */
 export const isProven = ({ kind }: Act): boolean => !['forceSync', 'trust empty', 'origin'].includes(kind)
 
+/** A list of one act, or an empty list if no server is concerned. */
 const act = (kind: Act['kind'], servers: readonly { name: string }[], file?: string): Act[] =>
   servers.length === 0 ? [] : [{ kind, servers: namesOf(servers), file }]
 
@@ -46,6 +49,7 @@ const withSetting = (servers: readonly Scanned[], key: string, value: string) =>
 /** The recorded acts after which a server's tree lacks a part of its own history. */
 export function actsOfDamage({ kind, servers: names, range }: Finding, evidence: Evidence): Act[] {
   const servers = those(evidence.servers, names)
+  // `older` are the finding's servers that started from an old snapshot. `alike` are any servers with a gap for the same reason.
   const older = servers.filter((server) => fellBack(server, range.first))
   const gaps = evidence.holes.filter(({ cause }) => cause === 'unknown')
   const alike = gaps.flatMap(({ server, first }) => (fellBack(server, first) ? server : []))
@@ -70,12 +74,15 @@ export function actsOfLoss(finding: Finding, evidence: Evidence): Act[] {
   const holders = finding.kind === 'overwritten' ? finding.former : those(servers, finding.servers)
   const others = servers.filter(({ name }) => !finding.servers.includes(name))
   const alone = holders.filter((server) => servers.length > 1 && ranStandalone(server, first))
+  // The supporters of a leader without a quorum, in the epoch that made the writes or in the one that discarded them.
   const small = events
     .filter((event) => event.kind === 'leads')
     .filter(({ epoch }) => electorate.isListed && [epochOf(first), history.excludedBy(last)].includes(epoch))
     .flatMap(({ supporters = [] }) => (electorate.isQuorum(supporters) ? [] : supporters))
   const hasLists = differentLists(servers).length > 0
   const onLogs = actsOnLogs(holders, first, evidence)
+  // Restarts at which a server's last zxid fell from `had` to `has`, across the lost range. An act on the logs explains them
+  // already.
   const regressions = (onLogs.length > 0 ? [] : servers.flatMap(regressionsOf))
     .filter(({ has, had, isUnrepaired }) => has < last && (isUnrepaired || epochOf(had) === epochOf(last)))
     .filter(({ had, has, mayBeEmpty }) => (had >= first || has === 0n) && (!mayBeEmpty || finding.isCertain))
@@ -91,11 +98,12 @@ export function actsOfLoss(finding: Finding, evidence: Evidence): Act[] {
   ]
 }
 
+/** Acts that hid a logged transaction from a start: a changed dataLogDir, or a damaged log. */
 function actsOnLogs(servers: readonly Scanned[], zxid: Zxid, { holes }: Evidence): Act[] {
   const moved = servers.filter(({ unusedLogs = [], dropped }) =>
     dropped.some(({ file, last }) => last >= zxid && unusedLogs.some((folder) => file.startsWith(folder))),
   )
-  // Apache takes zeros for the end of a log.
+  // Apache reads zeroed bytes as the end of a log, and starts. A later epoch shows that the server did run again.
   const damaged = holes
     .filter((hole) => hole.cause === 'damage' && contains(hole, zxid))
     .flatMap(({ server }) => (server.currentEpoch > epochOf(zxid) ? server : []))
@@ -111,11 +119,14 @@ export function ranStandalone(server: Scanned, zxid: Zxid): boolean {
     if (line.zxid >= zxid && epochOf(line.zxid) === epochOf(zxid)) return true
     isAlone = false
   }
+  // An ensemble's epochs begin at 1.
   const isEpochless = epochOf(zxid) === 0 && allRuns(server).some((run) => contains(run, zxid))
   return isAlone || isEpochless || isStandalone(server)
 }
 
-/** The servers whose first transaction of all is younger than a transaction of another. */
+/**
+ * The servers whose history began (zxid 0x100000001) after another server already had a transaction. `skew` allows for clocks.
+ */
 export function begunLater(servers: readonly Scanned[]): Scanned[] {
   const originOf = ({ runs }: Scanned) => runs.find(({ first }) => first === makeZxid(1, 1))?.firstTime
   const begins = servers.map((each) => originOf(each) ?? (each.runs[0]?.firstTime ?? Infinity) + skew)

@@ -17,12 +17,16 @@ interface Suspects {
   readonly isLikely: boolean
 }
 
-/** `acts`: all that have evidence. `act`: the only one, if it is proven. */
+/**
+ * An `Act` is an operator's action. `acts` are all that have evidence, and `act` is set if there is just one and it is proven.
+ */
 export type Diagnosis = Finding & Description & Suspects & { acts: readonly Act[]; act: Act | undefined }
 
 const likely = (bug: KnownBug): Suspects => ({ bugs: [bug], isLikely: true })
 const possible = (...some: KnownBug[]): Suspects => ({ bugs: some, isLikely: false })
+/** A server lacks transactions: its log skips them (`hole`), its tree does (`missed`), or its tree's digest is wrong. */
 const isGap = ({ kind }: Finding): boolean => kind === 'hole' || kind === 'missed' || kind === 'digest'
+/** Writes are outside the ensemble's history (`forked`), or perhaps in no file at all (`gone`). */
 const isLoss = ({ data }: Description): boolean => data === 'forked' || data === 'gone'
 
 export function diagnose(finding: Finding, evidence: Evidence): Diagnosis {
@@ -31,7 +35,8 @@ export function diagnose(finding: Finding, evidence: Evidence): Diagnosis {
   if (isGap(finding)) acts.push(...actsOfDamage(finding, evidence))
   const releases = evidence.servers.flatMap(({ log }) => [...(log?.releases ?? [])])
   const suspects = suspectsOf(finding, evidence)
-  // Changed folders can imitate these traces, so the servers' own logs must be there, and be Apache's.
+  // An operator who changes folders can cause the same findings as these bugs. So a proven act rules the bugs out, and a bug is
+  // likely only if the text logs name an Apache release.
   const isImitable = ['hole', 'extra', 'lost'].includes(finding.kind) && !isAfterReconfig(suspects)
   const unfixed = possibleIn(releases, isImitable && acts.some(isProven) ? [] : suspects.bugs)
   const isLikely = suspects.isLikely && unfixed.length > 0 && (!isImitable || releases.length > 0)
@@ -73,7 +78,7 @@ function suspectsOf(finding: Finding, evidence: Evidence): Suspects {
     case 'lost':
       return finding.isOnQuorum ? suspectsOfLoss(finding, evidence) : possible(bugs.earlyEpoch, bugs.earlyAck)
     case 'conflict': {
-      // One side never heard of the last change of the members, or it did and went on with the old ones.
+      // Either one side missed the last reconfiguration, or both logged it and one continued with the old members.
       const known = new Set(finding.sides.map(lastReconfig))
       if (known.size > 1) return likely(bugs.pendingMembers)
       return known.has(undefined) ? possible() : likely(bugs.forgottenMembers)
@@ -98,7 +103,8 @@ const suspectsByKind: Partial<Record<Finding['kind'], Suspects>> = {
 }
 
 function suspectsOfHole({ servers, range, isBetweenFiles }: Finding<'hole'>, evidence: Evidence): Suspects {
-  // Its leader was lost before NEWLEADER, and it claimed them in its next synchronization: so it had them in memory.
+  // Two synchronizations in a row mean that the first broke off before NEWLEADER. If the second starts from a zxid in the hole,
+  // the server had kept those transactions in memory without logging them.
   const own = evidence.events.filter(
     ({ server, kind }) => server === servers[0] && ['sync', 'follows'].includes(kind),
   )
@@ -109,6 +115,7 @@ function suspectsOfHole({ servers, range, isBetweenFiles }: Finding<'hole'>, evi
       return likely(sync.by === 'TRUNC' ? bugs.keptAfterTrunc : bugs.keptAfterSnap)
   }
   if (hasLeaderCutItsOwn(range.first, evidence)) return likely(bugs.committedLog)
+  // A leader that got these transactions by SNAP has the same gap in its log, and may have passed it on in a DIFF.
   const bySnap = evidence.holes.filter((hole) => hole.cause === 'snapshot' && contains(hole, range.first))
   const leaders = own.flatMap((event) => (event.kind === 'sync' && event.by === 'DIFF' ? event.leader : []))
   if (bySnap.some(({ server }) => leaders.includes(server.name))) return likely(bugs.logWithoutSnap)
@@ -121,7 +128,7 @@ function suspectsOfLoss({ servers, range: { first } }: Finding, evidence: Eviden
   if (reconfigs.some((at) => at < first && epochOf(at) === epochOf(first)))
     return likely(bugs.forgottenMembers)
   if (hasLeaderCutItsOwn(first, evidence)) return likely(bugs.committedLog)
-  // The leader that proposed it had a learner cut it off, and still counted that learner.
+  // The write's proposer may have told a learner to truncate it, and still have counted that learner's ACK.
   const proposer = evidence.events.find((event) => event.kind === 'leads' && event.epoch === epochOf(first))
   const cuts = evidence.events.filter((event) => event.kind === 'sync').filter(({ by }) => by === 'TRUNC')
   return cuts.some(
@@ -131,18 +138,21 @@ function suspectsOfLoss({ servers, range: { first } }: Finding, evidence: Eviden
     : possible(bugs.earlyEpoch, bugs.earlyAck, bugs.lostAck, bugs.committedLog)
 }
 
-/** A leader has a transaction from an earlier epoch, and still has learners cut it off. Its proposer may do that (BROADCAST-32). */
+/**
+ * Whether a leader of a later epoch had this transaction, and still told a learner to truncate it. Only its proposer may do that
+ * (BROADCAST-32). A `sync` event takes the learner `server` from the zxid `from` to the zxid `to`.
+ */
 function hasLeaderCutItsOwn(zxid: Zxid, { events }: Evidence): boolean {
-  const has = new Set<string>()
+  const holders = new Set<string>()
   const leads = new Map<string, number>()
   for (const event of events) {
     if (event.kind === 'leads') leads.set(event.server, event.epoch)
     if (event.kind !== 'sync' || event.leader === undefined || event.to === undefined) continue
     const { leader, server, by, from = -1n, to } = event
-    if (to >= zxid && epochOf(to) === epochOf(zxid)) has.add(leader)
+    if (to >= zxid && epochOf(to) === epochOf(zxid)) holders.add(leader)
     if (by !== 'TRUNC' || from < zxid || to >= zxid) continue
-    if (has.has(leader) && (leads.get(leader) ?? 0) > epochOf(zxid)) return true
-    has.delete(server)
+    if (holders.has(leader) && (leads.get(leader) ?? 0) > epochOf(zxid)) return true
+    holders.delete(server)
   }
   return false
 }

@@ -13,7 +13,7 @@ export interface Segment extends Range {
 
 export const whole = (run: Run): Segment => ({ run, first: run.first, last: run.last })
 
-/** Segments of runs that make up a range, as far as they have it. Earlier runs of the list are preferred. */
+/** Covers a range with parts of runs, and skips the zxids that no run has. Earlier runs of the list are preferred. */
 export function segmentsOf(range: Range, runs: readonly Run[]): Segment[] {
   const near = runs.filter(({ first, last }) => first <= range.last && last >= range.first)
   const segments: Segment[] = []
@@ -30,7 +30,7 @@ export function segmentsOf(range: Range, runs: readonly Run[]): Segment[] {
   return segments
 }
 
-/** Records that are whole and still no transaction are left out, and noted as problems of their server. */
+/** Decodes a segment. A record with a valid checksum that can't be decoded is skipped, and noted as a problem of its server. */
 export function* transactionsOf(
   { run, first, last }: Segment,
   { progress }: Reading,
@@ -38,21 +38,25 @@ export function* transactionsOf(
   const log = new LogReader(run.server.disk, run.file)
   try {
     log.skipTo(run.at)
-    let told = run.at
+    let reportedOffset = run.at
     for (let zxid = run.first; zxid <= last; zxid++) {
+      // Records before `first` come back as `earlier`, without being decoded.
       const found = log.next(first - 1n)
       if (found.kind === 'record') yield found.transaction
       else if (found.kind !== 'earlier' && !skipRecord(run, log, zxid)) return
-      if (log.offset - told < 1 << 22) continue
-      progress(`server ${run.server.name}: transactions`, log.offset - told)
-      told = log.offset
+      if (log.offset - reportedOffset < 1 << 22) continue
+      progress(`server ${run.server.name}: transactions`, log.offset - reportedOffset)
+      reportedOffset = log.offset
     }
   } finally {
     log.close()
   }
 }
 
-/** @returns whether the record at the reader's place was still whole: a running server may have cut its file since the scan */
+/**
+ * Skips an undecodable record. Returns false if even its checksum fails now: a running server may have cut the file since the
+ * scan.
+ */
 function skipRecord({ server, file }: Run, log: LogReader, zxid: Zxid): boolean {
   const problem = `${file}: byte ${log.offset}: a record that is no transaction`
   if (!server.problems.includes(problem)) {

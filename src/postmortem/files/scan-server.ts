@@ -43,14 +43,14 @@ export interface Defect {
 export interface Scanned extends ServerFiles {
   /** In the order of the files. */
   runs: Run[]
-  /** What zoospec's servers keep when a leader has them drop it, and the logs of unused folders. */
+  /** Runs that no start reads: those that zoospec's server set aside at a TRUNC or SNAP, and those of former dataLogDirs. */
   dropped: Run[]
-  /** Their names are paths from the folder of snapshots. */
+  /** The snapshots that were set aside. Their names are relative to the folder of snapshots. */
   droppedSnapshots: readonly NamedFile[]
   readonly notables: Notable[]
   /** Oldest first. */
   snapshotFiles: readonly NamedFile[]
-  /** About files that are damaged, as `log verify` reports it. */
+  /** Messages about damaged files, worded as by `log verify`. */
   readonly problems: string[]
   /** The problems that no crash explains, or that keep a server from starting. */
   defects: Defect[]
@@ -85,6 +85,7 @@ export function noteBadSnapshot({ snapshots, problems }: Scanned, name: string, 
 
 /** The longest record that Apache reads with the default `jute.maxbuffer`. */
 export const maxRecordSize = 2 * 0xf_ffff
+/** The largest zxid. With it, `LogReader.next` decodes no transaction, and reports each valid record as `earlier`. */
 const everything = (1n << 63n) - 1n
 
 export function scanServer(given: ServerFiles, { progress }: Reading): Scanned {
@@ -104,8 +105,8 @@ export function scanServer(given: ServerFiles, { progress }: Reading): Scanned {
     return undefined
   }
   const epochFiles = { current: readEpoch('currentEpoch'), accepted: readEpoch('acceptedEpoch') }
-  const kept = names.filter((each) => lastDropped(each) !== undefined)
-  const droppedSnapshots = kept.flatMap((folder) =>
+  const droppedFolders = names.filter((each) => lastDropped(each) !== undefined)
+  const droppedSnapshots = droppedFolders.flatMap((folder) =>
     sorted('snapshot', disk.list(inFolder(snapshots, folder))).map((file) => ({
       ...file,
       name: inFolder(folder, file.name),
@@ -137,10 +138,14 @@ export function scanServer(given: ServerFiles, { progress }: Reading): Scanned {
     }
   }
   scanFolder(logs, server.runs)
-  for (const folder of [...kept.map((each) => inFolder(snapshots, each)), ...(files.unusedLogs ?? [])])
+  for (const folder of [
+    ...droppedFolders.map((each) => inFolder(snapshots, each)),
+    ...(files.unusedLogs ?? []),
+  ])
     scanFolder(folder, server.dropped)
   // A server doesn't sync what it has dropped, so a power loss can damage that.
-  const isDropped = (file: string) => kept.some((folder) => file.startsWith(inFolder(snapshots, folder)))
+  const isDropped = (file: string) =>
+    droppedFolders.some((folder) => file.startsWith(inFolder(snapshots, folder)))
   server.defects = defects.filter(({ file }) => !isDropped(file))
   leaveOutStrayLogs(server)
   server.last = keptEnds(server).reduce(later, 0n)
@@ -148,7 +153,10 @@ export function scanServer(given: ServerFiles, { progress }: Reading): Scanned {
   return server
 }
 
-/** A server refuses to start if it gets a `dataLogDir` and its logs stay in `dataDir`. So they are still its history. */
+/**
+ * Detects a new, empty `dataLogDir` while the logs are still in `dataDir`. No server starts so, and those logs remain its
+ * history.
+ */
 function withLogsInDataDir(files: ServerFiles): ServerFiles | undefined {
   const { disk, snapshots, logs, unusedLogs = [] } = files
   if (!unusedLogs.includes(snapshots) || logsAmong(disk.list(logs)).length > 0) return undefined
@@ -172,12 +180,14 @@ function leaveOutStrayLogs(server: Scanned): void {
   }
 }
 
+/** Splits one log file into runs. `begun`, `latest`, `marks` and `count` describe the run in progress. */
 class LogScan {
   private marks: Int32Array = new Int32Array(1024)
   private count = 0
   private begun: Pick<Run, 'first' | 'firstTime' | 'at' | 'isAfterDamage'> | undefined
   private latest: TxnHeader | undefined
   private isAfterDamage = false
+  /** The offset up to which progress has been reported. */
   private told = 0
 
   constructor(

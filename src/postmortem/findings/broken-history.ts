@@ -1,4 +1,11 @@
-/** Invariant checks of `postmortem.ts`: finds files that contradict the reconstructed history, or the lemmas of `spec/proof` about disks. */
+/**
+ * Invariant checks of `postmortem.ts`: finds files that contradict the reconstructed history, or the lemmas of `spec/proof` about
+ * disks.
+ *
+ * `fault` builds a certain finding, and `finding` a suspicion. `history.head` is the ensemble's newest zxid, and
+ * `history.upTo(last)` a server's newest without discarded transactions. `unshown` is a write in one server's files that the
+ * newest tree doesn't show.
+ */
 import { counterOf, epochOf, makeZxid } from '../../core/tree/zxid.js'
 import { outlastsSyncLimit, signOfCommit, timeOf, winningVote } from '../commit-evidence.js'
 import type { Compared } from '../compare-servers.js'
@@ -24,19 +31,21 @@ export function* brokenHistory(evidence: Evidence): Generator<Finding> {
   for (const { server, unconfirmed: path } of compared)
     if (path !== undefined) yield finding([server.name], server.last, { kind: 'unshown', path })
   for (const { server, path, range } of evidence.unshown) {
-    // No later write can have undone it.
+    // The write is in a former dataLogDir and newer than the whole history, so no later write can have undone it.
     const isCertain = range.first > history.head && (server.unusedLogs ?? []).length > 0
     yield finding([server.name], range, { kind: 'unshown', path, isCertain })
   }
   const empty = namesOf(servers.filter((server) => !hasFiles(server)))
   if (empty.length > 0 && history.head > 0n) yield finding(empty, history.head, { kind: 'empty' })
+  // Without any log, only a snapshot from the very start of an epoch (counter 0) is unsuspicious.
   const logless = servers.find((each) => hasFiles(each) && (each.last === 0n || counterOf(each.last) > 0n))
   if (runs.length === 0 && logless) yield finding(namesOf(servers), history.head, { kind: 'no logs' })
 }
 
 /**
- * The digest in a transaction shows its leader's tree. It says nothing against the others if that leader had their history, and a tree
- * that is wrong or has been replaced.
+ * Finds servers whose tree contradicts the digest in a transaction, which is that of the leader's tree. A server is excused if
+ * the leader had the same history but a bad tree: the leader is among `wrong`, or has since got a SNAP.
+ * @param wrong the servers whose trees are already known to be wrong
  */
 export function* wrongDigests(wrong: readonly string[], evidence: Evidence): Generator<Finding> {
   const { compared, events, history } = evidence
@@ -57,7 +66,7 @@ export function* wrongDigests(wrong: readonly string[], evidence: Evidence): Gen
 function* epochsWithoutHistory({ servers, history, electorate }: Evidence): Generator<Finding> {
   for (const { name, last, currentEpoch: epoch } of servers) {
     if (epoch <= epochOf(last) || last === 0n || !electorate.mayLead(name)) continue
-    // An epoch's transactions show what it began with, and so does the newest server if it has joined that epoch.
+    // The history before an epoch is certain only if the epoch has transactions, or the newest server has joined it.
     const hasWrites = history.segments.some((each) => each.epoch === epoch && each.first <= each.last)
     const [missing] = history.between(history.upTo(last), makeZxid(epoch)) ?? []
     if (missing !== undefined && (hasWrites || history.newest.currentEpoch === epoch))
@@ -65,10 +74,14 @@ function* epochsWithoutHistory({ servers, history, electorate }: Evidence): Gene
   }
 }
 
-/** PROOF-41: a quorum has each committed write. Earlier copies lack it too, so something must show that they aren't earlier. */
+/**
+ * Finds committed writes that a quorum lacks, against PROOF-41. Folders that were merely copied earlier look the same. So a
+ * finding needs another sign: an empty quorum, an old epoch, missing logs, or activity after the write.
+ */
 function* minority({ servers, history, electorate, events, reading }: Evidence): Generator<Finding> {
   const upTo = (zxid: bigint) => servers.filter(({ last }) => history.upTo(last) <= zxid)
   const ends = servers.map(({ last }) => history.upTo(last)).sort(byZxid)
+  // `reached` is the lowest zxid that a whole quorum hasn't passed, and `tail` the history right after it.
   const reached = ends.find((end) => electorate.isQuorum(namesOf(upTo(end)))) ?? history.head
   const [tail] = history.segments.flatMap(
     (each) => overlap(each, { first: reached + 1n, last: each.last }) ?? [],
@@ -76,7 +89,8 @@ function* minority({ servers, history, electorate, events, reading }: Evidence):
   if (tail === undefined) return
   const lacking = upTo(reached).filter(({ name }) => electorate.mayLead(name))
   const holders = servers.filter(({ last }) => history.upTo(last) > reached)
-  // A server's logs reach its own snapshots. After a SNAP, zoospec's server has only that one.
+  // A server's logs normally reach its newest snapshot. A single snapshot is exempt: that is what a SNAP leaves on zoospec's
+  // server.
   const lacksLogs = ({ runs, snapshotFiles, last }: Scanned) =>
     snapshotFiles.length > 1 && counterOf(last) !== 0n && runs.every((run) => run.last < last)
   const written = timeOf(tail, holders, reading) ?? Infinity

@@ -1,4 +1,10 @@
-/** Explains each divergent or missing znode for `postmortem.ts`: which servers are wrong, and at which transaction they left the history. */
+/**
+ * Explains each divergent or missing znode for `postmortem.ts`: which servers are wrong, and at which transaction they left the
+ * history.
+ *
+ * `history.excludes(zxid)` means that a later epoch has discarded that transaction. A `Hole` is a range of zxids that a server's
+ * log skips, which is harmless if it came in a snapshot. A repetition is a range that was logged again after later zxids.
+ */
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 import { groupsOf } from '../compare-servers.js'
 import type { Evidence } from '../evidence.js'
@@ -12,6 +18,7 @@ import { inOrder, named, namesOf } from '../server-names.js'
 import { type Change, storiesOf } from '../znode-stories.js'
 import { fault, type Finding, finding } from './finding.js'
 
+/** Servers that have the same state of a znode. `znode` is null if they lack it. */
 type Group = Difference['states'][number]
 
 /** A transaction of the history that a znode lacks, or an extra one that it shows. */
@@ -28,6 +35,7 @@ export function explainDifferences(known: readonly Finding[], evidence: Evidence
   const stories = storiesOf(differing.keys(), servers.flatMap(allRuns), { max: 20, wanted }, reading)
   const explained = [...stories].map(([path, { changes }]) => explain(path, changes, known, evidence))
   explained.sort((a, b) => byZxid(a.since ?? 0n, b.since ?? 0n))
+  // A hole matters only if a start replays across it, from an older snapshot.
   const isReplayed = ({ server, first }: Hole) =>
     compared.some((each) => each.server === server && each.snapshot < first) || fellBack(server, first)
   const holes = evidence.holes.filter((hole) => hole.cause !== 'snapshot' && isReplayed(hole))
@@ -49,6 +57,7 @@ const identityOf = ({ kind, servers, range }: Finding): string =>
 function explain(path: string, changes: Change[], known: readonly Finding[], evidence: Evidence): Explained {
   const states = groupsOf(evidence.differing.get(path)!)
   const deviations = states.flatMap((group) => {
+    // With a single group all servers agree, and all lack a committed write ("unserved").
     const unserved: Deviation | undefined = states.length === 1 ? evidence.unserved.get(path) : undefined
     const found = unserved ?? byLogs(group, changes, evidence) ?? byHoles(group, states, evidence)
     return found === undefined || evidence.conflict !== undefined ? [] : { ...found, ...group }
@@ -62,7 +71,7 @@ function explain(path: string, changes: Change[], known: readonly Finding[], evi
     const finding = known.find(({ kind }) => kind === 'conflict') ?? unexplained
     return { path, state, wrong: [], since: null, isServed: true, states, finding }
   }
-  // A repetition after the snapshot takes effect only when it is replayed.
+  // Clients already see the difference if a snapshot has it. A repetition after the snapshot takes effect only at the next start.
   const isServed = evidence.compared.some(
     ({ server, snapshot }) =>
       first.servers.includes(server.name) &&
@@ -76,6 +85,7 @@ function explain(path: string, changes: Change[], known: readonly Finding[], evi
   return { path, state: formatState(first), wrong, since: first.zxid, isServed, states, finding }
 }
 
+/** Compares a group's znode with its logged changes: it may show a discarded change, or lack a committed one. */
 function byLogs({ znode }: Group, changes: readonly Change[], { history }: Evidence): Deviation | undefined {
   const committed = changes.filter(({ zxid }) => !history.excludes(zxid))
   const isDeleted = committed.at(-1)?.op === 'delete'
@@ -106,6 +116,7 @@ function byHoles(group: Group, groups: readonly Group[], evidence: Evidence): De
       const zxid = op === 'create' ? theirs.czxid : theirs.mzxid
       if (zxid > (own?.mzxid ?? 0n) && skips(group, zxid)) return { op, zxid }
     } else if (own!.czxid <= evidence.loggedAfter && !skips(other, own!.czxid)) {
+      // Only this group has the znode, and the logs don't reach back to its creation. Its deletion may be in a hole.
       const hole = holesOf(group, evidence).find(({ last }) => last > own!.czxid)
       if (hole !== undefined) return { op: 'delete', zxid: hole.last }
     }
@@ -118,12 +129,12 @@ function ofDeviation(deviation: Deviation & Group, evidence: Evidence): Finding 
   const { runs, history, repetitions } = evidence
   const isLogged = runs.some((run) => servers.includes(run.server.name) && contains(run, zxid))
   if (isExtra) return fault(servers, zxid, { kind: 'extra', isLogged, epoch: history.excludedBy(zxid)! })
-  // A start replays a repetition last, and so brings back what the znode was before.
+  // A start replays the repeated transactions after the later ones, which reverts the znode.
   const repetition = repetitions
     .filter(({ last, after }) => last < zxid && zxid <= after)
     .find((each) => znode === null || contains(each, znode.czxid) || contains(each, znode.mzxid))
   if (repetition !== undefined) return fault([repetition.server.name], repetition, { kind: 'repetition' })
-  // Writes after a hole fail if it has the creation of their znode or its parent.
+  // An earlier hole also explains a missing znode: later writes fail if the hole has the creation of that znode or its parent.
   const holes = holesOf(deviation, evidence).filter(({ after }) => after < zxid)
   const hole = holes.find(({ last }) => zxid <= last) ?? (znode === null ? holes[0] : undefined)
   if (hole !== undefined) return { ...ofHole(hole, evidence), isCertain: true }

@@ -1,4 +1,10 @@
-/** Checks of `postmortem.ts` that predict from a server's files that it can't start (BROADCAST-80), or can't join its leader (BROADCAST-85). */
+/**
+ * Checks of `postmortem.ts` that predict from a server's files that it can't start (BROADCAST-80), or can't join its leader
+ * (BROADCAST-85).
+ *
+ * A `Trace` is the kind and details of a finding. `fault` builds a certain finding, and `finding` a suspicion. A "fatal line" is
+ * an error in the server's text log. `history.head` is the ensemble's newest zxid, and `last` that of one server.
+ */
 import { decodeLeniently } from '../../base/text/decode-text.js'
 import { epochOf } from '../../core/tree/zxid.js'
 import { inFolder } from '../../server/storage/disk.js'
@@ -26,7 +32,7 @@ export function* failingStarts(evidence: Evidence): Generator<Finding> {
     const size = fatal.find((line) => line.size !== undefined)?.size
     // A fatal line confirms what the files suggest.
     for (const trace of traces) yield (fatal.length > 0 ? fault : finding)([name], last, trace)
-    // Damaged bytes can look like a length too.
+    // `size` is a length that the server refused to read. In a damaged file, it may be garbage instead of a long record.
     if (size !== undefined && defects.length === 0) tooLong.set(name, size)
     else if (traces.length === 0) yield* ofFatalLines(server, lines, evidence)
   }
@@ -36,6 +42,7 @@ export function* failingStarts(evidence: Evidence): Generator<Finding> {
   if (lists.length > 0) yield finding(namesOf(servers), history.head, { kind: 'lists', lists })
 }
 
+/** The transaction logs that a start replays after the newest snapshot. */
 export function logsOfStart({ disk, logs, snapshotFiles }: Scanned): string[] {
   const read = logsAfter(logsAmong(disk.list(logs).map(unpackedName)), snapshotFiles.at(-1)?.zxid ?? -1n)
   return read.map(({ name }) => inFolder(logs, name))
@@ -55,14 +62,15 @@ function* ofFatalLines({ name, last }: Scanned, lines: readonly FatalLine[], { h
 
 const isLasting = ({ hasRecovered, hasLogged }: FatalLine): boolean => !hasRecovered && !hasLogged
 
-/** PROOF-32: a server has accepted its currentEpoch and the epochs of its writes. */
+/** Checks the epoch files. PROOF-32 requires acceptedEpoch ≥ currentEpoch ≥ the epoch of the last zxid. */
 function inEpochs(server: Scanned, others: readonly Scanned[], { history }: Evidence): Trace[] {
   const { name, snapshots, epochFiles, defects, last, currentEpoch, configuration } = server
   const { current, accepted } = epochFiles
   const epoch = Math.max(...others.map((other) => other.currentEpoch))
   const currentFile = inFolder(snapshots, 'currentEpoch')
   const bad = (file: string, flaw: 'empty' | 'low'): Trace => {
-    // The lowest epoch that is true for its writes, or the latest that it can have promised.
+    // The value for the repair. currentEpoch must cover the server's writes, and acceptedEpoch any epoch that it may have
+    // promised.
     const right = String(file === currentFile ? currentEpoch : Math.max(currentEpoch, epoch))
     return { kind: 'bad number', file, flaw, right, isCertain: flaw === 'empty' }
   }
@@ -71,6 +79,7 @@ function inEpochs(server: Scanned, others: readonly Scanned[], { history }: Evid
   const low = (current ?? Infinity) < epochOf(last) ? [currentFile] : []
   if ((accepted ?? epochOf(last)) < currentEpoch) low.push(inFolder(snapshots, 'acceptedEpoch'))
   if (low.length > 0 || others.length === 0) return low.map((file) => bad(file, 'low'))
+  // The files are consistent in themselves. What remains is an epoch beyond all that the other servers have accepted.
   const promised = Math.max(...others.map((other) => other.epochFiles.accepted ?? other.currentEpoch))
   const isVoter = votersIn(configuration)?.includes(name) !== false
   if (isVoter && currentEpoch > promised && history.upTo(last) < history.head)
@@ -91,7 +100,7 @@ function* inFiles(server: Scanned): Generator<Trace> {
   const releases = [...(log?.releases ?? [])]
   const isOld = releases.length > 0 && releases.every((release) => release.startsWith('3.4.'))
   if (snapshotFiles.length === 0 && runs.length > 0 && !isOld) yield { kind: 'no snapshot' }
-  // Log rotation may take transaction logs for text.
+  // A log rotation tool may have mistaken transaction logs for text logs, and compressed them.
   const file = sorted('log', names.map(unpackedName)).findLast(({ name }) => !names.includes(name))?.name
   if (file) yield { kind: 'compressed', file, logs, isCertain: read.includes(inFolder(logs, file)) }
   if (logs === snapshots) return
@@ -116,7 +125,7 @@ function* inSettings(server: Scanned, others: readonly Scanned[]): Generator<Tra
     const [usual] = others.flatMap((other) => settingIn(other.configuration, key) ?? [])
     if (usual && !settingIn(configuration, key)) yield { kind: 'setting', key, own: undefined, usual }
   }
-  // Hosts have several names, so only ports are compared, and only with lists that agree.
+  // A host can have several names, so only ports are compared, and only if at least two other servers agree on them.
   const lists = others.map((other) => portsIn(other.configuration)).filter(({ size }) => size > 0)
   for (const [id, own] of lists.length < 2 ? [] : portsIn(configuration)) {
     const [usual, ...more] = new Set(lists.map((list) => list.get(id)))
@@ -125,7 +134,9 @@ function* inSettings(server: Scanned, others: readonly Scanned[]): Generator<Tra
   }
 }
 
+/** Folders with the same myid: either two dataDirs of one server, or two servers of which one has the wrong id. */
 function* sharedIds({ servers, history }: Evidence): Generator<Finding> {
+  // The folder that contains the dataDir: `host1/` for `host1/data/version-2`.
   const homeOf = ({ snapshots }: Scanned) => snapshots.replace(/[^/\\]+[/\\][^/\\]+$/, '')
   for (const twins of groupBy(servers, ({ sid }) => sid)) {
     const [{ sid, configuration }, home] = [twins[0], homeOf(twins[0])]
@@ -150,13 +161,15 @@ function* unreadableRecords(servers: readonly Scanned[]): Generator<Finding> {
   }
 }
 
-/** A log at level WARN, or of release 3.4, may lack the lines that a server joined again. Its files show it. */
+/**
+ * Servers that failed at a TRUNC and never rejoined. A text log at level WARN, or of 3.4, may omit the rejoin, so files decide.
+ */
 function* failedTruncations({ servers, events, history }: Evidence): Generator<Finding> {
   for (const server of servers) {
     const own = events.filter((event) => event.server === server.name)
     const line = own.findLast(({ kind }) => ['failed truncation', 'follows', 'leads'].includes(kind))
     if (line?.kind !== 'failed truncation') continue
-    // It fails before NEWLEADER, so its server has neither the leader's epoch nor its later transactions.
+    // TRUNC precedes NEWLEADER, so a server that is still stuck has neither the leader's epoch nor its later transactions.
     const isCurrent = servers.every(({ currentEpoch }) => currentEpoch <= server.currentEpoch)
     const hasJoined = history.upTo(server.last) > line.to || (isCurrent && server.last === history.head)
     if (servers.length === 1 ? lastTimeOf(server) <= line.time : !hasJoined)

@@ -1,4 +1,10 @@
-/** Checks of `postmortem.ts` for lost writes that no data file shows: the servers' text logs mention zxids that their disks no longer have. */
+/**
+ * Checks of `postmortem.ts` for lost writes that no data file shows: the servers' text logs mention zxids that their disks no
+ * longer have.
+ *
+ * `history.excludes(zxid)` means that a later epoch has discarded that transaction. In a text log, `looking` is a vote with the
+ * server's last zxid, `sync` a synchronization up to the zxid `to`, and `new log` the creation of a transaction log.
+ */
 import { counterOf, epochOf, makeZxid } from '../../core/tree/zxid.js'
 import type { Evidence } from '../evidence.js'
 import type { Scanned } from '../files/scan-server.js'
@@ -21,7 +27,7 @@ export function* goneWrites(evidence: Evidence): Generator<Finding> {
     )
     if (zxid !== undefined) yield finding(namesOf(alike), zxid, { kind: 'missing log', isCertain })
   }
-  // PROOF-34: an epoch has one leader, and only once. A log may be given twice.
+  // PROOF-34: an epoch is established only once. Lines with equal times don't count: the user may have passed one log twice.
   const leads = events.filter((event) => event.kind === 'leads')
   const twice = groupBy(leads, ({ epoch }) => epoch).find((all) => all[0].time !== all.at(-1)!.time)
   const leaders = twice?.map(({ server }) => server) ?? []
@@ -31,9 +37,13 @@ export function* goneWrites(evidence: Evidence): Generator<Finding> {
 const logsOf = ({ disk, logs }: Scanned) =>
   logsAmong(disk.list(logs).map(unpackedName)).map(({ zxid }) => zxid)
 
+/**
+ * Finds writes that a quorum may have had before restarts, at which a server's last zxid fell from `had` to `has` (a regression).
+ * `isUnrepaired`: no leader gave the writes back.
+ */
 function* forgotten({ servers, history, electorate }: Evidence): Generator<Finding> {
-  const silent = namesOf(servers.filter((server) => linesOf(server).length === 0))
-  // A server that lost its files only after the next election has not kept a write from that election.
+  const withoutTextLog = namesOf(servers.filter((server) => linesOf(server).length === 0))
+  // Ignore a harmless regression: the server had served under the next leader before it, and the write has survived.
   const regressions = servers
     .flatMap(regressionsOf)
     .filter(({ had, hadMovedOn, isUnrepaired }) => !hadMovedOn || isUnrepaired || history.excludes(had))
@@ -41,20 +51,23 @@ function* forgotten({ servers, history, electorate }: Evidence): Generator<Findi
     const lacking = alike.find(({ had, isUnrepaired }) => isUnrepaired || history.excludes(had))
     if (lacking === undefined) continue
     const [{ had, has, log }, names] = [lacking, namesOf(alike)]
-    // A crash leaves an empty file in place, and a start may fail on it.
+    // A missing log file was removed by hand, unless a start failed on it: a crash can leave an empty file, which has to be
+    // removed.
     const isRemoved = those(servers, names).every(
       (server) => !logsOf(server).includes(had) && linesOf(server).every(({ kind }) => kind !== 'fatal'),
     )
     const isCertain =
       alike.some(({ isUnrepaired, mayBeEmpty }) => isUnrepaired && !mayBeEmpty) ||
       (isRemoved && history.excludes(had) && electorate.isQuorum(names))
-    if (isCertain || electorate.isQuorum([...names, ...silent]))
+    if (isCertain || electorate.isQuorum([...names, ...withoutTextLog]))
       yield finding(names, had, { kind: 'forgotten', has, log, isCertain })
   }
 }
 
 /** Finds a zxid in the text log that is newer than all data files. No election has revealed the loss yet. */
 function* beyondFiles({ name, last, currentEpoch }: Scanned, { events, history }: Evidence) {
+  // `offered` is the target of the last synchronization, and is `reached` once the server follows. TRUNC and SNAP reset the
+  // history.
   let [reached, offered] = [0n, 0n]
   for (const event of events.filter(({ server }) => server === name)) {
     if (event.kind === 'sync') [reached, offered] = [event.by === 'DIFF' ? reached : 0n, event.to ?? 0n]
@@ -74,9 +87,13 @@ function missingLog(server: Scanned): bigint | undefined {
   return line.zxid > server.last && !logsOf(server).includes(line.zxid) ? line.zxid : undefined
 }
 
-/** BROADCAST-77: standalone servers and observers log committed writes only, and Apache's TRUNC leaves no file with them. */
+/**
+ * Finds a TRUNC that removed committed writes (BROADCAST-77). Standalone servers and observers log only committed writes. Apache
+ * keeps no copy of what it truncates, so only the text log shows this.
+ */
 function* cutCommits(server: Scanned, { events }: Evidence): Generator<Finding> {
   const syncs = events.filter((event) => event.kind === 'sync').filter((sync) => sync.server === server.name)
+  // `logged` is the first zxid of the newest log file since the last synchronization; 0 if there is none.
   let [runsStandalone, isObserver, logged, loggedStandalone] = [false, false, 0n, false]
   for (const line of linesOf(server)) {
     if (line.kind === 'start') runsStandalone = line.isStandalone === true

@@ -12,7 +12,9 @@ const formats = [
   String.raw`\b(?<year>\d\d)[-/](?<month>\d\d)[-/](?<day>\d\d)`,
 ].map((date) => new RegExp(date + clock))
 
+/** A time without a zone is parsed as UTC and marked `isLocal`. A two-digit year is marked `short`: it could be the day. */
 export function stampOf(line: string): Stamp | undefined {
+  // zoospec's own server logs JSON, with milliseconds since 1970.
   const own = /"time":(\d{10,15})/.exec(line)?.[1]
   if (own !== undefined) return { time: Number(own), isLocal: false }
   const found = formats.find((format) => format.test(line))?.exec(line)?.groups
@@ -26,10 +28,10 @@ export function stampOf(line: string): Stamp | undefined {
   return { time: parsed, isLocal: zone === undefined, ...(year.length === 2 ? { date: 'short' } : {}) }
 }
 
-/** The end of summer time sets a clock back by less. */
+/** A larger step back in time means a misread date. The end of daylight saving time causes a smaller one. */
 const twoHours = 7_200_000
 
-/** The lines of one file, all with a date or all without. */
+/** Makes a file's lines uniform. If at least half have a credible date, it drops the others. Otherwise it drops all dates. */
 function alike(lines: readonly Line[]): Line[] {
   const dated = lines.filter(({ date }) => date !== 'none')
   const isMisread = dated.some(

@@ -4,9 +4,10 @@ import { epochOf } from '../../core/tree/zxid.js'
 import type { Scanned } from '../files/scan-server.js'
 import type { Line, ServerEvent } from './server-log.js'
 
+/** In milliseconds. Time zones differ from UTC by multiples of this, and by less than 60 of them. */
 const quarterHour = 900_000
 /** Milliseconds by which the lines of leader and learner may be apart. */
-const together = 5000
+const maxPairGap = 5000
 
 export function eventsOf(servers: readonly Scanned[]): ServerEvent[] {
   const begins = beginsOf(servers)
@@ -31,15 +32,16 @@ export function eventsOf(servers: readonly Scanned[]): ServerEvent[] {
   })
 }
 
-/** The times of the first transactions of runs, in UTC. */
+/** The UTC time of the first transaction of each run (consecutive zxids in one transaction log), by its zxid. */
 type Begins = ReadonlyMap<Zxid, number>
 
 const beginsOf = (servers: readonly Scanned[]): Begins =>
   new Map(servers.flatMap(({ runs }) => runs.map(({ first, firstTime }) => [first, firstTime] as const)))
 
 /**
- * A log file begins when its first transaction is proposed, whose time is in UTC.
- * @returns undefined without dates, or if no transaction confirms how short ones were read
+ * The offset of a text log's times from UTC. A `new log` line is written at about the time of that file's first transaction,
+ * which is in UTC. So the offset is the median of their differences.
+ * @returns undefined if lines have no date, or an ambiguous (`short`) one that no transaction confirms
  */
 function zoneOffset(lines: readonly Line[], begins: Begins): number | undefined {
   if (lines.some(({ date }) => date === 'none')) return undefined
@@ -53,7 +55,7 @@ function zoneOffset(lines: readonly Line[], begins: Begins): number | undefined 
   return quarterHour * offsets.sort((a, b) => a - b)[offsets.length >> 1]!
 }
 
-/** Without times, no leader's line can be matched with a synchronization. The learner's last vote has its zxid too. */
+/** Fills in the zxid `from` which each synchronization began, by the learner's last vote. Without times, `leadersLine` can't. */
 function withVotes(lines: readonly Line[]): Line[] {
   let vote: Zxid | undefined
   return lines.map((line) => {
@@ -62,22 +64,25 @@ function withVotes(lines: readonly Line[]): Line[] {
   })
 }
 
-/** Places each line right before the next transaction or epoch that its log mentions. The times never decrease. */
+/**
+ * Estimates times for an undated log. Going backwards, it places each line right before the next transaction or epoch that the
+ * log mentions, so the times never decrease.
+ */
 function estimatedTimes({ log, runs }: Scanned, begins: Begins): number[] {
   const lines = log?.lines ?? []
   const epochs = new Map<number, number>()
   for (const [zxid, time] of begins)
     epochs.set(epochOf(zxid), Math.min(time, epochs.get(epochOf(zxid)) ?? time))
-  const worked = lines.findLastIndex(
+  const lastActiveLine = lines.findLastIndex(
     ({ kind }) => kind === 'new log' || kind === 'follows' || kind === 'leads',
   )
   const logged = runs.reduce((latest, { lastTime }) => Math.max(latest, lastTime), 0)
-  // A log at level WARN doesn't show whether its server has worked after its last lines.
+  // Lines after the last activity go 1 ms after the last transaction. Not so at level WARN, which may hide later activity.
   const isComplete = lines.some(({ kind }) => kind === 'start' || kind === 'new log')
   const times = lines.map(() => logged + Number(isComplete))
   let next = logged
   const precede = (time: number | undefined) => (next = Math.min(next, (time ?? Infinity) - 1))
-  for (let at = worked; at >= 0; at--) {
+  for (let at = lastActiveLine; at >= 0; at--) {
     const line = lines[at]!
     if (line.kind === 'new log') precede(begins.get(line.zxid))
     if (line.kind === 'leads') precede(epochs.get(line.epoch))
@@ -87,12 +92,13 @@ function estimatedTimes({ log, runs }: Scanned, begins: Begins): number[] {
   return times
 }
 
+/** Finds the leader's line for a learner's synchronization, among the nearby events. It adds the leader and the starting zxid. */
 function leadersLine(events: readonly ServerEvent[], at: number) {
   const { server, time } = events[at]!
   const [nearest] = events
     .slice(Math.max(0, at - 50), at + 50)
     .filter((each) => each.kind === 'learner')
-    .filter((each) => each.learner === server && !each.isUndated && Math.abs(each.time - time) < together)
+    .filter((each) => each.learner === server && !each.isUndated && Math.abs(each.time - time) < maxPairGap)
     .sort((a, b) => Math.abs(a.time - time) - Math.abs(b.time - time))
   return nearest && { leader: nearest.server, from: nearest.from }
 }

@@ -3,6 +3,7 @@ import { epochOf } from '../../core/tree/zxid.js'
 import { noStamp, stampOf } from './line-times.js'
 import type { Happening, ServerLog, SyncWay } from './server-log.js'
 
+/** A regular expression, and the event for its match. Alternatives in double quotes match zoospec's JSON lines. */
 type Pattern = readonly [RegExp, (found: readonly string[]) => Happening]
 
 const hex = '(0x[\\da-f]+)'
@@ -23,7 +24,7 @@ const patterns: readonly Pattern[] = [
     /Starting server$|running +in standalone mode|"server starts"/,
     () => ({ kind: 'start', isStandalone: true }),
   ],
-  // An observer proposes the least long, whatever it has.
+  // An observer votes with Long.MIN_VALUE instead of its last zxid.
   [/New election.*proposed zxid=0x8000000000000000/, () => ({ kind: 'looking', isObserver: true })],
   [
     new RegExp(`New election.*proposed zxid=${hex}|"zxid":"${hex}".*"msg":"looking"`),
@@ -93,7 +94,7 @@ const patterns: readonly Pattern[] = [
 /** Release 3.4 has no line for the end of a synchronization. A follower warns of the first proposal after it. */
 const firstProposal = /Got zxid 0x[\da-f]+ expected 0x1$/
 
-/** One test for most lines, which match no pattern. */
+/** All patterns in one, to reject most lines with a single test. */
 const any = new RegExp(
   [...patterns.map(([pattern]) => pattern), firstProposal].map(({ source }) => source).join('|'),
 )
@@ -111,6 +112,7 @@ export function readLine(log: ServerLog, whole: string): void {
   if (release !== undefined) log.releases.add(release)
   if (/\d:\d\d:\d\d|"time":\d/.test(line)) log.lastTimed = line
   const event = any.test(line) ? happeningOf(line, log) : undefined
+  // An exception on the line after a fatal error is its reason, and is merged into that event.
   const fatal = log.isAfterFatal === true ? log.lines.at(-1) : undefined
   const reason = fatal && exception.exec(line)?.[0]
   log.isAfterFatal = event?.kind === 'fatal' && reason === undefined
@@ -126,10 +128,10 @@ export function readLine(log: ServerLog, whole: string): void {
 }
 
 function happeningOf(line: string, { releases, lines, lastTimed = '' }: ServerLog): Happening | undefined {
-  // The release is logged at level INFO. Without that level, starts would be missing between these events.
+  // The release is known only at level INFO. At level WARN this event would mislead, because the starts in between are missing.
   if (firstProposal.test(line))
     return [...releases].at(-1)?.startsWith('3.4.') === true ? { kind: 'follows' } : undefined
-  // A client's oversized request causes that message too.
+  // A client's oversized request causes this message too, so it counts only after a line about loading or following.
   if (line.includes('Unreasonable') && !/load database|exiting|ing the leader/.test(lastTimed))
     return undefined
   // That exit is a part of the failed truncation.
@@ -146,7 +148,7 @@ const address = /(?:\bip=|for client \/?|address (?:= )?\/|"peer":")([^\s",\\]+)
 
 function readAddress({ addresses }: ServerLog, line: string): void {
   const [id, from] = [session.exec(line)?.[1], address.exec(line)?.[1]]
-  // A part of a string would keep all of it.
+  // Copy the address: a substring would keep the whole text in memory.
   if (id !== undefined && from !== undefined && id !== '0x0')
     addresses.set(zxid(id), Buffer.from(from).toString())
 }

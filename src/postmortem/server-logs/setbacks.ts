@@ -9,13 +9,13 @@ interface Regression {
   readonly name: string
   readonly had: Zxid
   readonly has: Zxid
-  /** The newest log file that the start lacked. */
+  /** The first zxid of the newest log file, if the restart didn't reach it. */
   readonly log: Zxid | undefined
   /** Whether only that file is lacking, which a crash may have left empty. */
   readonly mayBeEmpty: boolean
-  /** Whether it then led, or followed a leader that had less too. */
+  /** Whether the writes stayed lost: the server then ran standalone, led, or followed a leader that lacked them too. */
   readonly isUnrepaired: boolean
-  /** Whether it had served under another leader since it had that zxid. */
+  /** Whether the server had led or followed again between reaching `had` and the restart. */
   readonly hadMovedOn: boolean
 }
 
@@ -24,8 +24,11 @@ export const linesOf = ({ log }: Scanned) => log?.lines.toSorted((a, b) => a.tim
 export function regressionsOf(server: Scanned): Regression[] {
   const lines = linesOf(server)
   const found: Regression[] = []
+  // `stored` is the newest zxid that was certainly on disk. `newestLogStart` names the newest log file, whose first record may
+  // not have been written. Both are 0 if unknown. `isStarted`: the server has restarted since its zxid was last seen.
   let [stored, newestLogStart, isStarted, runsStandalone, hadMovedOn] = [0n, 0n, false, false, false]
   const observeZxid = (has: Zxid, at: number): void => {
+    // A zxid with counter 0 marks the start of an epoch, and is no transaction that could be lost.
     const mayBeEmpty = has >= stored || (has > 0n && counterOf(stored) === 0n)
     const [had, log] = [later(stored, newestLogStart), newestLogStart > has ? newestLogStart : undefined]
     if (isStarted && (!mayBeEmpty || log !== undefined)) {
@@ -38,6 +41,7 @@ export function regressionsOf(server: Scanned): Regression[] {
   }
   for (const [at, line] of lines.entries()) {
     if (line.kind === 'start') [isStarted, runsStandalone] = [true, line.isStandalone === true]
+    // TRUNC and SNAP may lower the zxid legitimately.
     if (line.kind === 'sync' && line.by !== 'DIFF') stored = newestLogStart = 0n
     if (line.kind === 'follows' || line.kind === 'leads') hadMovedOn = true
     if (line.kind === 'looking' && line.zxid !== undefined) observeZxid(later(line.zxid, 0n), at)
@@ -49,7 +53,7 @@ export function regressionsOf(server: Scanned): Regression[] {
   return found
 }
 
-/** Whether its tree stems from a start that passed over its newest snapshot, and so needed the logs at a zxid. */
+/** Whether the server once started from an older snapshot than its newest, and had to replay `zxid`. A later SNAP undoes that. */
 export function fellBack(server: Scanned, zxid: Zxid): boolean {
   let [taken, logged, isOlder] = [0n, 0n, false]
   for (const line of linesOf(server)) {
