@@ -21,6 +21,7 @@ export class ConnectionThrottle {
     now: number,
     private readonly random: () => number,
   ) {
+    // The settings count global sessions, so scale them to tokens.
     const weight = this.weightOf('global')
     this.capacity = config.connectionThrottleTokens * weight
     this.tokensPerFill = config.connectionThrottleFillCount * weight

@@ -23,6 +23,7 @@ interface AdminOptions {
 
 export class AdminServer {
   private readonly commands = new Map<string, Command>()
+  /** The first name of each command, without its aliases. */
   private readonly primary: readonly string[]
 
   constructor(private readonly options: AdminOptions) {
@@ -46,6 +47,7 @@ export class AdminServer {
     return this.run(command, request, parameters)
   }
 
+  /** An `anyTime` command always runs. A `served` one needs a serving server (`core`), and a `guarded` one authorization too. */
   private async run(command: Command, request: AdminRequest, parameters: Parameters): Promise<AdminResponse> {
     const { server } = this.options
     const [name] = command.names
@@ -78,7 +80,7 @@ export class AdminServer {
     return page ?? plainText(404, `Page not found. The commands are at ${this.commandUrl}`)
   }
 
-  /** Probes read only the status, which is 200 for Apache's commands even without a quorum. */
+  /** `/ready`: probes read only the HTTP status, and Apache's commands return 200 even without a quorum. */
   private readiness(): AdminResponse {
     const served = this.options.server.core?.context.parts.inspection
     if (served === undefined) return plainText(503, notServing)
@@ -145,10 +147,10 @@ function identitiesOf(
 const address = /^(\d+\.\d+\.\d+\.\d+|\[[\da-f:.]+\])$/i
 
 /**
- * Rejects requests from pages of other sites: a browser could run commands for them, or read responses through DNS
- * rebinding.
- * Why a request is refused; undefined if it is allowed. @param changes whether it would change something @param names this
- * server's own, in lowercase
+ * Why a request is refused; undefined if it is allowed. A page of another site could make a browser run commands, or read
+ * responses through DNS rebinding.
+ * @param changes whether the request would change something
+ * @param names this server's host names, in lowercase
  */
 export function refusalOf(
   { headers, isLocal }: Pick<AdminRequest, 'headers' | 'isLocal'>,

@@ -35,6 +35,7 @@ export async function collectOverview(
   askMembers: AskMembers,
   since: number,
 ): Promise<Overview> {
+  // `core` is undefined while this server serves no clients, and `member` if it is standalone.
   const { core, member, config } = server
   const inspection = core?.context.parts.inspection
   const mode = inspection?.mode() ?? (member === undefined ? 'starting' : phaseOf(member))
@@ -100,6 +101,7 @@ async function serversOf(
   })
   const known = new Map(await askMembers(others))
   if (core !== undefined) known.set(member.sid, { mode, zxid: core.state.lastZxid })
+  // A leader knows its learners' state even if they didn't answer.
   for (const { sid, isFollower, isServing, logged } of member.learners)
     if (isServing && !known.has(sid))
       known.set(sid, { mode: isFollower ? 'follower' : 'observer', zxid: logged })
@@ -120,6 +122,7 @@ async function serversOf(
   })
 }
 
+/** A wildcard address can't be dialled, so the host of the member's quorum address replaces it. */
 function clientAddress({ client, quorum }: Member) {
   if (client === undefined) return undefined
   const { host, port } = client

@@ -9,6 +9,7 @@ const maxSamples = 300
 const slowFor = 3_600_000
 const maxSlow = 10
 
+/** A server's running totals. A sample is the difference of two. `latency` is the sum over the `answered` requests. */
 interface Counters {
   readonly core: ServerCore
   readonly requests: number
@@ -21,12 +22,17 @@ export class History {
   private slow: SlowRequest[] = []
   private last: Counters | undefined
 
-  /** Call this every second. @param now milliseconds since 1970 */
+  /**
+   * Call this every second.
+   * @param core undefined while the server serves no clients
+   * @param now milliseconds since 1970
+   */
   take(core: ServerCore | undefined, now: number): void {
     const before = this.last
     const last = (this.last = core && countersOf(core))
     const collected = core?.context.slow.collect() ?? []
     this.slow = slowestOf([...this.slow.filter(({ at }) => now - at < slowFor), ...collected], maxSlow)
+    // `collect` returns the slowest request first.
     const maxLatency = collected[0]?.ms ?? 0
     // Counters restart with each role, and when they are reset.
     const isSame = last !== undefined && before?.core === last.core && before.requests <= last.requests

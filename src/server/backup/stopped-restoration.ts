@@ -26,7 +26,7 @@ interface StoppedServer {
   readonly disk: Disk
   readonly clock: Clock
   readonly compression: Compression
-  /** They are there, and claimed. */
+  /** The folders exist, and the caller has locked them. */
   readonly folders: Folders
   readonly treeOptions: TreeOptions
   readonly logger: Logger
@@ -77,18 +77,21 @@ interface StoredBackup {
 /**
  * The zxid that a backup gets in the folder of a stopped server: the same in every folder.
  * @param named the zxid that the operator names for all folders @throws BackupError if there is no such zxid
+ *
+ * Servers are restored separately, and their epochs may differ a little. So each rounds its latest epoch up to the next multiple
+ * of `stride`. In the upper half of a stride another server could round differently, so the operator has to name the zxid.
  */
 export function restoredZxid(folder: StoppedState, backup: StoredBackup, named: Zxid | undefined): Zxid {
   const latest = Math.max(folder.acceptedEpoch, epochOf(folder.last), epochOf(backup.newest))
   const zxidIn = (epoch: number) => makeZxid(epoch, backup.counter)
-  // RESTORATION-44
+  // RESTORATION-44: a repeated restoration may reuse its epoch, if nothing else has been written in it.
   const isAgain =
     latest > epochOf(backup.newest) && (epochOf(folder.last) < latest || folder.last === zxidIn(latest))
   const next = (Math.floor(latest / stride) + 1) * stride
   // A server in the next half stride may be beyond the next multiple.
   const common = latest % stride < stride / 2 ? next : next + stride
   if (named !== undefined) {
-    // RESTORATION-43
+    // RESTORATION-43: the counter identifies the backup.
     if (counterOf(named) !== backup.counter)
       throw refusal(
         `zxid ${formatHex(named)} is that of another backup. Restore the same file on every server, or leave out the zxid`,
@@ -101,7 +104,7 @@ export function restoredZxid(folder: StoppedState, backup: StoredBackup, named: 
   }
   if (latest > 0 && latest % stride === 0 && isAgain) return zxidIn(latest)
   if (common >= lastEpoch) throw refusal(`no epoch is left after epoch ${latest}`)
-  // RESTORATION-42
+  // RESTORATION-42: too close to the next multiple.
   if (common !== next)
     throw refusal(
       `this server has had epoch ${latest}, and others may be beyond epoch ${next}. ${onEvery(zxidIn(common))}`,

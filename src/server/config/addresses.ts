@@ -1,6 +1,6 @@
 /** Hosts and ports as `zoo.cfg` writes them. */
 
-/** Each pattern here matches in one way only, since a `reconfig` may bring a very long address (WIRE-85). */
+/** The patterns in this file avoid backtracking, because a `reconfig` may bring a very long address (WIRE-85). */
 const ipv6 = /^[\da-f]*:[\da-f.]*:[\da-f:.]*(%\w+)?$/i
 
 /** A host for sockets: without the brackets of an IPv6 address. Undefined for an invalid one. */
@@ -11,7 +11,7 @@ export function plainHost(text: string): string | undefined {
   return text === '' || /[\s:[\]]/.test(text) ? undefined : text
 }
 
-/** The parts between colons; an IPv6 address in brackets is one part. */
+/** Splits at colons outside brackets, and keeps empty parts: `[::1]:2888:` has `[::1]`, `2888` and `''`. */
 export function colonParts(text: string): readonly string[] {
   return text.match(/\[[^[\]]*\]|[^:]+|(?<=^|:)(?=:|$)/g) ?? []
 }

@@ -42,7 +42,7 @@ export function parseMember(value: string): Member | undefined {
   const [plain, secure] = clients.map((text) => text.trim())
   const member = { role, quorum, election, client: undefined } as const
   if (plain === undefined) return member
-  // With a port for TLS there may be none without.
+  // The plain port may be empty if a TLS port follows, as in `;;2281`. `'none'` marks an address that is present but invalid.
   const client = plain === '' && secure !== undefined ? undefined : (clientOf(plain) ?? 'none')
   const secureClient = secure === undefined ? undefined : (clientOf(secure) ?? 'none')
   if (client === 'none' || secureClient === 'none') return undefined

@@ -27,11 +27,11 @@ export function nextConfiguration(
     : wholeList(request.newMembers, fewestVoters, zxid)
 }
 
-/** RECONFIGURATION-13 */
+/** RECONFIGURATION-13: a non-incremental reconfig, which names all members. */
 function wholeList(text: string, fewestVoters: number, version: Zxid): EnsembleConfig | number {
   const properties = parseProperties(text.replaceAll(',', '\n'))
   if (properties.some(hasUnreadableNumber)) return ErrorCode.MarshallingError
-  // The text of `/zookeeper/config` has a version. It doesn't count.
+  // Clients may pass the text of `/zookeeper/config`, whose `version` line is ignored.
   const lines = properties.filter(({ key }) => key !== 'version')
   const servers = lines.filter(({ key }) => key.startsWith('server.'))
   const members = new Map(servers.map(({ key, value }) => [key, parseMember(value)]))
@@ -47,7 +47,7 @@ function wholeList(text: string, fewestVoters: number, version: Zxid): EnsembleC
   }
 }
 
-/** RECONFIGURATION-14 */
+/** RECONFIGURATION-14: an incremental reconfig, which names the joining and leaving servers. */
 function changedList(
   active: EnsembleConfig,
   { joiningServers, leavingServers }: ReconfigRequest,
@@ -113,7 +113,7 @@ function hasClientPort({ client, secureClient }: Member): boolean {
   return client !== undefined || secureClient !== undefined
 }
 
-/** RECONFIGURATION-12: each machine has addresses of its own for clients without a host, or on a loopback address. */
+/** RECONFIGURATION-12: the addresses that no two servers may share. Wildcard and loopback client addresses are exempt. */
 function addressesOf({ quorum, election, client, secureClient }: Member): readonly string[] {
   const forClients = [client, secureClient]
     .filter((address) => address !== undefined)

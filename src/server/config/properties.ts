@@ -46,7 +46,7 @@ function trimStart(line: string): string {
   return line.replace(/^[ \t\f]+/, '')
 }
 
-/** Counts from the end: a `reconfig` may bring a line of a megabyte (WIRE-85). */
+/** Whether a line ends in an odd number of backslashes. It reads from the end, because a `reconfig` can be huge (WIRE-85). */
 function continues(line: string): boolean {
   let backslashes = 0
   while (line.at(-1 - backslashes) === '\\') backslashes++

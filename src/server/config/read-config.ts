@@ -38,6 +38,9 @@ export interface ReadConfig {
   readonly places: ReadonlyMap<string, string>
 }
 
+/**
+ * The keys that zoospec implements. `knownKeys` are those that it ignores, and `refusedKeys` restrictions that it can't enforce.
+ */
 const offered = new Map([...offeredKeys, ...memberKeys].map((key) => [key.key, key]))
 /** Keys whose names end as the operator likes: `superUser.2` is `superUser.*`. */
 const openEnded = [...offered.values()].filter(({ key }) => key.endsWith('*'))
@@ -48,8 +51,10 @@ function offeredKey(name: string, value: string): OfferedKey | undefined {
 }
 
 /**
- * Parses a `zoo.cfg`. `file` is its name in errors. Throws {@link ConfigError}. @param readOther reads the file that
- * `dynamicConfigFile` names @param options lines for Java's options, which the file overrides
+ * Parses a `zoo.cfg`. Throws {@link ConfigError}.
+ * @param file its name in errors
+ * @param readOther reads the file that `dynamicConfigFile` names
+ * @param options settings from Java's options, which the file overrides
  */
 export function readConfig(
   text: string,
@@ -58,7 +63,7 @@ export function readConfig(
   options: readonly PlacedLine[] = [],
 ): ReadConfig {
   const config = defaultConfig()
-  // A file that names no address means them all, as Apache reads it.
+  // As in Apache, a file without an address listens on all addresses.
   config.clientPortAddress = config.secureClientPortAddress = null
   const warnings: string[] = []
   const places = new Map<string, string>()
@@ -174,10 +179,7 @@ function checkTogether(config: ServerConfig, file: string, warnings: string[]): 
   }
 }
 
-/**
- * Keys for Prometheus that restrict nothing, because the server offers it no metrics, or offers them without TLS, too.
- * Why a key restricts nothing; undefined if it may. @param lines those that count
- */
+/** Why a Prometheus key has no effect, so that an error in it is only a warning; undefined if it may have one. */
 function idleReason(name: string, lines: readonly PlacedLine[]): string | undefined {
   if (!name.startsWith('metricsProvider.')) return undefined
   const valueOf = (wanted: string) => lines.find(({ key }) => bareKey(key) === wanted)?.value.trim()
@@ -190,9 +192,8 @@ function idleReason(name: string, lines: readonly PlacedLine[]): string | undefi
 }
 
 /**
- * Detects paths in a `zoo.cfg` that mean a different folder than intended. Apache would create that folder and start without
- * the data.
- * The correction, after "expected "; undefined for a correct path.
+ * Detects a path that names another folder than intended, where Apache would start without the data.
+ * @returns the correction, to follow "expected "; undefined for a correct path
  */
 function misreadPath(path: string): string | undefined {
   if (/\s#/.test(path)) return 'the path alone, and the comment on its own line'
@@ -257,7 +258,7 @@ function notesOn(written: string, value: string, place: string): readonly string
     : [`${place}: ${written} is an unknown key, and ignored; did you mean ${meant}?`]
 }
 
-/** Whether a line would have no effect with its right key, either. */
+/** Whether a mistyped line would restrict nothing even with the right key, so that ignoring it is safe. */
 function restrictsNothing(name: string, value: string): boolean {
   const key = [...offeredKeys, ...memberKeys].find((offered) => offered.key === name)
   if (key !== undefined) return isHarmless(key, value)
@@ -272,8 +273,7 @@ const names: readonly string[] = [
 ]
 
 /**
- * Detects mistyped keys in a `zoo.cfg`. Apache takes them for system properties, and starts without the setting.
- * The key that a mistyped one probably means, if any.
+ * The key that a mistyped one probably means, if any. Apache takes a typo for a system property, and starts without the setting.
  */
 function meantKey(name: string): string | undefined {
   const [number = ''] = /\d+$/.exec(name) ?? []

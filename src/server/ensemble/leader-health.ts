@@ -5,6 +5,7 @@ import type { WaitMonitor } from '../replication/wait-monitor.js'
 import type { RoleParts } from './role.js'
 
 export class LeaderHealth {
+  /** The leader's last commit at the previous sample. */
   private lastCommitted: Zxid = 0n
   /** Milliseconds for which proposals have waited without any commit. */
   private stalledMs = 0
@@ -22,7 +23,11 @@ export class LeaderHealth {
     return `no quorum has acknowledged a proposal for ${Math.round(this.stalledMs)} ms`
   }
 
-  /** BROADCAST-87. Only a full log proves that the followers' disks are faster, so the other waits get the longer timeout. */
+  /**
+   * BROADCAST-87: whether the leader's own disk has blocked it for too long. `pendingMs` is the age of its running fsync, and
+   * `waits` says what writes wait for. Only a full log queue proves that the followers' disks are faster, so it gets the short
+   * timeout (`stallMs`), and the other waits get `syncLimit`.
+   */
   get isHeldUpByDisk(): boolean {
     const { data, limits, timeouts } = this.parts
     const { pendingMs } = data.directory.fsyncs
@@ -31,7 +36,7 @@ export class LeaderHealth {
     return cause === 'log' ? pendingMs >= limits.stallMs : cause === 'snapshot' && waited >= timeouts.sync
   }
 
-  /** BROADCAST-87: whether its followers are a quorum by themselves, and nothing waits for them. */
+  /** BROADCAST-87: whether the followers are a quorum without the leader, and no proposal is outstanding. */
   get isReplaceable(): boolean {
     const { learners, isEstablished, lastCommitted, lastProposed } = this.leader
     const ready = learners.filter(({ isFollower, isServing }) => isFollower && (isServing || !isEstablished))

@@ -6,24 +6,32 @@ export class LearnerLag {
   /** Bytes that were handed to the connection. */
   sent = 0
   /**
-   * Milliseconds that UPTODATE may still spend behind other packets. For a learner that gains on the leader, that is less than
-   * NEWLEADER took. Undefined before NEWLEADER.
+   * The grace period in which UPTODATE may still be queued behind other packets, in milliseconds. `SlowLearners` counts it up
+   * while NEWLEADER is unanswered, and down afterwards: a learner that is catching up needs less time for UPTODATE. Undefined
+   * before NEWLEADER.
    */
   transitMs: number | undefined
   private read = 0
-  /** The last proposal of its synchronization, which it need not acknowledge. */
+  /**
+   * The last proposal at the first check. It may have come with the synchronization, and need no ACK, so only later ones are
+   * timed.
+   */
   private synchronized: Zxid | undefined
-  /** The proposal that is being timed, and the follower's position when that began. */
+  /** The proposal that has been timed for `ms`, with the follower's last ACK and its distance from the commits at the start. */
   private timed: { readonly zxid: Zxid; readonly logged: Zxid; readonly behind: Zxid; ms: number } | undefined
 
-  /** The bytes that it has read since the last call. */
+  /** The bytes that the learner has read since the last call. */
   takeRead(unsent: number): number {
     const before = this.read
     this.read = Math.max(before, this.sent - unsent)
     return this.read - before
   }
 
-  /** Whether a follower has left a proposal unacknowledged until the timeout, and hasn't gained on the commits meanwhile. */
+  /**
+   * Whether a follower has left a proposal unacknowledged until the timeout, and hasn't gained on the commits meanwhile. One that
+   * was 900 commits behind and is now 500 behind gets a new timeout.
+   * @param logged the last zxid that the follower has acknowledged
+   */
   hasFallenBehind(passedMs: number, timeout: number, logged: Zxid, leader: LeaderCore): boolean {
     const { lastProposed, lastCommitted } = leader
     const { timed } = this

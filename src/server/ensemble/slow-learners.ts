@@ -20,7 +20,7 @@ export interface WatchedLearner {
 }
 
 export class SlowLearners {
-  /** The milliseconds in each bucket. */
+  /** Each bucket's level: the milliseconds for which writes have waited for that learner. It is full at `limits.stallMs`. */
   private readonly delays = new Map<bigint, number>()
 
   constructor(
@@ -53,11 +53,12 @@ export class SlowLearners {
       const watched = this.learners.get(learner.id)
       if (watched === undefined) continue
       this.charge(learner, watched, isDelaying ? passedMs : 0)
-      // While the leader doesn't read, late answers are its own fault.
+      // The brake is on while the leader has paused this connection. Late answers are then the leader's own fault.
       if (!watched.brake.isOn()) this.watch(learner, watched.lag, passedMs)
     }
   }
 
+  /** Updates a bucket. `learnerLag` bytes are one full queue, so reading them drains all of `stallMs`. */
   private charge({ id, sid, isServing }: ConnectedLearner, learner: WatchedLearner, waitedMs: number): void {
     const { stallMs, learnerLag } = this.parts.limits
     const before = this.delays.get(sid) ?? 0
@@ -68,6 +69,10 @@ export class SlowLearners {
     if (before < stallMs && delay >= stallMs) this.parts.metrics.slowLearners.value++
   }
 
+  /**
+   * Drops a follower that stays behind for `syncLimit`. A new learner first gets a grace period, because UPTODATE may be queued
+   * behind other packets: `transitMs` counts up from NEWLEADER until the learner serves, and then down again.
+   */
   private watch(learner: ConnectedLearner, lag: LearnerLag, passedMs: number): void {
     const { id, sid, isServing, isFollower, logged } = learner
     const { sync } = this.parts.timeouts
@@ -79,6 +84,7 @@ export class SlowLearners {
       this.drop(id, `server ${sid} is more than ${sync} ms behind`)
   }
 
+  /** Whether a learner's send queue is full, or its unfinished snapshot retains too many old versions of znodes. */
   private isFull(id: number, { link, snapshot }: WatchedLearner): boolean {
     const { learnerLag, oldVersions } = this.parts.limits
     return this.leader.waitsFor(id, link.unsent, learnerLag) || snapshot.oldVersions >= oldVersions

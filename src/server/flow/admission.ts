@@ -54,9 +54,11 @@ export class Admission {
       case 'requests':
         // `throttle` sums the weights in progress. Twice the limit is the heavy budget and the reserve together.
         if (throttle.heavyBytes >= limits.requests || throttle.bytes >= 2 * limits.requests) return false
-        // Writes also wait for earlier notifications, but not for long: short writes could add more for ever.
+        // Writes also wait while pending notifications fill half of their limit. That wait ends after `stallMs`, because the
+        // writes of light connections could keep the limit filled for ever.
         return 2 * this.notifications.bytes < limits.changes || connection.flow.idleMs > limits.stallMs
       case 'listings':
+        // Long answers to four-letter words that are being sent.
         return this.words.size < limits.listings
       case 'replies':
         return output.bytes < limits.replies
@@ -71,14 +73,17 @@ export class Admission {
   /** Decides about one request. It first sends the connection its queued notifications, which must precede the reply. */
   admit(connection: Client, type: number, frame: Frame): Decision {
     if (connection.isAwaitingHandshake) return { weight: 0 }
+    // Requests wait until the session is established and SASL has finished.
     if (!connection.isConnected || connection.isAwaitingSasl) return { waitsFor: 'commit' } // SESSION-17, WIRE-24, AUTHENTICATION-22
     this.notifications.catchUp(connection, /* mayStop */ true)
     if (connection.queue !== undefined) return { waitsFor: 'client' } // WIRE-81
     const { throttle } = this.context
+    // `isFull` stops all connections. `hasTooMany` (`globalOutstandingLimit`) stops only those with a request in progress.
     if (throttle.isFull || (throttle.hasTooMany && connection.outstanding > 0))
       return { waitsFor: 'throttle' } // WIRE-80
     const weight = entryOverhead + frame.end - frame.start
     const kind = kindOf(type)
+    // A write carries the connection's identities to the leader, so they add to its weight.
     if (kind === Kind.write || type === OpCode.sync)
       return this.admitKept(connection, weight + connection.credentials.bytes)
     if (kind === Kind.read) return this.admitRead(connection, type, frame, weight)
@@ -114,14 +119,20 @@ export class Admission {
     return isClear ? { weight } : this.admitKept(connection, expected)
   }
 
-  /** WIRE-92: a client that asks for one znode at a time doesn't wait for slow readers, as long as a reserve lasts. */
+  /**
+   * WIRE-92: whether a read may overtake the queue for `replies`. A client that reads one znode at a time, and whose socket isn't
+   * full (`isBlocked`), shouldn't wait for slow readers.
+   */
   private mayPass({ backlog, isBlocked }: Client, { bytes, end }: Frame, reply: number): boolean {
-    const { frame, replies, notifications } = this.limits
-    const isLast = end === bytes.length && (backlog?.bytes ?? 0) <= bytes.length + entryOverhead
+    const { frame: maxFrameBytes, replies, notifications } = this.limits
+    // The frame ends its buffer, and the backlog holds no other buffer.
+    const isOnlyRequest = end === bytes.length && (backlog?.bytes ?? 0) <= bytes.length + entryOverhead
+    // Both limits are levels of unsent output. Overtaking may use half of the gap between them, which leaves the rest to
+    // notifications.
     return (
-      isLast &&
+      isOnlyRequest &&
       !isBlocked &&
-      reply <= frame &&
+      reply <= maxFrameBytes &&
       this.context.output.bytes + reply < (replies + notifications) / 2
     )
   }

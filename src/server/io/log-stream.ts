@@ -23,6 +23,7 @@ interface Block {
 
 export class LogStream {
   private readonly waiting: Block[] = []
+  /** The waiting bytes, the lines dropped since the last report, and the error code of the last failed write. */
   private size = 0
   private lost = 0
   private reason = ''
@@ -50,11 +51,11 @@ export class LogStream {
     }
     const blocks = this.waiting.length
     this.append(bytes)
-    // No timer fires during a burst, so each new block is a reason to try again.
+    // A synchronous burst keeps the retry timer from firing, so also try to write whenever a new block begins.
     if (this.waiting.length > blocks) this.drain()
   }
 
-  /** Adds a line that must not be lost while the reader reads. */
+  /** Adds an audit record. If the buffer is full, it blocks for as long as the reader makes progress. */
   writeRecord(line: string): void {
     if (this.size > 0) this.waitForReader(Math.max(0, this.limits.records - Buffer.byteLength(line)))
     this.write(line)
@@ -90,6 +91,7 @@ export class LogStream {
     }
   }
 
+  /** Whether the pipe is merely full (EAGAIN), and has accepted bytes within `stallMs`. */
   private get isReading(): boolean {
     return (
       this.reason === 'EAGAIN' && performance.now() - (this.failingSince ?? Infinity) < this.limits.stallMs
@@ -119,6 +121,7 @@ export class LogStream {
   }
 }
 
+/** Never notified, so `Atomics.wait` on it is a synchronous sleep. */
 const sleeper = new Int32Array(new SharedArrayBuffer(4))
 
 const countLines = ({ bytes, start, end }: Block): number =>
@@ -138,7 +141,8 @@ export function unblockTerminals(): void {
   if (process.platform === 'win32') return
   for (const stream of [process.stdout, process.stderr]) {
     const { _handle: handle } = stream as { _handle?: { fd?: number; setBlocking?(blocks: boolean): void } }
-    // Node reopens a terminal under a new descriptor. If it may not, as after `su`, other programs share the mode.
+    // Change only a terminal that Node has reopened under its own descriptor. Otherwise, as after `su`, other programs share the
+    // mode.
     if (stream.isTTY && handle?.fd !== stream.fd) handle?.setBlocking?.(false)
   }
 }

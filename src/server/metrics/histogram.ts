@@ -43,11 +43,13 @@ export class Histogram {
   }
 }
 
+/** Keeps a value's top 6 bits (26 = 32 - 6), which are 32 to 63. So 64 and 65 share bucket 64, and 128 to 131 bucket 96. */
 function bucketOf(value: number): number {
   const power = 26 - Math.clz32(value)
   return perPower * power + (value >>> power)
 }
 
+/** The inverse of {@link bucketOf}: the middle of a bucket's values. */
 function middleOf(at: number): number {
   if (at < exact) return at
   const power = Math.floor(at / perPower) - 1

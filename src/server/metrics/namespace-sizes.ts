@@ -2,21 +2,21 @@
 import type { Keyed } from './metric-group.js'
 import type { Summary } from './summary.js'
 
-/** Namespaces with a figure of their own; all further ones share one. */
+/** The number of namespaces with a metric of their own. All further ones share the key `others`. */
 const maxNamespaces = 100
-/** WIRE-84: so do longer names, since each line of a figure repeats its name. */
+/** WIRE-84: longer names share that key too, because each line of a metric's output repeats the name. */
 const maxNameLength = 255
 const others = '/'
 const slash = 47
 
 export class NamespaceSizes {
-  /** Clients tend to stay in a namespace, so the last one is at hand: `/name`. */
+  /** A cache of the last namespace, as `/name`, and its metric. Clients tend to stay in one namespace. */
   private last = ''
   private summary: Summary | undefined
 
   constructor(private readonly sizes: Keyed<Summary>) {}
 
-  /** The figure of a path's namespace; undefined for the root. */
+  /** The metric of a path's namespace; undefined for the root. */
   of(path: string): Summary | undefined {
     if (path.length < 2) return undefined
     const { last, summary } = this

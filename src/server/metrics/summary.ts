@@ -4,7 +4,10 @@ import { Histogram } from './histogram.js'
 const maxInt = 2 ** 31 - 1
 
 export class Summary {
-  /** Neighbours are often equal, so they are only counted until another value comes, or a reader. */
+  /**
+   * Consecutive values are often equal, so `add` only counts how often `last` is `repeated`. `settle` moves that run into the
+   * other fields when the value changes, or a getter needs them.
+   */
   private last = 0
   private repeated = 0
   private settledCount = 0
@@ -13,7 +16,7 @@ export class Summary {
   private greatest = 0
   private buckets = new Histogram()
 
-  /** @param times how often the value was measured. A negative one is ignored: it is the difference of two clocks */
+  /** Ignores a negative value, which the difference of two clocks can yield. @param times how often the value was measured */
   add(value: number, times = 1): void {
     if (value !== this.last) {
       if (value < 0) return
@@ -45,7 +48,7 @@ export class Summary {
     return this.count === 0 ? 0 : this.sum / this.count
   }
 
-  /** Replaced by a reset. */
+  /** `reset` replaces this object. */
   get histogram(): Histogram {
     this.settle()
     return this.buckets
@@ -68,6 +71,7 @@ export class Summary {
   private settle(): void {
     const { last, repeated } = this
     if (repeated === 0) return
+    // The histogram takes only integers up to `maxInt`. The sum stays exact.
     const whole = last < maxInt ? last | 0 : maxInt
     if (whole < this.minimum) this.minimum = whole
     if (whole > this.greatest) this.greatest = whole

@@ -108,6 +108,7 @@ export class ClientInput {
     slicer.begin()
     for (const connection of queue) {
       if (!admission.hasCapacity(connection, cause)) break
+      // The head of a memory queue may skip the queues of other limits (see `Admission.head`).
       if (cause !== 'timeSlice' && cause !== 'throttle') admission.head = connection
       this.flow.retries.delete(connection)
       this.resume(connection)
@@ -246,6 +247,7 @@ export class ClientInput {
     batch.maySkipAdmission = false
     const isLong =
       end - start > maxShortFrameBytes || readsList(type) || this.notifications.isFarBehind(connection)
+    // A long request alone forces a clock check, and never fits a rationed batch.
     const work = isLong ? requestsPerClockCheck + 1 : 1
     if (!this.hasTimeFor(batch, work)) return this.wait(connection, 'timeSlice')
     const decision = this.admission.admit(connection, type, frame)

@@ -1,4 +1,8 @@
-/** Adler-32, the checksum of log records and snapshots. */
+/**
+ * Adler-32, the checksum of log records and snapshots.
+ *
+ * For each byte, `a += byte` and `b += a`, both modulo `base`. The checksum is `b << 16 | a`.
+ */
 import { viewOf } from '../../base/collections/copy-bytes.js'
 
 const base = 65_521
@@ -18,7 +22,8 @@ export function adler32Of(words: DataView, start: number, end: number, checksum 
   while (at < end) {
     const stop = Math.min(at + stride, end)
     for (; at + 4 <= stop; at += 4) {
-      // Four bytes count 4, 3, 2 and 1 times in b. A product adds two of them up in its high half.
+      // Four bytes w, x, y, z at once add 4a + 4w + 3x + 2y + z to b. `even` has w and y in its two halves, so the high half of
+      // its product with 0x0004_0002 is 4w + 2y. `odd` gives 3x + z likewise.
       const word = words.getInt32(at, true)
       const even = word & 0x00ff_00ff
       const odd = (word >>> 8) & 0x00ff_00ff

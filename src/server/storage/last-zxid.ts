@@ -5,8 +5,11 @@ import type { Folders } from './folders.js'
 import { type LogReader, readLog } from './log/log-reader.js'
 import { sorted } from './names.js'
 
-/** Later than each transaction: their zxids are enough. */
-const undecoded = (1n << 63n) - 1n
+/**
+ * `LogReader.next(zxid)` doesn't decode transactions up to `zxid`: it returns only their zxids, with the kind `earlier`. This
+ * file needs nothing else, so it passes the largest zxid.
+ */
+const maxZxid = (1n << 63n) - 1n
 
 /** The zxid of the newest snapshot or transaction; 0 if there is none. */
 export function lastZxidIn(disk: Disk, { snapshots, logs }: Folders): Zxid {
@@ -29,10 +32,10 @@ function lastRecord(log: LogReader): Zxid | undefined {
   let last: Zxid | undefined
   if (!log.header()) return undefined
   for (;;) {
-    const found = log.next(undecoded)
+    const found = log.next(maxZxid)
     if (found.kind === 'earlier') last = found.zxid
     if (found.kind === 'record' || found.kind === 'earlier') continue
-    // Damage hides no later transactions.
+    // The log has ended or is damaged here. Unless only zero padding follows, continue at the next valid record.
     const next = log.isZeroFrom(log.offset) ? undefined : log.laterRecord()
     if (next === undefined) return last
     log.skipTo(next)

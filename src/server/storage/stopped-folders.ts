@@ -24,7 +24,10 @@ interface NamedFolders {
   readonly dataLogDir: string | null
 }
 
-/** The files to back up. Throws a {@link StorageError}. @param isAll there are no logs elsewhere */
+/**
+ * The folders to back up. Throws a {@link StorageError}. @param isAll `--no-log-dir`: the operator says that no logs are
+ * elsewhere
+ */
 export function foldersToBackUp(disk: Disk, { dataDir, dataLogDir }: NamedFolders, isAll: boolean): Folders {
   const snapshots = folderWith(disk, dataDir, ['snapshot'])
   if (snapshots === undefined) throw noSnapshot(disk, dataDir)
@@ -45,7 +48,7 @@ export function foldersToBackUp(disk: Disk, { dataDir, dataLogDir }: NamedFolder
 
 /** Rejects logs that end before the newest snapshot: the server has gone on in another folder. */
 function withLaterWrites(disk: Disk, folders: Folders): Folders {
-  // A leader's snapshot at the start of its epoch follows no transaction.
+  // A snapshot with counter 0 marks the start of an epoch, so no log can reach its zxid.
   const snapshots = sorted('snapshot', disk.list(folders.snapshots)).filter(
     ({ zxid }) => counterOf(zxid) > 0n,
   )
@@ -94,8 +97,8 @@ function missing(disk: Disk, path: string, otherwise = ''): StorageError {
 const ownNames = /^(myid|initialize|version-2|lost\+found|zookeeper_server\.pid|zoo\.cfg.*|\..*)$/
 
 /**
- * The files to replace. A new server's folder is empty, or declared to be new. Throws a {@link StorageError}. @param isNew the operator
- * declares it
+ * The folders to restore into. Throws a {@link StorageError}.
+ * @param isNew `--new`: the folder is for a new server, so it may be missing or have other files
  */
 export function foldersToRestore(disk: Disk, named: NamedFolders, isNew: boolean): Folders {
   const { dataDir, dataLogDir } = named
@@ -136,7 +139,7 @@ function refuseOther(disk: Disk, path: string, isNew: boolean): void {
   )
 }
 
-/** The snapshots of a `dataLogDir` are elsewhere. */
+/** Rejects a `dataLogDir` that was named as the dataDir: it has logs, but neither snapshots nor epochs. */
 function refuseLogsAlone(disk: Disk, folder: string, dataDir: string): void {
   const names = disk.list(folder)
   const isMember = names.includes('acceptedEpoch')
@@ -166,4 +169,5 @@ function refuseHiddenLogs(disk: Disk, folder: string, dataDir: string): void {
   )
 }
 
+/** A restoration moves to an epoch that is a multiple of `restorationStride`. */
 const isRestored = (zxid: Zxid): boolean => epochOf(zxid) > 0 && epochOf(zxid) % restorationStride === 0

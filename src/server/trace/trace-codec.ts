@@ -74,7 +74,7 @@ export function decodeEvent(text: string, line: number): TraceEvent {
   return value
 }
 
-/** Converts texts back to numbers and bytes; much faster than as JSON.parse's argument. */
+/** Converts texts back to bigints and bytes, in place. That is much faster than a reviver in `JSON.parse`. */
 function revived(key: string, value: unknown): unknown {
   if (typeof value === 'string')
     return wide.has(key) && /^0x[0-9a-f]{1,16}$/i.test(value) ? BigInt.asIntN(64, BigInt(value)) : value

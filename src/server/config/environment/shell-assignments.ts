@@ -33,7 +33,7 @@ interface Statement {
 
 const assignment = /^([A-Za-z_]\w*)(\+?)=/
 
-/** What the reader reports. */
+/** The callbacks of {@link readAssignments}. */
 interface AssignmentEvents {
   assigned(name: string, line: number): void
   /** The script includes another file; false if that can't be read. */
@@ -76,7 +76,7 @@ export function readAssignments(
   return others
 }
 
-/** What an assignment would add to its variable. */
+/** The new text of an assignment, without the variable's old value: ` -Dx` for `FLAGS="$FLAGS -Dx"`. */
 function addedBy(word: string, variables: ReadonlyMap<string, string>): readonly string[] {
   const [start, name] = assignment.exec(word) ?? []
   return start === undefined ? [] : [word.slice(start.length).replace(variables.get(name!) ?? '', '')]
@@ -125,7 +125,7 @@ function* statementsOf(script: string, variables: ReadonlyMap<string, string>): 
     }
     const isDetached = end === '&' || end === '|'
     if (words.length > 0) yield { line: start, words, isConditional: isConditional || isDetached }
-    // An assignment always succeeds.
+    // An assignment always succeeds, so the statement after its `&&` is not conditional.
     if (end === '&&') isConditional ||= assignedBy(words) === undefined
     else if (end === '||' || end === '|') isConditional = true
     else if (words.length > 0 || end !== '\n') isConditional = false
@@ -139,6 +139,7 @@ function wordAt(script: string, from: number, variables: ReadonlyMap<string, str
   let quote = ''
   let unread = ''
   const find = (name: string) => valueOf(name, variables)
+  // Skips text that can't be evaluated. `unread` gets it, with the values of the variables that it mentions.
   const leaveOut = (text: string) => {
     value += unknownText
     unread += ` ${text.replace(/\$\{?(\w+)/g, (start, name: string) => `${start} ${find(name)} `)}`
@@ -147,11 +148,12 @@ function wordAt(script: string, from: number, variables: ReadonlyMap<string, str
   if (script[at] === '(' || script[at] === ')') return { raw: script[at]!, value: script[at]!, unread }
   while (at < script.length) {
     const char = script[at]!
+    // An array: `A=(…)`.
     if (quote === '' && char === '(' && /^\w+\+?=$/.test(value)) {
       leaveOut(script.slice(at, at + nestedLength(script.slice(at))))
       continue
     }
-    // The shell knows no other blanks.
+    // Unlike `\s`, the shell splits words only at these blanks and operators.
     if (quote === '' && ' \t\n;&|()'.includes(char)) break
     if (quote === "'" && char !== "'") value += char
     else if (char === quote) quote = ''
@@ -177,10 +179,11 @@ function wordAt(script: string, from: number, variables: ReadonlyMap<string, str
 }
 
 /** Variables that only the shell, or Apache's scripts, can tell. */
-const untold = /^(HOSTNAME|RANDOM|PPID|UID|EUID|BASH\w*|ZOOBIN|ZOOBINDIR|ZOOKEEPER_PREFIX|\d|[@*#?$!-])$/
+const runtimeVariables =
+  /^(HOSTNAME|RANDOM|PPID|UID|EUID|BASH\w*|ZOOBIN|ZOOBINDIR|ZOOKEEPER_PREFIX|\d|[@*#?$!-])$/
 
 function valueOf(name: string, variables: ReadonlyMap<string, string>): string {
-  return variables.get(name) ?? (untold.test(name) ? unknownText : '')
+  return variables.get(name) ?? (runtimeVariables.test(name) ? unknownText : '')
 }
 
 /** What begins with `$` or a backtick. The value is undefined if only the shell can tell it. */
@@ -191,6 +194,7 @@ function expansionAt(
 ): { value: string | undefined; length: number } {
   const [plain, name] = /^\$([A-Za-z_]\w*|[\d@*#?$!-])/.exec(rest) ?? []
   if (plain !== undefined) return { value: find(name!), length: plain.length }
+  // `${A}`, or `${A:-text}` with one of the operators `-`, `=` and `+`.
   const [braced, inner, operator, text = ''] =
     /^\$\{(\w+)(?:(:?[-+=])((?:[^{}$`"'\\]|\$\w+|\$\{\w+\})*))?\}/.exec(rest) ?? []
   if (braced !== undefined) {
@@ -244,7 +248,7 @@ function separateHereDocuments(text: string): {
     const end = lines.findIndex(
       (line, index) => index > at && (tabs === '' ? line : line.replace(/^\t+/, '')) === name,
     )
-    // Without its last line it is a shift in arithmetic, or words in quotes.
+    // Without a terminating line, this `<<` is an arithmetic shift or quoted text.
     if (end === -1) continue
     documents.push({ line: at + 2, text: lines.slice(at + 1, end).join('\n') })
     lines.fill('', at + 1, end + 1)
@@ -274,6 +278,7 @@ class ShellBlocks {
   /** Reads the next statement. @returns whether it runs in any case, and in the shell itself */
   enter(words: readonly string[], isConditional: boolean): boolean {
     let isCertain = this.open.length === 0 && !isConditional && !this.mayHaveEnded
+    // Whether the next word is in a command's position, where keywords count.
     let isCommand = true
     for (const [at, word] of words.entries()) {
       const isFunction = word === '(' && words[at + 1] === ')'
@@ -304,7 +309,7 @@ class ShellBlocks {
     return word === '(' || ((isCommand || this.isNamed) && (opening.has(word) || openingWithNames.has(word)))
   }
 
-  /** After `return` the rest of a script doesn't run. After `exit` under a condition it does, or no server starts. */
+  /** Any `return` makes the rest uncertain. A conditional `exit` doesn't: if it is taken, no server starts at all. */
   private run(command: string, isCertain: boolean): void {
     if (this.open.at(-1)?.isInFunction === true) return
     if (command === 'return' || (command === 'exit' && isCertain)) this.mayHaveEnded = true

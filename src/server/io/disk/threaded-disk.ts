@@ -89,11 +89,13 @@ interface Write {
 
 type Step = Write | (() => Promise<unknown>)
 
+/** Collects operations as steps, which `flush`, `fsync` and `close` run in order. After an error, all later steps are skipped. */
 class ThreadedFile implements BackgroundFile {
   private fd = -1
+  /** The end of the content. `size` is the file's length after `resize`, which leaves a sparse hole. */
   private end = 0
   private size = 0
-  /** The end of the bytes that have a place on the disk. */
+  /** The end of the zeros that were written into that hole, so that its blocks are allocated. */
   private placed = 0
   /** The steps since the last `submit`. */
   private readonly steps: Step[] = [async () => (this.fd = await promisify(fs.open)(this.path, 'w'))]
@@ -132,6 +134,7 @@ class ThreadedFile implements BackgroundFile {
   }
 
   fsync(done: Done): void {
+    // The last write and the fsync go to the commit thread as one job. If it declines, Node's pool does both.
     const last = typeof this.steps.at(-1) === 'object' ? (this.steps.pop() as Write) : undefined
     this.steps.push(
       () => (last && this.thread.commit(this.fd, last.bytes, last.at)) ?? this.commitInPool(last),

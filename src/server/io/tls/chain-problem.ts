@@ -17,21 +17,25 @@ const ids = {
   alternativeNames: '2.5.29.17',
   nameConstraints: '2.5.29.30',
 }
-/** As in Java, Netscape's isn't among them. */
+/** The extensions that may be marked critical. As in Java, Netscape's certificate type isn't among them. */
 const known = new Set([...Object.values(ids), ...Object.values(policyIds)])
 const netscapeType = '2.16.840.1.113730.1.1'
 
 const anyUse = '2.5.29.37.0'
-/** The purpose, and the bit of Netscape's older extension for it. */
+/** For each side, the OID of its extended key usage, and its bit in Netscape's certificate type. */
 const uses = {
   client: { id: '1.3.6.1.5.5.7.3.2', netscape: 0x80 },
   server: { id: '1.3.6.1.5.5.7.3.1', netscape: 0x40 },
 } as const
 
-/** The bits of a key's usage. */
+/** The keyUsage bits digitalSignature, keyCertSign and cRLSign. */
 const [signatures, certificates, revocationLists] = [0x80, 0x04, 0x02]
 
-/** The first problem of a chain; undefined if it has none. @param chain the certificate of the other side first */
+/**
+ * The first problem of a chain; undefined if it has none.
+ * @param chain the peer's own certificate first
+ * @param anchor the certificate in the trust store that has signed it
+ */
 export function chainProblem(
   chain: readonly X509Certificate[],
   anchor: X509Certificate,
@@ -54,11 +58,11 @@ export function chainProblem(
   return hasDemandedPolicy(read.toReversed()) ? undefined : 'its chain lacks the policy that it demands'
 }
 
-/** Certificates of older versions can't say what they are for. */
+/** Before version 3, certificates have no extensions, and so can't be marked as a CA's. */
 const anchorUseProblem = (fields: CertificateFields): string | undefined =>
   fields.version >= 3 && !mayIssue(fields) ? "is no authority's certificate" : undefined
 
-/** An authority that renews itself doesn't count among those below another. */
+/** A self-issued certificate, which doesn't count towards the path length. */
 const isRenewal = ({ issuer, subject }: CertificateFields): boolean => sameBytes(issuer.bytes, subject.bytes)
 
 /** Whether a certificate is valid now. */
@@ -69,6 +73,7 @@ export function datesProblem({ validFrom, validTo }: X509Certificate): string | 
   return Date.parse(validFrom) <= now ? undefined : `is valid only from ${validFrom}`
 }
 
+/** Rejects a weak signature algorithm (no `signedBy`), and unknown critical extensions. */
 function demandProblem({ extensions, signedBy }: CertificateFields): string | undefined {
   if (signedBy === undefined) return 'has a signature that can be forged'
   for (const [id, { isCritical }] of extensions)
@@ -90,7 +95,11 @@ export function useProblem({ extensions }: CertificateFields, use: CertifiedUse)
   return allows(extensions, signatures) ? undefined : 'has a key that is not for signatures'
 }
 
-/** @param chain what it has signed, the other side's certificate first @param below how many authorities are in it */
+/**
+ * Checks a CA's basic constraints, path length and name constraints.
+ * @param below the number of intermediate CAs in `chain`
+ * @param chain the certificates below this CA, the peer's first
+ */
 function authorityProblem(
   fields: CertificateFields,
   below: number,

@@ -27,7 +27,7 @@ export class Revocations {
     return `the revocation list of ${name} ${is} ${new Date(time).toUTCString()}`
   }
 
-  /** The first certificate of a chain whose authority revokes it, or has no list; undefined: none. @param chain ends with the anchor */
+  /** Why a certificate of the chain is, or may be, revoked; undefined if none is. @param chain ends with the trust anchor */
   problemOf(chain: readonly X509Certificate[]): string | undefined {
     for (const [at, certificate] of chain.slice(0, -1).entries()) {
       const subject = subjectName(certificate.raw)
@@ -35,7 +35,7 @@ export class Revocations {
       const lists = this.listsOf(authority)
       const { serial } = certificateFields(certificate.raw)
       if (lists.some(({ revoked }) => revoked.has(serial))) return `${subject} is revoked`
-      // The trust store vouches for the anchor's list.
+      // An intermediate CA needs the key usage for signing CRLs. The trust anchor doesn't.
       const isAllowed = at + 2 === chain.length || mayRevoke(certificateFields(authority.raw))
       const complete = lists.filter(({ isPartial }) => isAllowed && !isPartial)
       const lack = this.lackOf(authority, complete)
@@ -44,7 +44,10 @@ export class Revocations {
     return undefined
   }
 
-  /** The same for a certificate that the trust store has itself: its authority needn't be there. */
+  /**
+   * Checks a certificate that is itself in the trust store. Its CA may be absent, so lists are matched by the issuer's name
+   * alone.
+   */
   problemOfPinned(certificate: X509Certificate): string | undefined {
     const { serial, issuer } = certificateFields(certificate.raw)
     const name = distinguishedName(issuer)

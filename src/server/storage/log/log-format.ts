@@ -1,4 +1,8 @@
-/** The format of Apache's transaction log: a header, records with checksums, and zeros up to the preallocated size. */
+/**
+ * The format of Apache's transaction log: a header, records with checksums, and zeros up to the preallocated size.
+ *
+ * A record is a 12-byte prefix (8 of checksum, 4 of length), the transaction, and a one-byte end mark.
+ */
 import type { Zxid } from '../../../../spec/vocabulary/index.js'
 import type { JuteWriter } from '../../../core/wire/index.js'
 import { JuteReader, MarshallingError, readTransaction, writeTransaction } from '../../../core/wire/index.js'
@@ -53,12 +57,12 @@ export type RecordAt =
   | { readonly kind: 'earlier'; readonly zxid: Zxid; readonly end: number }
   /** Zeros or nothing: the log ends here. */
   | { readonly kind: 'end' }
-  /** No whole record; `cut`: the bytes of the transaction that it should have, if only its beginning is there. */
+  /** An invalid record. If it is merely cut off, `cut` is its declared length, or 0 if even the prefix is incomplete. */
   | { readonly kind: 'bad'; readonly problem: string; readonly cut?: number }
 
 const reader = new JuteReader(Buffer.alloc(0))
 
-/** FILES-32: reads the record at an offset. Of a transaction up to the zxid `after` it looks no further than at the checksum. */
+/** FILES-32: reads the record at an offset. A transaction up to the zxid `after` is verified but not decoded (`earlier`). */
 export function recordAt(bytes: Buffer, at: number, after: Zxid = -1n): RecordAt {
   const left = bytes.length - at
   if (left < 12)
@@ -81,6 +85,7 @@ export function recordAt(bytes: Buffer, at: number, after: Zxid = -1n): RecordAt
   if (bytes[end] !== endMark) return { kind: 'bad', problem: 'a record without its end mark' }
   try {
     if (after >= 0n && length >= txnHeaderSize) {
+      // The zxid follows the session id (8 bytes) and the cxid (4).
       const zxid = reader.reset(bytes, start + 12, end).long()
       if (zxid <= after) return { kind: 'earlier', zxid, end: end + 1 }
     }
@@ -91,7 +96,7 @@ export function recordAt(bytes: Buffer, at: number, after: Zxid = -1n): RecordAt
   }
 }
 
-/** A record that should have so many bytes, and has `left` with its checksum and its length. */
+/** Describes a truncated record. @param left the bytes that exist, including the prefix */
 export function cutRecord(length: number, left: number): string {
   return `a record of ${length} bytes of which ${left - 12} are there`
 }

@@ -1,4 +1,9 @@
-/** Reads a log record by record through a moving window, so that logs of any size fit into memory. */
+/**
+ * Reads a log record by record through a moving window, so that logs of any size fit into memory.
+ *
+ * A record is a 12-byte prefix (8 of Adler-32 checksum, 4 of length), the transaction, and a one-byte end mark. `frameSize` is
+ * all of that but the transaction. Zeros pad the file after the last record.
+ */
 import type { Zxid } from '../../../../spec/vocabulary/index.js'
 import type { TxnHeader } from '../../../core/tree/txn.js'
 import { JuteReader } from '../../../core/wire/index.js'
@@ -79,7 +84,10 @@ export class LogReader {
     return readTxnHeader(this.reader.reset(this.bytes, offset - this.from + 12, this.at))
   }
 
-  /** Whether the rest of a record can make it whole: its length may be anything, and is not to be read for nothing. */
+  /**
+   * Whether reading more could complete a record that the window cuts off. `cut` is its declared length, or 0 if even the prefix
+   * is incomplete. A damaged length can be huge, so the end mark is checked before the window grows.
+   */
   private mayBeWhole({ cut }: Bad): boolean {
     if (cut === undefined) return false
     if (cut === 0) return true
@@ -87,7 +95,7 @@ export class LogReader {
     return this.file.read(mark, 0, 1, this.offset + 12 + cut) === 1 && mark[0] === endMark
   }
 
-  /** A problem as it is in the file, and not in the window. */
+  /** Restates the problem of a cut record for the whole file: `recordAt` has seen only the window. */
   private withRest(found: Bad): Bad {
     const { cut } = found
     if (cut === undefined) return found
@@ -143,14 +151,11 @@ export class LogReader {
   }
 }
 
-/** Bytes that are looked at at a time. */
+/** The bytes that {@link nextRecord} reads at a time. */
 const searchWindow = 1 << 20
 const zeros = Buffer.alloc(searchWindow)
 
-/**
- * Finds the next valid record in a log. It proves that a damaged one before it is not the end of the log.
- * Where the next whole record from an offset on starts, if there is one.
- */
+/** The offset of the first valid record at or after `from`. If there is one, damage before it is not the end of the log. */
 export function nextRecord(file: ReadFile, size: number, from: number): number | undefined {
   const window = Buffer.allocUnsafeSlow(searchWindow)
   for (let start = from; start + frameSize < size;) {
@@ -162,6 +167,7 @@ export function nextRecord(file: ReadFile, size: number, from: number): number |
       // Cheap signs first: the checksum's high half is zero, the length fits, the end mark is where it should be.
       if (window[at] !== 0 || window[at + 1] !== 0 || window[at + 2] !== 0 || window[at + 3] !== 0) continue
       const length = window.readInt32BE(at + 8)
+      // A transaction's header alone has 32 bytes.
       if (length < 32 || start + at + 12 + length >= size) continue
       if (isRecord(file, start + at, length, window.readUInt32BE(at + 4))) return start + at
     }

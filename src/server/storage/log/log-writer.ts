@@ -40,7 +40,7 @@ interface LogWriterOptions {
   readonly onFailure: (error: StorageError) => void
 }
 
-/** An fsync also reports the errors of the system calls before it. */
+/** The verb for the error message, by system call. Writes run in the background, so their errors arrive with the next fsync. */
 const failedSteps: Readonly<Record<string, string>> = {
   open: 'created',
   write: 'written',
@@ -53,11 +53,14 @@ export class LogWriter {
   private path = ''
   private size = 0
   private allocated = 0
+  /** Collects the encoded records that are not written yet. */
   private writer = new JuteWriter(1 << 16)
-  /** The buffer of the last write, which the disk reads until the next fsync has ended. It is `spare` after that. */
+  /**
+   * Double buffering: `lent` is the last write's buffer, which the disk may read until the next fsync ends. Then it is `spare`.
+   */
   private lent: JuteWriter | undefined
   private spare: JuteWriter | undefined
-  /** The zxids of the first record that waits to be written, and of the last that was encoded. */
+  /** The zxids of the first record in `writer`, of the last record encoded, and of the last one handed to the file. */
   private first: Zxid = 0n
   private appended: Zxid = 0n
   private written: Zxid = 0n
@@ -73,7 +76,7 @@ export class LogWriter {
   private unsynced = 0
   /** Bytes of the records that are not durable, plus a fixed amount each for the work of committing them. */
   unlogged = 0
-  /** The part of them that the current fsync covers. */
+  /** The part of `unlogged` that the current fsync covers. */
   private fsyncingBytes = 0
 
   constructor(private readonly options: LogWriterOptions) {}
@@ -130,6 +133,7 @@ export class LogWriter {
     this.options.clock.soon(this.commit)
   }
 
+  /** One group commit: fsyncs the retired files, then writes and fsyncs the collected records. */
   private readonly commit = (): void => {
     this.isScheduled = false
     if (this.isFailed) return
@@ -156,7 +160,7 @@ export class LogWriter {
     const { forceSync, clock, logger, syncWarningMs, onSynced, fsyncs } = this.options
     const transactions = this.unsynced
     this.unsynced = 0
-    // A process that was stopped has not waited for its disk.
+    // Time for which the process was suspended doesn't count as disk latency.
     const waited = () => clock.elapsed() - (clock.stoodStill?.() ?? 0)
     const started = waited()
     const { path, lent } = this
@@ -241,6 +245,7 @@ export class LogWriter {
     file.resize(this.allocated)
   }
 
+  /** @param done completes the message "the log can't be …" */
   private guard(done: string, action: () => void): void {
     try {
       action()

@@ -16,7 +16,7 @@ type Found = { readonly transaction: Transaction; readonly size: number } | 'bro
  * The transactions from the last one at or before `zxid` up to the last one before `before`, in order. None if the log
  * begins later, has a gap, or has more than `limitBytes` of them. The log may be appended to meanwhile: the last
  * transaction shows whether it is complete up to `before`. Throws the disk's errors.
- * @param limitWeight WIRE-84, WIRE-85: none either if they weigh more, or begin more than twice as many bytes into their file
+ * @param limitWeight WIRE-84, WIRE-85: limits their estimated memory. Twice this limits the bytes scanned to find the first one
  */
 export function readLogFrom(
   disk: Disk,
@@ -54,7 +54,7 @@ export function readLogFrom(
   return isWhole(disk, folders, found, before) ? found : []
 }
 
-/** At least so many transactions are between two zxids: no counter is left out. */
+/** A lower bound on the transactions between two zxids, because an epoch's counters have no gaps. */
 function fewestBetween(zxid: Zxid, before: Zxid): number {
   const first = epochOf(zxid) === epochOf(before) ? counterOf(zxid) : 0n
   return Number(counterOf(before) - first) - 1
@@ -69,6 +69,9 @@ function logsFrom(disk: Disk, folder: string, zxid: Zxid): readonly NamedFile[] 
   return start === -1 ? [] : logs.slice(start)
 }
 
+/**
+ * Whether a log's first record is at or before `zxid`. `log.next(zxid)` reports such records as `earlier`, without decoding them.
+ */
 function reaches(disk: Disk, folder: string, name: string, zxid: Zxid): boolean {
   return readLog(disk, inFolder(folder, name), (log) => log.header() && log.next(zxid).kind === 'earlier')
 }

@@ -70,15 +70,16 @@ export class ReadAhead implements Iterable<Buffer> {
   *[Symbol.iterator](): Generator<Buffer> {
     while (this.chunks.length > 0) yield this.chunks.shift()!
     if (this.isAtEnd) return
-    // A damaged file can make the decoder consume any amount in one step.
+    // A damaged file can make the decoder outrun the read-ahead. The rest is then read synchronously.
     this.isAtEnd = true
     yield* fileChunks(this.disk, this.path, this.at)
   }
 }
 
-/** Verifies the checksums of a snapshot: after its data, and after what newer servers append. */
+/** Verifies a snapshot's final "seal": an Adler-32 checksum of all bytes before it, and an end marker. */
 export class Sealed {
   private checksum = 1
+  /** The last `sealSize` bytes so far. They are held back, because they are the seal if no chunk follows. */
   private tail: Buffer = Buffer.alloc(0)
   private size = 0
 
@@ -90,10 +91,11 @@ export class Sealed {
       throw new Error(`its checksum is ${found}, and should be ${this.checksum}`)
   }
 
-  /** The content without the seal, which is where the last chunk ends. */
+  /** Yields the content without the final seal, and computes its checksum on the way. */
   *contentOf(chunks: Iterable<Buffer>): Generator<Buffer> {
     for (const chunk of chunks) {
-      // The header must come whole, and a short chunk may end within the seal.
+      // Join `tail` and the chunk only if necessary: so that the header comes in one piece, or if the chunk is too short for a
+      // seal.
       const isJoined = Math.min(this.size, chunk.length) < headerSize + sealSize
       const bytes = isJoined ? Buffer.concat([this.tail, chunk]) : chunk
       const end = Math.max(0, bytes.length - sealSize)
@@ -123,7 +125,7 @@ export function readSnapshot(chunks: Iterable<Buffer>, options: TreeOptions, zxi
   while (step.done !== true) step = steps.next()
   const { tree, sessions } = intake
   const { digest } = step.value
-  // FILES-46: the tree may be ahead of its digest.
+  // FILES-46: a fuzzy snapshot may have writes after its digest's zxid. A mismatch then proves nothing, and the check is skipped.
   const differs = tree.digest !== undefined && digest?.zxid === zxid && digest.digest !== tree.digest.value
   if (!differs || newestZxid(tree, zxid) === zxid) tree.digest?.loaded(zxid, digest)
   return { tree, sessions, trailer: step.value }
@@ -140,6 +142,7 @@ export function newestZxid(tree: DataTree, atLeast: Zxid): Zxid {
 /** Feeds a file to an intake chunk by chunk; the caller may do other work in between. */
 export function* feed(intake: SnapshotIntake, chunks: Iterable<Buffer>): Generator<void, Trailer> {
   const sealed = new Sealed()
+  // The bytes after the znodes, which are the trailer; undefined until the intake is complete.
   let rest: Buffer | undefined
   let failure: unknown
   let hasBegun = false
@@ -151,7 +154,7 @@ export function* feed(intake: SnapshotIntake, chunks: Iterable<Buffer>): Generat
       try {
         rest = rest === undefined ? intake.push(content) : Buffer.concat([rest, content])
       } catch (error) {
-        // A wrong checksum is the better message.
+        // Keep reading: if the checksum is wrong too, that is the more useful error.
         failure = inFile(error)
       }
     }
@@ -163,7 +166,7 @@ export function* feed(intake: SnapshotIntake, chunks: Iterable<Buffer>): Generat
   return readTrailer(rest)
 }
 
-/** The error with its byte in the file. */
+/** Makes an error's offset relative to the file. The intake counts from the end of the header. */
 function inFile(error: unknown): unknown {
   if (!(error instanceof MarshallingError)) return error
   return new MarshallingError(error.offset + headerSize, error.expected, error.found)

@@ -66,7 +66,7 @@ function methodByContent(bytes: Buffer): CompressionMethod {
 
 // FILES-48: the stream format of snappy-java, in which Apache writes snapshots. It is not snappy's own framing format.
 
-/** 0x82 `SNAPPY` 0, then two versions of 4 bytes: this one's, and the oldest that can read it. */
+/** The header is 0x82 `SNAPPY` 0, then two versions of 4 bytes: the format's, and the oldest that can read it. */
 const magic = Buffer.from([0x82, 0x53, 0x4e, 0x41, 0x50, 0x50, 0x59, 0])
 export const snappyHeader = Buffer.concat([magic, Buffer.from([0, 0, 0, 1, 0, 0, 0, 1])])
 /** Uncompressed bytes of a block, as snappy-java makes them. */

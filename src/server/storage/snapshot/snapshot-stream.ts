@@ -1,6 +1,9 @@
 /**
  * A snapshot as a stream from a leader to a learner (BROADCAST-95), and the body of a snapshot file. The stream has no length:
  * its end shows when it is read.
+ *
+ * It has the sessions (8 bytes of id and 4 of timeout each), the numbered ACLs, and the znodes, parents first. The root's path is
+ * `''`, and the path `/` ends the list. A leader then appends `signature`.
  */
 import { type Acl, openAcl, unknownAcl, type Zxid } from '../../../../spec/vocabulary/index.js'
 import { viewOf } from '../../../base/collections/copy-bytes.js'
@@ -14,7 +17,7 @@ const signature = 'BenWasHere'
 /** Bytes of a znode after its data: the number of its ACL, and its Stat. */
 const fieldsSize = 8 + storedStatSize
 const windowSize = 1 << 17
-/** The longest path, scheme or id, in bytes, that is waited for, unless data may be longer. */
+/** The limit on a path, scheme or id, in bytes. A higher limit on data raises it too. */
 const maxStringLength = 1 << 24
 
 /** Encodes the stream in chunks. The caller may do other work in between. */
@@ -29,7 +32,7 @@ export function* writeSnapshotStream(
   yield writer.take()
 }
 
-/** A tree copies short data, and keeps long data. */
+/** The tree copies short data itself, but retains the buffer of long data, which therefore must not be the reused window. */
 const toKeep = (data: Buffer): Uint8Array => (isLong(data.length) ? ownCopy(data) : data)
 
 function ownCopy(data: Buffer): Buffer {
@@ -42,12 +45,13 @@ function ownCopy(data: Buffer): Buffer {
 export class SnapshotIntake {
   readonly tree: DataTree
   readonly sessions: SessionEntry[] = []
-  /** The bytes that are not read yet begin at `at`. They lie in one buffer, which new ones go into. */
+  /** The filled part of `window`, whose unparsed bytes begin at `at`. */
   private bytes: Buffer = Buffer.alloc(0)
   private at = 0
   private window = Buffer.allocUnsafeSlow(windowSize)
   /** Bytes read before `bytes`. */
   private before = 0
+  /** The parser, as a coroutine: it yields when it needs more bytes, and `push` resumes it. */
   private readonly reading: Generator<void, void>
   private readonly reader = new JuteReader(Buffer.alloc(0))
   /** The bytes of the ACL that is being read. */
@@ -56,7 +60,7 @@ export class SnapshotIntake {
   private hasRoot = false
 
   /**
-   * @param zxid that of SNAP, which the tree is as of
+   * @param zxid the snapshot's zxid, which becomes the tree's last
    * @param maxDataLength bytes that a znode may have
    */
   constructor(
@@ -64,7 +68,7 @@ export class SnapshotIntake {
     options: TreeOptions,
     private readonly maxDataLength: number,
     private readonly from: 'leader' | 'file' = 'leader',
-    /** Instead of the tree, which stays empty then: for files that are only looked through. Data is valid during the call. */
+    /** If given, it receives the znodes, and the tree stays empty. A znode's data is valid only during the call. */
     private readonly visit?: (path: string, node: StoredZnode) => void,
   ) {
     this.tree = new DataTree(options, 'nothing')
@@ -101,6 +105,7 @@ export class SnapshotIntake {
     }
     const acls = yield* this.readAclLists()
     while (!this.readNodes(acls)) yield
+    // The end marker `/` has 5 bytes with its length.
     if (!this.hasRoot) throw this.error('the root', 'the end of the znodes', this.offset - 5)
     if (this.from === 'leader') yield* this.readSignature()
     this.tree.restored()
@@ -117,6 +122,7 @@ export class SnapshotIntake {
     const lists = new Map<number, readonly Acl[]>([[openNumber, openAcl]])
     for (let left = yield* this.count('ACLs'); left > 0; left--) {
       const at = yield* this.take(8)
+      // `time` reads any 64-bit integer as a number.
       const number = this.reader.reset(this.bytes, at, at + 8).time()
       lists.set(number, yield* this.readAclList())
     }
@@ -124,7 +130,7 @@ export class SnapshotIntake {
   }
 
   private *readAclList(): Generator<void, readonly Acl[]> {
-    // Its size is only known after all its strings.
+    // An ACL has no overall length, so its bytes are collected field by field, and decoded at the end.
     const { list } = this
     const keep = (at: number) => list.raw(this.bytes.subarray(at, this.at))
     const count = yield* this.count('entries of an ACL')
