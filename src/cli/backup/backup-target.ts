@@ -31,16 +31,16 @@ export type BackupTarget =
   | { readonly kind: 'stopped'; readonly data: StoppedData }
 
 export async function backupTarget(named: string | undefined, flags: Flags): Promise<BackupTarget> {
-  const certified = ['cacert', 'cert', 'key', 'pass'].find((name) => flags.given.has(name))
-  const scheme = certified === undefined ? 'http://' : 'https://'
+  const tlsFlag = ['cacert', 'cert', 'key', 'pass'].find((name) => flags.given.has(name))
+  const scheme = tlsFlag === undefined ? 'http://' : 'https://'
   const target = named ?? `${scheme}127.0.0.1:8080`
   const found = statSync(target, { throwIfNoEntry: false })
   const isAddress = /^https?:\/\/|^[^/]+:\d+\/?$/.test(target)
   if (found?.isDirectory() === true || (found === undefined && !isAddress)) {
-    if (certified !== undefined)
-      throw new UsageError(`--${certified} is for an admin server, and ${target} is a folder`)
+    if (tlsFlag !== undefined)
+      throw new UsageError(`--${tlsFlag} is for an admin server, and ${target} is a folder`)
     const logs = flags['log-dir']
-    // A link can lead to a folder version-2. Any other path stays as the operator knows it.
+    // Resolve symbolic links only if that changes whether the path is a `version-2`. Otherwise messages keep the operator's path.
     const real = found === undefined ? resolve(target) : realpathSync(target)
     const dataDir = isVersionFolder(real) === isVersionFolder(resolve(target)) ? resolve(target) : real
     const logger = { debug() {}, info() {}, warn: report, error: report }
@@ -55,8 +55,8 @@ export async function backupTarget(named: string | undefined, flags: Flags): Pro
     throw new InputError(
       `${target}: expected an admin server, such as http://127.0.0.1:8080, or a data directory`,
     )
-  if (certified !== undefined && !url.startsWith('https:'))
-    throw new UsageError(`--${certified} is for HTTPS; expected https://… instead of ${target}`)
+  if (tlsFlag !== undefined && !url.startsWith('https:'))
+    throw new UsageError(`--${tlsFlag} is for HTTPS; expected https://… instead of ${target}`)
   return {
     kind: 'running',
     address: { url, authorization: authorizationOf(flags), tls: await tlsOf(flags) },

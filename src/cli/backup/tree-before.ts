@@ -1,4 +1,8 @@
-/** `zoospec backup DIR --before`: builds an earlier tree from an older snapshot and the logs. It only reads. */
+/**
+ * `zoospec backup DIR --before`: builds an earlier tree from an older snapshot and the logs. It only reads.
+ *
+ * `cut` is the first zxid that the tree must not contain. A run is a stretch of consecutive zxids in one log file.
+ */
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 import { utcTime } from '../../base/text/utc-time.js'
 import { InputError } from '../../check/model/input-error.js'
@@ -53,6 +57,7 @@ export function buildTreeBefore(data: StoppedData, isAll: boolean, before: Befor
   // Later records may repeat earlier transactions (ZOOKEEPER-4712).
   const runs = server.runs.slice(0, server.runs.findIndex((run) => contains(run, cut)) + 1)
   const plan = { history: new History([server]), target: cut - 1n, runs, reading }
+  // Try the snapshots from the newest to the oldest. If all fail, report why the newest did.
   let why: string | undefined
   for (const file of server.snapshotFiles.filter(({ zxid }) => zxid < cut).toReversed()) {
     const state = reaches(server, file.zxid, cut)
@@ -92,7 +97,8 @@ function firstSince(time: number, server: Scanned): Zxid | undefined {
 function reaches({ runs, snapshotFiles }: Scanned, after: Zxid, cut: Zxid): boolean {
   let reached = after
   for (const [at, run] of runs.slice(runs.findIndex(({ last }) => last > after)).entries()) {
-    // A snapshot between two epochs may have come from a leader, in place of transactions.
+    // The zxid may jump to the start of a new epoch, unless a snapshot lies in between: that may be a SNAP in place of
+    // transactions.
     const beginsEpoch =
       counterOf(run.first) === 1n &&
       epochOf(run.first) > epochOf(reached) &&
@@ -106,8 +112,8 @@ function reaches({ runs, snapshotFiles }: Scanned, after: Zxid, cut: Zxid): bool
 }
 
 /**
- * Apache writes a snapshot while its tree changes, so it may have parts of transactions after its name. A deletion or a new ACL may leave
- * no zxid in it, and shows only against the log.
+ * Whether the tree has a write from `cut` on. Apache's snapshots are fuzzy: they may contain writes after the zxid in their name.
+ * A deletion or a new ACL may leave no zxid in the tree, so those are looked up in the log.
  */
 function hasLaterWrites(tree: DataTree, cut: Zxid, server: Scanned): boolean {
   for (const [path, { czxid, mzxid, pzxid }] of tree.entries())

@@ -1,4 +1,11 @@
-/** After an exhaustive run of `zoospec check`: searches for violations at larger model bounds, and suggests the bounds to check next. */
+/**
+ * After an exhaustive run of `zoospec check`: searches for violations at larger model bounds, and suggests the bounds to check
+ * next.
+ *
+ * Bounds limit a model's size, such as its servers and crashes. `ahead` is the result of the search: the bounds that it
+ * `explored`, and a violation (`broken`) with the flags that `repeat` it. A variant is "exercised" where it behaves differently
+ * from the spec.
+ */
 import { type CheckResult, type Progress, violationsIn } from '../../check/engine/check-result.js'
 import type { ModelRequest } from '../../check/model/counterexample.js'
 import { formatLargest, formatRaisedBounds } from '../../check/larger-bounds/format-larger-bounds.js'
@@ -46,7 +53,7 @@ export async function searchModels(
   const searches = runs.map((complete) => {
     const { request, model, result } = complete
     const isMain = main.includes(complete)
-    // Quorums count servers, so they are meant for one size. If they are majorities at this size, it must be another.
+    // A variant's quorums are written for one number of servers, so the search keeps it, unless they made no difference there.
     const isOneSize =
       plan.variant?.quorums !== undefined &&
       'servers' in model.bounds &&
@@ -87,12 +94,12 @@ export async function searchModels(
   return found
 }
 
-/** Other models may lack the bounds that repeat a violation, or never end at them. */
+/** Adds `--model` to the flags that repeat a violation. Other models may lack those bounds, or never finish at them. */
 function withModelNamed(ahead: Ahead, run: CompleteRun, plan: CheckPlan): Ahead {
   const { request, model } = run
   const isAlone = plan.requests.every((other) => other.model === request.model)
   if (ahead.broken === null || isAlone || !runsAllOf(model, plan.variant!)) return ahead
-  // By its name, a further model has the variant's bounds and not its small ones.
+  // With `--model`, a further model would get the variant's bounds, so its small ones have to be spelled out.
   const unchanged = Object.entries(ahead.broken.request.bounds).filter(
     ([name, value]) => isFurtherModel(run, plan) && name in model.bounds && value === request.bounds[name],
   )
@@ -107,7 +114,9 @@ export function withFixedServers(run: CompleteRun): CompleteRun {
   return { ...run, model: { ...model, bounds: { ...model.bounds, servers } } }
 }
 
-/** A goal without repairs is a claim about the faults that its file allows. One more crash or cut link can refute any such goal. */
+/**
+ * Caps the fault bounds for a goal that must be reached without repairs. One more crash or cut link would refute any such goal.
+ */
 function withinOwnFaults(run: CompleteRun, { variant }: CheckPlan): CompleteRun {
   const { request, model } = run
   const goal = variant?.goals?.find(({ rule }) => rule === request.bounds['goal'])

@@ -1,4 +1,10 @@
-/** The refinement check of `zoospec check`: whether the ensemble model stays within the proved abstract protocol. It yields the line `proof`. */
+/**
+ * The refinement check of `zoospec check`: whether the ensemble model stays within the proved abstract protocol. It yields the
+ * line `proof`.
+ *
+ * The verdict is `within`, `leaves` (a step, the "departure", has no abstract counterpart), or `open` (undecided). `plan.proof`
+ * is the flag `--proof`, whereas `variant.proof` is a variant's own change of the abstract protocol (`zab`).
+ */
 import { refusedAxiom, refusedStep } from '../../../spec/proof/meaning.js'
 import { changedProtocol, listChanges } from '../../../spec/proof/protocol.js'
 import { zab } from '../../../spec/proof/zab-lemmas.js'
@@ -15,6 +21,7 @@ import { withFixedServers } from './check-larger-bounds.js'
 import type { Checked } from './check-part.js'
 import type { CheckPlan } from './check-plan.js'
 
+/** The machines whose states are mapped to the abstract protocol. */
 const mapped = ['server', 'leader', 'follower']
 
 interface Comparing {
@@ -40,6 +47,7 @@ async function compareWithProof(run: CompleteRun, comparing: Comparing): Promise
     variant !== undefined &&
     (variant.proof !== undefined || changedMachines(variant).some((id) => mapped.includes(id)))
   if (request.model !== 'ensemble') {
+    // If no model of the plan is compared, say so once, with the first model.
     const isUnchecked =
       isChanged &&
       request.model === plan.requests[0]!.model &&
@@ -81,7 +89,7 @@ async function compareWithProof(run: CompleteRun, comparing: Comparing): Promise
   }
 }
 
-/** With `--proof`, 0 also needs that the machines stay within the proof, and that a variant was seen to differ. */
+/** The exit code of `--proof`: 0 if the machines stay within the proof and a variant's change was exercised, otherwise 3. */
 export function proofCodeOf(
   { proof, variant, json }: CheckPlan,
   checked: readonly Checked[],

@@ -44,6 +44,7 @@ export function formatVerdict(
   const broken = checked.find(({ result }) => result.verdict === verdict && result.violations.length > 0)
   const head = `verdict${plan.variant ? ` on ${plan.variant.id}` : ''}: ${paintVerdict(verdict, paint)(verdict)}`
   if (broken === undefined) {
+    // "Leaves": the variant takes a step that the proved abstract protocol lacks. `code` is the exit code.
     const leaves = checked.some(({ proof }) => proof?.verdict === 'leaves')
     const unproved = leaves
       ? '; it leaves the proof'
@@ -61,7 +62,10 @@ export function formatVerdict(
   return `${head}, ${cause}\n  npx zoospec ${command.map(shellWord).join(' ')}\n`
 }
 
-/** The words of a command that shows only this violation; undefined if it takes the whole command. */
+/**
+ * The arguments of a command that reproduces only this violation; undefined if the original command is needed. `kept` are the
+ * saved counterexample files, and `repeat` the flags of the search that found the violation.
+ */
 function shortestCommand(
   { result, kept, repeat = '' }: Checked,
   { variant, options }: CheckPlan,

@@ -1,4 +1,10 @@
-/** Runs the model checker for `check-verb.ts`: each model within its bounds, then a variant at larger bounds. Results are printed in a fixed order. */
+/**
+ * Runs the model checker for `check-verb.ts`: each model within its bounds, then a variant at larger bounds. Results are printed
+ * in a fixed order.
+ *
+ * Bounds limit a model's size, such as its servers, writes and crashes. A variant is a change of the protocol. The "search" tries
+ * a variant beyond the bounds that were explored exhaustively, and `ahead.broken` is a violation that it finds there.
+ */
 import { join } from 'node:path'
 import type { Variant } from '../../../spec/variants/variant.js'
 import { amount } from '../../base/text/format-numbers.js'
@@ -33,6 +39,7 @@ import type { ShownRuns } from './shown-runs.js'
 interface OwnRun extends Omit<CompleteRun, 'model'> {
   /** Undefined if only a file knows the bounds. */
   readonly model: ModelOption | undefined
+  /** The result of the preliminary run without faults, if there was one. */
   readonly before: Pick<Beside, 'withoutFaults'>
 }
 
@@ -40,6 +47,7 @@ const isComplete = (run: OwnRun): run is OwnRun & CompleteRun =>
   run.model !== undefined && run.result.exhausted && violationsIn(run.result).length === 0
 
 export class ModelChecks {
+  /** The engine `given`, wrapped so that it compares a variant's violations with the unchanged spec. */
   private readonly on: Engine
   private readonly checked: Checked[] = []
   /** Larger bounds can't change the verdict of a variant that is violated. */
@@ -104,6 +112,7 @@ export class ModelChecks {
     const own =
       checkpoint === undefined ? options : { ...options, checkpoint: join(checkpoint, request.model) }
     const run = (each: ModelRequest) => on.runCheck(each, own, this.progressOf(request), this.signal)
+    // Only a model from the user's own file gets a preliminary run without faults.
     const plain = model === undefined || on.models.includes(model) ? undefined : withoutFaults(request, model)
     if (plain === undefined || options.walk || checkpoint !== undefined)
       return { request, model, result: await run(request), before: {} }
@@ -131,7 +140,7 @@ export class ModelChecks {
     const result = searched === undefined ? run.result : this.afterSearch(run.result, searched)
     const isCompared = !isFurtherModel(run, plan)
     if (isCompared && request.model === 'ensemble') this.say(request.model, 'comparing with the proof')
-    // A step of the unchanged spec that leaves the proof is no excuse, so this engine doesn't compare with the spec.
+    // Use the plain engine: a step outside the proof counts even if the unchanged spec takes it too.
     const comparing = { on: this.given, plan, output, signal, onProgress }
     const proof = model && isCompared ? await proofOf({ request, model, result }, comparing) : undefined
     this.clearLine()
@@ -154,7 +163,7 @@ export class ModelChecks {
   private afterSearch(result: CheckResult, { ahead }: LargerBounds): CheckResult {
     if (ahead?.broken)
       return { ...result, verdict: verdictOf([ahead.broken], false), violations: [ahead.broken] }
-    // The corners may hide a violation, so a search of them that is interrupted is no all-clear.
+    // The larger bounds may still hide a violation, so an interrupted search leaves the verdict unfinished.
     return this.signal.aborted
       ? { ...result, verdict: 'unfinished', exhausted: false, stopped: 'it was interrupted' }
       : result

@@ -1,4 +1,10 @@
-/** Chooses models and bounds from `--model`, `--variant`, `--bounds` and the flag of each bound. */
+/**
+ * Chooses models and bounds from `--model`, `--variant`, `--bounds` and the flag of each bound.
+ *
+ * A bound limits a model's size, such as `servers: 3`. A variant changes machines of the spec. It is checked first in the models
+ * made for those machines, then in any "final pass" model, and last at small bounds in others that run them. A model "borrows" a
+ * machine that it runs but doesn't list in `machines`. `ownChecks` are a variant's own invariants and goals.
+ */
 import type { Variant } from '../../../spec/variants/variant.js'
 import { isModelFile } from '../../check/io/counterexample-files.js'
 import { loadVariant } from '../../check/io/variant-file.js'
@@ -61,7 +67,7 @@ export function modelRequests(
     : [...requests, ...smallRequests(variant, flags, requests, models)]
 }
 
-/** Flags of runs that are meant for the variant's own models only. */
+/** With any of these flags, the extra runs at small bounds are left out. */
 const longRuns = ['walk', 'cluster', 'checkpoint', 'depth', 'states']
 const isLongRun = ({ given }: ModelFlags): boolean => longRuns.some((name) => given.has(name))
 
@@ -72,7 +78,7 @@ export function remainingRequests(
   variant: Variant | undefined,
   requests: readonly ModelRequest[],
 ): readonly ModelRequest[] {
-  // Quorums are written for one number of servers.
+  // A variant's own quorums fit one number of servers, which small bounds would change.
   if (variant === undefined || variant.quorums || flags.model !== undefined || isLongRun(flags)) return []
   const changed = Object.keys(variant.machines)
   const chosen = requests.map(({ model }) => model)
@@ -81,7 +87,8 @@ export function remainingRequests(
     Object.keys(variant.bounds).some((name) => name !== 'model' && !(name in model.bounds))
   const fits = (model: ModelOption): boolean =>
     !neverTests(model, variant) &&
-    // Half of a change can be wrong alone. But a model that borrows a machine checks what no other model does.
+    // Half of a variant can be wrong alone, so a model must run all of it. A borrowing model is exempt: no other checks its
+    // rules.
     (runsAllOf(model, variant) || changed.some((id) => runs(model, id) && !model.machines.includes(id))) &&
     ownChecks(variant).every((own) => own.model === model.name || !canCheck(model, own)) &&
     !(flags.given.has('no-beyond') && isBeyond(model))
@@ -90,7 +97,7 @@ export function remainingRequests(
     .map((model) => smallRequest(model, variant, flags))
 }
 
-/** A variant that depends on the names of servers does so in every model. */
+/** A run at a model's small bounds. If the variant turns symmetry reduction off, that applies here too. */
 function smallRequest(option: ModelOption, variant: Variant, flags: ModelFlags): ModelRequest {
   const isAsymmetric = flags.given.has('no-symmetry') || variant.bounds['symmetry'] === false
   const { small = option.onlyByName && { servers: 2 } } = option
@@ -131,7 +138,7 @@ function chosenModels(
     throw new UsageError(
       `the variant ${variant.id} changes no machine and has no quorums, invariants or goals: there is nothing to check`,
     )
-  // A variant may say which model shows it, beside the bounds.
+  // A variant may name its model in `bounds.model`.
   const name = named ?? (typeof variant?.bounds['model'] === 'string' ? variant.bounds['model'] : undefined)
   if (name !== undefined) {
     if (isModelFile(name)) {
@@ -216,7 +223,7 @@ function requestsFor(
     throw new UsageError(`${models} has no bound ${name}; there are ${Object.keys(known).join(', ')}`)
   }
   const shown = Object.entries(variant?.bounds ?? {}).filter(([name]) => name !== 'model')
-  // A model that is asked for by name may have other bounds than the one that the variant thinks of.
+  // Reject misspelled bounds in the variant. With `--model`, they may belong to any model, not only to the chosen one.
   const changed = Object.keys(variant?.machines ?? {})
   const meant = boundsOf(
     named === undefined ? [...chosen, ...models.filter((model) => runsChanged(model, changed))] : models,

@@ -45,7 +45,10 @@ export async function conformPeerWith(args: readonly string[], output: Output): 
   }
 }
 
-/** Runs cases and schedules, with scripted members around the server. */
+/**
+ * Runs the cases, and the random schedules ("walks"), with scripted members around the server. With `--shard`, `part` is this
+ * process's share, and `record` its result file. `--walk N` repeats only the Nth schedule of a seed.
+ */
 async function runScripted(flags: PeerFlags, output: Output): Promise<number> {
   const { launch: command, walk, ports, 'tick-time': tickTime } = flags
   const part = partOf(flags)
@@ -62,6 +65,7 @@ async function runScripted(flags: PeerFlags, output: Output): Promise<number> {
   }
   const schedules = walk === undefined ? flags.walks : 1
   const earlier = flags.after === undefined ? undefined : earlierSchedules(flags.after)
+  // All shards must agree on the seed, so their default isn't random.
   const first = part === undefined ? 1 + Math.floor(Math.random() * 1e6) : 1
   const seed = flags.seed ?? earlier?.next ?? first
   const groups =
@@ -102,7 +106,7 @@ function casesOf({ level, only }: PeerFlags): readonly PeerCase[] {
 
 // `zoospec conform peer --shard I/N`: plays a part of the cases and schedules.
 
-/** Schedules of one seed: later ones build on earlier ones. */
+/** The number of schedules per seed. Those of one seed build on each other, so only whole groups can be sharded. */
 const groupSize = 10
 
 /** Schedules in groups that don't depend on each other. */
@@ -116,7 +120,7 @@ function groupsOf(
   }))
 }
 
-/** The schedules of earlier runs, and the first seed that they didn't use. */
+/** The coverage of an earlier run (`--after`), and the first seed that it didn't use. */
 export function earlierSchedules(file: string): {
   readonly reached: readonly string[]
   readonly next: number

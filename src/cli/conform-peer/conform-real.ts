@@ -72,7 +72,7 @@ export async function conformReal(servers: number, flags: PeerFlags, output: Out
   return exitCodeOf(report)
 }
 
-/** Runs a scenario up to `tries` times. The result is of the run that violates a rule, or else of the closest one. */
+/** Runs a scenario up to `tries` times. Returns the run that violates a rule, or else the one that matched the most steps. */
 export async function runUntilBroken(
   { file, scenario }: ScenarioFile,
   tries: number,
@@ -118,6 +118,7 @@ function isPlayable({ model, variant }: Counterexample['request']): boolean {
   return model === 'broadcast' || (model === 'ensemble' && variant !== undefined)
 }
 
+/** Reads a scenario, and resolves the files that it names from the working directory or zoospec's own folder. */
 function located(file: string): Counterexample {
   const read = readCounterexampleFile(file)
   return { ...read, request: locateRequest(read.request, ['.', root]) }

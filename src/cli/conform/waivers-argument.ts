@@ -18,7 +18,9 @@ export function waiversOf(file: string | undefined): Waivers {
 
 const shipped = (name: string): string => join(findRoot(), 'docs', 'waivers', `${name}.txt`)
 
-/** The waivers of the checked releases, the newest first. One without a code would match any mistake in its case. */
+/**
+ * The shipped waivers of Apache's releases, newest first. Only those with a code count: the others match any failure of a case.
+ */
 export const readFindings = (): ReadonlyMap<string, Waivers> =>
   new Map(
     ['apache-3.9.6', 'apache-3.8.7', 'apache-3.8.0']
@@ -42,6 +44,7 @@ function readWaivers(file: string, read: Set<string>): readonly Waiver[] {
   })
 }
 
+/** `RULE [in [SUITE] ["title"]] [as "code"]: reason` */
 const waiverLine = /^([A-Z]+-\d+)(?: in(?= )(?! as )(?: (\w+))?(?: "(.+?)")?)?( as ".+?")?: (.+)$/
 
 function parseWaiver(line: string, where: string): Waiver {

@@ -68,7 +68,7 @@ export async function main(args: readonly string[], output: Output = terminal())
 
 /** The first of `size` consecutive ports of each kind. Ports without a flag are free ones, apart from those of the other kind. */
 async function firstPorts(flags: Flags, size: number): Promise<{ clientPort: number; adminPort: number }> {
-  // Their range depends on the number of servers.
+  // The flags are parsed here, because their maximum depends on the number of servers. 0 stands for a missing flag.
   const [client = 0, admin = 0] = (['client-port', 'admin-port'] as const).map((name) =>
     flags[name] === undefined ? 0 : flag.readWhole(flags[name], `--${name}`, { max: 65_536 - size }),
   )
@@ -93,13 +93,13 @@ async function run(
   output: Output,
 ): Promise<number> {
   const print = (text: string) => output.write(`${new Date().toTimeString().slice(0, 8)}  ${text}\n`)
-  let isAsked = false
-  const asked = new Promise<void>((stop) => {
+  let isStopping = false
+  const stopRequested = new Promise<void>((stop) => {
     for (const signal of ['SIGTERM', 'SIGINT'] as const)
       process.on(signal, () => {
         // A second signal kills the servers at once. None may outlive this process.
-        if (isAsked) servers.killAll()
-        isAsked = true
+        if (isStopping) servers.killAll()
+        isStopping = true
         stop()
       })
   })
@@ -108,13 +108,14 @@ async function run(
   servers.startAll((sid, why) => print(`server ${sid} exited: ${why}`))
   print(`connect to ${servers.connectString}; Ctrl-C stops all servers`)
   print(`watch them at http://127.0.0.1:${adminPort}/`)
-  const killing = killEvery === undefined ? undefined : killLeaders(servers, killEvery, print, () => isAsked)
+  const killing =
+    killEvery === undefined ? undefined : killLeaders(servers, killEvery, print, () => isStopping)
   let printed = ''
-  while (!isAsked) {
+  while (!isStopping) {
     const now = describe(await servers.modes())
     if (now !== printed) print(now)
     printed = now
-    await Promise.race([asked, wait(200)])
+    await Promise.race([stopRequested, wait(200)])
   }
   await killing
   print('stopping all servers')

@@ -64,7 +64,7 @@ export async function exploreUntil(
         ? openedModel(model)
         : openedVariant(variantFile)
   const { variant, recipe } = opened
-  // A mistake in it is said where the command was typed.
+  // Load the user's files here too, so that their errors appear in the terminal and not only in the browser.
   if (variant !== undefined) await loadVariant(variant)
   const isProcedure = recipe !== undefined && isProcedureFile(recipe)
   const isRecipe = recipe !== undefined && !isProcedure && (await hasRecipe(recipe))
@@ -96,7 +96,7 @@ async function hasRecipe(file: string): Promise<boolean> {
   return 'recipe' in (await importFile(file, 'model'))
 }
 
-/** Where there is a desktop. Without one the address is enough. */
+/** Opens a browser, but only from an interactive terminal on a desktop. */
 function openBrowser(address: string): void {
   const { platform, env } = process
   const isDesktop =
@@ -115,16 +115,16 @@ function openBrowser(address: string): void {
 // What `zoospec explore` opens: a page, with the file that it shows and the variant that this needs.
 
 interface OpenedPage {
-  /** With what stands behind its `#`. */
+  /** The page's path with its URL fragment. */
   readonly page: string
   readonly file?: { readonly name: string; readonly text: string }
-  /** The file of one that the site does not have. */
+  /** The file of a variant that isn't built into the site. */
   readonly variant?: string
-  /** The file of a recipe of one's own. */
+  /** The file of the user's own recipe, procedure or model. */
   readonly recipe?: string
 }
 
-/** The site has these. */
+/** The variants that are built into the site. */
 const shipped = fileURLToPath(new URL('../../../../spec/variants', import.meta.url))
 
 function openedVariant(variant: string | undefined): OpenedPage {
@@ -149,7 +149,7 @@ export function openedNamed(given: string): OpenedPage {
     throw new InputError(`${given} is a folder; name a counterexample or a trace`)
   const file = { name: basename(given), text: decodeText(readFileSync(given), given) }
   if (isTrace(file.text) || isPostmortem(file.text)) return { page: `#${named({ file: file.name })}`, file }
-  // Read here too, so that a mistake in it is said where the command was typed.
+  // Parse it here too, so that its errors appear in the terminal.
   const { model, variant } = readCounterexampleFile(given).request
   if (isModelFile(model) && existsSync(model))
     return { page: `#${named({ file: file.name })}`, file, recipe: model }
@@ -158,7 +158,7 @@ export function openedNamed(given: string): OpenedPage {
     : { page: `#${named({ file: file.name, variant })}`, file, variant }
 }
 
-/** All of a path stands behind the `#`, so it can be walked here too. A variant is looked for where the command was typed. */
+/** Opens another user's URL locally: its fragment has the whole state. A variant's file is looked up in the working directory. */
 function openedAddress({ pathname, search, hash }: URL): OpenedPage {
   const page = basename(pathname) + search + hash
   const variant = new URLSearchParams(hash.slice(1)).get('variant')

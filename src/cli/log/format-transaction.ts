@@ -1,4 +1,8 @@
-/** A logged transaction as a line for people, and as JSON. */
+/**
+ * A logged transaction as a line for people, and as JSON.
+ *
+ * `show` formats a znode's data. Without it, the data is omitted.
+ */
 import { ErrorCode, OpCode } from '../../../spec/vocabulary/index.js'
 import { numbered } from '../../base/text/format-numbers.js'
 import { utcTime } from '../../base/text/utc-time.js'
@@ -18,6 +22,7 @@ export function pathsOf(txn: Txn): readonly string[] {
 
 export function transactionLine({ header, txn }: Transaction, show: ShowData | undefined): string {
   const { zxid, time, clientId, cxid } = header
+  // A reconfig is logged with the body of a setData.
   const name = header.type === OpCode.reconfig && txn.op === 'setData' ? 'reconfig' : undefined
   return `${formatHex(zxid)}  ${utcTime(time)}  session ${formatHex(clientId)} cxid ${cxid}  ${describe(txn, show, name)}`
 }

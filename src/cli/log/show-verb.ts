@@ -24,7 +24,7 @@ Exit codes: 0: shown; 1: a part of a log is damaged; 2: a file can't be read.`,
 
 type Flags = Values<typeof syntax.flags>
 
-/** Transactions between two waits for the reader. */
+/** The output is flushed after this many transactions, so that a slow pipe slows the reading down. */
 const stride = 1000
 
 export async function main(args: readonly string[], output = standardOutput()): Promise<number> {

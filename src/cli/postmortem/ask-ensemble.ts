@@ -23,12 +23,13 @@ interface Compared {
   readonly skipped?: readonly string[]
 }
 
-/** Findings of one kind that are looked for. */
+/** The limit on findings of one kind. */
 const maxFindings = 10
 
+/** @param reads the maximum number of znodes to read on each server */
 export async function askEnsemble(addresses: readonly Address[], reads: number): Promise<Asked> {
   let roles = await rolesOf(addresses)
-  // An election takes a moment, and is no fault.
+  // An election in progress is no fault, so ask again after a second.
   if (roles.findings.length > 0) roles = await sleep(1000).then(() => rolesOf(addresses))
   const { serving, leader } = roles
   const results: Compared[] = [roles]
@@ -161,7 +162,7 @@ async function compareMembers(trees: readonly RunningTree[], asked: readonly Add
   }
   const first = await look()
   const { lists, found } = first.found === undefined ? first : await look()
-  // Stored lists may be from before a shrink, so the shortest counts.
+  // The ensemble's size, to report members that weren't asked. A stored list may predate a removal, so the shortest counts.
   const stored = await Promise.all(trees.map(async (tree) => sidsIn(await tree.text(configPath))))
   const known = lists.some((list) => list.length > 0) ? lists : stored
   const [fewest = 0] = known
@@ -184,12 +185,15 @@ const stateOf = (stat: Seen): string =>
     ? stat
     : `version ${stat.version} by ${formatHex(stat.mzxid)}, ACL version ${stat.aversion}`
 
-/** Reads the upper znodes. Writes go on meanwhile, so a difference counts only if it stays the same across two `sync`s. */
+/**
+ * Compares znodes breadth first. Writes continue meanwhile, so a difference counts only if it stays the same across two `sync`s.
+ */
 async function compareTrees(trees: readonly RunningTree[], reads: number) {
   const findings: string[] = []
+  // The ephemerals that were seen, with their sessions.
   const owned = new Map<string, bigint>()
   const queue = trees.length === 0 ? [] : ['/']
-  // A hidden znode exists, and may be in any state.
+  // An ACL hides a znode's Stat, but not its existence. So `hidden` conflicts only with `missing`.
   const compare = (stats: readonly Seen[]) =>
     disagreement(
       trees.flatMap(({ name }, at) =>
@@ -230,7 +234,10 @@ async function compareTrees(trees: readonly RunningTree[], reads: number) {
   return { findings, done: [`${numbered(count, 'znode')} compared`], skipped, owned }
 }
 
-/** Only the leader's `dump` lists all sessions. A znode that is still there after that list has lost its session before. */
+/**
+ * Finds ephemerals that outlive their session. Only the leader's `dump` lists all sessions. The znode is read again after the
+ * dump, because its session may have ended normally in between.
+ */
 async function orphansOf(
   leader: Address,
   trees: readonly RunningTree[],

@@ -10,7 +10,7 @@ import { DataSearch, hasData, isCopy, isFolder, textOf } from './data-folders.js
 import { logsInUse, ownerIn, pairFolders, partsOf, sharedParts } from './pair-folders.js'
 
 export interface FoundServer extends ServerFiles {
-  /** Its own logs that lie beside its data. */
+  /** The server's text logs that were found beside its data. */
   readonly logFiles: readonly string[]
 }
 
@@ -21,11 +21,11 @@ export const isConfiguration = (file: string): boolean =>
 
 export const isServerLog = (file: string): boolean => /\.(log|out)([.-][\w.-]+)?$/.test(basename(file))
 
-/** @param search has the folders that were left out afterwards. Throws {@link InputError} */
+/** Throws {@link InputError}. @param search collects the operators' copies that were skipped */
 export function findServers(folders: readonly string[], search = new DataSearch()): FoundServer[] {
   const found = folders.flatMap((folder) => {
     const below = search.below(join(folder, '.'))
-    // A folder may have been named before.
+    // The search reports each folder once, so an empty result may only mean that an earlier argument covered it.
     if (below.length > 0 || hasData(folder)) return below
     throw new InputError(
       `${folder}: no files snapshot.ZXID or log.ZXID in or below this folder; expected a server’s dataDir, or a folder with one for each server`,
@@ -34,6 +34,7 @@ export function findServers(folders: readonly string[], search = new DataSearch(
   const servers = pairFolders(found)
   const homes = servers.map((server) => homeOf(server.snapshots, servers, folders))
   const ids = servers.map(({ sid }) => sid)
+  // A server is named by its myid if that is unique, and otherwise by its folder.
   const names = ids.map((id, at) =>
     id !== undefined && ids.indexOf(id) === ids.lastIndexOf(id)
       ? id
@@ -57,7 +58,7 @@ export function findServers(folders: readonly string[], search = new DataSearch(
 const isWithin = (path: string, folder: string): boolean =>
   sharedParts(path, folder) === partsOf(folder).length
 
-/** Such as `zoo1.log`, and the files of the volume `zoo1_logs`, beside `zoo1_data`. */
+/** A server's files outside its home, recognized by name: `zoo1.log` and the content of `zoo1_logs`, beside `zoo1_data`. */
 function filesOfSameOwner(home: string, homes: readonly string[], given: readonly string[]): string[] {
   const [parent, owner] = [dirname(home), ownerIn(basename(home))]
   const isShared = homes.some((other) => other !== home && ownerIn(basename(other)) === owner)
@@ -70,7 +71,9 @@ function filesOfSameOwner(home: string, homes: readonly string[], given: readonl
     .flatMap((path) => (isFolder(path) ? filesBelow(path, 3) : [path]))
 }
 
-/** The highest folder that has this server alone: a given one, its `dataDir`, or one with its `zoo.cfg`. */
+/**
+ * A server's "home": the highest folder with no other server. It leaves the given folders only for its `dataDir` or `zoo.cfg`.
+ */
 function homeOf(
   snapshots: string,
   servers: readonly { snapshots: string }[],
@@ -118,7 +121,7 @@ function filesBelow(folder: string, depth: number): string[] {
   })
 }
 
-/** The newest list of members. If that is a dynamic file, the keys of zoo.cfg follow it. */
+/** The text of the newest file that lists members. If that is a dynamic file, zoo.cfg is appended for the other settings. */
 function configurationOf(texts: readonly (string | undefined)[]): string | undefined {
   const members = texts.find((text) => /^\s*server\./m.test(text ?? ''))
   const keys = texts.find((text) => /^\s*dynamicConfigFile/m.test(text ?? ''))

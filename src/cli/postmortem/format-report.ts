@@ -11,11 +11,11 @@ import { formatHex } from '../../core/tree/zxid.js'
 
 interface Showing {
   readonly paint: Paint
-  /** Whether lists are shown whole. */
+  /** `--all`: lists are not truncated. */
   readonly isWhole: boolean
 }
 
-/** Paths and addresses come from files, and must not steer the terminal. */
+/** Escapes control characters. Paths and addresses come from files, and must not inject terminal sequences. */
 export const printable = (line: string): string =>
   line.replace(/[\p{Cc}\p{Cf}]/gu, (sign) => `\\u{${sign.codePointAt(0)!.toString(16)}}`)
 
@@ -54,6 +54,7 @@ const answers = (report: Report, showing: Showing) => ({
   'Not known': report.unknowns,
 })
 
+/** The lines of the first `max` items, and a count of the rest. */
 function some<Item>(
   items: readonly Item[],
   max: number,
@@ -107,7 +108,7 @@ function lostLines({ subtrees = [], differences, lost, open = [], orphans }: Rep
   ]
 }
 
-/** The epochs with a fault and the next ones; without a fault, the last. */
+/** The timeline of the first epoch with a fault and the one after it. Without a fault, that of the last epoch. */
 function timeLines({ epochs }: Report, showing: Showing): string[] {
   const faulty = epochs.findIndex(({ moments }) => moments.some(({ kind }) => kind === 'fault'))
   const shown = showing.isWhole ? epochs : faulty === -1 ? epochs.slice(-1) : epochs.slice(faulty, faulty + 2)
@@ -145,6 +146,7 @@ function causeLines({ trace, rule, bugs, isLikely, doubt, wanted, act, candidate
   ]
 }
 
+/** The audit trail of one znode: its logged changes, its state on each server, and how to undo its deletion. */
 function storyLines(
   { changes, omitted, logsBegin, states, path, undo }: ZnodeStory,
   { lost, servers, zxid, sides }: Report,
@@ -153,6 +155,7 @@ function storyLines(
   const shown = isWhole ? changes : changes.slice(-12)
   const left = omitted + changes.length - shown.length
   const logs = logsBegin === null ? 'There are no logs' : `The logs begin at ${formatHex(logsBegin)}`
+  // A lagging server's state was computed with the others' logs, which needs a caveat. Not so in a split brain (`sides`).
   const isSplit = states.length > 1 && sides.length > 0
   const behind = servers
     .filter(({ last, uncompared }) => !isSplit && uncompared === null && last !== zxid)

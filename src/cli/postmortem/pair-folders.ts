@@ -6,10 +6,12 @@ import { byZxid } from '../../postmortem/ranges.js'
 import { sorted, versionFolder } from '../../server/storage/names.js'
 import { type DataFolder, isFolder } from './data-folders.js'
 
+/** The folders of one server. */
 export interface Paired {
   readonly snapshots: string
   sid: string | undefined
   myidFile: string | undefined
+  /** Whether `myid` is with the logs instead of the snapshots, as if dataDir and dataLogDir were swapped. */
   isSwapped?: boolean
   /** Its folders of transaction logs. There are several if its `dataLogDir` was changed. */
   readonly logFolders: string[]
@@ -17,6 +19,7 @@ export interface Paired {
 
 export const partsOf = (path: string): string[] => resolve(path).split(sep)
 
+/** The number of leading path components that two paths have in common. */
 export function sharedParts(one: string, other: string): number {
   const [these, those] = [partsOf(one), partsOf(other)]
   const at = these.findIndex((part, i) => part !== those[i])
@@ -32,7 +35,9 @@ export const ownerIn = (name: string): string => name.replace(contentWords, ' ')
 const haveOneOwner = (one: string, other: string): boolean =>
   ownerIn(resolve(one)) === ownerIn(resolve(other))
 
-/** The common parent counts most, then the owner, then a common end as in `a/1` and `b/1`. */
+/**
+ * A score whose weights rank three criteria: the deepest common parent, then the same owner, then a common end (`a/1`, `b/1`).
+ */
 function nearness(snapshots: string, logs: string): number {
   const ends = partsOf(logs).reverse()
   const commonEnd = partsOf(snapshots)
@@ -71,7 +76,9 @@ export function pairFolders(folders: readonly DataFolder[]): Paired[] {
   return [...withSnapshots, ...withoutSnapshots]
 }
 
-/** Whether it is the `dataLogDir` of a server whose `dataDir` is among the folders too. */
+/**
+ * Whether a folder with snapshots is really a `dataLogDir`: it lacks epochs and myid, and its owner has a `dataDir` without logs.
+ */
 const hasStraySnapshots = (
   { path, hasLogs, hasEpochs, sid }: DataFolder,
   folders: readonly DataFolder[],
@@ -81,11 +88,13 @@ const hasStraySnapshots = (
   sid === undefined &&
   folders.some((other) => other.hasSnapshots && !other.hasLogs && haveOneOwner(other.path, path))
 
+/** The server of a folder of logs: a clear best match, or else the nearest server that has no logs yet. */
 function serverOf(logs: string, servers: readonly Paired[]): Paired | undefined {
   const near = ({ snapshots }: Paired) => nearness(snapshots, logs)
   const ranked = servers.toSorted((a, b) => near(b) - near(a))
   const [closest, second] = ranked
   if (closest === undefined) return undefined
+  // Beside: the paths differ at most in the last two components, as in `data/version-2` and `datalog/version-2`.
   const isBeside = sharedParts(closest.snapshots, logs) >= partsOf(logs).length - 2
   const isOwn = isBeside || haveOneOwner(closest.snapshots, logs)
   if (isOwn && (second === undefined || near(second) < near(closest))) return closest

@@ -84,6 +84,7 @@ async function ofFiles(positional: readonly string[], flags: Flags, output: Outp
   pathOf(path)
   if (recover !== undefined) requireEmpty(recover)
   const [unpacker, search] = [new Unpacker(), new DataSearch()]
+  // Replaces the temporary paths of unpacked files by their paths in the archive.
   const shown = (text: string) => unpacker.shown(text)
   try {
     const reading = readingWith(output)
@@ -120,7 +121,9 @@ async function ofFiles(positional: readonly string[], flags: Flags, output: Outp
   }
 }
 
-/** The work never yields, so no timer could show its progress. */
+/**
+ * Reports progress from the readers' callback, at limited intervals. The analysis is synchronous, so a timer would never fire.
+ */
 function readingWith(output: Output): Reading {
   const interval = output.aside.isTTY === true ? 200 : 15_000
   let [read, shownAt] = [0, performance.now()]

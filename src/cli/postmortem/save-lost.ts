@@ -1,4 +1,9 @@
-/** `zoospec postmortem --recover DIR`: exports the discarded transactions as a list, and each distinct tree as a backup. */
+/**
+ * `zoospec postmortem --recover DIR`: exports the discarded transactions as a list, and each distinct tree as a backup.
+ *
+ * `sides` are the groups of servers in a split brain, and `parted` is the zxid at which they diverged. `source` has the tree to
+ * keep. A run is a stretch of consecutive zxids in one log file. It is "unfounded" if a gap separates it from all snapshots.
+ */
 import { appendFileSync, existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { numbered } from '../../base/text/format-numbers.js'
@@ -53,7 +58,9 @@ function* saveAll(found: Postmortem, folder: string): Generator<string> {
 
 const ownFolder = (folder: string, { name }: Scanned): string => join(folder, folderName('server', [name]))
 
-/** Transactions that no saved tree need show: those that a server has set aside, and those that it can't apply to a whole tree. */
+/**
+ * The runs that may be in no saved tree: those that a server has set aside, and those that it can't replay on a complete tree.
+ */
 function looseRuns(server: Scanned, { report: { sides }, compared, unshown }: Postmortem): Run[] {
   // Only the first conflict is known, so a server on neither side may have a third history.
   const isApart = sides.length > 0 && !sides.flat().includes(server.name)
@@ -77,7 +84,7 @@ function* saveHistory(found: Postmortem, servers: readonly Scanned[], parted: bi
   }
   yield* saveTransactions(found, since(servers[0]!), folder)
   yield saveTree(found, servers[0]!, folder)
-  // The others may have parted from it again.
+  // The other servers of this side may have diverged from the first one later.
   for (const server of servers.slice(1)) {
     const own = since(server).filter(({ run }) => !endsWithin(run, servers[0]!.runs))
     yield* saveTransactions(found, own, ownFolder(folder, server))

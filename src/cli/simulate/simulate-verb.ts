@@ -1,4 +1,9 @@
-/** `zoospec simulate`: runs ensembles of the real server on a simulated clock, network and disk. */
+/**
+ * `zoospec simulate`: runs ensembles of the real server on a simulated clock, network and disk.
+ *
+ * A "schedule" is the input of one run: its seed, its size and its faults. The steps that a run has `reached` are its coverage. A
+ * "part" is one shard of the seeds.
+ */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { PartFinding } from '../../base/shards/part-report.js'

@@ -41,7 +41,7 @@ interface Comparison {
 export async function main(args: readonly string[], output = standardOutput()): Promise<number> {
   const { positional, flags } = parseArguments(syntax, args)
   const [a, b, below] = positional
-  // With a depth alone, any difference counts.
+  // With only --depth, any difference counts. With one threshold, the other one is off.
   const hasThreshold = flags.bytes !== undefined || flags.znodes !== undefined
   const min = hasThreshold ? Infinity : 1
   const { bytes = min, znodes = min, depth } = flags
@@ -143,7 +143,7 @@ const signed = (value: number): string => (value < 0 ? `-${amount(-value)}` : `+
 
 const crc32 = crc32Of(nodeCompression)
 
-/** The parts of a znode that tell what has changed. */
+/** A fingerprint of a znode. `data` and `acl` are CRCs. */
 interface ZnodeMark {
   /** A hash of path, data and Stat. */
   readonly digest: number
@@ -156,7 +156,7 @@ interface ZnodeMark {
 
 const noData = Buffer.alloc(0)
 
-/** Marks znodes. Lists that are one object are read once. */
+/** Returns a function that fingerprints znodes. Znodes share ACL objects, so each ACL is hashed once. */
 function znodeMarker(): (path: string, node: StoredZnode) => ZnodeMark {
   const acls = new Map<readonly Acl[], number>()
   return (path, node) => {
@@ -173,6 +173,7 @@ function znodeMarker(): (path: string, node: StoredZnode) => ZnodeMark {
   }
 }
 
+/** The marks by path, packed into typed arrays: a row is five integers in `numbers`, and one entry in `czxids`. */
 class ZnodeIndex {
   private readonly rows = new Map<string, number>()
   private numbers = new Int32Array(5 << 10)
@@ -186,7 +187,7 @@ class ZnodeIndex {
     this.rows.set(path, row)
   }
 
-  /** The mark of a path, which is forgotten; what is left at the end is in no other snapshot. */
+  /** Removes and returns a path's mark. The marks that are `left` at the end are those of removed znodes. */
   take(path: string): ZnodeMark | undefined {
     const row = this.rows.get(path)
     if (row === undefined) return undefined

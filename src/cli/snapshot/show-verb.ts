@@ -26,7 +26,7 @@ Exit codes: 0: shown; 2: the file can't be read, or is damaged.`,
   },
 })
 
-/** Subtrees that are listed for people. */
+/** The number of subtrees in the text output. */
 const rows = 30
 
 export async function main(args: readonly string[], output = standardOutput()): Promise<number> {

@@ -81,7 +81,7 @@ async function find(
   return probePort({ ...portOf(named ?? '2181'), kind: 'plain', tls: tls ?? {} }, timeout)
 }
 
-/** Its admin server answers, too, where the port for clients is closed to a probe: by certificates, or a limit of connections. */
+/** Probes the client port, and falls back to the admin server: a certificate or a connection limit may keep the probe out. */
 async function findConfigured(
   { port, admin, dataDir }: ConfiguredServer,
   tls: ConnectionOptions | undefined,
@@ -95,7 +95,7 @@ async function findConfigured(
   const left = Math.floor(end - performance.now())
   if (finding.kind === 'mode' || admin === undefined || left <= 0) return finding
   const { probeAdmin, dataDirBehind } = await import('../../server/io/probe/probe-admin.js')
-  // Another server may have the admin port.
+  // Another server on this machine may own the admin port, so compare the dataDir first.
   if ((await dataDirBehind(admin.commands, admin.tls, left)) !== dataDir) return finding
   return probeAdmin(admin.commands, admin.tls, left)
 }
