@@ -4,7 +4,7 @@ import { saveDrawing } from './save-drawing.js'
 const zoomStep = 1.25
 /** A small drawing isn't blown up more than this. */
 const largestFit = 1.6
-/** The scale at which a state is read. */
+/** The scale at which text is comfortable to read. */
 const legible = 1.2
 /** The scale below which nothing can be read. */
 const illegible = 0.6
@@ -23,7 +23,7 @@ export function enlarge(drawing: SVGSVGElement, name: string): void {
   view.append(copy)
 
   let scale = 1
-  /** The point in the middle stays there. */
+  /** Zooms around the centre of the view. */
   const zoom = (to: number) => {
     const middle = [view.scrollLeft + view.clientWidth / 2, view.scrollTop + view.clientHeight / 2]
     const [x = 0, y = 0] = middle.map((each) => (each * to) / scale)
@@ -82,7 +82,7 @@ export function enlarge(drawing: SVGSVGElement, name: string): void {
   copy.querySelector('.is-marked')?.scrollIntoView({ block: 'center', inline: 'center' })
 }
 
-/** A copy with heads of arrows of its own: those of a hidden drawing aren't shown, and the page is hidden from the printer. */
+/** A copy with its own ids for the arrowheads. Printing hides the page, and markers in a hidden SVG aren't rendered. */
 function copyOf(drawing: SVGSVGElement): SVGSVGElement {
   const holder = document.createElement('div')
   holder.innerHTML = drawing.outerHTML.replaceAll(/(id="|url\(#|url\(&quot;#)(head[\w-]*)/g, '$1$2-larger')

@@ -11,13 +11,15 @@ export interface Layout {
   readonly height: number
   /** The radius of a server. */
   readonly radius: number
+  /** The centre and size of the panel amid or above the servers. */
   readonly table: Point & { readonly width: number; readonly height: number }
   readonly servers: readonly Point[]
   readonly clients: readonly Point[]
-  /** A phone's. Clients are small then, and above their servers. */
+  /** Whether the screen is as narrow as a phone's. Clients are small then, and above their servers. */
   readonly isNarrow: boolean
 }
 
+/** The height of the row of clients at the bottom. */
 const clientRow = 60
 /** How wide a client beside its server is. */
 export const clientWidth = 132
@@ -78,11 +80,13 @@ function inRing(count: number, { across, down }: Area): Placed {
     const [x, y] = [(across.from + across.to) / 2, (down.from + down.to) / 2]
     return { servers: [], table: { x, y, width: across.to - across.from, height: down.to - down.from } }
   }
+  // Clockwise from the top.
   const angles = Array.from({ length: count }, (_, at) => ((at / count) * 2 - 0.5) * Math.PI)
   const servers = angles.map((angle): Point => ({
     x: between(across, angles.map(Math.cos), Math.cos(angle)),
     y: between(down, angles.map(Math.sin), Math.sin(angle)),
   }))
+  // The table takes 80 % of the circle inscribed in the servers' polygon, whose relative radius is cos(π / n).
   const inner = 0.8 * Math.cos(Math.PI / Math.max(3, count))
   return {
     servers,
@@ -136,7 +140,7 @@ export function pointOf(place: Place, { servers, clients }: Layout): Point {
 }
 
 /** Seconds that a message travels without delay. */
-const usual = 1.1
+const travelSeconds = 1.1
 /** The progress at which a delayed message waits. */
 export const waitsAt = 0.8
 
@@ -144,10 +148,13 @@ export const waitsAt = 0.8
 export function progressOf({ sentAt, endsAt = Infinity }: Flight, time: number): number {
   const gone = time - sentAt
   const whole = endsAt - sentAt
-  if (whole <= usual * 1.6) return gone / whole
+  // A slightly delayed message just moves more slowly.
+  if (whole <= travelSeconds * 1.6) return gone / whole
   const left = endsAt - time
-  const arriving = usual * (1 - waitsAt)
-  return left < arriving ? 1 - (left / arriving) * (1 - waitsAt) : Math.min((gone / usual) * waitsAt, waitsAt)
+  const arriving = travelSeconds * (1 - waitsAt)
+  return left < arriving
+    ? 1 - (left / arriving) * (1 - waitsAt)
+    : Math.min((gone / travelSeconds) * waitsAt, waitsAt)
 }
 
 /** The progress at which a cut link stops a message: before the mark in the middle. */
@@ -178,6 +185,7 @@ export function positionOf(flight: Flight, layout: Layout, time: number, blocked
   const [from, to] = [pointOf(flight.from, layout), pointOf(flight.to, layout)]
   const [dx, dy] = [to.x - from.x, to.y - from.y]
   const length = Math.hypot(dx, dy) || 1
+  // The share of the line that a server's circle covers at each end.
   const edge = Math.min(layout.radius / length, 0.3)
   const max = blocked ? stopsAt : 1
   const progress = edge + (1 - 2 * edge) * Math.max(0, Math.min(max, progressOf(flight, time)))

@@ -1,6 +1,9 @@
 /**
  * The playback state of an animation ("film"), driven by `use-player.ts`: play, pause, seek and step. Each caption stays long enough to be
  * read. Once the user intervenes, the scripted scenes (the "story") end, and the simulation continues freely from that moment.
+ *
+ * A `Frame` is one step of the simulation, and `maker` generates them. Times are seconds of the film. Tiny offsets such as 1e-6
+ * keep comparisons on the intended side of a boundary despite rounding.
  */
 import { type Caption, captionsOf, readingTime } from './captions.js'
 import type { Scene, Story } from './chapters/chapter.js'
@@ -36,10 +39,10 @@ export class Player {
   private film: Film
   private captions: readonly Caption[] = []
   /** How many frames the captions cover. */
-  private told = 0
-  /** The latest moment that was shown: a film is made in advance. */
+  private captionedFrames = 0
+  /** The latest moment that was shown. Frames beyond it exist, but the user can't seek to them. */
   private reached = 0
-  /** Seconds for which it has played: heartbeats follow them. */
+  /** The seconds of playback, regardless of the film's pace. They drive the heartbeat animation. */
   pulse = 0
   /** The text to read, and the seconds for which it has been visible. */
   private reading = { text: '', seconds: 0 }
@@ -50,15 +53,17 @@ export class Player {
     this.refresh()
   }
 
+  /** Whether the user can hold messages back. */
   get canHold(): boolean {
     return this.maker.canHold
   }
 
+  /** Whether the user has taken over from the script. */
   get isOwn(): boolean {
     return this.takenOverAt !== null
   }
 
-  /** The user's commands, for the address of this moment. */
+  /** The user's commands, for the URL that reproduces this moment. */
   get intervention(): { readonly from: number; readonly did: readonly Intervention[] } | null {
     return this.takenOverAt === null ? null : { from: this.takenOverAt, did: this.did }
   }
@@ -67,7 +72,7 @@ export class Player {
     return this.film.frames
   }
 
-  /** The number of the last step so far. */
+  /** The index of the last frame at or before `time`, by binary search. */
   get at(): number {
     const { frames } = this.film
     let low = 0
@@ -83,7 +88,7 @@ export class Player {
     return this.film.frames[this.at]!
   }
 
-  /** The sentence below the picture. A scene begins with its own text, and without one. */
+  /** The sentence below the picture. It is empty while a scene shows its introduction. */
   get caption(): Caption {
     return this.isOpening ? nothingSaid : this.toldNow
   }
@@ -153,6 +158,7 @@ export class Player {
     if (!this.isPlaying) return
     this.pulse += gone
     const left = until - this.time
+    // Slow down so that the caption lasts for its remaining reading time (`unread`).
     const rate = unread > gone ? Math.min(pace, left / unread) : pace
     const stop = this.isOwn ? Infinity : this.sceneEnd(this.scene)
     this.time = Math.min(this.time + gone * rate, stop, unread > gone ? until - 1e-5 : Infinity)
@@ -247,7 +253,7 @@ export class Player {
   /** Continues a little into the future. */
   private goOn(): void {
     this.takeSteps(this.time + ahead)
-    if (this.told !== this.maker.film.frames.length) this.refresh()
+    if (this.captionedFrames !== this.maker.film.frames.length) this.refresh()
   }
 
   private takeSteps(until: number): void {
@@ -261,7 +267,7 @@ export class Player {
 
   private refresh(): void {
     this.film = this.maker.film
-    this.told = this.film.frames.length
+    this.captionedFrames = this.film.frames.length
     this.captions = captionsOf(this.film.frames, [
       ...this.scenes,
       ...this.did.map(({ at }) => ({ from: at })),
@@ -274,7 +280,7 @@ export class Player {
     return this.isOwn || this.end <= ends.at(-1)! ? ends : [...ends, this.end]
   }
 
-  /** The sentence that is true by now. */
+  /** The current caption, or its provisional `beginning` while the whole sentence isn't true yet. */
   private get toldNow(): Caption {
     const caption = this.captions[this.captionAt]!
     const { beginning } = caption

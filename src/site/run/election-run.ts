@@ -1,4 +1,10 @@
-/** Configures the site's interactive state diagram of the election. The reader acts as server 1's peers: 2 has older data, and 3 has newer. */
+/**
+ * Configures the site's interactive state diagram of the election. The reader acts as server 1's peers: 2 has older data, and 3
+ * has newer.
+ *
+ * An "offer" is an event that the reader can send, unless its `obstacle` says why no real peer would. The `world` remembers what
+ * the peers have sent so far.
+ */
 import { formatZxid, makeZxid } from '../../../spec/broadcast/zxid.js'
 import { electionMachine } from '../../../spec/election/election-machine.js'
 import type {
@@ -31,6 +37,7 @@ type ElectionOffer = Offer<Peers, ElectionEvent>
 
 function notifications({ snapshots: [snapshot], world }: RunState<Peers>): readonly ElectionOffer[] {
   const { server, round: ownRound } = snapshot!.context as ElectionContext
+  // A notification from a peer. `ahead` puts it in a later (1) or earlier (-1) round than this server's.
   const hears = (
     from: number,
     state: ServerState,

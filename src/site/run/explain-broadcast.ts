@@ -1,4 +1,10 @@
-/** Explains a step in the interactive diagram of `broadcast-runs.ts`: the packets sent, the writes committed, and the deciding rule. */
+/**
+ * Explains a step in the interactive diagram of `broadcast-runs.ts`: the packets sent, the writes committed, and the deciding
+ * rule.
+ *
+ * Machine 0 is the leader and machine 1 the follower. `to` is the machine that takes the step, and `world[n]` the packets on
+ * their way to machine n. `taken` are the transitions of the step.
+ */
 import type { Store } from '../../../spec/broadcast/broadcast-types.js'
 import { formatZxid } from '../../../spec/broadcast/zxid.js'
 import type { Arriving, Queues } from './broadcast-situations.js'
@@ -38,11 +44,12 @@ export function explainBroadcast(move: Move<Queues>): Explanation {
 
 const storeOf = ({ snapshots }: RunState, at: number) => snapshots[at]!.context as Store
 
+/** A transition can carry several rules. For a synchronization, the first packet shows which one applied. */
 function leaderRule({ taken: [arrow], before }: Move, [first]: readonly Arriving[]): string | undefined {
   if (arrow!.guard === 'makesQuorumWithItself') return 'BROADCAST-39'
   if (first?.type === 'DIFF')
     return first.zxid === storeOf(before, 1).database.lastProcessed ? 'BROADCAST-31' : 'BROADCAST-33'
-  // In no situation do the two logs branch, for which BROADCAST-33 has its own TRUNC and SNAP.
+  // The diagram's situations have no diverging logs, so the TRUNC and SNAP of BROADCAST-33 don't occur.
   if (first?.type === 'TRUNC') return 'BROADCAST-32'
   return first?.type === 'SNAP' ? 'BROADCAST-34' : undefined
 }

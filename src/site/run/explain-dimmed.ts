@@ -1,11 +1,17 @@
-/** Explains to the reader why a transition of an interactive state diagram is disabled (dimmed) in the current state. */
+/**
+ * Explains to the reader why a transition of an interactive state diagram is disabled (dimmed) in the current state.
+ *
+ * An `Arrow` is a transition, and its `turn` is its priority among those for the same event. An `Offer` is an event that the
+ * reader could send to the machine `to`, unless an `obstacle` says why not. A `Move` is an offer that works, with its
+ * transitions.
+ */
 import { inWords } from '../../diagram/poster/phrases.js'
 import { isWithin } from '../../diagram/view.js'
 import { arrowsOffering } from './choices.js'
 import { type Arrow, arrowsIn, type Move } from './moves.js'
 import type { Offer, Runnable, RunState } from './runnable.js'
 
-/** @param ids the transitions of one phrase, of which none offers a move */
+/** @param ids the transitions behind the dimmed label */
 export function explainDimmed(
   runnable: Runnable,
   state: RunState,
@@ -23,7 +29,7 @@ export function explainDimmed(
   const taken = moves
     .filter(({ offer: { to = 0 } }) => to === at)
     .flatMap((move) => (move.outcome === undefined ? arrowsOffering(move) : move.taken))
-  // Moves pass through states in which the machine never rests.
+  // The transitions that start in an active state, or in a transient one that some move passes through.
   const near = arrows.filter(
     ({ source }) => source === '' || snapshot.matches(source) || taken.some((each) => each.source === source),
   )
@@ -37,6 +43,7 @@ export function explainDimmed(
   const passes = ({ guard }: Arrow, { event, obstacle }: Offer): boolean =>
     typeof obstacle !== 'string' &&
     (guard === undefined || guards[guard]!({ context: snapshot.context as object, event }, undefined))
+  // The reasons, in order: the event has an obstacle; a rival in an inner state or with an earlier turn wins; the guard is false.
   const reasons = near.flatMap((arrow) => {
     const own = offers.filter(({ event }) => event.type === arrow.event)
     const rivals = taken.filter(

@@ -12,6 +12,7 @@ import { paths, type WatchAction, type WatcherAction } from '../../check/systems
 import { formatAcl, permissionNames } from './acl-runs.js'
 import { findTaken, type TakenArrow } from './model-posters.js'
 
+/** `told` is the model's own description of the step. A `phrase` is the label of a transition that the step has taken. */
 export function phraseStep(model: AnyModel, before: unknown, action: unknown, told: Told): string {
   // The picture of a recipe shows the same words as its steps.
   if (model.picture !== undefined) return told.text
@@ -42,7 +43,7 @@ function processStep(
   { text, process, messages = [] }: Told,
   taken: readonly TakenArrow[],
 ): string {
-  // A step of an ensemble's world can move several servers.
+  // An action of the environment ("world"), such as an election's result, can move several servers, so no one label fits.
   if (kind === 'world' && name !== 'election') return text
   // Some phrases name only the usual case: not every ACK commits a write, and not only silence ends a role.
   const arrows = taken.filter(
@@ -74,7 +75,7 @@ export function phraseState(model: AnyModel, state: unknown): ShownState {
   }
 }
 
-/** The model's tick has two units, so with the usual tick they are seconds. */
+/** A tick is two of the model's time units. With the usual tickTime of 2 s, a unit is shown as a second. */
 const sessionState = ({ machines, silent }: SessionState): ShownState =>
   Object.fromEntries(
     machines.map((each, at) => {

@@ -14,6 +14,7 @@ export type { Arrow, Move } from './runnable.js'
 
 const knownArrows = new Map<AnyStateMachine, readonly Arrow[]>()
 
+/** A machine's transitions ("arrows"), each with the id that marks it in the diagram. */
 export function arrowsIn(machine: AnyStateMachine): readonly Arrow[] {
   const arrows =
     knownArrows.get(machine) ??
@@ -22,7 +23,7 @@ export function arrowsIn(machine: AnyStateMachine): readonly Arrow[] {
   return arrows
 }
 
-/** The marks of the innermost active states. */
+/** The diagram's ids of the innermost active states. */
 export const activeStates = ({ snapshots }: RunState): readonly string[] =>
   snapshots.flatMap(({ _nodes: nodes }) =>
     nodes
@@ -43,6 +44,10 @@ export function movesFrom(runnable: Runnable, state: RunState): readonly Move[] 
   })
 }
 
+/**
+ * Sends an offer's event to the machine `to`. `world` is the state outside the machines, such as packets in transit. Undefined if
+ * the offer has an `obstacle`, or if it takes no transition and is no step of the world alone (`worldRule`).
+ */
 function tryOffer(runnable: Runnable, before: RunState, offer: Offer, name: string): Move | undefined {
   const { earlier, event, to = 0, world = before.world, rule, outcome } = offer
   if (typeof offer.obstacle === 'string') return undefined
@@ -74,6 +79,7 @@ function tryOffer(runnable: Runnable, before: RunState, offer: Offer, name: stri
   return { ...move, ...runnable.explain?.(move) }
 }
 
+/** A situation's first state: takes the first move repeatedly until the situation is ready. */
 export function startIn(runnable: Runnable, situation: Situation): RunState {
   let state = situation.start()
   while (situation.isReady?.(state) === false) state = movesFrom(runnable, state)[0]!.after
@@ -96,6 +102,7 @@ function send(machine: AnyStateMachine, snapshot: AnyMachineSnapshot, event: Any
 
 function findArrow(machine: AnyStateMachine, definition: AnyTransitionDefinition): Arrow {
   const { source, eventType: event } = definition
+  // The position among the state's transitions for this event, from 1.
   const turn = (source.transitions.get(event) ?? source.always!).indexOf(definition) + 1
   const wanted = transitionId(machine.id, { source: source.path.join('.'), event, turn })
   return arrowsIn(machine).find(({ id }) => id === wanted)!

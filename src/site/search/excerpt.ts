@@ -5,7 +5,7 @@ const excerptCharacters = 170
 /** The passage begins about this far before a match. */
 const leadingCharacters = 50
 
-/** The passage with the most different terms, in chunks. Those at odd positions are the matching words. */
+/** The passage with the most distinct terms, as alternating plain text and matches: `['… a ', 'watch', ' fires …']`. */
 export function excerpt(text: string, terms: readonly string[]): readonly string[] {
   const matches = [...text.matchAll(wordPattern)].filter(([word]) =>
     [word, ...innerWords(word)].some((each) => terms.includes(termOf(each))),

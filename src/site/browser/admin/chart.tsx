@@ -3,6 +3,7 @@ import { useState } from 'preact/hooks'
 import type { Sample } from '../../../server/admin/overview.js'
 import { clock } from './words.js'
 
+/** The size of the SVG's coordinate system, in which one unit of x is a second. */
 const seconds = 300
 const height = 100
 

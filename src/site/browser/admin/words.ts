@@ -34,7 +34,10 @@ interface Verdict {
   readonly text: string
 }
 
-/** The state of the whole ensemble, or of a standalone server. */
+/**
+ * The health of the ensemble, or of a standalone server, for which `servers` is empty. `figures` is null unless this server
+ * serves.
+ */
 export function verdictOf({ servers, mode, figures }: Overview): Verdict {
   if (servers.length === 0)
     return figures === null
@@ -48,6 +51,7 @@ export function verdictOf({ servers, mode, figures }: Overview): Verdict {
   if (away.length === 0)
     return { kind: 'good', text: `All ${servers.length} servers work; server ${leader?.sid} leads` }
   const names = away.map(({ sid }) => sid).join(', ')
+  // A server without a known client address can't be asked, so its silence is no warning.
   const unknown = away.every((server) => server.mode === null && server.address === null)
   if (unknown) return { kind: 'good', text: 'This server works' }
   const subject = away.length === 1 ? `Server ${names} does` : `Servers ${names} do`

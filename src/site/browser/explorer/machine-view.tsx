@@ -15,7 +15,7 @@ export function hasPoster(machine: string): boolean {
   return posters.includes(posterOf(machine))
 }
 
-/** It follows the machine that has taken the step, unless the reader has chosen another. */
+/** Shows the machine that took step `at` of the path `walked`, unless the reader has chosen another. */
 export function MachineView({ walked, at }: { walked: Walked; at: number }) {
   const [chosen, setChosen] = useState('')
   const { running, taken, actor } = useMemo(() => machinesAt(walked, at), [walked, at])
@@ -40,6 +40,7 @@ export function MachineView({ walked, at }: { walked: Walked; at: number }) {
   )
 }
 
+/** The machines that run after step `at`, the one that took the step (`actor`), and the ids of its transitions. */
 function machinesAt(walked: Walked, at: number) {
   const { model, states, steps } = walked
   const step = steps[at - 1]

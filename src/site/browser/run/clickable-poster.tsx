@@ -1,11 +1,16 @@
-/** An interactive state diagram ("poster") whose transition labels are buttons. A popover offers event values, or explains a disabled transition. */
+/**
+ * An interactive state diagram ("poster") whose transition labels are buttons. A popover offers event values, or explains a
+ * disabled transition.
+ *
+ * A "phrase" is a transition's label, the "note" is the popover, and a `Move` is a step that the reader can take now.
+ */
 import { useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { isWithin } from '../../../diagram/view.js'
 import { clickOn } from '../../run/choices.js'
 import type { Move } from '../../run/moves.js'
 import { lightUp, phrasesIn, transitionsAt, usePoster } from '../lit-poster.js'
 
-/** The whole drawing, the frame's width as far as the text stays legible, or a width in pixels. */
+/** `fit` shows the whole drawing. `legible` fits the frame's width, unless text gets too small. A number is a width in pixels. */
 export type Zoom = 'fit' | 'legible' | number
 
 interface PosterProps {
@@ -52,6 +57,7 @@ export function ClickablePoster({ file, zoom, active, before, last, moves, take,
     for (const packet of poster.querySelectorAll<SVGGElement>('[data-arrives]'))
       packet.classList.toggle('is-due', movesAt([packet]).length > 0)
     if (zoom === 'fit') return
+    // Scroll to the new state. If the state is unchanged, or parallel regions have several, scroll to the taken label instead.
     const lit = poster.querySelectorAll('.is-current')
     const isStaying = last?.taken.every(({ target }) => target === undefined) === true
     const hasRegions = last !== undefined && lit.length > last.after.snapshots.length
@@ -123,7 +129,7 @@ function phrasesUnder({ target }: Event): readonly SVGGElement[] {
 const marksAt = (part: SVGGElement): readonly string[] =>
   part.dataset['arrives']?.split(',') ?? transitionsAt(part)
 
-/** An overview draws an outer state's transition from single substates. */
+/** Whether a label applies in these states. A parent state's transition may be drawn from one substate (`data-from`) only. */
 function appliesIn(states: readonly string[], phrase: Element): boolean {
   const from = phrase.closest<SVGElement>('[data-from]')?.dataset['from']
   return from === undefined || states.some((id) => isWithin(id, from))

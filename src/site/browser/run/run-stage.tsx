@@ -27,6 +27,7 @@ export function RunStage({ run, before, moves, take }: MovesProps & { run: Run; 
   const zoomBy = (factor: number) => {
     const drawing = document.querySelector<SVGSVGElement>('.running svg')
     if (drawing === null) return
+    // The width on screen: `a` is the SVG's current horizontal scale.
     const width = drawing.viewBox.baseVal.width * drawing.getScreenCTM()!.a
     setZoom(Math.min(Math.max(width * factor, minWidth), maxWidth))
   }

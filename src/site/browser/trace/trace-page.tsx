@@ -15,7 +15,7 @@ interface Opened {
   readonly trace: PlayedTrace
 }
 
-/** Rows that are on the page at a time. */
+/** The number of table rows that are rendered, around the selected one. */
 const window = 200
 
 export const openTrace = (text: string, name: string): Opened => ({ name, trace: playTrace(text) })
@@ -50,6 +50,7 @@ function allowedOf(count: number, isCut: boolean): string {
   return `The rules allow ${count === 1 ? 'the event' : `all ${count} events`}${isCut ? ' before that' : ''}.`
 }
 
+/** `unread` says why the rest of the file couldn't be read, and `rejection` is the first violation. */
 function Played({ trace: { events, rejection, unread } }: { trace: PlayedTrace }) {
   const [who, setWho] = useState('')
   const everybody = useMemo(() => [...new Set(events.map(({ event }) => whoOf(event)))], [events])

@@ -2,7 +2,7 @@
 import { type Layout, isCutOff, type Point } from '../../film/layout.js'
 import type { Picture } from '../../film/picture.js'
 
-/** Seconds between two heartbeats, and for one way. */
+/** Seconds between two heartbeats, and for one trip from server to server. */
 const interval = 1.8
 const way = 0.6
 
@@ -14,7 +14,10 @@ export const heartbeatsOf = ({ servers }: Picture): readonly (readonly [number, 
     leader !== null && isServing && servers[leader]!.role !== 'down' ? [[leader, at] as const] : [],
   )
 
-/** @param time of the film @param pulse seconds for which it has played */
+/**
+ * @param time the position in the animation
+ * @param pulse the real seconds for which it has played, so that heartbeats keep their rate when the animation slows down
+ */
 export function moveHeartbeats(
   stage: Element | null,
   picture: Picture,
@@ -25,11 +28,13 @@ export function moveHeartbeats(
   for (const [leader, follower] of heartbeatsOf(picture)) {
     const dot = stage?.querySelector<SVGElement>(`[data-beat="${leader} ${follower}"]`)
     if (!dot) continue
+    // Each follower's heartbeat is shifted, so that the dots don't move in unison.
     const phase = (pulse + follower * 0.25) % interval
     const isBack = phase > way
     const [from, to] = isBack ? [follower, leader] : [leader, follower]
     const progress = (isBack ? phase - way : phase) / way
     const isLost = isCutOff(picture, from, to)
+    // On a cut link the dot vanishes before the middle, where messages stop too (`stopsAt` in `layout.ts`).
     dot.style.display = isStill.matches || progress > (isLost ? 0.36 : 1) ? 'none' : ''
     const { x, y } = between(layout.servers[from]!, layout.servers[to]!, progress)
     dot.setAttribute('transform', `translate(${x.toFixed(1)} ${y.toFixed(1)})`)

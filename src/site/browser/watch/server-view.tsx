@@ -8,7 +8,7 @@ interface ServerProps {
   readonly server: ServerPicture
   readonly at: Point
   readonly radius: number
-  /** Its number in the picture. */
+  /** The server's index in the picture. */
   readonly place: number
   /** It has just taken a step. */
   readonly isActor: boolean
@@ -20,6 +20,7 @@ interface ServerProps {
 const maxWrites = 6
 
 export function ServerView({ server, at, radius, place, isActor, isSelected, select }: ServerProps) {
+  // `epoch` is the server's currentEpoch, and `promised` its acceptedEpoch.
   const { name, role, log, epoch, promised = epoch, isServing, machine, countdown } = server
   const classes = [
     'server',
@@ -31,6 +32,7 @@ export function ServerView({ server, at, radius, place, isActor, isSelected, sel
     .filter(Boolean)
     .join(' ')
   const shown = log.slice(-maxWrites)
+  // The width of a write's box, at about 7 pixels per character.
   const block = Math.max(17, 7 * Math.max(0, ...shown.map(({ write }) => write.length)) + 6)
   return (
     <g class={classes} transform={`translate(${at.x} ${at.y})`}>

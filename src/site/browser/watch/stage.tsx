@@ -24,7 +24,7 @@ interface StageProps {
 export function Stage({ frame, flights, layout, selected, links, select, act }: StageProps) {
   const { picture, actor } = frame
   const { width, height } = layout
-  // Clients that may move to another server keep their place.
+  // In scenes with a tree, clients can change servers, so they stay in a fixed row. Otherwise each stands beside its server.
   const clientAt = (client: ClientPicture, at: number): Point =>
     picture.tree === undefined && client.server !== null
       ? besideServer(client.server, layout)
@@ -134,7 +134,7 @@ interface MessageProps {
   select(): void
 }
 
-/** About as wide as the letters are drawn. */
+/** Estimates a label's width in pixels: capitals, other letters, and padding. */
 const widthOf = (label: string): number =>
   [...label].reduce((sum, letter) => sum + (/[A-Z]/.test(letter) ? 8.4 : 6.6), 14)
 
@@ -179,9 +179,9 @@ function MessageView({
 interface ClientProps {
   readonly client: ClientPicture
   readonly at: Point
-  /** Pixels that it may be wide. */
+  /** The available width, in pixels. */
   readonly freeWidth: number
-  /** Only what it says. */
+  /** Omits the line with the name and the watches. */
   readonly isSmall: boolean
   readonly isSelected: boolean
   select(): void
@@ -194,7 +194,7 @@ function ClientView({ client, at, freeWidth, isSmall, isSelected, select }: Clie
   const { name, says, mood, watches, sessionLeft } = client
   const width = isSmall ? Math.max(92, says.length * 6.6 + 28) : Math.min(freeWidth - 8, 230)
   const half = isSmall ? 11 : 22
-  // What is cut off here is in the details.
+  // A letter takes about 6.6 pixels. The details panel has the whole text.
   const max = Math.floor((width - 28) / 6.6)
   const shown = says.length > max ? `${says.slice(0, max)}…` : says
   const watching = watches.length === 0 ? '' : ` · watches ${watches.join(' ')}`

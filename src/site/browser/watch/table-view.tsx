@@ -8,6 +8,7 @@ interface TableProps {
   readonly layout: Layout
 }
 
+/** In pixels: the height of a line of text, and the side of a write's box. */
 const line = 19
 const block = 20
 

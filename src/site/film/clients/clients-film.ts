@@ -1,4 +1,10 @@
-/** Generates the tutorial's animations ("films") of clients: a discrete-event simulation in which the spec's service answers their requests. */
+/**
+ * Generates the tutorial's animations ("films") of clients: a discrete-event simulation in which the spec's service answers their
+ * requests.
+ *
+ * `at` is a time in seconds of the film, and `now` the service's clock in milliseconds. Each step adds a `Frame`, at least `gap`
+ * after the previous one. `agenda` is the event queue. Servers count from 0, but from 1 in commands and captions.
+ */
 import type { ServiceEvent, ServiceOutput } from '../../../../spec/service/service-events.js'
 import type { Service } from '../../../../spec/service/service-state.js'
 import { service } from '../../../../spec/service/standard-service.js'
@@ -22,6 +28,7 @@ import {
   narrateServed,
 } from './narrate-clients.js'
 
+/** Seconds that a server takes to react, and seconds before a scripted command. */
 const work = 0.5
 const pause = 0.8
 /** Seconds that an election takes. */
@@ -98,6 +105,7 @@ export class ClientsFilm implements FilmMaker {
     else this.ask(client, text, at)
   }
 
+  /** Rewinds: replays the commands up to a moment in a new film. */
   upTo(moment: number): ClientsFilm {
     const film = new ClientsFilm(
       this.servers,
@@ -285,7 +293,7 @@ export class ClientsFilm implements FilmMaker {
     if (this.serving.leader === null) return []
     return [...this.state.sessions.values()].flatMap(({ id, heard, connection }) => {
       if (connection !== null) return []
-      // Expiry is looked for once a tick.
+      // Sessions expire at ticks: round the deadline up, add one tick, and convert to seconds of the film.
       const { tickTime } = this.state.settings
       const due =
         (Math.ceil((Math.max(heard, this.ledSince) + timeOut - start) / tickTime + 1) * tickTime) / 1000
@@ -296,7 +304,7 @@ export class ClientsFilm implements FilmMaker {
     })
   }
 
-  /** Second by second, so that the time that is left can be seen. */
+  /** Adds a frame for each second of silence, so that the session's countdown is visible. */
   private waitFor(session: SessionId, at: number): void {
     const name = this.clients.find((client) => client.session === session)?.name ?? ''
     const text = `Client ${name} is silent. Unless it is back before its timeout, its session ends.`

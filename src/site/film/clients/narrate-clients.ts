@@ -50,6 +50,7 @@ export function labelOfOutput(
   }
 }
 
+/** A caption, with the client's new status text (`says`) and icon (`mood`). */
 interface Heard extends Narrated {
   readonly says: string
   readonly mood: ClientMood
@@ -150,7 +151,7 @@ export function narrateExpiry(name: string, before: Service, after: Service): st
   return `Client ${name} was silent for longer than its timeout. Its session ends${deleted}.`
 }
 
-/** Explains a crash or a start of a server, from 0. @param led the leader before it */
+/** Explains a server's crash or start. @param server its index, from 0 @param led the leader before the change */
 export function narrateServer(
   server: number,
   change: 'crash' | 'start',

@@ -26,6 +26,7 @@ export function partsOf(local: Local): Parts {
   return 'life' in local ? { server: local } : { election: local }
 }
 
+/** `locals` are the servers' states, and `world` has the network faults and the commits. A picture's indexes are sids minus 1. */
 export function drawEnsemble({ locals, world }: EnsembleState): Omit<Picture, 'clients'> {
   return {
     servers: locals.map((local, at) => ({
@@ -73,6 +74,7 @@ function leaderOf({ server, election }: Parts, role: Role): number | null {
   return leader === undefined ? null : leader - 1
 }
 
+/** The state machine that describes the server now, and its state. */
 function machineOf({ server, election }: Parts, role: Role): Pick<ServerPicture, 'machine' | 'state'> {
   if (server !== undefined && 'state' in server)
     return { machine: server.life === 'leading' ? 'leader' : 'follower', state: server.state }

@@ -1,4 +1,9 @@
-/** The animation's captions for Zab's synchronization and broadcast phases: one sentence for each step. `narrate.ts` calls it. */
+/**
+ * The animation's captions for Zab's synchronization and broadcast phases: one sentence for each step. `narrate.ts` calls it.
+ *
+ * Consecutive steps with the same `passage.id` are later merged into one sentence, and an `aside` is a minor step. A write is
+ * named by its `request` number. `behind` are the packets queued after the one that arrives.
+ */
 import type { Txn } from '../../../../spec/broadcast/broadcast-types.js'
 import { epochOf } from '../../../../spec/broadcast/zxid.js'
 import { isServing } from '../../../../spec/ensemble/ensemble-invariants.js'
@@ -205,7 +210,7 @@ function truncated({ sid, event, sender, behind }: ServerStep, { peer: { disk } 
   return `Server ${sid} must remove write ${removed.join(', ')} from its log, ${then}.`
 }
 
-/** What a learner has written to its disk, except single writes. */
+/** The caption for a learner's disk write other than a logged proposal: an epoch, a truncation, or its leader's data. */
 function written({ sid, all }: ServerStep, before: Server, after: Server): Partial<Narrated> {
   const { acceptedEpoch, currentEpoch } = after.peer.disk
   if (acceptedEpoch > before.peer.disk.acceptedEpoch)

@@ -1,4 +1,9 @@
-/** Generates the animation's caption for a step of the ensemble model: one sentence, for readers who are new to ZooKeeper. */
+/**
+ * Generates the animation's caption for a step of the ensemble model: one sentence, for readers who are new to ZooKeeper.
+ *
+ * The model's own text (`Told`) is the fallback. Consecutive steps with the same `passage.id` are later merged into one sentence.
+ * The "world" is the model's environment: faults, clients and election results. A `process` is a sid minus 1.
+ */
 import type { Notification, Vote } from '../../../../spec/election/election-types.js'
 import { nobody } from '../../../../spec/election/vote.js'
 import type { WorldAction } from '../../../../spec/ensemble/ensemble-world.js'
@@ -75,7 +80,7 @@ function narrateWorld(
       }
     }
     case 'give up':
-      // The model says why.
+      // Keep the model's own text, which has the reason.
       return {
         passage: {
           id: partsOf(before.locals[action.server - 1]!).server?.life === 'leading' ? 'stopped' : 'timeout',
@@ -107,7 +112,7 @@ function narrateWorld(
   }
 }
 
-/** Null members for another step. */
+/** The caption for a reconfiguration request; empty for any other action. */
 function narrateNewMembers(action: object): Partial<Narrated> {
   const { server, members } = action as Partial<
     Extract<ChangingStep['action'], { readonly members: unknown }>
@@ -131,7 +136,7 @@ function narrateElection({ sid, before, after, event }: ServerStep): Partial<Nar
       return aside(`Server ${sid} has received nothing new, and sends its vote again.`)
     case 'SETTLE': {
       const leader = now.vote?.leader
-      // The server has not seen the votes of all that vote like this.
+      // Name no voters: this server may not have seen all who vote alike.
       const note = `More than half of the servers have voted for server ${leader}`
       const then = leader === sid ? `server ${sid} becomes the leader` : `server ${sid} follows it`
       return {

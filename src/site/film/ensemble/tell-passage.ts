@@ -1,16 +1,20 @@
 /** Summarizes consecutive animation steps of one kind (a "passage") in one sentence for `captions.ts`: "All three servers write it to disk". */
 import type { Frame, Picture, ServerPicture } from '../picture.js'
 
-/** The steps of a passage, and the pictures around them. */
+/**
+ * The input for a passage's sentence. A `Picture` is the ensemble's displayed state, in which `leader` is an index: a sid minus
+ * 1.
+ */
 interface Told {
-  /** The servers that took its steps, in order. */
+  /** The sids of the servers that took the steps, sorted. */
   readonly who: readonly number[]
+  /** Details that the steps supply for the sentence, such as the reason for a vote. */
   readonly notes: readonly string[]
   readonly before: Picture
   readonly after: Picture
 }
 
-/** Null if the last step's own sentence says it best. */
+/** The sentence for each kind of passage. Null falls back to the last step's own caption. */
 const tellers: Readonly<Record<string, (told: Told) => string | null>> = {
   crash: ({ who }) => `Servers ${list(who)} crash. Their memory is lost, and their disks stay.`,
   start: ({ who, after: { servers } }) =>
@@ -32,7 +36,7 @@ const tellers: Readonly<Record<string, (told: Told) => string | null>> = {
     if (looking.length * 2 <= servers.length)
       return `${capital(serversOf(looking.map((each) => each.name)))} vote for server ${name}. They are no majority, so nobody leads, and clients can't write.`
     const why = notes.findLast((note) => note.startsWith(`server ${name} `))?.replace(/^server \d/, 'it')
-    // A server that is down or cut off may have a larger one.
+    // A server that is down or cut off may have a larger sid.
     const among = servers.at(-1)!.name === name ? '' : ' of those that can vote'
     return `Each server adopts a better vote when it receives one. In the end, all vote for server ${name}: ${why ?? `it has the largest number${among}`}.`
   },
@@ -117,7 +121,7 @@ export function tellPassage(id: string | undefined, frames: readonly Frame[], be
   return tellers[id]?.(told) ?? text
 }
 
-/** What can be said before a leader is there, or followed, and for how many steps; null if the whole sentence is true at once. */
+/** A provisional caption for the first `steps` of a recovery, while its summary isn't true yet. Null if none is needed. */
 export function tellBeginning(
   id: string | undefined,
   frames: readonly Frame[],

@@ -7,7 +7,7 @@ const gap = 0.45
 /** The longest pause between two steps. */
 const maxPause = 1.5
 
-/** The writes of each server that a picture has. */
+/** The number of recent writes that a picture keeps for each server. */
 const kept = 40
 
 /** Events that repeat all the time. */
@@ -45,6 +45,7 @@ export function filmOfMembers(
   const sids = [...new Set(turns.flatMap(membersOf))].sort((a, b) => a - b)
   const servers = new Map(sids.map((sid) => [sid, newServer(sid)]))
   const flights = new Flights(sids)
+  // Each write's label, by zxid: 1, 2, … in the order of appearance.
   const writes = new Map<unknown, string>()
   const frames: Frame[] = [frameOf(0, '', null, servers, writes)]
   let last = turns[0]?.time ?? 0
@@ -85,6 +86,7 @@ const newServer = (sid: number): Server => ({
   learners: new Map(),
 })
 
+/** Updates a server's displayed state by one event. `after` is its machine's new state, and `vars.sent` has the packets sent. */
 function take(
   server: Server,
   { subsystem, input, after = '', vars }: TraceEvent,
