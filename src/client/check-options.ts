@@ -14,9 +14,12 @@ export type Options = Readonly<Record<string, OptionKind>> & { readonly [isOpen]
 
 const isOpen = Symbol('isOpen')
 
-/** Options that may come with the program's own fields, or be any value that a callback gets. Only misspelled names are refused. */
+/**
+ * Makes a set of options open: unknown fields, and arguments that are no object, pass. Only near misses of a name are refused.
+ */
 export const amongOthers = (known: Options): Options => ({ ...known, [isOpen]: true })
 
+/** A TTL has 40 bits. */
 const highestTtl = 0xff_ffff_ffff
 
 /** The text "false" would count as true, so no text is a flag. */
@@ -51,7 +54,7 @@ export const versionedOptions: Options = { version, signal }
 export const deletionOptions: Options = { version, recursive: flag, signal }
 const modes = { ephemeral: flag, sequential: flag, container: flag, ttl, acl }
 export const creationOptions: Options = { ...modes, parents: flag, signal }
-/** The parents of a part of `multi` are parts of their own. Its signal has no effect, since it can't be cancelled alone. */
+/** A create in a `multi` has no `parents`: each parent needs its own part. Its `signal` is accepted, but has no effect. */
 export const partCreationOptions: Options = { ...modes, signal }
 /** Callbacks get null for "no error", and the name of a process's signal in a field `signal`. */
 const endingOptions = amongOthers({
@@ -93,11 +96,11 @@ export function optionProblem(options: unknown, known: Options): string | undefi
   return undefined
 }
 
-/** Short names allow one slip only: two would make `path` a misspelling of `auth`. */
+/** Short names allow an edit distance of 1 only: 2 would make `path` a misspelling of `auth`. */
 const isMisspelling = (name: string, option: string): boolean =>
   closest(name.replaceAll(/[-_]/g, ''), [option], option.length < 8 ? 1 : 2) !== undefined
 
-/** A value as people write it. Objects may have secrets. */
+/** Formats a value for an error message. An object's content is left out, because it may have secrets. */
 export function shown(value: unknown): string {
   if (typeof value === 'string') return JSON.stringify(value)
   if (typeof value === 'object' && value !== null) return Array.isArray(value) ? 'a list' : 'an object'

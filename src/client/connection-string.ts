@@ -22,7 +22,7 @@ export function readServers(text: string): Servers {
   const [scheme = ''] = /^\s*[a-z][a-z\d+.-]*:\/\//i.exec(text) ?? []
   const rest = text.slice(scheme.length)
   const [hosts = ''] = rest.split('/')
-  // A password may have a slash, so nothing is taken for a chroot.
+  // A password may contain a slash, so in a URL an `@` counts as credentials even where the chroot would be.
   if ((scheme === '' ? hosts : rest).includes('@')) throw withCredentials()
   try {
     if (scheme !== '') checkUrl(scheme.trim(), rest)
@@ -32,7 +32,7 @@ export function readServers(text: string): Servers {
   }
 }
 
-/** Shows nothing of the text, which ends up in logs. */
+/** This error doesn't quote the connection string, because the password would end up in logs. */
 function withCredentials(): TypeError {
   const option = "auth: [{ scheme: 'digest', credentials: 'user:password' }]"
   return new TypeError(
@@ -40,7 +40,7 @@ function withCredentials(): TypeError {
   )
 }
 
-/** Its query isn't shown either. */
+/** Rejects unknown schemes and queries. The errors omit the query, which may have secrets too. */
 function checkUrl(scheme: string, rest: string): void {
   const [shown] = rest.split('?')
   if (!schemes.has(scheme.toLowerCase()))

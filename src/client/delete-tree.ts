@@ -7,8 +7,10 @@ import { wasNeverSent } from './session/lost-writes.js'
 import { orNull } from './result-of.js'
 import { hasCode, ZooKeeperError } from './zookeeper-error.js'
 
+/** The number of requests in flight. */
 const maxRequests = 100
 
+/** A znode to delete, with the number of its listed children that still exist. */
 interface Doomed {
   readonly path: string
   /** The znode that can be deleted when its last child is gone. */
@@ -18,7 +20,7 @@ interface Doomed {
 
 /** @param asked the path as the application gave it */
 export async function deleteTree(ask: Ask, path: string, asked: string): Promise<void> {
-  /** No other znode has the same zxid. */
+  /** The root's czxid, which tells it from a later znode with the same path. */
   const found = (await freshStat(ask, path))?.czxid
   if (found === undefined) throw new ZooKeeperError('NoNode', 'delete', { path: asked })
   const root: Doomed = { path, children: 0 }
@@ -38,7 +40,7 @@ export async function deleteTree(ask: Ask, path: string, asked: string): Promise
     return (isChanged = true)
   }
 
-  // The last ones are the first: so there are only the lists of a few folders at a time.
+  // A stack, so the walk is depth first, and holds only a few lists of children. A znode is listed only if its deletion fails.
   const left = [root]
   try {
     await forEachOf(left, maxRequests, async (znode) => {
@@ -49,7 +51,7 @@ export async function deleteTree(ask: Ask, path: string, asked: string): Promise
       }
       const names = await childrenOf(ask, znode.path)
       znode.children = names.length
-      // Its children may have gone, or come, since.
+      // The children have gone since the deletion failed, so try again.
       if (names.length === 0) left.push(znode)
       for (const name of names) left.push({ path: `${znode.path}/${name}`, parent: znode, children: 0 })
     })

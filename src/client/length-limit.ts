@@ -1,12 +1,18 @@
-/** Tells `request-writer.ts` if a request is too long for the servers, counting the identities to which `auth` ACL entries expand (CLIENT-38). */
+/**
+ * Tells `request-writer.ts` if a request is too long for the servers, counting the identities to which `auth` ACL entries expand
+ * (CLIENT-38).
+ *
+ * A server closes the connection at a request above its `jute.maxbuffer`, which may be lower than the client assumes. So the
+ * limit is also learned: after connections were lost at requests of 5, 6 and 8 kB, those of 8 kB or more are refused for a while.
+ */
 import type { AskedAcl, Request } from '../../spec/vocabulary/index.js'
 import type { Identity, SessionOptions } from './client-host.js'
 
 /** Room for a name that only the servers know: that of SASL or of a certificate. */
 const unknownName = 128
-/** Permissions, and the lengths of scheme and id. */
+/** The fixed part of an ACL entry: 4 bytes each for the permissions, and the lengths of scheme and id. */
 const entryBytes = 12
-/** The hash of a password with its colon. */
+/** A `digest` id is the user, a colon (0x3a), and 28 characters of SHA-1 in base64. */
 const hashBytes = 29
 
 /** Every server takes requests of this length. */
@@ -17,11 +23,12 @@ const suspicionLasts = 10_000
 const maxWatchBytes = 128 * 1024
 
 export class LengthLimit {
-  /** How many bytes of paths one request may have that sets watches again. */
+  /** The maximum bytes of paths in one `setWatches`. */
   watchBytes: number
   /** CLIENT-28: of each lost connection, the length of the longest unanswered request. Only the shortest few are kept, sorted. */
   private losses: readonly number[] = []
   private lostAt = 0
+  /** The bytes to which one `auth` entry expands. */
   private readonly names: number
   private readonly longest: number
 
@@ -38,11 +45,12 @@ export class LengthLimit {
     this.lostAt = now
   }
 
-  /** The same before the answer to a request that sets watches. */
+  /** A connection ended during a `setWatches`, so the next ones are half as long. */
   lostWatches(): void {
     this.watchBytes = Math.max(alwaysTaken / 2, this.watchBytes / 2)
   }
 
+  /** An answer proves that servers accept this length, so losses up to it had another cause. */
   answered(length: number): void {
     if (length >= (this.losses[0] ?? Infinity)) this.losses = this.losses.filter((lost) => lost > length)
   }

@@ -14,7 +14,10 @@ import {
 } from './check-options.js'
 import { ZooKeeperError } from './zookeeper-error.js'
 
-/** CLIENT-47: the path below the client's root. Throws a {@link ZooKeeperError} for what is no path. */
+/**
+ * CLIENT-47: prepends the chroot. Throws a {@link ZooKeeperError} for an invalid path.
+ * @param isPrefix whether it is the path of a sequential create, to which the server appends a number
+ */
 export function absolute(path: string, chroot: string, operation: string, isPrefix = false): string {
   const wrong = (why: string): never => {
     throw new ZooKeeperError('BadArguments', operation, { path: String(path), hint: why })
@@ -27,7 +30,7 @@ export function absolute(path: string, chroot: string, operation: string, isPref
   return path === '/' && chroot !== '' && !isPrefix ? chroot : chroot + path
 }
 
-/** CLIENT-48: the path as the application has it. What is above the client's root has its full path. */
+/** CLIENT-48: strips the chroot. A path outside the chroot stays as it is. */
 export function relative(path: string, chroot: string): string {
   if (path === chroot) return '/'
   return path.startsWith(`${chroot}/`) ? path.slice(chroot.length) : path
@@ -75,14 +78,19 @@ export function creationOf(
       flags: sequential ? CreateMode.persistentSequentialWithTTL : CreateMode.persistentWithTTL,
       ttl: BigInt(ttl),
     } as const
+  // The first four values of `CreateMode` are these two bits.
   const flags = Number(ephemeral) + 2 * Number(sequential)
   return { op: 'create2', ...fields, flags } as const
 }
 
-/** Checked with the request. */
+/** Accepts any value: these fields are validated later, when the request is built. */
 const later: OptionKind = { text: '', is: () => true }
 
 type Kind = 'create' | 'setData' | 'delete' | 'check'
+/**
+ * The fields of each kind of part, such as `{ delete: '/a', version: 3 }`. `amongOthers` permits the application's own fields
+ * too.
+ */
 const known: Readonly<Record<Kind, Options>> = {
   create: amongOthers({ create: later, data: later, options: later }),
   setData: amongOthers({ setData: later, data: later, version }),
@@ -91,7 +99,7 @@ const known: Readonly<Record<Kind, Options>> = {
 }
 const kinds = Object.keys(known) as readonly Kind[]
 
-/** Turns the parts of `multi` into operations, and refuses what would be ignored without a word. */
+/** Converts one part of a `multi` call to its wire operation. Throws for misplaced options, which would be silently ignored. */
 export function partOf(operation: Operation, chroot: string): MultiOp {
   const op = checkPart(operation)
   if (op === 'create')

@@ -14,7 +14,7 @@ interface RetryHost {
 const maxPause = 1000
 
 /** The server has refused the request, and another server, or the same one later, may take it. */
-const passing: ReadonlySet<string> = new Set([
+const transientCodes: ReadonlySet<string> = new Set([
   'ThrottledOp',
   'SessionMoved',
   'NotReadOnly',
@@ -36,9 +36,10 @@ export async function retry<Result>(
     } catch (error) {
       if (signal?.aborted === true || !(error instanceof ZooKeeperError)) throw error
       const isLost = error.effect === 'unknown' && losses.has(error.code)
+      // Repeat a call that certainly had no effect. One whose reply was lost, and that may have had one, must be `idempotent`.
       const isHarmless =
         !host.isClosed() &&
-        (isLost ? await hadNoEffect(host.ask, error) : passing.has(error.code) || wasNeverSent(error))
+        (isLost ? await hadNoEffect(host.ask, error) : transientCodes.has(error.code) || wasNeverSent(error))
       if (!isHarmless && (host.isClosed() || !isLost || !idempotent))
         throw isUncertain ? afterUncertainty(error) : error
       isUncertain ||= !isHarmless
@@ -47,7 +48,7 @@ export async function retry<Result>(
   }
 }
 
-/** `NodeExists` may be the work of the earlier attempt. */
+/** Marks an error's effect as unknown: `NodeExists`, for example, may be caused by the earlier attempt's success. */
 function afterUncertainty(cause: ZooKeeperError): ZooKeeperError {
   const hint = 'an earlier attempt may have taken effect'
   return new ZooKeeperError(cause.code, 'retry', { path: cause.path, effect: 'unknown', hint, cause })

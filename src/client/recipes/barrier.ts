@@ -1,4 +1,10 @@
-/** The double barrier behind `Client.barrier`: a group of clients enters together, and leaves together (BARRIER-10 to BARRIER-22). */
+/**
+ * The double barrier behind `Client.barrier`: a group of clients enters together, and leaves together (BARRIER-10 to BARRIER-22).
+ *
+ * Each client creates a sequential ephemeral, `…-member-N`. Once `size` of them wait, one creates `gate-N` with the highest
+ * number of that group. A gate admits all members up to its number, and later ones form the next group. It is deleted when all
+ * its members have left, which ends their `release`.
+ */
 import type { Call } from '../client-types.js'
 import { ZooKeeperError } from '../zookeeper-error.js'
 import { contend } from './contend.js'
@@ -9,7 +15,7 @@ import type { RecipeClient } from './recipe-client.js'
 import { bySequence, isUnordered } from './sequence.js'
 import { tryDelete } from './try-delete.js'
 
-/** Waits until as many clients have come. Its release waits until all of them have left. */
+/** Waits until `size` clients have entered. Releasing the result waits until all of them have left. */
 export async function enterBarrier(
   client: RecipeClient,
   folder: string,
@@ -23,7 +29,7 @@ export async function enterBarrier(
       hint: `the number of clients must be a whole number from 1, not ${String(size)}`,
     })
   const contender = { nameEnd: 'member-', data: '', newId, left: () => closeEmpty(client, folder) }
-  // BARRIER-13, BARRIER-14
+  // BARRIER-13, BARRIER-14: `contend` cleans up after an abort, and starts over after an expiry.
   return contend(client, folder, contender, call, async (own, signal) => {
     await own.create(signal)
     for (;;) {
@@ -43,6 +49,7 @@ const isGate = (name: string): boolean => name.startsWith('gate-')
 const endOf = (member: string): string => member.slice(member.lastIndexOf('-member-') + '-member-'.length)
 
 interface Seen {
+  /** The name of this client's member znode; undefined if it is gone. */
   readonly own: string | undefined
   /** The gate that is open for the client. */
   readonly open: string | undefined
@@ -63,7 +70,7 @@ function lookAt(children: readonly string[], size: number, znode: OwnZnode): See
   }
 }
 
-/** BARRIER-12: what the client finds when it can do something. */
+/** BARRIER-12: watches until the client can act: its znode is gone, its gate is open, or its group is complete. */
 async function whenReady(
   client: RecipeClient,
   folder: string,
@@ -79,7 +86,7 @@ async function whenReady(
   throw new ZooKeeperError('SessionExpired', 'barrier', { path: folder })
 }
 
-/** BARRIER-11. @returns whether the gate is open; if not, somebody has opened it or left */
+/** BARRIER-11: creates the gate if all members still exist. False if another client was first, or a member has left. */
 async function tryOpen(
   client: RecipeClient,
   folder: string,
@@ -95,18 +102,19 @@ async function tryOpen(
     } catch (error) {
       if (!(error instanceof ZooKeeperError)) throw error
       if (['NodeExists', 'NoNode'].includes(error.code)) return false
+      // After a lost reply, repeating is safe: a second create only fails with NodeExists.
       if (error.effect === 'none') throw error
     }
   }
 }
 
-/** A gate that lets in nobody any more. */
+/** A gate whose members have all left. */
 const emptyGate = (children: readonly string[]): string | undefined =>
   children.find(
     (gate) => isGate(gate) && children.every((name) => isGate(name) || bySequence(name, gate) > 0),
   )
 
-/** BARRIER-20 to BARRIER-22. Who loses its session has left, too. */
+/** BARRIER-20 to BARRIER-22: deletes the own znode, and waits until the gate is gone. Losing the session counts as leaving. */
 async function leave(
   client: RecipeClient,
   folder: string,

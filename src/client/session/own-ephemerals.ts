@@ -6,7 +6,7 @@ import type { MultiResult, Request, Result } from '../../../spec/vocabulary/inde
 import { ZooKeeperError } from '../zookeeper-error.js'
 
 interface EphemeralsHost {
-  /** The paths after every earlier creation, even if its answer was lost. */
+  /** Lists the session's ephemerals on the server. The list reflects all earlier creates, even those whose replies were lost. */
   read(): Promise<readonly string[]>
   /** Reports to the people who run the application. */
   warn(message: string): void
@@ -18,19 +18,23 @@ const manyEphemerals = 5000
 const partUnsure = 4
 /** The bytes of a `closeSession` transaction besides its paths. */
 const otherBytes = 256
+/** The length of a sequential znode's suffix. */
 const digitsOfNumber = 10
 
+/** The create modes ephemeral (1) and ephemeral sequential (3). */
 const isEphemeral = (flags: number): boolean => flags === 1 || flags === 3
 
 export class OwnEphemerals {
   private paths = new Set<string>()
+  /** The encoded size of `paths`. */
   private bytes = 0
   /** The bytes of creations that are in flight. */
-  private asked = 0
+  private inFlightBytes = 0
   /** The bytes of creations that may have taken effect, because their replies were lost. */
   private unsure = 0
+  /** The number of paths at which `review` runs next. */
   private reviewAt = manyEphemerals
-  /** What answers said while the client reads its znodes, by path: whether it exists. */
+  /** The creates (true) and deletes (false) that were answered during a `review`, by path. Null while no review runs. */
   private since: Map<string, boolean> | null = null
 
   /** @param maxBuffer the servers' `jute.maxbuffer` */
@@ -39,10 +43,10 @@ export class OwnEphemerals {
     private readonly maxBuffer: number,
   ) {}
 
-  /** Sends a request that may create or delete some. @throws ZooKeeperError if there would be too many */
+  /** Sends a request, and tracks the ephemerals that it creates or deletes. @throws ZooKeeperError if there would be too many */
   async around(request: Request, send: () => Promise<Result>): Promise<Result> {
     const size = sizeOfNew(request)
-    if (size > 0 && this.bytes + this.asked + this.unsure + size + otherBytes > this.maxBuffer) {
+    if (size > 0 && this.bytes + this.inFlightBytes + this.unsure + size + otherBytes > this.maxBuffer) {
       void this.review()
       const hint = `this client has ${this.paths.size} ephemeral znodes, and servers can't end a session with more; delete some first`
       throw new ZooKeeperError('TooManyEphemerals', request.op === 'multi' ? 'multi' : 'create', {
@@ -50,7 +54,7 @@ export class OwnEphemerals {
         hint,
       })
     }
-    this.asked += size
+    this.inFlightBytes += size
     try {
       const result = await send()
       this.take(request, result)
@@ -60,11 +64,11 @@ export class OwnEphemerals {
       if (this.unsure > this.maxBuffer / partUnsure) void this.review()
       throw error
     } finally {
-      this.asked -= size
+      this.inFlightBytes -= size
     }
   }
 
-  /** The session has ended, and they with it. */
+  /** Called when the session has ended, which deletes its ephemerals. */
   clear(): void {
     this.paths = new Set()
     this.bytes = 0
@@ -98,7 +102,7 @@ export class OwnEphemerals {
     if (this.paths.delete(path)) this.bytes -= sizeOf(path)
   }
 
-  /** Counts again: others may have deleted some, and a continued session has some from before. */
+  /** Reloads the list from the server: other clients may have deleted ephemerals, and a resumed session has earlier ones. */
   async review(): Promise<void> {
     if (this.since !== null) return
     const since = new Map<string, boolean>()
@@ -111,7 +115,7 @@ export class OwnEphemerals {
       this.clear()
       this.unsure = unsureSince
       for (const path of paths) this.add(path)
-      // An answer that came after the list may have been taken before it.
+      // Replies that are newer than the list may have been processed before it, so apply them again.
       for (const [path, exists] of since)
         if (exists) this.add(path)
         else this.remove(path)
@@ -121,7 +125,7 @@ export class OwnEphemerals {
           `this ZooKeeper client has ${paths.length} ephemeral znodes, such as ${paths.at(-1)}. All of them end in one transaction, so their number is limited: delete those that are no longer needed`,
         )
     } catch {
-      // The next one that is created tries again.
+      // The old list stays, and a later create retries.
     } finally {
       this.since = null
     }

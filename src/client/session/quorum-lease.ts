@@ -1,4 +1,9 @@
-/** The lease of a client's locks. Only a write that a quorum commits renews it (CLIENT-51 to CLIENT-56). */
+/**
+ * The lease of a client's locks. Only a write that a quorum commits renews it (CLIENT-51 to CLIENT-56).
+ *
+ * The lease is the time until which the session can't expire. A renewal is a `sync` and then a write without effect. `Renewals`
+ * computes when one is due, and how far it extends the lease.
+ */
 import { ErrorCode, errorName, type Reply, type Request } from '../../../spec/vocabulary/index.js'
 import type { Cancel } from '../../base/platform/clock.js'
 import type { Lease } from '../client-types.js'
@@ -31,7 +36,7 @@ interface LeaseConnection {
 
 const operation = 'renew the lease'
 const sync: Request = { op: 'sync', path: '/' }
-/** It changes no znode, and fires no watch. A `multi` without parts would not check the session. */
+/** The write of a renewal. It changes no znode, and fires no watch. A `multi` without parts would not check the session. */
 const check = (path: string): Request => ({ op: 'multi', ops: [{ op: 'check', path, version: -1 }] })
 /** For servers without `multi`. A holder's znode never has this version. */
 const failingWrite = (path: string): Request => ({
@@ -40,8 +45,9 @@ const failingWrite = (path: string): Request => ({
   data: new Uint8Array(),
   version: 0x7fff_ffff,
 })
-/** The leader checks the session first, and commits a failed write too. */
+/** Results that renew the lease. Even these errors do: the leader checks the session first, and commits a failed write too. */
 const committed: readonly number[] = [ErrorCode.Ok, ErrorCode.NoAuth, ErrorCode.NoNode, ErrorCode.BadVersion]
+/** Errors that end only this renewal. Any other error ends the lease. */
 const transient: readonly number[] = [
   ErrorCode.ConnectionLoss,
   ErrorCode.SessionExpired,
@@ -52,13 +58,15 @@ const transient: readonly number[] = [
 
 export class QuorumLease {
   private lease: SessionLease | undefined
+  /** The end of the lease. */
   private until = -Infinity
   /** Undefined without a connection. */
   private renewals: Renewals | undefined
-  /** Each with its znode. */
+  /** The current holders, each with the path of its znode. */
   private readonly holds = new Map<Hold, string>()
   private readonly waiters = new Set<Waiter>()
   private write = check
+  /** When `countWaiting` last added to the waiters' times. */
   private scheduledAt = 0
   private cancelTimer: Cancel = () => {}
 
@@ -106,7 +114,7 @@ export class QuorumLease {
     this.schedule()
   }
 
-  /** A request or a ping that was sent then has its answer. */
+  /** Records that a request or ping, sent at `sentAt`, has been answered. */
   touched(sentAt: number): void {
     this.renewals?.answered(sentAt, this.clock.now())
   }
@@ -124,7 +132,9 @@ export class QuorumLease {
     this.renewals = undefined
   }
 
-  /** The connection may stay, and renew another lease: a write of a local session can fail with SessionExpired (SESSION-97). */
+  /**
+   * Ends the lease but keeps `renewals`: a local session's write can fail with SessionExpired on a live connection (SESSION-97).
+   */
   end(why: string): void {
     this.until = -Infinity
     this.lease?.end('SessionExpired', why)
@@ -142,7 +152,7 @@ export class QuorumLease {
     return hold
   }
 
-  /** Neither an outage nor a pause of the process counts. */
+  /** Adds the elapsed time to each waiter, except time without a connection. A gap above `maxWait` was a pause of the process. */
   private countWaiting(): void {
     const now = this.clock.now()
     const passed = this.renewals === undefined ? 0 : Math.min(now - this.scheduledAt, maxWait)
@@ -161,6 +171,7 @@ export class QuorumLease {
     }
   }
 
+  /** Does all that is due (grants, renewals, a ping), and sets the timer for the next call. */
   private schedule(): void {
     const { renewals, connection } = this
     if (!this.lease?.isValid) this.holds.clear()
@@ -172,7 +183,7 @@ export class QuorumLease {
     const interval = renewals.timeout * pingInterval
     while (renewAt() <= now) this.renew(renewals, now)
     if (connection.sentAt() + interval <= now) connection.ping()
-    // A login holds pings back (CLIENT-19).
+    // A SASL login holds pings back (CLIENT-19), so `pingIn` can still be negative.
     const pingIn = connection.sentAt() + interval - now
     const wait = Math.min(renewAt() - now, pingIn > 0 ? pingIn : interval, maxWait)
     this.cancelTimer = this.clock.after(Math.ceil(wait), () => this.schedule())
@@ -202,6 +213,7 @@ export class QuorumLease {
         this.extend(renewal.until)
       })
     }
+    // A renewal that relies only on the handshake needs no sync.
     if (renewal.until === renewals.byHandshake) write()
     else request(sync, write)
   }
@@ -232,7 +244,7 @@ function errorOf(outcome: Reply | ZooKeeperError): number {
   return first?.op === 'error' ? first.err : outcome.err
 }
 
-/** CLIENT-55 */
+/** CLIENT-55: the error for a connection that is too slow to keep a lease. */
 export const tooSlow = (call: string, timeout: number, path?: string): ZooKeeperError =>
   new ZooKeeperError('OperationTimeout', call, {
     path,
