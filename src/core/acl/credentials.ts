@@ -20,9 +20,9 @@ export class Credentials implements CredentialsContext {
   /** The encoded size of the identities. */
   bytes: number
   private state = machine.initial
-  /** The identities of the current step, for the machine's action `add`. */
-  private proved: readonly Id[] = nothing
-  /** Undefined after a change, until `identities` is read again. */
+  /** The argument of the running `take`. The machine's events carry no data, so `add` reads it here. */
+  private toAdd: readonly Id[] = nothing
+  /** The value of `identities`. A change clears it, and by then `add` has created `list`, from which it is rebuilt. */
   private cachedIdentities: readonly Id[] | undefined
   /** All identities, and their keys to find duplicates. Both are created on demand: most connections have only their address. */
   private list: Id[] | undefined
@@ -38,7 +38,7 @@ export class Credentials implements CredentialsContext {
     return (this.cachedIdentities ??= this.listGranted())
   }
 
-  /** The identities without a copy. They change with the next proof. */
+  /** The identities without the cost of a copy. The next authentication may change this array, so callers must not keep it. */
   get current(): readonly Id[] {
     return this.list ?? this.identities
   }
@@ -53,9 +53,9 @@ export class Credentials implements CredentialsContext {
    * @returns false if the connection must be closed
    */
   take(proved: readonly Id[] | undefined): boolean {
-    this.proved = proved ?? nothing
+    this.toAdd = proved ?? nothing
     const type =
-      proved === undefined ? 'PROVED_NOTHING' : this.proved.some(isSuper) ? 'PROVED_SUPER' : 'PROVED'
+      proved === undefined ? 'PROVED_NOTHING' : this.toAdd.some(isSuper) ? 'PROVED_SUPER' : 'PROVED'
     const next = machine.step(this.state, this, { type })
     // A new state invalidates the cache. A refusal fills it instead, so that the connection keeps its rights until it is
     // closed.
@@ -64,11 +64,11 @@ export class Credentials implements CredentialsContext {
     return next !== refused
   }
 
-  /** For {@link credentialsMachine}. */
+  /** The action of {@link credentialsMachine} for a successful authentication: appends the identities that are new. */
   add(): void {
     const list = (this.list ??= [...this.identities])
     const keys = (this.keys ??= new Set(list.map(keyOf)))
-    for (const id of this.proved) {
+    for (const id of this.toAdd) {
       if (keys.has(keyOf(id))) continue
       keys.add(keyOf(id))
       list.push(id)
@@ -77,7 +77,10 @@ export class Credentials implements CredentialsContext {
     }
   }
 
-  /** The identities that count in the machine's state. The leader sees only this list, which is forwarded with each write. */
+  /**
+   * Copies `list`, without the identities that the machine's state doesn't grant: the machine decides, not the list. The leader
+   * sees only this copy, which is forwarded with each write.
+   */
   private listGranted(): readonly Id[] {
     const list = this.list!
     if (this.state === addressOnly) return list.slice(0, 1)
@@ -91,7 +94,7 @@ const sizeOf = ({ scheme, id }: Id): number => 8 + scheme.length + Buffer.byteLe
 
 let lastAddressIdentity: readonly Id[] = nothing
 
-/** The first identities of a connection, which consecutive connections from one address share. */
+/** A list with only the address. Consecutive connections from one address share it, which saves memory. */
 function shareAddress(ip: string): readonly Id[] {
   if (lastAddressIdentity[0]?.id !== ip) lastAddressIdentity = [{ scheme: 'ip', id: ip }]
   return lastAddressIdentity

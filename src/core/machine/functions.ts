@@ -27,7 +27,7 @@ interface BuiltInGuard {
   readonly guards?: readonly unknown[]
 }
 
-/** A transition's guard in a leaf state, which decides `stateIn`. */
+/** Resolves a transition's guard for one active leaf state. With the state fixed, `stateIn` becomes a constant. */
 export function guardOf(machine: AnyStateMachine, transition: Transition, leaf: AnyStateNode) {
   const at: string = transition.source.id
   const what = `${at}: a guard on ${transition.eventType || 'always'}`
@@ -40,7 +40,7 @@ export function guardOf(machine: AnyStateMachine, transition: Transition, leaf: 
       throw new CompileError(`${at}: the guard ${type} names itself: ${[...aliases, type].join(', ')}`)
     const named: unknown = machine.implementations.guards[type]
     if (named === undefined) throw new CompileError(`${at}: no guard is named ${type}`)
-    // An alias passes on its own params only.
+    // A guard may be defined as another guard's name. That one gets the alias's params, not those of the transition.
     if (typeof named !== 'function') return { ...resolve(named, [...aliases, type]), type }
     return withParams(type, callOf(named, [...aliases, type]), params)
   }
@@ -116,7 +116,7 @@ export function actionsOf(
 const builtInType = (action: object): string | undefined =>
   'resolve' in action ? String((action as { readonly type?: unknown }).type) : undefined
 
-/** An assignment in its one form: a function to the fields that change. */
+/** Normalizes both forms of `assign`, a function or an object of fields, to a function that returns the changed fields. */
 function compileAssignment(assignment: unknown): Call {
   if (typeof assignment === 'function') return assignment as Call
   const fields = Object.entries(assignment as Record<string, unknown>)

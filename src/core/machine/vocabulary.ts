@@ -2,7 +2,7 @@
 import type { AnyStateNode } from 'xstate'
 import { CompileError, isEnd, lineage } from './structure.js'
 
-/** Keys of xstate that nothing here runs. */
+/** The alternative to each unsupported key of xstate. */
 const instead: Readonly<Record<string, string>> = {
   after: 'time is an input, so write a transition on an event',
   invoke: "write the actor's states into this machine",
@@ -11,14 +11,14 @@ const instead: Readonly<Record<string, string>> = {
   route: 'write a transition on an event',
 }
 
-/** Refuses what needs a running actor: timers, children and history. It holds for machines that xstate steps, too. */
+/** Refuses features that need a running actor: timers, children and history. This applies to uncompiled machines too. */
 export function refuseActorFeatures(node: AnyStateNode): void {
   if (node.type === 'history') refuse(node, 'history states are not supported', instead['history']!)
   if (node.invoke.length > 0) refuse(node, '`invoke` is not supported', instead['invoke']!)
   if (node.after.length > 0) refuse(node, '`after` is not supported', instead['after']!)
 }
 
-/** Refuses a state, unless the compilers take the same steps there as xstate. */
+/** Refuses a state in which a compiled machine would behave differently from xstate. */
 export function refuseUncompiled(node: AnyStateNode, mayHaveAlways = false): void {
   refuseActorFeatures(node)
   for (const key of ['onDone', 'route'] as const)
@@ -59,7 +59,8 @@ function refuseShape(node: AnyStateNode): void {
       `\`initial\` names ${String(first)}, which is no inner state`,
       'name one, or remove `initial`',
     )
-  // xstate raises a done event there, which `'*'` takes and the guards of `always` see.
+  // Entering an inner final state makes xstate raise a done event, which `'*'` and `always` would react to. The compilers raise
+  // none.
   if (
     type === 'final' &&
     !isEnd(node) &&

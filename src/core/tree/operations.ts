@@ -1,5 +1,8 @@
 /**
  * Validates each write and computes its changes. The order of the checks is part of the protocol: clients see which error wins.
+ *
+ * The tree itself changes only at the commit. Until then, `outstanding` has each znode as it will be after all proposed writes:
+ * `expected` reads that state, `successor` copies it for a change, and `record` stores the copy.
  */
 import {
   ErrorCode,
@@ -44,7 +47,7 @@ export interface PrepareOptions {
   readonly transactionBytes?: number
 }
 
-/** A place in the order of writes. */
+/** A write's zxid, time and client xid. */
 export interface Place {
   readonly zxid: Zxid
   /** Milliseconds since 1970. */
@@ -56,7 +59,7 @@ export interface Place {
 export interface Reconfigure {
   /** Checks the change and returns the new text, or the error's code. */
   configure(): Bytes | number
-  /** The client may change it: the transaction follows, unless this returns an error's code. */
+  /** Called after the permission check. The transaction follows, unless this returns an error's code. */
   propose(): number
 }
 
@@ -322,7 +325,7 @@ function lengthOf(data: Uint8Array | null): number {
   return data === null ? 0 : data.length
 }
 
-// TREE-43
+// TREE-43: `ephemeralOwner` also encodes containers and TTLs.
 function ownerFor(op: MultiOp['op'], ephemeral: boolean, ttl: bigint, session: SessionId): bigint {
   if (op === 'createContainer') return containerOwner
   if (op === 'createTTL') return ownerOfTtl(ttl)

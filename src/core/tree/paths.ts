@@ -18,6 +18,7 @@ export function pathProblem(path: string): string | undefined {
     if (unit === slash) {
       const length = i - nameStart
       if (length === 0) return `an empty name at character ${i}`
+      // The names `.` and `..`.
       if (length <= 2 && path.charCodeAt(nameStart) === dot && path.charCodeAt(i - 1) === dot) {
         return `a relative name at character ${nameStart}`
       }

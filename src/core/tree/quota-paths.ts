@@ -2,7 +2,7 @@
 import { TextMap } from '../../base/collections/text-map.js'
 
 class Branch {
-  /** Its path, if that has a quota. */
+  /** This node's full path if it has a quota; undefined for a mere ancestor of one. */
   limited: string | undefined
   readonly children = new TextMap<Branch>()
 
@@ -16,7 +16,7 @@ export class QuotaPaths {
   private readonly top = new Branch()
 
   add(path: string): void {
-    if (path !== '') this.makeBranch(path).limited = path // TREE-91
+    if (path !== '') this.makeBranch(path).limited = path // TREE-91: the root ('') can't have a quota
   }
 
   delete(path: string): void {

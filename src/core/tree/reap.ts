@@ -17,14 +17,14 @@ export function reapable(tree: DataTree, now: number, options: ReapOptions, max 
   )
 }
 
-// TREE-86
+// TREE-86: a container is due once it has had a child and has none left, or if it has stayed unused for too long.
 function isUnused(node: Znode, now: number, { maxNeverUsedIntervalMs }: ReapOptions): boolean {
   if (node.childCount > 0) return false
   const never = node.creations === 0
   return !never || (maxNeverUsedIntervalMs > 0 && now - node.mtime > maxNeverUsedIntervalMs)
 }
 
-// TREE-87
+// TREE-87: a TTL node is due if it has no children, and wasn't modified within its TTL.
 function isExpired(node: Znode, now: number): boolean {
   if (node.childCount > 0) return false
   const ttl = ttlOf(node.ephemeralOwner)

@@ -10,19 +10,23 @@ export const partHeadSize = 8
 export const transactionWeight = 256
 const itemWeight = 96
 
-/** For a short text in ASCII, the loop is quicker than the system's call. */
+/** A string is 4 bytes of length and its UTF-8. For short ASCII, the loop is faster than the native `byteLength`. */
 function stringSize(text: string): number {
   if (text.length > 64) return 4 + Buffer.byteLength(text)
   for (let at = 0; at < text.length; at++) if (text.charCodeAt(at) > 0x7f) return 4 + Buffer.byteLength(text)
   return 4 + text.length
 }
 
+/** An entry begins with 4 bytes of permissions. */
 export const aclEntrySize = ({ scheme, id }: Id): number => 4 + stringSize(scheme) + stringSize(id)
 const listSize = (acl: readonly Acl[]): number => acl.reduce((sum, { id }) => sum + aclEntrySize(id), 4)
 const openAclSize = listSize(openAcl)
 const aclSize = (acl: readonly Acl[]): number => (acl === openAcl ? openAclSize : listSize(acl))
 
-/** FILES-21: the bytes of an encoded body. */
+/**
+ * FILES-21: the bytes of an encoded body. Each length, count, version, timeout and error code has 4 bytes. The flag `ephemeral`
+ * of a create has 1, and a TTL has 8.
+ */
 export function txnSize(txn: Txn): number {
   switch (txn.op) {
     case 'create':
@@ -56,6 +60,7 @@ export function weigh({ txn }: Transaction): number {
   return transactionWeight + txnSize(txn) + itemWeight * countItems(txn)
 }
 
+/** The 8 bytes are the data's length and `parentCVersion`. */
 function creationSize({ path, data, acl }: Extract<Txn, { parentCVersion: number }>): number {
   return stringSize(path) + (data?.length ?? 0) + aclSize(acl) + 8
 }

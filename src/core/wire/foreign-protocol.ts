@@ -54,7 +54,7 @@ export function detectNonServer(head: Buffer, starts: readonly number[]): string
   return `${found}, and this port takes other servers`
 }
 
-/** Whether a client asks for a session: a frame of 44 or 45 bytes, and version 0. */
+/** Whether this is a client's handshake: a frame of 44 bytes, or 45 with the readOnly flag, and protocol version 0. */
 function isGreeting(head: Buffer): boolean {
   return head.length >= 8 && [44, 45].includes(head.readInt32BE(0)) && head.readInt32BE(4) === 0
 }

@@ -21,10 +21,10 @@ const nothing: Buffer = Buffer.alloc(0)
 export class FrameSplitter {
   private chunk = nothing
   private at = 0
-  /** The start of an incomplete frame. */
+  /** A copy of an incomplete frame, with its length prefix. Its first `filled` bytes are valid. */
   private pending: Buffer | undefined
   private filled = 0
-  /** The bytes that hold the frame, where it starts and ends. Valid until the next call. */
+  /** The payload that `next` has found is `bytes` from `start` to `end`. Valid until the next call. */
   bytes = nothing
   start = 0
   end = 0
@@ -49,14 +49,14 @@ export class FrameSplitter {
     this.filled = 0
   }
 
-  /** Drops what is left of the chunk before. */
+  /** Replaces the previous chunk, so call `next` until it returns false before pushing again. */
   push(chunk: Buffer): void {
     this.chunk = chunk
     this.at = 0
   }
 
   /**
-   * Finds the next frame. False: the rest of the chunk is kept, and its memory is free again.
+   * Finds the next frame. On false, the incomplete rest has been copied, and the caller may reuse the chunk.
    * @throws FrameError at a length that is negative or too large
    */
   next(): boolean {

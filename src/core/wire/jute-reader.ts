@@ -14,7 +14,7 @@ export class JuteReader {
   private start: number
   /** The same memory, created for the first long: a DataView reads one without intermediate values. */
   private words: DataView | undefined
-  /** Where the first null path stood, since the last {@link reset}; -1 where none did. */
+  /** The offset of the first null path since the last {@link reset}; -1 if there was none. */
   nullPathAt = -1
 
   constructor(bytes: Buffer, start = 0, end = bytes.length) {
@@ -61,6 +61,7 @@ export class JuteReader {
     return new MarshallingError(at - this.start, expected, found)
   }
 
+  /** Consumes `count` bytes, and returns the position of the first. */
   private need(count: number, what: string): number {
     const at = this.at
     if (count > this.end - at) throw this.error(`${what} of ${count} bytes`, `${this.end - at} bytes left`)
@@ -143,7 +144,10 @@ export class JuteReader {
     return this.copyOfBuffer(false)
   }
 
-  /** The same for a znode's data. Short data is only on its way into the tree, so it shares its memory, which is far quicker. */
+  /**
+   * Like {@link buffer}, for a znode's data. The tree copies short data again, so that copy can come from Node's fast shared
+   * pool.
+   */
   data(): Buffer | null {
     return this.copyOfBuffer(true)
   }

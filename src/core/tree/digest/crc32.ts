@@ -8,7 +8,9 @@ export type Crc32 = (bytes: Uint8Array, checksum: number) => number
 export const crc32Of = ({ crc32 }: { readonly crc32?: Crc32 | undefined }): Crc32 =>
   crc32 ?? ((bytes, before) => shortCrc32(viewOf(bytes), 0, bytes.length, before) >>> 0)
 
-/** Eight tables of 256, for eight bytes at a time. */
+/**
+ * Slicing-by-8: table k, at `k * 0x100`, has the CRC of each byte followed by k zeros. 0xedb88320 is the reflected polynomial.
+ */
 const tables = makeTables()
 
 function makeTables(): Int32Array {

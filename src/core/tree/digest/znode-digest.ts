@@ -1,6 +1,7 @@
 /**
- * FILES-50: the digest of a znode, version 2 of Apache's: a CRC-32 of its path, its data and its Stat. The checksum of path and data
- * is kept as its content, so a change of the Stat alone doesn't read them again. All are signed numbers of 32 bits.
+ * FILES-50: the digest of a znode, version 2 of Apache's: a CRC-32 of its path, its data and its Stat. A znode caches the CRC of
+ * path and data as `content`, so a change of the Stat alone doesn't read them again. Results are signed 32-bit numbers (`| 0`),
+ * whereas zlib's `crc32` takes unsigned ones (`>>> 0`).
  */
 import type { Bytes } from '../../../../spec/vocabulary/index.js'
 import { viewOf } from '../../../base/collections/copy-bytes.js'
@@ -10,7 +11,7 @@ import { type Crc32, shortCrc32 } from './crc32.js'
 /** The version that logs and snapshots name. */
 export const digestVersion = 2
 
-/** Path and data of most znodes fit in here, and are read in one go. */
+/** A shared buffer for a short path and short data, up to 512 bytes each, or for a Stat. */
 const scratch = Buffer.alloc(1024)
 const fields = viewOf(scratch)
 /** Data from this length on is left to zlib. */
@@ -36,6 +37,7 @@ export function checksumContent(crc32: Crc32, path: string, data: Bytes | null):
   return (data === null || data.length === 0 ? ofPath : crc32(data, ofPath)) | 0
 }
 
+/** Continues the CRC `content` over the Stat, in the order of Apache's digest. */
 export function digestWith(content: number, stat: StoredStat): number {
   fields.setBigInt64(0, stat.czxid)
   fields.setBigInt64(8, stat.mzxid)
@@ -55,7 +57,7 @@ export function checksumRecord(crc32: Crc32, { chunk, at, size, longData }: Znod
   return longData === undefined ? checksum : crc32(longData, checksum >>> 0) | 0
 }
 
-/** The same as {@link digestWith}, read in place. */
+/** The same as {@link digestWith}, read in place. A record stores pzxid last and the digest has it third, hence three parts. */
 export function digestOfRecord({ chunk: { words }, at, content }: Znode): number {
   let checksum = shortCrc32(words, at + Field.czxid, at + Field.ctime, content)
   checksum = shortCrc32(words, at + Field.pzxid, at + Field.path, checksum)

@@ -2,8 +2,9 @@
 import { none } from './column.js'
 
 export class HashIndex {
-  /** Two integers for each slot: the hash, and the id plus one. So a new table is empty. */
+  /** Two integers for each slot: the hash, and the id plus one. An empty slot has 0 there, which reads as the id `none` (-1). */
   private slots = new Int32Array(2 * 16)
+  /** The number of slots, a power of two, minus one. */
   private mask = 15
   size = 0
 
@@ -17,6 +18,7 @@ export class HashIndex {
   }
 
   add(hash: number, id: number): void {
+    // The maximum load factor. Empty slots must remain, because they end a search.
     if (++this.size > 0.7 * this.mask) this.grow()
     this.place(hash, id + 1)
   }
@@ -25,8 +27,9 @@ export class HashIndex {
     const { slots, mask } = this
     let hole = hash & mask
     while (slots[2 * hole + 1] !== id + 1) hole = (hole + 1) & mask
-    // A search ends at a hole, so later entries that have passed this slot move into it.
+    // Backward-shift deletion: a search ends at an empty slot, so later entries that have probed past the hole move into it.
     for (let slot = (hole + 1) & mask; slots[2 * slot + 1] !== 0; slot = (slot + 1) & mask) {
+      // An entry stays if its home slot (its hash) is nearer than the hole. Both distances wrap around.
       if (((slot - slots[2 * slot]!) & mask) < ((slot - hole) & mask)) continue
       slots[2 * hole] = slots[2 * slot]!
       slots[2 * hole + 1] = slots[2 * slot + 1]!

@@ -6,12 +6,12 @@ import { copyBytes, viewOf } from '../../../base/collections/copy-bytes.js'
 import { newColumn, none, withPlace } from './column.js'
 
 const chunkSize = 1 << 16
-/** Before each record: its id, and its size with these bytes. */
+/** Before each record are its id (`none` once it is freed) and its size including this prefix, 4 bytes each. */
 const prefixSize = 8
 
 export class Chunk {
   readonly words: DataView
-  /** Bytes that were given to records, and those among them that are still in use. */
+  /** `end` is the offset for the next record, and `used` the bytes of live records. */
   end = 0
   used = 0
 
@@ -24,13 +24,16 @@ export class Chunk {
 }
 
 export class RecordHeap {
+  /** Indexed by `Chunk.number`. `freeNumbers` are the vacant indexes. */
   private readonly chunks: (Chunk | undefined)[] = []
   private readonly freeNumbers: number[] = []
+  /** Each record's chunk and offset, in integer arrays indexed by id. `withPlace` grows such an array to fit an id. */
   private chunkNumbers = newColumn()
   private offsets = newColumn()
   private newest: Chunk | undefined
+  /** Chunks that are less than half used, which `compact` evacuates. */
   private readonly sparse = new Set<Chunk>()
-  /** An empty chunk, so that znodes that come and go leave no garbage. */
+  /** An evacuated chunk for reuse, so that short-lived znodes cause no allocations. */
   private spare: Chunk | undefined
 
   /** The memory of all chunks with records. */

@@ -8,9 +8,10 @@ export interface SubtreeSize {
 }
 
 export class SubtreeSizes {
-  /** Count and bytes for each id. The bytes can exceed 32 bits. */
+  /** The count at `2 * id`, and the bytes at `2 * id + 1`. Floats, because the bytes can exceed 32 bits. */
   private sizes: Float64Array
 
+  /** Sums up an existing tree, children before parents. @param families the parent and child links between the znodes' ids */
   constructor(
     private readonly families: Families,
     dataLengthOf: (id: number) => number,
@@ -50,6 +51,7 @@ export class SubtreeSizes {
     this.grew(this.families.parentOf(id), sign * this.sizes[2 * id]!, sign * this.sizes[2 * id + 1]!)
   }
 
+  /** Adds to the totals of a znode and of all its ancestors. The amounts may be negative. */
   grew(id: number, count: number, bytes: number): void {
     for (let at = id; at !== none; at = this.families.parentOf(at)) this.addTo(at, count, bytes)
   }

@@ -1,4 +1,10 @@
-/** The records of all znodes, by path and by id. The root's path is `''`, and it is also found as `/`. */
+/**
+ * The records of all znodes, by path and by id. The root's path is `''`, and it is also found as `/`.
+ *
+ * A record is a znode's Stat, path and data as bytes in a chunk of `heap`, at the offsets of `Field`. A `Znode` is a temporary
+ * view of a record. An id is a small integer, `families` links parents and children by id, and `acls` counts references to shared
+ * ACLs.
+ */
 import type { Acl, Bytes } from '../../../../spec/vocabulary/index.js'
 import { copyBytes, viewOf } from '../../../base/collections/copy-bytes.js'
 import { AclTable } from '../acl-table.js'
@@ -14,10 +20,10 @@ export class ZnodeRecords {
   readonly families = new Families()
   readonly heap = new RecordHeap()
   private readonly index = new HashIndex()
-  /** Data that records have no place for, by id. */
+  /** Data that is too long to be stored in its record, by id. */
   private readonly longData = new Map<number, Bytes>()
   private readonly key: PathKey
-  /** Kept from the first question on. Most trees are never asked, and their writes don't pay for it. */
+  /** Built by the first `measure`, and updated from then on. Most trees are never measured, so their writes skip that work. */
   private sizes: SubtreeSizes | undefined
 
   constructor(seed: number) {
@@ -96,7 +102,7 @@ export class ZnodeRecords {
     node.acl = this.acls.listOf(number)
   }
 
-  /** @param child has no parent */
+  /** Links a znode that has no parent yet to its parent. */
   adopt(parent: Znode, child: Znode): void {
     this.families.adopt(parent.id, child.id)
     this.sizes?.moved(child.id, 1)
@@ -139,6 +145,7 @@ export class ZnodeRecords {
     return this.key.set(path === '/' ? '' : path)
   }
 
+  /** Whether a record has the path of the last `keyOf`. */
   private readonly hasKey = (id: number): boolean => {
     const { words } = this.heap.chunkOf(id)
     const at = this.heap.offsetOf(id)
@@ -149,13 +156,14 @@ export class ZnodeRecords {
 /** Characters up to which a loop is quicker than the system's encoder. */
 const short = 128
 
-/** A path as bytes of UTF-8, with its hash. One key is used for path after path. */
+/** A path as bytes of UTF-8, with its hash. One instance is reused for all paths, to avoid allocations. */
 class PathKey {
+  /** A UTF-16 unit needs at most 3 bytes. The hash reads 4 bytes at a time, so 4 zeros follow the path. */
   private bytes = Buffer.alloc(3 * short + 4)
   words = viewOf(this.bytes)
   length = 0
   hash = 0
-  /** A path is often looked up, and then added or deleted. */
+  /** The path that is encoded now. It saves encoding it again when a look-up is followed by an add or a delete. */
   private path: string | undefined
 
   /** @param seed keeps clients from choosing paths with equal hashes */

@@ -12,6 +12,7 @@ interface AuthenticationPacket {
 /** The packet's first 8 bytes, with which no message between servers begins. */
 const magic = 0x5f243501_3501edccn
 const numbers: Readonly<Record<AuthenticationStatus, number>> = { 'in progress': 0, success: 1, error: -1 }
+/** The magic (8 bytes), the status (4), and the token's length (4), which is -1 for null. */
 const headBytes = 16
 /** Tickets of Kerberos can have tens of kilobytes. */
 const maxTokenLength = 262_144

@@ -19,8 +19,10 @@ export const unnumberedObserver = 2n ** 63n - 1n
 /** The longest text of addresses, in bytes. */
 const maxAddressesLength = 2048
 
+/** The protocol versions. They are negative, because an old server begins with its sid instead. */
 const oneAddress = -65536n
 const severalAddresses = -65535n
+/** The version (8 bytes), the sid (8), and the length of the addresses (4). */
 const headBytes = 20
 
 /** Encodes the message. Send it in one write: Apache closes a connection on which it arrives in chunks. */

@@ -75,13 +75,14 @@ export function packetBytes(
 
 /** Splits a stream into packets. */
 export class QuorumPacketStream {
-  /** The bytes that are being read, from `at` on, and those that have come since. */
+  /** The buffer that is being parsed, from `at` on. `later` has the chunks that were pushed since, which `join` appends. */
   private bytes: Buffer = noBytes
   private words = noWords
   private at = 0
   private later: Buffer[] = []
+  /** The unread bytes in `bytes` and `later` together. */
   private size = 0
-  /** Bytes that there must be before another look is worth while. */
+  /** The `size` below which the next packet can't be complete. It saves joining and parsing a long packet at each chunk. */
   private needed = headSize
 
   /** @param limit bytes that a packet's data may have, and bytes that its identities may have together */
@@ -143,7 +144,7 @@ export class QuorumPacketStream {
     return rest
   }
 
-  /** The end of the identities, or the number of bytes needed to find it. */
+  /** The end of the identities, or the size needed to parse further. Offsets count from the packet's start. */
   private endOfIdentities(start: number, count: number): number {
     let at = start
     // A scheme and an id, each with its length.
