@@ -135,7 +135,7 @@ export const aclMutants: readonly Mutant[] = [
     id: 'second-identity-replaces-first',
     file: 'src/core/acl/credentials.ts',
     find: 'this.cachedIdentities = undefined;',
-    replace: 'this.cachedIdentities = [...this.proved];',
+    replace: 'this.cachedIdentities = [...this.toAdd];',
     rules: ['SERVICE-13', 'SERVICE-38'],
   },
   {
