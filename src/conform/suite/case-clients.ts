@@ -82,15 +82,14 @@ export class CaseClients {
    */
   noteLateSessions(isAbsent: (name: string) => boolean = () => false): void {
     for (const each of this.all) {
-      const { sessionId, response } = each.client
-      const isLeft = each.isIgnored && !each.isSilent && !isAbsent(each.name)
+      const { sessionId } = each.client
       const hasReturned =
         this.late.has(sessionId) &&
         this.latestOf(sessionId) === each &&
         !each.isIgnored &&
         !each.client.isClosed
       if (hasReturned || !this.spec.hasSession(sessionId)) this.late.delete(sessionId)
-      else if (isLeft && each.silence >= response!.timeOut && this.latestOf(sessionId) === each)
+      else if (mayHaveExpired(each) && !isAbsent(each.name) && this.latestOf(sessionId) === each)
         this.late.set(
           sessionId,
           this.late.get(sessionId) === true || this.spec.ephemeralOf(sessionId) !== undefined,
@@ -155,8 +154,11 @@ export class CaseClients {
     }
     if (this.late.has(hello.sessionId)) this.late.set(hello.sessionId, true)
     const earlier = this.all.filter(({ client }) => !client.isClosed && client.sessionId === asked?.id)
+    const previous = asked && this.spec.hasSession(asked.id) ? this.latestOf(asked.id) : undefined
     const { made, response } = await this.openConnection(name, server, hello, wanted.seen <= 0n)
     const isWelcome = response !== undefined && response.timeOut > 0
+    // Hundreds of clients can return in one step, so a timeout can also pass after the step has begun.
+    if (!isWelcome && previous !== undefined && mayHaveExpired(previous)) this.late.set(hello.sessionId, true)
     if (isWelcome && asked === undefined) {
       this.options.sessionIds.add(response.sessionId)
       this.sessions.set(name, { id: response.sessionId, passwd: response.passwd })
@@ -257,6 +259,10 @@ export class CaseClients {
     }
   }
 }
+
+/** Whether a client has lost its connection, and so has been silent against its will for its whole timeout. */
+const mayHaveExpired = ({ isIgnored, isSilent, silence, client }: CaseClient): boolean =>
+  isIgnored && !isSilent && silence >= client.response!.timeOut
 
 export const lacksRole = (role: Role): string => `no server answers srvr with "Mode: ${role}"`
 

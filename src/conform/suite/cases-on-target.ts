@@ -289,7 +289,11 @@ export class CasesOnTarget {
       catchUp: () => servers.areCommitting(),
       statOf: (path) => suiteRoot.statOf(path),
       survey: (path, server) =>
-        suiteRoot.readSubtree(path, server === undefined ? undefined : servers.clientOn(numberOf(server))),
+        suiteRoot.readSubtree(
+          path,
+          spec.zxid,
+          server === undefined ? undefined : servers.clientOn(numberOf(server)),
+        ),
       root,
       replyTimeout,
       probe,

@@ -131,13 +131,19 @@ export class SuiteRoot {
   /** Waits until all servers have applied the case's initial writes. */
   private async waitForServers(zxid: Zxid): Promise<void> {
     const limit = 3 * this.replyTimeout
-    const until = performance.now() + limit
     for (const other of this.clients.slice(1))
-      while ((await askWithin(other, { op: 'ping' }, this.replyTimeout)).zxid < zxid) {
-        if (performance.now() > until)
-          throw new UnusableTarget(`a server of the ensemble is ${limit / 1000} s behind the others`)
-        await sleep(2)
-      }
+      if (!(await this.waitUntilApplied(other, zxid, limit)))
+        throw new UnusableTarget(`a server of the ensemble is ${limit / 1000} s behind the others`)
+  }
+
+  /** @returns whether a client's server applies a write within `limit` milliseconds */
+  private async waitUntilApplied(client: Client, zxid: Zxid, limit: number): Promise<boolean> {
+    const until = performance.now() + limit
+    while ((await askWithin(client, { op: 'ping' }, this.replyTimeout)).zxid < zxid) {
+      if (performance.now() > until) return false
+      await sleep(2)
+    }
+    return true
   }
 
   /** A znode's Stat, read through the suite's own connection; undefined if it doesn't exist. */
@@ -154,10 +160,14 @@ export class SuiteRoot {
     return read()
   }
 
-  /** A znode and all below it. */
-  async readSubtree(path: string, reader = this.clients[0]!): Promise<Subtree> {
+  /** A znode and all below it, after the write `zxid`. A server that never applies that write shows its older tree. */
+  async readSubtree(path: string, zxid: Zxid, reader = this.clients[0]!): Promise<Subtree> {
     const ask = (request: Request) => askWithin(reader, request, this.replyTimeout)
-    if (this.clients.length > 1) await ask({ op: 'sync', path })
+    if (this.clients.length > 1) {
+      await ask({ op: 'sync', path })
+      // An early answer to `sync` has cases of its own, and must not look like diverging trees.
+      await this.waitUntilApplied(reader, zxid, this.replyTimeout)
+    }
     const found = new Map<string, ReadZnode>()
     const visit = async (at: string): Promise<void> => {
       const [data, children] = await Promise.all([

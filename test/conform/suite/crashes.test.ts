@@ -57,7 +57,7 @@ test('different trees of two servers after a crash are reported', (t) => {
   ])
   t.is(requireEqual([whole, new Map(whole)]), whole)
   const lacking = new Map([['/a', znode('one child less')]])
-  const missing = { message: /^after a crash \/a\/b is \{.*\} on server 1, and missing on server 3$/ }
+  const missing = { message: /^\/a\/b is \{.*\} on server 1, and missing on server 3$/ }
   t.like(
     t.throws(() => requireEqual([whole, whole, lacking]), missing),
     { rule: 'BROADCAST-74' },

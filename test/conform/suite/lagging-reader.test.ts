@@ -14,3 +14,22 @@ test('SERVICE-25: a znode that has not reached a server yet does not count as de
   const lagging = { events: [], request } as unknown as Client
   t.like(await new SuiteRoot([lagging, lagging], '/root', 60_000).statOf('/root/new'), stat)
 })
+
+/** Reads a subtree from a server that answers `sync` at once, and applies one write for each ping, up to `lastZxid`. */
+function readAfterWrite3(lastZxid: bigint, replyTimeout: number) {
+  let zxid = 0n
+  const request = async ({ op }: Request) => {
+    if (op === 'ping' && zxid < lastZxid) zxid++
+    return { err: ErrorCode.Ok, zxid, result: { op, data: null, stat: { mzxid: zxid }, children: [] } }
+  }
+  const lagging = { events: [], request } as unknown as Client
+  return new SuiteRoot([lagging, lagging], '/root', replyTimeout).readSubtree('/root', 3n)
+}
+
+test('BROADCAST-74: trees are compared after the last write, even if sync is answered early', async (t) => {
+  t.is((await readAfterWrite3(3n, 60_000)).get('/root')!.stat.mzxid, 3n)
+})
+
+test('BROADCAST-74: a server that never applies the last write shows its older tree', async (t) => {
+  t.is((await readAfterWrite3(1n, 50)).get('/root')!.stat.mzxid, 1n)
+})

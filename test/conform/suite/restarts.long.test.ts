@@ -16,6 +16,7 @@ import { startServer } from '../../../src/server/io/server.js'
 import type { RunningServer } from '../../../src/server/server.js'
 import { cliPath } from '../../support/cli.js'
 import { newFolder, removeFolder, temporaryFolder } from '../../support/folders.js'
+import { Relay } from '../../support/relay.js'
 import { rotate } from '../../support/skips.js'
 import { runConform } from './run-conform.js'
 
@@ -112,6 +113,48 @@ test('a case is skipped if the server always starts too slowly', async (t) => {
   const { outcome, why } = await withSlowStarts(t, Infinity)
   t.is(outcome, 'skipped')
   t.is(why, 'the server starts too slowly: sessions expire before their clients can return')
+})
+
+/** 21 clients return after a crash. The suite sends the last handshake once the first 20 are answered. */
+async function withManyReturning(t: ExecutionContext, resume: (response: Buffer) => unknown) {
+  const control = new OwnServer()
+  await control.start()
+  t.teardown(() => control.remove())
+  const timeout = 4321
+  const sessions = new Set<bigint>()
+  const relay = await Relay.to(control.port, {
+    answersTo: (client) => async (bytes) => {
+      if (client.bytesWritten === 0 && bytes.readInt32BE(8) === timeout) {
+        const session = bytes.readBigInt64BE(12)
+        if (sessions.has(session)) await resume(bytes)
+        sessions.add(session)
+      }
+      client.write(bytes)
+    },
+    onServerClose: (client) => client.end(),
+  })
+  t.teardown(() => relay.close())
+  const connect = `s{1..21}: connect timeout=${timeout}`
+  const text = `# SERVICE-51: many return\n${connect}\nserver: kill\nserver: start\n${connect} session=s{1..21}\n`
+  const options = { control: { kill: control.kill, start: control.start }, replyTimeout: 20_000 }
+  const { results } = await runSuite(
+    { host: '127.0.0.1', port: relay.port },
+    parseCases(text, 'own.txt'),
+    options,
+  )
+  return results[0]!
+}
+
+test('a session may expire while the suite reconnects other clients', async (t) => {
+  let resumed = 0
+  const { outcome, deviation } = await withManyReturning(t, () => resumed++ === 0 && sleep(6000))
+  t.is(outcome, 'kept', deviation?.why)
+  t.true(resumed > 21, 'the case is repeated')
+})
+
+test('a session that is refused within its timeout is a violation', async (t) => {
+  const result = await withManyReturning(t, (response) => response.fill(0, 8, 20))
+  t.like(result, { outcome: 'broken', deviation: { rule: 'SERVICE-51' } })
 })
 
 test('zoospec passes the cases of pauses', async (t) => {

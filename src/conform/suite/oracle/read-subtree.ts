@@ -37,7 +37,7 @@ export function requireEqual(surveys: readonly Subtree[]): Subtree {
     const path = differing.find((each) => !first.has(each) || !other.has(each)) ?? differing[0]
     if (path === undefined) continue
     const shown = (survey: Subtree) => (survey.has(path) ? formatValue(survey.get(path)) : 'missing')
-    const why = `after a crash ${path} is ${shown(first)} on server 1, and ${shown(other)} on server ${at + 2}`
+    const why = `${path} is ${shown(first)} on server 1, and ${shown(other)} on server ${at + 2}`
     throw new DeviationError(
       'BROADCAST-74',
       `trees-differ ${masked(path)} ${differingKeys(first.get(path), other.get(path))}`,
