@@ -11,11 +11,14 @@ export function withoutSecrets(message: ProxiedMessage): ProxiedMessage {
   const { request } = message
   if (request?.op === 'sasl') return { ...message, request: { ...request, token: none } }
   if (request?.op === 'auth')
-    return { ...message, request: { ...request, auth: stripPassword(request.auth) } }
+    return {
+      ...message,
+      request: { ...request, auth: request.scheme === 'digest' ? stripPassword(request.auth) : none },
+    }
   return message
 }
 
-/** `user:password` without the password; another scheme's proof is omitted. */
+/** `user:password` without the password. Without a colon, all of it may be secret. */
 function stripPassword(auth: Bytes | null): Bytes {
   const end = auth?.indexOf(':'.charCodeAt(0)) ?? -1
   return auth === null || end === -1 ? none : auth.subarray(0, end + 1)

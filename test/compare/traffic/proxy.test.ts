@@ -172,6 +172,7 @@ test('printed messages are readable and contain no passwords', async (t) => {
     async (port) => {
       const client = await connectClient({ port })
       await client.request(parseRequest('auth digest ann:secret'))
+      await client.request(parseRequest('auth ip secret:token'))
       await client.request(parseRequest('create /printed data=hello mode=ephemeral'))
       await client.request(parseRequest('getData /printed'))
       await client.close()
