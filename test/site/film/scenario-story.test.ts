@@ -41,6 +41,11 @@ test("an ensemble's scenario is played on the spec, and ends as it says", (t) =>
   t.true(picture.servers.every(({ log }) => log.length === 1))
 })
 
+test('the caption of a commit counts no observer', (t) => {
+  const { maker } = scenarioStory(read('ensemble', 'observer.txt'), 'scenario.ensemble.observer.txt')
+  t.regex(maker.film.frames.map(({ text }) => text).join('\n'), /from 2 of 3 servers, and commits it/)
+})
+
 test("an election's scenario is played on the spec: an observer asks, and never votes", (t) => {
   const { maker } = scenarioStory(read('election', 'observer.txt'), 'scenario.election.observer.txt')
   const { frames, flights } = maker.film

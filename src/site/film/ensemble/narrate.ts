@@ -32,9 +32,8 @@ export function narrate(
     sender: action.kind === 'deliver' ? partsOf(before.locals[action.from]!) : {},
     behind: action.kind === 'deliver' ? before.channels[action.lane]![action.from]![action.to]!.slice(1) : [],
     committed: (after.world.committed ?? []).slice((before.world.committed ?? []).length),
-    voters: after.locals.filter(
-      (local) => !partsOf(local).server?.peer.ensemble.observers.includes(process + 1),
-    ).length,
+    voters:
+      after.locals.length - (partsOf(after.locals[process]!).server?.peer.ensemble.observers.length ?? 0),
   }
   return { ...own, ...(narrateElection(step) ?? narrateBroadcast(step)) }
 }
