@@ -20,9 +20,9 @@ export interface BackupHost {
   restoreRefusal(): string | undefined
   /** Writes a snapshot of committed data. @returns its path; undefined if this server doesn't serve */
   takeSnapshot(): Promise<string | undefined>
-  /** SERVICE-75: a zxid after all that the server and a snapshot have. Rejects with a BackupError */
+  /** SERVICE-75: a zxid above the server's last one and the snapshot's (`newest`). Rejects with a BackupError. */
   nextZxid(newest: Zxid): Promise<Zxid>
-  /** Serves another tree, whose snapshot is written to a draft. @returns the last zxid then */
+  /** Serves the restored tree. @param draft the temporary file with its snapshot @returns the new last zxid */
   replaceTree(tree: DataTree, draft: string): Promise<Zxid>
 }
 
@@ -33,7 +33,7 @@ export function epochAfter(one: Zxid, other: Zxid): Zxid {
   throw new BackupError('invalid', `no epoch is left after zxid ${formatHex(one)}`)
 }
 
-/** What a backup has of its own servers and clients: sessions with their ephemerals (SERVICE-74), and a configuration (SERVICE-77). */
+/** Removes the state of the backup's source ensemble: its ephemerals (SERVICE-74) and its configuration (SERVICE-77). */
 export function dropOrigin(tree: DataTree, logger: Logger): void {
   removeStaleEphemerals(tree, new Map(), { ...logger, warn: (...line) => logger.debug(...line) })
   if ((tree.get(configPath)?.dataLength ?? 0) > 0) tree.setConfig(Buffer.alloc(0), 0n, 0)

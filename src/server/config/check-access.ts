@@ -13,7 +13,7 @@ export function demandedSchemes({
   return enforceAuth ? enforcedSchemes : undefined
 }
 
-/** What a server lacks, so that no client can prove anything by a scheme; undefined if it lacks nothing. */
+/** For each scheme, the missing line of `zoo.cfg` without which no client can use it; undefined if none is missing. */
 const lacking: Readonly<Record<string, (config: ServerConfig) => string | undefined>> = {
   digest: ({ lacksDigest }) => (lacksDigest ? 'DigestAuthenticationProvider.enabled=true' : undefined),
   ip: () => undefined,
@@ -63,7 +63,7 @@ export function checkAccess(
 }
 
 /**
- * Rejects requirements that would keep this server out itself. Throws {@link ConfigError}. `places`: where each key was
+ * Rejects a `quorum.auth` key without the keys it depends on. Throws {@link ConfigError}. `places`: where each key was
  * read
  */
 export function checkPeerSecurity(

@@ -20,7 +20,7 @@ export function takeClientAddress(
   dropUnnamedPort(config, places, line)
 }
 
-/** A server whose only port for clients is one for TLS must not open another. */
+/** Disables the default plain-text port if only a TLS port is configured. */
 export function dropUnnamedPort(
   config: ServerConfig,
   places: ReadonlyMap<string, string>,

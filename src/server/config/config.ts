@@ -24,7 +24,7 @@ export function acceptsTls({ secureClientPort, clientPortUnification }: ServerCo
   return secureClientPort !== null || clientPortUnification
 }
 
-/** Where Apache's releases differ, the server has the additions of 3.9. It has the refusals only with `release=3.9`. */
+/** Switches for the differences of Apache 3.8 and 3.9. Features of 3.9 are always on; its stricter checks need `release=3.9`. */
 export function behaviourOf({ release }: Pick<ServerConfig, 'release'>) {
   const additions = {
     keepsWatchesByMode: true,

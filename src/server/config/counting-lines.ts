@@ -16,13 +16,13 @@ export function bareKey(key: string): string {
   return name.startsWith(prefix) ? name.slice(prefix.length) : name
 }
 
-/** The lines that count, and warnings for those of `zoo.cfg` that don't. */
+/** The effective line of each key, and warnings for overridden lines of `zoo.cfg`. @param options Java's `-D` options */
 export function countingLines(
   options: readonly PlacedLine[],
   zooCfg: readonly PlacedLine[],
 ): { readonly lines: readonly PlacedLine[]; readonly warnings: readonly string[] } {
   const warnings: string[] = []
-  // Apache ignores these lines. They count where they take nothing away.
+  // Apache ignores `zookeeper.X` in `zoo.cfg`. Here such a line has the lowest precedence, and never grants permissions.
   const prefixed = zooCfg.filter(({ key }) => key.trim().startsWith(prefix))
   const isIgnored = ({ key }: PlacedLine) => grantsAccess(bareKey(key))
   for (const { key, place } of prefixed.filter(isIgnored))

@@ -64,6 +64,7 @@ export function withDynamicFile(zooCfg: string, file: string, own?: Member): str
   const lines = zooCfg.match(/[^\r\n]*(?:\r\n|\n|\r|$)/g) ?? []
   lines.forEach((line, at) => {
     const isGone = isContinued || moved.has(at + 1)
+    // An odd number of trailing backslashes continues a property on the next line.
     isContinued = isGone && /(^|[^\\])(\\\\)*\\$/.test(line.trimEnd())
     if (!isGone) kept.push(line)
   })
@@ -81,6 +82,6 @@ function isMoved(property: Property, client: Member['client']): boolean {
   const key = property.key.trim()
   if (isOfMembers(property) || key === 'peerType') return true
   if (key === 'clientPort') return client !== undefined
-  // A line that leaves the address open is restricted by this one.
+  // `clientPortAddress` stays if the `server.N` line has a wildcard address, which it restricts.
   return key === 'clientPortAddress' && client !== undefined && !isEverywhere(client.host)
 }

@@ -22,7 +22,7 @@ export const refusedKeys: readonly RefusedKey[] = [
   ...refused('Prometheus can only be answered without TLS', ['-1'], 'metricsProvider.httpsPort'),
 ]
 
-/** Why the server can't start with a line; undefined where it can. Completes the line's place. */
+/** Why the server can't start with a line; undefined if it can. The caller prepends the line's location. */
 export function refusalOf(name: string, value: string): string | undefined {
   const found = refusedKeys.find(({ key }) => key === name)
   const word = plainValue(value).toLowerCase()
@@ -55,7 +55,7 @@ export function harmlessMeaning(key: OfferedKey, value: string): string | undefi
 export function isHarmless(key: OfferedKey, value: string): boolean {
   const meaning = harmlessMeaning(key, value)
   if (meaning === '' || meaning === key.default) return true
-  // A file that names no address means them all.
+  // Compares with the defaults of a `zoo.cfg`, in which a missing address means all interfaces.
   const initial = { ...defaultConfig(), clientPortAddress: null, secureClientPortAddress: null }
   const changed = { ...initial }
   return key.set(changed, value) && JSON.stringify(changed) === JSON.stringify(initial)

@@ -34,7 +34,7 @@ export function grantsAccess(key: string): boolean {
   return granting.some((name) => name.test(key))
 }
 
-/** Whether a word counts for a key that Apache compares with `true` alone, not with `TRUE`. */
+/** Whether Apache accepts a value's letter case: the `kerberos.remove…` keys take `true`, but not `TRUE`. */
 export function isExact(key: string, value: string): boolean {
   return !key.startsWith('kerberos.remove') || value === value.toLowerCase()
 }

@@ -6,13 +6,13 @@ import type { ServerConfig } from '../config/config.js'
 import { RepeatLimit } from '../repeat-limit.js'
 import type { MemberData } from './member-data.js'
 
-/** A leader that is about to give up can be found once or twice. */
+/** Refusals before the first warning. One or two are normal, if the leader is about to give up. */
 const maxTries = 3
 /** Milliseconds between two warnings. */
 const period = 60_000
 
 export class AheadOfLeader {
-  /** Whether the last leader was refused, like those before it. */
+  /** Whether this server has refused the same outdated epoch at least `maxTries` times in a row. */
   isLasting = false
   private offered = 0
   private times = 0

@@ -59,7 +59,7 @@ export class ClientAddress {
     return true
   }
 
-  /** An address in `zoo.cfg` restricts one that the configuration leaves open. */
+  /** The host to bind; null for all interfaces. While the `server.N` line stays a wildcard, the address of `zoo.cfg` applies. */
   private hostOf({ host }: Configured): string | null {
     if (!isEverywhere(host)) return host
     return isEverywhere(this.configured?.host) ? this.host : null

@@ -1,6 +1,6 @@
 /**
  * The ensemble's configuration as one server knows it (BROADCAST-100 to 105): the active one, and the one that a leader has
- * proposed since.
+ * proposed since, which is called "seen".
  */
 import type { Logger } from '../../base/platform/logger.js'
 import { StorageError } from '../storage/errors.js'
@@ -9,14 +9,16 @@ import { readConfigText } from '../config/dynamic-config.js'
 import { configText, type EnsembleConfig, hasSameVotes } from '../config/ensemble-config.js'
 import type { Member } from '../config/members.js'
 
-/** Where configurations are kept. Each is durable when its call returns. Throws StorageError if one with other voters can't be kept. */
+/** Stores configurations durably. A failed write throws StorageError if the configuration changes the voters. */
 export interface ConfigurationFiles {
-  /** One that was proposed, and is not active: to be found at the next start. */
+  /** Stores a proposed configuration for the next start. */
   keepSeen(text: string): void
   keepActive(ensemble: EnsembleConfig): void
-  /** None is pending. */
+  /** Deletes the stored proposal. */
   dropSeen(): void
-  /** Whether the last one could not be kept, so that the next start needs the log for it. */
+  /**
+   * Whether `leaveToLog` has recorded a failed write, so that a start must recover the configuration from the transaction log.
+   */
   readonly isInLog: boolean
   leaveToLog(): void
 }
@@ -25,7 +27,7 @@ interface ConfigurationOptions {
   /** `reconfigEnabled`: whether newer configurations of other servers are adopted. */
   readonly isVersioned: boolean
   readonly logger: Logger
-  /** None where nothing is kept. */
+  /** Undefined if configurations are not stored. */
   readonly files?: ConfigurationFiles | undefined
   /** The active configuration, if it is later than the one in `zoo.cfg`. */
   readonly active?: EnsembleConfig | undefined
@@ -35,7 +37,7 @@ interface ConfigurationOptions {
 
 export class Configuration {
   private proposed: EnsembleConfig | undefined
-  /** The latest version under which others have these very voters. */
+  /** The highest version received from a peer whose voters equal those of the active configuration. */
   private sameVotersVersion = 0n
   /** The last text of each server, to skip repeated ones: every notification has it. */
   private readonly heard = new Map<bigint, string>()
@@ -106,13 +108,14 @@ export class Configuration {
     this.see(text, (keep) => this.isKept(keep))
   }
 
-  /** The disk is read. @param text `/zookeeper/config` with all that the log has */
+  /** At the start, recovers a configuration that only the log has. @param text `/zookeeper/config` after the log's replay */
   recall(text: string): void {
     if (this.options.files?.isInLog !== true || text === '') return
     const logged = this.read(text, 'the log')
     if (logged !== undefined && versionOf(logged) > versionOf(this.seen)) this.accept(text)
   }
 
+  /** Records a proposal. @param write runs the disk write `keep`, and decides whether its failure throws */
   private see(text: string, write: (keep: () => void) => void): void {
     const sent = this.read(text, 'the leader')
     if (sent === undefined) return
@@ -143,7 +146,7 @@ export class Configuration {
     if (text === null || text === '' || this.heard.get(from) === text) return false
     const sent = this.read(text, `server ${from}`)
     const isNewer = sent !== undefined && versionOf(sent) > this.version
-    // It is adopted when this server looks for a leader.
+    // A newer configuration is adopted only during an election. Until then its text isn't cached, so it is examined again.
     if (!isNewer || isLooking || !this.options.isVersioned) this.heard.set(from, text)
     if (!isNewer) return false
     this.compare(sent)
@@ -169,7 +172,7 @@ export class Configuration {
     this.changed(true)
   }
 
-  /** RECONFIGURATION-22: a full disk ends no server. Its log has the configuration, too. */
+  /** RECONFIGURATION-22: tries a disk write. A failure doesn't stop the server, whose log has the configuration too. */
   private isKept(keep: () => void): boolean {
     const { files, logger } = this.options
     try {

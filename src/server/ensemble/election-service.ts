@@ -33,7 +33,7 @@ interface ElectionServiceOptions {
   readonly trace?: MemberTrace | undefined
 }
 
-/** Milliseconds between two looks at the clock, while there is no leader. */
+/** Milliseconds between the TICK events of a running election. Unrelated to `tickTime`. */
 const tick = 20
 /** Milliseconds between checks for connections that have not identified themselves. */
 const checkInterval = 1000
@@ -45,7 +45,7 @@ const refreshInterval = 10_000
 /** Milliseconds without a leader after which the log explains why. */
 const firstWarning = 5000
 
-/** Opens the election port. Rejects if that fails. `decided` is called with the leader's sid. */
+/** Opens the election port, or rejects. `decided` gets the leader's sid; `deserted` reports that this leader lost its voters. */
 export async function openElection(
   options: ElectionServiceOptions,
   decided: (leader: bigint) => void,
@@ -91,7 +91,7 @@ class MemberElection implements ElectionService {
   private readonly port: ElectionPort
   /** The servers of the configurations in force, as text. */
   private servers: string
-  /** Ends the looks at the clock: an election that is over waits for nothing. */
+  /** Stops the TICK timer, which runs only during an election. */
   private cancel: Cancel | undefined
   private stopWatching: Cancel | undefined
   private readonly repeated = new RepeatFilter()
@@ -151,7 +151,7 @@ class MemberElection implements ElectionService {
     if (this.election.vote === vote) this.repeatTo(from, earlier, notification)
   }
 
-  /** Tells the election what has happened, and does what it answers. */
+  /** Steps the election core, and executes its effects. */
   private tell(input: ElectionInput): void {
     for (const effect of this.election.step(input, this.now())) this.do(effect)
   }
@@ -228,7 +228,7 @@ class MemberElection implements ElectionService {
     this.tell({ type: 'RESTART' })
   }
 
-  /** ELECTION-38: a server that looks since its last notification lacks this server's vote. */
+  /** ELECTION-38: resends this server's vote to a peer that has just changed to LOOKING: it kept no earlier notifications. */
   private repeatTo(to: bigint, earlier: Notification | undefined, { state }: Notification): void {
     const looksNow = state === 'LOOKING' && earlier !== undefined && earlier.state !== 'LOOKING'
     if (!this.isLooking || !looksNow) return
@@ -250,18 +250,18 @@ class MemberElection implements ElectionService {
     this.options.names?.refresh()
   }
 
-  /** ELECTION-77, RECONFIGURATION-43 */
+  /** ELECTION-77, RECONFIGURATION-43: adopts the newer configuration of a notification, during an election. */
   private adoptNewer(from: bigint, { config }: Notification): void {
     try {
       this.options.configuration.received(from, config, this.isLooking)
     } catch (error) {
-      // It continues to look with its own, which others count.
+      // If the new configuration can't be stored, the election continues with the old one.
       if (!(error instanceof StorageError)) throw error
       this.logger.error({ file: error.file }, error.message)
     }
   }
 
-  /** A server that has left the ensemble stays where it is. */
+  /** Moves the election port to the active configuration's address. A removed server keeps its port. */
   private followPort(): void {
     const own = this.options.configuration.active.members.get(this.options.sid)
     if (own !== undefined) this.port.follow(own, this.now())
@@ -319,7 +319,7 @@ function serversOf({ active, seen }: Configuration): string {
   return [active, seen].map((each) => configText({ ...each, version: 0n })).join('\n')
 }
 
-/** ELECTION-79: milliseconds. */
+/** ELECTION-79: the milliseconds within which a connecting peer must identify itself. */
 export function introductionTimeout({ quorumCnxnTimeoutMs, syncLimit, tickTime }: ServerConfig): number {
   return quorumCnxnTimeoutMs > 0 ? quorumCnxnTimeoutMs : syncLimit * tickTime
 }

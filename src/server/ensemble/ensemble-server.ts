@@ -30,6 +30,7 @@ import type { Membership, Role, RoleParts } from './role.js'
 import { reasonOf } from '../storage/errors.js'
 import { type HeldBytes, withoutRole } from './held-bytes.js'
 
+/** A role is one term as leader or learner. After it the server "settles": it flushes its log, and aligns memory with disk. */
 const life = compile(memberMachine)
 
 export class EnsembleServer implements MemberContext {
@@ -144,7 +145,7 @@ export class EnsembleServer implements MemberContext {
     }
   }
 
-  /** Its disk is read. */
+  /** Whether the data is loaded and the election port is open. */
   get isStarted(): boolean {
     return this.search.isOpen
   }
@@ -266,7 +267,7 @@ export class EnsembleServer implements MemberContext {
     role.core?.stop()
     void this.search.close() // ENSEMBLE-62
     role.retire('the server stops')
-    // A write that no quorum takes must not keep the server.
+    // Gives up after one tick, or a write without a quorum would block the shutdown.
     this.timers.every(this.options.config.tickTime, () => role.giveUp('the server stops'))
   }
 
@@ -366,6 +367,7 @@ export class EnsembleServer implements MemberContext {
     this.clients.tick()
     this.data.directory.fsyncs.sample(passedMs)
     this.role?.tick(clock.elapsed(), passedMs)
+    // The disk is too slow if it stalls a leader's writes, or if settling takes a whole `tickTime`.
     const isHeldUp =
       this.settlingMs === undefined
         ? this.role?.health?.isHeldUpByDisk === true

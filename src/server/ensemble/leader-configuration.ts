@@ -28,14 +28,16 @@ export class LeaderConfiguration implements Reconfiguration {
     return this.configuration.seen !== this.configuration.active
   }
 
-  /** A follower that has become an observer counts no more: it is about to return as one. */
+  /**
+   * Whether the synchronized servers are a quorum of `next`. A follower that was made an observer is excluded: it will reconnect.
+   */
   isQuorumSynced(next: EnsembleConfig): boolean {
     const { members } = this.active
     const synced = [...this.leader.upToDate].filter((sid) => members.get(sid)?.role !== 'observer')
     return verifierOf(next).isQuorum(new Set(synced))
   }
 
-  /** RECONFIGURATION-20; RECONFIGURATION-11 if this server can't store it */
+  /** RECONFIGURATION-20: stores a proposed configuration. Returns an error code if that fails (RECONFIGURATION-11). */
   propose(next: EnsembleConfig): number {
     try {
       this.configuration.propose(configText(next))
@@ -54,7 +56,7 @@ export class LeaderConfiguration implements Reconfiguration {
     return this.activate(config)
   }
 
-  /** RECONFIGURATION-23 @returns whether this server can lead by it */
+  /** RECONFIGURATION-23: activates a committed configuration. @returns whether this server can keep leading */
   activate(config: string): boolean {
     this.configuration.activate(config)
     return this.leadsBy(this.active, this.parts.members.sid)
@@ -65,7 +67,7 @@ export class LeaderConfiguration implements Reconfiguration {
     return this.leadsBy(this.configuration.after(config) ?? this.active, sid)
   }
 
-  /** It votes; this server also has to keep its quorum address. */
+  /** A leader must be a voter. This server can continue to lead only if its quorum address is unchanged, too. */
   private leadsBy(ensemble: EnsembleConfig, sid: bigint): boolean {
     const { members } = this.parts
     const member = ensemble.members.get(sid)

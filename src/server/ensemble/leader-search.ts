@@ -15,7 +15,7 @@ const refusedPause = 1000
 const shortestRole = 50
 
 export class LeaderSearch {
-  /** Why a leader is found again and again. */
+  /** Detects that elections keep finding a leader whose epoch this server must refuse. */
   readonly aheadOfLeader: AheadOfLeader
   private election: ElectionService | undefined
   /** RECONFIGURATION-32: named by the last leader; there is no election then. */
@@ -47,7 +47,7 @@ export class LeaderSearch {
     this.election!.withdraw?.()
   }
 
-  /** BROADCAST-15 */
+  /** BROADCAST-15: starts an election with the last zxid and the current epoch as the vote, unless a successor was named. */
   begin({ tree, epochs }: MemberData): void {
     this.began = this.outside.clock.elapsed()
     this.availability.looks()
@@ -59,7 +59,7 @@ export class LeaderSearch {
     this.election!.look({ zxid, epoch })
   }
 
-  /** Whether the server serves reads, because it has found no leader for long. */
+  /** Whether the search has lasted long enough to enter read-only mode. */
   get isInVain(): boolean {
     const { readOnlyMode, tickTime } = this.options.config
     return readOnlyMode && this.outside.clock.elapsed() - this.began > Math.max(shortestSearch, tickTime)
@@ -76,10 +76,10 @@ export class LeaderSearch {
     this.nextLeader = nextLeader
     if (nextLeader !== undefined) return
     const { clock, random } = this.outside
-    // Each attempt is logged.
+    // Backs off, because each attempt to follow the refused leader writes log lines.
     if (this.aheadOfLeader.isLasting) await pause(clock, refusedPause)
     this.aheadOfLeader.isLasting = false
-    // ENSEMBLE-24: a server that elects itself alone would do nothing else.
+    // ENSEMBLE-24: without a minimum interval, a sole voter whose role fails at once would spin.
     const rest = this.roleBegan + shortestRole - clock.elapsed()
     if (rest > 0) await pause(clock, rest)
     // ELECTION-64: observers wait at random, so that they don't all ask at once.

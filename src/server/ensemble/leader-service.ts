@@ -44,9 +44,9 @@ export class LeaderService implements Role {
   private isOver = false
   private isTicking = false
   private readonly configuration: LeaderConfiguration
-  /** RECONFIGURATION-31, ENSEMBLE-61: its learners leave it once they have its last packets. */
+  /** RECONFIGURATION-31, ENSEMBLE-61: whether connections close gracefully, so that learners receive the last packets. */
   private endsInOrder = false
-  /** SERVICE-76: to be done before its learners are told that it no longer leads. */
+  /** SERVICE-76: the final step of a restore. It runs after the role ends, but before the learners are disconnected. */
   private last: (() => Promise<void>) | undefined
 
   constructor(private readonly parts: RoleParts) {
@@ -57,7 +57,7 @@ export class LeaderService implements Role {
       lastZxid: data.tree.lastProcessedZxid,
     }
     trace?.leaderBegins(
-      // Only if it is set.
+      // The trace omits this flag when it is off.
       { ...start, ...(config.forceSnapshotSync ? { forceSnapSync: true } : {}) },
       data.committedLog.toArray().map(({ header }) => header.zxid),
       config,
@@ -280,7 +280,7 @@ export class LeaderService implements Role {
   private established(epoch: number): void {
     const { parts } = this
     parts.logger.info({ epoch }, 'leading: in sync with a quorum')
-    // RECONFIGURATION-42
+    // RECONFIGURATION-42: the new epoch activates a pending configuration, in which this server may be unable to lead.
     if (!this.configuration.establish(epoch)) {
       this.endsInOrder = true
       this.giveUp('the configuration that it has completed has other leaders')
@@ -348,7 +348,7 @@ export class LeaderService implements Role {
 
   private close(id: number, why: string): void {
     if (!this.leader.hasLeft && this.links.sidOf(id) >= 0n) this.parts.metrics.droppedLearners.value++
-    if (this.last !== undefined) return // all of them at once, when it is done
+    if (this.last !== undefined) return // `finish` closes all connections after `last`
     if (this.endsInOrder) this.links.end(id, why)
     else this.links.close(id, why)
   }
@@ -389,7 +389,7 @@ export class LeaderService implements Role {
     this.parts.data.busy(write.then(written, (error: unknown) => this.logFailed(String(error))))
   }
 
-  /** Ends an input, which may have made room for writes. */
+  /** Runs after each event: drops overloaded learners, retries queued writes, and sends the replies to clients. */
   private flush(): void {
     this.links.slow.enforceLimits()
     this.replication?.window.wake()

@@ -21,7 +21,7 @@ export class LearnerTraffic {
   sent = 0
   /** Forwarded writes. */
   requests = 0
-  /** Packets that were sent since all of them had left. */
+  /** The packets sent since the send buffer was last empty: an upper bound of those still queued. */
   queued = 0
   /** The last zxid that was sent to the learner. */
   lastZxid: Zxid = 0n

@@ -20,7 +20,7 @@ export interface BackedUp {
   leader(): bigint
 }
 
-/** How a wait ends: this server serves again, as the leader or not; or it stops, or there is no leader for too long. */
+/** The outcome of the election that a restore forces. `late`: no leader was established within the timeout. */
 type Ending = 'leads' | 'follows' | 'stops' | 'late'
 
 export class MemberBackup implements BackupHost {
@@ -57,7 +57,10 @@ export class MemberBackup implements BackupHost {
     return this.member.role()?.core === undefined ? undefined : this.data.directory.snapshots.take()
   }
 
-  /** The last zxid of the leader's epoch, which no transaction gets. An older epoch than the snapshot's has to end first. */
+  /**
+   * The restored tree gets the last zxid of the leader's epoch, which no transaction uses. If the snapshot (`newest`) is from a
+   * later epoch, the leader first accepts that epoch and forces an election, which yields a higher one.
+   */
   async nextZxid(newest: Zxid): Promise<Zxid> {
     const { epochs } = this.data
     const epoch = epochOf(newest)
@@ -109,7 +112,7 @@ export class MemberBackup implements BackupHost {
     return sorted('snapshot', await inBackground(disk).list(folder)).some(({ zxid }) => zxid === restored)
   }
 
-  /** RESTORATION-31, RESTORATION-33 */
+  /** RESTORATION-31, RESTORATION-33: the error for a restore that certainly had no effect. */
   private unchanged(ending: Ending): BackupError {
     const why = {
       leads: 'another server led meanwhile, with the earlier data',
@@ -120,7 +123,7 @@ export class MemberBackup implements BackupHost {
     return new BackupError('unavailable', `nothing is restored, because ${why}; try again on the leader`)
   }
 
-  /** RESTORATION-32 */
+  /** RESTORATION-32: the error for a restore whose outcome is unknown. */
   private unknown(ending: Ending): BackupError {
     const why = {
       leads: '',
@@ -131,7 +134,7 @@ export class MemberBackup implements BackupHost {
     return new BackupError('unknown', `${why}. Look into the data before you try again`)
   }
 
-  /** Ends this server's leadership, and resolves when it serves again. @param last what it does before the others are told */
+  /** Resigns, and resolves with the next election's outcome. @param last runs before the learners are disconnected */
   private roleAfter(last: () => Promise<void>): Promise<Ending> {
     const { clock, timeout } = this
     return new Promise((resolve) => {

@@ -57,7 +57,7 @@ export class MemberClients implements ClientPorts {
     const isLeader = role.name === 'leading'
     this.data.serveSessions(() => core.context.parts.sessions.entries())
     if (this.options.config.leaderServes || !isLeader) this.admit(core)
-    // Its role can forward requests only after this step.
+    // Hands over the waiting clients later, because the role can't forward requests until its current step has ended.
     this.outside.clock.soon(() => {
       if (this.serving !== undefined) this.notServing.handTo(this.serving)
     })
@@ -96,7 +96,7 @@ export class MemberClients implements ClientPorts {
     this.notServing.dropAll()
   }
 
-  /** ANSWERS-10: it gets all new connections. */
+  /** ANSWERS-10: routes all new connections to a core. */
   private admit(core: ServerCore): void {
     this.serving = core
     this.outside.listener.serve(core)
@@ -111,7 +111,7 @@ export class MemberClients implements ClientPorts {
     core.flush()
   }
 
-  /** Local sessions begin and end outside of the order of writes, which a trace of clients follows. */
+  /** Clients aren't traced with local sessions: a trace follows the order of transactions, and those sessions have none. */
   private get tracer(): Tracer | undefined {
     const { config, trace } = this.options
     return config.localSessionsEnabled ? undefined : trace?.clients

@@ -42,7 +42,7 @@ export class MemberData {
   private entries: (() => readonly SessionEntry[]) | undefined
   private lastLogged: Zxid = 0n
   private durable: Zxid = 0n
-  /** A mark of the tree that a leader's snapshot replaces. */
+  /** A summary of the tree that a leader's snapshot replaces. `installSnapshot` uses it to detect and save dropped writes. */
   private replaced: TreeMark | undefined
   private needsSnapshot = false
   /** The tree has transactions that are neither in the log nor in a snapshot. */
@@ -124,7 +124,7 @@ export class MemberData {
     this.hasGap = true
   }
 
-  /** Before a role that keeps a log: a start can't read one that continues after skipped transactions. */
+  /** Saves a snapshot after `skipLog`, before logging resumes. A restart would reject a log with a gap. */
   async closeGap(): Promise<void> {
     if (!this.hasGap) return
     const saved = this.directory.begin(true, this.tree, this.sessionEntries())
@@ -142,7 +142,7 @@ export class MemberData {
     if (txn.op === 'closeSession') this.sessions.delete(header.clientId)
   }
 
-  /** Clients are served: they have the sessions now. */
+  /** While clients are served, snapshots read the sessions from `entries`, the core's session tracker. */
   serveSessions(entries: () => readonly SessionEntry[]): void {
     this.entries = entries
     reportUnknownAcls(this.tree, this.options.logger)
@@ -233,7 +233,7 @@ export class MemberData {
     this.directory.reopen()
   }
 
-  /** A leader that proposes nothing more has the whole history of its epoch, up to the last zxid there is. */
+  /** Advances a resigning leader to the highest zxid of its epoch. That is safe, since it has the epoch's whole history. */
   endEpoch(): void {
     this.lastLogged = this.tree.lastProcessedZxid = makeZxid(this.epochs.current, lastCounter)
   }
@@ -249,7 +249,7 @@ export class MemberData {
     this.directory.reopen()
   }
 
-  /** A role has begun a durable effect. */
+  /** Registers a disk write in progress, for which `settle` and `close` wait. */
   busy(effect: Promise<void>): void {
     this.effects.add(effect)
     void effect.finally(() => this.effects.delete(effect))

@@ -109,7 +109,7 @@ export const memberMachine = setup({
             DISK_TIMEOUT: { target: 'abstaining', actions: ['abstain'], meta: { rule: 'BROADCAST-87' } },
           },
         },
-        // Its answers would name a leader that doesn't lead. Only its disk keeps it here.
+        // Silent in elections until its disk has caught up, because its notifications would name a leader that no longer leads.
         abstaining: {
           on: { SETTLED: { target: 'looking', actions: ['look'], meta: { rule: 'BROADCAST-87' } } },
         },

@@ -8,13 +8,13 @@ import { memberText } from '../config/members.js'
 import type { Configuration } from './configuration.js'
 import type { Membership } from './role.js'
 
-/** By the configuration that is active now. During a role its quorums and the other servers' addresses follow the configuration. */
+/** The server's own role and ports are fixed at this call. Quorums and peer addresses track later reconfigurations. */
 export function currentMembership(sid: bigint, configuration: Configuration): Membership {
   const { active, seen } = configuration
   const own = configuration.memberOf(sid)!
   return {
     sid,
-    // RECONFIGURATION-34: without a line it follows. RECONFIGURATION-42: the pending quorum may need it.
+    // RECONFIGURATION-34: an unlisted server is a follower. RECONFIGURATION-42: so is an observer with a pending promotion.
     isObserver: active.members.get(sid)?.role === 'observer' && seen.members.get(sid)?.role !== 'participant',
     quorums: new CurrentQuorums(configuration),
     line: `server.${sid}=${memberText(own)}`,
@@ -36,7 +36,7 @@ export function currentMembership(sid: bigint, configuration: Configuration): Me
   }
 }
 
-/** The active and the seen configuration, with the quorums of the first and of both. */
+/** `seen` is the proposed configuration, or else `active`. `now` needs a quorum of `active`, and `both` a quorum of each. */
 interface InForce {
   readonly active: EnsembleConfig
   readonly seen: EnsembleConfig
@@ -85,7 +85,7 @@ export function bothQuorums(
     voters: new Set([...now.voters, ...next.voters].sort((one, other) => Number(one - other))),
     isVoter: (sid) => now.isVoter(sid) || next.isVoter(sid),
     isQuorum: (sids) => now.isQuorum(sids) && next.isQuorum(sids),
-    // ELECTION-14
+    // ELECTION-14: a server with weight in either configuration can be elected.
     weightOf: (sid) => now.weightOf(sid) || next.weightOf(sid),
   }
 }

@@ -15,6 +15,7 @@ export interface WatchedLearner {
   readonly link: Link
   readonly sid: bigint
   readonly lag: LearnerLag
+  /** Its `oldVersions` are the bytes of overwritten znodes that stay in memory until the learner's snapshot has sent them. */
   readonly snapshot: SnapshotMemory
   readonly brake: RequestBrake
 }
@@ -39,15 +40,15 @@ export class SlowLearners {
 
   /** WIRE-84: called after each input, because nothing else bounds the memory of a learner that writes don't wait for. */
   enforceLimits(): void {
-    const { learnerBacklog, oldVersions } = this.parts.limits
+    const { learnerBacklog, oldVersions: maxOldVersionBytes } = this.parts.limits
     for (const [id, { sid, link, snapshot }] of this.learners) {
       const bytes = Math.max(link.unsent, this.leader.keptBy(id))
-      if ((bytes > learnerBacklog || snapshot.oldVersions >= oldVersions) && !this.mayDelayWrites(sid))
+      if ((bytes > learnerBacklog || snapshot.oldVersions >= maxOldVersionBytes) && !this.mayDelayWrites(sid))
         this.drop(id, `server ${sid} reads too slowly: ${bytes + snapshot.oldVersions} bytes are waiting`)
     }
   }
 
-  /** @param isDelaying whether writes wait for nothing but learners */
+  /** Updates the buckets, and drops lagging followers. @param isDelaying whether a learner is the cause of the writes' wait */
   tick(passedMs: number, isDelaying: boolean): void {
     for (const learner of this.leader.learners) {
       const watched = this.learners.get(learner.id)
@@ -79,15 +80,15 @@ export class SlowLearners {
     if (lag.transitMs === undefined) return
     lag.transitMs += isServing ? -passedMs : passedMs
     if (!isServing) return
-    if (lag.transitMs > 0) this.leader.progress(id) // BROADCAST-62
+    if (lag.transitMs > 0) this.leader.progress(id) // BROADCAST-62: restarts the learner's timeout
     else if (isFollower && lag.hasFallenBehind(passedMs, sync, logged, this.leader))
       this.drop(id, `server ${sid} is more than ${sync} ms behind`)
   }
 
   /** Whether a learner's send queue is full, or its unfinished snapshot retains too many old versions of znodes. */
   private isFull(id: number, { link, snapshot }: WatchedLearner): boolean {
-    const { learnerLag, oldVersions } = this.parts.limits
-    return this.leader.waitsFor(id, link.unsent, learnerLag) || snapshot.oldVersions >= oldVersions
+    const { learnerLag, oldVersions: maxOldVersionBytes } = this.parts.limits
+    return this.leader.waitsFor(id, link.unsent, learnerLag) || snapshot.oldVersions >= maxOldVersionBytes
   }
 
   private mayDelayWrites(sid: bigint): boolean {

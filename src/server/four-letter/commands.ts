@@ -5,7 +5,7 @@ import { joinToChunks } from '../../base/collections/lazily.js'
 import { describeServer, readOnlyMode } from './format-answer.js'
 import { listings } from './listings.js'
 
-/** How a word is answered; `argument` is the 8 bytes that follow `stmk`. */
+/** Computes the answer to a word. */
 type Answer = (server: Inspection) => string
 
 const line = (...parts: readonly (string | number | bigint)[]) => parts.join('') + '\n'

@@ -63,7 +63,7 @@ export interface Inspection {
   metrics(): readonly Figure[]
   /** Digests of the tree after every 128th transaction, oldest first: equal on servers that have the same tree. */
   digests(): readonly ZxidDigest[]
-  /** The same with types and labels. */
+  /** The figures of `metrics`, with types and labels for Prometheus. */
   families(): readonly Family[]
   /** Sizes of a leader's proposals in bytes; -1 before the first. Undefined for other servers. */
   proposalSizes(): { readonly last: number; readonly min: number; readonly max: number } | undefined

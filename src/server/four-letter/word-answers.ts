@@ -16,7 +16,7 @@ export class WordAnswers {
   private readonly inProgress = new Map<Client, Iterator<string, undefined>>()
   private readonly awaitingDisk = new Set<Client>()
 
-  /** @param flush ends an input of the server */
+  /** @param flush sends the server's buffered output, after an asynchronous answer */
   constructor(
     private readonly context: ServerContext,
     private readonly flush: () => void,
@@ -40,7 +40,7 @@ export class WordAnswers {
     const { config, inspection } = this.context.parts
     if (!isAllowed(word, config)) return void this.send(connection, notAllowed(word))
     if (word === 'stmk') {
-      // Without its 8 bytes it has no answer.
+      // An 8-byte trace mask follows the 4 letters. Without it, the answer is empty.
       const head = connection.head!
       return void this.send(
         connection,

@@ -166,7 +166,7 @@ export class SocketListener implements Listener {
     })
   }
 
-  /** WIRE-84: beyond the limit, the oldest last answers are dropped. The newest may be as long as it is. */
+  /** WIRE-84: bounds the unsent output of closed connections by destroying the oldest. The newest is always kept. */
   private boundEnding(): void {
     const { lastOutput } = this.limits
     for (const [socket, size] of this.ending) {
@@ -247,7 +247,7 @@ function flushAfterRecords(inbound: Inbound): void {
   })
 }
 
-/** The client sends no more. The server ends its side too, once the work that lacked only time is done. */
+/** Handles a client's half-close. The server closes its side after the requests that only wait for a time slice. */
 function endOfInput(this: NumberedSocket): void {
   if (this.inbound.answersWord?.(this.number) === true) return
   if (this.inbound.awaitsTimeSlice?.(this.number) === true) setImmediate(() => endOfInput.call(this))

@@ -4,7 +4,7 @@ import type { Tracer } from '../trace/trace-event.js'
 import { lineTracer } from '../trace/trace-codec.js'
 
 /** Characters that are gathered before they are written. */
-const share = 1 << 16
+const flushLength = 1 << 16
 
 export interface TraceFile {
   readonly tracer: Tracer
@@ -43,7 +43,7 @@ export function openTrace(
     tracer: lineTracer(server, (line) => {
       if (hasFailed) return
       lines += `${line}\n`
-      if (lines.length >= share) flush()
+      if (lines.length >= flushLength) flush()
     }),
     close() {
       clearInterval(timer)
@@ -53,11 +53,11 @@ export function openTrace(
   }
 }
 
-/** A pipe has no end to be cut at. */
+/** Truncates the file to its last complete event. That fails for a pipe. */
 function cutTo(fd: number, size: number): void {
   try {
     ftruncateSync(fd, size)
   } catch {
-    // Half a line is left, which a reader names.
+    // A partial line remains, which the trace's parser reports.
   }
 }

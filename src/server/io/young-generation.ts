@@ -5,15 +5,15 @@
 import { PerformanceObserver } from 'node:perf_hooks'
 import { getHeapSpaceStatistics, setFlagsFromString } from 'node:v8'
 
-/** Bytes of both halves. */
+/** The limit for both semi-spaces together, in bytes. */
 const bound = 8 << 20
 
-/** Keeps its size while data are read: they all survive, and nothing would stop its growth. */
+/** Freezes the young generation's size during recovery, when all objects survive and would make it grow. */
 export function keepYoungGeneration(): void {
   grow(false)
 }
 
-/** Lets it grow up to the bound. To be called once the data are read. */
+/** Lets the young generation grow up to `bound`. Call it after recovery. */
 export function boundYoungGeneration(): void {
   // The only limit that V8 takes from a running program is the factor of the next growth.
   new PerformanceObserver(() => grow(size() < bound)).observe({ entryTypes: ['gc'] })

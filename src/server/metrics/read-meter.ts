@@ -15,7 +15,7 @@ export class ReadMeter {
     this.sizes = new NamespaceSizes(sizes)
   }
 
-  /** @param input the number of the input that had the read */
+  /** @param input identifies the batch: the sequence number of the server's current event, such as a socket's read */
   read(path: string, bytes: number, input: number): void {
     if (input === this.input) this.alike++
     else this.begin(path, bytes, input)

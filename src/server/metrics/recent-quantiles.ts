@@ -22,7 +22,7 @@ export class RecentQuantiles {
   /** @param now milliseconds of a monotonic clock */
   constructor(private readonly now: () => number) {}
 
-  /** NaN if nothing was measured in that time. */
+  /** The quantiles (`shares`, such as 0.99) of the values added since the oldest copy; NaN if there are none. */
   of(summary: Summary, shares: readonly number[]): readonly number[] {
     const { histogram } = summary
     const [oldest] = this.copiesOf(summary, histogram)

@@ -25,7 +25,7 @@ export class WriteMeter {
     }
   }
 
-  /** @param input the number of the input that made it final: the time is read once for each */
+  /** @param input the sequence number of the server's current event. All commits of one event share a reading of the clock */
   applied({ header, txn }: Transaction, input: number): void {
     if (input !== this.input) this.time = this.wall()
     this.input = input

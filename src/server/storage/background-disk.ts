@@ -1,7 +1,7 @@
 /** The disk as a serving server uses it: no call blocks, so a frozen file system doesn't stop reads, pings and probes. */
 import type { BackgroundDisk, BackgroundFile, Disk } from './disk.js'
 
-/** A disk in memory has no background, and works at once. */
+/** The disk's asynchronous interface. An in-memory disk has none, so its synchronous calls are wrapped. */
 export function inBackground(disk: Disk): BackgroundDisk {
   return (
     disk.background ?? {

@@ -56,8 +56,8 @@ export class EpochFiles {
   }
 
   /**
-   * Writes `currentEpoch.tmp`. If a crash comes before the end, Apache's server takes the epoch from there once its data are of that epoch,
-   * and so does `load`. @returns ends it
+   * Writes `currentEpoch.tmp`, and returns a function that renames it. After a crash in between, both Apache's server and `load`
+   * adopt the new epoch only if the data has reached it.
    */
   async prepareCurrent(epoch: number): Promise<() => Promise<void>> {
     const finish = await prepareFile(this.disk, this.folder, names.current, String(epoch))

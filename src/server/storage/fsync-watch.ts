@@ -5,6 +5,7 @@ import { QueueAge } from '../../base/collections/queue-age.js'
 export class FsyncWatch {
   private begun = 0
   private finished = 0
+  /** `finished` at the last `sample`. If an fsync has finished since, the measured `age` is stale. */
   private sampled = 0
   private readonly age = new QueueAge<number>()
 

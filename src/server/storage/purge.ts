@@ -48,6 +48,7 @@ export async function purge(options: PurgeOptions): Promise<Purged> {
   const { zxid } = snapshots[oldest]!
   const logs = sorted('log', await disk.list(folders.logs))
   const needed = new Set(logsAfter(logs, zxid).map(({ name }) => name))
+  // The folders `dropped.*` and `replaced.*` hold discarded data for operators. They go once they predate all kept snapshots.
   const dropped: string[] = []
   for (const folder of new Set([folders.snapshots, folders.logs]))
     for (const name of await disk.list(folder))

@@ -168,10 +168,7 @@ export function reportUnknownAcls({ withoutAcl }: DataTree, logger: Logger): voi
   )
 }
 
-/**
- * Deletes ephemeral znodes whose session no longer exists.
- * SERVICE-59: deletes the znodes of missing sessions. @returns how many
- */
+/** SERVICE-59: deletes the ephemeral znodes whose session no longer exists. @returns their number */
 export function removeStaleEphemerals(
   tree: DataTree,
   sessions: ReadonlyMap<SessionId, number>,

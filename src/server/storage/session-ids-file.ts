@@ -9,14 +9,10 @@ import { removeDraft, replaceFile } from './replace-file.js'
 import { decodeLeniently } from '../../base/text/decode-text.js'
 
 const name = 'sessionIds'
-/** Milliseconds between the ids of two starts, each with 65,536 ids: more than a server uses between two starts. */
+/** The minimum distance of two starts' base times, in milliseconds. Each millisecond leaves room for 65,536 ids. */
 const apart = 1000
 
-/**
- * The ids of a start, once nothing can make the next start forget them.
- * @param now milliseconds
- * @throws StorageError where the file can't be read or written
- */
+/** Stores this start's base time durably, and returns its id generator. `now` is in milliseconds. Throws a StorageError. */
 export async function startSessionIds(
   disk: Disk,
   folder: string,

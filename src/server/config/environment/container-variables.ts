@@ -49,7 +49,7 @@ export const variables = { ...ofOfficial, ...ofBitnami }
 /** Bitnami's words for a switch that is on. */
 export const isOn = (value: string): boolean => /^(1|true|yes)$/i.test(value.trim())
 
-/** `tickTime` and `TICK_TIME` are the same letters. */
+/** Normalizes a name, so that `tickTime` matches `TICK_TIME`. */
 const lettersOf = (name: string) => name.replace(/[^a-z\d]/gi, '').toLowerCase()
 const keyOfLetters = new Map([
   ...[...knownKeys.filter(({ prefix }) => !prefix), ...refusedKeys, ...offeredKeys, ...memberKeys].map(

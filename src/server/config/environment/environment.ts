@@ -27,7 +27,7 @@ interface EnvironmentLine {
 function namesOf(environment: Environment): readonly string[] {
   const ofService = /^ZOO_(SERVICE_|PORT(_\d|$)|NAME$|ENV_)/
   return Object.entries(environment).flatMap(([name, value = '']) => {
-    // A list of blanks had names that were lost.
+    // A blank list of servers counts as set, so that it is rejected: its entries were probably lost.
     const isSet = name === 'ZOO_SERVERS' ? value !== '' : value.trim() !== ''
     return name.startsWith('ZOO_') && isSet && !ofService.test(name) ? name : []
   })
@@ -39,7 +39,7 @@ export function isConfigured(environment: Environment): boolean {
   return namesOf(environment).some(isSetting) || isOfConfluent(environment) || forbidsAnonymous(environment)
 }
 
-/** Bitnami's image doesn't start like this unless clients must authenticate. */
+/** Whether Bitnami's ALLOW_ANONYMOUS_LOGIN is off. That image then starts only if clients must authenticate. */
 function forbidsAnonymous({ ALLOW_ANONYMOUS_LOGIN: allowed }: Environment): boolean {
   return allowed !== undefined && allowed.trim() !== '' && !isOn(allowed)
 }
@@ -111,6 +111,7 @@ export function readEnvironment(
   options: readonly PlacedLine[] = linesOfJavaOptions(environment),
 ): ReadEnvironment {
   const lines = linesOfVariables(environment)
+  // The parser reports line numbers of the generated text. This replaces each by the line's variable.
   const named = (message: string) =>
     message.replace(/\bthe environment:(\d+)/g, (_, line: string) => lines[Number(line) - 1]!.from)
   try {

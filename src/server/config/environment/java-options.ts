@@ -24,7 +24,7 @@ export interface SourcedEnvironment {
   readonly places: ReadonlyMap<string, string>
 }
 
-/** Outside of Confluent's image, these are for a broker. */
+/** These variables apply only in Confluent's image. Elsewhere they configure a Kafka broker. */
 const ofKafka = [
   ...['KAFKA_HEAP_OPTS', 'KAFKA_JVM_PERFORMANCE_OPTS', 'KAFKA_JMX_OPTS', 'KAFKA_LOG4J_OPTS'],
   ...['KAFKA_OPTS', 'EXTRA_ARGS'],
@@ -43,7 +43,7 @@ export function linesOfJavaOptions(
     const words = (environment[name] ?? '').split(/\s+/)
     return words.flatMap((word) => {
       const [, key, value = ''] = option.exec(unquoted(word)) ?? []
-      // The shell may end one option there and begin the next.
+      // `unknownText` marks text that only a shell can evaluate. It may expand to a space, so an option may begin after it.
       const [, joined] = option.exec(word.slice(word.lastIndexOf(unknownText) + 1)) ?? []
       if (key === undefined && joined !== undefined) rejectUnknown(joined, place)
       if (key === undefined) return []

@@ -24,19 +24,19 @@ import { GreetingLink } from './greeting-link.js'
 export interface AuthenticationOptions {
   /** AUTHENTICATION-62: on the election port the initial message comes first. */
   readonly port: 'election' | 'quorum'
-  /** How this server proves who it is; undefined: it doesn't (`quorum.auth.learnerRequireSasl`). @param names the other one's */
+  /** The SASL client for a peer's host names; undefined without `quorum.auth.learnerRequireSasl`. `demand` is the SASL server. */
   readonly prove: ((names: readonly string[]) => SaslExchange) | undefined
   readonly demand: SaslMechanism
   /** Whether other servers have to prove who they are (`quorum.auth.serverRequireSasl`). */
   readonly isRequired: boolean
-  /** Milliseconds that it may take. */
+  /** Milliseconds that an authentication may take. */
   readonly timeout: number
   readonly clock: Clock
   readonly logger: Logger
 }
 
 /** AUTHENTICATION-64: milliseconds after the initial message in which a server begins its proof, or else has none. */
-const undecided = 2000
+const proofStartTimeout = 2000
 /** Milliseconds in which a refused server may close the connection. */
 const closing = 1000
 
@@ -131,8 +131,8 @@ export class AuthenticatedNetwork implements PeerNetwork {
 
   private async isProving(incoming: IncomingBytes): Promise<boolean> {
     const { port, isRequired, clock } = this.options
-    const isSoon = port === 'election' && !isRequired
-    const cancel = isSoon ? after(clock, undecided, () => incoming.stopPeeking()) : () => {}
+    const mayStaySilent = port === 'election' && !isRequired
+    const cancel = mayStaySilent ? after(clock, proofStartTimeout, () => incoming.stopPeeking()) : () => {}
     const isProof = beginsAuthentication(await incoming.peek(8))
     cancel()
     return isProof === true
@@ -146,7 +146,7 @@ export class AuthenticatedNetwork implements PeerNetwork {
     after(clock, closing, () => link.close())
   }
 
-  /** AUTHENTICATION-65 */
+  /** AUTHENTICATION-65: starts the timeout of an authentication. */
   private limit(incoming: IncomingBytes): Cancel {
     const { clock, timeout } = this.options
     return after(clock, timeout, () => incoming.close(`no authentication within ${timeout} ms`))
@@ -167,7 +167,7 @@ function after(clock: Clock, ms: number, action: () => void): Cancel {
   return cancel
 }
 
-/** Passes a connection's events on to its user, who comes after the authentication. */
+/** Buffers a connection's events during authentication, then forwards them to `user`, the protocol's own listener. */
 class DeferredListener implements LinkListener {
   readonly incoming = new IncomingBytes()
   private user: LinkListener | undefined

@@ -16,7 +16,7 @@ export class GreetingLink implements Link {
     return this.link.peer
   }
 
-  /** More than 0 until `release`, so that its user may wait with what is soon out of date. */
+  /** At least 1 during authentication, so that the sender holds back messages that would be stale by `release`. */
   get unsent(): number {
     const held = this.held.reduce((sum, { length }) => sum + length, 0)
     return this.link.unsent + held + (this.state === 'held' ? 1 : 0)

@@ -45,7 +45,7 @@ export class Exchange {
     const ruok = new URL(`${commands}/ruok`, origin)
     const { timeouts = defaultTimeouts } = transfer
     if (ruok.protocol === 'https:') {
-      // A server refuses a certificate after the client has connected. With this, it is certain that it got no command.
+      // A client certificate is rejected only after connecting. A probe finds that out before the real command is sent.
       const { failure } = await probeAdmin(ruok, address.tls ?? {}, timeouts.silent)
       if (failure !== undefined) throw unreachable(origin, failure)
     }
@@ -100,7 +100,7 @@ export class Exchange {
   }
 }
 
-/** The error of a connection that there never was. */
+/** The error for a failure to connect. */
 function unreachable(origin: string, error: unknown): AdminError {
   const reason = reasonOf(error)
   const hint = hints.find(([pattern]) => pattern.test(reason))?.[1]
@@ -115,19 +115,19 @@ const hints: readonly (readonly [RegExp, string])[] = [
   [/hang up|ECONNRESET|alert/i, 'If it demands a certificate, name one that it accepts with --cert'],
 ]
 
-// Ends a request to an admin server that gives no sign of life. A server that works for long is no silent one.
+// The watchdog: aborts a request to a dead server, but waits for one that is busy.
 
 /** In milliseconds. */
 interface Timeouts {
-  /** Without a sign of life. */
+  /** The limit for a connection without traffic, if probes fail too, or the server is known to send `102 Processing`. */
   readonly silent: number
-  /** Without a byte, if the server answers on other connections, but shows no work: Apache's doesn't. */
+  /** The limit if probes succeed, but the server sends no `102 Processing`, like Apache's. */
   readonly working: number
 }
 
 const defaultTimeouts: Timeouts = { silent: 60_000, working: 600_000 }
 
-/** @param ruok the address of a command that every server answers @param onProbe called with the bytes so far @returns ends it */
+/** Polls a request's traffic, and probes `ruok` while there is none. `onProbe` gets the byte count. Returns a stop function. */
 function watchOver(
   request: ClientRequest,
   ruok: URL,
@@ -138,7 +138,7 @@ function watchOver(
   const pause = Math.min(5000, silent / 4)
   let socket: Socket | undefined
   let bytes = 0
-  // Counted, not measured: this process may have been paused itself.
+  // Milliseconds without traffic, and without a probe's answer. They add up intervals, so a pause of this process doesn't count.
   let [quiet, unanswered] = [0, 0]
   let showsWork = false
   const probes = new AbortController()
@@ -174,7 +174,7 @@ function watchOver(
 interface Probe {
   /** Why there is no answer; undefined if there is any. */
   readonly failure: Error | undefined
-  /** Whether the server sends signs of work: then a silent connection is lost. */
+  /** Whether the server sends `102 Processing` during long commands. If so, a silent connection is dead. */
   readonly showsWork: boolean
 }
 

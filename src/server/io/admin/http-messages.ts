@@ -75,7 +75,7 @@ function requestOf(request: IncomingMessage, superUser: string | null): AdminReq
   }
 }
 
-/** A certificate was asked for and checked, or there is none. */
+/** The identities of the client's certificate, which `http-port.ts` has already validated. */
 function identitiesOf({ socket }: IncomingMessage, superUser: string | null): readonly Id[] {
   const certificate = socket instanceof TLSSocket ? socket.getPeerX509Certificate() : undefined
   return certificate === undefined ? [] : certifiedIdentities(certificate.raw, superUser)

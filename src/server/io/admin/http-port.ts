@@ -36,10 +36,10 @@ export interface HttpPort {
 /** Rejects if the port can't be had. */
 export async function openHttpPort(options: HttpOptions, listener: RequestListener): Promise<HttpPort> {
   const { tls, isUnified, idleTimeout, refused = () => {} } = options
-  // A restoration may take long: it ends when it is silent.
+  // No request timeout, because a restore may take long. The idle timeout still applies.
   const limits = { headersTimeout, requestTimeout: 0, keepAliveTimeout: idleTimeout }
   const https = tls && createHttps({ ...limits, ...tls.serverOptions() }, listener)
-  // Before HTTP reads from it.
+  // Prepended, so that the certificate is validated before HTTP reads a request.
   https?.prependListener('secureConnection', (socket) => {
     const { refusal, certificate } = tls!.validate(socket)
     if (refusal === undefined) return

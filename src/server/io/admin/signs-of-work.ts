@@ -13,7 +13,7 @@ export function showWork(request: IncomingMessage, response: ServerResponse): ()
   if (isPreferred) response.setHeader('preference-applied', processing)
   const timer = setInterval(
     () => {
-      // A client that doesn't send its whole request is silent itself.
+      // The idle timeout still applies to a client that stalls while sending its request.
       if (!request.complete || response.destroyed) return
       socket.setTimeout(idle)
       if (isPreferred) response.writeProcessing()

@@ -112,7 +112,7 @@ export class ConfigurationFolder implements ConfigurationFiles {
   }
 
   /**
-   * Throws {@link StorageError} if no place can be written, and other servers vote in the configuration: after a restart this
+   * Throws {@link StorageError} if no place can be written, and the configuration changes the voters: after a restart this
    * server would count the wrong votes.
    */
   private keep(state: State, ensemble: EnsembleConfig, writeBeside: (zooCfg: string) => void): void {
@@ -147,7 +147,7 @@ export class ConfigurationFolder implements ConfigurationFiles {
     return existsSync(next) ? readConfigText(decodeText(readFileSync(next), next), next) : undefined
   }
 
-  /** A mounted `zoo.cfg` in a folder that can be written shows only when it is replaced. */
+  /** Warns early about a read-only folder. A `zoo.cfg` that is mounted as a single file fails only later, with EBUSY. */
   private checkFolder(): void {
     const { zooCfg } = this
     if (zooCfg === undefined) return
@@ -241,30 +241,30 @@ const disk = new FileDisk()
 
 /** Replaces a file durably: a crash leaves the old one or the new one. */
 function writeWhole(path: string, text: string): void {
-  const half = `${path}.tmp`
+  const temporary = `${path}.tmp`
   try {
-    const file = disk.create(half)
+    const file = disk.create(temporary)
     try {
       // The old file may have passwords, and be readable for this server alone.
       const old = statSync(path, { throwIfNoEntry: false })
-      if (old !== undefined) chmodSync(half, old.mode)
+      if (old !== undefined) chmodSync(temporary, old.mode)
       file.append(Buffer.from(text))
     } finally {
       file.close()
     }
-    disk.fsyncFile(half)
-    disk.rename(half, path)
+    disk.fsyncFile(temporary)
+    disk.rename(temporary, path)
   } catch (error) {
-    removeHalf(half)
+    removeTemporary(temporary)
     throw error
   }
   disk.fsyncFolder(dirname(path))
 }
 
-function removeHalf(half: string): void {
+function removeTemporary(temporary: string): void {
   try {
-    rmSync(half, { force: true })
+    rmSync(temporary, { force: true })
   } catch {
-    // The first error says why.
+    // The caller throws the original error.
   }
 }

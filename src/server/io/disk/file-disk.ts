@@ -69,7 +69,7 @@ export class FileDisk implements Disk {
     try {
       fsyncAt(file, 'r+')
     } catch (error) {
-      // A backup needs no more than to read.
+      // A backup must work with read-only access.
       const { code = '', syscall } = error as NodeJS.ErrnoException
       if (syscall !== 'open' || !['EROFS', 'EACCES', 'EPERM'].includes(code)) throw error
       fsyncReadOnly(file)

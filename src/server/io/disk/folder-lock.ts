@@ -19,6 +19,7 @@ import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import type { Claim } from '../../storage/disk.js'
 
+/** A claim is one server's socket file. If nobody listens on it, its process has died, and the file is removed. */
 const claimName = /^server-(\d+)-[0-9a-f]+\.lock$/
 /** The bytes of a folder's path that leave room for any claim's name. macOS allows 103 for a socket, and Node cuts off the rest. */
 const maxFolderLength = 70
@@ -73,7 +74,7 @@ function listen(path: string): Promise<Server> {
   return new Promise((resolve, reject) => {
     const server = createServer((socket) => socket.destroy())
     server.unref()
-    server.on('error', reject) // for good: accepting may fail later
+    server.on('error', reject) // stays attached, because accepting may fail later
     server.listen(path, () => resolve(server))
   })
 }

@@ -36,7 +36,7 @@ export function* gunzipChunks(chunks: Iterable<Buffer>): Generator<Buffer> {
   const engine = createGunzip({ chunkSize: 1 << 18 }) as unknown as Engine
   const handle = engine._handle
   if (engine._processChunk === undefined || handle === null) {
-    // A Node without it: as large as a file may be.
+    // Fallback if Node lacks these internals: decompresses the whole file in memory.
     yield gunzipSync(Buffer.concat(Array.from(chunks, (chunk) => Buffer.from(chunk))))
     return
   }
@@ -44,9 +44,9 @@ export function* gunzipChunks(chunks: Iterable<Buffer>): Generator<Buffer> {
   handle.close = () => {}
   try {
     for (const chunk of chunks) {
-      // Its buffer is used again.
+      // Copies the result, because the engine reuses its buffer.
       const bytes = Buffer.from(engine._processChunk(chunk, constants.Z_SYNC_FLUSH))
-      // Each run drops its handle, and leaves a listener.
+      // `_processChunk` closes its handle (disabled above), clears it, and leaves an error listener behind.
       engine._handle = handle
       engine.removeAllListeners('error')
       if (bytes.length > 0) yield bytes

@@ -24,8 +24,8 @@ export interface StoppedData {
 }
 
 /**
- * Writes a snapshot of all that a start would find. @param isAll the server has no logs but those in `dataDir`, if any @returns its path.
- * Throws a StorageError
+ * Recovers the data as a start would, and saves a snapshot in `into`. Returns its path, or throws a StorageError.
+ * @param isAll confirms that the server has no logs outside `dataDir`
  */
 export async function backUpStopped(data: StoppedData, into: string, isAll = false): Promise<string> {
   const folders = foldersToBackUp(disk, data, isAll)

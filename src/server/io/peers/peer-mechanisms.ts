@@ -23,12 +23,12 @@ export async function peerMechanisms(
     throw new ConfigError(
       'quorum.auth.enableSasl is true, but java.security.auth.login.config is missing; expected the path of a JAAS file',
     )
-  const demand = await demanding(config, serverLoginContext, hosts)
+  const demand = await createServerMechanism(config, serverLoginContext, hosts)
   if (!learnerRequireSasl) return { prove: undefined, demand }
-  return { prove: await proving(config, learnerLoginContext), demand }
+  return { prove: await createClientMechanism(config, learnerLoginContext), demand }
 }
 
-async function demanding(
+async function createServerMechanism(
   config: ServerConfig,
   section: string,
   hosts: () => readonly string[],
@@ -50,7 +50,10 @@ async function demanding(
   return () => new DigestMd5Server(nodeDigestTools, quorumService, (user) => users.get(user))
 }
 
-async function proving(config: ServerConfig, section: string): Promise<NonNullable<PeerMechanisms['prove']>> {
+async function createClientMechanism(
+  config: ServerConfig,
+  section: string,
+): Promise<NonNullable<PeerMechanisms['prove']>> {
   const { own, place, kerberos } = loginOf(config, section)
   if (kerberos !== undefined) {
     const library = await loadLibrary(place, config)
@@ -62,7 +65,7 @@ async function proving(config: ServerConfig, section: string): Promise<NonNullab
   return () => new DigestMd5Client(nodeDigestTools, quorumService, own.username, own.password)
 }
 
-/** AUTHENTICATION-68: the principals that a server of these names may have. @param own its realm counts where none is configured */
+/** AUTHENTICATION-68: expands `_HOST` to each host name of a peer. @param own this server's principal, for the default realm */
 export function principalsOf(servicePrincipal: string, own: string): (names: readonly string[]) => string[] {
   const [, realm] = own.split('@')
   const whole =

@@ -31,7 +31,7 @@ export async function probePort(probed: ProbedPort, timeout: number): Promise<Fi
     const plain = await converse(connectPlain({ host, port }), 'connect', left())
     if (plain.answer !== '' || plain.failure !== undefined) return findingOf(plain, where)
   }
-  // The question has no secret, and a certificate seldom names the loopback address.
+  // The server isn't verified: `srvr` reveals no secret, and a certificate seldom names the loopback address.
   const socket = connectSecurely({ ...tls, host, port, rejectUnauthorized: false })
   return findingOf(await converse(socket, 'secureConnect', left()), where)
 }

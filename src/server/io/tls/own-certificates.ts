@@ -23,7 +23,7 @@ interface Candidate extends OwnCertificate {
   readonly rank: number
 }
 
-/** The best certificate for each kind of key: clients can know one kind only. Throws {@link TlsError} if there is none. */
+/** The best certificate of each key type, since a client may support only RSA or EC. Throws {@link TlsError} without any. */
 export function ownCertificates(
   content: StoreContent,
   use: CertifiedUse,
@@ -35,13 +35,13 @@ export function ownCertificates(
   const kinds = new Map<string, Candidate>()
   for (const each of found) {
     const kind = each.key.asymmetricKeyType ?? ''
-    // An expired certificate could be preferred to a valid one of another kind.
+    // Only the best rank is offered, or a handshake could pick an expired certificate over a valid one of another key type.
     if (each.rank === best && !kinds.has(kind)) kinds.set(kind, each)
   }
   return [...kinds.values()]
 }
 
-/** Logs what can keep others away. */
+/** Logs the locked keys, and the certificates that peers may reject. */
 export function reportOwn(
   content: StoreContent,
   chosen: readonly OwnCertificate[],
@@ -77,7 +77,7 @@ function candidates({ keys, certificates }: StoreContent, use: CertifiedUse): re
   })
 }
 
-/** With all that vouch for it, as far as the store has them. An authority can have several certificates, by others that know it. */
+/** Builds a certificate's chain from the store. A cross-signed authority contributes several certificates. */
 function chainOf(own: X509Certificate, certificates: Certificates): readonly X509Certificate[] {
   const chain = [own]
   for (const each of chain) {

@@ -5,10 +5,10 @@ import type forge from 'node-forge'
 import { reasonOf } from '../../storage/errors.js'
 import { PasswordError, type StoreContent } from './store-content.js'
 
-/** Java marks with it what it trusts. Forge reads only attributes that have a name. */
+/** The OID of the attribute by which Java marks trusted certificates. Forge parses it only if it has a registered name. */
 const trustedKeyUsage = '2.16.840.1.113894.746875.1.1'
 
-/** Few servers need it, and it takes 10 MB. */
+/** Loads node-forge on demand: few servers need it, and it takes 10 MB. */
 function loadForge(): typeof forge {
   const loaded = createRequire(import.meta.url)('node-forge') as typeof forge
   loaded.pki.oids[trustedKeyUsage] = 'trustedKeyUsage'
@@ -25,7 +25,7 @@ export function readPkcs12(bytes: Buffer, password: string | undefined): StoreCo
       return pkcs12.pkcs12FromAsn1(content, false, password ?? '')
     } catch (error) {
       const reason = reasonOf(error)
-      // The store's own password has opened the rest.
+      // The store's password was right, but a key's decryption has failed.
       if (/ShroudedKeyBag/.test(reason))
         throw new Error(
           "a key in it has a password of its own; expected the file's, as openssl pkcs12 -export sets it",

@@ -39,7 +39,7 @@ export async function readStore(store: LocatedStore, keys: string): Promise<Stor
   }
 }
 
-/** What people take for a key store or a trust store. */
+/** Unsupported formats, which are detected in order to explain their conversion. */
 type OtherType = 'JCEKS' | 'DER'
 
 /** How to turn a file into one that can be read. */
@@ -57,7 +57,7 @@ function typeOf(bytes: Buffer): StoreType | OtherType {
   return isPkcs12(bytes) ? 'PKCS12' : 'DER'
 }
 
-/** It begins with its version, 3. Its length can be left open, which isn't DER. */
+/** PKCS12 is an ASN.1 SEQUENCE (0x30) whose first element is INTEGER 3. This skips its short, long or indefinite length. */
 const isPkcs12 = (bytes: Buffer): boolean => {
   const length = bytes[1] ?? 0
   const start = length > 0x80 ? 2 + (length & 0x7f) : 2

@@ -8,7 +8,7 @@ import type { TlsSettings } from '../../../base/tls/tls-settings.js'
 import { type Material, readMaterial } from './key-material.js'
 import { misnamed, systemNames } from './named-host.js'
 
-/** Milliseconds between looks at the files. */
+/** Milliseconds between two polls of the key store and the trust store. */
 const watchInterval = 500
 
 export class TlsContext {
@@ -42,7 +42,7 @@ export class TlsContext {
     this.reloaded.push(listener)
   }
 
-  /** Calls {@link reload} when a file changes. @returns ends it */
+  /** Calls {@link reload} when a file changes. @returns a function that stops watching */
   watch(): () => void {
     const { keyStore, trustStore } = this.settings
     const files = [keyStore.location, trustStore.location].filter((file) => file !== null)
@@ -64,7 +64,7 @@ export class TlsContext {
       requestCert: clientAuth !== 'none',
       rejectUnauthorized: false,
       handshakeTimeout: handshakeTimeoutMs,
-      // A resumed session would bring back an earlier verdict.
+      // No session tickets: a resumed session would reuse an earlier verification of the certificate.
       secureOptions: constants.SSL_OP_NO_TICKET,
     }
   }
@@ -80,9 +80,9 @@ export class TlsContext {
   }
 
   /**
-   * TLS-20: why a connection must be closed after its handshake; undefined when it may stay. @param host the name by which this
-   * server has connected to the other one; undefined for an accepted connection
-   * @param others names that count if they lead to the other one's address
+   * TLS-20: verifies the peer's certificate and host name. Returns the reason to close the connection, or undefined.
+   * @param host the name by which this server has connected to the peer; undefined for an inbound connection
+   * @param others further names that the certificate may have, if they resolve to the peer's address
    */
   async refusalOf(
     socket: TLSSocket,
@@ -91,33 +91,33 @@ export class TlsContext {
     { resolve, reverse } = systemNames,
   ): Promise<string | undefined> {
     const { hostnameVerification, clientHostnameVerification, allowReverseDnsLookup } = this.settings
-    const isAccepted = host === undefined
-    const { certificate, refusal } = this.validate(socket, isAccepted)
+    const isInbound = host === undefined
+    const { certificate, refusal } = this.validate(socket, isInbound)
     if (refusal !== undefined || certificate === undefined) return refusal
-    if (!hostnameVerification || (isAccepted && !clientHostnameVerification)) return undefined
+    if (!hostnameVerification || (isInbound && !clientHostnameVerification)) return undefined
     const from = { address: socket.remoteAddress ?? '', name: host, others }
     return misnamed(certificate, from, allowReverseDnsLookup ? reverse : undefined, resolve) // TLS-21
   }
 
-  /** The same without the host's name, which takes no time. */
+  /** Verifies only the certificate, so it needs no DNS. With `clientAuth=want`, an inbound peer may omit its certificate. */
   validate(
     socket: TLSSocket,
-    isAccepted = true,
+    isInbound = true,
   ): { readonly certificate?: X509Certificate; readonly refusal?: string | undefined } {
     const { clientAuth } = this.settings
-    if (isAccepted && clientAuth === 'none') return {}
-    const certificates = shownBy(socket)
+    if (isInbound && clientAuth === 'none') return {}
+    const certificates = readPeerChain(socket)
     const [certificate] = certificates
     if (certificate === undefined)
-      return isAccepted && clientAuth === 'want' ? {} : { refusal: 'it shows no certificate' }
-    const use = isAccepted ? 'client' : 'server'
+      return isInbound && clientAuth === 'want' ? {} : { refusal: 'it shows no certificate' }
+    const use = isInbound ? 'client' : 'server'
     const problem = this.material.trust.refusalOf({ certificates, use, isVerified: socket.authorized })
     return { certificate, refusal: problem && `its certificate is not accepted: ${problem}` }
   }
 }
 
 /** The other side's certificates, its own first. Node.js 20 returns the others only once for each connection. */
-function shownBy(socket: TLSSocket): readonly X509Certificate[] {
+function readPeerChain(socket: TLSSocket): readonly X509Certificate[] {
   const certificates: X509Certificate[] = []
   for (let each = socket.getPeerX509Certificate(); each !== undefined; each = each.issuerCertificate)
     certificates.push(each)

@@ -37,14 +37,14 @@ export class Trust {
   private problemOf(shown: Shown): string | undefined {
     const [own, ...rest] = shown.certificates.slice(0, maxChainLength)
     if (own === undefined) return 'there is none'
-    // TLS-23
+    // TLS-23: a certificate that is itself in the trust store needs no chain.
     if (this.anchors.some(({ raw }) => raw.equals(own.raw))) return this.revocations?.problemOfPinned(own)
-    // Each continues one chain only: a renewed authority comes before its expired certificate.
+    // The search visits each certificate once, so valid ones come first: a renewed authority must win over its expired copy.
     const isValid = (each: X509Certificate): boolean => datesProblem(each) === undefined
     const others = [...rest.filter(isValid), ...rest.filter((each) => !isValid(each))]
     let problem: string | undefined
     const chains = [[own]]
-    // Grows while it is read: the shortest chains come first, and each certificate continues one of them.
+    // Breadth-first search: `chains` is the queue, and grows during the loop.
     for (const chain of chains) {
       const last = chain.at(-1)!
       for (const anchor of this.anchors)

@@ -30,7 +30,7 @@ interface Place {
   readonly folders: Folders
 }
 
-/** The transactions later than a zxid, as a log of their own; undefined if there is none. */
+/** Copies the transactions after a zxid into a log in a new folder. Returns undefined if there are none. */
 export async function keepLater({ disk, clock, folders }: Place, zxid: Zxid): Promise<Dropped | undefined> {
   const logs = sorted('log', disk.list(folders.logs))
   const found = countLater(disk, folders, logs, zxid)
@@ -59,7 +59,7 @@ export async function keepAll({ disk, clock, folders }: Place): Promise<Dropped 
     if (snapshot !== undefined) files.unshift({ folder: folders.snapshots, name: snapshot.name })
     for (const { folder, name } of files) {
       const path = inFolder(folder, name)
-      // Without the zeros after its records.
+      // Omits the preallocated zeros at the end of a log.
       const end = found.places.find((place) => place.name === name)?.end ?? disk.size(path)
       const file = disk.create(inFolder(into, name))
       try {
@@ -87,6 +87,7 @@ interface Found {
   readonly places: readonly { readonly name: string; readonly start: number; readonly end: number }[]
 }
 
+/** Finds the records after a zxid; -1 finds all. `places` are their byte ranges in each file. */
 function countLater(disk: Disk, folders: Folders, logs: readonly NamedFile[], zxid: Zxid): Found | undefined {
   const places: { name: string; start: number; end: number }[] = []
   let count = 0

@@ -32,7 +32,7 @@ export class LogReplay {
   readonly headless: string[] = []
   /** The file of the last transaction. */
   private lastFile: string | undefined
-  /** Logs since then in which there was none. */
+  /** The logs after `lastFile` that had no transaction, for the message about a gap. */
   private empty: string[] = []
 
   constructor(private readonly options: LogReplayOptions) {}
@@ -109,6 +109,7 @@ export class LogReplay {
       throw this.corrupt(name, log.offset, 'zeros', `valid records follow at byte ${later}`)
   }
 
+  /** Truncates the log at a damaged record. Throws instead if later records show that it is not just a torn last write. */
   private cut(name: string, log: LogReader, problem: string, next: NamedFile | undefined): void {
     const { disk, folder, logger } = this.options
     const { last } = this

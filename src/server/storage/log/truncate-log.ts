@@ -12,7 +12,7 @@ import { sorted } from '../names.js'
 export function truncateLog(disk: Disk, folders: Folders, zxid: Zxid): boolean {
   const newest = sorted('snapshot', disk.list(folders.snapshots)).at(-1)
   if (newest !== undefined && newest.zxid > zxid) return false
-  // The newest file first, so that the rest is always a beginning of the log.
+  // Goes from the newest file back, so a crash leaves a prefix of the log. `isLast`: no newer file has kept a record.
   let isLast = true
   // All files: Apache logs some transactions twice, so an earlier file may have them too.
   for (const { name } of sorted('log', disk.list(folders.logs)).toReversed()) {
@@ -30,7 +30,9 @@ export function truncateLog(disk: Disk, folders: Folders, zxid: Zxid): boolean {
   return true
 }
 
-/** The offset of the first record after a zxid. */
+/**
+ * The offset of the first record after a zxid. `hasLater`: there is such a record. `isAtStart`: no record precedes the offset.
+ */
 function placeBehind(log: LogReader, zxid: Zxid): { isAtStart: boolean; hasLater: boolean; offset: number } {
   if (!log.header()) return { isAtStart: true, hasLater: false, offset: 0 }
   for (let isAtStart = true; ; isAtStart = false) {

@@ -14,7 +14,7 @@ import { saveSnapshot, type SnapshotPlace } from './snapshot-file.js'
 /** The prefix of a leader's snapshot that is to replace all files. */
 const prefix = 'installing.'
 
-/** The prefix of a file that names a restored snapshot: all earlier files belong into a folder beside it. */
+/** The prefix of an empty marker file. While it exists, files older than its snapshot must still move to `replaced.ZXID`. */
 const markPrefix = 'replacing.'
 
 /** The prefix with which earlier versions of zoospec left a restored snapshot when they were killed. */
@@ -76,7 +76,7 @@ function replaceAll(disk: Disk, folders: Folders, name: string): void {
   disk.fsyncFolder(snapshots)
 }
 
-/** Only files before the snapshot: another server may have served from it meanwhile. */
+/** Moves the older files to `replaced.ZXID`. Newer ones stay: Apache's server may have run on the snapshot since a crash. */
 function keepEarlier(disk: Disk, { snapshots, logs }: Folders, mark: string): void {
   const zxid = zxidOf('snapshot', mark.slice(markPrefix.length))
   const found = sorted('snapshot', disk.list(snapshots))

@@ -13,7 +13,7 @@ export interface ReceivedSnapshot {
   readonly tree: DataTree
   /** The newest zxid in it. */
   readonly zxid: Zxid
-  /** Whether its digest shows that it has later changes in part, as Apache's snapshots of a busy server do. */
+  /** Whether it is fuzzy, like Apache's snapshots under load: it has parts of later transactions, so its digest doesn't match. */
   readonly isMixture: boolean
 }
 

@@ -27,7 +27,7 @@ export const openNumber = -1
 const unknownNumber = 1
 /** Bytes before the sessions. */
 export const headerSize = 16
-/** Bytes of a checksum and the path that follows it. */
+/** The bytes of a "seal", which ends each part: an 8-byte checksum, and the string `/` with its 4-byte length. */
 export const sealSize = 13
 /** Znodes at which a chunk ends, however short they are. */
 const stride = 512
@@ -115,7 +115,7 @@ export function* writeContent(
   }
 }
 
-/** FILES-41 */
+/** FILES-41: writes path, data, ACL number and Stat. The tree stores the Stat in the file's layout, so it is copied. */
 function writeNode(writer: JuteWriter, node: Znode, acl: number): void {
   writePathOf(writer, node)
   writeDataOf(writer, node)
@@ -170,6 +170,7 @@ const digestSize = 20
  * @param bytes all after the znodes but the last checksum. Unknown parts of newer servers are ignored
  */
 export function readTrailer(bytes: Buffer): Trailer {
+  // The length tells what follows the first seal: a zxid (8 bytes), a digest, or a digest, a seal and a zxid.
   const ends = (size: number) => bytes.length === sealSize + size
   const zxid =
     ends(8) || ends(digestSize + sealSize + 8) ? { zxid: bytes.readBigInt64BE(bytes.length - 8) } : {}
