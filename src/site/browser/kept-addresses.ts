@@ -1,5 +1,6 @@
 /** Pushes each URL of an interactive page onto the browser's history, so that the back button works. */
 
+/** Tags the history entries that the page has written, to tell them from URLs that the user has entered. */
 interface Kept {
   readonly isKept: true
 }

@@ -41,19 +41,19 @@ function skipToContent(): void {
   })
 }
 
-/** The first page's door to the film opens its first chapter, and plays it at once. */
+/** Makes the landing page's link to the animated tutorial open its first chapter, and play it. */
 function startFilm(): void {
   document.querySelector('.doors a[href^="#chapter="]')?.addEventListener('click', (event) => {
     const chapter = document.querySelector<HTMLElement>('.chapters button')
     if (chapter === null) return
     event.preventDefault()
     chapter.click()
-    // The new chapter is drawn before the next picture of the screen.
+    // Waits one frame, until the new chapter is rendered.
     requestAnimationFrame(() => document.querySelector<HTMLElement>('.play')?.click())
   })
 }
 
-/** A click on a place shows its lines below the rule. With a modifier key, the link opens the whole file. */
+/** A click on a `file:line` link (a "place") shows those lines below the rule. With a modifier key, it opens the whole file. */
 function openPlaces(): void {
   document.addEventListener('click', (event) => {
     const link = event.target instanceof Element ? event.target.closest<HTMLAnchorElement>('a.place') : null

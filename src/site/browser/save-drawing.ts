@@ -1,6 +1,6 @@
 /** Saves a drawing of the page as an SVG file that looks the same elsewhere. */
 
-/** What the site's style sheet decides. */
+/** The CSS properties that come from the site's style sheet, and must be inlined. */
 const looks = [
   'fill',
   'stroke',
@@ -20,7 +20,7 @@ export function saveDrawing(drawing: SVGSVGElement, name: string): void {
   setTimeout(() => URL.revokeObjectURL(link.href), 10_000)
 }
 
-/** The drawing's text with its looks in each element, in the colours for paper. */
+/** Serializes the SVG with the light theme's styles inlined. Its copy is attached briefly, so that styles can be computed. */
 function standalone(drawing: SVGSVGElement): string {
   const copy = drawing.cloneNode(true) as SVGSVGElement
   copy.style.colorScheme = 'light'

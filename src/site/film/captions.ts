@@ -19,11 +19,11 @@ export interface Caption {
   /** The numbers of its first and last frame. */
   readonly from: number
   readonly to: number
-  /** What is told at first, while its text isn't true yet: nobody is elected. */
+  /** A provisional caption for the first frames, while `text` isn't true yet, for example before anybody is elected. */
   readonly beginning?: Caption
 }
 
-/** What a fault or a client causes is told again. */
+/** Passages that start a new episode, such as a crash. After one, passages that already had a caption get a new one. */
 const causes: ReadonlySet<string> = new Set([
   'crash',
   'start',
@@ -36,7 +36,7 @@ const causes: ReadonlySet<string> = new Set([
   'stopped',
   'lost',
 ])
-/** The passages of an election, which are one for those who know it. */
+/** The passages of an election, which a `brief` section merges into one caption. */
 const ofRecovery: ReadonlySet<string> = new Set([
   'lost',
   'timeout',
@@ -49,7 +49,9 @@ const ofRecovery: ReadonlySet<string> = new Set([
 
 export function captionsOf(frames: readonly Frame[], sections: readonly Section[]): readonly Caption[] {
   const groups: { readonly id: string | undefined; readonly frames: Frame[] }[] = []
-  /** Passages that were told since the last cause: their late steps need no caption. */
+  /**
+   * The passages that have a caption in this episode. Their later steps join the current caption, as minor steps (`aside`) do.
+   */
   let told = new Set<string>()
   let section: Section | undefined
   for (const frame of frames) {

@@ -1,7 +1,7 @@
 /** Finds the committed writes that no server has in an animation frame, so that the page can cross them out. */
 import type { Picture } from './picture.js'
 
-/** As many as the stage shows. */
+/** The drawing shows only this many of the newest writes. */
 const newest = 6
 
 export const lostWrites = ({

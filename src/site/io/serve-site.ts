@@ -32,7 +32,7 @@ export async function serveSite(
 ): Promise<ServedSite> {
   const read = siteReader(folder)
   const server = createServer((request, response) => {
-    // Another site's name that leads here would let that site read what is served.
+    // Prevents DNS rebinding, by which another site could read the served files.
     if (!/^(127\.0\.0\.1|localhost)(:\d+)?$/.test(request.headers.host ?? '')) {
       response.writeHead(403).end('Only 127.0.0.1 and localhost are served.\n')
       return
@@ -44,7 +44,7 @@ export async function serveSite(
         response.writeHead(200, {
           'content-type': types[extname(path)] ?? 'text/plain; charset=utf-8',
           'cache-control': 'no-cache',
-          // Scripts of other sites see nothing of it, and the page may share memory with its threads.
+          // Cross-origin isolation, which also permits shared memory with workers.
           'cross-origin-opener-policy': 'same-origin',
           'cross-origin-embedder-policy': 'require-corp',
         })

@@ -49,7 +49,9 @@ const identitiesIn = ({ snapshots: [snapshot] }: RunState) => (snapshot!.context
 
 const whoAsks = (state: RunState) => ({ 'The client is': identitiesIn(state).map(formatId).join(', ') })
 
-/** The world is the znode's ACL. */
+/**
+ * The selectable initial states, one for each kind of client. Their `world`, the state outside the machine, is the znode's ACL.
+ */
 function clientsOf(machine: AnyStateMachine) {
   const client = (text: string, proved: readonly Id[], acl = readable, skipAcl = false) => {
     const input: AclContext = { identities: [address, ...proved], settings: { ...settings, skipAcl } }

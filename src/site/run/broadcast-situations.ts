@@ -53,7 +53,8 @@ const established: readonly LeaderEvent[] = [
   { type: 'ACK', from: 3, zxid: makeZxid(2, 0) },
 ]
 
-const meeting = (
+/** A situation in which the follower has yet to connect. @param earlier events that the leader has already handled */
+const beforeSync = (
   text: string,
   leader: Store,
   follower: Store,
@@ -71,7 +72,7 @@ const meeting = (
 })
 
 const serving = (text: string, changed?: Partial<Ensemble>): Situation<Queues> => ({
-  ...meeting(text, store(1, diskWith(2), changed), store(2, diskWith(2), changed)),
+  ...beforeSync(text, store(1, diskWith(2), changed), store(2, diskWith(2), changed)),
   isReady: ({ snapshots, world }) =>
     snapshots.every((each) => each.matches('broadcast')) && world.flat().length === 0,
 })
@@ -82,28 +83,32 @@ const alone = { participants: [1], observers: [2] }
 
 export const broadcastSituations = {
   serving: serving('Both serve, and are ready for a write'),
-  diff: meeting('The follower lacks a write (DIFF)', leader, store(2, diskWith(1))),
-  equal: meeting('Both have the same writes', leader, store(2, diskWith(2))),
-  trunc: meeting('The follower has a write too many (TRUNC)', laterLeader, store(2, diskWith(3))),
-  snap: meeting('The follower is empty (SNAP)', leader, store(2, emptyDisk)),
-  uncut: meeting(
+  diff: beforeSync('The follower lacks a write (DIFF)', leader, store(2, diskWith(1))),
+  equal: beforeSync('Both have the same writes', leader, store(2, diskWith(2))),
+  trunc: beforeSync('The follower has a write too many (TRUNC)', laterLeader, store(2, diskWith(3))),
+  snap: beforeSync('The follower is empty (SNAP)', leader, store(2, emptyDisk)),
+  uncut: beforeSync(
     'The follower’s snapshot has a write too many',
     laterLeader,
     store(2, { ...diskWith(0), snapshot: { zxid: makeZxid(1, 3), txns: diskWith(3).log } }),
   ),
-  returning: meeting('The follower returns to its leader', leader, store(2, diskWith(2, 2)), established),
-  outdated: meeting(
+  returning: beforeSync('The follower returns to its leader', leader, store(2, diskWith(2, 2)), established),
+  outdated: beforeSync(
     'The follower has accepted a later epoch',
     leader,
     store(2, { ...diskWith(2), acceptedEpoch: 3 }),
     established,
   ),
-  demoted: meeting(
+  demoted: beforeSync(
     'The follower has missed a reconfig',
     store(1, diskWith(2), { participants: [1, 3], observers: [2], version: makeZxid(1, 2) }),
     store(2, diskWith(1)),
     established,
   ),
-  alone: meeting('One voter, with an observer', store(1, diskWith(2), alone), store(2, diskWith(2), alone)),
+  alone: beforeSync(
+    'One voter, with an observer',
+    store(1, diskWith(2), alone),
+    store(2, diskWith(2), alone),
+  ),
   exhausted: serving('The epoch has one zxid left', { counterLimit: 2 }),
 }

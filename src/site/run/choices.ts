@@ -31,13 +31,13 @@ export function choicesAmong(runnable: Runnable, moves: readonly Move[]): Choice
   return { main, others: moves.filter((each) => !main.some(({ move }) => move === each)) }
 }
 
-/** The arrows that offer a move. */
+/** The arrows whose click offers a move: none if `outcome` overrides their label, and only the first for `isDetour`. */
 export function arrowsOffering({ offer, taken, outcome }: Move): Move['taken'] {
   if (outcome !== undefined) return []
   return offer.isDetour === true ? taken.slice(0, 1) : taken
 }
 
-/** @param ids the transitions of a phrase or an arrow */
+/** Resolves a click on the transitions `ids`. Eventless transitions have the event name `at once`. */
 export function clickOn(possible: readonly Move[], ids: readonly string[]): Click {
   const moves = possible.filter((move) => arrowsOffering(move).some(({ id }) => ids.includes(id)))
   const isDirect =

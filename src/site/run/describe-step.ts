@@ -14,9 +14,10 @@ export const titleOf = ({ machines }: Runnable, { text, offer }: Move): string =
 export function describeStep(runnable: Runnable, move: Move): StepDescription {
   const { text, offer, taken, rule, outcome, notes = [] } = move
   const machine = runnable.machines[offer.to ?? 0]!
-  // Of a row of checks, only the last one decides.
+  // Of a chain of eventless (`at once`) transitions, only the last is described, because it decides the result.
   const told = taken.filter(({ event }, at) => event !== 'at once' || at === taken.length - 1)
   const phrases = told.flatMap(({ description = text, source }) => {
+    // Omits an arrow's label, or its beginning, if the title or a note already says it.
     if ([text, ...notes].some((said) => ` ${said} `.includes(` ${description} `))) return []
     if ([`${text}; `, `${text}: `].some((start) => description.startsWith(start)))
       return description.slice(text.length + 2)

@@ -6,12 +6,12 @@ import type { Goal, Runnable, RunState } from './runnable.js'
 import { runnables } from './runnables.js'
 
 export interface Plan {
-  /** The reader's run, or a new one if the goal is behind it or out of its reach. */
+  /** The run to continue: the current one, or a new one if the goal is already reached or unreachable. */
   readonly from: Run
   readonly moves: readonly Move[]
 }
 
-/** Clocks, rounds and zxids grow without end, and the page waits for the search. */
+/** Bounds the search, which blocks the page. Clocks, rounds and zxids make the state space infinite. */
 const maxStates = 400
 
 export const hasReached = ({ path }: Run, goal: Goal): boolean => path.some((move) => goal.isReachedBy(move))

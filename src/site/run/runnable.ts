@@ -15,7 +15,7 @@ export interface Situation<World = unknown> {
   isReady?(state: RunState<World>): boolean
 }
 
-/** One arrow serves many values, so its phrase and its rules don't say everything about a step. */
+/** Overrides the texts of a step, where its arrow's general label and rules don't fit the event's values. */
 export interface Explanation {
   /** The rule that decides; by default the first one of the event's arrow. */
   readonly rule?: string | undefined
@@ -32,9 +32,9 @@ export interface Offer<World = unknown, Event = AnyEventObject> extends Explanat
   readonly earlier?: Event
   /** By default the phrase of its transition. An event without any words is not offered. */
   readonly text?: string
-  /** The main choice that it belongs to; by default its text. */
+  /** The key of its button in `Runnable.choices`; by default its text. */
   readonly choice?: string
-  /** The labels of the arrows that follow its own don't suggest it, so a click on those doesn't offer it. */
+  /** Whether only a click on its first arrow offers it. The labels of the arrows that follow wouldn't suggest this event. */
   readonly isDetour?: boolean
   /** The index of the machine that gets it; by default the first. */
   readonly to?: number
@@ -42,9 +42,9 @@ export interface Offer<World = unknown, Event = AnyEventObject> extends Explanat
   readonly world?: World
   /** A sentence with the reason why it can't happen now. */
   readonly obstacle?: string | false
-  /** It is possible without a transition too, by this rule. */
+  /** Allows the event even if the machine takes no transition, and names the rule to show then. */
   readonly worldRule?: string
-  /** It is the first of the machine's packets. */
+  /** Whether it delivers the oldest packet in transit to the machine. */
   readonly isPacket?: boolean
 }
 
@@ -53,12 +53,13 @@ export interface Arrow extends ChartTransition {
   readonly id: string
 }
 
+/** An offer that is enabled, with its computed result. */
 export interface Move<World = unknown> extends Explanation {
   /** Its name in an address: `RENEW-2`. */
   readonly name: string
   readonly text: string
   readonly offer: Offer<World>
-  /** Those of the event, then those that follow at once. */
+  /** The transitions taken: the event's own, then the eventless ones that follow. */
   readonly taken: readonly Arrow[]
   readonly before: RunState<World>
   readonly after: RunState<World>
@@ -82,11 +83,11 @@ export interface Runnable<World = unknown> {
   /** By their names in addresses. The first is the default. */
   readonly situations: Readonly<Record<string, Situation<World>>>
   readonly goals: readonly Goal<World>[]
-  /** The main choices: the normal path first, then the failures that matter. Each takes the first possible one of its offers. */
+  /** The fixed buttons: the normal path first, then important failures. Each sends its first enabled offer. */
   readonly choices: readonly string[]
   /** For each guard, a statement that is true when the guard holds. */
   readonly conditions: Readonly<Record<string, string>>
-  /** Addresses number the offers of each event, so add new ones last. */
+  /** The candidate events. URLs identify an offer by its position among those of its type, so add new ones last. */
   offers(state: RunState<World>): readonly Offer<World>[]
   variables?(state: RunState<World>): Readonly<Record<string, string>>
   /** A sentence about an action, if the client notices it. */

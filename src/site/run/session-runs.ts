@@ -153,7 +153,7 @@ export const sessionRun: Runnable<SessionWorld> = {
   effect: (action) => sessionEffects[action],
 }
 
-/** Its world is whether the client has a session. */
+/** The client's KeeperState. `world`, the state outside the machine, is whether the client has a session. */
 export const keeperStateRun: Runnable<boolean> = {
   machines: [keeperStateMachine],
   subsystem: 'session',
@@ -188,7 +188,7 @@ export const keeperStateRun: Runnable<boolean> = {
   },
 }
 
-/** Its world is whether another server has refused the client. */
+/** A local session. `world` is whether another server has refused the client. */
 export const localSessionRun: Runnable<boolean> = {
   machines: [localSessionMachine],
   subsystem: 'session',

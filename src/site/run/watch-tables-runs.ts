@@ -76,6 +76,7 @@ function explain({ offer: { event, worldRule }, taken, before, after }: Move): E
       ? {}
       : { rule: 'WATCHER-90', notes: ['The new watch replaces the earlier one.'] }
   if (ended.length === 0) return { outcome: 'There is no such watch, so the request fails with NoWatcher.' }
+  // In the tables of 3.8, a persistent watch is one data entry and one child entry. This request has removed only one.
   const isHalf = ended.length === 1 && /\.(data|child)\.persistent/.test(ended[0]!)
   return isHalf ? { rule: 'WATCHER-91' } : {}
 }

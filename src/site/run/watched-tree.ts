@@ -17,7 +17,7 @@ export const formatTree = ({ exists, hasChild, isReadable }: WatchedTree): strin
 
 export const needsApp = ({ exists }: WatchedTree): string | false => !exists && '/app is missing.'
 
-/** The writes of another client. One that the tree would refuse has an obstacle. */
+/** Another client's writes, as `Offer`s: `world` is the tree afterwards, and `obstacle` says why a write is impossible now. */
 export function writesOn(tree: WatchedTree) {
   const write = (
     text: string,
@@ -38,7 +38,7 @@ export function writesOn(tree: WatchedTree) {
   }
 }
 
-/** The client has seen the first write, and not the second. */
+/** The last zxid that a reconnecting client has seen. In the Stats below, zxid 2 is a change that it has missed. */
 export const relativeZxid = 1n
 export const unchanged = { mzxid: 1n, pzxid: 1n }
 export const withNewData = { mzxid: 2n, pzxid: 1n }

@@ -28,7 +28,7 @@ export const withEpoch = ({ zxid }: Candidate, epoch: number): Candidate => ({
   peerEpoch: Math.max(epochOf(zxid), Math.min(Math.trunc(epoch) || 0, limits.epoch)),
 })
 
-/** Only the user ends an election. */
+/** The model's limits on events, high enough that a user doesn't reach those for rounds and crashes. */
 const unbounded = { rounds: 99, crashes: 99, lapses: 0, epochs: 0, capacity: 1, repeats: false }
 
 export function electionOf(candidates: readonly Candidate[]): AnyModel {

@@ -11,9 +11,9 @@ export function runElection(walked: Walked): Walked {
   let path = untilQuiet(walked)
   // Some notifications may have been sent before others started, so ELECTION-35 repeats them. That may change nothing.
   for (;;) {
-    const said = untilQuiet(resendAll(path))
-    if (shown(said) === shown(path) || said.steps.length > maxSteps) return path
-    path = said
+    const afterResend = untilQuiet(resendAll(path))
+    if (lastStateText(afterResend) === lastStateText(path) || afterResend.steps.length > maxSteps) return path
+    path = afterResend
   }
 }
 
@@ -38,7 +38,7 @@ const resendAll = (walked: Walked): Walked =>
       return number === -1 ? path : choose(path, number)
     }, walked)
 
-const shown = ({ model, states }: Walked): string => JSON.stringify(model.show(states.at(-1)))
+const lastStateText = ({ model, states }: Walked): string => JSON.stringify(model.show(states.at(-1)))
 
 /** Starts or crashes a server. Returns the same path if that isn't possible. */
 export function doTo(walked: Walked, type: 'start' | 'crash', server: number): Walked {
@@ -48,7 +48,7 @@ export function doTo(walked: Walked, type: 'start' | 'crash', server: number): W
   return number === -1 ? walked : choose(walked, number)
 }
 
-/** An action of a server, or of the world. */
+/** An action of the model: a server's own `event`, or an `action` of the environment, such as a crash. */
 interface Taken {
   readonly process?: number
   readonly event?: { readonly type: string }

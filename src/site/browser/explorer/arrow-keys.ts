@@ -2,7 +2,7 @@
 import { useLayoutEffect, useRef } from 'preact/hooks'
 
 export function useArrowKeys(by: (steps: number) => void): void {
-  // The listener stays, while the page may show another path or film.
+  // The listener is registered once, so it reaches the latest callback through a ref.
   const move = useRef(by)
   move.current = by
   useLayoutEffect(() => {

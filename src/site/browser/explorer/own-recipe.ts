@@ -5,7 +5,7 @@ import { ownBoundOptions, ownRecipeModel } from '../../../check/systems/recipes/
 import { addSystem, systemNamed } from '../../../check/systems/systems-table.js'
 import { isFile } from './shipped-variants.js'
 
-/** Makes it known by its file's name, where a server has it. Other names are those of models that the page has. */
+/** Registers the user's file as a model. Does nothing for a built-in model, or if the web server has no such module. */
 export async function loadRecipe(name: string | null): Promise<void> {
   if (name === null || !isFile(name) || systemNamed(name) !== undefined) return
   const module = new URL('modules/own.js', location.href).href

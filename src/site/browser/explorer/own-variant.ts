@@ -5,7 +5,7 @@ import { systems } from '../../../check/systems/systems-table.js'
 import { type Setup, usualSetup } from './setup.js'
 import { isFile, variants } from './shipped-variants.js'
 
-/** Makes it known by its file's name, where a server has it. Other names are those of variants that the page has. */
+/** Registers the user's variant by its file name. Does nothing for a built-in one, or if the web server has no such module. */
 export async function loadVariant(name: string | null): Promise<void> {
   if (name === null || !isFile(name) || variants.has(name)) return
   const module = new URL('modules/own.js', location.href).href
@@ -14,7 +14,7 @@ export async function loadVariant(name: string | null): Promise<void> {
   variants.set(file, variant)
 }
 
-/** A variant at the bounds that it names, by the model that shows it. Null for one that nobody has. */
+/** The explorer's setup for a variant: its declared bounds, and a model that runs the machines it changes. Null if unknown. */
 export function setupOf(name: string): Setup | null {
   const variant = variants.get(name)
   if (variant === undefined) return null

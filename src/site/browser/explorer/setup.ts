@@ -12,7 +12,7 @@ export interface Setup {
   readonly variant: string | null
 }
 
-/** The model's system; the first one for an unknown name. */
+/** The registry entry that builds a model from its bounds (limits such as the number of crashes); the first for unknown names. */
 export const systemOf = (model: string): System => systemNamed(model) ?? systems[0]!
 
 export function usualSetup(model: string): Setup {
@@ -28,13 +28,13 @@ export function spaceOf({ model, bounds, variant }: Setup): Space {
   return systemOf(model).make(bounds, given)
 }
 
-/** The model for readers. */
+/** The model to display. `plain` is the checker's; `forReaders` is a version that doesn't rename or renumber anything. */
 export function modelOf(setup: Setup): AnyModel {
   const { plain } = spaceOf(setup)
   return plain.forReaders?.() ?? plain
 }
 
-/** As counterexamples have it. */
+/** The setup in the format of counterexample files, which name a variant by its path. */
 export const requestOf = ({ model, bounds, variant }: Setup): ModelRequest => ({
   model,
   bounds,

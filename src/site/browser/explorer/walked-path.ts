@@ -16,9 +16,9 @@ export interface Walked {
   /** One more than steps. */
   readonly states: readonly unknown[]
   readonly steps: readonly PathStep[]
-  /** Each step in the posters' words. */
+  /** Each step's description, worded as in the state diagrams. */
   readonly phrases: readonly string[]
-  /** The number of each step's action among those that its state allows: an address has these. */
+  /** Each step's index among the enabled actions of its state. The URL stores these. */
   readonly choices: readonly number[]
 }
 
@@ -34,7 +34,7 @@ export interface Allowed {
   readonly isFailure?: boolean
 }
 
-/** @param which the number of a first state, or how it is shown; the first one where there is no such */
+/** An empty path. @param which an initial state, by index or by its displayed form; the first is used if none matches */
 export function startOf(model: AnyModel, which: ShownState | number = 0): Walked {
   const states = model.initial()
   const found =
@@ -115,7 +115,7 @@ export function follow(walked: Walked, actions: readonly unknown[]): Walked {
   for (const action of actions) {
     const text = canonical(action)
     const number = actionsAt(path).findIndex((each) => canonical(each) === text)
-    // There is no choice -1 either.
+    // An action that isn't enabled has the index -1, for which `choose` returns the same path.
     const next = choose(path, number)
     if (next === path) return path
     path = next

@@ -24,7 +24,7 @@ export interface PlayedEvent {
   readonly before: ClientsState | undefined
   /** It is an election or a fault, or soon after one. */
   readonly isHighlight: boolean
-  /** Only of events that may be filmed. */
+  /** The whole tree. To save memory, only the events that an animation can show have it: early ones, and highlights. */
   readonly tree: Tree | undefined
 }
 

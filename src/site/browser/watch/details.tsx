@@ -7,6 +7,7 @@ import { roleText } from '../../film/role-text.js'
 interface DetailsProps {
   readonly picture: Picture
   readonly selected: Place | null
+  /** The user's possible commands. Each affects the places in its `to`, such as `server 0` (from 0). Two places mean a link. */
   readonly doable: readonly Doable[]
   act(command: string): void
 }

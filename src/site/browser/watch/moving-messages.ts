@@ -21,7 +21,7 @@ export function moveMessages(
     const half = Number(drawn.dataset['width']) / 2 + 1
     const within = Math.max(half, Math.min(x, layout.width - half))
     drawn.setAttribute('transform', `translate(${within.toFixed(1)} ${y.toFixed(1)})`)
-    // A stopped server doesn't receive it, so it is hidden until the server starts.
+    // A message that has travelled to its waiting point (`waitsAt`) at a stopped server is hidden until that server starts.
     const isKept =
       progressOf(flight, time) >= waitsAt &&
       !blocked &&

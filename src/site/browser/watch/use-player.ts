@@ -19,7 +19,7 @@ export function usePlayer(player: Player, move: () => void): () => void {
     let shown = ''
     let request = 0
     const tick = (now: number): void => {
-      // A hidden page continues where it stopped.
+      // A frame counts for at most 100 ms, so that a hidden tab resumes where it stopped.
       player.advance(last === undefined ? 0 : Math.min(now - last, 100) / 1000)
       last = now
       const key = `${player.isPlaying} ${player.at} ${player

@@ -34,7 +34,7 @@ interface Following {
   open(): void
 }
 
-/** Read before the film writes its own moment into the address. */
+/** Whether the page was opened by a deep link. It is read at load, before the player writes its time into the URL. */
 const isShared = location.hash !== ''
 
 export function WatchPage({ player, isOpening = false, keep, restart, following }: WatchProps) {
@@ -102,7 +102,7 @@ export function WatchPage({ player, isOpening = false, keep, restart, following 
   const doable = useMemo(() => player.doable(), [player.frames, player.at])
   const choose = (chosen: Selected | null): void => {
     select(chosen)
-    // It would arrive before it is read.
+    // Selecting a message pauses the film, or the message would vanish before the user has read it.
     if (chosen?.startsWith('message') !== true) return
     player.pause()
     changed()

@@ -7,9 +7,9 @@ export interface Scene {
   /** Seconds from the start. The scene lasts until the next one. */
   readonly from: number
   readonly title: string
-  /** True from its start to its end. */
+  /** The explanation. It is shown throughout the scene, so it must not depend on the moment. */
   readonly text: string
-  /** What its pictures have shown at its end. */
+  /** The conclusion, which appears when the scene ends. */
   readonly outcome?: string
   readonly detail?: Detail
 }
@@ -18,7 +18,7 @@ export interface Scene {
 export interface Story {
   readonly maker: FilmMaker
   readonly scenes: readonly Scene[]
-  /** No other page plays its file, so the file itself has every value. */
+  /** Set for a post-mortem. The link to its details opens the raw file, since the explorer can't show it. */
   readonly isReport?: boolean
 }
 

@@ -24,6 +24,7 @@ export function unevenEnsemble(): Storyteller {
     settle(before)
   }
   before.do('write 2')
+  // Holds back the ninth proposal to servers 4 and 5. Commands count servers from 1, but `to` counts from 0.
   for (const { id, to, endsAt } of before.film.flights)
     if (endsAt === undefined && (to === 'server 3' || to === 'server 4')) before.do(`hold ${id}`)
   settle(before)

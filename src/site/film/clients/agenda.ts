@@ -23,7 +23,7 @@ export class Agenda {
     this.add({ due, take: () => take(Math.max(due, this.end() + gap)) })
   }
 
-  /** Sends a message. */
+  /** Adds a message in transit (a `Flight`), and schedules `arrive`. Its arrival is never before the last recorded step. */
   send(
     ends: { readonly from: Place; readonly to: Place },
     at: number,

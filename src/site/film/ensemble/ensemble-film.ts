@@ -169,7 +169,7 @@ export class EnsembleFilm implements FilmMaker {
   }
 }
 
-/** A server that serves, and gives up when it hears nothing of its leader, or too few followers, for too long. */
+/** Adds a countdown to a serving server whose timeout (`give up`) is enabled: it has lost its leader or its quorum. */
 function withTimeout(
   server: ServerPicture,
   sid: number,

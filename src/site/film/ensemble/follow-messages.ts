@@ -8,7 +8,7 @@ import { canonical } from '../../../check/values/canonical.js'
 import type { Flight, MessageKind, MessageContent } from '../picture.js'
 import type { EnsembleState } from './ensemble-picture.js'
 
-/** The messages on their way by channel, oldest first, as `lane from to`. Null stands for a connection's end, which isn't drawn. */
+/** Each channel's indexes into `flights`, oldest first, by `lane from to`. Null is a connection's end, which isn't drawn. */
 export type OnTheirWay = ReadonlyMap<string, readonly (number | null)[]>
 
 interface Followed {
@@ -60,7 +60,7 @@ export function followMessages(
   return { flights: all, onTheirWay: now }
 }
 
-/** How many of the oldest messages have left a channel. */
+/** How many messages have left a FIFO channel: the shortest prefix of `was` without which it is a prefix of `now`. */
 function goneFrom(was: readonly (Message | null)[], now: readonly (Message | null)[]): number {
   const texts = now.map(canonical)
   for (let gone = 0; gone < was.length; gone++) {

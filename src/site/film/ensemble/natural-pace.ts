@@ -5,7 +5,7 @@ import { type EnsembleState, partsOf } from './ensemble-picture.js'
 
 export type EnsembleAction = NetworkAction<{ readonly type: string; readonly fuzzy?: readonly unknown[] }>
 
-/** Seconds at normal speed. */
+/** A message's transit time. All durations are seconds at normal playback speed. */
 const travel = 1.1
 const durations: Readonly<Record<string, number>> = {
   WRITE: 0.7,
@@ -17,7 +17,7 @@ const durations: Readonly<Record<string, number>> = {
   join: 2,
 }
 
-/** The new leader settles a little before its followers connect to it. */
+/** SETTLE ends a server's election. The leader's comes first, so that it leads before its followers connect. */
 const settling = { leader: 1.3, follower: 2 }
 
 /** Seconds from when a step becomes possible until it happens by itself; null for steps that only a user causes. */
@@ -32,7 +32,7 @@ export function durationOf(action: EnsembleAction, { locals }: EnsembleState): n
         const leader = partsOf(locals[action.process]!).election?.vote?.leader
         return leader === action.process + 1 ? settling.leader : settling.follower
       }
-      // A snapshot that also catches later writes is the rarer case.
+      // A fuzzy snapshot, which includes concurrent writes, is the rarer case and never happens by itself.
       return (action.event.fuzzy?.length ?? 0) > 0 ? null : (durations[action.event.type] ?? null)
     case 'world':
       return durations[(action.action as WorldAction).do] ?? null

@@ -2,14 +2,14 @@
 import type { Passage } from '../picture.js'
 import type { Parts } from './ensemble-picture.js'
 
-/** The sentence, its rules, and the passage that shares a caption with it. */
+/** A step's sentence and rule ids. Consecutive steps with the same `passage` share one caption. */
 export interface Narrated {
   readonly text: string
   readonly rules: readonly string[]
   readonly passage?: Passage
 }
 
-/** A step that goes without saying: it belongs to the current caption, whatever that is. */
+/** A minor step, which joins the current caption instead of starting a new one. */
 export const aside = (text: string): Partial<Narrated> => ({ text, passage: { id: 'aside', who: null } })
 
 /** A server's input: a message with its sender, the end of a connection, or a local step. */
@@ -26,11 +26,11 @@ export interface ServerStep {
   readonly event: TakenEvent
   /** Writes that the step committed. */
   readonly committed: readonly { readonly request: number }[]
-  /** The sender of the message that it takes. */
+  /** The state of the received message's sender. `Parts` is one server's state, split by its machines. */
   readonly sender: Parts
   /** All servers after the step. */
   readonly all: readonly Parts[]
-  /** Messages behind that one, from the same sender, oldest first. */
+  /** The sender's further messages that are still in the channel, oldest first. */
   readonly behind: readonly unknown[]
   /** How many servers vote. */
   readonly voters: number

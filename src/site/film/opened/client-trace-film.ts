@@ -7,6 +7,7 @@ import { labelOfOutput, labelOfRequest, narrateOutput } from '../clients/narrate
 import { treeOf } from '../clients/clients-picture.js'
 import type { ClientMood, Film, Flight, Frame } from '../picture.js'
 
+/** Seconds of animation: the recorded time between events is clamped to `gap`…`maxPause`, and a message takes `travel`. */
 const gap = 0.6
 const maxPause = 1.5
 const travel = 0.5
@@ -94,7 +95,7 @@ export function filmOfClients(events: readonly RecordedEvent[]): Film {
   return { frames, flights }
 }
 
-/** The place of a connection; a new one takes that of the client that has been silent longest. */
+/** A connection's index in `clients`. If all slots are taken, a new one replaces the least recently active. */
 function placeOf(clients: Client[], connection: number, at: number): number {
   const known = clients.findIndex((each) => each.connection === connection)
   const oldest = clients.reduce(

@@ -77,7 +77,7 @@ export function counterexampleStory(counterexample: Counterexample, variant?: Va
   return { maker, scenes }
 }
 
-/** Models with elections in one step check one winner for all that are alike, unless their bounds say otherwise. */
+/** Whether symmetry reduction applies to a one-step election, so that any server can win a tie, not only the highest sid. */
 const isAnyTieWon = ({ request, steps }: Counterexample): boolean =>
   request.bounds['symmetry'] !== false &&
   steps.some(

@@ -10,14 +10,14 @@ const aftermath = 150
 const unusual: ReadonlySet<string> = new Set(['START', 'LOOK', 'GIVE_UP', 'CLOSED', 'closed', 'disconnect'])
 
 export class Highlights {
-  private left = 0
+  private leftInAftermath = 0
   private budget = filmed
 
   /** Whether an event is an election or a fault, or soon after one. */
   isNear({ input }: TraceEvent): boolean {
-    if (unusual.has(input.type)) this.left = aftermath
-    if (this.left === 0 || this.budget === 0) return false
-    this.left--
+    if (unusual.has(input.type)) this.leftInAftermath = aftermath
+    if (this.leftInAftermath === 0 || this.budget === 0) return false
+    this.leftInAftermath--
     this.budget--
     return true
   }

@@ -85,7 +85,10 @@ export function postmortemStory(text: string): Story {
 
 const asSentence = (text: string): string => `${text.charAt(0).toUpperCase()}${text.slice(1)}.`
 
-/** Causes of lost writes, and those that need a choice, name servers that may have the only good copy. */
+/**
+ * The servers to draw as damaged. Doubtful causes, lost writes and open choices don't count: those servers may have the only good
+ * copy.
+ */
 function damagedServers({ differences, causes, lost, sides }: Report): string[] {
   const own = causes.filter(
     ({ doubt, needsChoice, zxid }) =>

@@ -35,7 +35,7 @@ export function scenarioStory(text: string, file: string): Story {
         from: scenes.length === 0 ? 0 : frames[taken + 1]!.at,
         title: titleOf(file),
         text: about,
-        // Each vote counts in an election.
+        // In an election's scenario, each vote gets its own caption.
         ...(election === undefined ? {} : { detail: 'steps' }),
       })
     taken += own.length
@@ -49,7 +49,7 @@ function titleOf(file: string): string {
   return words.charAt(0).toUpperCase() + words.slice(1)
 }
 
-/** What the world does to a server, except its start and its crash. */
+/** Captions for the environment's actions in the election model, other than start and crash. `led`: the server was leading. */
 const causes: Readonly<Record<string, (sid: number, led: boolean) => string>> = {
   look: (sid, led) =>
     led
@@ -75,9 +75,9 @@ function filmOfElection(steps: readonly ElectionStep[]): RecordedFilm {
     const action = step.action as EnsembleAction
     const followed = followMessages(flights, onTheirWay, before!, action, after!, at)
     flights = followed.flights
-    const deed = action.kind === 'world' ? (action.action as { readonly do: string }).do : ''
+    const actionType = action.kind === 'world' ? (action.action as { readonly do: string }).do : ''
     const led = step.before.locals[told.process!]!.value === 'leading'
-    const cause = causes[deed]?.(told.process! + 1, led)
+    const cause = causes[actionType]?.(told.process! + 1, led)
     onTheirWay = followed.onTheirWay
     frames.push({
       at,

@@ -10,7 +10,7 @@ import { ServingServers } from '../clients/serving-servers.js'
 /** Seconds of the film between two steps. */
 const pause = 1.8
 
-/** A step as addresses contain it: `client 1 change done`, `expire abandoned`. */
+/** Encodes an action as a command for URLs and scripts: `client 1 change done`, `expire abandoned`. */
 function commandOf(action: unknown): string {
   const { client, ...rest } = action as Readonly<Record<string, string | number>>
   return [...(client === undefined ? [] : ['client', Number(client) + 1]), ...Object.values(rest)].join(' ')
@@ -24,8 +24,8 @@ export class RecipeFilm implements FilmMaker {
   private state: unknown
 
   /**
-   * @param model one with a picture, for readers
-   * @param isOnStage with servers and a tree, instead of the clients' machines
+   * @param model a result of `modelForReaders`
+   * @param isOnStage draws servers and a tree, as the tutorial's other chapters do, instead of each client's variables
    */
   constructor(
     private readonly model: AnyModel,
