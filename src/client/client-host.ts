@@ -5,9 +5,9 @@ import type { LeaseClock } from './session/session-lease.js'
 import type { WatchedLists } from './watches/set-watches.js'
 import type { SearchHost } from './session/writable-search.js'
 
-/** What runs a client: sockets, a clock, chance. */
+/** The platform of a client: sockets, clock and random numbers. */
 export interface ClientHost extends LeaseClock, SearchHost {
-  /** Opens a connection to the next server, or to the last one again. `opened`, `received` and `lost` report about it. */
+  /** Connects to the next server, or again to the last. The host then calls the connection's `opened`, `received` and `lost`. */
   open(isAgain?: boolean): void
   send(bytes: Uint8Array): void
   /** The address that was opened last, for errors. */
@@ -26,7 +26,7 @@ export interface ClientEvents {
   expired(): void
   closed(): void
   notified(event: Notification['event']): void
-  /** CLIENT-41: those that the server has to set again. */
+  /** CLIENT-41: the watched paths to register again after a reconnection. */
   watches(): WatchedLists
 }
 
@@ -43,13 +43,13 @@ export interface SessionOptions {
   readonly timeout: number
   readonly servers: number
   readonly identities: readonly Identity[]
-  /** CLIENT-19 */
+  /** CLIENT-19: the SASL mechanism, which runs on each new connection. */
   readonly authentication?: Authentication | undefined
   /** The longest request that the servers take, in bytes. */
   readonly maxBuffer: number
   /** Whether a server without a quorum is better than none. */
   readonly readOnly: boolean
-  /** CLIENT-51 */
+  /** CLIENT-51: whether only a quorum renews a lock's lease, rather than any reply. */
   readonly quorumLease?: boolean
   /** A session to continue. */
   readonly session?: { readonly id: SessionId; readonly password: Uint8Array }

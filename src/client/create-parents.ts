@@ -8,10 +8,7 @@ interface NewZnode {
   readonly acl: readonly Acl[]
 }
 
-/**
- * Sends a creation, and again together with those of all parents. They get the same acl.
- * @param asked the path as the application gave it
- */
+/** `createBelow` with persistent parents that get the znode's ACL. @param asked the path without the chroot, for errors */
 export function withParents<Created>(
   ask: Ask,
   { path, acl }: NewZnode,
@@ -57,8 +54,8 @@ function parentsOf(path: string): readonly string[] {
 }
 
 /**
- * The lowest parent whose own parent exists tells why there are none below it: a refusal, or somebody has deleted it. Without such a parent, the
- * client's root is missing.
+ * Throws unless a retry can help. The deepest parent that didn't fail with NoNode decides: if it was refused, that error is
+ * thrown. If it existed, another client has deleted it since. If all parents failed with NoNode, the chroot is missing.
  */
 function throwRefusal(parents: readonly PromiseSettledResult<unknown>[], missing: unknown): void {
   const lowest = parents.findLast((each) => each.status === 'fulfilled' || !hasCode(each.reason, 'NoNode'))

@@ -33,7 +33,7 @@ export function readConfiguration(text: string): Configuration {
   return withJson({ version: BigInt(`0x${version}`), lines: members, clients })
 }
 
-/** A server that listens on all its addresses has the one that other servers use. */
+/** The client address after the `;` of a `server.N` line. A wildcard host is replaced by the host of its quorum address. */
 function clientAddressOf(line: string): string | undefined {
   const [, host, any, own, port] =
     /^server\.\d+=(\[[^\]]+\]|[^:]+):[^;]*;(?:(0\.0\.0\.0|\[(?:::|0:0:0:0:0:0:0:0)\])|(\[[^\]]+\]|[^:;]+)):(\d+)/.exec(

@@ -10,7 +10,7 @@ class Waiters {
     if (this.actions.size === 0) this.signal.addEventListener('abort', this.abort, { once: true })
     this.actions.add(own)
     return () => {
-      // A signal of several others stays in memory while somebody listens to it.
+      // A signal of `AbortSignal.any` isn't garbage-collected while it has a listener.
       if (this.actions.delete(own) && this.actions.size === 0)
         this.signal.removeEventListener('abort', this.abort)
     }

@@ -10,29 +10,30 @@ import type { WatchedPaths } from './watches/watched-paths.js'
 export interface Shared {
   readonly connection: SessionConnection
   readonly watched: WatchedPaths
+  /** The dirty flags of running async iterators. Each is set when the client connects, disconnects or closes. */
   readonly states: Set<Latest>
   readonly ephemerals: OwnEphemerals
-  /** The recipes' folders, by the znode that their paths are below. */
+  /** For each chroot, the state that its counters, queues and topics share. */
   readonly folders: Map<string, SharedFolders>
-  /** Aborts with the session. */
+  /** Aborts when the current session ends. After an expiry, a new controller replaces it. */
   ending: AbortController
   /** Resolves when the client is closed. */
   readonly closed: Promise<void>
-  /** An id that no other client has. */
+  /** Generates a unique id, by which a recipe recognizes its own znode after a lost reply. */
   newId(): string
-  /** Starts a timer. @returns what cancels it */
+  /** Starts a timer, and returns a function that cancels it. */
   after(ms: number, action: () => void): () => void
   /** Waits for a random time. @param longest milliseconds */
   pause(longest: number): Promise<void>
   /** Keeps the process alive until a promise settles. */
   holding<T>(promise: Promise<T>): Promise<T>
-  /** Runs a call of the application, and reports it to whoever observes the process. */
+  /** Runs an API call, and publishes it on Node's diagnostics channel `zookeeper:request`. */
   traced?<T>(call: TracedCall, run: () => Promise<T>): Promise<T>
 }
 
 export interface TracedCall {
   readonly operation: string
-  /** As the application gave it; none for `multi`. */
+  /** The path without the chroot; undefined for `multi`. */
   readonly path: string | undefined
 }
 

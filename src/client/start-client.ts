@@ -11,11 +11,11 @@ import { OwnEphemerals } from './session/own-ephemerals.js'
 import type { Shared } from './shared-session.js'
 import { ZooKeeperError } from './zookeeper-error.js'
 
-/** What runs a client with promises. */
+/** The platform of a `Client`: `SocketHost`, or a simulated one. */
 export interface Runtime extends ClientHost, Pick<Shared, 'newId' | 'holding' | 'traced'> {
   /** Reports to the people who run the application. */
   warn(message: string): void
-  /** Hears of what the host opens, receives and loses. Set before the host is asked for anything. */
+  /** Receives the host's socket events. `startClient` sets it before the first connection. */
   connection: SessionConnection
 }
 

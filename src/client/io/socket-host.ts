@@ -18,7 +18,7 @@ import {
 import * as real from '../../base/io/real-time.js'
 
 /** Milliseconds that a server has for the answer to `isro`. */
-const maxAnswerLength = 1000
+const isroTimeout = 1000
 
 const requests = tracingChannel<string, TracedCall>('zookeeper:request')
 
@@ -38,7 +38,7 @@ export class SocketHost implements Runtime {
   private readonly addresses: readonly ServerAddress[]
   private turn = 0
 
-  /** CLIENT-10: in a random order. */
+  /** CLIENT-10: shuffles the addresses. `turn` then advances through them round-robin. */
   constructor(
     addresses: readonly ServerAddress[],
     private readonly tls: ConnectionOptions | undefined,
@@ -76,7 +76,7 @@ export class SocketHost implements Runtime {
     const { socket } = this
     if (socket === undefined) return
     if (socket.writableCorked === 0) {
-      // Requests of one moment leave together.
+      // Batches the requests of one tick into a single write.
       socket.cork()
       nextTick(() => socket.uncork())
     }
@@ -94,7 +94,7 @@ export class SocketHost implements Runtime {
     const turn = this.turn++
     let answer = ''
     const socket = this.socketTo(this.addresses[turn % this.addresses.length]!, () => socket.write('isro'))
-    socket.setTimeout(maxAnswerLength, () => socket.destroy())
+    socket.setTimeout(isroTimeout, () => socket.destroy())
     socket.on('data', (bytes) => (answer += bytes.toString('latin1')))
     socket.on('error', () => {}) // 'close' follows
     socket.on('close', () => {
@@ -133,7 +133,7 @@ function holdProcess(): Runtime['holding'] {
   const letGo = (): void => {
     if (--count === 0) clearInterval(timer)
   }
-  // Each waiting loop is held, so a wait has no functions of its own.
+  // All promises share these two handlers, which saves closures when many iterators wait.
   const done = <T>(value: T): T => {
     letGo()
     return value

@@ -30,6 +30,7 @@ export async function contend<Result>(
     try {
       return await attempt(own, either)
     } catch (error) {
+      // The folder's sequence numbers are exhausted, so a retry can't help. `unordered` is the path of the useless znode.
       if (own.unordered !== undefined) {
         await orAborted(own.remove(own.unordered), signal) // LOCK-16
         throw error

@@ -15,7 +15,7 @@ export interface SettingCall extends LockedCall {
   readonly expected?: bigint | number | undefined
 }
 
-/** Checked with the number. */
+/** Accepts anything, because `set` validates `expected` together with the new value. */
 const expected = { text: 'a number', is: () => true }
 const settingOptions = { expected, ...lockedOptions }
 
@@ -62,7 +62,10 @@ export class Counter {
     return (await this.change((now) => (before === undefined || now === before ? next : null), rest)) !== null
   }
 
-  /** Writes what a function makes of the number. @returns null if it makes null, and so changes nothing */
+  /**
+   * A compare-and-set loop. If `next` returns null, nothing is written, and the result is null. A stale read could cause that, so
+   * it counts only after a `sync` (`isNewest`). `MarkedWrites` makes each write take effect exactly once.
+   */
   private async change(
     next: (value: bigint) => bigint | null,
     { lock, signal }: LockedCall,

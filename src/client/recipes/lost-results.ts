@@ -5,7 +5,10 @@ import { childOf } from './contenders.js'
 import type { RecipeClient } from './recipe-client.js'
 import { bySequence } from './sequence.js'
 
-/** @param mark the znode that the transaction has created for this. Throws, with the effect `done`, if somebody has changed a znode since, so that its result is lost. */
+/**
+ * Throws, with the effect `done`, if a later change has made a result unrecoverable.
+ * @param mark a znode that the same `multi` has created, so its czxid is the transaction's zxid
+ */
 export async function lostResults(
   client: RecipeClient,
   operations: readonly Operation[],

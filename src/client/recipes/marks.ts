@@ -2,7 +2,7 @@
 import { MarkedWrites } from './marked-writes.js'
 import type { RecipeClient } from './recipe-client.js'
 
-/** A client that writes to more folders deletes its oldest marks: all of them end in one transaction (CLIENT-38). */
+/** CLIENT-38: marks are ephemeral, and all ephemerals of a session must fit into the one transaction that closes it. */
 const maxMarks = 1000
 
 export class Marks {
@@ -13,10 +13,10 @@ export class Marks {
     private readonly newId: () => string,
   ) {}
 
-  /** Not to be kept: after other folders, the same folder can have another mark. */
+  /** Callers must not keep the result, because the cache may evict it. */
   of(folder: string): MarkedWrites {
     const writes = this.byFolder.get(folder) ?? new MarkedWrites(this.client, folder, this.newId)
-    // The last one used is the last one here.
+    // Reinserts the entry, so that the map's order is the order of use.
     this.byFolder.delete(folder)
     this.byFolder.set(folder, writes)
     this.dropOldest(writes)

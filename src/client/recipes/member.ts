@@ -50,7 +50,7 @@ export class Member {
       try {
         await orAborted(removals.get(client) ?? Promise.resolve(), any)
         await this.beListed(any)
-        // MEMBERSHIP-13, MEMBERSHIP-15
+        // MEMBERSHIP-13, MEMBERSHIP-15: joins again when the session ends, or somebody deletes the znode.
         const stops = [
           onAbort(session.signal, () => this.enterAgain()),
           client.onDeleted?.(this.path, () => this.enterAgain()),
@@ -142,7 +142,7 @@ export class Member {
     return this.leave()
   }
 
-  /** MEMBERSHIP-10 to MEMBERSHIP-12 */
+  /** MEMBERSHIP-10 to MEMBERSHIP-12: creates the znode. If another session owns it, waits for its deletion and retries. */
   private async beListed(signal: AbortSignal): Promise<void> {
     while (!(await this.create(signal)))
       for await (const znode of this.client.watchData(this.path, { signal })) {

@@ -47,7 +47,7 @@ export class OwnZnode {
     return name.startsWith(`_c_${this.id}-`)
   }
 
-  /** LOCK-16: throws if the znode's number gives it no place among the others. */
+  /** LOCK-16: throws if the folder's sequence counter is exhausted, so that this znode's number doesn't order it. */
   requireOrder(name: string): void {
     if (!isUnordered(name)) return
     this.unordered = childOf(this.folder, name)
@@ -69,7 +69,7 @@ export class OwnZnode {
     }
   }
 
-  /** LOCK-30 */
+  /** LOCK-30: deletes the znode, and retries after lost replies until the session ends. */
   async remove(path: string): Promise<void> {
     while (!this.session.signal.aborted && !(await tryDelete(this.client, path, this.session)));
   }

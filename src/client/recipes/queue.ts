@@ -65,7 +65,7 @@ export class Item extends Held {
       } catch (error) {
         if (gone.aborted && call.signal?.aborted !== true) break
         if (!(error instanceof ZooKeeperError)) throw error
-        // A lost answer was to a write that took effect.
+        // The item is gone: an earlier attempt, whose reply was lost, has deleted it.
         if (error.code === 'NoNode' && error.path !== paths.claim) return
         if (error.effect === 'none') throw error
         effect = 'unknown'
@@ -113,7 +113,7 @@ export class Queue {
       try {
         return await this.nextItem(session, either)
       } catch (error) {
-        // QUEUE-24
+        // QUEUE-24: if only the session has expired, the call continues in the next one.
         if (!session.signal.aborted || signal?.aborted || client.state === 'closed') throw error
       }
     }
@@ -143,7 +143,7 @@ export class Queue {
   }
 }
 
-/** QUEUE-21 */
+/** QUEUE-21: creates the claim if the item still exists. Returns false if the client didn't get it. */
 async function tryClaim(
   client: RecipeClient,
   { item, claim }: Item['paths'],

@@ -35,10 +35,7 @@ export async function readContenders(
   }))
 }
 
-/**
- * Who leads a group, for those who don't (LOCK-51).
- * The leader's znode, null while there is none, then each next leader's.
- */
+/** LOCK-51: yields the leader's znode, or null while there is none, and again after each change of leader. */
 export async function* watchLeader(
   client: RecipeClient,
   folder: string,
@@ -49,7 +46,7 @@ export async function* watchLeader(
     const first = contendersIn(children ?? []).find((name) => !isUnordered(name)) ?? null
     if (first === last) continue
     const znode = first === null ? null : await orNull(client.getData(childOf(folder, first), call))
-    if (first !== null && znode === null) continue // Its end is the next change.
+    if (first !== null && znode === null) continue // It was just deleted, so the watch fires again.
     last = first
     yield znode
   }

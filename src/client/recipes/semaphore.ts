@@ -1,4 +1,7 @@
-/** Leases that Curator's `InterProcessSemaphoreV2` can share (SEMAPHORE-10 to SEMAPHORE-21). */
+/**
+ * A counting semaphore, compatible with Curator's `InterProcessSemaphoreV2` (SEMAPHORE-10 to SEMAPHORE-21). Each client creates a
+ * sequential znode, and the first `leases` of them hold a permit, called a lease.
+ */
 import type { Call } from '../client-types.js'
 import { ZooKeeperError } from '../zookeeper-error.js'
 import { contend } from './contend.js'
@@ -22,16 +25,16 @@ export async function acquireLease(
       path,
       hint: `the number of leases must be a whole number from 1, not ${String(leases)}`,
     })
-  // SEMAPHORE-15
+  // SEMAPHORE-15: a mutex (the "turn") lets only one client at a time watch the leases, in the order of arrival.
   const turn = await acquireLock(client, childOf(path, 'locks'), { kind: 'lock', newId }, call)
   const waiting = waitForLease(client, childOf(path, 'leases'), leases, newId, call)
-  // The next one waits for the turn, not this one: the connection may be lost.
+  // The mutex is released in the background, because awaiting that would block the caller while it is disconnected.
   const passOn = (): void => void turn.release().catch(() => {})
   waiting.then(passOn, passOn)
   return waiting
 }
 
-/** The same without a turn (SEMAPHORE-13, SEMAPHORE-14, SEMAPHORE-20). */
+/** Waits for a lease without taking the mutex (SEMAPHORE-13, SEMAPHORE-14, SEMAPHORE-20). */
 export function waitForLease(
   client: RecipeClient,
   folder: string,

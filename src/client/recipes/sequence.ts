@@ -4,7 +4,7 @@ import { type Effect, ZooKeeperError } from '../zookeeper-error.js'
 
 const lastNumber = 2 ** 31 - 1
 
-/** Negative numbers come after the last one. NaN for a name without a number. */
+/** Reads the number as unsigned, so that overflowed ones sort after `lastNumber`. NaN for a name without a number. */
 function parseNumber(name: string): number {
   const number = Number(/[-_](-?\d{10})$/.exec(name)?.[1])
   return number < 0 ? number + 2 ** 32 : number
@@ -15,7 +15,9 @@ export const bySequence = (a: string, b: string): number => parseNumber(a) - par
 /** Whether a znode has a number that other znodes can get, too. */
 export const isUnordered = (name: string): boolean => parseNumber(name) >= lastNumber
 
-/** Whether a folder's counter has stopped. Its cversion counts each child twice, except the present ones (TREE-22). */
+/**
+ * Whether a folder's counter is exhausted. cversion counts creations and deletions, so the sum is twice the creations (TREE-22).
+ */
 export const isExhausted = ({ cversion, numChildren }: Stat): boolean =>
   (cversion + numChildren) >>> 1 === lastNumber
 

@@ -14,7 +14,10 @@ import { untilGone } from './until-gone.js'
 
 /** How many events a client publishes in a folder before it looks whether old ones can go. */
 const cleanEvery = 100
-/** The place of a reader that has just come. */
+/**
+ * A subscriber stores its cursor ("place") in the name of an ephemeral znode, `_c_ID-at-N`, where N is the number of the last
+ * event that it has read. A new subscriber has `start` instead, which keeps all events from being deleted.
+ */
 const start = 'start'
 
 const isEvent = (name: string): boolean => name.startsWith('event-') && !isUnordered(name) // TOPIC-12
@@ -99,7 +102,7 @@ class Reader {
     this.session = client.session
   }
 
-  /** TOPIC-20, TOPIC-21: in whatever session. */
+  /** TOPIC-20, TOPIC-21: creates the cursor, and skips the existing events. If the session ends, it retries in the next. */
   async join({ signal }: Call): Promise<void> {
     const { client, folder } = this
     for (;;) {
@@ -142,7 +145,7 @@ class Reader {
     }
   }
 
-  /** TOPIC-22 */
+  /** TOPIC-22: yields the unread events in order, after each change of the folder. */
   private async *follow(signal: AbortSignal): AsyncGenerator<Buffer, void> {
     const { client, folder } = this
     for await (const children of client.watchChildren(folder, { signal })) {
@@ -160,7 +163,7 @@ class Reader {
     }
   }
 
-  /** Tells the others which events it has seen. */
+  /** Moves the cursor: atomically creates the znode of the new place, and deletes the former one. */
   private async settle(place: string, former: string | undefined, signal: AbortSignal): Promise<void> {
     const { client } = this
     const create = { create: this.pathAt(place), options: { ephemeral: true } }
@@ -179,7 +182,7 @@ class Reader {
     this.place = place
   }
 
-  /** TOPIC-25: what is under way may create another place. */
+  /** TOPIC-25: deletes the cursor. It lists the folder after a `sync`, because a move may still be in flight. */
   private async leave(): Promise<void> {
     const { client, folder, name, session } = this
     const { signal } = session

@@ -27,7 +27,7 @@ export class Tree {
   /** Paths whose znodes may have changed, and those that are being read. */
   private readonly stale = new Set<string>()
   private readonly reading = new Set<string>()
-  /** Kept, since the search for the next one from the start would take longer with each read. */
+  /** A persistent iterator over `stale`. Restarting it for each read would get slower and slower. */
   private next = this.stale.values()
   private readonly loops = new Set<Loop>()
   private readonly ending = new AbortController()
@@ -144,7 +144,7 @@ export class Tree {
     for (const { latest } of this.loops) latest.changed()
   }
 
-  /** VALUE-16 */
+  /** VALUE-16: rereads every znode after a reconnection, since notifications may have been lost. */
   private missed(): void {
     for (const path of this.znodes.keys()) this.stale.add(path)
     this.changed(this.path)
@@ -197,7 +197,7 @@ export class Tree {
     }
     this.znodes.set(path, now)
     this.link(path)
-    // VALUE-12
+    // VALUE-12: reports the znode only if it was changed or recreated.
     if (last?.stat.mzxid !== now.stat.mzxid || last.stat.czxid !== now.stat.czxid) this.show(path)
   }
 

@@ -4,7 +4,7 @@ import { methodsOf } from '../../core/machine/methods-of.js'
 
 /** The guards and actions of the machine. */
 export interface SessionContext {
-  /** Whether the server has accepted the session that was asked for, or a new one was. */
+  /** Whether the server has granted the requested session. Always true if the client asked for a new one. */
   isOwn(): boolean
   /** Whether the server only serves reads. */
   isOnlyForReads(): boolean
@@ -24,6 +24,7 @@ export interface SessionContext {
   failAll(): void
 }
 
+/** WELCOME and REFUSED answer the handshake. RESUMED: the process runs again after a pause. ENDED: `closeSession` is answered. */
 export type SessionEvent =
   | { type: 'ATTEMPT' }
   | { type: 'WELCOME' }

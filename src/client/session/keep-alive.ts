@@ -18,7 +18,7 @@ export class KeepAlive {
     this.heardAt = now
   }
 
-  /** The client didn't run for so long, until now. */
+  /** Discounts a pause of this process from the server's silence. */
   paused(ms: number, now: number): void {
     this.heardAt = Math.min(this.heardAt + ms, now)
   }
@@ -36,7 +36,10 @@ export class KeepAlive {
     return this.sentAt + timeout / 3
   }
 
-  /** @param isHurried CLIENT-56: a lock's lease would not outlast the usual wait */
+  /**
+   * When to abandon a silent server: after two thirds of the timeout, which leaves one third to reconnect.
+   * @param isHurried CLIENT-56: after one third, because a lock's lease would not outlast the usual wait
+   */
   leaveAt(timeout: number, isHurried: boolean): number {
     return this.heardAt + (timeout * (isHurried ? 1 : 2)) / 3
   }

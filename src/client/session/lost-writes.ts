@@ -38,7 +38,7 @@ export async function hadNoEffect(ask: Ask, error: unknown): Promise<boolean> {
   return false
 }
 
-/** Whether nothing has changed that the write would have changed. Its zxid would be greater than each that was seen before. */
+/** Whether the Stat field that the write would have changed is still old. Had it been applied, its zxid would exceed `seen`. */
 async function isUntouched(ask: Ask, part: Request | MultiOp, seen: bigint): Promise<boolean> {
   const isOld = (zxid: bigint | undefined): boolean => zxid !== undefined && zxid <= seen
   switch (part.op) {

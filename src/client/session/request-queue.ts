@@ -11,7 +11,7 @@ export interface Asked {
   /** As the application gave it, without the chroot. */
   readonly path?: string | undefined
   readonly request: Request
-  /** LOCK-23: the write creates a mark, so a second copy of it has no effect. */
+  /** LOCK-23: the write also creates a unique marker znode, so a duplicate fails, and resending is safe. */
   readonly isMarked?: boolean | undefined
   readonly done: (outcome: Reply | ZooKeeperError) => void
 }
@@ -57,7 +57,7 @@ export class RequestQueue {
   private readonly sent = new Fifo<Sent>()
   /** Marked writes that may have taken effect on an earlier connection, with the newest zxid before their first copy. */
   private readonly repeated = new WeakMap<Asked, bigint>()
-  /** CLIENT-37: the last one, over all connections. */
+  /** CLIENT-37: the last xid. It keeps counting across connections. */
   private xid = 0
 
   add(asked: Asked): void {
@@ -95,7 +95,7 @@ export class RequestQueue {
     return false
   }
 
-  /** The request that the next answer belongs to; undefined if it has another xid (CLIENT-35). */
+  /** The oldest request in flight. The next reply must have its xid (CLIENT-35). */
   get oldest(): Sent | undefined {
     return this.sent.peek()
   }
@@ -111,7 +111,7 @@ export class RequestQueue {
     this.sent.shift()!.asked.done(reply)
   }
 
-  /** CLIENT-32, CLIENT-33: the connection has ended. */
+  /** CLIENT-32, CLIENT-33: after a disconnection, requeues reads and marked writes in front, and fails the other sent writes. */
   lose(): void {
     const [sent, waiting] = [this.takeSent(), this.takeWaiting()]
     const again = sent.map(({ asked }) => asked).filter(isRepeatable)
@@ -122,7 +122,7 @@ export class RequestQueue {
     }
   }
 
-  /** CLIENT-34: the session has ended. */
+  /** CLIENT-34: after an expiry, fails the queued writes. Reads stay for the next session. */
   expire(): void {
     for (const asked of this.waiting) {
       if (isRead(asked)) continue

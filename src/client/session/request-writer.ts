@@ -9,7 +9,7 @@ import { setWatches, type WatchedLists } from '../watches/set-watches.js'
 export class RequestWriter {
   private readonly writer = new JuteWriter()
   private readonly limit: LengthLimit
-  /** How many requests that set watches again have no answer. */
+  /** The number of unanswered `setWatches` requests. */
   private watchRequests = 0
 
   constructor(
@@ -54,7 +54,10 @@ export class RequestWriter {
     this.watchRequests--
   }
 
-  /** The server or the network has ended the connection. @param longest the length of the longest request without an answer */
+  /**
+   * A server drops the connection on an oversized request, so `limit` learns the server's maximum from disconnections.
+   * @param longest the length of the longest unanswered request
+   */
   lost(longest: number, now: number): void {
     if (this.watchRequests > 0) this.limit.lostWatches()
     else this.limit.lost(longest, now)

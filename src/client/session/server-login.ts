@@ -21,7 +21,7 @@ export class ServerLogin {
   /** Whether requests have to wait: the client wants to authenticate, and hasn't on this connection. */
   isPending: boolean
   private exchange: SaslExchange | undefined
-  /** The mechanism is convinced, and its last token is on its way. */
+  /** Whether the client's side of the exchange is complete, and only the reply to its last token is missing. */
   private isConvinced = false
 
   constructor(
@@ -31,14 +31,14 @@ export class ServerLogin {
     this.isPending = authentication !== undefined
   }
 
-  /** Reports nothing before it returns. */
+  /** Starts the exchange in a microtask, so that the host is never called back during this call. */
   begin(server = 'a server'): void {
     const exchange = this.authentication!(server)
     this.exchange = exchange
     void Promise.resolve().then(() => this.advance(exchange, new Uint8Array(0)))
   }
 
-  /** The connection has ended: what the mechanism still finds out doesn't matter. */
+  /** Abandons the exchange after a disconnection. Late results of the mechanism are ignored. */
   forget(): void {
     this.exchange = undefined
     this.isConvinced = false

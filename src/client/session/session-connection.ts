@@ -29,16 +29,18 @@ const machine = compile(clientConnectionMachine)
 const endings: ReadonlySet<number> = new Set([ErrorCode.SessionExpired, ErrorCode.UnknownSession])
 /** Replies may be longer than requests (WIRE-16). */
 const maxFrameLength = 0x7fff_ffff
-/** It has about 40 bytes. Other protocols seem to announce a gigabyte. */
+/**
+ * The limit for the handshake's reply (the "welcome"), which has about 40 bytes. Another protocol's text reads as a huge length.
+ */
 const maxWelcome = 1024
 const maxPause = 1000
 
 export class SessionConnection implements SessionContext, LoginHost {
-  /** CLIENT-22 */
+  /** CLIENT-22: valid while the session certainly exists. Each reply extends it. */
   lease: SessionLease
-  /** CLIENT-51 */
+  /** CLIENT-51: the stricter lease for locks, which only a quorum renews. */
   readonly quorumLease: QuorumLease | undefined
-  /** CLIENT-25 */
+  /** CLIENT-25: signals when the client has been disconnected for so long that its session must have expired. */
   readonly outage: SessionOutage
   private readonly requests = new RequestQueue()
   private readonly writer: RequestWriter
@@ -113,12 +115,16 @@ export class SessionConnection implements SessionContext, LoginHost {
     return `${this.host.server ?? 'a server'}: ${notYet(this.isAccepted)}`
   }
 
-  /** CLIENT-56: the milliseconds in which another server could save the client's locks; infinite without either. */
+  /**
+   * CLIENT-56: the milliseconds left to reach another server before the locks are lost; infinite without locks or other servers.
+   */
   private get timeToMove(): number {
     return this.options.servers > 1 ? (this.quorumLease?.timeLeft ?? Infinity) : Infinity
   }
 
-  /** CLIENT-57: a server of another ensemble welcomes such a client too, and then closes the connection. */
+  /**
+   * CLIENT-57: whether the client names its ensemble. A handshake then proves nothing: a wrong ensemble disconnects only later.
+   */
   private get namesEnsemble(): boolean {
     return this.options.identities.some(({ scheme }) => scheme === 'ensemble')
   }
@@ -203,7 +209,7 @@ export class SessionConnection implements SessionContext, LoginHost {
     this.isAccepted = false
     this.host.open(this.staysAtServer)
     this.staysAtServer = false
-    // CLIENT-11, CLIENT-56
+    // CLIENT-11, CLIENT-56: each server gets an equal share of the timeout, or half of the locks' remaining time if that is less.
     const share = Math.max(1000, Math.min(this.session.timeout / this.options.servers, this.timeToMove / 2))
     this.timer.afterRunning(share, () => this.giveUp(`no answer within ${Math.round(share)} ms`))
   }
@@ -217,7 +223,7 @@ export class SessionConnection implements SessionContext, LoginHost {
     this.checkConnection()
   }
 
-  /** CLIENT-70: the own session stays the one that the client asks for. */
+  /** CLIENT-70: the read-only session isn't stored, so the next handshake still asks for the original one. */
   takeReadOnly(): void {
     this.failures = 0
     this.search.start()
@@ -242,7 +248,7 @@ export class SessionConnection implements SessionContext, LoginHost {
     this.writer.write(Xid.ping, { op: 'ping' })
   }
 
-  /** CLIENT-72 */
+  /** CLIENT-72: a read-only server gets only the reads. Writes stay queued. */
   sendReads(): void {
     this.sendSome(isForEveryServer)
   }
@@ -272,7 +278,7 @@ export class SessionConnection implements SessionContext, LoginHost {
     this.requests.lose()
   }
 
-  /** What is asked from now on, also by those who hear of the end, belongs to the next session. */
+  /** Fails the queued writes before it notifies the listeners, so that their new requests belong to the next session. */
   reportEnd(): void {
     this.endLeases('the session has ended')
     this.requests.expire()
@@ -284,7 +290,7 @@ export class SessionConnection implements SessionContext, LoginHost {
     this.handshake.forget()
   }
 
-  /** CLIENT-12: after the first failure at once, then later and later. */
+  /** CLIENT-12: exponential backoff with full jitter. */
   scheduleAttempt(): void {
     const longest = Math.min(maxPause, 50 * 2 ** this.failures++)
     this.timer.after(this.host.random() * longest, () => this.step({ type: 'ATTEMPT' }))
@@ -380,7 +386,7 @@ export class SessionConnection implements SessionContext, LoginHost {
     this.quorumLease?.answered(reply)
   }
 
-  /** CLIENT-20, CLIENT-21, CLIENT-26. @param standstill how long the client didn't run before */
+  /** CLIENT-20, CLIENT-21, CLIENT-26: pings, or abandons a silent server. @param standstill this process's pause, in ms */
   private checkConnection(standstill = 0, isAgain = false): void {
     const [now, { timeout }] = [this.host.now(), this.handshake.welcome!]
     if (standstill > 0) {
@@ -417,10 +423,10 @@ export class SessionConnection implements SessionContext, LoginHost {
   }
 }
 
-/** Milliseconds. Timers of a process that runs are less late. */
+/** A timer that is this many milliseconds late indicates a pause of the process (a "standstill"). */
 const shortestStandstill = 50
 
-/** The one thing that a connection does later. It knows when the client didn't run in time: its process was busy, or the machine slept (CLIENT-26). */
+/** A single-slot timer that measures how late it fires, because the process was busy or the machine slept (CLIENT-26). */
 export class LateTimer {
   cancel: Cancel = () => {}
 
@@ -447,7 +453,7 @@ export class LateTimer {
 
 // What is wrong with a server that gives no connection, for people.
 
-/** Ports for TLS do so, too. */
+/** The default reason. A TLS port closes a plain connection in this way. */
 const closedSilently =
   'it closed the connection without an answer; if its port is for TLS, the client needs the option tls'
 

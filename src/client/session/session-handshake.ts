@@ -27,7 +27,7 @@ export class SessionHandshake {
   session: ClientSession
   /** The server's answer on this connection; undefined until it has come. */
   welcome: Welcome | undefined
-  /** Whether the client asks for a session that only reads, beside its own. */
+  /** Whether this handshake asks for a new read-only session instead of renewing `session`, which is kept for later. */
   private asksForReads = false
 
   constructor(private readonly options: SessionOptions) {
@@ -44,7 +44,7 @@ export class SessionHandshake {
   write(writer: JuteWriter, lastZxidSeen: bigint, failures: number): void {
     const { readOnly, servers, timeout } = this.options
     const { id, password } = this.session
-    // CLIENT-71: every server has closed the connection, as a read-only one does if it can't renew the session.
+    // CLIENT-71: a read-only server can't renew the session. So after all servers have failed, one attempt asks for a new one.
     this.asksForReads = readOnly && id !== 0n && failures % (servers + 1) === servers
     writeConnectRequest(writer, {
       protocolVersion: 0,
@@ -61,11 +61,11 @@ export class SessionHandshake {
     const { timeOut, sessionId, passwd, readOnly: isReadOnly = false } = readConnectResponse(reader)
     this.welcome = { id: sessionId, password: Uint8Array.from(passwd), timeout: timeOut, isReadOnly }
     if (timeOut <= 0) return 'refused'
-    // The new session has nothing, and ends by its timeout.
+    // A writable server should renew the original session instead. The unused new one owns nothing, and will expire.
     return this.asksForReads && !isReadOnly ? 'useless' : 'granted'
   }
 
-  /** Whether the server has accepted the session that was asked for, or a new one was. */
+  /** Whether the server has granted the requested session. Always true if the client had none. */
   get isOwn(): boolean {
     return this.session.id === 0n || this.session.id === this.welcome!.id
   }

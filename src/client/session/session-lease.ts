@@ -9,7 +9,7 @@ export interface LeaseClock {
   after(ms: number, action: () => void): Cancel
 }
 
-/** Timers stand still while the machine sleeps, so none is longer. */
+/** The longest timer, in milliseconds. Timers stop while the machine sleeps, so the clock is checked at least this often. */
 export const maxWait = 1000
 
 export class SessionLease implements Lease {

@@ -10,14 +10,14 @@ type Answer<T> = IteratorResult<T, void>
 
 interface Later {
   readonly calls: Fifo<() => void>
-  /** Whether {@link SmallGenerator.answerLater} is running: it would call itself for each of them. */
+  /** Whether {@link SmallGenerator.answerLater} is draining the calls. It prevents one level of recursion for each call. */
   isRunning: boolean
 }
 
 export abstract class SmallGenerator<T> {
   /** Resolves the promise of the call that is being answered. */
   private resolve: ((answer: Answer<T> | Promise<never>) => void) | undefined = undefined
-  /** The calls after it. */
+  /** Calls of `next`, `return` or `throw` that are queued behind the current one. */
   private later: Later | undefined = undefined
 
   protected abstract readonly waits: Waits
@@ -97,24 +97,24 @@ export abstract class SmallGenerator<T> {
     if (later.calls.length === 0) this.later = undefined
   }
 
-  /** Rejects, and adds to the error's stack who waits: V8 finds that only from a function that the caller's promise depends on. */
+  /** Rejects, and appends the awaiting callers to the error's stack. V8 lists them only inside a function that they await. */
   private async failure(error: unknown): Promise<never> {
     if (error instanceof ZooKeeperError) {
-      await moments(2) // The caller's promise depends on this function from the first one on.
+      await microtasks(2) // After the first microtask, the caller's promise has adopted this function's.
       const callers = new Error().stack?.split('\n').filter((line) => line.startsWith('    at async ')) ?? []
       const own = error.stack ?? ''
       error.stack = [own, ...callers.filter((line) => !own.includes(line))].join('\n')
     }
-    // Its promise rejects within two.
-    void moments(3).then(() => this.answered())
+    // The caller's promise rejects within two microtasks. The next queued call must start after that.
+    void microtasks(3).then(() => this.answered())
     throw error
   }
 }
 
-async function moments(count: number): Promise<void> {
+async function microtasks(count: number): Promise<void> {
   for (let passed = 0; passed < count; passed++) await Promise.resolve()
 }
 
-// So that they have whatever the generators of this Node.js version have.
+// Inherits from the native prototype, to get every method that this Node.js version gives async generators.
 const generators = Object.getPrototypeOf(async function* () {}) as { readonly prototype: object }
 Object.setPrototypeOf(SmallGenerator.prototype, generators.prototype)

@@ -29,7 +29,10 @@ export interface LoopHost {
   readonly isClosed: boolean
 }
 
-/** `queued` waits for a turn to read, `waiting` for a change; both end with the signal. */
+/**
+ * `suspended` has yielded, and waits for `next`. `queued` waits for its turn to read, `waiting` for a change, and `busy` for a
+ * request. The abort signal interrupts `queued` and `waiting`.
+ */
 type Stage = 'new' | 'suspended' | 'queued' | 'waiting' | 'busy' | 'over'
 
 export abstract class WatchLoop<T> extends SmallGenerator<T> {

@@ -13,7 +13,7 @@ import type { WatchedLists } from './set-watches.js'
 /** A change; `null` after a reconnection, when some may have been missed (CLIENT-42), and when the client is closed. */
 export type Heard = Notification['event'] | null
 
-/** A function or, as one more function would be for each of 100,000 loops, an object. */
+/** A callback, or an object. The latter saves a closure for each of up to 100,000 iterators. */
 export type Listener = ((event: Heard) => void) | { heard(event: Heard): void }
 
 export type WatchMode = 'persistent' | 'recursive'
@@ -37,14 +37,14 @@ class Watched {
 }
 
 export class WatchedPaths {
-  /** One persistent listener, once the server has answered, stands for itself: most paths have no other. */
+  /** To save memory, a confirmed path with a single persistent listener stores that listener instead of a `Watched`. */
   private readonly table = new Map<string, Watched | Listener>()
   /** Limits how many loops read at once after changes. */
   readonly turns = new Turns()
 
   constructor(private readonly send: Send) {}
 
-  /** CLIENT-41, CLIENT-49 */
+  /** CLIENT-41, CLIENT-49: the paths to register again after a reconnection. */
   paths(): WatchedLists {
     const lists = { persistent: [] as string[], recursive: [] as string[] }
     // The request for a new path is sent again by itself, and can fail alone if it is too long (CLIENT-28).
@@ -63,7 +63,7 @@ export class WatchedPaths {
     } else if (mode === 'recursive' && watched.mode !== mode) {
       watched.mode = mode
       watched.added = this.ask(path, mode)
-      // From 3.9 on the server still has the other one, too. Earlier ones refuse this.
+      // A 3.9 server keeps the persistent watch beside the recursive one. Older servers replace it, and refuse this removal.
       this.drop(path, WatcherType.persistent)
     }
     watched.listeners.set(listener, mode)
@@ -80,7 +80,7 @@ export class WatchedPaths {
     return () => this.remove(path, listener)
   }
 
-  /** CLIENT-46 */
+  /** CLIENT-46: dispatches a notification. If the parent's watch became recursive, its NodeChildrenChanged is synthesized. */
   notify(event: Notification['event']): void {
     const { path, type } = event
     this.tell(path, 'persistent', event)
@@ -110,7 +110,7 @@ export class WatchedPaths {
     } else if (watched !== undefined && mode === 'persistent') hear(watched, event)
   }
 
-  /** The record of a path, made again if a listener stands for itself. */
+  /** The `Watched` of a path. A bare listener in the table is expanded into one. */
   private at(path: string): Watched | undefined {
     const watched = this.table.get(path)
     if (watched === undefined || watched instanceof Watched) return watched
@@ -163,7 +163,7 @@ export interface Waiting {
   begin(): boolean
 }
 
-/** Lets few loops read at a time, since each takes some kB meanwhile: all of them read after a reconnection. */
+/** A semaphore for the reads of iterators. All of them read after a reconnection, and each read takes some kB. */
 class Turns {
   private free = maxConcurrentReads
   private readonly waiting = new Fifo<Waiting>()
