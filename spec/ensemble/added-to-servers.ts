@@ -6,6 +6,7 @@ import type { Ensemble, Packet, Store } from '../broadcast/broadcast-types.js'
 import { addedFields, type Fields } from '../notation/added-fields.js'
 import type { Server } from './ensemble-server.js'
 
+/** A dummy server is built from this, only to list the fields that the unchanged spec has (`known`). */
 const ensemble: Ensemble = {
   participants: [1],
   observers: [],

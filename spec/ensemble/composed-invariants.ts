@@ -36,7 +36,7 @@ export interface All {
   readonly world: World
 }
 
-/** The invariants of election steps, which read only the world. */
+/** A step that violates an election rule records that in the global history (`World`). These invariants report it. */
 const ofSteps: readonly Invariant<[World]>[] = Object.entries(stepRules).map(([rule, name]) =>
   noted(rule, name),
 )
@@ -80,7 +80,7 @@ function untilEstablished({ rule, name, broken }: PairInvariant): Invariant<[All
   }
 }
 
-/** All of them, by subject. */
+/** The invariants by what they read: `each` one server, `pair` two, `known` a server and the history, `all` the whole state. */
 export function composedInvariants(voters: readonly Voter[], order?: VoteOrder) {
   const ofServers = ofTheirServers<ComposedLocal>({ each: ofEach, pair: ofPairs, known: ofKnown })
   const each: readonly Invariant<[Each]>[] = [

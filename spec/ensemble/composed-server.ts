@@ -21,7 +21,7 @@ export type NotifiedEvent = On<'NOTIFICATION' | 'RESEND' | 'SETTLE'>
 export type ComposedEvent = Event | NotifiedEvent
 export type Message = Packet | Notification
 
-/** Lanes: connections of the broadcast, and notifications of the election (ELECTION-75). */
+/** Two servers have two channels ("lanes"): one for Zab's packets, and one for election notifications (ELECTION-75). */
 export const packets = 0
 export const notifications = 1
 
@@ -32,7 +32,7 @@ interface Send {
   readonly isLast?: boolean
 }
 
-/** A step in the network, with numbered processes. */
+/** A step's result. It addresses servers by index, which is sid - 1. `notes` are observations for the invariants. */
 export interface ComposedStep<Local = ComposedLocal> {
   readonly local: Local
   readonly sends: readonly Send[]
@@ -43,7 +43,7 @@ export interface ComposedStep<Local = ComposedLocal> {
 
 type ServerStep = ComposedStep<Server>
 
-/** Steps a server's parts. */
+/** One server's configuration, and the step functions of its machines. */
 export interface Parts {
   readonly voter: Voter
   readonly stepElection: StepElection
@@ -66,14 +66,14 @@ export const isNotified = (event: ComposedEvent): event is NotifiedEvent =>
 
 /** ENSEMBLE-41: a server that settles starts its role at once. */
 function electionFirst(parts: Parts, local: ComposedLocal, event: NotifiedEvent): ComposedStep | null {
-  const told = tell(parts, local.election, event)
-  if (told === null) return null
-  const { vote } = told.election
-  const hasSettled = isLooking(local.election) && !isLooking(told.election)
+  const electionStep = runElection(parts, local.election, event)
+  if (electionStep === null) return null
+  const { vote } = electionStep.election
+  const hasSettled = isLooking(local.election) && !isLooking(electionStep.election)
   if (!hasSettled || vote === null)
-    return { ...told, local: { ...local, election: told.election }, closes: [] }
+    return { ...electionStep, local: { ...local, election: electionStep.election }, closes: [] }
   const taken = parts.stepServer(local.server, { type: 'ELECTED', leader: vote.leader })
-  return taken === null ? null : both(taken, told, 'ENSEMBLE-41')
+  return taken === null ? null : both(taken, electionStep, 'ENSEMBLE-41')
 }
 
 /** ENSEMBLE-42 to ENSEMBLE-44: reports changes of the server to its election. */
@@ -86,8 +86,8 @@ function serverFirst(parts: Parts, local: ComposedLocal, event: Event): Composed
   if (then === null || isOutOfRounds) {
     return { ...taken, local: { server: taken.local, election: isOutOfRounds ? stoppedLocal : election } }
   }
-  const told = tell(parts, election, then.event)
-  return told === null ? null : both(taken, told, then.rule)
+  const electionStep = runElection(parts, election, then.event)
+  return electionStep === null ? null : both(taken, electionStep, then.rule)
 }
 
 /** The events that a server's other machines cause in its election. */
@@ -118,14 +118,18 @@ function historyOf({ peer }: Server): History {
   return { zxid: peer.database.lastProcessed, peerEpoch: peer.disk.currentEpoch }
 }
 
-interface Told {
+interface ElectionResult {
   readonly election: ElectionLocal
   readonly sends: readonly Send[]
   readonly notes: readonly Seen[]
   readonly rules: readonly string[]
 }
 
-function tell({ stepElection, voter }: Parts, election: ElectionLocal, event: ElectionEvent): Told | null {
+function runElection(
+  { stepElection, voter }: Parts,
+  election: ElectionLocal,
+  event: ElectionEvent,
+): ElectionResult | null {
   const taken = stepLocal(stepElection, voter, election, event)
   if (taken === null) return null
   const broken = brokenByStep(voter, election, event, taken.local, taken.rules, stepElection.order)
@@ -141,12 +145,12 @@ function tell({ stepElection, voter }: Parts, election: ElectionLocal, event: El
   }
 }
 
-function both(taken: ServerStep, told: Told, rule: string): ComposedStep {
+function both(taken: ServerStep, electionStep: ElectionResult, rule: string): ComposedStep {
   return {
-    local: { election: told.election, server: taken.local },
-    sends: [...taken.sends, ...told.sends],
+    local: { election: electionStep.election, server: taken.local },
+    sends: [...taken.sends, ...electionStep.sends],
     closes: taken.closes,
-    notes: [...taken.notes, ...told.notes],
-    rules: [...told.rules, ...taken.rules, rule],
+    notes: [...taken.notes, ...electionStep.notes],
+    rules: [...electionStep.rules, ...taken.rules, rule],
   }
 }

@@ -67,14 +67,15 @@ export function newServer(sid: Sid, ensemble: Ensemble, past: readonly Txn[]): S
   }
 }
 
-function bare<C extends Effects>(context: C): C {
+function withoutEffects<C extends Effects>(context: C): C {
   return { ...context, ...noEffects }
 }
 
-function plain({ sid, ensemble, disk, database, toLog, startsOver }: Store): ServerContext {
+function withoutRoleFields({ sid, ensemble, disk, database, toLog, startsOver }: Store): ServerContext {
   return { sid, ensemble, disk, database, toLog, startsOver, ...noEffects }
 }
 
+/** The number of fields that `withoutRoleFields` returns. Any further ones were added by a variant. */
 const variables = 9
 
 /** A server without a role can't store a variant's variables; they would be lost silently. */
@@ -99,7 +100,7 @@ export function stepServer(machines: Machines, server: Server, event: Event): Se
 /** Events of a server's life, which its role's machine doesn't get. */
 const ofLife = ['START', 'CRASH', 'ELECTED', 'LEFT']
 
-/** A role's `'*'` that does nothing doesn't hide an event from the machine of the server's life. */
+/** Whether the role only ignored the event with a wildcard transition, and the lifecycle machine can handle it instead. */
 const isLeftToServer = (
   machines: Machines,
   { life, state, peer }: Extract<Server, { readonly state: string }>,
@@ -109,7 +110,7 @@ const isLeftToServer = (
   transition.eventType === '*' &&
   transition.actions.length === 0 &&
   value === state &&
-  machines.server.can(life, plain(peer), event as ServerEvent)
+  machines.server.can(life, withoutRoleFields(peer), event as ServerEvent)
 
 function takeEvent(machines: Machines, server: Server, event: Event): ServerStep | null {
   if (!ofLife.includes(event.type)) {
@@ -124,20 +125,20 @@ function takeEvent(machines: Machines, server: Server, event: Event): ServerStep
         return afterRole(machines, server, taken)
     }
   }
-  const taken = machines.server.step(server.life, plain(server.peer), event as ServerEvent)
+  const taken = machines.server.step(server.life, withoutRoleFields(server.peer), event as ServerEvent)
   if (taken === null) return null
   refuseVariables(taken.context)
   const { sends, closes, notes } = taken.context
   const did = `server: ${taken.transition.actions.join(', ')}`
   const made = { sends, closes, notes, rules: taken.transition.rules, did }
-  const peer = bare(taken.context)
+  const peer = withoutEffects(taken.context)
   if (taken.value !== server.life)
     return begun(machines, taken.value, peer, event.type === 'ELECTED' ? event.leader : undefined, made)
   const same = { ...server, peer: { ...server.peer, ...peer } } as Server
   return refusedByAsking(machines, same, made) ?? { ...made, server: same }
 }
 
-/** The server with another life; `leader` is the one that it follows. */
+/** Enters a new lifecycle state, and starts its role's machine. `made` has the effects of the step so far. */
 function begun(
   machines: Machines,
   life: string,
@@ -202,10 +203,10 @@ function afterRole(
   const { sends, closes, notes } = context
   const did = `${server.life === 'leading' ? 'leader' : 'follower'}: ${transition.actions.join(', ')}`
   const made = { sends, closes, notes, rules: transition.rules, did }
-  const after = { life: server.life, state: value, peer: bare(context) } as Server
+  const after = { life: server.life, state: value, peer: withoutEffects(context) } as Server
   const { isFinal = (state: string) => state === 'left' } = machines[roleOf(server)]
   if (!isFinal(value)) return { ...made, server: after }
-  const left = machines.server.step(server.life, plain(context), { type: 'LEFT' })
+  const left = machines.server.step(server.life, withoutRoleFields(context), { type: 'LEFT' })
   if (left === null)
     throw new Error(
       `machine server: no transition on LEFT lets a server that is ${server.life} leave its role`,
@@ -214,7 +215,7 @@ function afterRole(
   // ENSEMBLE-22: the machine decides the next state. A process that exits has no connections left (ENSEMBLE-55).
   const open = left.value === 'down' ? peersOf(after) : []
   const both = followedBy(followedBy(made, left.context), { ...noEffects, closes: open })
-  return begun(machines, left.value, bare(left.context), undefined, { ...made, ...both })
+  return begun(machines, left.value, withoutEffects(left.context), undefined, { ...made, ...both })
 }
 
 const roleOf = ({ life }: { readonly life: 'following' | 'leading' }) =>

@@ -30,7 +30,7 @@ export interface World {
   readonly servedFirst?: readonly Txn[]
   /** New members that leaders have made active, where members change. */
   readonly activations?: readonly Extract<Note, { readonly type: 'activated' }>[]
-  /** Violations that no state shows. */
+  /** The first violation by a step. It is recorded here, so that a state invariant can report it. */
   readonly broken: { readonly rule: string; readonly found: string } | null
 }
 
@@ -127,7 +127,7 @@ export const byServer = (
   steps: (world: World, view: View, sid: Sid) => readonly WorldStep[],
 ): readonly PossibleSteps[] => sids.map((sid) => (world, views) => steps(world, viewOf(views, sid), sid))
 
-/** The part of the world that a step leaves unchanged. */
+/** The defaults of a `WorldStep`: no events for servers, no crashes and no cut links. */
 export const none = { events: [], crashed: [], cut: [], isFault: false } as const
 
 export function newWorld(past: readonly Txn[]): World {
@@ -212,7 +212,7 @@ export function commitServed(world: World, { epoch, txns }: Served): World {
   return { ...ahead.reduce(commit, world), servedFirst: [...servedFirst, ...ahead] }
 }
 
-/** Once a leader has committed a write too, states don't differ by who was first. */
+/** Removes a write from `servedFirst` when a leader commits it too, so that both orders lead to the same state. */
 function commitAgain(world: World, txn: Txn): World {
   if (world.servedFirst === undefined) return world
   const { servedFirst, ...rest } = world

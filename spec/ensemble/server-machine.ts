@@ -30,6 +30,7 @@ export type ServerEvent =
 
 const { when, does } = named<ServerContext, ServerEvent>()
 
+/** The two epoch files contradict each other. No START transition accepts that, so the server stays down. */
 const hasTornEpochs = ({ disk }: ServerContext): boolean => disk.acceptedEpoch < disk.currentEpoch
 const isEpochBehindLog = (server: ServerContext): boolean =>
   !hasTornEpochs(server) && epochOf(lastLogged(server.disk)) > server.disk.currentEpoch
@@ -48,7 +49,7 @@ const loseMemory = (server: ServerContext): ServerContext => ({
   startsOver: false,
   database: { txns: [], lastProcessed: 0, committedLog: [] },
 })
-/** ELECTION-77 */
+/** ELECTION-77: adopts the newest configuration that the election has revealed. */
 const adoptMembers = (
   server: ServerContext,
   { members }: { readonly members?: Configuration },

@@ -22,7 +22,7 @@ const results: Readonly<Record<string, readonly Formula[]>> = {
   commit: [committed(E, Z)],
 }
 
-/** PROOF-65 */
+/** PROOF-65: whether a step's postcondition holds in the next state. */
 export const isRecorded = (step: string, universe: Universe, next: State, given: Arguments): boolean =>
   (results[step] ?? []).every((fact) => holds(fact, universe, next, given))
 
@@ -38,6 +38,7 @@ export function elementsInUse(
   const epochs = new Set(seen && [seen.acceptedEpoch, seen.currentEpoch, seen.leads])
   const used: Partial<Record<Sort, Set<number>>> = { Epoch: epochs, Zxid: zxids }
   for (const [key, facts] of Object.entries(state)) {
+    // A state's key is a relation with all but its last argument, such as `acked 1 2`. Its value lists the last arguments.
     const [relation, ...first] = key.split(' ')
     const { sorts } = relations.find(({ id }) => id === relation)!
     first.forEach((value, at) => used[sorts[at]!]?.add(Number(value)))
@@ -97,7 +98,7 @@ function sideEffect(universe: Universe, { state, next, sid, seen }: Mapped): Dep
   return undefined
 }
 
-/** PROOF-63 */
+/** PROOF-63: history relations (`records`) may only grow, or a guarantee could hold just because a fact was deleted. */
 function lostRecord({ state, next }: Mapped): Departure | undefined {
   for (const [key, facts] of Object.entries(state)) {
     const record = records.find(({ id }) => id === key.split(' ')[0])
@@ -107,7 +108,7 @@ function lostRecord({ state, next }: Mapped): Departure | undefined {
   return undefined
 }
 
-/** PROOF-66 */
+/** PROOF-66: evaluates each guarantee and lemma on the mapped state, and reports the first false one. */
 function falseStatement(
   { guarantees, lemmas }: Protocol,
   universe: Universe,

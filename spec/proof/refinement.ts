@@ -115,7 +115,7 @@ class Run {
     return false
   }
 
-  /** Takes a step that a server has taken. */
+  /** Like `tries`, but the step is required: if it is disabled, the result says why. */
   takes(name: string, given: Arguments): Departure | undefined {
     if (this.tries(name, given)) return undefined
     const step = this.protocol.steps[name]!
@@ -149,6 +149,7 @@ const listed = (zxids: readonly Zxid[]): string => zxids.map(formatZxid).join(',
 const areSame = (a: readonly Zxid[], b: readonly Zxid[]): boolean =>
   a.length === b.length && a.every((zxid, at) => zxid === b[at])
 
+/** Maps one aspect of server N's change. As in `zab-steps.ts`, L is a leader, E an epoch, C a currentEpoch and Z a zxid. */
 type Part = (run: Run, N: Sid, seen: Observed) => Departure | undefined
 
 /** PROOF-50: a new acceptedEpoch is a promise if it can be one. Discovery ends as early as it may, or when the leader says so. */
@@ -170,7 +171,7 @@ const discovery: Part = (run, N, { acceptedEpoch: E, leader: L, leads }) => {
     : run.takes('endDiscovery', { L: N, E: leads })
 }
 
-/** PROOF-51 */
+/** PROOF-51: each new proposal is one `propose` step. */
 const proposals: Part = (run, L, { proposed }) => {
   for (const Z of proposed) {
     const departure = run.takes('propose', { L, E: epochOf(Z), Z })

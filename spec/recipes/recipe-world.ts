@@ -16,15 +16,15 @@ export interface RecipeClient<Context> {
   readonly isDeleted?: true
   /** How many writes the client's server may be behind. */
   readonly lag: number
-  /** What it waits for: a read, and its answer in short. */
+  /** Its last read, with a fingerprint of the answer. The request `change` waits until that fingerprint differs. */
   readonly read: { readonly request: Request; readonly answer: string } | null
 }
 
 export interface RecipeWorld<Context = unknown> {
   readonly clients: readonly RecipeClient<Context>[]
-  /** The znodes now, then before each earlier write. */
+  /** The tree's versions, newest first: a server that is `lag` writes behind answers from `znodes[lag]`. */
   readonly znodes: readonly Znodes[]
-  /** The number of the next znode. */
+  /** One counter for sequence numbers and versions, as ten digits. */
   readonly next: string
   /** How often applications have made the calls that the recipe counts. */
   readonly called?: Readonly<Record<string, number>>

@@ -21,7 +21,7 @@ export type RecipeName = (typeof recipeNames)[number]
 
 export interface Recipe<Context = unknown> {
   readonly name: string
-  /** One client. Each of its states asks for something, or for nothing, and the answer is an event. */
+  /** One client's machine. A state's `meta.asks` is the request in flight, and the reply arrives as an event. */
   readonly machine: AnyStateMachine
   /** The events that an application sends whenever the machine takes them, each in words: `wants the lock`. */
   readonly calls: Readonly<Record<string, string>>
@@ -37,7 +37,7 @@ export interface Recipe<Context = unknown> {
     readonly words: string
     readonly changes: (context: Context) => readonly Change[] | null
   }
-  /** What the invariants count: calls, and in a client's context the results that its application has heard. Both outlast a process. */
+  /** Counters for the invariants, which survive a client's restart: the `calls` to count, and the context's result fields. */
   readonly counts?: {
     readonly calls: readonly string[]
     readonly results: readonly (keyof Context & string)[]
@@ -104,7 +104,7 @@ export const znodesIn = ({ znodes: [now = []] }: Pick<RecipeWorld, 'znodes'>): Z
 export const hasZnode = (world: Pick<RecipeWorld, 'znodes'>, at: number): boolean =>
   znodesIn(world).some(({ client, isFormer }) => client === at && !isFormer)
 
-/** A client with several znodes in a folder: nobody deletes the others while the session lives. */
+/** The invariant that a client has at most one znode in a folder. A second one would leak until the session ends. */
 export const oneZnodeEach = <Context>(rule: string, folder: string): RecipeInvariant<Context> => ({
   rule,
   name: 'a client has one znode at most',

@@ -84,7 +84,7 @@ export const numberOf = (path: string): string => path.slice(-10)
 /** The number at which a folder's counter stops (TREE-44). It also stands for the negative numbers of pending creations. */
 export const lastNumber = '2147483647'
 
-/** Whether a znode has a number that other znodes can get, too (LOCK-16). */
+/** Whether a znode was created after the counter stopped, so that its number isn't unique (LOCK-16). */
 export const isUnordered = (path: string): boolean => path.endsWith(lastNumber)
 
 /** Whether the client's own znode is among the children, with such a number. */

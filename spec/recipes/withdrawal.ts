@@ -3,7 +3,7 @@ import { type Answer, asks, isUnordered } from './request.js'
 
 type Heard = { readonly event: Answer | { readonly type: string } }
 
-/** The next znode that the client deletes: an unordered one, or its mark. */
+/** The next znode to delete: one with the counter's last, non-unique number, or the client's marker for lost replies. */
 export const findLeftover = ({ event }: Heard): string | null =>
   'children' in event
     ? (event.children.find((path) => isUnordered(path) || path.endsWith('/{me}')) ?? null)

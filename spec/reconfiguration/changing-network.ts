@@ -56,7 +56,7 @@ export function changingNetwork(machines: Machines, { members, ...setup }: Chang
 
     worldSteps: possibleSteps,
 
-    // RECONFIGURATION-81: those of every ensemble hold too.
+    // RECONFIGURATION-81: the invariants of a static ensemble hold too.
     invariants: {
       ...network.invariants,
       world: [...network.invariants.world, ...changingInvariants.world],

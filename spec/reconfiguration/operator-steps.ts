@@ -45,7 +45,7 @@ function isPossible(step: OperatorStep, all: readonly OwnView[]): boolean {
     case 'have a leader':
       return views.some(({ life }) => life === 'leading')
     case 'have the same zxid':
-      // Servers of one leader that have as many writes have the same.
+      // Under one leader, equal numbers of applied writes (`served`) imply equal zxids.
       return new Set(views.map(({ served }) => served)).size === 1
   }
 }

@@ -28,7 +28,7 @@ export function endEpoch(server: Server, backupEpoch: number): Server {
   return withoutRole(server, { ...disk, acceptedEpoch }, { ...database, lastProcessed })
 }
 
-/** The database is lost where the end of the role ends the process. */
+/** The server after it has stepped down. If that has stopped its process, only the disk changes. */
 function withoutRole(server: Server, disk: Disk, database: Database): Server {
   if (server.life === 'down') return { ...server, peer: { ...server.peer, disk } }
   return { life: 'looking', peer: { ...server.peer, disk, database } }

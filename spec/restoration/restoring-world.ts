@@ -67,7 +67,7 @@ export function restorations(
           text: `server ${server} ends its epoch, because the backup is of epoch ${backupEpoch}`,
         },
       ]
-    // The data is replaced once, by the last LEADS of a row.
+    // A changed machine may take several LEADS in a row. Only the last replaces the data, and only if `request` is still 0.
     if (restoration?.request || machine.can(taken.value, { backupEpoch }, leads))
       return [
         {

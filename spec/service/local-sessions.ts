@@ -10,7 +10,7 @@ import type { Asked } from './service-events.js'
 import { put, type Service } from './service-state.js'
 import type { Submodels } from './submodels.js'
 
-/** SESSION-90 */
+/** SESSION-90: with local sessions enabled, every new session starts as a local one. */
 export const getsLocalSession = (service: Service, event: On<'connect'>): boolean =>
   service.settings.localSessions === true && asksForNewSession(service, event)
 
@@ -32,7 +32,7 @@ function asksToOwn(request: Asked | undefined): boolean {
   return (request?.op === 'create' || request?.op === 'create2') && isEphemeral(request)
 }
 
-/** SESSION-97: such a request makes no session global, but needs a global one. */
+/** SESSION-97: `createContainer` with an ephemeral flag needs a global session, but doesn't trigger the upgrade. */
 const isEphemeralContainer = (request: Asked | undefined): boolean =>
   request?.op === 'createContainer' && isEphemeral(request)
 

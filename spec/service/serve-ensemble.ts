@@ -15,7 +15,7 @@ export const skip = (service: Service, event: On<'skip'>): Service => ({
   zxid: event.zxid,
 })
 
-/** SESSION-54: the session's connection to this server stays open. A report of an unknown session is late. */
+/** SESSION-54: renews a session that is active on another server. Its connection here stays open. Ended sessions are ignored. */
 export function touchElsewhere(
   service: Service,
   event: On<'report'>,

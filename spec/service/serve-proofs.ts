@@ -47,7 +47,7 @@ function withIdentities(service: Service, id: number, identities: readonly Id[])
   return { ...service, connections: put(service.connections, id, connection) }
 }
 
-/** WIRE-58: whatever the request is. */
+/** WIRE-58: rejects any request of a client that lacks a required authentication, and closes its connection. */
 export function refuseUnproved(service: Service, event: On<'serve'>, submodels: Submodels<unknown>): Service {
   const { from, waiting, rest } = take(service, event)
   const reply: Reply = { xid: waiting.xid, zxid: 0n, err: ErrorCode.SessionClosedRequireSaslAuth }

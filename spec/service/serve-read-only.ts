@@ -26,7 +26,7 @@ const isLocal = (service: Service, id: bigint): boolean => service.sessions.get(
 /** SESSION-48: the client doesn't accept a read-only server. */
 export const wantsWrites = (_: Service, { request }: On<'connect'>): boolean => request.readOnly !== true
 
-/** SESSION-49: only a quorum renews the session. */
+/** SESSION-49: whether the client asks for a global session, which only a quorum can renew. */
 export const isEnsembles = (service: Service, { request }: On<'connect'>): boolean =>
   service.sessions.has(request.sessionId) && !isLocal(service, request.sessionId)
 
@@ -46,7 +46,7 @@ export const isOverdue = (service: Service, event: On<'giveUp'>, submodels: Subm
 export const isGivenUp = (service: Service, { session }: On<'expire'>): boolean =>
   isLocal(service, session) && service.sessions.get(session)!.givenUp
 
-/** SERVICE-82: whatever its record contains. `closeSession` is no write here (SERVICE-84). */
+/** SERVICE-82: whether the next request is a write or `sync`, even a malformed one. `closeSession` is allowed (SERVICE-84). */
 export function isRefused(service: Service, { connection }: On<'serve'>): boolean {
   const request = next(service, connection)?.request
   if (request === undefined || request.op === 'closeSession') return false
@@ -65,7 +65,7 @@ export function createSession(
 export const renewSession: typeof renew = (...given) => readOnly(renew(...given))
 export const refuseSession: typeof refuse = (...given) => readOnly(refuse(...given))
 
-/** SERVICE-82 */
+/** SERVICE-82: dequeues the request, and answers NotReadOnly. */
 export function refuseWrite(service: Service, event: On<'serve'>): Service {
   const { from, waiting, rest } = take(service, event)
   const reply: Reply = { xid: waiting.xid, zxid: service.zxid, err: ErrorCode.NotReadOnly }

@@ -82,7 +82,7 @@ const isUnknown = asks((request) => request.op === 'malformed' && !known.has(req
 const isCheck = asks(
   (request) => (request.op === 'malformed' ? names.get(request.opcode) : request.op) === 'check',
 )
-/** SERVICE-34, WIRE-54 */
+/** SERVICE-34, WIRE-54: an unknown opcode, or a `check` outside a multi if the release refuses that. */
 export const isForbidden: Is = (service, event) =>
   isUnknown(service, event) || (service.settings.refusesCheck === true && isCheck(service, event))
 /** The session has ended or was given up: its requests have no effect (SERVICE-58, SESSION-35). */
@@ -138,7 +138,7 @@ export function serveMalformed(service: Service, event: On<'serve'>): Service {
 /** SERVICE-36, WIRE-56 */
 export const refuseReconfig = failing(ErrorCode.ReconfigDisabled, 'SERVICE-36')
 
-/** SERVICE-32 */
+/** SERVICE-32: a ping's reply always has the reserved xid. */
 export function servePing(service: Service, event: On<'serve'>): Service {
   const { from, rest } = take(service, event)
   return say(rest, from, success({ xid: Xid.ping }, service, { op: 'ping' }), ['SERVICE-32'])

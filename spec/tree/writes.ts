@@ -76,6 +76,7 @@ function create(tree: Tree, request: Create, by: Requester, place: At, settings:
   const acl = given(request.acl, by, settings)
   const made = created(tree, path, { data, acl, owner: ownerOf(request, by) }, place)
   const stat = statOf(made.tree, path, settings)
+  // Updates the quota statistics: one more znode, and its bytes.
   const counts = counting(countedAnew(made.tree, path), path, 1, data?.length ?? 0)
   const result = op === 'create' ? { op, path } : { op, path, stat }
   return { tree: counts, err: ErrorCode.Ok, result, changes: made.changes, rule: 'TREE-41' }
@@ -180,11 +181,11 @@ function setAcl(
   }
 }
 
-/** The list that a znode gets for a valid one. */
+/** The ACL to store, with `auth` entries expanded. The checks have already rejected an invalid one. */
 function given(asked: readonly AskedAcl[] | null, by: Requester, settings: Settings): readonly Acl[] {
   const fixed = fixup(asked, by.identities, settings)
   return 'acl' in fixed ? fixed.acl : []
 }
 
-/** TREE-24. */
+/** TREE-24: versions wrap around as 32-bit integers. */
 const nextVersion = (version: number): number => (version + 1) | 0

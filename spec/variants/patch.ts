@@ -163,7 +163,7 @@ function patchedTransitions(machine: AnyStateMachine, at: string, config: unknow
     }
     return made.filter((transition) => transition !== null)
   }
-  // Rare exceptions stand last, and a change without a turn doesn't mean them.
+  // A patch without a key such as `#1` applies to the first transition, if all others are marked `isException`.
   const [first, ...exceptions] = before
   if (first === undefined || !exceptions.every(isException))
     throw new Error(

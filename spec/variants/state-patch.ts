@@ -125,7 +125,7 @@ export type MachineAddition<
   Sent extends string,
 > = NodeAddition<
   { readonly [On in EventFrom<Machine>['type']]?: Added<Machine, On, Brought> } & {
-    // Only what takes whatever comes can take what the machine doesn't know.
+    // A new packet type may use only the guards and actions that accept every event.
     readonly [On in Sent]?: Added<Machine, EventFrom<Machine>['type'], Brought>
   }
 >

@@ -6,7 +6,7 @@ import { findLeftover, withdrawal, withdrawalGuards } from '../withdrawal.js'
 export interface QueueContext {
   /** The item that the client handles, or tries to get. */
   readonly item: string | null
-  /** Its mark, which shows whether a lost write took effect (COUNTER-11). */
+  /** Whether its marker znode exists. Each put writes `turn` (0, 1, 0, …) there, to detect a lost write's effect (COUNTER-11). */
   readonly hasMark: boolean
   readonly turn: number
   /** How many items it has certainly put in, and how many perhaps; how many it has finished, and how many perhaps. */

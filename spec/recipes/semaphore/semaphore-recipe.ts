@@ -12,6 +12,7 @@ export const semaphoreRecipe: Recipe<SemaphoreContext> = {
     statement(
       'SEMAPHORE-30',
       'no more clients whose sessions live have a lease than there are leases',
+      // An "unaware" client has lost its session or znode without knowing it yet, so it doesn't count.
       (world) => clientsIn(world, 'holding').filter((client) => !isUnaware(client)).length <= leases,
     ),
     oneZnodeEach('SEMAPHORE-33', '/leases/'),
@@ -19,6 +20,7 @@ export const semaphoreRecipe: Recipe<SemaphoreContext> = {
       world.clients.every(({ value }, at) => value !== 'idle' || !hasZnode(world, at)),
     ),
   ],
+  // The recipe depends on sequence numbers, but needs no further invariants for their exhaustion.
   atLastNumber: [],
   goal: {
     rule: 'SEMAPHORE-32',

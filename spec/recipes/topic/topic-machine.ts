@@ -5,14 +5,16 @@ import { findLeftover, withdrawal, withdrawalGuards } from '../withdrawal.js'
 import { zero } from '../znodes.js'
 
 export interface TopicContext {
-  /** The number of the last event that the reader has seen, and that of which its place tells the others. */
+  /** `seen` is the number of the last event read. `told` is the offset that the reader has published in its znode's name. */
   readonly seen: string
   readonly told: string
   /** Events that the reader has found and not read yet. */
   readonly unread: readonly string[]
   /** An event that every reader has seen. */
   readonly old: string | null
-  /** Its mark, which shows whether a lost write took effect (COUNTER-11). */
+  /**
+   * Whether its marker znode exists. A publish writes `turn` (0, 1, 0, …) there, to detect a lost write's effect (COUNTER-11).
+   */
   readonly hasMark: boolean
   readonly turn: number
 }
