@@ -1,4 +1,4 @@
-/** `zoospec/spec/broadcast/{leader-context,zxid}`. Unlike `broadcast.ts`, this doesn't load the checker into a variant. */
+/** Compatibility shim for `zoospec/spec/broadcast/{leader-context,zxid}`. Unlike `broadcast.ts`, it doesn't load the checker. */
 export * from '../../spec/broadcast/leader-context.js'
 export type { Stage } from '../../spec/broadcast/learner-handler-machine.js'
 export * from '../../spec/broadcast/zxid.js'

@@ -1,4 +1,4 @@
-/** `zoospec/spec/broadcast/{acting,network,past}`. */
+/** Compatibility shim: maps old names to today's, for imports of `zoospec/spec/broadcast/{acting,network,past}`. */
 import { named } from '../../spec/notation/named.js'
 import {
   initialDisksOf,

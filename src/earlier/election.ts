@@ -1,4 +1,4 @@
-/** `zoospec/spec/election/{invariants,network,network-words,words}`. */
+/** Compatibility shim for the old imports `zoospec/spec/election/{invariants,network,network-words,words}`. */
 import {
   formatNotification,
   formatServer,

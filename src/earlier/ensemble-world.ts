@@ -1,4 +1,7 @@
-/** `zoospec/spec/ensemble/{ensemble-world,world}`, whose steps declared the fields that they read. */
+/**
+ * Compatibility shim for `zoospec/spec/ensemble/{ensemble-world,world}`, the environment's steps in the ensemble's model. Old
+ * callers declare the `_fields` that a step reads. The checker detects them itself, so they are ignored.
+ */
 import * as today from '../../spec/ensemble/ensemble-world.js'
 import type { Sid } from '../../spec/broadcast/zxid.js'
 import type { Part } from '../check/model/in-parts.js'

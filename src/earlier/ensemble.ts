@@ -1,4 +1,4 @@
-/** `zoospec/spec/ensemble/{composed,elections,invariants,network,show,symmetry,world,world-steps}`. */
+/** Compatibility shim for `zoospec/spec/ensemble/{composed,elections,invariants,network,show,symmetry,world,world-steps}`. */
 import type { Ensemble, Txn } from '../../spec/broadcast/broadcast-types.js'
 import { electionSteps as electionParts, type WorldRules } from '../../spec/ensemble/elections.js'
 import { ofViews } from '../../spec/ensemble/ensemble-invariants.js'
@@ -35,7 +35,7 @@ export {
 export { permutationsOf } from '../check/systems/ensemble-symmetry.js'
 export type { Invariant }
 
-/** Both within bounds, which count the possible events. */
+/** The old names stand for the checker's finite models, which limit the numbers of requests and faults. */
 export const ensembleNetwork = ensembleOf as (
   ...args: Parameters<typeof ensembleOf>
 ) => ReturnType<typeof ensembleOf> & { readonly ensemble: Ensemble }
@@ -56,7 +56,7 @@ export const ofAll: readonly Invariant<All>[] = ofViews({} as Ensemble).map(({ r
   },
 }))
 
-// The world that counted the remaining events
+// In the old API, the environment's state (the world) has the counters of the remaining requests and faults, in `left`.
 
 export type Budget = BudgetOf<Cost>
 type Counted = Budgeted<World, Cost>

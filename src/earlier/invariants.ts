@@ -1,4 +1,4 @@
-/** `zoospec/spec/{quorum,session,tree,watcher,wire}/invariants`, which had a text (`says`) and a check (`holds`). */
+/** Compatibility shim for `zoospec/spec/{quorum,session,tree,watcher,wire}/invariants`: adds the old `says` and `holds`. */
 import type { Invariant } from '../../spec/notation/invariant.js'
 import * as quorum from '../../spec/quorum/quorum-invariants.js'
 import * as session from '../../spec/session/session-invariants.js'

@@ -1,4 +1,4 @@
-/** `zoospec/spec/service/later-service`: the service with the watches of Apache 3.9, whatever its settings say. */
+/** Compatibility shim for `zoospec/spec/service/later-service`: the service with Apache 3.9's watches under any settings. */
 import {
   fireByMode,
   forgetByMode,

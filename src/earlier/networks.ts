@@ -1,6 +1,6 @@
 /**
- * `zoospec/spec/notation/in-parts`, and the networks of `ensemble`, `reconfiguration` and `restoration`. Their steps came in
- * parts that declared the data that they read, and `worldSteps` was one function.
+ * Compatibility shim for `zoospec/spec/notation/in-parts`, and the models of `ensemble`, `reconfiguration` and `restoration`. The
+ * spec lists the environment's steps as functions. Old callers expect `{ steps }` objects, and one function `worldSteps`.
  */
 import * as composed from '../../spec/ensemble/composed-network.js'
 import * as ensemble from '../../spec/ensemble/ensemble-network.js'

@@ -1,4 +1,4 @@
-/** `zoospec/spec/service/{parts,standard,step}`. */
+/** Compatibility shim: maps old names to today's, for imports of `zoospec/spec/service/{parts,standard,step}`. */
 import { type AbstractService, abstractService as serviceOver } from '../../spec/service/abstract-service.js'
 import { standardSubmodels } from '../../spec/service/standard-service.js'
 import type { Submodels } from '../../spec/service/submodels.js'

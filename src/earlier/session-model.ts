@@ -1,4 +1,4 @@
-/** `zoospec/spec/session/{model,session-model}`: a map of sessions, each stepped by the machine `session`. */
+/** Compatibility shim for `zoospec/spec/session/{model,session-model}`: a map of sessions, run by the machine `session`. */
 import { changedMap } from '../../spec/notation/changed-map.js'
 import { ErrorCode, type Bytes, type SessionId } from '../../spec/vocabulary/index.js'
 import { specSession } from '../../spec/service/step-session.js'

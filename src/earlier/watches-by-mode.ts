@@ -1,4 +1,8 @@
-/** `zoospec/spec/watcher/watches-by-mode`: the watches of Apache 3.9, as two tables for each mode. */
+/**
+ * A compatibility shim for the old import `zoospec/spec/watcher/watches-by-mode`. The live spec is in `spec/watcher`. Apache 3.9
+ * keeps watches of several modes on one path. This API has a data table and a child table for each mode. So each function runs
+ * the spec's function once for each mode, and merges the results.
+ */
 import { ErrorCode, type Request, WatcherType } from '../../spec/vocabulary/index.js'
 import type { Change } from '../../spec/tree/tree-types.js'
 import { type Mode, noWatches, type Watches } from '../../spec/watcher/watch-tables.js'
@@ -25,7 +29,7 @@ const forEachMode = <Each>(make: (mode: Mode) => Each): Readonly<Record<Mode, Ea
 
 export const noWatchesByMode: WatchesByMode = forEachMode(() => noWatches)
 
-/** WATCHER-90: an event that sets a watch in another mode leaves those in this one. */
+/** WATCHER-90: the spec's transition function, restricted to one mode. It ignores a change to any other mode. */
 const effectIn = forEachMode((mode): EffectOf => (modes, event) => {
   const effect = effectOf(modes, event)
   const kept = (table: 'data' | 'child') =>
@@ -33,8 +37,11 @@ const effectIn = forEachMode((mode): EffectOf => (modes, event) => {
   return { ...effect, modes: { data: kept('data'), child: kept('child') } }
 })
 
-/** The watches of all modes, with the first outcome that decides. */
-const joined = (by: Readonly<Record<Mode, WatchedIn>>, decides: (each: WatchedIn) => boolean): Watched => ({
+/** Merges the watches of all modes. The other fields come from the first result for which `decides` holds. */
+const mergeResults = (
+  by: Readonly<Record<Mode, WatchedIn>>,
+  decides: (each: WatchedIn) => boolean,
+): Watched => ({
   ...(Object.values(by).find(decides) ?? by.standard),
   watches: forEachMode((mode) => by[mode].watches),
 })
@@ -43,10 +50,10 @@ const joined = (by: Readonly<Record<Mode, WatchedIn>>, decides: (each: WatchedIn
 export function fireByMode(watches: WatchesByMode, change: Change): Watched {
   const fired = forEachMode((mode) => fire(watches[mode], change))
   const all = Object.values(fired).flatMap(({ notifications }) => notifications)
-  const told = new Map(all.map((each) => [each.connection, each]))
+  const byConnection = new Map(all.map((each) => [each.connection, each]))
   return {
-    ...joined(fired, ({ notifications }) => notifications.length > 0),
-    notifications: [...told.values()].sort((a, b) => a.connection - b.connection),
+    ...mergeResults(fired, ({ notifications }) => notifications.length > 0),
+    notifications: [...byConnection.values()].sort((a, b) => a.connection - b.connection),
   }
 }
 
@@ -67,10 +74,10 @@ export function watchByMode(
       return { watches: own, notifications: [], err: ErrorCode.NoWatcher, rule: 'WATCHER-91' }
     return (request.op === 'checkWatches' ? checkOwn : removeWatches)(own, connection, request.path, type)
   })
-  return joined(done, (each) => each.err === ErrorCode.Ok)
+  return mergeResults(done, (each) => each.err === ErrorCode.Ok)
 }
 
-/** What a type names among the watches of a mode (WATCHER-91). */
+/** WATCHER-91: translates a request's `WatcherType` for one mode's tables; undefined if it doesn't apply to that mode. */
 function typeIn(mode: Mode, type: number): number | undefined {
   const { any, persistent, persistentRecursive } = WatcherType
   if (mode !== 'standard') return type === any || type === WatcherType[mode] ? any : undefined

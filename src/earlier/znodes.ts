@@ -1,4 +1,4 @@
-/** `zoospec/spec/{acl/model,tree/checks,watcher/tables,watcher/watch-tables}`. */
+/** Compatibility shim for the old imports `zoospec/spec/{acl/model,tree/checks,watcher/tables,watcher/watch-tables}`. */
 import { fixup as fixupOrError } from '../../spec/acl/acl-model.js'
 import type { Acl, Id } from '../../spec/vocabulary/index.js'
 import {

@@ -78,7 +78,7 @@ function inOrder(changes: readonly FileChange[], random: Pick<Random, 'part'>): 
   return [...kept, { ...torn, bytes: torn.bytes.subarray(0, Math.floor(random.part() * torn.bytes.length)) }]
 }
 
-/** Any sectors of any changes. */
+/** Keeps each written sector with a probability of 70 %, and every change of the size. */
 function scattered(changes: readonly FileChange[], random: Pick<Random, 'part'>): FileChange[] {
   return changes.flatMap((change): FileChange[] => {
     if (change.kind === 'size') return [change]

@@ -15,10 +15,11 @@ export type Task =
   | { readonly do: 'seed' }
   /** Expands a level. @param save whether to write a checkpoint before */
   | { readonly do: 'level'; readonly depth: number; readonly save: boolean }
-  /** Asks the others for the marks of their states. */
+  /** Starts the liveness check: each process asks the owners of its remote successors whether these reach the goal. */
   | { readonly do: 'ask' }
-  /** Spreads marks backward. */
+  /** One round of backward reachability: marks the states that can reach the goal, and notifies the other processes. */
   | { readonly do: 'spread'; readonly aim: Exclude<Aim, 'standstill'> }
+  /** `lost` reports states that can't reach the goal, `trail` a state's ancestors, and `sum up` the statistics. */
   | { readonly do: 'lost' }
   | { readonly do: 'trail'; readonly of: Fingerprint }
   | { readonly do: 'sum up' }
@@ -33,7 +34,7 @@ export interface TaskResult {
   readonly levels?: readonly number[]
   /** One of the states found last. */
   readonly sample?: Fingerprint
-  /** Why it can't continue. */
+  /** Why the process can't continue. */
   readonly failure?: string
   readonly covered?: Covered
   readonly effort?: Omit<ClusterEffort, 'processes'>
@@ -64,9 +65,9 @@ export type ClusterMessage =
   | {
       readonly kind: 'hello'
       readonly part: number
-      /** The call that it answers; empty if it speaks first. */
+      /** The id of the coordinator's `join` that this message answers; empty if it is unsolicited. */
       readonly call: string
-      /** Names the process: one that was started again has another. */
+      /** An id that changes when the process restarts. `part`, its shard's number, stays. */
       readonly process: string
       readonly identity: Identity
       readonly saves: boolean

@@ -26,6 +26,7 @@ function factsOf({ identity, saves }: Start): Readonly<Record<string, string>> {
   const flags = Object.entries({ ...others, ...bounds }).filter(([, value]) => value !== undefined)
   return {
     ...Object.fromEntries(flags.map(([name, value]) => [name, textOf(value)])),
+    // `space` reads like "ensemble, 12 slots, 3 parts". Reversing each item gives a name and a value.
     ...Object.fromEntries(space.split(', ').map((fact) => fact.split(' ').reverse() as [string, string])),
     reductions: reductions.join(', ') || 'none',
     'fingerprint bits': String(fingerprintBits),

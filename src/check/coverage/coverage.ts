@@ -55,21 +55,21 @@ export class Coverage {
   private readonly counts: Counted[] = []
   private readonly definitions: Transition[] = []
   private readonly numbers = new Map<Transition, number>()
-  /** The spec's transitions whose place has an unrelated one in the variant. */
+  /** The spec's transitions whose position (state, event, index) holds an unrelated transition in the variant. */
   private readonly displaced = new Set<Transition>()
   private readonly succeeded = new Map<string, boolean>()
   private exercised: boolean | undefined
-  /** The transitions of the step inside {@link keep}. */
+  /** While {@link keep} runs a step, its transitions are collected here instead of being counted. */
   private keeping: number[] | undefined
 
   /** Adds a machine of the model. @param made the variant's version of it */
   add(machine: AnyStateMachine, made: AnyStateMachine): void {
     const [spec, variant] = [transitionsOf(machine), transitionsOf(made)]
-    const usual = new Map(spec.map((each) => [placeOf(each), each]))
+    const unmatchedOfSpec = new Map(spec.map((each) => [placeOf(each), each]))
     for (const { rules } of spec) for (const rule of rules) this.specRules.add(rule)
     for (const each of variant) {
-      const was = usual.get(placeOf(each))
-      usual.delete(placeOf(each))
+      const was = unmatchedOfSpec.get(placeOf(each))
+      unmatchedOfSpec.delete(placeOf(each))
       const change = was === undefined ? 'new' : doTheSame(was, each) ? undefined : 'changed'
       const number = this.count(machine.id, each, change)
       if (change !== undefined && isOriginal(each, spec, variant)) this.counts[number]!.isOriginal = true
@@ -77,7 +77,7 @@ export class Coverage {
       this.numbers.set(was.definition, number)
       if (!leadAlike(was, each)) this.displaced.add(was.definition)
     }
-    for (const gone of usual.values()) this.count(machine.id, gone, 'gone')
+    for (const gone of unmatchedOfSpec.values()) this.count(machine.id, gone, 'gone')
     if (made !== machine) this.expectDifference()
   }
 

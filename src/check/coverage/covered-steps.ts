@@ -67,7 +67,7 @@ export function coveredSteady<Machine extends AnyStateMachine>(
   return stepOf<Machine>(covered(usual, one, coverage) as Parameters<typeof stepOf>[0])
 }
 
-/** Also for a change that returns the same machine: then no state shows a difference. */
+/** Requires a difference even if the variant's change returns the same machine. Such a run ends as "not exercised". */
 function expectDifference({ id }: AnyStateMachine, variant: Variant | undefined, coverage: Coverage): void {
   if (variant?.machines[id] !== undefined) coverage.expectDifference()
 }
@@ -84,7 +84,7 @@ function covered<Machine extends AnyStateMachine>(
   return { ...compiled, initial: (input) => compiled.initial(firstContext(made, input), input) }
 }
 
-/** A variant's machine that checks its own steps, and reports each that differs from the spec's. */
+/** Wraps `made`, the variant's version of `machine`: tests its steps for purity, and reports those that differ. */
 function comparedWithSpec<Machine extends AnyStateMachine>(
   machine: Machine,
   made: Machine,
@@ -172,10 +172,7 @@ function orNull<Result>(step: () => Result): Result | null {
   }
 }
 
-/**
- * Deep-freezes plain data, so that no guard or action can change a shared state.
- * The value itself, frozen with all that it holds. What is frozen already is taken for frozen throughout.
- */
+/** Deep-freezes plain data, so that no guard or action can change a shared state. Frozen objects aren't entered again. */
 function frozen<Value>(value: Value): Value {
   if (typeof value !== 'object' || value === null || Object.isFrozen(value) || ArrayBuffer.isView(value))
     return value

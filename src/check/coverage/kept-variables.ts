@@ -2,7 +2,7 @@
 import { isSameValue } from '../../core/machine/same-value.js'
 import { MachineFailure } from './pure-steps.js'
 
-/** The variables that last from one step to the next, by machine; `known` are all that the spec has. */
+/** The variables that the model stores, by machine id. `known` means all of the spec's. Other machines aren't checked. */
 const kept: Readonly<Record<string, readonly string[] | 'known'>> = {
   session: ['timeOut', 'expiresAt', 'connection'],
   restoration: [],

@@ -80,10 +80,10 @@ export function writeScenario(counterexample: Counterexample): string {
   )
 }
 
-/** Stands above the first step of a loop. */
+/** The comment above the first step of a liveness counterexample's cycle. */
 const fromHereOn = '# From here on again and again.'
 
-/** A block with the lines below it. */
+/** A block of the file: the comments `above` it, its commands, and the output that has `followed`, below `----`. */
 interface StepBlock {
   readonly above: readonly string[]
   readonly commands: readonly string[]

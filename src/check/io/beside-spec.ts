@@ -10,7 +10,7 @@ export function besideSpec(engine: Engine): Engine {
   return {
     ...engine,
     async runCheck(request, options, onProgress, signal) {
-      // A run stops at the first violation, so it is repeated to find those of the variant behind the spec's.
+      // A run stops after `max` violations. The spec's own must not use up that limit, so the run is repeated with a higher one.
       for (let max = options.maxViolations; ;) {
         const result = await engine.runCheck(request, { ...options, maxViolations: max }, onProgress, signal)
         if (request.variant === undefined || result.violations.length === 0) return result
@@ -18,7 +18,7 @@ export function besideSpec(engine: Engine): Engine {
         if (inSpec.length === 0) return result
         const isOver = result.exhausted || signal.aborted || result.violations.length < max
         const next = options.maxViolations + inSpec.length
-        if (isOver || next === max) return withoutThose(result, inSpec)
+        if (isOver || next === max) return withoutSpecViolations(result, inSpec)
         max = next
       }
     },
@@ -56,7 +56,7 @@ async function isInSpec(engine: Engine, counterexample: Counterexample): Promise
 }
 
 /** The spec's violations leave the verdict open: they can hide one of the variant. */
-function withoutThose(result: CheckResult, inSpec: readonly Counterexample[]): CheckResult {
+function withoutSpecViolations(result: CheckResult, inSpec: readonly Counterexample[]): CheckResult {
   const violations = result.violations.filter((each) => !inSpec.includes(each))
   return { ...result, violations, inSpec, verdict: verdictOf(violations, false) }
 }

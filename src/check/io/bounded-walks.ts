@@ -7,19 +7,19 @@ import { type ThreadWalks, usualDepth, type WalkRequest } from './walk-space.js'
 import { startThread } from './worker-pool.js'
 
 const heapMegabytes = 1500
-/** For the walks at one of the bounds. Only a function that never returns takes as long. */
+/** The timeout for one request's walks. Only a model's function that never returns takes this long. */
 const timeoutMs = 300_000
 
 export interface BoundedWalkOptions {
   /** The number of walks at each bounds. They are the first that `--walk` takes. */
   readonly walks: readonly number[]
   readonly guided?: boolean
-  /** The budget at each bounds. */
+  /** The step limit for each request. */
   readonly maxSteps?: number
   readonly signal: AbortSignal
 }
 
-/** Loading and compiling the checker anew takes longer than most of these walks. */
+/** Threads are reused, because loading and compiling the checker takes longer than most of these walks. */
 const idleThreads: Worker[] = []
 
 /** Yields the result for each request in order. There are fewer if memory runs out, or a function never returns. */

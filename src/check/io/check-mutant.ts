@@ -48,15 +48,15 @@ interface Try {
   readonly maxStates: number
 }
 
-/** The models and bounds for a mutant, in order. */
+/** The runs for a mutant: first the larger (`far`) bounds that are listed for its id, if any, then the usual ones. */
 function triesOf(id: string, changed: readonly string[]): readonly Try[] {
   const far = farBounds(id)
-  const showing = systems.filter(({ machines }) => machines.some((machine) => changed.includes(machine)))
+  const affected = systems.filter(({ machines }) => machines.some((machine) => changed.includes(machine)))
   return [
-    ...showing.flatMap((system) =>
+    ...affected.flatMap((system) =>
       system.name === far?.system ? [{ system, bounds: far.bounds, maxStates: Infinity }] : [],
     ),
-    ...showing.flatMap((system) =>
+    ...affected.flatMap((system) =>
       (usualBounds[system.name] ?? [{}]).map((bounds) => ({ system, bounds, maxStates: defaultMaxStates })),
     ),
   ]

@@ -76,7 +76,7 @@ export function readCheckpoint(directory: string, identity: Identity, shared: bo
   }
 }
 
-/** The standing of a directory's checkpoint; null if it has none that this version reads. */
+/** The run's totals (`standing`) in a directory's checkpoint; null if it has none that this version reads. */
 export function standingIn(directory: string): Manifest['standing'] | null {
   try {
     return manifestIn(directory)?.standing ?? null

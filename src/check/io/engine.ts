@@ -79,7 +79,7 @@ const usualGuidedSteps = 400_000
 export const engine: Engine = {
   models: systems,
   async runCheck(request, options, onProgress, signal) {
-    // A model that can't be made is the asker's mistake: found out here, before threads are started.
+    // Builds the model before any thread starts, so that an invalid request fails as an input error.
     const space = await spaceOf(request)
     const run = options.walk ? walks : explore
     const result = await run(space, request, options, onProgress, signal)
@@ -102,9 +102,9 @@ async function explore(
   signal: AbortSignal,
 ): Promise<CheckResult> {
   // A user's code may loop forever. In a worker thread, a second Ctrl-C still ends it.
-  const isForeign = request.variant !== undefined || isModelFile(request.model)
+  const runsUserCode = request.variant !== undefined || isModelFile(request.model)
   const source = sourceOf(request)
-  return check(isForeign ? source : space, {
+  return check(runsUserCode ? source : space, {
     request,
     workers,
     aloneUntil,
@@ -167,13 +167,10 @@ async function walks(
   }
 }
 
-/** What walks know nothing of. */
+/** Placeholders for the statistics that need a set of visited states, which random walks lack. */
 const unknown = { distinct: 0, queue: 0, depth: 0, left: null, levels: [] }
 
-/**
- * The bounds of a model that is named by a file.
- * Undefined if only the file itself knows its bounds. Throws an {@link InputError} for an invalid file.
- */
+/** Implements {@link Engine.optionsOfFile}. Throws an {@link InputError} for an invalid file. */
 async function optionsOfFile(model: string): Promise<ModelOption | undefined> {
   if (!isModelFile(model)) return undefined
   if (isProcedureFile(model)) return { ...procedures, name: model }

@@ -21,24 +21,24 @@ const initialCapacity = 100_000
 /**
  * Checks invariants, deadlocks and the goal of a space, and returns shortest counterexamples. Exceptions of the model
  * are violations. Throws an Error for options that don't go together, and for a checkpoint of another model or other
- * bounds. A space is explored in this thread and by workers in others; a source only in others.
+ * bounds. With a `Space`, this thread is the first worker. With a source (a module that builds one), it only coordinates.
  */
 export async function check(given: Space | SpaceSource, options: ExploreOptions): Promise<CheckResult> {
   const { workers = 1, aloneUntil = 0 } = options
-  const isHere = !('module' in given)
-  const source = isHere ? options.source : given
+  const exploresInThisThread = !('module' in given)
+  const source = exploresInThisThread ? options.source : given
   if (workers > 1 && source === undefined) throw new Error('several workers need the source of the space')
-  const space = isHere ? given : await makeSpace(given)
+  const space = exploresInThisThread ? given : await makeSpace(given)
   const settings = settingsOf(options)
   const shared = makeSharedCounters(workers)
-  const isKept = options.checkpoint !== undefined || options.resume !== undefined
-  const identity = identityOf(space, settings, options.request, isKept)
+  const usesCheckpoint = options.checkpoint !== undefined || options.resume !== undefined
+  const identity = identityOf(space, settings, options.request, usesCheckpoint)
   const isShared = source !== undefined
   const saved = options.resume === undefined ? null : readCheckpoint(options.resume, identity, isShared)
   const visited = saved?.visited ?? Visited.make(options.capacity ?? initialCapacity, isShared)
   const thread = ({ buffer: table }: Visited, number: number) =>
     threadWorker({ source: source!, table, options: settings, shared, number })
-  const first = isHere
+  const first = exploresInThisThread
     ? localWorker(new ExplorerWorker(space, visited.buffer, settings, shared, 0, thisThread))
     : thread(visited, 0)
   const others = (table: Visited) => Array.from({ length: workers - 1 }, (_, at) => thread(table, at + 1))
@@ -57,7 +57,7 @@ function identityOf(
   space: Space,
   settings: ExplorerOptions,
   request: ModelRequest,
-  isKept: boolean,
+  usesCheckpoint: boolean,
 ): Identity {
   const starts: string[] = []
   try {
@@ -67,8 +67,8 @@ function identityOf(
   }
   return {
     request,
-    // Only a checkpoint needs them.
-    files: isKept ? digestsOf(request) : {},
+    // Only a checkpoint needs the source files' digests.
+    files: usesCheckpoint ? digestsOf(request) : {},
     space: `${space.plain.name}, ${space.slots} slots, from ${starts.join(' ')}`,
     reductions: space.reductions,
     fingerprintBits: settings.fingerprintBits,

@@ -26,7 +26,7 @@ export class LateWorkers {
       if (distinct < this.after) return []
       this.started = this.start(table).map((worker) => ({ worker, table }))
       for (const each of this.started)
-        // Its first answer comes when it has made its space.
+        // `covered` serves as a ping: a worker answers only after it has built its model.
         each.worker.covered().then(
           () => this.ready.push(each),
           (error: unknown) => (this.failure = error),
@@ -34,6 +34,7 @@ export class LateWorkers {
     }
     const ready = this.ready.splice(0)
     for (const { worker, table: given } of ready)
+      // The worker has no states yet, so the map from old to new table indexes is empty.
       if (given !== table) await worker.regrow(table.buffer, new Int32Array(0))
     return ready.map(({ worker }) => worker)
   }

@@ -39,14 +39,11 @@ export async function loadRecipeMachine({
   if (!isModelFile(path) || isProcedureFile(path)) return undefined
   const { recipe } = await importFile(path, 'model')
   if (recipe === undefined) return undefined
-  ownRecipeModel(path, recipe, bounds)
+  ownRecipeModel(path, recipe, bounds) // Only validates the recipe.
   return (recipe as OwnRecipe).machine
 }
 
-/**
- * Loads an operator's procedure, to be checked.
- * Throws an {@link InputError} for an invalid file or bound.
- */
+/** Loads an operator's procedure. Throws an {@link InputError} for an invalid file or bound. */
 export function loadProcedure({ model: file, bounds }: ModelRequest): Space {
   if (!existsSync(file)) throw new InputError(`${file}: no such file`)
   if (!statSync(file).isFile()) throw new InputError(`${file}: expected a file, found a folder`)

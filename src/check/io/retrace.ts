@@ -21,9 +21,9 @@ export async function retrace(on: Pick<Engine, 'replayable'>, recorded: Countere
   const walk = await on.replayable(request)
   walk.start(recorded.start)
   const actions = steps.map(({ action }) => action)
-  const { variant, ...bare } = request
-  const spec = variant === undefined ? undefined : await on.replayable(bare)
-  const until = spec && firstOther(recorded, spec)
+  const { variant, ...withoutVariant } = request
+  const spec = variant === undefined ? undefined : await on.replayable(withoutVariant)
+  const until = spec && firstDifferingStep(recorded, spec)
   const opening = openingOf(walk.plain, walk.state, actions, until)
   const counterexample = withEveryStep(recorded)
   return {
@@ -33,7 +33,7 @@ export async function retrace(on: Pick<Engine, 'replayable'>, recorded: Countere
   }
 }
 
-function firstOther(recorded: Counterexample, spec: ModelWalk): number {
+function firstDifferingStep(recorded: Counterexample, spec: ModelWalk): number {
   const { differs, diverged, steps } = replay(recorded, spec, false)
   return Math.max(1, Math.min(differs ?? Infinity, diverged?.at ?? Infinity, steps.length + 1))
 }

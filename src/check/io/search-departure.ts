@@ -14,8 +14,9 @@ import type { CompleteRun } from './search-larger-bounds.js'
 import { searchBeyond } from './variant-search.js'
 
 export interface DepartureSearch {
-  /** Every state within the bounds, however many, and the corners as far as for violations. */
+  /** Whether to explore without the small state limit, and to search the corners with more than random walks. */
   readonly isThorough: boolean
+  /** Whether to search corners too: bounds that are large in one dimension and tiny in the others. */
   readonly hasCorners: boolean
   readonly options: CheckOptions
   readonly signal: AbortSignal
@@ -48,6 +49,7 @@ export async function searchDeparture(
         new Prober(on, own, model, signal),
         cornersAround(own.bounds, model).map(({ bounds }) => bounds),
       )
+  // A string describes a search that found nothing. Anything else is a final result.
   if (typeof beyond !== 'string') return beyond
   return signal.aborted
     ? { verdict: 'open', says: 'the search of corners was interrupted' }
@@ -81,7 +83,7 @@ async function byWalks(
   return departed(smallest.broken!, ` with ${prober.flagsFor(smallest)}`)
 }
 
-/** The model also stops at a packet without a rule, and at a function that fails. */
+/** Classifies a counterexample. An unhandled packet or an exception is no departure, and leaves the verdict open. */
 function departed(departure: Counterexample, where: string): WithinProof {
   const { steps, violation } = departure
   return violation.rule === refinementRule

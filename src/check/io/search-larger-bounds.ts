@@ -19,7 +19,7 @@ interface Deadline {
   readonly states?: number
 }
 
-/** The larger bounds above a complete run. @param ranked those that come first */
+/** Creates the queue of larger bounds to try after an exhaustive run. @param ranked the bounds to try first */
 export function searchAbove(
   { request, model, result }: CompleteRun,
   ranked?: readonly Bounds[],
@@ -45,7 +45,7 @@ export async function* exploreLargerBounds(
   const until = performance.now() + 1000 * seconds
   const ends = seconds === Infinity ? signal : AbortSignal.any([signal, AbortSignal.timeout(1000 * seconds)])
   for (let left = states; !ends.aborted;) {
-    // Half of what is left: the first bounds matter most, and the others still get a share.
+    // Each run gets half of the remaining states: the first bounds matter most, and the others still get a share.
     const max = Math.ceil(left / 2)
     const larger =
       max < Math.min(minStates, states / 8) ? null : search.next((until - performance.now()) / 1000)

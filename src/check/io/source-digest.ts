@@ -13,7 +13,7 @@ import { decodeText } from '../../base/text/decode-text.js'
 
 const imports = /(?:\bfrom|\bimport)\s*\(?\s*['"](\.{1,2}\/[^'"]+)['"]/g
 
-/** The parts of one run may come from different systems. */
+/** Normalizes separators, because the processes of a distributed run may be on different operating systems. */
 const withSlashes = (path: string): string => path.replaceAll(sep, '/')
 
 /** The digests of the files of a variant or a model, by path from the working folder. */

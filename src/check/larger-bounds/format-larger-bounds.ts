@@ -18,7 +18,7 @@ const hintFrom =
   (bounds) =>
     flagsBeyond(bounds, from)
 
-/** The rows `excluded` and `next` of a summary. */
+/** The rows `excluded` (bounds that were 0 or off) and `next` (bounds to try). `from` has the finished run's bounds. */
 export function formatBeyond({ leftOut, next }: Beyond, from: Bounds, hint = hintFrom(from)): Rows {
   return [
     ...(leftOut.length === 0 ? [] : [['excluded', leftOut.join(', ')] as const]),
@@ -29,7 +29,7 @@ export function formatBeyond({ leftOut, next }: Beyond, from: Bounds, hint = hin
 const formatEstimate = ({ states, seconds }: Estimated): string =>
   `about ${amount(Number(states.toPrecision(1)))} states, ${duration(seconds)}`
 
-/** The rows `beyond` and `budget`. */
+/** The rows `beyond` (larger bounds without a violation) and `budget` (what the search had to skip). */
 export function formatAhead(
   { tried, explored, begun, broken, overBudget }: Ahead,
   from: Bounds,
@@ -54,7 +54,7 @@ export function formatAhead(
 const flagsOfAll = (all: readonly Bounds[], from: Bounds): string =>
   all.map((bounds) => flagsBeyond(bounds, from)).join('; ')
 
-/** The row `try`. */
+/** The row `try`, for a user's variant that behaved like the spec: the bounds at which the two differ. */
 export function formatDifference(
   { exercise, tried }: Difference,
   from: Bounds,
@@ -67,7 +67,7 @@ export function formatDifference(
   return `${hint(exercise.bounds)}: the variant differs from the spec there`
 }
 
-/** The table of corners, with its head; empty without corners. The columns are the bounds that all corners name. */
+/** The table of corners (bounds that are large in one dimension only). Its columns are the bounds that all corners set. */
 export function cornerTable(
   explored: readonly ExploredCorner[],
   { model, bounds: own }: ModelRequest,

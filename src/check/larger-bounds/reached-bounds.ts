@@ -1,9 +1,12 @@
-/** The result types of the model checker's search beyond the requested bounds (`io/variant-search.ts`). `--json` prints these fields. */
+/**
+ * The result types of the model checker's search beyond the requested bounds (`io/variant-search.ts`). `--json` prints these
+ * fields. Bounds are size limits, such as 3 servers and 1 crash. A variant is a user's change of the spec.
+ */
 import type { Counterexample } from '../model/counterexample.js'
 import type { Estimated } from './bounds-search.js'
 import type { Bounds } from './raise-bounds.js'
 
-/** What a complete run didn't cover. */
+/** Advice after an exhaustive run: the behaviour that its bounds excluded, and the bounds to try next. */
 export interface Beyond {
   /** Bounds that are 0 or off: what they allow was not explored. */
   readonly leftOut: readonly string[]
@@ -11,7 +14,7 @@ export interface Beyond {
   readonly next: Estimated | null
 }
 
-/** How far a corner was explored. */
+/** The result in a corner: bounds that are large in one dimension and tiny in the others, so that they are cheap. */
 export interface ExploredCorner {
   readonly bounds: Bounds
   /** Whether every state was explored. */
@@ -19,7 +22,7 @@ export interface ExploredCorner {
   /** Distinct states, and random walks. */
   readonly states: number
   readonly walks: number
-  /** The limit of its longest guided walk. */
+  /** The step limit of the longest guided walk, a search that prefers rarely seen states. */
   readonly guidedSteps: number
   /** Whether the variant differed from the spec there. */
   readonly differs: boolean
@@ -27,27 +30,27 @@ export interface ExploredCorner {
   readonly violates: string | null
 }
 
-/** For a variant without a violation at its own bounds: where else it has none, or what it violates. */
+/** The result of searching larger bounds for a violation (`broken`), after the variant has passed at its own. */
 export interface Ahead {
-  /** Bounds with random walks. */
+  /** The bounds that were sampled by random walks. */
   readonly tried: readonly Bounds[]
-  /** Bounds with one raised bound, in the order in which they test the variant. */
+  /** The candidates, each with one limit raised. Those that test the variant most come first. */
   readonly ranked: readonly Bounds[]
   /** Completely explored bounds. */
   readonly explored: readonly Bounds[]
   /** Bounds of which only the first states were explored. */
   readonly begun: readonly Bounds[]
   readonly corners: readonly ExploredCorner[]
-  /** For a search with a budget: the bounds at which it has left out states, and those with fewer walks than usual. */
+  /** The bounds at which the search's step budget cut the exploration (`states`) or the random walks short. */
   readonly overBudget?: { readonly states: readonly Bounds[]; readonly walks: readonly Bounds[] }
   readonly broken: Counterexample | null
   /** The flags that repeat the violation, when they are added to the command. */
   readonly repeat?: string
 }
 
-/** For a variant that changed nothing: where it makes a difference. */
+/** If a variant behaved exactly like the spec, it is untested. This is the search for bounds at which the two differ. */
 export interface Difference {
-  /** Null when no such bounds were found. */
+  /** Bounds that exercise the variant's change; null if none were found. */
   readonly exercise: {
     readonly bounds: Bounds
     /** The rule that a walk there violated. */ readonly breaks?: string
@@ -56,7 +59,7 @@ export interface Difference {
   readonly tried: readonly Bounds[]
 }
 
-/** What a summary says of larger bounds. */
+/** All of the results above, as a run's summary includes them. */
 export interface LargerBounds extends Partial<Difference> {
   readonly beyond?: Beyond
   readonly ahead?: Ahead

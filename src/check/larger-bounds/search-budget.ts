@@ -14,7 +14,7 @@ const maxSteps: Readonly<Record<string, number>> = {
   watcher: 100_000,
 }
 
-/** The passes `glance` and `wide` walk at each of the next bounds up to three times. */
+/** `variant-search.ts` runs random walks up to three times at each of the next (slightly larger) bounds. */
 const walksPerBounds = 3
 
 export interface SearchBudget {
@@ -38,8 +38,8 @@ export function budgetFor(model: string, own: CheckResult, places: number): Sear
 const maxOwnStepsOfService = 40_000
 
 /**
- * Each walk of `service` would set up all scenes again, and the beginning of a larger run only repeats the variant's own. So it gets
- * the states for one more request, or nothing.
+ * `service` gets no walks, because each would set up all test fixtures again. A partial run would only repeat states that were
+ * already checked. So it gets enough states for one more request, or nothing.
  */
 const budgetForService = ({ generated }: CheckResult): SearchBudget => ({
   states: generated > maxOwnStepsOfService ? 0 : 50_000,

@@ -50,7 +50,7 @@ export interface ModelOption {
   readonly machines: readonly string[]
   /** Whether it runs a machine, perhaps only as a part of its world. */
   readonly contains?: (machine: string) => boolean
-  /** Present if it checks every change that it runs, after smaller models. It follows their bounds of these names up to these values. */
+  /** Marks the integration model, which runs after the smaller ones. It inherits these bounds, capped at these values. */
   readonly finalPass?: Readonly<Record<string, number>>
   readonly bounds: BoundOptions
   /** Whether a variant's bounds are for this model only if it is named: smaller models run the same machines. */
@@ -214,10 +214,7 @@ export function boundsOf(models: readonly ModelOption[]): BoundOptions {
   return all
 }
 
-/**
- * Checks bounds that somebody gives for a model of their own.
- * All bounds, with their defaults. @param refuse throws the error @param what the model: `a recipe`
- */
+/** Validates a user's bounds, and adds the defaults. @param what the model in errors: `a recipe` @param refuse throws */
 export function givenBounds<Options extends BoundOptions>(
   options: Options,
   given: Readonly<Record<string, unknown>>,

@@ -8,12 +8,12 @@ import { rulesOf } from '../../core/machine/compile.js'
 
 /** A transition, as its definition has it. */
 export interface Site {
-  /** `attached.RENEW`, `attached.RENEW#2`: stays while the definition's order does. */
+  /** State, event and position, as in `attached.RENEW#2`. It is stable unless the transitions are reordered. */
   readonly id: string
   readonly path: readonly string[]
   /** The guard's name, in words. */
   readonly guard: string | undefined
-  /** As the definition has them. */
+  /** The guard and the actions as xstate stores them. */
   readonly rawGuard: unknown
   readonly rawActions: readonly unknown[]
   readonly actions: readonly string[]
@@ -91,7 +91,7 @@ function nodesOf(node: AnyStateNode): AnyStateNode[] {
   return [node, ...Object.values<AnyStateNode>(node.states).flatMap(nodesOf)]
 }
 
-/** A patch of a state far within the machine. */
+/** Nests a state's patch under its path, which gives a patch of the whole machine. */
 function within(path: readonly string[], change: StatePatch): StatePatch {
   return path.reduceRight((inner, name): StatePatch => ({ states: { [name]: inner } }), change)
 }

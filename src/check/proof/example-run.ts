@@ -7,12 +7,14 @@ import { findWorld, listArguments, smallEnsembles } from './example-worlds.js'
 import { findLimit, runEpoch, runEpochs } from './long-runs.js'
 
 const [walks, maxWalkLength] = [20, 30]
+const zxidsPerEpoch = [2, 2]
+const [secondEpoch, secondLeader] = [2, 2]
 
 /** Describes what no example run achieves, such as taking some step; undefined if the check passes. */
 export function contradictionIn(protocol: Protocol): string | undefined {
   const { steps } = protocol
   // A finite model of the axioms. `runEpochs` gives the states of a run in it without faults.
-  const universe = findWorld(protocol, smallEnsembles, [2, 2])
+  const universe = findWorld(protocol, smallEnsembles, zxidsPerEpoch)
   if (universe === undefined) return 'the axioms hold in none of the examples, which have 2 to 5 servers'
   const random = new Random(1)
   const { states } = runEpochs(protocol, universe)
@@ -23,7 +25,9 @@ export function contradictionIn(protocol: Protocol): string | undefined {
     Object.values(steps).filter(
       (step) =>
         !isTakenIn(step, states) &&
-        !states.some((state) => isTakenIn(step, runEpoch(protocol, universe, state, 2, 2))),
+        !states.some((state) =>
+          isTakenIn(step, runEpoch(protocol, universe, state, secondEpoch, secondLeader)),
+        ),
     ),
   )
   for (let walk = 0; walk < walks && untaken.size > 0; walk++) {
@@ -38,6 +42,7 @@ export function contradictionIn(protocol: Protocol): string | undefined {
     }
   }
   const [step] = untaken
+  // If every step was taken, `findLimit` checks the commits: longer runs must commit in several epochs, under changing leaders.
   return step === undefined ? findLimit(protocol) : `no example takes the step ${step.rule}: ${step.says}`
 }
 

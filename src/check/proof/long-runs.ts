@@ -21,7 +21,7 @@ interface EpochCommits {
 /** How many epochs, and how many writes of one epoch, the examples commit. */
 export const exampleLength = 6
 
-/** What the protocol can't do; undefined if it shows no limit. */
+/** Describes where the protocol stops committing; undefined if it doesn't. `zxids` lists each epoch's number of zxids. */
 export function findLimit(protocol: Protocol): string | undefined {
   // A guard may need an earlier or a later element, so each world has a spare epoch at both ends.
   const run = (ensembles: typeof smallEnsembles, zxids: readonly number[]) => {
@@ -69,7 +69,7 @@ export function runEpochs(
 /** A later step waits until no earlier one is possible, so that stricter guards than the spec's are met too. */
 const order = ['promise', 'endDiscovery', 'copy', 'writeCurrentEpoch', 'acknowledge', 'commit']
 
-/** The states of an epoch under a leader, until no step makes progress. */
+/** Runs epoch `E` under leader `L` until no step makes progress, and returns the states. A move tries one step. */
 export function runEpoch(
   { steps }: Protocol,
   universe: Universe,

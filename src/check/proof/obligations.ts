@@ -53,7 +53,7 @@ export function obligationsOf(protocol: Protocol): readonly Obligation[] {
   ]
 }
 
-/** PROOF-63: further parameters stand for any fact that holds before the step. */
+/** PROOF-63: `records` are append-only relations. Extra parameters name an arbitrary fact, which the step must keep. */
 const ofRecords = (name: string, step: Step, known: readonly Formula[]): readonly Obligation[] =>
   records
     .filter(({ id }) => step.effects.some(({ relation }) => relation === id))

@@ -8,7 +8,7 @@ import { scriptOf, type Solver } from './smt-lib.js'
 
 export type Proof =
   | { readonly verdict: 'proved'; readonly obligations: number; readonly hasOwnAxioms?: true }
-  /** The lemmas would hold for no good reason. */
+  /** The lemmas hold only because the axioms contradict each other, or the protocol does too little. */
   | { readonly verdict: 'vacuous'; readonly found: string }
   | { readonly verdict: 'unknown'; readonly obligation: Obligation }
   /** The counterexample is empty if all are too large to print. */
@@ -20,25 +20,25 @@ export type Proof =
 
 const attempts = 4
 
-/** The first obligation that is open, in their order, decides: so the result doesn't depend on which answer comes first. */
+/** Solves the obligations in parallel. Reports the failure with the lowest index, so timing doesn't affect the result. */
 export async function prove(
   protocol: Protocol,
   solver: Solver,
   onProgress: (done: number, all: number) => void = () => {},
 ): Promise<Proof> {
   const obligations = obligationsOf(protocol)
-  const open: Proof[] = []
+  const failuresByIndex: Proof[] = []
   let [begun, done] = [0, 0]
   const work = async (): Promise<void> => {
-    while (begun < obligations.length && open.length === 0) {
+    while (begun < obligations.length && failuresByIndex.length === 0) {
       const at = begun++
       const failure = await discharge(protocol, obligations[at]!, solver)
-      if (failure !== undefined) open[at] = failure
+      if (failure !== undefined) failuresByIndex[at] = failure
       onProgress(++done, obligations.length)
     }
   }
   await Promise.all(Array.from({ length: solver.width }, work))
-  const [first] = Object.values(open)
+  const [first] = Object.values(failuresByIndex)
   if (first !== undefined) return first
   const found = contradictionIn(protocol)
   const hasOwnAxioms = Object.entries(protocol.axioms).some(([name, axiom]) => axiom !== zab.axioms[name])
@@ -56,7 +56,7 @@ export async function discharge(
   for (let attempt = 0; attempt < attempts; attempt++) {
     const answer = answerIn(await solver.solve(scriptOf(protocol, obligation), attempt), obligation, solver)
     if (answer === 'unsat') return undefined
-    // Solvers find small states much faster than any state, so the search for one comes before more work.
+    // A counterexample of bounded size is much faster to find, so look for one before retrying with a higher limit.
     const small = attempt === 0 ? await smallCounterexample(protocol, obligation, solver) : undefined
     if (small !== undefined || answer === 'sat')
       return {

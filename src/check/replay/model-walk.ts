@@ -153,17 +153,15 @@ export class ModelWalk<State = unknown, Action = unknown> {
     return null
   }
 
-  /**
-   * Searches a path to the goal without faults. @returns the number of reachable states if there is none. @param max
-   * states searched
-   */
+  /** Searches up to `max` states for a path to the goal without faults. If there is none, returns the number of states. */
   wayToGoal(max: number): 'found' | 'given up' | number {
     const { model, at: from } = this
     const { goal } = model
     if (goal === undefined) return 'found'
-    // From where it begins, all that clients may ask for can be done.
+    // An initial state must reach the stricter `isDone`: the goal holds, and all client requests are served.
     const isFirst = model.initial().some((state) => canonical(state) === canonical(from))
     const holds = isFirst && goal.isDone !== undefined ? goal.isDone : goal.holds
+    // If the bounds already limit the attempts, such as elections, it is enough to use them up (`over`).
     const mayEndOver = (goal.excuse?.(from) ?? null) !== null
     const seen = new Set([canonical(from)])
     const queue = [from]
@@ -222,7 +220,7 @@ interface NamedPath<State, Action> {
   readonly end: State
 }
 
-/** The path in the model without symmetry, where names stay; null if the model has no symmetry, or doesn't allow an action. */
+/** Symmetry reduction renames processes. Returns the path with stable names; null without symmetry or a matching step. */
 function pathWithNames<State, Action>(
   reduced: Model<State, Action>,
   from: State,

@@ -6,10 +6,7 @@ import type { AnyModel } from '../model/space.js'
 /** Fewer steps than this are shown one by one. */
 const minSteps = 3
 
-/**
- * The opening of a path; null if there is none, or if the path ends within it. @param until a step, from 1, that is not
- * part of it
- */
+/** Null if the path has no opening, or ends within it. @param until the opening ends before this step, counted from 1 */
 export function openingOf(
   model: AnyModel,
   first: unknown,

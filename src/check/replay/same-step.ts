@@ -4,24 +4,24 @@ import type { PathStep } from '../model/counterexample.js'
 import type { ShownState } from '../model/shown.js'
 import { oneLine, stepLines } from '../model/step-lines.js'
 
-/** Applied to the replayed lines. */
+/** Converts replayed text to the wording of the earlier version that recorded the file. `String` leaves it unchanged. */
 type Reword = (text: string) => string
 
 export function isSameStep(
-  taken: PathStep,
+  replayed: PathStep,
   recorded: PathStep,
   processes: readonly string[],
   reword: Reword = String,
 ): boolean {
   const textOf = (step: PathStep) => [oneLine(step.text), ...stepLines(step, processes)].join('\n')
-  return reword(textOf(taken)) === textOf(recorded)
+  return reword(textOf(replayed)) === textOf(recorded)
 }
 
-export function isSameState(a: ShownState, b: ShownState, reword: Reword = String): boolean {
+export function isSameState(replayed: ShownState, recorded: ShownState, reword: Reword = String): boolean {
   const textOf = (of: ShownState) =>
     Object.entries(of)
       .map(([name, part]) => oneLine(`${name}: ${formatPart(part)}`))
       .sort()
       .join('\n')
-  return reword(textOf(a)) === textOf(b)
+  return reword(textOf(replayed)) === textOf(recorded)
 }

@@ -10,6 +10,7 @@ const maxNamed = 5
 export function formatCovered({ transitions, exercised }: Covered): readonly string[] | undefined {
   if (transitions.length === 0) return undefined
   const changed = transitions.filter(({ change }) => change !== undefined)
+  // `exercised` is set only for a variant, a user's change of the spec.
   if (exercised !== undefined) return changed.map(formatChange)
   const never = transitions.filter(({ taken }) => taken === 0)
   const all = `${transitions.length - never.length} of ${transitions.length} transitions taken`

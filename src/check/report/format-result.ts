@@ -111,6 +111,7 @@ export function summaryRows(
   const rate = seconds > 0 ? Math.round(generated / seconds) : generated
   const later = secondsBeyond === undefined ? '' : `; then ${duration(secondsBeyond)} at larger bounds`
   const corners = alignColumns(cornerTable(ahead?.corners ?? [], request)).join('\n')
+  // `repeat` has the flags that reproduce a violation at larger bounds. Without one, the result is of the run's own bounds.
   const repeat = ahead?.repeat
   const isOwn = repeat === undefined
   const hint: Hint | undefined =
@@ -184,7 +185,7 @@ function formatExercised({ covered, exhausted }: CheckResult): string {
     : 'no state explored so far shows a difference from the spec'
 }
 
-/** Half of a change: the verdict is about both halves together. */
+/** Warns that a variant changes the quorums of only some decisions, so the verdict is about a mixture. */
 function formatHalfQuorums({ own, usual }: NonNullable<Beside['halfQuorums']>): string {
   const list = (parts: readonly string[]): string =>
     [parts.slice(0, -1).join(', '), ...parts.slice(-1)].filter(Boolean).join(' and ')

@@ -163,6 +163,7 @@ function verdictBlocks({ runs, missing, verdict: whole }: ReportedCheck): string
 function counterexampleBlocks(violations: readonly ReportedViolation[]): string[] {
   const rowsOf = ({ counterexample: { steps, opening } }: ReportedViolation): number =>
     steps.length - (opening === undefined ? 0 : opening.steps - 1)
+  // Violated rules come first, then steps outside the proof, then violations that the unchanged spec has too.
   const rankOf = ({ isInSpec, counterexample }: ReportedViolation): number =>
     isInSpec ? 2 : Number(counterexample.violation.rule === refinementRule)
   const byLength = violations.toSorted((a, b) => rankOf(a) - rankOf(b) || rowsOf(a) - rowsOf(b))

@@ -48,7 +48,7 @@ export type EnsembleCommand =
   | { readonly type: 'picture'; readonly name: string }
   | { readonly type: 'quietly'; readonly command: EnsembleCommand }
   | { readonly type: 'deliverAll' }
-  /** Processes. */
+  /** `among` has process indexes (sid - 1); null means all servers. */
   | { readonly type: 'run'; readonly among: readonly number[] | null }
   /** A single action, as its command. */
   | { readonly type: 'action'; readonly text: string }

@@ -79,8 +79,8 @@ export function runEnsembleScenario(
 }
 
 /** More steps than any scenario needs. */
-const enough = 1000
-const usual: ExecutedSetup = {
+const maxSteps = 1000
+const defaultSetup: ExecutedSetup = {
   servers: 3,
   observers: 0,
   history: 0,
@@ -91,7 +91,7 @@ const usual: ExecutedSetup = {
 }
 
 class Script {
-  private setup = usual
+  private setup = defaultSetup
   private model: Model<EnsembleState, EnsembleAction> | undefined
   private state!: EnsembleState
   private picture: string | undefined
@@ -173,14 +173,14 @@ class Script {
       const open = this.running.actions(this.state).filter(isMeant)
       const next = open.find(({ kind }) => kind === 'deliver') ?? open[0]
       if (next === undefined) return steps
-      if (steps.length > enough) throw new EnsembleCommandError('this goes on for ever')
+      if (steps.length > maxSteps) throw new EnsembleCommandError('this goes on for ever')
       steps.push(this.take(next))
     }
   }
 
   /** Steps that are shown together; {@link endQuiet} prints their result. */
   private quietly(command: EnsembleCommand): ExecutedStep[] {
-    void this.running
+    void this.running // The getter initializes `state`.
     this.quiet ??= { before: this.state, steps: [] }
     this.quiet.steps.push(...this.do(command))
     return []
@@ -290,7 +290,7 @@ function newsOf(before: Server, after: Server): string[] {
   const changes = changesOfParts({ [name]: shown(before) }, { [name]: now })
   return (
     changes
-      // What goes with a role, or with a crash, needs no word.
+      // Omits the fields that disappear because the server changes its role or crashes.
       .filter(({ field = '' }) => before.life === after.life || field in now)
       .map(({ field, after: value }) => `${field} ${formatValue(value)}`)
   )

@@ -19,6 +19,7 @@ export class NetworkStepper<Local, Event, Message, World, Note, View> {
   /** The messages that the action received, sent or lost. */
   readonly messages: ToldMessage[] = []
   private readonly locals: Local[]
+  /** Indexed by lane, sender and receiver. A null marks the end of a connection, like TCP's FIN. */
   private readonly channels: (Message | null)[][][][]
   private current: World
 
@@ -80,7 +81,7 @@ export class NetworkStepper<Local, Event, Message, World, Note, View> {
     }
   }
 
-  /** Whether a message can be sent. */
+  /** Queues or drops a message, and returns whether it was queued. */
   private send(from: number, to: number, lane: number, message: Message): boolean {
     if (lane === this.network.mail?.lane) return this.post(from, to, lane, message)
     const dead = lane === 0 && this.at(0, to, from).includes(null)

@@ -39,6 +39,7 @@ interface AclState {
   readonly broken: readonly Broken[]
 }
 
+/** `prove` authenticates, `give` sets the znode's ACL to `lists[list]`, and `judge` asks for a permission. */
 type AclAction =
   | {
       readonly kind: 'prove'
@@ -65,6 +66,7 @@ const furtherProofs = [
   ['super', ''],
   ['x509', null],
 ] as const
+/** An ACL entry. The permission bits 31 are `Perms.ALL`. */
 const entry = (scheme: string, id: string, perms: number): Acl => ({ perms, id: { scheme, id } })
 const alice = digestOf(utf8('alice:a'))
 const basicLists: readonly (readonly Acl[] | null)[] = [
@@ -232,11 +234,11 @@ function judged(before: AclState, action: AclAction, decision: string, after: Ac
   return broken
 }
 
-/** Whether an identity is the one of an entry of its scheme; of the alphabet's blocks, one whose first byte is alike. */
+/** Whether an identity matches an entry's id. The only valid address blocks in `lists` are /8, so one byte decides. */
 const isOf = (own: string, given: string): boolean =>
   given.endsWith('/8') ? own.split('.')[0] === given.split('.')[0] : own === given
 
-/** The state after what is asked is granted. */
+/** The state after a successful authentication or change of the ACL. */
 function granted(state: AclState, action: AclAction, decision: string): AclState {
   const settings: AclContext['settings'] & Client['settings'] = {
     skipAcl: state.skipAcl,
@@ -256,7 +258,7 @@ function granted(state: AclState, action: AclAction, decision: string): AclState
 
 const key = ({ scheme, id }: Id): string => `${scheme}:${id}`
 
-/** Connections in the order of what they have proved: their names play no part. */
+/** Symmetry reduction: connections are interchangeable, so they are sorted by their identities. */
 function sorted(state: AclState): AclState {
   const keyOf = (ids: readonly Id[]) => ids.map(key).join(' ')
   return { ...state, identities: [...state.identities].sort((a, b) => (keyOf(a) < keyOf(b) ? -1 : 1)) }

@@ -23,7 +23,7 @@ import { machinesOf } from './ensemble-system.js'
 import { atRest } from './reconfiguration/at-rest.js'
 import { variedQuorums } from './varied-quorums.js'
 
-/** `systems-table.ts` describes each. */
+/** The model's size limits. `systems-table.ts` has their help texts. */
 export const defaultAnswersBounds = {
   servers: 2,
   observers: 0,
@@ -36,6 +36,7 @@ export const defaultAnswersBounds = {
 }
 export type AnswersBounds = Readonly<typeof defaultAnswersBounds>
 
+/** The environment's state, with counters of the faults and requests that are still allowed. */
 type Known = Budgeted<AnswersWorld, Cost | 'requests'>
 type Notes = Seen | ToClients
 type AnswersNetwork = Network<AnsweringServer, AnsweringEvent, Packet, Known, Notes, View>
@@ -73,7 +74,7 @@ export function answers(given: Partial<AnswersBounds> = {}, variant?: Variant): 
     goal: {
       ...network.goal,
       excuse: excuseWithoutElections,
-      // The quorums of a variant may need more servers.
+      // Requires served requests only if the ensemble serves at the start. A variant's quorums may need more servers.
       ...(network.initial().locals.some(({ server }) => isServing(server))
         ? { isDone: isDone(requests) }
         : {}),

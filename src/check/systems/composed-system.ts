@@ -37,7 +37,7 @@ export function composed(bounds: Partial<ComposedBounds> = {}, variant?: Variant
   return { ...composedWithin(machinesOf(variant, coverage), election, setup), coverage }
 }
 
-/** The same with other machines. */
+/** Builds the model from compiled machines. Its budget has 0 atomic elections, because `rounds` limits the elections. */
 export function composedWithin(
   machines: Machines,
   election: StepElection,
@@ -45,15 +45,15 @@ export function composedWithin(
 ): ComposedSystem {
   const network = composedNetwork(machines, election, bounds)
   const { goal } = network
-  // A server alone has nobody who forwards.
-  const isPossible = bounds.forwarded === 0 || bounds.servers + bounds.observers > 1
+  // `isDone` requires a state with all writes committed. A single server has no learner, so it can't have forwarded writes.
+  const canCommitAll = bounds.forwarded === 0 || bounds.servers + bounds.observers > 1
   return {
     ...network,
     ...withinBudget(network, budgetOf(bounds, 0), costOf),
     goal: {
       ...goal,
       holds: withAllWrites(goal.holds),
-      ...(isPossible ? { isDone: doneWith(bounds, goal.holds) } : {}),
+      ...(canCommitAll ? { isDone: doneWith(bounds, goal.holds) } : {}),
     },
     stages: composedStages,
     cameTo,

@@ -97,7 +97,7 @@ export function budgetOf(counts: Partial<Counts>, elections: number): Budget<Cos
   return { elections, transactions, forwarded, handovers, snapshots, ...faults }
 }
 
-/** The cost of each step; null if it is free. That of a request depends on its server. */
+/** The counter that each step decrements; null if it is unlimited. A request's counter depends on its server's role. */
 const costs: Readonly<Record<Exclude<WorldAction['do'], 'request'>, Cost | null>> = {
   elect: 'elections',
   crash: 'crashes',
@@ -135,8 +135,8 @@ export const doneWith =
   ) =>
   (world: BudgetedWorld, views: readonly Seen[]): boolean => {
     const { left, requests, committed } = world
-    const before = requests - transactions - forwarded
-    const done = committed.filter(({ request }) => request > before)
+    const writesBeforeStart = requests - transactions - forwarded
+    const done = committed.filter(({ request }) => request > writesBeforeStart)
     return (
       left.transactions + left.forwarded === 0 &&
       done.length === transactions + forwarded &&

@@ -31,11 +31,11 @@ import { variedQuorums } from './varied-quorums.js'
 /** Settings that are not bounds: the length of an epoch's counter, and a variant's quorums. */
 type CounterLimit = Pick<EnsembleSetup, 'counterLimit' | 'quorums' | 'holdsBack'>
 
-/** With bounds. */
+/** The finite model: its environment (the world) has a budget of requests and faults. */
 interface EnsembleNetwork extends Network<Server, Event, Packet, BudgetedWorld, Seen, View> {
   readonly worldSteps: InParts<BudgetedWorld, View, BudgetedStep>
 }
-/** Without bounds. */
+/** The model without a budget. */
 export type UnboundedEnsemble = Network<Server, Event, Packet, World, Seen, View>
 
 /** The model within bounds, with the spec's machine or a variant's. */
@@ -60,10 +60,10 @@ export function ensembleOf(machines: Machines, bounds: Partial<Bounds & CounterL
     ...withinBudget(network, budgetOf(all, all.epochs), costOf),
     goal: {
       ...network.goal,
-      // An epoch that has few counters may have none left for all writes.
+      // With a limited zxid counter, an epoch may run out of zxids, so the goal can't require all writes.
       holds: all.counterLimit === undefined ? withAllWrites(holds) : holds,
       excuse: excuseWithoutElections,
-      // A server alone has nobody who forwards.
+      // `isDone` requires a state with all writes committed. That needs an election, enough zxids, and a learner to forward.
       ...(all.epochs > 0 &&
       all.counterLimit === undefined &&
       (all.forwarded === 0 || all.servers + all.observers > 1)

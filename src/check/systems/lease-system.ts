@@ -21,8 +21,9 @@ import { type BoundOptions, type BoundValues, withDefaults } from '../model/mode
 import type { Model } from '../model/model.js'
 import { showLeaseWorld, tellLeaseStep } from './session/format-lease.js'
 
-const unlessPlain = 'with any-answer or a variant of session alone, only with this flag'
+const defaultNote = 'off by default with any-answer, or if a variant changes only session'
 
+/** The model's flags. `demands` marks those that go beyond the spec's promises, so automatic searches leave them alone. */
 export const leaseBounds = {
   timeout: { default: 3, min: 2, max: 100, about: 'the session timeout, in ticks' },
   'sync-limit': { default: 5, min: 1, max: 100, about: 'syncLimit, in ticks' },
@@ -35,12 +36,12 @@ export const leaseBounds = {
   stalls: {
     default: true,
     onlyIfGiven: true,
-    about: `the client's link delays messages until the last fault; ${unlessPlain}`,
+    about: `the client's link delays messages until the last fault; ${defaultNote}`,
   },
   releases: {
     default: true,
     onlyIfGiven: true,
-    about: `the client releases its lock and acquires it again; ${unlessPlain}`,
+    about: `the client releases its lock and acquires it again; ${defaultNote}`,
   },
   'any-answer': { default: false, demands: true, about: 'any answer renews the lease, as in other clients' },
   'stop-on-disconnect': { default: false, demands: true, about: 'the lease also ends with the connection' },
@@ -86,6 +87,8 @@ export function lease(
   const bounds = withDefaults(leaseBounds, given)
   // The model counts in half ticks.
   const timing = { timeout: 2 * bounds.timeout, syncLimit: 2 * bounds['sync-limit'], delay: bounds.delay }
+  // Stalls and releases test how our client renews its lease, and multiply the states. So they are off by default for other
+  // clients (`any-answer`), and for a variant that changes only the machine `session`.
   const isAboutRenewal = !bounds['any-answer'] && Object.keys(variant?.machines ?? {}).join() !== 'session'
   const { stalls = isAboutRenewal, releases = isAboutRenewal } = given
   const coverage = new Coverage()
@@ -111,7 +114,7 @@ export function lease(
       stopsOnDisconnect: bounds['stop-on-disconnect'],
     })
 
-  /** Server 3 leads, and has just created the session. */
+  /** Server 3 leads a new session. The session starts as an `orphan`, without a leader, and the election hands it over. */
   function firstWorld(): LeaseWorld {
     const idle = { leader: null, down: [], up: [], session: null, log: [] }
     const looking: LeaseWorld = {
@@ -130,11 +133,11 @@ export function lease(
   }
 
   /** After the last fault, there are no stalls or releases: they would multiply the states. More `failures` explore them. */
-  const isCalm = (faults: number): boolean => faults === 0 && bounds.failures > 0
+  const isAfterLastFault = (faults: number): boolean => faults === 0 && bounds.failures > 0
 
   /** A step, and the same with each message that the client's link can hold back. */
   function withStalls({ world, faults }: LeaseState, step: LeaseStep): readonly LeaseStep[] {
-    if (!stalls || isCalm(faults) || isFault(step) || step.kind === 'half tick') return [step]
+    if (!stalls || isAfterLastFault(faults) || isFault(step) || step.kind === 'half tick') return [step]
     return [step, ...[...take(world, step).used].map((direction) => ({ stalls: direction, ...step }))]
   }
 
@@ -150,7 +153,8 @@ export function lease(
     const isDue = handles.client('KEEP_ALIVE')
     if (!isDue && handles.client('ACQUIRE')) return [{ kind: 'acquire' }]
     return possibleSteps(world, timing, handles).filter((step) => {
-      if (step.kind === 'release') return releases && !isCalm(faults) && isDue
+      if (step.kind === 'release') return releases && !isAfterLastFault(faults) && isDue
+      // No stall may outlast the last fault (see `isAfterLastFault`), so that fault waits until the stalled message arrives.
       if (isFault(step) && faults === 1 && world.connection?.stalled) return false
       if (step.kind === 'expire') return take(world, step).taken.length > 0
       return step.kind === 'connect' ? connections > 0 : !isFault(step) || faults > 0

@@ -4,7 +4,7 @@ import { isComparison } from '../model/model.js'
 import type { Broken } from './statements.js'
 
 /** Whether a violation or a difference belongs to the change that the variant declares. Excused differences are recorded. */
-function isMeant(broken: Broken, replaces: readonly string[], coverage: Coverage | undefined): boolean {
+function isIntended(broken: Broken, replaces: readonly string[], coverage: Coverage | undefined): boolean {
   if (broken.difference === undefined) return !broken.isOwn && replaces.includes(broken.rule)
   const { changes, ...difference } = broken.difference
   const rule = changes.find((each) => replaces.includes(each))
@@ -12,13 +12,13 @@ function isMeant(broken: Broken, replaces: readonly string[], coverage: Coverage
   return rule !== undefined
 }
 
-/** The violations and differences of a step that `replaces` leaves. Each difference gets a hint. */
+/** Drops the intended violations. A remaining difference from the spec gets a hint: the rule to add to `replaces`. */
 export function unexcused(
   broken: readonly Broken[],
   replaces: readonly string[],
   coverage: Coverage | undefined,
 ): readonly Broken[] {
-  const left = broken.filter((each) => !isMeant(each, replaces, coverage))
+  const left = broken.filter((each) => !isIntended(each, replaces, coverage))
   return left.map((each) => {
     const { rule, name } = each
     if (isComparison(each)) {

@@ -21,7 +21,7 @@ export interface Broken extends Statement {
   readonly difference?: Difference & { readonly changes: readonly string[] }
 }
 
-/** The violations without their descriptions, which name connections. */
+/** The violations without their descriptions. Those name connections, so they would differ between symmetric states. */
 export const rulesOf = (broken: readonly Statement[]): readonly string[] =>
   broken.map(({ rule, name }) => `${rule} ${name}`).sort()
 

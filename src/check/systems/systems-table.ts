@@ -82,7 +82,7 @@ const atLeastOne = ['servers', 'rounds', 'capacity', 'clients']
 
 const faults = ['crashes', 'partitions', 'silences', 'errors']
 
-/** The events that more of a bound brings about. */
+/** The machines' events that each bound enables. */
 const brings: Partial<Record<keyof typeof about, readonly string[]>> = {
   observers: ['OBSERVERINFO', 'INFORM', 'INFORMANDACTIVATE'],
   epochs: ['ELECTED', 'DIFF', 'TRUNC', 'SNAP', 'LEADERINFO'],
@@ -303,12 +303,12 @@ const all: System[] = [
 
 export const systems: readonly System[] = all
 
-/** Makes a model of one's own known beside the others, where a page shows it. */
+/** Registers a user's own model, so that a page can show it. */
 export const addSystem = (system: System): void => void all.push(system)
 
 const baseOf = (file: string): string => file.replace(/^.*[/\\]/, '')
 
-/** Counterexamples name a file from their own folder, so its last part decides. */
+/** Looks up a model. A model's file matches by its base name, because counterexamples store relative paths. */
 export const systemNamed = (name: string): System | undefined =>
   [...systems, refinementSystem].find((each) => each.name === name) ??
   systems.find((each) => /\.([cm]?[jt]s|txt)$/i.test(name) && baseOf(each.name) === baseOf(name))

@@ -43,7 +43,7 @@ export const treeBounds = {
   'further-samples': furtherSamples,
 } satisfies BoundOptions
 
-/** The further samples make many states, so the client that sends them has fewer writes. */
+/** For a user's variant, a second initial state also allows `furtherRequests`. They multiply states, so it has fewer writes. */
 const maxFurtherWrites = 3
 
 interface TreeState {

@@ -135,17 +135,18 @@ export function watcher(
       const back = watches.flatMap((own, connection) =>
         isAway(own) ? [{ kind: 'back' as const, connection }] : [],
       )
-      // Connections know nothing of each other: the others wait meanwhile. What a client has missed stays as it is.
+      // Connections are independent, so while one client is away, the others make no requests. A path with a missed change
+      // doesn't change again.
       const own = watches.flatMap((_, connection): WatcherAction[] => [
         ...places.flatMap((path) =>
           requests.map((deed) => ({ kind: 'deed' as const, connection, path, deed })),
         ),
         { kind: 'lost', connection },
       ])
-      const still = places.filter((path) => !watches.some((each) => each[path]!.awaited?.missed))
+      const changeable = places.filter((path) => !watches.some((each) => each[path]!.awaited?.missed))
       return [
         ...(back.length > 0 ? back : own.filter(isWithin)),
-        ...still.flatMap((path) => changes.map((type) => ({ kind: 'change' as const, type, path }))),
+        ...changeable.flatMap((path) => changes.map((type) => ({ kind: 'change' as const, type, path }))),
       ]
     },
     next(state, action) {
@@ -262,7 +263,7 @@ function formatWatch({ awaited, ...modes }: PlainWatch): string {
   return `${watched}, its client waits for ${tables}${awaited.missed === null ? '' : ` and has missed: ${awaited.missed}`}`
 }
 
-/** Connections in the order of what they watch: their names play no part. */
+/** Symmetry reduction: connections are interchangeable, so they are sorted by their watches. */
 function sorted(watches: readonly (readonly PlainWatch[])[]): readonly (readonly PlainWatch[])[] {
   const keyed = watches.map((own) => ({ own, key: canonical(own) }))
   return keyed.sort(byKey).map(({ own }) => own)

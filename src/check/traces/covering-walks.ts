@@ -24,6 +24,7 @@ export function* coveringWalks(
   }
 }
 
+/** A possible step: its number, and the encoded state after it. */
 interface Choice {
   readonly code: number
   readonly row: Int32Array

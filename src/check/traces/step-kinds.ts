@@ -17,7 +17,7 @@ interface Reached {
   /** Null for an initial state. */
   readonly from: Reached | null
   readonly code: number
-  readonly turn: string
+  readonly stepKind: string
 }
 
 /** @param states the most states to explore */
@@ -33,7 +33,7 @@ class KindSearch {
   isWhole = true
   private readonly reached: Reached[] = []
   private readonly visited: Visited
-  /** Kinds by the changes of a step, which decide its description. */
+  /** Memoizes `stepKind`. The key is the step's number (`code`), and the slots of the encoded state that it changes. */
   private readonly known = new Map<string, string>()
 
   constructor(
@@ -49,24 +49,24 @@ class KindSearch {
     for (const from of reached) {
       space.load(from.row, 0)
       space.expand(() => {
-        const turn = this.turn()
-        if (!this.firsts.has(turn)) this.firsts.set(turn, { from, code: space.code() })
-        this.reach(from, space.code(), turn)
+        const stepKind = this.stepKind()
+        if (!this.firsts.has(stepKind)) this.firsts.set(stepKind, { from, code: space.code() })
+        this.reach(from, space.code(), stepKind)
       })
     }
   }
 
-  /** A path to a distant kind covers others on its way. */
+  /** Builds the paths to the deepest kinds first, and skips the kinds that those paths already take. */
   ways(): Path[] {
     const ways: Path[] = []
     const covered = new Set<string>()
-    for (const [turn, { from, code }] of [...this.firsts].reverse()) {
-      if (covered.has(turn)) continue
-      covered.add(turn)
+    for (const [stepKind, { from, code }] of [...this.firsts].reverse()) {
+      if (covered.has(stepKind)) continue
+      covered.add(stepKind)
       const codes = [code]
       let state = from
       for (; state.from !== null; state = state.from) {
-        covered.add(state.turn)
+        covered.add(state.stepKind)
         codes.push(state.code)
       }
       ways.push({ start: state.row, codes: codes.reverse() })
@@ -74,18 +74,19 @@ class KindSearch {
     return ways
   }
 
-  private reach(from: Reached | null, code: number, turn: string): void {
+  private reach(from: Reached | null, code: number, stepKind: string): void {
     const { space, reached, visited } = this
     if (reached.length >= this.states) {
       this.isWhole = false
       return
     }
+    // The table reserves 0 for empty entries, hence `|| 1`. `insert` returns a negative number for a new state.
     if (visited.insert(space.low || 1, space.high || 1, noParent) >= 0) return
-    reached.push({ row: space.next.slice(), from, code, turn })
+    reached.push({ row: space.next.slice(), from, code, stepKind })
   }
 
   /** The kind of the step just emitted, with its rules. */
-  private turn(): string {
+  private stepKind(): string {
     const { space } = this
     const { current, next, plain } = space
     let key = `${space.code()}`
@@ -94,8 +95,8 @@ class KindSearch {
     const known = this.known.get(key)
     if (known !== undefined) return known
     const { rules } = plain.tell(space.decode(current), space.action(space.code()), space.decode(next))
-    const turn = `${space.kinds[space.kind]}: ${rules.join(' ')}`
-    this.known.set(key, turn)
-    return turn
+    const stepKind = `${space.kinds[space.kind]}: ${rules.join(' ')}`
+    this.known.set(key, stepKind)
+    return stepKind
   }
 }

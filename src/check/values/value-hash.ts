@@ -37,11 +37,11 @@ function setResult(hash: Hash): void {
   high = hash.high
 }
 
-const half = 2 ** 32
+const wordRange = 2 ** 32
 
 function hashNumber(value: number): void {
   if (!Number.isFinite(value)) throw notPlain(value)
-  if (Number.isInteger(value)) mixIntoResult(1, value | 0, Math.floor(value / half) | 0)
+  if (Number.isInteger(value)) mixIntoResult(1, value | 0, Math.floor(value / wordRange) | 0)
   else setResult(hashText(String(value)))
 }
 
@@ -86,6 +86,7 @@ function hashFields(value: object): void {
   mixIntoResult(5, ofLow, ofHigh)
 }
 
+/** Each caller has its own `salt`, so that numbers, arrays and objects with the same content hash differently. */
 function mixIntoResult(salt: number, ofLow: number, ofHigh: number): void {
   const once = mixLow(salt, ofLow, ofHigh)
   high = mixHigh(salt, once, ofHigh)

@@ -91,7 +91,7 @@ function followNamed({ context }: ElectionState, leader: number): ElectionStep {
   }
 }
 
-/** The spec counts with plain numbers. */
+/** Converts the trace's bigints to the numbers that the spec uses. */
 function plain(value: unknown): unknown {
   if (typeof value === 'bigint') return Number(value)
   if (Array.isArray(value)) return value.map(plain)

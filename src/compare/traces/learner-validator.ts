@@ -125,7 +125,7 @@ export class LearnerValidator {
     }
   }
 
-  /** The spec only has writes; the server forwards other requests to the leader. */
+  /** The spec models only forwarded writes. Any other forwarded request is simply expected among the sent packets. */
   private forwards(input: Input): readonly FollowerEvent[] {
     const { request } = input as unknown as { readonly request: { readonly type: string; request?: number } }
     if (request.type === 'REQUEST') return [{ type: 'CLIENT', request: request.request ?? 0 }]
@@ -140,7 +140,7 @@ export class LearnerValidator {
     return toLog.filter((txn) => txn.zxid <= zxid).map(() => ({ type: 'LOG' as const }))
   }
 
-  /** The trace has no disk content, but the result of the truncation. */
+  /** A trace lacks the disk's content, so this fakes one that gives the traced result. A later snapshot makes TRUNC fail. */
   private truncates(input: Input, hasLeft: boolean): readonly FollowerEvent[] {
     const context = this.context!
     const [packet] = this.finishPacket()

@@ -13,7 +13,7 @@ import { formatError } from './format-event.js'
 import { idleSession } from './recovered-state.js'
 import type { Commit } from './trace-inputs.js'
 
-/** A connection of another server's, which is in no trace of this one. */
+/** The id of the dummy connection. */
 const elsewhere = -1
 const newSessionRequest = { protocolVersion: 0, lastZxidSeen: 0n, sessionId: 0n, passwd: new Uint8Array(16) }
 

@@ -29,7 +29,7 @@ export function isSameTree(one: Tree, other: Tree): boolean {
   return isSame(comparable(one), comparable(other))
 }
 
-/** The server writes its own configuration there without a transaction. */
+/** Sorts the znodes, and omits `/zookeeper/config`, which a server writes without a transaction. */
 function comparable(tree: Tree): readonly (readonly [string, unknown])[] {
   return [...tree].filter(([path]) => path !== '/zookeeper/config').sort(([a], [b]) => (a < b ? -1 : 1))
 }

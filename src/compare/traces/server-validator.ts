@@ -30,7 +30,7 @@ export class ServerValidator {
     return event.subsystem === 'service' ? this.clients.accept(event) : this.member.read(event)
   }
 
-  /** Don't call it again after a rejection. */
+  /** Like `read`, for a running server's own events, so without a check of a member's fields. Stop after a rejection. */
   accept(event: TraceEvent): Rejection | undefined {
     return event.subsystem === 'service' ? this.clients.accept(event) : this.member.accept(event)
   }

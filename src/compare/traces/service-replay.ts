@@ -46,7 +46,7 @@ export class ServiceReplay extends ServiceDriver {
     this.expected.add(step.outputs, step.rules, unordered)
   }
 
-  /** Reads of a connection that is gone have no reader. */
+  /** Serves a closed connection's reads up to its next write. They have no reply in the trace that would trigger them. */
   passReads(id: ConnectionId): void {
     for (;;) {
       const waiting = this.state.connections.get(id)?.waiting[0]
@@ -68,7 +68,7 @@ export class ServiceReplay extends ServiceDriver {
     if (!this.expected.remove(output)) this.rejectMismatch(this.expected.mismatch(head, output))
   }
 
-  /** The moment at which a read is served: its first output. */
+  /** A trace doesn't record when a read is served, so the spec serves it when its first output appears. */
   private serveRead(output: ServiceOutput): void {
     const connection = this.state.connections.get(output.connection)
     const waiting = connection?.life === 'open' ? connection.waiting[0] : undefined

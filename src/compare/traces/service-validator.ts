@@ -122,7 +122,7 @@ export class ServiceValidator {
   private start(input: Extract<Input, { type: 'start' }>): void {
     const from = recovered(input, this.replay.time)
     if (this.isStarted && from.tree !== undefined) this.compareRestart(from.zxid, from.tree)
-    // An epoch's beginning is no write.
+    // A zxid whose counter (the low 32 bits) is 0 marks the start of an epoch, and is no write.
     if ((from.zxid & 0xffff_ffffn) !== 0n) this.lastWrite = from.zxid
     this.role = input.role
     this.epoch = input.epoch ?? 0
@@ -238,7 +238,7 @@ export class ServiceValidator {
       return this.replay.reject('SERVICE-50', `connection ${connection} has not asked for a session`)
     }
     this.handshakes.delete(connection)
-    // SESSION-30: not the transaction's time, which is another clock's.
+    // SESSION-30: the timeout counts from the handshake. The transaction's time comes from another clock.
     const grant = { sessionId: input.session, passwd: passwordOf(input.session) }
     this.replay.step({ ...handshake.input, grant, now: handshake.time })
     if (handshake.isGone) this.disconnect(connection)

@@ -84,6 +84,7 @@ export class SpecLeader {
     for (const closed of closes) this.startedSnapshots.delete(closed)
     if (isNewOrGone(event)) this.startedSnapshots.delete(event.from)
     const packets = sends as readonly LeaderSend[]
+    // `take` has already reported the SNAP packet, when the transfer began.
     if (event.type === 'SYNCHRONIZED' && this.startedSnapshots.delete(event.to))
       return { sends: packets.slice(1), closes, notes, transitions: [step.transition] }
     return { sends: packets, closes, notes, transitions: [step.transition] }

@@ -172,7 +172,7 @@ export function checkFields(
   }
 }
 
-/** RECONFIGURATION-11: the spec itself checks the client's permission, which is the last check. */
+/** RECONFIGURATION-11: a `reconfig`'s new configuration or error. NoAuth isn't passed on: the spec checks that itself, last. */
 export function decided({ err = 0, configuration = new Uint8Array() }: Commit): Bytes | number {
   return err === ErrorCode.Ok || err === ErrorCode.NoAuth ? configuration : err
 }

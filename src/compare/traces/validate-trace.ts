@@ -38,6 +38,7 @@ export class TraceValidator {
     if (text.trim() === '') return null
     const event = decodeEvent(text, line)
     const seq = this.seqs.get(event.server)
+    // A restarted server numbers its events from 1 again.
     if (seq !== undefined && event.seq !== seq + 1 && event.seq !== 1)
       throw new TraceFormatError(line, `event ${event.seq} follows event ${seq}: events are missing`)
     this.seqs.set(event.server, event.seq)

@@ -17,6 +17,7 @@ export function applyFault(ensemble: SimulatedEnsemble, fault: Fault): void {
   ensemble.faults.add(fault)
   ensemble.reached.begin(fault.type)
   ensemble.story.add('fault', JSON.stringify(fault))
+  // For the coverage, a fault without a duration counts as active for a second.
   queue.after('for' in fault ? fault.for : 1000, () => ensemble.reached.end(fault.type))
   const client = 'client' in fault ? ensemble.clients[fault.client] : undefined
   const later = (action: () => void) => queue.after('for' in fault ? fault.for : 0, action)
@@ -33,7 +34,7 @@ export function applyFault(ensemble: SimulatedEnsemble, fault: Fault): void {
   switch (fault.type) {
     case 'powerLoss':
       for (const each of ensemble.members) each.crash(fault.kind)
-      // One after the other: first a quorum that lacks the others' data.
+      // The servers restart at random times, so the first quorum may lack data that only the others have.
       for (const each of ensemble.members)
         queue.after(fault.for * each.options.random.part(), () => each.startIfDown())
       return

@@ -7,19 +7,20 @@ export const clientPort = 2181
 
 /** The password of the superuser, who changes the members. */
 export const password = 'secret'
+/** The settings for runs with reconfigurations. */
 export const changingKeys = {
   reconfigEnabled: true,
   standaloneEnabled: false,
   'DigestAuthenticationProvider.superDigest': digestOf(Buffer.from(`super:${password}`)),
 }
 
-/** A server's line. @param isMoved whether it has other ports for servers */
+/** A `server.N` line. @param isMoved whether a reconfiguration changes its quorum and election ports */
 export function memberLine(sid: number, role: 'participant' | 'observer', isMoved = false): string {
   const ports = isMoved ? '2889:3889' : '2888:3888'
   return `server.${sid}=server${sid}:${ports}:${role};${clientPort}`
 }
 
-/** Small ticks: more happens in an hour. */
+/** The first `voters` servers vote, and `others` overrides settings. Ticks are short, so that more happens in a run. */
 export function configFile(
   sids: readonly number[],
   voters: number,

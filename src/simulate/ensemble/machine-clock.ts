@@ -7,15 +7,15 @@ const start = 1_700_000_000_000
 
 /** The errors of a machine's clocks, which survive its programs. */
 export interface ClockError {
-  /** How many of its milliseconds pass in one. */
+  /** The clock's speed: its milliseconds for each millisecond of the simulation. */
   rate: number
   /** The milliseconds by which the wall clock is ahead. */
   ahead: number
-  /** Milliseconds that have passed here and nowhere else. */
+  /** An offset of both the wall clock and the monotonic clock, in milliseconds. */
   skipped: number
 }
 
-/** Changes the speed of a machine's clocks. The time that has passed stays. */
+/** Changes the speed of a machine's clocks. It adjusts the offset, so that they don't jump. */
 export function setRate(error: ClockError, rate: number, { now }: EventQueue): void {
   error.skipped += now * (error.rate - rate)
   error.rate = rate

@@ -20,12 +20,12 @@ export class Reached {
 
   begin(type: Fault['type']): void {
     this.activeFaults.set(type, (this.activeFaults.get(type) ?? 0) + 1)
-    this.name()
+    this.updateFaultLabel()
   }
 
   end(type: Fault['type']): void {
     this.activeFaults.set(type, this.activeFaults.get(type)! - 1)
-    this.name()
+    this.updateFaultLabel()
   }
 
   /** Records the transitions since the last call. */
@@ -41,7 +41,7 @@ export class Reached {
     }
   }
 
-  private name(): void {
+  private updateFaultLabel(): void {
     this.isStale = true
     this.faults = [...this.activeFaults]
       .flatMap(([type, count]) => (count > 0 ? [type] : []))

@@ -120,7 +120,7 @@ async function runFaults(ensemble: SimulatedEnsemble, options: RunOptions = {}):
   await runLivenessPhase(ensemble)
 }
 
-/** Runs the faults again without the watchdogs. If none has acted, that would be the same run. */
+/** Watchdogs make slow servers resign or abstain, or delay writes. If one has acted, reruns without them to compare downtime. */
 async function compareWithoutWatchdogs(ensemble: SimulatedEnsemble): Promise<void> {
   const { schedule, hasIntervened, violation } = ensemble
   if (schedule.liveness?.timing === undefined || !hasIntervened || violation !== undefined) return
@@ -261,7 +261,7 @@ function compareSessions({ order, clients }: SimulatedEnsemble): void {
       )
 }
 
-/** The tree without the times of znodes that each server creates itself. */
+/** The tree without `/` and the `/zookeeper` subtree. Each server creates these itself, with its own timestamps. */
 function visible(tree: ReadonlyMap<string, unknown>): Map<string, unknown> {
   return new Map([...tree].filter(([path]) => !path.startsWith('/zookeeper') && path !== '/'))
 }

@@ -7,7 +7,7 @@ import { type RunOptions, type RunResult, runSchedule } from './run-schedule.js'
 
 /** The size of the corpus: the last schedules that added coverage. */
 const corpusSize = 50
-const stream = 3
+const randomStream = 3
 
 export interface SearchRun {
   readonly schedule: Schedule
@@ -20,7 +20,7 @@ export interface SearchRun {
 export interface SearchOptions extends RunOptions {
   /** The kinds of faults to draw; all by default. */
   readonly only?: readonly Fault['type'][] | undefined
-  /** Runs only a part of the seeds. Schedules of this part are not varied, so that each seed is the same run in every division. */
+  /** Runs only this shard's seeds. Their schedules don't join the corpus, so a seed gives the same run in any sharding. */
   readonly shard?: Shard | undefined
   /** Whether runs have a liveness phase. Their schedules are not varied, because each fits its own quorum and limits. */
   readonly liveness?: boolean
@@ -43,24 +43,24 @@ export async function* search(
 ): AsyncGenerator<SearchRun> {
   const { shard, earlier, liveness = false } = options
   const reached = new Set(earlier?.reached)
-  const basis = [...(earlier?.schedules ?? [])]
+  const corpus = [...(earlier?.schedules ?? [])]
   for (let seed = first; seed < first + count; seed++) {
     if (shard !== undefined && !isOwn(shard, seed - first)) continue
-    const random = new Random(seed, stream)
-    const isVaried = !liveness && basis.length > 0 && random.below(2) === 0
+    const random = new Random(seed, randomStream)
+    const isVaried = !liveness && corpus.length > 0 && random.below(2) === 0
     const drawn = (liveness ? drawLivenessSchedule : drawSchedule)(seed, size, options.only)
-    const schedule = isVaried ? vary(random.pick(basis), drawn, random) : drawn
+    const schedule = isVaried ? vary(random.pick(corpus), drawn, random) : drawn
     const result = await runSchedule(schedule, options)
     const before = reached.size
     for (const turn of result.reached) reached.add(turn)
     const added = reached.size - before
-    if (added > 0 && shard === undefined) basis.push(schedule)
-    if (basis.length > corpusSize) basis.shift()
+    if (added > 0 && shard === undefined) corpus.push(schedule)
+    if (corpus.length > corpusSize) corpus.shift()
     yield { schedule, result, added, reached: reached.size }
   }
 }
 
-/** Most faults of a schedule, at other moments, and some of another. */
+/** Mutates a schedule: keeps about 4/5 of its faults, adds 1/3 of another's, and moves each by up to 100 ms. */
 function vary(of: Schedule, other: Schedule, random: Random): Schedule {
   const own = of.faults.filter(() => random.below(5) > 0)
   const foreign = other.faults.filter(() => random.below(3) === 0)

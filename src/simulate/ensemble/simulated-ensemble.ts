@@ -65,7 +65,7 @@ export interface EnsembleOptions {
   readonly hasWatchdogs?: boolean
 }
 
-/** Streams of the seed; 1 is the schedule's. */
+/** The numbers of the independent random streams that the seed gives. Stream 1 generates the schedule. */
 const streams = { network: 2, reader: 50, members: 100, clients: 1000 }
 
 export class SimulatedEnsemble {
@@ -86,7 +86,7 @@ export class SimulatedEnsemble {
   private readonly tracer: EnsembleOptions['tracer']
   /** The first violation. */
   violation: Violation | undefined
-  private readonly turns = new Map<string, ServerValidator>()
+  private readonly validators = new Map<string, ServerValidator>()
   readonly reached = new Reached()
   readonly counts = { commits: 0, elections: 0 }
   /** Whether a watchdog has acted. */
@@ -371,8 +371,8 @@ export class SimulatedEnsemble {
       return
     this.validate(() => {
       // A server's first event begins a new process.
-      if (event.seq === 1) this.turns.set(event.server, new ServerValidator(service, this.settings))
-      const rejection = this.turns.get(event.server)?.accept(event)
+      if (event.seq === 1) this.validators.set(event.server, new ServerValidator(service, this.settings))
+      const rejection = this.validators.get(event.server)?.accept(event)
       if (rejection === undefined) return
       throw new Violation(rejection.rule, `${rejection.why}; the spec allows ${rejection.allowed.join(', ')}`)
     })

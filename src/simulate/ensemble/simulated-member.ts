@@ -188,7 +188,7 @@ export class SimulatedMember {
     this.server = server
     const ended = (error: unknown) => {
       if (this.server !== server) return
-      // Once it runs, that copy is obsolete.
+      // Only a storage error can be repaired from `cutOff`. After any other failure, that copy is obsolete.
       if (!(error instanceof StorageError)) this.cutOff = undefined
       this.leave(false)
       this.disk.afterKill()
@@ -342,7 +342,7 @@ export class SimulatedMember {
 
 const durable = new DurableData()
 
-/** The exception of BROADCAST-85, by the epochs on both disks. */
+/** Whether a server has accepted a later epoch than the leader's, and so can't join it. BROADCAST-85 allows that. */
 export function isLeftOut({ server, disk }: SimulatedMember, leader: SimulatedMember): boolean {
   const isWaiting = server?.isStarted === true && server.core === undefined
   return isWaiting && durable.epoch(disk, 'acceptedEpoch') > durable.epoch(leader.disk, 'currentEpoch')

@@ -52,6 +52,7 @@ export class Deadlines {
   check(wait: Wait, since: number, bound: number, describe: () => string): void {
     const { now } = this.queue
     const start = Math.max(since, this.lastFault, wait === 'answer' ? 0 : this.excusedAt)
+    // The deadline is extended by the time until a stable leader exists, but at most by the bound for a failover.
     const failover =
       wait === 'answer' ? 0 : Math.min(Math.max(0, this.stableSince - start), this.bounds.failover)
     this.waits[wait].longest = Math.max(this.waits[wait].longest, toTicks(now - start))

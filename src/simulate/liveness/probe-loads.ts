@@ -11,6 +11,7 @@ export interface ProbeLoad {
   setUp(path: string, limits: Limits): readonly Request[]
   /** The requests that it sends together, whenever all earlier ones are answered. */
   round(path: string, limits: Limits): readonly Request[]
+  /** The direction in which the client's link has little bandwidth. */
   readonly thinLink?: 'up' | 'down'
   /** It dies right after it has sent its first round. */
   readonly dies?: true

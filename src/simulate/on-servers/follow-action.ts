@@ -38,6 +38,7 @@ export function followAction(servers: StepTaker, step: WalkedStep): Promise<Matc
   const { action, before, after } = step
   if (action.kind === 'world') return servers.act(action.action as WorldDoes, step)
   if (action.kind === 'deliver') {
+    // The channel's oldest message. Only an election's notification has a `round`. Process indexes are sids minus 1.
     const [expected = null] = before.channels[action.lane]![action.from]![action.to]!
     const [from, to] = [action.from + 1, action.to + 1]
     return expected !== null && 'round' in expected

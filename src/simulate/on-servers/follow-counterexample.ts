@@ -19,8 +19,9 @@ export const steeredModels: readonly string[] = ['ensemble', 'broadcast', 'compo
 type Options = Pick<SteeredOptions, 'notifications' | 'logger'>
 
 /**
- * Servers may take two steps of the scenario at once, so both orders are tried. @returns the attempt with a violation,
- * else the longer one
+ * The spec's leader receives a late learner's ACKEPOCH in one step, and synchronizes it in a later one. A real leader does both
+ * at once. So the first attempt postpones such ACKEPOCHs to the later step, and the second delivers them on time. Returns the
+ * attempt that violates an invariant (`broken`), or else the one that matched more steps.
  */
 export async function followCounterexample(
   counterexample: Counterexample,
@@ -35,16 +36,17 @@ export async function followCounterexample(
   const path = walkPath(counterexample, new ModelWalk(spec) as unknown as EnsembleWalk)
   const [first] = path
   if (first === undefined) throw new InputError('the spec allows not even the first step of this scenario')
-  const later = postponed(path)
+  const postponedAcks = postponed(path)
+  // Only `composed` elects message by message. `notifications` is its channels' capacity; without it, an election is one step.
   const { capacity = defaultComposedBounds.capacity } = bounds
   const options = { notifications: model === 'composed' ? Number(capacity) : undefined, logger }
-  const late = await followPath(path, later, await beginAt(first, options))
-  if (later.size === 0 || late.broken !== null) return late
+  const late = await followPath(path, postponedAcks, await beginAt(first, options))
+  if (postponedAcks.size === 0 || late.broken !== null) return late
   const early = await followPath(path, new Map(), await beginAt(first, options))
   return early.broken !== null || early.matched > late.matched ? early : late
 }
 
-/** Servers with the disks of the spec's servers. */
+/** Starts simulated servers with the disks that the spec's servers (`locals`) have at the path's first step. */
 async function beginAt({ action, before, after }: WalkedStep, options: Options): Promise<SimulatedServers> {
   const { participants, observers, forceSnapSync } = before.locals[0]!.peer.ensemble
   const servers = new SteeredEnsemble({
@@ -53,16 +55,17 @@ async function beginAt({ action, before, after }: WalkedStep, options: Options):
     forceSnapshotSync: forceSnapSync,
     ...options,
   })
+  // In the model `broadcast`, the first step (`find`) chooses the disks. `servers.find` installs them, and starts the servers.
   const choosesDisks = action.kind === 'world' && (action.action as { readonly do: string }).do === 'find'
   const { locals, world } = choosesDisks ? after : before
   await servers.find(
-    locals.map(({ peer }) => foundOf(peer.disk)),
+    locals.map(({ peer }) => toServerDisk(peer.disk)),
     world.committed.map(transactionOf),
   )
   return new SimulatedServers(servers)
 }
 
-function foundOf({ acceptedEpoch, currentEpoch, snapshot, log }: Disk): Found {
+function toServerDisk({ acceptedEpoch, currentEpoch, snapshot, log }: Disk): Found {
   const transactions = (txns: readonly Txn[]) => txns.map(transactionOf)
   return {
     acceptedEpoch,

@@ -6,7 +6,7 @@ import type { WalkedStep } from './walked-path.js'
 
 export interface BrokenRule {
   readonly rule: string
-  /** For baselines, which only real servers have. */
+  /** Identifies the failure in a baseline file. Only replays on real servers set it. */
   readonly code?: string
   readonly found: string
 }
@@ -42,14 +42,14 @@ export interface Followed {
   readonly acknowledged: number
 }
 
-/** @param later for a step, an earlier one that is postponed to it @param taken is called after each step */
+/** `later` maps a synchronization to the delivery of ACKEPOCH that is postponed until then. `taken` reports progress. */
 export async function followPath(
   path: readonly WalkedStep[],
   later: ReadonlyMap<WalkedStep, WalkedStep>,
   servers: LedServers,
   taken: (count: number) => void = () => {},
 ): Promise<Followed> {
-  const postponedTo = new Set(later.values())
+  const postponed = new Set(later.values())
   const matches = new Map<WalkedStep, Match>()
   const steps: Omit<FollowedStep, 'match'>[] = []
   for (const step of path) {
@@ -60,7 +60,7 @@ export async function followPath(
       const match = await followAction(servers, before)
       matches.set(before, match.as === 'same' ? takenLater : match)
     }
-    matches.set(step, postponedTo.has(step) ? notYet : await followAction(servers, step))
+    matches.set(step, postponed.has(step) ? notYet : await followAction(servers, step))
     steps.push({ ...step.step, changes: changesBetween(states, servers.states) })
     taken(steps.length)
   }
@@ -77,5 +77,5 @@ export async function followPath(
 }
 
 const takenLater: Match = { as: 'same', why: 'when it synchronizes: a server does both at once' }
-/** The violation of an earlier step. */
+/** A postponed step's result until it is taken. It stays if a violation ends the replay before that. */
 const notYet: Match = { as: 'none', why: 'it was to be taken when the server synchronizes' }

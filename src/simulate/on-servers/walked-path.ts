@@ -43,10 +43,9 @@ function withoutElections(state: EnsembleState | ComposedState): EnsembleState {
 }
 
 /**
- * Steps that servers take later than the spec does. A leader of the spec takes a late learner's ACKEPOCH, and synchronizes it when it
- * likes; a server does both at once. So ACKEPOCH waits for the second, unless the learner is to be cut to what was committed at the
- * first.
- * @returns for each synchronization the delivery that it has to make up for
+ * The spec's leader receives a late learner's ACKEPOCH in one step, and synchronizes it in a later one. A real leader does both
+ * at once. So the delivery is postponed, unless the learner gets a TRUNC, whose zxid depends on the time of the ACKEPOCH. Returns
+ * a map from each such synchronization to its postponed delivery.
  */
 export function postponed(path: readonly WalkedStep[]): ReadonlyMap<WalkedStep, WalkedStep> {
   const found = new Map<WalkedStep, WalkedStep>()
@@ -69,7 +68,7 @@ export function postponed(path: readonly WalkedStep[]): ReadonlyMap<WalkedStep, 
   return found
 }
 
-/** Whether the leader's phase is that of a learner that comes later than a quorum did. */
+/** Whether a learner is late: the leader has already finished discovery, and this step doesn't change its state. */
 export function isLate(before: Server, after: Server): boolean {
   if (before.life !== 'leading' || after.life !== 'leading') return false
   return before.state === after.state && !before.state.startsWith('discovery.')

@@ -34,7 +34,7 @@ export interface Ensemble {
   validate(work: () => void): void
 }
 
-/** An abusive client's place. */
+/** An abusive client's workload, its server, and that server's term in its role when the client connected. */
 interface Connected {
   readonly kind: AbusiveKind
   readonly member: SimulatedMember
@@ -85,7 +85,7 @@ export class Overload {
     for (const member of this.ensemble.members) this.memory.check(member)
   }
 
-  /** Each znode that a transaction changes has entries in the queues, even if the transaction doesn't name it. */
+  /** Reports a transaction's size to the memory oracle. Each changed znode adds queue entries, also a deleted ephemeral. */
   weigh(member: SimulatedMember, transaction: Transaction): void {
     const { header, txn } = transaction
     const paths = txn.op === 'closeSession' ? [...member.server!.tree.ephemeralsOf(header.clientId)] : []

@@ -2,7 +2,7 @@
 import { Random } from '../../base/random/random.js'
 import type { Scale } from '../../server/limits.js'
 
-const stream = 5
+const randomStream = 5
 
 /** The slowest disk and the longest pause that `syncLimit` covers: a factor, and milliseconds. */
 export const slowestDisk = 50
@@ -12,10 +12,10 @@ export function drawLimits(seed: number): {
   readonly scale: Scale
   readonly keys: Readonly<Record<string, number>>
 } {
-  const random = new Random(seed, stream)
+  const random = new Random(seed, randomStream)
   const unit = random.pick([2048, 4096, 8192])
   return {
-    // A simulated clock stands still during work, so a turn ends either after each step or never.
+    // Work takes no simulated time. So a time slice of 0 ms ends after each step, and one of 1 ms never ends.
     scale: { unit, clientSliceMs: random.pick([0, 1]) },
     keys: {
       'jute.maxbuffer': unit * random.pick([0.5, 1, 4]),

@@ -8,7 +8,7 @@ const path = '/counter'
 
 export class CounterWorkload implements RecipeWorkload {
   readonly progress = 'COUNTER-21'
-  /** What additions have resolved to. Each adds 1, so no two are the same. */
+  /** The values that successful additions have returned. Each adds 1, so no two are the same. */
   private readonly reached = new Set<bigint>()
   /** Additions that may have counted, or may still. */
   private unsure = 0
@@ -32,7 +32,7 @@ export class CounterWorkload implements RecipeWorkload {
     this.check()
   }
 
-  /** COUNTER-20 */
+  /** COUNTER-20: the committed value includes every confirmed addition, and at most all those with an unknown outcome. */
   check(): void {
     const { data } = this.committed.tree.get(path) ?? {}
     const value = data === null || data === undefined ? 0 : Number(Buffer.from(data).readBigInt64BE())

@@ -5,7 +5,7 @@ import type { Committed } from './recipe-workload.js'
 export function demandOneMark({ tree }: Committed, folder: string): void {
   const owners = new Set<bigint>()
   for (const [path, { ephemeralOwner }] of tree) {
-    // Readers of a topic have a place, which is no mark.
+    // A mark's name starts with `_c_`. So does the znode with a topic reader's position (`-at-`), which is no mark.
     if (!path.startsWith(`${folder}/_c_`) || path.includes('-at-')) continue
     if (owners.has(ephemeralOwner)) throw new Violation('COUNTER-11', `${path} is a client's second mark`)
     owners.add(ephemeralOwner)

@@ -13,7 +13,7 @@ export interface Committed {
 
 /** A client that uses a recipe. */
 export interface User {
-  /** Another one for each client. */
+  /** Unique among the clients. */
   readonly name: string
   readonly client: Client
   readonly random: Random
@@ -23,7 +23,7 @@ export interface User {
   sleep(ms: number): Promise<void>
   /** The number of all clients. */
   readonly clients: number
-  /** A signal for a part of the uses, which aborts after some simulated milliseconds. There is none for the last use. */
+  /** For a random fraction (`part`) of the calls, a signal that aborts within `max` simulated ms. The last use gets none. */
   timeoutSignal(max: number, part?: number): AbortSignal | undefined
   /** Registers a lock, a lease or an item, which must not count as held when the session ends (SESSION-85), nor be lost while answers are fast (CLIENT-54). */
   holds(held: Held): void
@@ -38,11 +38,11 @@ export interface RecipeWorkload {
   readonly progress: string
   /** Uses the recipe once. The client does so again and again; errors other than that of `timeoutSignal` break `progress`. */
   use(user: User): Promise<void>
-  /** Runs beside, for as long as the client lives. */
+  /** Runs in parallel with `use`, for as long as the client lives. */
   observe?(user: User): Promise<void>
   /** Throws a `Violation` if something doesn't hold. Called after each committed write. */
   check?(): void
-  /** The same, once every client's last use has ended. @param names those of all clients */
+  /** The final check, once every client's last use has ended. @param names the names of all clients */
   checkEnd(names: readonly string[]): void
 }
 

@@ -14,7 +14,7 @@ import type { Workloads } from './workloads.js'
 interface RecipesInUseOptions {
   readonly names: readonly string[]
   readonly known: Workloads
-  /** How many there are at any time. */
+  /** The number of clients at any time. */
   readonly clients: number
   readonly order: SpecOrder
   readonly story: Story
@@ -59,8 +59,8 @@ export class RecipesInUse {
   }
 
   /**
-   * A session has ended. CLIENT-22, CLIENT-24: its client doesn't rely on it any more, or for as long as a server that lost
-   * its leader still answers. A lease that began after a gap may be wrong too, unless the leader has had a tick to hear of it.
+   * CLIENT-22, CLIENT-24: checks that an ended session's client stops relying on it within a grace period. That covers a server
+   * that still answers after it has lost its leader, and a new lease of which the leader hasn't yet had a tick to learn.
    */
   ended(session: SessionId): void {
     // Each workload checks that holders with living sessions exclude each other. So no two clients see `isHeld` at once.

@@ -27,7 +27,7 @@ export class SemaphoreWorkload implements RecipeWorkload {
     await held.release()
   }
 
-  /** SEMAPHORE-31 */
+  /** SEMAPHORE-31: no client's znode, whose name has `_c_`, is left at the end. */
   checkEnd(): void {
     const left = [...this.committed.tree.keys()].find(
       (path) => path.startsWith(`${folder}/`) && path.includes('_c_'),

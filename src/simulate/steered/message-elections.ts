@@ -23,7 +23,7 @@ export class MessageElections {
   /** @param capacity notifications that wait for a server; the newest replaces the one before it (ELECTION-75) */
   constructor(private readonly capacity: number) {}
 
-  /** A server's part in them. */
+  /** Creates the election service of one server. */
   service(sid: number, ensemble: EnsembleConfig, decided: (leader: bigint) => void): ElectionService {
     const election = new Election(electionOptions(BigInt(sid), ensemble))
     const member: Member = { sid, election, decided, time: 0 }
@@ -63,7 +63,7 @@ export class MessageElections {
     this.tell(member, { type: 'HEARD', from: BigInt(from), notification: { ...notification, version: 2 } })
   }
 
-  /** A server has waited for as long as it will. */
+  /** Advances a server's clock so far that its current election timeout fires. */
   waitOver(sid: number): void {
     const member = this.members.get(sid)
     if (member === undefined) return

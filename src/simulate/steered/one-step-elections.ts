@@ -14,7 +14,7 @@ interface Looking {
 export class SteppedElections {
   private readonly looking = new Map<number, Looking>()
 
-  /** A server's part in them. */
+  /** Creates the election service of one server. */
   service(sid: number, decided: (leader: bigint) => void): ElectionService {
     return {
       look: (vote) => void this.looking.set(sid, { vote, decided }),
@@ -32,7 +32,7 @@ export class SteppedElections {
   /** The looking server with the best vote; `preferred` wins a tie. */
   best(sids: readonly number[], preferred?: number): number {
     const first = preferred ?? Math.max(...sids)
-    return sids.reduce((best, sid) => (this.isMore(sid, best) ? sid : best), first)
+    return sids.reduce((best, sid) => (this.hasBetterVote(sid, best) ? sid : best), first)
   }
 
   /** A server elects another one, or itself. */
@@ -47,7 +47,7 @@ export class SteppedElections {
     this.looking.delete(sid)
   }
 
-  private isMore(sid: number, than: number): boolean {
+  private hasBetterVote(sid: number, than: number): boolean {
     const [a, b] = [this.looking.get(sid)!.vote, this.looking.get(than)!.vote]
     return a.epoch === b.epoch ? a.zxid > b.zxid : a.epoch > b.epoch
   }

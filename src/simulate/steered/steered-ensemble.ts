@@ -21,7 +21,7 @@ import { SteeredClient } from './steered-client.js'
 const quorumPort = 2888
 /** Milliseconds: half a tick is longer than any scenario. */
 const tickTime = 20_000
-/** Ticks. */
+/** `initLimit` and `syncLimit`, in ticks. */
 const limit = 2
 /** Milliseconds in which all consequences of a step happen. */
 const stepTime = 15
@@ -50,7 +50,7 @@ export class SteeredEnsemble {
   private readonly disks: DurableQuorum
   private readonly starts = new StartOracle()
   private isSteered = true
-  private hasElections = false
+  private usesOwnElections = false
 
   constructor({ servers, observers, forceSnapshotSync = false, notifications, logger }: SteeredOptions) {
     this.messageElections = notifications === undefined ? undefined : new MessageElections(notifications)
@@ -75,7 +75,7 @@ export class SteeredEnsemble {
       },
     )
     this.ensemble.network.latency = { min: 0.1, max: 0.2 }
-    // Everything else happens at once.
+    // An fsync that isn't held back for a step takes no time.
     for (const member of this.ensemble.members) member.diskFactor = 0
     this.disks = new DurableQuorum(() => [this.ensemble.members.slice(0, servers)])
   }
@@ -237,7 +237,7 @@ export class SteeredEnsemble {
     return client
   }
 
-  // --- and then ---
+  // --- after the last step ---
 
   /** Ends the steering: everything is delivered, and elections happen by themselves. */
   letGo(): void {
@@ -252,7 +252,7 @@ export class SteeredEnsemble {
 
   /** All machines lose power, restart from their disks, and elect their leaders themselves. */
   losePower(): void {
-    this.hasElections = true
+    this.usesOwnElections = true
     const { members } = this.ensemble
     for (const member of members) member.crash('synced')
     for (const member of members) member.start()
@@ -287,7 +287,7 @@ export class SteeredEnsemble {
     return {
       network: (own) => this.packets.network(sid, own),
       elect: (decided) => {
-        if (this.hasElections) return undefined
+        if (this.usesOwnElections) return undefined
         const { ensemble } = this.member(sid).options
         return this.messageElections?.service(sid, ensemble, decided) ?? this.elections.service(sid, decided)
       },
@@ -299,7 +299,7 @@ export class SteeredEnsemble {
     }
   }
 
-  /** SERVICE-26 */
+  /** SERVICE-26: a write may be acknowledged only after its commit. */
   private acknowledged(session: bigint): void {
     if (this.ensemble.order.isAlive(session)) return
     this.ensemble.fail(
@@ -308,7 +308,7 @@ export class SteeredEnsemble {
   }
 
   private electAgain(): void {
-    if (this.hasElections) return
+    if (this.usesOwnElections) return
     this.ensemble.queue.after(electionInterval, () => this.electAgain())
     if (this.messageElections !== undefined) return this.messageElections.pass(electionInterval)
     const looking = this.sids.filter((sid) => this.elections.isLooking(sid))

@@ -34,9 +34,9 @@ export interface ClusterOptions extends Pick<
 }
 
 export type ClusterRun =
-  /** What the first process knows in the end. */
+  /** The first process has the result. Its `end` sends the verdict and the exit code to the others. */
   | { readonly result: CheckResult; end(code: number): Promise<void> }
-  /** What the others hear; null if they were interrupted before. */
+  /** The other processes receive that verdict; null if they were interrupted before. */
   | { readonly heard: RunEnd | null }
 
 /** The first process coordinates, beside its part of the states. Throws an `InputError` if it can't take part. */
@@ -91,7 +91,7 @@ export async function checkInCluster(request: ModelRequest, options: ClusterOpti
     result,
     async end(code) {
       coordinator.end(result.verdict, code)
-      // Without the Redis server, its own part doesn't hear it either.
+      // This process's own worker also gets the verdict through Redis. The timeout covers an unreachable server.
       await Promise.race([part, sleep(shutdownTimeout, undefined, { ref: false })])
       await close()
     },

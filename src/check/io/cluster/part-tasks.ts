@@ -28,7 +28,7 @@ export interface ProcessOptions {
   onProgress?(progress: { readonly distinct: number; readonly waiting: number }): void
 }
 
-/** Messages that belong to a step of an attempt. */
+/** The messages of one task. Here a `step` is a task's sequence number, and a `part` is one process's shard. */
 export type OfStep = Extract<ClusterMessage, { kind: 'task' | 'states' | 'ints' | 'end' }>
 
 /** One try of the search, between two restarts. Its waiting methods throw when it ends. */
@@ -41,7 +41,7 @@ export interface Attempt {
   woken(milliseconds?: number): Promise<void>
   /** Milliseconds that the process has waited in this attempt. */
   waited(): number
-  /** To be called after some work: lets messages in. */
+  /** Call it after each time slice, so that messages can arrive. */
   worked(): Promise<void>
 }
 
@@ -212,7 +212,7 @@ export class PartTasks {
 
   private save(): void {
     const { part, options, levels } = this
-    // The one before stays until all processes have written theirs.
+    // Two folders alternate, so the previous checkpoint survives until all processes have written the new one.
     const folder = checkpointFolders(options)[levels.length % 2]
     if (folder === undefined) return
     const saved = savedPart(part, options.identity, {
@@ -235,7 +235,7 @@ export class PartTasks {
   }
 }
 
-/** A run continues by itself, so people may not know that there is a checkpoint. */
+/** Reads a checkpoint. A cluster resumes automatically, so an error also explains how to start afresh. */
 function checkpointIn(folder: string, identity: Identity): Saved {
   try {
     return readCheckpoint(folder, identity, false)

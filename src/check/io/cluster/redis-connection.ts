@@ -43,7 +43,7 @@ export async function connectRedis(url: string): Promise<Redis> {
 
 export const placeOf = ({ options: { host, port } }: Redis): string => `${host}:${port}`
 
-/** What a refusal means; undefined if waiting may help. */
+/** Advice for a permanent error of Redis; undefined if a retry may help. */
 function advice(message: string, { db, password }: RedisAddress): string | undefined {
   if (/NOAUTH|WRONGPASS|invalid password|without any password/i.test(message))
     return password === undefined

@@ -44,7 +44,7 @@ export async function redisMailboxes(url: string): Promise<Mailboxes> {
     if (isClosed || isAboutConnection(error)) return
     for (const each of failures) each(explained(error, writer))
   }
-  // It is there again: what was sent meanwhile is of no use.
+  // `ready` means a reconnection here, so messages may have been lost.
   writer.on('ready', lose)
 
   async function lookAt(to: Receiver): Promise<void> {
@@ -90,7 +90,7 @@ export async function redisMailboxes(url: string): Promise<Mailboxes> {
       if (writer.status !== 'ready') return [`the Redis server at ${placeOf(writer)}`]
       const parts = Array.from({ length: of }, (_, part) => part)
       const found = await writer.mget(parts.map((part) => placeKey(streamOf(part))))
-      // Its own signs of life are late if it was stopped for a while.
+      // This process never reports itself, although its heartbeat is late after a pause.
       return parts.filter((part) => found[part] === null && !own.has(part)).map(nameOf)
     },
     async close() {
@@ -117,7 +117,7 @@ interface Reading {
 
 async function readAll({ client, place, stream, take, isOver, lose }: Reading): Promise<void> {
   let last = '0-0'
-  let signAt = performance.now()
+  let heartbeatAt = performance.now()
   /** The number of each sender's last message. */
   const counts = new Map<string, number>()
   let isCutOff = false
@@ -131,15 +131,16 @@ async function readAll({ client, place, stream, take, isOver, lose }: Reading): 
         isCutOff = false
         lose()
       }
-      if (performance.now() - signAt >= heartbeatInterval) {
+      if (performance.now() - heartbeatAt >= heartbeatInterval) {
         await place.keep()
-        signAt = performance.now()
+        heartbeatAt = performance.now()
       }
       const found = await client.xreadBuffer('COUNT', 16, 'BLOCK', heartbeatInterval, 'STREAMS', stream, last)
       const entries = found?.[0]?.[1] ?? []
       for (const [id, fields] of entries) {
         if (isOver()) return
         last = id.toString()
+        // `fields` alternates names and values, as `send` wrote them. A gap in a sender's count means a lost message.
         const [sender, count] = [fields![3]!.toString(), Number(fields![5]!.toString())]
         if (count !== (counts.get(sender) ?? count - 1) + 1) lose()
         counts.set(sender, count)
@@ -167,10 +168,10 @@ const isAboutConnection = (error: unknown): boolean =>
   !(error instanceof InputError) &&
   /connection|ECONN|closed|EPIPE|ETIMEDOUT|UNBLOCKED|^LOADING/i.test(error.message)
 
-/** The connection is made again, and then all begin again. */
+/** Some errors need no handling: the client reconnects, and then all processes restart. */
 function ignore(): void {}
 
-// Each mailbox has one reader at a time. It holds a key that expires soon after the reader has died.
+// Each mailbox has one reader at a time. Its "place" is a lease: a Redis key that expires soon after the reader has died.
 
 /** Milliseconds after the last sign of life of its reader until a place is free. */
 const keptFor = 10_000
@@ -195,7 +196,7 @@ class MailboxPlace {
     for (let left = keptFor; ;) {
       if ((await this.client.set(this.key, this.holder, 'PX', keptFor, 'NX')) !== null) return
       const now = await this.client.pttl(this.key)
-      // Only a reader that lives prolongs it.
+      // If the key's time to live has grown, its holder is alive.
       if (now > left) throw await this.taken()
       left = now
       await sleep(500)

@@ -14,10 +14,10 @@ export interface OpenSolver extends Solver {
   close(): Promise<void>
 }
 
-/** Each thread of z3-solver needs memory of its own. */
+/** The number of scripts solved in parallel. It is capped, because each thread of z3-solver needs its own memory. */
 const width = Math.min(4, availableParallelism())
 
-/** A limit of work gives the same answer on a busy machine. The hardest obligation needs less than half of these. */
+/** Limits on work, unlike timeouts, are deterministic. The hardest obligation needs under half. Each retry doubles them. */
 const z3Limits = (attempt: number): string =>
   `(set-option :rlimit ${6_000_000 * 2 ** attempt})\n(set-option :smt.random_seed ${attempt})\n`
 const cvc5Limits = (attempt: number): string[] => [

@@ -37,10 +37,10 @@ export function aclDifferences(
 
 /** The first transition whose guard holds decides. So the earlier of the two has changed, and the other only follows it. */
 function changedRules({ type }: AclEvent, variant: Decision, spec: Decision): readonly string[] {
-  const turnOf = ({ rules }: Decision): number =>
+  const positionOf = ({ rules }: Decision): number =>
     transitions.findIndex((each) => each.event === type && each.rules.join() === rules.join())
-  if (turnOf(variant) >= turnOf(spec)) return spec.rules
-  // No rule forbids an ACL that is given, whereas a rule demands each other outcome.
-  const isOnlyStricter = turnOf(variant) !== -1 && spec.outcome === 'given'
+  if (positionOf(variant) >= positionOf(spec)) return spec.rules
+  // `given` only means that no rule rejects a new ACL. So if the variant rejects it, only the rejecting rule has changed.
+  const isOnlyStricter = positionOf(variant) !== -1 && spec.outcome === 'given'
   return isOnlyStricter ? variant.rules : [...variant.rules, ...spec.rules]
 }

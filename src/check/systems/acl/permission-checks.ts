@@ -13,7 +13,7 @@ const ops = neededPermissions.flatMap(([each]) => each)
 /** The violations by their inputs, which many states share. */
 const known = new Map<string, readonly Broken[]>()
 
-/** Sends every request, while the ACL's entries grant only `perms`: on the znode, and on its parent. */
+/** Tries every operation twice: with the ACL granting `perms` only on the znode, and then only on its parent. */
 export function checkRequests(client: AclContext, acl: readonly Acl[], perms: number): readonly Broken[] {
   const key = JSON.stringify([client, acl, perms])
   if (!known.has(key)) known.set(key, findViolations(client, acl, perms).slice(0, 1))

@@ -25,11 +25,11 @@ export function permissionDifferences(
     return { outcome: step?.value ?? 'no answer', rules: needsSame ? lastCheck(rules) : rules.slice(0, 1) }
   }
   const [variant, spec] = [decisionOf(found), decisionOf(expected)]
-  // The hint names the first rule, and ACL-50 would excuse every operation.
+  // Users are advised to list the first of these rules in `replaces`. ACL-50 covers every operation, so it comes last.
   const changes = needsSame ? spec.rules : [...permissionRulesOf(op), 'ACL-50']
   const example = `${op} of a znode with ${formatAcl(znode)}, below one with ${formatAcl(parent)}`
   return [differs(permitAlike, { variant, spec, example }, changes)]
 }
 
-/** ACL-24 only defines the match that ACL-23 asks for. */
+/** The rule of a step's last check. ACL-24 only defines the match that ACL-23 requires, so the two count as one. */
 const lastCheck = (rules: readonly string[]) => rules.slice(rules.at(-1) === 'ACL-24' ? -2 : -1)

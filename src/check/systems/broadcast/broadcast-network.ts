@@ -45,7 +45,7 @@ export const defaultBroadcastBounds: BroadcastBounds = {
   symmetry: true,
 }
 
-/** A disk state that earlier epochs left. */
+/** A server's events. `FIND` installs the disk that earlier epochs have left it. */
 export type BroadcastEvent = Event | { readonly type: 'FIND'; readonly disk: Disk }
 export type BroadcastAction = WorldAction | { readonly do: 'find'; readonly disks: readonly Disk[] }
 
@@ -78,9 +78,9 @@ export function broadcastNetwork(
     // First the disks, then the election, then all that may happen to an ensemble without another election.
     worldSteps: inParts<BudgetedWorld, View, BroadcastStep>([
       (world) =>
-        isFound(world) ? [] : choices.map((each) => begin(world, all, each, requestsOf(diskBounds))),
+        areDisksChosen(world) ? [] : choices.map((each) => begin(world, all, each, requestsOf(diskBounds))),
       ...ensemble.worldSteps.parts.map(({ steps }) => (world: BudgetedWorld, views: readonly View[]) => {
-        if (!isFound(world)) return []
+        if (!areDisksChosen(world)) return []
         const may = steps(world, views)
         return world.left.elections === 0 ? may : may.filter(({ action }) => action.do === 'elect')
       }),
@@ -93,8 +93,8 @@ export function broadcastNetwork(
   }
 }
 
-/** Whether the disks are chosen: those of a quorum have an epoch. */
-const isFound = ({ established }: BudgetedWorld): boolean => established.length > 0
+/** Every choice of disks records epoch 1 as established, so an empty list means that the choice is still to come. */
+const areDisksChosen = ({ established }: BudgetedWorld): boolean => established.length > 0
 
 function begin(
   world: BudgetedWorld,

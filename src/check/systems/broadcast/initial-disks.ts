@@ -27,7 +27,7 @@ export interface InitialDisks {
   readonly proposed: readonly Txn[]
 }
 
-/** The possible writes: the committed ones, and those that each epoch proposed after them. */
+/** `trunk` has the committed writes. `first` and `second` have the uncommitted ones that epochs 1 and 2 added to it. */
 interface Writes {
   readonly trunk: readonly Txn[]
   readonly first: readonly Txn[]
@@ -81,7 +81,7 @@ function known(
 // The possible contents of one disk
 
 function disksOf({ trunk, first, second }: Writes, saved: boolean): readonly Disk[] {
-  const beyond = (txns: readonly Txn[]) => beginnings(txns).slice(1)
+  const beyond = (txns: readonly Txn[]) => prefixes(txns).slice(1)
   const all = trunk.length + first.length
   const disks = (
     current: number,
@@ -98,7 +98,7 @@ function disksOf({ trunk, first, second }: Writes, saved: boolean): readonly Dis
         },
       ),
     )
-  const ofFirst = [...beginnings(trunk), ...beyond(first).map((txns) => [...trunk, ...txns])]
+  const ofFirst = [...prefixes(trunk), ...beyond(first).map((txns) => [...trunk, ...txns])]
   const ofSecond = [[], ...beyond(second)].map((txns) => [...trunk, ...txns])
   const ofLost = beyond(first).map((txns) => [...trunk, ...txns])
   // A server that was synchronized by SNAP has all of it in a snapshot; other snapshots hold only committed writes (BROADCAST-58).
@@ -111,7 +111,7 @@ function disksOf({ trunk, first, second }: Writes, saved: boolean): readonly Dis
   ]
 }
 
-const beginnings = (txns: readonly Txn[]): readonly (readonly Txn[])[] =>
+const prefixes = (txns: readonly Txn[]): readonly (readonly Txn[])[] =>
   Array.from({ length: txns.length + 1 }, (_, length) => txns.slice(0, length))
 
 /** All assignments of disks to servers. With symmetry, only those in ascending order. */
@@ -164,14 +164,14 @@ function epochsOf(ensemble: Ensemble, disks: readonly Disk[], writes: Writes): r
 const maySee = (disk: Disk, { first, second }: Writes): boolean =>
   !hasAny(second)(disk) && (!hasAny(first)(disk) || isSynchronized(disk))
 
-/** Epoch 2 synchronized some: a quorum, without what epoch 1 didn't commit; or few, and its leader was lost. */
+/** Epoch 2 has synchronized either a quorum, without epoch 1's uncommitted writes, or fewer before it lost its leader. */
 function secondEpoch(
   ensemble: Ensemble,
   disks: readonly Disk[],
   { first, second }: Writes,
 ): readonly number[] | null {
   const synchronized = disks.filter(isSynchronized)
-  // Where a quorum accepted, let all have.
+  // A simplification: if a quorum has accepted epoch 2, every server of epoch 1 has.
   if (disks.some((disk) => disk.currentEpoch === 1 && !isOffered(disk))) return null
   if (!isQuorum(ensemble, sidsOf(disks, isOffered), 'epoch')) return null
   if (isQuorum(ensemble, sidsOf(disks, isSynchronized), 'write'))
@@ -179,14 +179,14 @@ function secondEpoch(
   const [one] = synchronized
   if (one === undefined || disks.some(hasAny(second))) return null
   const length = historyOf(one).length
-  // The leader's history is theirs; that it was sent nothing shows in its log.
+  // The leader has the synchronized servers' history. It received no SNAP, so its uncommitted writes are in its log.
   const mayLead = (disk: Disk): boolean =>
     isOffered(disk) && historyOf(disk).length === length && !isSaved(disk, first)
   const isSame = synchronized.every((disk) => historyOf(disk).length === length)
   return isSame && wasElected(ensemble, disks, mayLead) ? [1] : null
 }
 
-/** Whether one of those may have been elected in epoch 1: a quorum was there that knew no more (ENSEMBLE-20). */
+/** ENSEMBLE-20: whether a server whose disk satisfies `is` could win an election: no member of some quorum is ahead of it. */
 function wasElected(ensemble: Ensemble, disks: readonly Disk[], is: (disk: Disk) => boolean): boolean {
   const participants = disks.slice(0, ensemble.participants.length)
   return participants.some(

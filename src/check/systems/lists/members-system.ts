@@ -28,6 +28,7 @@ export const membersBounds = {
 /** Message by message, elections can fail and begin again for ever. Otherwise they have no limit. */
 const maxElections = 4
 
+/** The counters that limit the environment's steps. `others` is always 0, which disables all other faults and requests. */
 type Cost = 'transactions' | 'crashes' | 'elections' | 'others'
 type Known = Budgeted<OperatedWorld, Cost>
 type MembersNetwork = Network<Server, OperatedEvent | BeginEvent, Packet, Known, Seen, OwnView>
@@ -61,7 +62,7 @@ export function members(
     },
   )
 
-  /** The network's words have no restarts with another list. */
+  /** Describes a step. `network.tell` doesn't know the operator's restarts, so they are described as a plain `START`. */
   const tell = (process: number, before: Server, event: OperatedEvent, step: Step<Server, Packet, Seen>) =>
     network.tell(
       process,

@@ -52,7 +52,7 @@ export class RecipeSteps {
     private readonly plain: AnyModel,
   ) {}
 
-  /** The steps of a client in a state. @param service the number of the service's state */
+  /** A client's steps. `at` is its index; `client` and `service` are the interned ids of its state and the service's. */
   ofClient(at: number, client: number, service: number, state: RecipeState): readonly PartStep[] {
     return this.of(client * state.clients.length + at, service, state, at)
   }
@@ -108,6 +108,7 @@ export class RecipeSteps {
     const { outcome, taken } = plain.coverage?.keep(make) ?? { outcome: make(), taken: [] }
     const { broken, clients, next, znodes } = outcome
     const others = clients.filter((_, each) => each !== at)
+    // The other clients are placeholders with a lag of 0, and only a write raises that.
     const isWrite = others.some(({ lag }) => lag > 0)
     if (!others.every((other) => isSameValue(other, { ...placeholder, lag: Number(isWrite) })))
       throw new Error(`the step ${step.kind} changes other clients`)

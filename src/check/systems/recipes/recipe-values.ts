@@ -25,7 +25,7 @@ type Recorded = Counts & Pick<RecipeState, 'broken'>
 const maxNumbers = 30
 /** Stands for a step that the bounds no longer allow. */
 export const refused = 2 ** 31 - 1
-/** The set of a value with a larger number. */
+/** Replaces the bit set if a sequence number doesn't fit. -1 is taken: the memo tables return it for a miss. */
 export const tooMany = -2
 
 /** An interning table that also tracks the sequence numbers in each value. */
@@ -33,7 +33,7 @@ class Part<Value> extends Interner<Value> {
   private readonly sets = new Column()
   private readonly renamed = new PairTable()
 
-  /** The service's numbers in a value, a bit each; {@link tooMany} if one is larger than {@link maxNumbers}. */
+  /** The sequence numbers in the value with this id, as a bit set; {@link tooMany} if one exceeds {@link maxNumbers}. */
   numbersIn(number: number): number {
     const known = this.sets.get(number)
     if (known !== -1) return known
@@ -45,7 +45,7 @@ class Part<Value> extends Interner<Value> {
     return set
   }
 
-  /** The value after the numbers of a set were replaced by 1, 2, 3 ... */
+  /** Renumbers a value's sequence numbers: if the bit set `used` has 2, 5 and 6, they become 1, 2 and 3. */
   fromOne(number: number, used: number): number {
     if (this.numbersIn(number) === 0) return number
     const known = this.renamed.get(number, used)

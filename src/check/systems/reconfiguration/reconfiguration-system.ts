@@ -17,7 +17,7 @@ import { permutationsOf, renamingBy } from '../ensemble-symmetry.js'
 import { machinesOf } from '../ensemble-system.js'
 import { atRest, type BeginEvent, fromRest } from './at-rest.js'
 
-/** `systems-table.ts` describes each. */
+/** The model's size limits. `apart` joins and leaves in two changes; `weighted` lets the last server outweigh the rest. */
 export const defaultReconfigurationBounds = {
   /** Members at first, all of them voters. */
   servers: 2,
@@ -40,6 +40,7 @@ export const defaultReconfigurationBounds = {
 export type ReconfigurationBounds = Readonly<typeof defaultReconfigurationBounds>
 
 type ChangeCost = Cost | 'reconfigurations' | 'competing'
+/** The environment's state, with counters of the faults and requests that are still allowed. */
 type Known = Budgeted<World, ChangeCost>
 type ReconfigurationNetwork = Network<Server, Event | BeginEvent, Packet, Known, Seen, OwnView>
 

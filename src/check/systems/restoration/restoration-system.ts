@@ -24,7 +24,7 @@ import { machinesOf } from '../ensemble-system.js'
 import { atRest, type BeginEvent, fromRest } from '../reconfiguration/at-rest.js'
 import { variedQuorums } from '../varied-quorums.js'
 
-/** `systems-table.ts` describes each. */
+/** The model's size limits. `systems-table.ts` has their help texts. */
 export const defaultRestorationBounds = {
   servers: 3,
   observers: 0,
@@ -40,11 +40,12 @@ export const defaultRestorationBounds = {
 }
 export type RestorationBounds = Readonly<typeof defaultRestorationBounds>
 
+/** The environment's state, with counters of the faults and requests that are still allowed. */
 type Known = Budgeted<RestoringWorld, Cost>
 type Notes = Seen | OfServer
 type RestorationNetwork = Network<Server, RestoringEvent | BeginEvent, Packet, Known, Notes, OwnView>
 
-/** Later than the epochs of the first elections. */
+/** The backup's epoch with the flag `later`: the backup is then ahead of the ensemble's first epochs. */
 const laterEpoch = 3
 
 export function restoration(given: Partial<RestorationBounds> = {}, variant?: Variant): RestorationNetwork {

@@ -121,7 +121,7 @@ export class CheckedService {
     return [refusedStep({ before, event, after })]
   }
 
-  /** Whether `replaces` leaves a violation or a difference. */
+  /** Whether a violation or difference remains, apart from the rules that the variant changes on purpose (`replaces`). */
   isViolated(broken: readonly Broken[]): boolean {
     return unexcused(broken, this.variant?.replaces ?? [], undefined).length > 0
   }
@@ -131,7 +131,7 @@ export class CheckedService {
     const differences = this.isChanged(taken.event) ? this.compare(taken, isNew) : this.differences
     if (this.options.onlyCompares) return differences
     if (isNew) this.recordNew(taken)
-    // The spec's answer is no measure for a step that `replaces` excuses.
+    // The spec is no oracle for a request that the variant adds (`isNew`), or for an intended difference. These get more checks.
     const isOwn = isNew || (differences.length > 0 && !this.isViolated(differences))
     const violations = this.violations(taken, isNew, isOwn).filter(
       ({ rule }) => !this.replaces(restated[rule]),

@@ -25,7 +25,7 @@ import type { ClientWatch } from './client-watches.js'
 const acl = [{ perms: 31, id: { scheme: 'world', id: 'anyone' } }]
 const start = service.initial(settings) as Service<Watches>
 
-/** All sessions were just active, since a silence below the timeout has no effect. @param silentClient the one exception */
+/** A silence below the timeout has no effect, so none is stored. With `silentClient`, only its session is overdue `later`. */
 export function decode(state: ServiceView, silentClient?: number): Service<Watches> {
   const sessions = new Map<SessionId, Session>()
   const connections = new Map<number, Connection>()
@@ -72,7 +72,7 @@ export function decode(state: ServiceView, silentClient?: number): Service<Watch
   }
 }
 
-/** A client's request; its `setWatches` has what it watches now. */
+/** The request with the index `letter`. A `setWatches` is built from the client's current watches. */
 export function requestOf(letter: number, { seen, watches }: PlainClient): Asked {
   if (letter !== setWatches) return clientRequests[letter]!.request
   const paths = (kind: ClientWatch['kind']) =>

@@ -9,6 +9,7 @@ import type { PlainClient, ServiceView } from './plain-state.js'
 import { servedIn, type Taken } from './taken.js'
 import { formatLetter } from './service-actions.js'
 
+/** The inverse of `connectionOf`: connections 100 to 199 belong to the client with index 0. */
 const clientOf = (connection: number): number => Math.floor(connection / 100) - 1
 
 export const formatOwner = (connection: number): string => `client ${clientOf(connection) + 1}`

@@ -16,15 +16,15 @@ export interface PlainNode {
   readonly owner: number | 'container'
   readonly version: number
   readonly cversion: number
-  /** Its zxid's place among those kept; 0 if no client watches it. */
+  /** The rank of its mzxid among the state's zxids; 0 if no client watches the znode. */
   readonly mzxid: number
 }
 
 /** A request that waits. */
 export interface PlainWaiting {
-  /** Its xid's place: 0 is the last served request. */
+  /** The rank of its xid: 0 is the last served request. */
   readonly xid: number
-  /** The index of the request, or `setWatches`. */
+  /** The request's index in `clientRequests`, the model's input alphabet, or the constant `setWatches`. */
   readonly letter: number
   readonly isLate: boolean
 }
@@ -42,7 +42,7 @@ export interface PlainClient {
   readonly session: 'none' | 'living' | 'given up' | 'over'
   /** A state of a variant's machine `session` that the other fields don't imply. */
   readonly state?: string
-  /** The last zxid that it received, by its place; 0 if it watches nothing. */
+  /** The rank of the last zxid that the client received; 0 if it watches nothing. */
   readonly seen: number
   readonly connections: readonly PlainConnection[]
   /** The watches that it knows of. */
@@ -90,7 +90,7 @@ export const kept = ({ nodes, clients, ...rest }: ServiceView): ServiceState => 
   clients: clients.map((client) => JSON.stringify(client)),
 })
 
-/** The timeout of every session, and two times: one after all silent sessions were last active, and the current one. */
+/** The model has one session timeout and two instants. A session that was last active at `now` is overdue at `later`. */
 export const timeOut = 4000
 export const now = 100_000
 export const later = now + timeOut + 1
@@ -120,5 +120,5 @@ export function passwdOf(id: SessionId): Bytes {
   return known
 }
 
-/** The number of a client's connection, by its place among those kept. */
+/** A connection's id, from the indexes of its client and of itself: 201 is the second client's second connection. */
 export const connectionOf = (client: number, place: number): number => 100 * (client + 1) + place

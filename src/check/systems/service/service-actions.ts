@@ -17,7 +17,7 @@ import {
   type ServiceView,
 } from './plain-state.js'
 
-/** Actions name clients and connections by their places in the state. */
+/** `client` and `connection` are indexes into the state. `letter` is an index into `clientRequests`. */
 export type ServiceAction =
   /** `new`: opens a session; `renew`: sends the client's watches, if any; `wrong password`. */
   | { readonly kind: 'connect'; readonly client: number; readonly as: 'new' | 'renew' | 'wrong password' }

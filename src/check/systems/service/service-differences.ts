@@ -75,7 +75,7 @@ function differ(
   rules: readonly string[],
   refusing: readonly string[] = [],
 ): Broken {
-  // The hint names the first rule, and those of the service cover the most.
+  // Users are advised to list the first rule in `replaces`. The SERVICE rules would excuse the most, so they come last.
   const narrowFirst = [...new Set([...rules.filter((rule) => !rule.startsWith('SERVICE-')), ...rules])]
   const difference = {
     variant: { outcome: variant, rules: refusing },
@@ -136,7 +136,7 @@ function inAnswer(taken: Taken, expected: Service, sides: Sides): readonly Broke
   ]
 }
 
-/** A request to the tree differs by the same rules, whichever machine the variant changes. */
+/** Adapts both services to the tree's `Evaluate`, so that a difference gets the same rules as in the model `tree`. */
 function inTreeRequest(taken: Taken, sides: Sides): readonly Broken[] {
   const { before, event } = taken
   const served = servedIn(taken)

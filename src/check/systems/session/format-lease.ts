@@ -10,7 +10,7 @@ import {
 import type { Told } from '../../model/model.js'
 import type { ShownState } from '../../model/shown.js'
 
-/** The actions that a reader follows. */
+/** The phrases for the machines' actions. Other actions are not shown. */
 const effects: Readonly<Record<string, string>> = {
   sendPing: 'the client pings',
   sendSync: 'the client syncs',

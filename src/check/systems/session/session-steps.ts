@@ -24,7 +24,7 @@ export type SessionAction =
 /** An action that the machine of a session handles. */
 export type SessionStep = Exclude<SessionAction, { kind: 'pass' | 'open' }>
 
-/** Ticks for which the clock goes on after a session is overdue, for changes that wait longer. */
+/** The clock runs this long past a session's deadline, so that a user's variant that expires it later is explored too. */
 export const ticksAfterDeadline = 1
 /** States and actions count half ticks. The machine and the invariants get milliseconds, as on a server. */
 const halfTick = 1000
@@ -34,9 +34,9 @@ export const tick = 2
 export const settings = { tickTime: toMs(tick), minSessionTimeout: toMs(2), maxSessionTimeout: toMs(4) }
 /** Requested timeouts: too short, and too long. */
 export const asked = [1, 9] as const
-/** The start of a tick, far from 0. */
+/** The origin of the model's clock, in half ticks: a tick's start, far from 0. It is unrelated to Zab's epochs. */
 export const epoch = 100
-const wrong = new Uint8Array(16)
+const wrongPassword = new Uint8Array(16)
 
 export const idOf = (session: number): bigint => BigInt(session + 1)
 
@@ -45,7 +45,7 @@ export function eventOf(action: SessionStep, time: number): SessionEvents {
   const now = toMs(time)
   switch (action.kind) {
     case 'renew': {
-      const passwd = action.isRight ? passwordOf(idOf(action.session)) : wrong
+      const passwd = action.isRight ? passwordOf(idOf(action.session)) : wrongPassword
       return { type: 'RENEW', passwd, asked: toMs(action.asked), connection: action.connection, now }
     }
     case 'touch':

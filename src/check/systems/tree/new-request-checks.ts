@@ -38,6 +38,7 @@ export function newRequestChecker(variant: Variant | undefined) {
       ...silent,
       ...checkBookkeeping({ before: tree, after: after.tree, changes, zxid, settings }),
     ]
+    // ACL-50 lists the permission that each operation needs. A variant that replaces it has no such check.
     if (variant?.replaces?.includes('ACL-50')) return broken
     const step = {
       before: { tree, settings },

@@ -35,7 +35,7 @@ export function decodeTree(nodes: readonly TreeNode[]): Tree {
       ephemeralOwner,
     })
   }
-  // The count of the root's children stands for how many it has had, which saves many states.
+  // The root's cversion isn't stored, which saves many states. It is rebuilt as its number of children, without /zookeeper.
   return made.set('/', { ...made.get('/')!, cversion: childrenOf(made, '/').length - 1 })
 }
 

@@ -12,6 +12,7 @@ export function watchesByMachine(
   variant: Variant | undefined,
   { coverage = new Coverage(), onDifference }: Observers,
 ): typeof effectFor {
+  // `life` is the machine of one watch. A `release` has the machine of the watch tables, of Apache 3.9 or 3.8.
   const life = variedLife(variant, coverage)
   const effectIn = (release: WatchRelease): EffectOf => {
     const { take } = effectsOf(release, life, release.isChanged ? coverage : new Coverage())
@@ -22,14 +23,15 @@ export function watchesByMachine(
     }
   }
   const release = watchRelease(variant)
-  // The run without a variant checks the unchanged machines.
+  // A variant that leaves watches alone gets the spec's plain function. The run without a variant checks those machines.
   if (variant !== undefined && !release.isChanged && !life.isChanged) return effectFor
   const effect = effectIn(release)
   if (release.isChanged) {
     coverage.expectDifference()
     return () => effect
   }
-  const of38 = effectIn(watchRelease(variant, true))
-  // The end of a connection has no settings, and is the same in both releases.
-  return (settings) => (settings === undefined ? effectFor() : settings.keepsWatchesByMode ? effect : of38)
+  const effect38 = effectIn(watchRelease(variant, true))
+  // The settings choose between Apache 3.9's watches and 3.8's. A connection's end passes none, and is the same in both.
+  return (settings) =>
+    settings === undefined ? effectFor() : settings.keepsWatchesByMode ? effect : effect38
 }

@@ -20,7 +20,7 @@ import { watchesByMachine } from './by-watches.js'
 import { variedAccess, variedSession } from './varied-machines.js'
 import { changes, type Observers } from './varied-steps.js'
 
-/** The statements of all differences that `onDifference` can get. */
+/** The names and rules under which the subsystems report their differences from the spec. */
 export const comparisons: readonly Statement[] = [
   sameDecision,
   decideAlike,
@@ -33,7 +33,7 @@ export const comparisons: readonly Statement[] = [
 
 export interface VariedService {
   readonly submodels: Submodels<Watches>
-  /** The service's machine over them. The caller applies the variant's change of this machine itself. */
+  /** The machine `service`, built on these submodels. The caller applies the variant's change of this machine. */
   readonly machine: ServiceMachine
 }
 
@@ -42,7 +42,7 @@ export function variedService(variant: Variant | undefined, observers: Observers
   const access = variedAccess(variant, observers)
   const changed: Submodels<Watches> = {
     ...compose({ ...access, watches, session: variant && variedSession(variant, observers) }),
-    // The rules that a changed permission replaces are those of the tree's transitions.
+    // A changed `permission` needs the machine `tree` too, because the tree's transitions name the rules that it replaces.
     ...(variant &&
       changes(variant, treeMachine, permissionMachine) && {
         evaluate: evaluateByMachines(variant, observers, accessControl(access)),

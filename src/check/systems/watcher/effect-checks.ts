@@ -29,7 +29,10 @@ export const effectStatements: readonly Statement[] = [
   usedUpByNotifying,
 ]
 
-/** An entry of `setWatches` notifies for itself, and leaves the connection's earlier watches alone. */
+/**
+ * Checks that a notification consumes a one-time watch. Only a znode's change (an event with `at`) does so for earlier watches:
+ * an entry of `setWatches` leaves them alone. `found` is the step's effect, and `tells` its notifications.
+ */
 export function checkUsedUp({ before, event, found }: ComparedStep): readonly Broken[] {
   if (!('at' in event) && setIn(before).length > 0) return []
   const describe = () => `${formatStep(before, event)}: ${formatEffect(found)}`

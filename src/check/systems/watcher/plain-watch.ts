@@ -3,15 +3,15 @@ import type { Change } from '../../../../spec/tree/tree-types.js'
 import type { Modes } from '../../../../spec/watcher/watch-tables.js'
 
 export interface PlainWatch extends Modes {
-  /** For a client without a connection: its watches here. */
+  /** Present while the client is disconnected: the watches that it still waits for on this path. */
   readonly awaited?: Awaited
 }
 
-/** The `standard` watches of a client without a connection (WATCHER-64 excludes others). */
+/** A disconnected client's one-time watches. Persistent ones aren't notified of missed changes (WATCHER-64). */
 export interface Awaited {
   readonly data: boolean
   readonly child: boolean
-  /** The first change since then that it watches. */
+  /** The first watched change since the disconnection. */
   readonly missed: Change['type'] | null
   /** The watch survived its connection, so the client doesn't set it again. */
   readonly isKept: boolean

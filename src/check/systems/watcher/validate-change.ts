@@ -26,7 +26,7 @@ export const tablesOf = (watches: AllModes): Watches =>
     noWatches,
   )
 
-/** In the spec's modes, the comparison with the spec finds a missing notification. */
+/** Needed only for added modes. For the spec's modes, the comparison with the spec already finds a missing notification. */
 export const stillNotifies = statement<[due: readonly Fired[], told: readonly Fired[]]>(
   'WATCHER-11',
   'a persistent watch notifies of every change',
@@ -36,15 +36,19 @@ export const stillNotifies = statement<[due: readonly Fired[], told: readonly Fi
     ),
 )
 
-/** @param expected the spec's effect */
+/**
+ * A user's variant of the spec may add watch modes to standard, persistent and recursive. The invariants know only these three,
+ * so `added.inSpec` translates each added mode. One that holds two watches counts as its persistent or recursive one. `expected`
+ * is the unchanged spec's transition function.
+ */
 export function changeOracle(added: AddedModes, expected: EffectOf) {
   const hasAdded = (watches: AllModes): boolean =>
     watches.flat().some((modes) => setIn(modes).some((watch) => added.has(...watch)))
-  const seen = (watches: AllModes, convert = (modes: Modes) => added.inSpec(modes)): Watches =>
+  const inSpec = (watches: AllModes, convert = (modes: Modes) => added.inSpec(modes)): Watches =>
     tablesOf(watches.map((own) => own.map(convert)))
 
   /** The persistent and recursive watches that are in added modes. */
-  function lastingInAdded(modes: Modes): Modes {
+  function persistentInAdded(modes: Modes): Modes {
     const watches = setIn(added.inSpec(modes)).filter(
       ([table, mode]) => mode !== 'standard' && added.has(table, modes[table]!),
     )
@@ -52,24 +56,26 @@ export function changeOracle(added: AddedModes, expected: EffectOf) {
   }
 
   return (
-    found: () => string,
+    describeStep: () => string,
     before: AllModes,
     change: Change,
     after: AllModes,
     told: readonly Fired[],
   ): readonly Broken[] => {
     if (!hasAdded(before) && !hasAdded(after))
-      return violationsOf(firingInvariants, found, tablesOf(before), change, tablesOf(after), told)
-    const due = fire(seen(before, lastingInAdded), change, expected).notifications
-    const [lasting, left] = [seen(before), seen(after)]
+      return violationsOf(firingInvariants, describeStep, tablesOf(before), change, tablesOf(after), told)
+    const due = fire(inSpec(before, persistentInAdded), change, expected).notifications
+    const [specBefore, specAfter] = [inSpec(before), inSpec(after)]
     return [
       ...firingInvariants.flatMap((invariant) => {
-        // A standard watch beside a recursive one may hear that children changed.
+        // A recursive watch gets no child events, but a standard one beside it may. So this rule sees the standard watch.
         const had =
-          invariant.rule === 'WATCHER-34' ? seen(before, (modes) => added.inSpec(modes, 'standard')) : lasting
-        return violationsOf([invariant], found, had, change, left, told)
+          invariant.rule === 'WATCHER-34'
+            ? inSpec(before, (modes) => added.inSpec(modes, 'standard'))
+            : specBefore
+        return violationsOf([invariant], describeStep, had, change, specAfter, told)
       }),
-      ...violationsOf([stillNotifies], found, due, told),
+      ...violationsOf([stillNotifies], describeStep, due, told),
     ]
   }
 }

@@ -8,9 +8,9 @@ import { Coverage } from '../../coverage/coverage.js'
 import { coveredMachine } from '../../coverage/covered-steps.js'
 
 export interface LifeSteps {
-  /** The transitions among them that the variant changes. */
+  /** The transitions of the observed steps that the variant changes. */
   readonly changed: readonly Transition[]
-  /** Counts the steps for the report. */
+  /** Adds the steps to the coverage. Call it at each use of their cached outcome. */
   count(differs: boolean): void
 }
 
@@ -44,6 +44,7 @@ export function variedLife(variant: Variant | undefined, coverage: Coverage): Va
   const own = coveredMachine(watchLifeMachine, { ...variant, machines: { watchLife: () => made } }, uncounted)
   const spec = compilePure(watchLifeMachine, (taken) => void bySpec.push(taken))
   const step: Life['step'] = (value, context, event) => {
+    // The spec's step runs only to fill `bySpec`.
     if (spec.values.includes(value)) spec.step(value, context, event)
     return own.step(value, context, event)
   }

@@ -17,7 +17,7 @@ import { isUnreadable, type TakenEffect, watchDifferences } from './watch-differ
 import { tablesIn, type WatchRelease } from './watch-release.js'
 
 interface ComparedEffect extends Effect {
-  /** From the spec's tables and the client's record. An added mode is compared as the watches that it stands for. */
+  /** Differences from the spec's tables and from `watchLife`, the client's view. A user's new mode is translated first. */
   readonly differences: readonly Broken[]
   /** For a model that doesn't check the invariants of changes and reconnections on whole tables. */
   violations(): readonly Broken[]
@@ -54,7 +54,7 @@ export function effectsOf(release: WatchRelease, life: VariedLife, coverage: Cov
   coverage.add(release.usual, release.machine)
   refuseNewTables(release)
   const added = new AddedModes(release, (modes, event) => effectBy(release.machine, modes, event))
-  // Made in the first step, where the check reports a machine that fails.
+  // Created lazily, so that a faulty machine throws during a step, where the checker reports it.
   let lives: WatchLives | undefined
   const known = new Map<string, Computed>()
   const computed = (modes: Modes, event: WatcherEvents): Computed => {
@@ -109,7 +109,7 @@ function compute({ release, added, life, lives }: Machines, before: Modes, event
   })
   const found = isChanged ? byTables : { ...record, taken: lifeSteps.changed }
   const step = { before, event, found, expected }
-  // The tables ignore READ, so their step with it has shown every difference.
+  // The tables ignore ACLs, so the same step with READ permission has already shown every difference.
   if (!isChanged || !isUnreadable(event)) differences.push(...watchDifferences(usual, added, step))
   if (isChanged) differences.push(...checkRecord(added, step, record, life.isChanged))
   differences.push(...checkUsedUp(step))
@@ -137,11 +137,11 @@ const usualEffects = new Map<string, TakenEffect>()
 function usualEffect(usual: AnyStateMachine, modes: Modes, event: WatcherEvents): TakenEffect {
   const key = `${usual.id} ${keyOf(modes, event)}`
   if (!usualEffects.has(key)) usualEffects.set(key, effectBy(usual, modes, event))
-  return heard(usualEffects.get(key)!, event)
+  return filterByAcl(usualEffects.get(key)!, event)
 }
 
-/** WATCHER-39, WATCHER-67 */
-const heard = (effect: TakenEffect, event: WatcherEvents): TakenEffect =>
+/** WATCHER-39, WATCHER-67: a client without READ permission gets no notifications. */
+const filterByAcl = (effect: TakenEffect, event: WatcherEvents): TakenEffect =>
   isUnreadable(event) ? { ...effect, tells: [] } : effect
 
 /** The effect is cached, so a random one would go unnoticed later. Each transition occurs with one watch or none. */
@@ -150,7 +150,7 @@ function pureEffectBy(machine: AnyStateMachine, before: Modes, event: WatcherEve
   for (let left = setIn(before).length <= 1 ? 10 : 1; left > 0; left--)
     if (!isSameEffect(found, effectBy(machine, before, event)))
       throw new MachineFailure(`machine ${machine.id}, ${event.type}: ${impure}`)
-  return heard(found, event)
+  return filterByAcl(found, event)
 }
 
 const isSameEffect = (one: Effect, other: Effect): boolean =>

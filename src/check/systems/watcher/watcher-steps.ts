@@ -72,7 +72,7 @@ export const furtherWatchActions: readonly WatchAction[] = (['data', 'exist', 'c
 )
 export const changes = ['dataChanged', 'childrenChanged', 'deleted', 'created'] as const
 
-/** The action in the model, with the effects of a machine. */
+/** Applies an action to the watch tables. `effect` is the transition function: the spec's, or a user's variant of it. */
 export function happen(
   watches: Watches,
   action: WatcherStep,

@@ -28,7 +28,7 @@ interface Asked {
   readonly leftIn: number | undefined
   /** The previous write on the same connection, until this one is ordered. */
   previous: Asked | undefined
-  hasPlace: boolean
+  isOrdered: boolean
 }
 
 /** What all clients' histories share. */
@@ -95,7 +95,7 @@ export class ClientHistory {
     const isWrite = writes.has(request.op)
     const previous = isWrite && this.lastWrite?.connection === connection ? this.lastWrite : undefined
     const leftIn = connection < this.current ? this.movedIn : undefined
-    const asked: Asked = { request, acknowledged, connection, leftIn, previous, hasPlace: false }
+    const asked: Asked = { request, acknowledged, connection, leftIn, previous, isOrdered: false }
     this.asked.set(xid, asked)
     if (isWrite) this.lastWrite = asked
     if (request.op === 'auth') order.authenticate(this.session, request)
@@ -126,7 +126,7 @@ export class ClientHistory {
     const asked = this.asked.get(xid)
     if (asked === undefined) return
     const { previous, connection } = asked
-    asked.hasPlace = true
+    asked.isOrdered = true
     asked.previous = undefined
     if (refusal === ErrorCode.SessionMoved && connection === this.current && this.unanswered === 0)
       throw new Violation(
@@ -151,7 +151,7 @@ export class ClientHistory {
         'SERVICE-23',
         `${this.name}: ${this.text(xid)} takes effect after ${this.lastEffect}`,
       )
-    if (previous?.hasPlace === false)
+    if (previous?.isOrdered === false)
       throw new Violation(
         'SERVICE-55',
         `${this.name}: ${this.text(xid)} takes effect, but an earlier request of its connection does not`,

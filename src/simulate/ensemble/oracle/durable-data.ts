@@ -6,12 +6,12 @@ import type { SimulatedDisk } from '../../simulated-disk.js'
 import type { DurableFile } from '../../simulated-file.js'
 
 const folder = '/data/version-2'
-/** Only the header of each record is needed. */
-const lastZxid = 2n ** 63n - 1n
+/** The largest zxid. `recordAt` reads only the header of an `earlier` record, and this limit makes all records earlier. */
+const maxZxid = 2n ** 63n - 1n
 /** The prefix of a leader's snapshot that replaces all other files, at the next start at the latest. */
 const installing = 'installing.'
 
-/** The names that are durable on a disk, as of a sync of them. */
+/** A cached listing of the durable files. It is valid until `nameSyncs`, the disk's count of directory fsyncs, changes. */
 interface Listing {
   readonly nameSyncs: number
   readonly files: ReadonlyMap<string, DurableFile>
@@ -70,7 +70,7 @@ export class DurableData {
     return listing
   }
 
-  /** Logs grow, and are read once; one that was cut is read again. */
+  /** Reads a log incrementally. After a truncation, which `cuts` counts, it starts again from the header. */
   private read(file: DurableFile): readonly Zxid[] {
     const known = this.logs.get(file)
     const { cuts } = file
@@ -78,9 +78,9 @@ export class DurableData {
     if (read !== known) this.logs.set(file, read)
     const bytes = file.durableBytes()
     for (
-      let at = recordAt(bytes, read.offset, lastZxid);
+      let at = recordAt(bytes, read.offset, maxZxid);
       at.kind === 'earlier';
-      at = recordAt(bytes, read.offset, lastZxid)
+      at = recordAt(bytes, read.offset, maxZxid)
     ) {
       read.zxids.push(at.zxid)
       read.offset = at.end

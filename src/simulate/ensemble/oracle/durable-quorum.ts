@@ -26,7 +26,7 @@ export class DurableQuorum {
     this.check('BROADCAST-54', `${formatHex(zxid)} is committed`, ({ disk }) => this.holds(disk, zxid))
   }
 
-  /** A leader has a quorum; `history`: the last transaction that it found. */
+  /** A leader is established. `history` is the last zxid of the history with which it starts. */
   leads(sid: bigint, epoch: number, history: Zxid): void {
     const what = `server ${sid} leads epoch ${epoch}`
     this.check(
@@ -46,7 +46,7 @@ export class DurableQuorum {
     this.serves(sid, epoch)
   }
 
-  /** A server begins to serve in an epoch: it wrote that before, if it votes. */
+  /** A voter must have its currentEpoch on disk before it serves in that epoch. */
   serves(sid: bigint, epoch: number): void {
     const voter = this.votersOfEach()
       .flat()

@@ -30,7 +30,7 @@ export interface ProofResult {
 interface Machine {
   readonly sid: bigint
   readonly disk: SimulatedDisk
-  /** Another one after each start. */
+  /** The running process, compared by identity to detect restarts. */
   readonly server: object | undefined
 }
 

@@ -212,7 +212,7 @@ export class SpecOrder extends ServiceDriver {
   private write({ header, txn }: Transaction): void {
     const { clientId, cxid, zxid, time } = header
     const request = this.options.requestOf(clientId, cxid)
-    // SESSION-51: whether there still is a session is not checked where its client ends it.
+    // SESSION-51: a client's closeSession is ordered even if the session has already ended. It then only consumes a zxid.
     const isRequested = cxid !== 0 || request?.op === 'closeSession'
     if (txn.op === 'closeSession' && isRequested && !this.state.sessions.has(clientId))
       return this.skipTo(zxid)
@@ -233,7 +233,7 @@ export class SpecOrder extends ServiceDriver {
     if (hasEnded) this.forget(clientId)
   }
 
-  /** TREE-89 */
+  /** TREE-89: whether the server has rejected the write with BadArguments, and its length can justify that. */
   private isTooLong(txn: Txn, request: Request, connection: number): boolean {
     if (txn.op !== 'error' || txn.err !== ErrorCode.BadArguments) return false
     const { identities = [] } = this.state.connections.get(connection) ?? {}

@@ -145,11 +145,11 @@ function connect(
   ]
 }
 
-/** WATCHER-60 */
+/** WATCHER-60: the request with which a reconnecting client restores its watches; undefined if it had none. */
 function setWatches({ connection, lastSeen: { watches, tree, zxid } }: Client): Request | undefined {
   const own = listWatches(watches).filter((each) => each.connection === connection)
   if (own.length === 0) return undefined
-  // Apache 3.8 keeps lasting watches in the tables of the others.
+  // Apache 3.8 keeps persistent and recursive watches in the data and child tables, so the mode takes precedence.
   const lasting: Readonly<Record<string, string>> = {
     persistent: 'persistent',
     persistentRecursive: 'recursive',

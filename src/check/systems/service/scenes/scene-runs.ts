@@ -14,7 +14,7 @@ import type { Scene } from './scenes.js'
 export interface SceneState {
   readonly scene: string
   readonly moves: readonly string[]
-  /** The moves that count as requests: all but the follow-ups. */
+  /** The moves that count towards the limit `requests`. Follow-ups (a reconnection, an expiry, a reaping) are free. */
   readonly counted: readonly string[]
   readonly broken: readonly Broken[]
 }
@@ -29,7 +29,7 @@ export interface SceneAction {
   readonly move: string
 }
 
-/** A variant's expiry may never end. */
+/** Follow-ups need a limit too: in a user's variant of the spec, an expiry may stay possible for ever. */
 const maxFollowUps = 4
 const maxCachedWorlds = 20_000
 

@@ -37,9 +37,9 @@ export interface Scene {
   /** What the first client proves in its handshakes. */
   readonly identities: readonly Id[]
   readonly setup: readonly Move[]
-  /** `all` includes the invalid and unusual requests. With `none`, only follow-ups happen. */
+  /** The requests to try. `all` includes invalid ones. `none` leaves only reconnections, expiries and reapings. */
   readonly catalogue?: 'all' | 'usual' | 'none'
-  /** Whether each request that reaches the change can follow any other. */
+  /** Whether to try pairs of requests: any request, followed by one that reaches the user's change of the spec. */
   readonly hasPairs?: boolean
 }
 
