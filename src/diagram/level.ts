@@ -29,7 +29,7 @@ export const reference: Level = {
     const note: Line = [{ text: `${state.states.length} states, drawn apart`, style: 'note' }]
     return { title, lines: [...stateLines(state, widths), note] }
   },
-  // Transitions from within a closed state are drawn in its own picture; here they are only counted.
+  // A `closed` state is collapsed to a box. Its substates' transitions have their own picture, and are only counted here.
   groupsOf({ from, transitions }, { closed }, widths) {
     const own = transitions.filter(({ source }) => source === from.path || !closed.has(from.path))
     const groups = own.map((transition) => transitionLines(transition, widths))

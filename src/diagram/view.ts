@@ -95,6 +95,7 @@ export function isWithin(path: string, outer: string): boolean {
   return outer === '' || path === outer || path.startsWith(`${outer}.`)
 }
 
+/** The path under which a state is drawn: that of the closed state around it, or else its own. */
 function lift(path: string, closed: ReadonlySet<string>): string {
   for (const outer of closed) if (isWithin(path, outer)) return outer
   return path

@@ -8,7 +8,7 @@ import { replay, type ReplayPlan } from './replay.js'
 import { groupBy } from './group-by.js'
 import { inOrder, namesOf } from './server-names.js'
 
-/** One side of a choice. */
+/** One of the trees between which the operator may have to choose. */
 export interface TreeSummary {
   readonly servers: readonly string[]
   /** Whether only older files have it. */
@@ -29,7 +29,10 @@ const maxPaths = 6
 export const folderName = (kind: string, names: readonly string[]): string =>
   `${kind}-${names.join('-').replace(/[^\w-]/g, '_')}`
 
-/** One tree is in memory at a time. @param former servers with the files of an earlier time */
+/**
+ * Replays each server's own files, one tree at a time, and groups the servers by their tree's size and digest.
+ * @param former servers with only the files that they had at an earlier time
+ */
 export function distinctTrees(servers: readonly Scanned[], former: readonly Scanned[], plan: ReplayPlan) {
   const all = [...servers, ...former].flatMap((server) => {
     const state = replay(server, plan, true)

@@ -6,7 +6,7 @@ import { isMajority, observersIn, sidsIn } from './members.js'
 import { namesOf } from './server-names.js'
 
 export interface Electorate {
-  /** Whether a configuration lists the voters. If not, the folders stand for them. */
+  /** Whether a configuration lists the voters. If not, each server whose data folder was given counts as one. */
   readonly isListed: boolean
   isQuorum(names: readonly string[]): boolean
   /** Not an observer, nor a server of weight 0. */
@@ -46,7 +46,7 @@ export function electorateOf(members: string | undefined, servers: readonly Scan
   }
 }
 
-/** The server with the newest writes that can be elected; undefined if only others have them. */
+/** An electable server with the newest writes; undefined if only observers or servers of weight 0 have them. */
 export function newestCandidate(
   servers: readonly Scanned[],
   history: History,

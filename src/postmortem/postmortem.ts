@@ -32,6 +32,7 @@ const listedPaths = 5
 export function postmortem(files: readonly ServerFiles[], reading: Reading, path?: string, savedTo?: string) {
   const evidence = gatherEvidence(files, reading, path)
   const { servers, overwritten, uncompared, holes, repetitions } = evidence
+  // Ranges of logged transactions that a later epoch omits. `isDead` ones provably never reached a quorum.
   const discarded = evidence.conflict === undefined ? discardedOf(evidence) : []
   // The servers' own logs name the ends of an overwritten history too, which has a finding of its own.
   const replaced = overwritten.flatMap(({ former }) => endsOf(former[0]!))
@@ -39,6 +40,7 @@ export function postmortem(files: readonly ServerFiles[], reading: Reading, path
     .filter(({ isDead, last }) => isDead !== true && !replaced.includes(last))
     .map((each) => ({ ...each, paths: pathsChangedBy(each, servers, reading).slice(0, listedPaths) }))
   const lost = lacking.filter(wasCommitted)
+  // The files don't show whether these were committed.
   const open = lacking.filter((each) => !wasCommitted(each) && each.paths.length > 0)
   const { all, explained, orphans } = findAll(lost, open, evidence)
   const findings = all.map((each) => diagnose(each, evidence))
@@ -84,7 +86,7 @@ export function postmortem(files: readonly ServerFiles[], reading: Reading, path
 
 function findAll(lost: Report['lost'], open: Report['lost'], evidence: Evidence) {
   const all = [...brokenHistory(evidence), ...goneWrites(evidence), ...failingStarts(evidence)]
-  // A loss whose znodes are known tells more.
+  // Losses with known znodes come first, because they tell the operator more.
   for (const each of lost.toSorted((a, b) => Math.sign(b.paths.length) - Math.sign(a.paths.length)))
     all.push(fault(each.servers, each, { kind: 'lost', epoch: each.epoch, isOnQuorum: each.isOnQuorum }))
   const { explained, findings } = explainDifferences(all, evidence)
@@ -110,6 +112,7 @@ function findSides({ conflict, findings, servers }: Diagnosed): Report['sides'] 
   return apart === undefined ? [] : [namesOf(servers).filter((name) => !apart.includes(name)), apart]
 }
 
+/** Rewinds servers to the files that they had before they dropped writes. These states are candidates for the tree to keep. */
 function formerStates(lacking: Report['lost'], { servers, overwritten, conflict, unshown }: Evidence) {
   return [
     ...overwritten.map((each) => each.former[0]!),
@@ -119,7 +122,7 @@ function formerStates(lacking: Report['lost'], { servers, overwritten, conflict,
     ...lacking.flatMap(({ servers: names, last }) =>
       those(servers, names).flatMap((each) => (endsOf(each).includes(last) ? formerState(each, last) : [])),
     ),
-    // A leader has had its server drop them, so they may have what no later tree has.
+    // A server sets snapshots aside at TRUNC or SNAP. They may hold writes that no later tree has.
     ...servers.flatMap((server) => server.droppedSnapshots.map(({ zxid }) => formerState(server, zxid))),
   ]
 }

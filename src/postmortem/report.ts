@@ -11,7 +11,7 @@ export const reportFormat = 'zoospec-postmortem/1'
 
 /** A finding in words, with its explanation. The diagnosis itself never reads it. */
 export interface Cause {
-  /** What the files show. That much is certain. */
+  /** The evidence in the files. It is certain, even if its explanation is not. */
   readonly trace: string
   /** The rule that is broken, and the servers that broke it. */
   readonly rule: string
@@ -19,13 +19,13 @@ export interface Cause {
   readonly zxid: Zxid
   /** The bugs that leave such a trace, the likeliest first. */
   readonly bugs: readonly KnownBug[]
-  /** Whether more than the trace points to the first of them. */
+  /** Whether further evidence points to the first of `bugs`. */
   readonly isLikely: boolean
   /** How servers without a bug can leave the same trace. Such a cause alone makes the verdict `unknown`. */
   readonly doubt?: string
   /** The files that would tell more. */
   readonly wanted?: string
-  /** The act that the evidence points to, or else those that it can't tell apart. */
+  /** The operator's action that the evidence points to. If several fit, they are in `candidates` instead. */
   readonly act?: string
   readonly candidates?: readonly string[]
   /** What must not happen before the repair. */
@@ -43,10 +43,10 @@ export interface Difference {
   readonly wrong: readonly string[]
   /** The transaction that they lack, or shouldn't have. */
   readonly since: Zxid | null
-  /** Whether a snapshot has it, and so the server's memory. If only its log has, clients see it after the next start. */
+  /** Whether the difference is in a snapshot, and so in memory. One that is only in a log shows after the next start. */
   readonly isServed: boolean
   readonly states: readonly { readonly servers: readonly string[]; readonly znode: ZnodeState | null }[]
-  /** Its place among the causes. */
+  /** An index into the report's `causes`. */
   readonly cause: number
 }
 
@@ -81,7 +81,7 @@ export interface ZnodeStory {
   readonly omitted: number
   /** The oldest zxid in any log. */
   readonly logsBegin: Zxid | null
-  /** At the report's zxid, so with what servers that are behind would get. */
+  /** The znode on each server at the report's zxid. Lagging servers count as if they had caught up. */
   readonly states: Difference['states']
   /** How to save the tree from before its last deletion by a client. */
   readonly undo?: Step

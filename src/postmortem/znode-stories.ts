@@ -24,7 +24,7 @@ export interface Story {
   omitted: number
 }
 
-/** @param most changes that are kept of each znode: the newest ones, and those that are `wanted` */
+/** Keeps each znode's newest `max` changes, and those with a `wanted` zxid. @param runs the ranges of log files to read */
 export function storiesOf(
   paths: Iterable<string>,
   runs: readonly Run[],

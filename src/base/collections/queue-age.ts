@@ -1,5 +1,6 @@
 /** The age of a queue's oldest item. It samples the positions of both ends, so items need no timestamps. */
 export class QueueAge<Position extends number | bigint> {
+  /** When each tail was first seen. The first sample whose tail has not left yet dates the oldest item. */
   private readonly samples: { readonly tail: Position; readonly at: number }[] = []
   private now = 0
 
@@ -7,7 +8,7 @@ export class QueueAge<Position extends number | bigint> {
     return this.now - (this.samples[0]?.at ?? this.now)
   }
 
-  /** @param head the last item that has left @param tail the last item that has entered */
+  /** `head` and `tail` are growing positions: of the last item that has left, and of the last that has entered. */
   sample(passedMs: number, head: Position, tail: Position): void {
     const { samples } = this
     this.now += passedMs

@@ -80,7 +80,7 @@ export class TextSet<Item extends string | number = string> implements Iterable<
 /** A short text is its own key. */
 type Key = string | number | LongTexts
 
-/** The long texts that begin with the same chunks. It is also the key of the text that ends here. */
+/** A node of a trie whose edges are chunks. The node at which a long text ends is that text's key in the Map or Set. */
 class LongTexts {
   text: string | undefined
   private readonly longer = new Map<string, LongTexts>()

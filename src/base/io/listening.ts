@@ -22,9 +22,10 @@ const everywhere: readonly string[] = ['0.0.0.0', '::', '0:0:0:0:0:0:0:0']
 const notHere: readonly unknown[] = ['EADDRNOTAVAIL', 'EAFNOSUPPORT', 'EINVAL']
 
 /**
- * Opens a port on all addresses of a name. Rejects if Apache's address is unavailable, or if another process uses the
- * port on one of the others. Ignores addresses that this machine lacks. @param make creates a server that doesn't listen
- * yet @returns the listening servers; with port 0 all have the first one's port
+ * Opens a port on all addresses of a name. Rejects if the first address, which Apache would use, is unavailable, or if another
+ * process uses the port on one of the others. Ignores other addresses that this machine lacks.
+ * @param make creates a server that doesn't listen yet
+ * @returns the listening servers; with port 0 all have the first one's port
  */
 export async function listenOn(
   { host, port, backlog }: Place,
@@ -63,7 +64,7 @@ export function portOf(server: Server): number {
   return typeof address === 'object' && address !== null ? address.port : 0
 }
 
-/** Apache's address first. */
+/** The first IPv4 address comes first, as Java prefers it. Null stands for all addresses. */
 async function addressesOf(host: string | null, resolve: Resolve): Promise<readonly (string | null)[]> {
   if (host === null || everywhere.includes(host)) return [null]
   if (isIP(host.split('%')[0]!) !== 0) return [host]
@@ -78,7 +79,7 @@ export async function listen(server: Server, options: ListenOptions & { port: nu
   // Except on Linux, a listener on one address may share its port with a listener on all, and takes its connections.
   if (process.platform !== 'linux' && options.port !== 0) await refuseAnsweredPort(options)
   return new Promise((resolve, reject) => {
-    server.on('error', reject) // for good: accepting may fail later
+    server.on('error', reject) // stays registered: accepting may fail later
     server.listen(options, resolve)
   })
 }

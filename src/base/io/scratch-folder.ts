@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 
-const there = new Set<ScratchFolder>()
+const liveFolders = new Set<ScratchFolder>()
 const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const
 
 export class ScratchFolder {
@@ -12,24 +12,24 @@ export class ScratchFolder {
   /** @param purpose a word of its name */
   constructor(purpose: string) {
     this.path = mkdtempSync(join(tmpdir(), `zoospec-${purpose}-`))
-    if (there.size === 0) watchProcess('on')
-    there.add(this)
+    if (liveFolders.size === 0) watchProcess('on')
+    liveFolders.add(this)
   }
 
   remove(): void {
-    if (there.delete(this) && there.size === 0) watchProcess('off')
+    if (liveFolders.delete(this) && liveFolders.size === 0) watchProcess('off')
     rmSync(this.path, { recursive: true, force: true })
   }
 }
 
-/** One listener for each end, however many folders there are; none when there is no folder. */
+/** All folders share one listener for the exit and for each signal. The last folder's removal unregisters them. */
 function watchProcess(change: 'on' | 'off'): void {
   process[change]('exit', removeAll)
   for (const signal of signals) process[change](signal, removeAndEnd)
 }
 
 function removeAll(): void {
-  for (const folder of there) {
+  for (const folder of liveFolders) {
     try {
       folder.remove()
     } catch {

@@ -20,7 +20,7 @@ export const clientService: DigestService = { service: 'zookeeper', host: 'zk-sa
 export const quorumService: DigestService = { service: 'zookeeper-quorum', host: 'zk-quorum-sasl-md5' }
 
 const empty = new Uint8Array(0)
-const firstUse = '00000001'
+const nonceCount = '00000001'
 
 /** Everything that a response is made of. Characters are bytes, except in the password. */
 interface Proof {
@@ -45,7 +45,7 @@ export class DigestMd5Server implements SaslExchange {
     private readonly passwordOf: (user: string) => string | undefined,
   ) {}
 
-  /** The first token should be empty. A client that has been here before may put more in, which can be ignored. */
+  /** The first token is ignored. It is empty, unless the client tries to reuse an earlier authentication. */
   step(token: Uint8Array): SaslStep {
     if (this.isOver) throw new SaslError('the exchange is over')
     if (this.nonce !== undefined) {
@@ -65,7 +65,7 @@ export class DigestMd5Server implements SaslExchange {
     const realm = directives.get('realm') ?? ''
     expect('realm', realm, this.names.host)
     expect('nonce', need(directives, 'nonce'), nonce)
-    expect('nc', directives.get('nc') ?? firstUse, firstUse)
+    expect('nc', directives.get('nc') ?? nonceCount, nonceCount)
     expect('qop', directives.get('qop') ?? 'auth', 'auth')
     expect('digest-uri', uri.toLowerCase(), uriOf(this.names))
     const response = need(directives, 'response')
@@ -73,7 +73,7 @@ export class DigestMd5Server implements SaslExchange {
     const authzid = directives.get('authzid')
     const cnonce = need(directives, 'cnonce')
     const proof = { user: asHashed(name), realm, password: password ?? '', nonce, cnonce, uri, authzid }
-    // AUTHENTICATION-33: authzid only has its part in the proof.
+    // AUTHENTICATION-33: authzid is hashed, but doesn't change the client's identity.
     // An unknown user takes as long as a wrong password.
     const isRight = isSame(response, responseOf(this.tools, 'AUTHENTICATE', proof))
     if (password === undefined) throw new SaslError(`there is no user ${JSON.stringify(name)}`)
@@ -130,7 +130,7 @@ export class DigestMd5Client implements SaslExchange {
         `username=${quoted(user)}`,
         `realm=${quoted(realm)}`,
         `nonce=${quoted(nonce)}`,
-        `nc=${firstUse}`,
+        `nc=${nonceCount}`,
         `cnonce="${cnonce}"`,
         `digest-uri="${uri}"`,
         `response=${responseOf(this.tools, 'AUTHENTICATE', proof)}`,
@@ -163,7 +163,7 @@ function responseOf({ md5 }: DigestTools, method: string, proof: Proof): string 
   const hex = (text: string): string => Buffer.from(hash(text), 'latin1').toString('hex')
   const secret = hash(`${user}:${realm}:${asHashed(password)}`)
   const session = [secret, nonce, cnonce, ...(authzid === undefined ? [] : [authzid])].join(':')
-  return hex([hex(session), nonce, firstUse, cnonce, 'auth', hex(`${method}:${uri}`)].join(':'))
+  return hex([hex(session), nonce, nonceCount, cnonce, 'auth', hex(`${method}:${uri}`)].join(':'))
 }
 
 /** Takes the same time wherever two texts differ. */

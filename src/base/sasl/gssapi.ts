@@ -12,7 +12,7 @@ export interface GssContext {
 }
 
 const empty = new Uint8Array(0)
-/** The layers that a server offers, and a client chooses, as bits: none. Then the longest message: 0 without a layer. */
+/** The bit for "no security layer". Offer and choice have one byte of such bits, and three for the maximum message size. */
 const noLayer = 1
 const withoutLayer = Uint8Array.of(noLayer, 0, 0, 0)
 

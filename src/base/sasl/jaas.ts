@@ -72,7 +72,7 @@ export interface JaasKey {
 
 const digestModule = 'org.apache.zookeeper.server.auth.DigestLoginModule'
 const kerberosModule = 'com.sun.security.auth.module.Krb5LoginModule'
-/** ZooKeeper makes the same of them all: their options are users, or an own name and a password. */
+/** ZooKeeper treats these modules alike: their options are either users, or a client's name and password. */
 const passwordModules = [
   digestModule,
   'org.apache.kafka.common.security.plain.PlainLoginModule',

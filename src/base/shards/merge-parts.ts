@@ -30,7 +30,7 @@ export interface Merged {
   readonly seconds: number
 }
 
-/** Schedules that the next run varies. */
+/** How many fault schedules of the simulation are kept, for the next run (`--after`) to mutate. */
 const keptSchedules = 50
 
 /** Why reports can't be merged; undefined if they can. */

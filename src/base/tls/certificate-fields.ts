@@ -14,7 +14,7 @@ export interface CertificateFields {
   readonly subject: Der
   /** Undefined: its signature proves nothing. */
   readonly signedBy: SignatureMethod | undefined
-  /** By their numbers. */
+  /** By their object identifiers (OIDs), such as `2.5.29.17`. */
   readonly extensions: ReadonlyMap<string, Extension>
 }
 
@@ -58,7 +58,7 @@ export function extensionsOf(list: Uint8Array | undefined): ReadonlyMap<string, 
 export const isTrue = (value: Der | undefined): boolean =>
   value?.tag === booleanTag && value.content[0] !== undefined && value.content[0] !== 0
 
-/** The same text for the same number: some lists write it with zeros in front. */
+/** A serial number in hexadecimal, without the leading zeros that some revocation lists add. */
 export const serialText = ({ content }: Der): string =>
   Array.from(content, (byte) => byte.toString(16).padStart(2, '0'))
     .join('')

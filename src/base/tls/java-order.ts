@@ -3,6 +3,7 @@
  * that are equally good, Java shows the first.
  */
 
+/** Hashtable's default capacity and load factor. */
 const firstSize = 11
 const fullest = 0.75
 
@@ -24,7 +25,7 @@ const emptyTable = (size: number): string[][] => Array.from({ length: size }, ()
 
 const listed = (table: readonly (readonly string[])[]): string[] => table.toReversed().flat()
 
-/** The latest of a place comes first. */
+/** Inserts at the head of the bucket's chain, as Hashtable does. */
 function put(table: readonly string[][], alias: string): void {
   table[(hashCode(alias) & 0x7fffffff) % table.length]!.unshift(alias)
 }

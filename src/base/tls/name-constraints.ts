@@ -11,7 +11,7 @@ import {
 import { contentOf, type Der, derValues, someValues } from './der.js'
 import { distinguishedName } from './subject-name.js'
 
-/** Kinds of names, by their tags. */
+/** The DER tags of a GeneralName: rfc822Name, directoryName and uniformResourceIdentifier. */
 const [mailTag, subjectTag, uriTag] = [0x81, 0xa4, 0x86]
 const [permittedTag, excludedTag, minimumTag] = [0xa0, 0xa1, 0x80]
 const mailAttribute = '1.2.840.113549.1.9.1'
@@ -58,7 +58,7 @@ function asHost(name: Der): readonly Der[] {
   return /^[\w.*-]+$/.test(textOf(name.content)) ? [{ ...name, tag: hostTag }] : []
 }
 
-/** Undefined for a kind of names that nobody can compare. */
+/** Whether a name is in the subtree `base`; undefined for an unsupported kind. An IP base is an address, then its mask. */
 function isWithin({ tag, content: name }: Der, { content: base }: Der): boolean | undefined {
   switch (tag) {
     case hostTag:
@@ -85,7 +85,7 @@ function isWithin({ tag, content: name }: Der, { content: base }: Der): boolean 
   }
 }
 
-/** Hosts below a domain begin with a dot in the constraint. */
+/** A constraint with a leading dot matches subdomains. Any other matches one host. */
 const isHost = (host: string, base: string): boolean =>
   base.startsWith('.') ? isHostWithin(host, base) : host === base
 
@@ -93,7 +93,7 @@ const isHostWithin = (host: string, domain: string): boolean => domain === '' ||
 
 const textOf = (bytes: Uint8Array): string => new TextDecoder().decode(bytes).toLowerCase()
 
-/** The parts of a subject, equal whatever their case, their spaces and their kinds of text are. */
+/** A subject's relative distinguished names, with case, spaces and string types normalized for comparison. */
 const partsOf = (subject: Uint8Array): readonly string[] =>
   derValues(contentOf(subject)).map((part) =>
     distinguishedName({ ...part, content: part.bytes })

@@ -12,7 +12,7 @@ export interface RevocationList {
   readonly until: number
   /** Serial numbers, as {@link serialText} writes them. */
   readonly revoked: ReadonlySet<string>
-  /** Whether it has a demand that readers must know, such as being about some certificates only. */
+  /** Whether the list has a critical extension, such as one that limits it to some certificates. */
   readonly isPartial: boolean
   /** What is signed, how, and the signature. */
   readonly body: Uint8Array
@@ -45,6 +45,7 @@ export function revocationList(list: Uint8Array): RevocationList {
     isPartial: [...extensions.values()].some(({ isCritical }) => isCritical),
     body: body.bytes,
     signedBy: signatureMethod(algorithm),
+    // The first byte of a BIT STRING only counts its unused bits.
     signature: signature.content.subarray(1),
   }
 }

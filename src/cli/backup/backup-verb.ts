@@ -43,13 +43,13 @@ export async function main(
   const target = await backupTarget(positional[0], flags)
   const { before, out } = flags
   if (out !== undefined && existsSync(out)) throw new InputError(`${out} exists already`)
-  // Beside its place, so that the file appears as a whole.
+  // The draft is beside the destination, so that an atomic rename can publish the verified file.
   const draft = mkdtempSync(join(out !== undefined ? dirname(resolve(out)) : '.', '.backup-'))
   try {
     const file = await save(
       target,
       draft,
-      { isAll: flags['no-log-dir'], before },
+      { hasNoLogDir: flags['no-log-dir'], before },
       { aside: process.stderr, ...output },
     )
     const { znodes, scanned, problems } = await verifySnapshot(file)
@@ -72,12 +72,12 @@ export async function main(
 async function save(
   target: BackupTarget,
   folder: string,
-  { isAll, before }: { readonly isAll: boolean; readonly before: Before | undefined },
+  { hasNoLogDir, before }: { readonly hasNoLogDir: boolean; readonly before: Before | undefined },
   output: Pick<Output, 'aside'>,
 ): Promise<string> {
   if (target.kind === 'stopped') {
-    if (before === undefined) return backUpStopped(target.data, resolve(folder), isAll)
-    const { tree, sessions } = buildTreeBefore(target.data, isAll, before)
+    if (before === undefined) return backUpStopped(target.data, resolve(folder), hasNoLogDir)
+    const { tree, sessions } = buildTreeBefore(target.data, hasNoLogDir, before)
     const earlier = join(folder, fileName('snapshot', tree.lastProcessedZxid))
     for (const chunk of writeSnapshot(tree, [...sessions])) appendFileSync(earlier, chunk)
     return earlier

@@ -26,7 +26,7 @@ export function clusterPlan(plans: readonly CheckPlan[]): {
   throw new UsageError(`--cluster explores one model; expected --model with one of ${names.join(', ')}`)
 }
 
-/** Part 1 has the result; its engine explores with the others. */
+/** The engine of part 1 (the process with `--shard 1/N`). It explores with the other parts, and alone gets the result. */
 export function clusterEngine(on: Engine, url: string, part: Part, output: Output): Engine {
   return {
     ...on,

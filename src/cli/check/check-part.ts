@@ -51,7 +51,7 @@ export async function checkPart(
   if (flags.after !== undefined) Object.assign(files, digestOfFiles([flags.after]))
   const shared = sharedRun('check', flags.given, files, isWalk ? { seed: String(seed) } : {})
   const record = new PartRecord(part, shared, slices.length, named)
-  // One part hands the earlier counts on, so that they are added once.
+  // Only shard 1 starts with the step counts of `--after`. Otherwise `zoospec merge` would add them once for each shard.
   const walked = new Map(Object.entries((shard.number === 1 && earlier) || {}))
   const onWalked = (model: string, steps: WalkedSteps) =>
     void walked.set(model, addWalked([walked.get(model) ?? {}, steps]))
@@ -91,7 +91,7 @@ export async function checkPart(
   return worstOf(codes)
 }
 
-/** A variant is one slice, because one of its models may show what another doesn't. */
+/** Splits a plan into units of work: one for each model. A variant stays whole, since its verdict needs all its models. */
 function slicesOf(plan: CheckPlan): readonly CheckPlan[] {
   if (plan.variant !== undefined) return [plan]
   return plan.requests.map((request) => ({ ...plan, requests: [request] }))

@@ -16,8 +16,9 @@ import type { CheckFlags } from './check-syntax.js'
 import { givenVariant, modelRequests, remainingRequests } from './model-requests.js'
 
 export interface CheckPlan {
+  /** The models to check, each with its bounds: limits such as the number of servers or crashes. */
   readonly requests: readonly ModelRequest[]
-  /** Runs that follow if the variant passes `requests`. They can refute it, and have no search beyond their bounds. */
+  /** Further models, checked if the variant passes `requests`. They are not tried at larger bounds. */
   readonly remaining?: readonly ModelRequest[]
   readonly variant?: Variant
   readonly options: CheckOptions
@@ -27,7 +28,7 @@ export interface CheckPlan {
   readonly minutes?: number
   /** Whether a variant is also tried at larger bounds. */
   readonly beyond: boolean
-  /** Whether leaving the proof decides the exit code. */
+  /** `--proof`: the check fails unless the machines refine the proved abstract protocol of `spec/proof`. */
   readonly proof: boolean
   /** Whether other processes share the work. */
   readonly isShared: boolean

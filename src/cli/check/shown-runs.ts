@@ -1,4 +1,4 @@
-/** Prints each model's result for `zoospec check`, saves its counterexamples, and collects both for the HTML report. */
+/** Prints each model's result for `zoospec check`, saves its counterexamples, and collects both for `report.md`. */
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { type CheckResult, violationsIn } from '../../check/engine/check-result.js'
@@ -28,7 +28,11 @@ export class ShownRuns {
     private readonly output: Output,
   ) {}
 
-  /** Prints the result of a run with its counterexamples, and writes their files. @returns the scenarios' names */
+  /**
+   * Prints the result of a run with its counterexamples, and writes their files.
+   * @param beside further results for the model, such as those at larger bounds (`ahead`) and the comparison with the proof
+   * @returns the paths of the scenario files
+   */
   async show(request: ModelRequest, result: CheckResult, beside: Beside): Promise<readonly string[]> {
     const { output } = this
     const departure = beside.proof?.departure

@@ -67,7 +67,7 @@ async function checkSettings(file: string, environment: Environment): Promise<Ch
   }
 }
 
-/** Takes the ports for clients from the member's own line. @returns warnings, one of them if its number isn't known here */
+/** Copies the client ports of the member's `server.N` line into `config`. @returns warnings, also for an unusable `myid` */
 function takeOwnLine(
   config: ServerConfig,
   { membersFile, places }: Pick<ReadConfig, 'membersFile' | 'places'>,

@@ -92,7 +92,7 @@ export async function conformAll(parsed: ConformArguments, command: string, outp
   return printReport({ ...run, args: parsed.args, behaviours, outages, isPartial }, flags, output)
 }
 
-/** The suites that `--only` and `--except` leave a case. */
+/** Plans the four suites, and drops those in which `--only` and `--except` select no case. */
 function planSuites(parsed: ConformArguments, command: string, signal: AbortSignal): readonly Planned[] {
   const scenarios = shippedScenarios(ensembleSize).map((each) => ({
     ...each,

@@ -65,10 +65,10 @@ async function launchUntilServing(
   try {
     for (const [at, address] of addresses.entries()) {
       const hasEnded = () => target.hasEnded(at + 1)
-      const meeting = () => connectWhenReady(address, { hasEnded, replyTimeout, signal })
+      const openSession = () => connectWhenReady(address, { hasEnded, replyTimeout, signal })
       const starting = () => `waiting until server ${at + 1} of ${addresses.length} creates sessions`
-      const met = output === undefined ? meeting() : withProgressLines(output, starting, meeting)
-      const client = await met.catch((error: Error) => {
+      const opened = output === undefined ? openSession() : withProgressLines(output, starting, openSession)
+      const client = await opened.catch((error: Error) => {
         target.demandPorts()
         const why = hasEnded() ? 'the command ended' : `${error.message}\nIt printed`
         const message = `${why}: ${target.outputOf(at + 1) || 'nothing'}`
@@ -126,6 +126,7 @@ export async function runOnTarget(
       )
     }
     const hasCombinations = cases.some(({ combination }) => combination !== undefined)
+    // Random programs and generated combinations each get half of `--minutes`.
     const milliseconds = random.milliseconds / (hasCombinations ? 2 : 1)
     const programs = {
       ...random,

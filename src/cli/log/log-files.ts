@@ -1,4 +1,4 @@
-/** Finds transaction logs, and reads them record by record. */
+/** Finds transaction logs for `zoospec log`, and splits each into intact records and damaged ranges of bytes. */
 import { InputError } from '../../check/model/input-error.js'
 import { FileDisk } from '../../server/io/disk/file-disk.js'
 import { LogReader } from '../../server/storage/log/log-reader.js'
@@ -7,7 +7,7 @@ import { dataFilesAt } from '../arguments/data-files.js'
 
 export const disk = new FileDisk()
 
-/** The logs that a name means: a file, or those of a data directory, oldest first. Throws {@link InputError}. */
+/** Resolves a path to logs: the file itself, or all logs of a data directory, oldest first. Throws {@link InputError}. */
 export function logsAt(path: string): readonly string[] {
   const logs = dataFilesAt(disk, 'log', path)
   if (logs.length > 0) return logs
@@ -16,7 +16,7 @@ export function logsAt(path: string): readonly string[] {
   )
 }
 
-/** A part of a log: a transaction, or bytes that are none. */
+/** The bytes of a log from offset `at` to `end` (exclusive): an intact transaction, or damage. */
 type LogPart =
   | {
       readonly kind: 'transaction'
@@ -24,10 +24,10 @@ type LogPart =
       readonly end: number
       readonly transaction: Transaction
     }
-  /** Up to the next whole record, or to the end of the file. */
+  /** Damage extends to the next intact record, or to the end of the file. */
   | { readonly kind: 'damage'; readonly at: number; readonly end: number; readonly problem: string }
 
-/** Throws {@link InputError} for another kind of file. */
+/** Throws {@link InputError} if the file is not a log. Reading the first part checks the header. */
 export function requireLog(path: string): void {
   const parts = logParts(path)
   parts.next()
@@ -39,18 +39,20 @@ export function* logParts(path: string): Generator<LogPart> {
   const log = new LogReader(disk, path)
   try {
     if (!log.header()) {
-      // A crash between creating a log and writing its header.
+      // A crash between creating a log and writing its header leaves an empty file, or only zeros.
       if (log.isZeroFrom(0)) return
       throw new InputError(`${path}: no transaction log: it does not begin as one does`)
     }
     for (;;) {
       const at = log.offset
+      // The reader skips zxids up to its argument as `earlier`. With -1, it decodes every valid transaction.
       const found = log.next(-1n)
       if (found.kind === 'record') {
         yield { kind: 'transaction', at, end: log.offset, transaction: found.transaction }
         continue
       }
       if (found.kind === 'earlier') continue
+      // `end` means zeros instead of a record. Logs are padded with zeros, so they are damage only if a record follows.
       if (found.kind === 'end' && log.isZeroFrom(at)) return
       const next = log.laterRecord()
       const problem = found.kind === 'bad' ? found.problem : 'zeros'

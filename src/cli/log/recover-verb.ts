@@ -22,7 +22,7 @@ Exit codes: 0: nothing was omitted; 1: parts were omitted; 2: a file can't be re
   flags: { out: flag.text('NEW', 'the new file (default FILE.recovered); it must not exist') },
 })
 
-/** Transactions in a row that may be replaced: more are not a damaged record, but another log. */
+/** The longest gap of zxids that is filled with no-ops. A longer gap means another log, not a damaged record. */
 const maxReplaced = 100_000n
 
 export async function main(args: readonly string[], output = standardOutput()): Promise<number> {
@@ -33,14 +33,14 @@ export async function main(args: readonly string[], output = standardOutput()): 
   if (existsSync(out)) throw new InputError(`${out} exists already; name a new file with --out`)
   requireLog(file)
   const copy = new RecoveredLog(out)
-  let left = 0
+  let omitted = 0
   try {
     for (const part of logParts(file)) {
       if (part.kind === 'transaction') {
         for (const line of copy.add(part.transaction)) output.line(line)
         continue
       }
-      left++
+      omitted++
       output.line(`left out: bytes ${part.at} to ${part.end}: ${part.problem}`)
     }
   } finally {
@@ -50,7 +50,7 @@ export async function main(args: readonly string[], output = standardOutput()): 
     `${out}: ${numbered(copy.count, 'transaction')}${copy.replaced === 0 ? '' : `, and ${copy.replaced} that do nothing`}`,
   )
   await output.flush()
-  return left + copy.replaced === 0 ? 0 : 1
+  return omitted + copy.replaced === 0 ? 0 : 1
 }
 
 class RecoveredLog {
@@ -65,10 +65,10 @@ class RecoveredLog {
     this.file.append(logHeader())
   }
 
-  /** @returns what it had to replace */
+  /** Copies a transaction, after a no-op for each zxid that is missing before it. @returns the line that reports the gap */
   add(transaction: Transaction): readonly string[] {
     const missing = this.missingBefore(transaction.header.zxid)
-    for (const zxid of missing) this.write(nothing(this.last!, zxid))
+    for (const zxid of missing) this.write(noOp(this.last!, zxid))
     this.replaced += missing.length
     this.write(transaction)
     this.last = transaction
@@ -103,8 +103,8 @@ class RecoveredLog {
   }
 }
 
-/** A refused write, as every server logs them. */
-function nothing({ header }: Transaction, zxid: Zxid): Transaction {
+/** The no-op: an error transaction, which servers log for a refused write. */
+function noOp({ header }: Transaction, zxid: Zxid): Transaction {
   return {
     header: { clientId: 0n, cxid: 0, zxid, time: header.time, type: OpCode.error },
     txn: { op: 'error', err: 0 },

@@ -13,19 +13,19 @@ import type { Given } from '../arguments/syntax.js'
 import type { Part } from './part-flags.js'
 
 /** Milliseconds between two reports of progress. */
-const every = 5000
+const saveInterval = 5000
 
-/** Flags that don't change what is done. */
-const besides = ['shard', 'report', 'out', 'json', 'workers', 'at-once', 'all', 'log', 'after']
+/** Flags that may differ between the shards of one run. */
+const ignoredFlags = ['shard', 'report', 'out', 'json', 'workers', 'at-once', 'all', 'log', 'after']
 
-/** What all parts of a command line share. @param files the digests of its files */
+/** Identifies a run, so that `zoospec merge` can reject shards of another. @param files digests of the input files */
 export function sharedRun(
   verb: string,
   flags: Given,
   files: Readonly<Record<string, string>>,
   more: Readonly<Record<string, string>> = {},
 ): SharedRun {
-  const own = [...flags].filter(([name]) => !besides.includes(name))
+  const own = [...flags].filter(([name]) => !ignoredFlags.includes(name))
   return { verb, flags: { ...Object.fromEntries(own.sort(([a], [b]) => (a < b ? -1 : 1))), ...more }, files }
 }
 
@@ -47,7 +47,7 @@ export class PartRecord {
     this.save('begun')
   }
 
-  /** Reports what the part has covered so far, also if it is killed. */
+  /** Registers the function that supplies the coverage for each save. */
   covers(covered: () => Covered): void {
     this.covered = covered
   }
@@ -55,7 +55,7 @@ export class PartRecord {
   /** A unit of work has ended. */
   ran(findings: readonly PartFinding[] = []): void {
     this.results = { ...this.results, ran: this.results.ran + 1 }
-    if (performance.now() - this.savedAt > every) this.save('begun')
+    if (performance.now() - this.savedAt > saveInterval) this.save('begun')
     this.found(findings)
   }
 

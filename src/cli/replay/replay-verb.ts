@@ -76,7 +76,7 @@ export async function replayWith(on: Engine, args: readonly string[], output: Ou
     throw new UsageError(`"${out}" is one argument too many; only --as-test takes a second one`)
   const counterexample = varied(readCounterexampleFile(file), flags.variant)
   const spec = await on.replayable(counterexample.request)
-  // Without a vocabulary it takes a search: then only what is refused is asked for.
+  // `vocabulary` describes a model's valid actions. Without one, validation needs a search, so only a refused step gets it.
   if (spec.plain.vocabulary !== undefined)
     counterexample.steps.forEach(({ action }, at) => checkAction(spec.plain, action, file, at + 1))
   if (flags['on-servers']) return replayOnServers(counterexample, flags, output)

@@ -5,11 +5,11 @@ import type { VerbModule } from '../verb.js'
 
 /** All modules in one file. */
 export const bundle = fileURLToPath(new URL('./serve.mjs', import.meta.url))
-/** The compiler renews it with each change; packages have none. */
+/** The compiler rewrites this file at each change. Published packages lack it, so their bundle is always current. */
 const compiled = fileURLToPath(new URL('../../../.tsbuildinfo', import.meta.url))
 
 export async function loadServe(): Promise<VerbModule> {
-  // Coverage is counted for each module.
+  // Coverage is measured for each module, so a coverage run avoids the bundle.
   const isUsable = process.env['NODE_V8_COVERAGE'] === undefined && isCurrent(bundle)
   const module = isUsable ? './serve.mjs' : './serve-verb.js'
   return (await import(module)) as VerbModule

@@ -106,7 +106,7 @@ async function untilStopped(
   file: string | undefined,
 ): Promise<number> {
   boundYoungGeneration()
-  // A signal waits for this, or the admin server would begin to listen after the end.
+  // Signals are handled only after this. Otherwise the admin server could begin to listen after the shutdown.
   const admin = config.adminEnabled ? await adminOf(server, config, logger, file) : undefined
   void signalled.then((signal) => {
     logger.info({ signal }, 'signal received')
@@ -131,7 +131,7 @@ async function adminOf(server: OwnServer, config: ServerConfig, logger: Logger, 
   return openAdmin(server, config, logger, file === undefined ? null : readText(file))
 }
 
-/** Finds a member's number, and takes the ports for clients from its line. @returns the number */
+/** Finds the member's id (`myid`), and copies the client ports of its `server.N` line into `config`. @returns the id */
 function takeOwnLine(
   { positional, flags }: ServeArguments,
   { config, membersFile, places }: ReadConfig,

@@ -17,11 +17,11 @@ import { serverSettings } from '../serve/server-settings.js'
 import { foldersOf } from '../../server/storage/folders.js'
 
 export interface ConfiguredServer {
-  /** `unknown`: why the settings don't name it. */
+  /** The client port, or the reason why the settings don't determine it. */
   readonly port: ProbedPort | { readonly unknown: string }
   /** Its admin server; undefined if there is none, or none with a known port. */
   readonly admin: { readonly commands: string; readonly tls: ConnectionOptions } | undefined
-  /** As the admin server names it. */
+  /** The folder of the snapshots, in the form in which the admin server reports it. */
   readonly dataDir: string
 }
 
@@ -63,7 +63,7 @@ async function clientPort(read: ReadConfig, file: string | undefined): Promise<C
   }
 }
 
-/** The client ports may be in the member's own line. Its number is in `dataDir`, which not everybody can read. */
+/** Copies the client ports of the member's `server.N` line into `config`. N is in `myid`, which may be unreadable. */
 function takeOwnLine({ config, ensemble, membersFile, places }: ReadConfig, file: string | undefined): void {
   if (ensemble === undefined) return
   const dataDir = resolve(config.dataDir)
@@ -106,7 +106,7 @@ async function ownCertificate(settings: TlsSettings): Promise<ConnectionOptions>
   }
 }
 
-/** An address of this machine where a server listens that was given this one. */
+/** The host to connect to for a listening address: a wildcard becomes the loopback address. */
 function reachable(host: string | null): string {
   if (host === null || host === '0.0.0.0') return '127.0.0.1'
   return host === '::' ? '::1' : host

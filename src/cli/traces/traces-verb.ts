@@ -81,7 +81,7 @@ export async function main(args: readonly string[], output: Output = terminal())
 function requestOf(flags: Flags, variant: Variant | undefined): ModelRequest {
   const [request] = modelRequests(flags, systems, variant)
   if (request === undefined || isModelFile(request.model)) return request!
-  // A driver knows only the events that it was written for, so it must ask for failovers.
+  // A driver (a user's program that replays these walks) knows only the events it was written for, so failovers are opt-in.
   const unwanted = flags.given.has('failovers') ? ['symmetry'] : ['symmetry', 'failovers']
   const off = unwanted
     .filter((name) => Object.hasOwn(request.bounds, name))
@@ -89,7 +89,7 @@ function requestOf(flags: Flags, variant: Variant | undefined): ModelRequest {
   return { ...request, bounds: { ...request.bounds, ...Object.fromEntries(off) } }
 }
 
-/** A driver must ask for these events too. The header names their bounds only if they are given. */
+/** Turns off the other opt-in events, unless the request sets them. The trace's header omits these defaults. */
 function withoutOptionalEvents(request: ModelRequest, variant: Variant | undefined): ModelRequest {
   const { bounds = {} } = systemNamed(request.model) ?? {}
   const off = [

@@ -32,7 +32,7 @@ export type Call =
   | { readonly op: 'close' }
   /** Asks whether the library accepts a chroot behind its servers. */
   | { readonly op: 'chroot' }
-  /** No adapter has it. It shows whether an adapter can read long lines, without the library. */
+  /** A dummy call that no adapter implements. It tests whether the adapter can read long lines, without the library. */
   | { readonly op: 'padding'; readonly padding: string }
 
 /** The error is ZooKeeper's code, or text where the client has no code for it. */

@@ -197,6 +197,7 @@ export class ClientStage {
     const parts = (): number =>
       this.seen('request', this.latest).filter(({ message }) => message.request?.op.startsWith('setWatches'))
         .length
+    // A client may split `setWatches`. Waits up to 1 s for the first request, and then until none has come for 300 ms.
     for (let sent = 0; await this.soon(() => parts() > sent || undefined, sent === 0 ? 1000 : 300);)
       sent = parts()
     await this.eventually(exists('/'), rule)
@@ -260,7 +261,7 @@ export class ClientStage {
     )
   }
 
-  /** Repeats a call while it fails with ConnectionLoss, as applications do. @param passing all such errors */
+  /** Repeats a call while it fails with ConnectionLoss, as applications do. @param passing the errors to retry */
   async lastingAnswer(
     call: Call,
     rule: string,

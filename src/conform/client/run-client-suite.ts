@@ -26,7 +26,7 @@ export async function runClientSuite(
   const stray = all.find(({ strayLine }) => strayLine !== undefined)?.strayLine
   if (stray !== undefined) options.warn?.(`ignored: ${stray}\n${expectedLines}`)
   const keepsWatches = all.some(({ verdict }) => verdict?.sendsSetWatches)
-  // The first round excuses every finding outside a case's own rules.
+  // Two passes: the first finds the rules that their own cases report, and the second suppresses those in other cases.
   const reported = reportedRules(all.map((each) => withFindings(each, () => true, keepsWatches)))
   return all.map((each) => withFindings(each, (rule) => reported.has(rule), keepsWatches))
 }
@@ -48,7 +48,7 @@ export function withFindings(
   keepsWatches = false,
 ): Result {
   if (verdict === undefined) return result
-  // Whether a program runs into a known mistake can be a matter of timing.
+  // A random program (it has no rules) hits a reported bug only by timing, so it is skipped instead of failed.
   if (result.case.rules.length === 0 && result.deviation && isReported(result.deviation.rule))
     return skipped(result.case, `a violation of ${result.deviation.rule} has ended it, which a case reports`)
   const { findings, dropped } = verdict

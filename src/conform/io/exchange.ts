@@ -12,8 +12,8 @@ export interface Answer {
 }
 
 /**
- * Sends bytes, and waits until the server closes the connection, or for a number of frames or milliseconds. @param then
- * sent after the first frame
+ * Sends bytes, and waits for `wanted` frames, the end of the connection, or the timeout.
+ * The bytes of `then` are sent when the server's first frame has arrived.
  */
 export async function exchange(
   { host = '127.0.0.1', port }: { readonly host?: string; readonly port: number },

@@ -164,7 +164,7 @@ export class LaunchedTarget {
     }
   }
 
-  /** Each call uses another folder. */
+  /** Creates the servers' processes in a new, empty folder, without starting them. */
   private withoutData(): readonly RetriedProcess[] {
     const { command, members, configured, variables } = this
     const settings = [...usual.filter((line) => !configured.map(keyOf).includes(keyOf(line))), ...configured]

@@ -7,7 +7,7 @@ import type { Cut } from './peer-chunks.js'
 type InTransit<T> = T | null
 
 interface ProxyOptions<T> {
-  /** Splits one direction of a new connection. `isCaller`: from the side that has opened it. */
+  /** Creates the parser that splits one direction into messages. `isCaller`: the sender has opened the connection. */
   readonly cut: (from: number, to: number, isCaller: boolean) => Cut<T>
   /** Whether only the newest waiting message of a connection is kept. */
   readonly keepsNewest?: boolean
@@ -174,7 +174,7 @@ export class PeerProxies<T> {
     const server = createServer({ noDelay: true }, (caller) => void this.connect(from, to, port, caller))
     this.servers.set(`${from} ${to}`, server)
     return new Promise((resolve, reject) => {
-      server.on('error', reject) // for good: accepting may fail later
+      server.on('error', reject) // stays registered: accepting may fail later
       server.listen(0, '127.0.0.1', resolve)
     })
   }
@@ -225,6 +225,7 @@ export class PeerProxies<T> {
       this.nextArrival = undefined
       this.wake()
     })
+    // Two events are this class's own: `lost` for an injected partition, and `left` if the server itself has closed.
     source.on('lost', end)
     source.on('close', () => {
       if (!isOver && !target.destroyed) source.emit('left')

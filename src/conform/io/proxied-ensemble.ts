@@ -23,7 +23,7 @@ interface ProxiedEnsembleOptions {
   readonly observers: number
 }
 
-/** Members by their names. */
+/** Members by "name": a server's position in `sids`, from 1, which may differ from its id. */
 export interface NamedMembers {
   readonly participants: readonly number[]
   readonly observers: readonly number[]
@@ -42,7 +42,7 @@ export class ProxiedEnsemble {
         to,
         cutNotifications(isCaller ? { host, port: this.election.portOf(to, from)! } : undefined),
       ),
-    // As a server's own queue does for one that is slow (ELECTION-75).
+    // ELECTION-75: a server's own queue also keeps only the newest notification for a slow peer.
     keepsNewest: true,
   })
   private servers: readonly RetriedProcess[] = []

@@ -17,7 +17,7 @@ const busyMessage = /address already in use|EADDRINUSE/i
 export class RetriedProcess extends ServerProcess {
   /** How often it has exited by itself, and not over a busy port. */
   exits = 0
-  /** The call of {@link start} that is in effect. */
+  /** The current call of {@link start}, with its deadline. Async steps compare its identity to notice a kill or restart. */
   private run: { readonly until: number } | undefined
   private hasMetBusyPort = false
   private hasAnswered = false
@@ -52,7 +52,7 @@ export class RetriedProcess extends ServerProcess {
     return super.stop()
   }
 
-  /** The server has answered the suite. Until its next start, its output can't excuse an exit. */
+  /** Records that the server has answered. Until the next start, `busyMessage` in its output causes no retry. */
   noteAnswer(): void {
     this.hasAnswered = true
   }

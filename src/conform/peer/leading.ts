@@ -88,6 +88,7 @@ export async function expectEachSynchronized(
 ): Promise<void> {
   const last = zxidsOf(wanted).at(-1)!
   const has = { currentEpoch: epochOf(last), lastZxid: last }
+  // The server under test is 2 of 3. Member 1 completes its quorum, and member 3 then joins with each history.
   const { epoch, learners } = await connectLearners(stage, [1], has)
   await establishLeader(learners, epoch)
   for (const history of histories) {

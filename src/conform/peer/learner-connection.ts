@@ -19,9 +19,9 @@ export class LearnerConnection extends PacketConnection<LearnerMessage, LeaderMe
   readonly due: bigint[] = []
   /** The zxids that the server acknowledged, in order. */
   readonly acks: bigint[] = []
-  /** Set by {@link answerSessions}: the last used zxid. */
+  /** The last zxid that this fake leader has assigned. Undefined until {@link answerSessions} enables automatic answers. */
   private last: bigint | undefined
-  /** Clients' sessions that are opened or closed, by their zxids. */
+  /** The zxids of the proposals that open or close sessions. Their ACKs are answered with COMMIT, and hidden from the case. */
   private readonly sessions = new Set<bigint>()
   private pings: NodeJS.Timeout | undefined
   /** The packet types that get no automatic answer, because the case handles them. */

@@ -33,7 +33,7 @@ export abstract class PacketConnection<Heard extends QuorumMessage, Said extends
   isEnded = false
   /** When the last message was sent, by `performance.now()`. */
   lastSent = performance.now()
-  /** Whether the following bytes are no packets. */
+  /** Whether a snapshot is arriving, which follows SNAP as raw bytes instead of packets. */
   protected isStreaming = false
   /** How many of {@link messages} the case has read. */
   private readCount = 0
@@ -56,7 +56,7 @@ export abstract class PacketConnection<Heard extends QuorumMessage, Said extends
 
   protected abstract readonly read: (packet: QuorumPacket) => Heard
   protected abstract readonly bytesOf: (message: Said) => Buffer
-  /** Handles a message that cases don't see. */
+  /** Returns true if the subclass has handled the message, which the case then doesn't see. */
   protected abstract handlesInternally(message: Heard): boolean
 
   send(message: Said): void {
@@ -134,7 +134,7 @@ export abstract class PacketConnection<Heard extends QuorumMessage, Said extends
     return found === null ? 'the connection is closed' : nameOfMessage(found)
   }
 
-  /** Received bytes that are no packets; undefined if there are none. */
+  /** Consumes bytes of a snapshot. Returns the bytes after its end, or undefined while it is incomplete. */
   protected takeStream(bytes: Buffer): Buffer | undefined {
     return bytes
   }

@@ -42,6 +42,7 @@ export class ScriptedMember {
     for (const leader of this.leaders) leader.close()
   }
 
+  /** From now on, only new votes and new connections of the server count. */
   mark(): void {
     this.voter.mark()
     this.usedLearners = this.learners.length

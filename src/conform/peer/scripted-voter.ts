@@ -45,7 +45,7 @@ export class ScriptedVoter {
   /** The sids that connections to this port have sent. */
   readonly initials: InitialMessage[] = []
   private marked = 0
-  /** The member's name in the transcript. */
+  /** The last received vote as text, so that the transcript can omit repetitions. */
   private lastLine = ''
   private link: Link | undefined
   private port: PeerPort | undefined

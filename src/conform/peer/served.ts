@@ -64,7 +64,7 @@ export async function expectVisible(
 export const writesCode = (wanted: readonly string[], found: readonly string[]): string =>
   `wrong-writes ${nameCode(found.join())}/${nameCode(wanted.join())}`
 
-/** How far a server comes in a long history depends on timing. */
+/** Masks numbers of several digits in a failure's fingerprint: how far a server gets in a long history depends on timing. */
 const nameCode = (names: string): string => names.replaceAll(/\d{2,}/g, '#')
 
 /** The server is looking for a leader, and its vote has this epoch and zxid. */

@@ -44,7 +44,7 @@ export async function acknowledgeNewLeader(
   await learner.expectAck('BROADCAST-47', makeZxid(epoch, 0))
 }
 
-/** Sends UPTODATE, which the server acknowledges. */
+/** Sends UPTODATE. Its ACK has the same zxid as that of NEWLEADER, so this waits for the second such ACK. */
 export async function becomeUpToDate(learner: LearnerConnection, epoch: number): Promise<void> {
   learner.sendUpToDate()
   await learner.expectAck('BROADCAST-49', makeZxid(epoch, 0), 2)
@@ -69,7 +69,7 @@ export async function synchronizeFrom(
 ): Promise<void> {
   const later = history.filter(({ header }) => header.zxid > lastZxid)
   const common = history.findLast(({ header }) => header.zxid <= lastZxid)?.header.zxid
-  // Sessions are not in the history, so a zxid after its end is no surplus.
+  // `history` omits the transactions of sessions, so a zxid after its end needs no TRUNC.
   if (common === undefined || common === lastZxid || later.length === 0) sendDiff(learner, later, lastZxid)
   else {
     learner.send({ type: 'TRUNC', zxid: common })
@@ -108,6 +108,7 @@ export async function logProposals(
 ): Promise<void> {
   learner.propose(...transactions)
   for (const { header } of transactions) await learner.expectAck('BROADCAST-52', header.zxid)
+  // The ACKs of NEWLEADER and UPTODATE have the counter 0, and belong to no proposal.
   const acks = learner.acks.filter((zxid) => (zxid & 0xffff_ffffn) !== 0n)
   const wrong = acks.findIndex((zxid, at) => at > 0 && zxid <= acks[at - 1]!)
   if (wrong > 0)

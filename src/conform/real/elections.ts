@@ -23,7 +23,7 @@ export class Elections {
     this.hold()
   }
 
-  /** Lets servers elect a leader; undefined if they don't. */
+  /** Lets servers elect a leader: the one that all others of them connect to. Undefined after a timeout. */
   async elect(quorum: readonly number[]): Promise<number | undefined> {
     const found = await this.among(quorum, () => {
       const leaders = quorum.flatMap((name) => this.leaderOf(name) ?? [])

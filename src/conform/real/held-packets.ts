@@ -53,12 +53,12 @@ export class HeldPackets {
     to: number,
     isWanted: (names: readonly string[]) => boolean,
   ): Promise<readonly string[]> {
-    const isLost = this.misses >= maxMisses
+    const hasDiverged = this.misses >= maxMisses
     const begun = performance.now()
     let [names, since] = [this.waiting(from, to), begun]
     while (!isWanted(names)) {
       const now = performance.now()
-      const [max, still] = isLost ? [divergedTimeout, divergedTimeout] : [timeout, quiet]
+      const [max, still] = hasDiverged ? [divergedTimeout, divergedTimeout] : [timeout, quiet]
       if (now - begun > max || (names.length > 0 && now - since > still)) {
         this.misses++
         return names
@@ -121,6 +121,7 @@ export class HeldPackets {
     for (const [from, to] of pairsOf(names)) this.heal(from, to)
   }
 
+  /** Records a proposed write's zxid. A create is recognized by its path, and a reconfig by its session. */
   private learn(packet: QuorumPacket): void {
     if (packet.type !== PacketType.PROPOSAL && packet.type !== PacketType.INFORM) return
     const message = messageOf(packet)

@@ -45,7 +45,7 @@ export function installDisks(
       data: dataOf(request),
       acl: openAcl,
       ephemeral: false,
-      // One more than its parent has.
+      // -1 makes the server increment the parent's cversion.
       parentCVersion: -1,
     },
   })

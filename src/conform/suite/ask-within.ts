@@ -10,9 +10,9 @@ import { unreadable } from './oracle/wrong-output.js'
 export const defaultReplyTimeout = 10_000
 
 interface NoAnswerOptions {
-  /** The same in words that many requests may have in common, which follow it: `no reply to`. */
+  /** A phrase to which the report appends all operations that fail alike: `no reply to`. */
   readonly problem?: string
-  /** As in a `Deviation`. */
+  /** A description without case-specific values, by which reports group failures. */
   readonly cause?: string
   /** The server closed the connection without a reply, which some do for missing operations. */
   readonly isClosed?: boolean
@@ -28,7 +28,7 @@ export class NoAnswer extends Error {
   constructor(
     /** The rule that requires a reply. */
     readonly rule: string,
-    /** As in a `Deviation`. */
+    /** The failure's fingerprint, for baselines and waivers. */
     readonly code: string,
     why: string,
     { problem, cause, isClosed = false }: NoAnswerOptions = {},
@@ -46,7 +46,7 @@ export function noAnswerOf(error: unknown): NoAnswer {
   throw error
 }
 
-/** An operation that servers have is refused as an unknown one. */
+/** The failure for a required operation that the server rejects as unknown. */
 export const missingOperation = (op: string): NoAnswer =>
   new NoAnswer('WIRE-50', 'unimplemented', `${op} returns Unimplemented`, {
     problem: 'operations are missing:',
@@ -68,7 +68,7 @@ export async function askWithin(client: Client, request: Request, replyTimeout: 
   )
   if (reply !== undefined) return validReply(reply, request)
   const closing = closingOf(client, request)
-  // The session expires while its request is ignored. Clients give up after two thirds of its timeout.
+  // A close after the client's read timeout (2/3 of the session's) counts as silence: the ignored session has just expired.
   const readTimeout = Math.floor((2 * (client.response?.timeOut || Infinity)) / 3)
   const hasTimedOut = closing.isClosed && performance.now() - sent >= readTimeout
   throw hasTimedOut ? explainSilence(client, request, before, readTimeout) : closing

@@ -30,7 +30,7 @@ interface Sent {
 
 export class CaseClient {
   private nextXid = 1
-  private looked = 0
+  private readEvents = 0
   /** The case's requests by xid; of several with the same xid, the last one. */
   readonly requests = new Map<number, Asked>()
   /** Answers to its own pings, which are no part of a case. */
@@ -140,7 +140,7 @@ export class CaseClient {
   wasLate = false
   private isOver = false
 
-  /** For this long after a request, the client needs no ping. Hundreds of sessions may be waiting at the same time. */
+  /** Pings are a tenth of the timeout apart, not more frequent, since hundreds of sessions may be waiting at the same time. */
   private get idleTime(): number {
     return Math.max(0, (this.client.response?.timeOut ?? 0) / 10 - minPingInterval)
   }
@@ -181,7 +181,7 @@ export class CaseClient {
    * sessions' timeouts at any moment until now.
    */
   noteCrash(lost: number): void {
-    // Its handshake has reached the leader.
+    // The last ping may be `idleTime` before `lost`. The handshake has certainly reached the leader, so it is the lower bound.
     this.lastRequest = Math.min(this.lastRequest, Math.max(lost - this.idleTime, this.connectedAt))
     this.renewed = performance.now()
   }
@@ -227,8 +227,8 @@ export class CaseClient {
 
   /** The target's new messages, without the replies to {@link receiveAll}. */
   newOutputs(): readonly ServiceOutput[] {
-    const events = this.client.events.slice(this.looked)
-    this.looked = this.client.events.length
+    const events = this.client.events.slice(this.readEvents)
+    this.readEvents = this.client.events.length
     return events.flatMap((event) => this.outputOf(event) ?? [])
   }
 

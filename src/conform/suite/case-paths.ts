@@ -31,7 +31,7 @@ export function placedRequest<T extends Request>(request: T, root: string): T {
     else if (key === 'ops')
       change[key] = (value as readonly Request[]).map((part) => placedRequest(part, root))
   }
-  // The root's number would go to the name of the case's znode.
+  // A sequential create of `/` needs the slash. Otherwise it would create a sibling of the case's znode.
   if ('flags' in request && request.path === '/' && (request.flags & sequential) !== 0)
     change.path = `${root}/`
   return { ...request, ...change }

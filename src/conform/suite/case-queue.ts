@@ -2,14 +2,16 @@
 import { groupBy } from '../../base/collections/group-by.js'
 
 export class CaseQueue<T> {
-  /** By configuration. The one that a target has changed to most recently comes last. */
+  /** Cases by their lines of zoo.cfg. A group moves to the end when a server switches to it, so the next server picks another. */
   private readonly groups: Map<string, T[]>
 
   constructor(cases: readonly T[], linesOf: (each: T) => readonly string[]) {
     this.groups = groupBy(cases, (each) => linesOf(each).join())
   }
 
-  /** @param lines the further lines of zoo.cfg with which the target runs */
+  /**
+   * Takes a case that needs no restart, or else one of another group. @param lines the server's current extra lines of zoo.cfg
+   */
   take(lines: readonly string[] = []): T | undefined {
     const fitting = this.groups.get(lines.join())?.shift()
     if (fitting !== undefined) return fitting

@@ -122,7 +122,7 @@ export const hasRace = ({ steps }: Case): boolean =>
       new Set(commands.flatMap((each) => (each.type === 'request' ? each.client : []))).size > 1,
   )
 
-/** Some cases are only about frames, and leave no trace in the tree. */
+/** Whether the case needs its own znode. A test of raw bytes doesn't if it sends the same bytes for any root. */
 export function needsZnode({ exchange }: Case): boolean {
   if (exchange === undefined) return true
   const sentBelow = (root: string) => Buffer.concat(exchange(root).sent ?? [])

@@ -39,6 +39,7 @@ export function causesOf(results: readonly Result[], waivers: Waivers = new Map(
 }
 
 function causeOf(results: readonly Broken[], all: readonly Result[], waivers: Waivers): Cause {
+  // The cases that count as tested: those about the violated rule, or else those that failed only at their last step.
   const reached = [isAbout, isAtEnd].map((is) => results.filter(is)).find((found) => found.length > 0) ?? []
   const byClass = groupBy(results, (each) => rankOfClass(classOf(each)))
   const gravest = byClass.get(Math.min(...byClass.keys()))!

@@ -1,7 +1,7 @@
 /** The rules under which earlier releases reported a failure, so that their baselines and waivers still accept it. */
 import type { Result } from './result.js'
 
-/** For a wrong notification while `setWatches` is pending, by today's rule. */
+/** Maps today's rule to the earlier ones, for a wrong notification while `setWatches` is pending. */
 const duringSetWatches: Readonly<Record<string, readonly string[]>> = {
   'WATCHER-67': ['WATCHER-39'],
   'WATCHER-30': ['WATCHER-62'],
@@ -12,7 +12,7 @@ const duringSetWatches: Readonly<Record<string, readonly string[]>> = {
   'SERVICE-47': ['WATCHER-61', 'WATCHER-62', 'WATCHER-63'],
 }
 
-/** A case that tests today's rule has none, so the waiver of another rule can't hide its violation. */
+/** Empty if the case was written for the violated rule: a waiver (accepted failure) of another rule must not hide that. */
 export function earlierRulesOf({
   case: of,
   deviation,

@@ -29,7 +29,7 @@ export const outagesAmong = (results: readonly Result[]): readonly Result[] => [
   ...new Map(results.flatMap(({ outage, why }) => (outage ? [[why, outage] as const] : []))).values(),
 ]
 
-/** WIRE-44: the case has run alone. The operation is named only if the server serves again. */
+/** WIRE-44: the result of a case that ran alone, and so caused the outage. @param isLost the server is down for good */
 export function causedOutage(each: Case, failure: Failure, outcome: Result, isLost: boolean): Result {
   const op = isLost ? undefined : lastAsked(each, outcome.transcript)
   const at = op === undefined ? '' : ` at ${op}`
@@ -41,9 +41,10 @@ export function causedOutage(each: Case, failure: Failure, outcome: Result, isLo
   return broken(each, { rule: 'WIRE-44', ...found, allowed: ['the server keeps serving'] }, outcome)
 }
 
-/** The operations that were running when a target ended, because each may be another cause. */
+/** The operation in flight when the server failed. Reports treat failures at different operations as different bugs. */
 function lastAsked({ exchange }: Case, transcript: readonly string[]): string | undefined {
   const sent = exchange?.('').sent ?? []
+  // Raw frames are matched by xid: a reply's first 8 hex digits, and a request's bytes 4 to 8. The opcode follows it.
   const answered = new Set(transcript.flatMap((each) => (each.startsWith('< ') ? [each.slice(2, 10)] : [])))
   const frame = sent.find((each) => !answered.has(each.toString('hex', 4, 8))) ?? sent.at(-1)
   const type = frame !== undefined && frame.length >= 12 ? requestNames.get(frame.readInt32BE(8)) : undefined

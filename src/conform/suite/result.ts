@@ -6,11 +6,11 @@ import { type Deviation, wayOf } from './oracle/deviation.js'
 export interface Result {
   readonly case: Case
   readonly outcome: 'kept' | 'broken' | 'skipped'
-  /** The line of the deviation. */
+  /** How the case has failed, if it has. */
   readonly deviation?: Deviation
   /** The case's other failures, each with one deviation. A case continues after a wrong detail, so it can have several. */
   readonly further?: readonly Result[]
-  /** Set if the words of the deviation, which otherwise decide its level, are withheld. */
+  /** The level of the violated clause. Set only in a redacted result. */
   readonly level?: 'must' | 'should'
   /** The deviation before its details were withheld, which waivers still apply to. No report prints it. */
   readonly withheld?: Deviation
@@ -30,7 +30,7 @@ export interface Result {
   readonly steps?: readonly string[]
   /** What the target chose where a rule with MAY leaves the choice. */
   readonly choices?: readonly Choice[]
-  /** It has passed with a write that failed. The zxid of another case's write would have passed for that write's own. */
+  /** The case had a failed write, whose zxid can't be verified among other cases' writes. The runner repeats it alone. */
   readonly countsZxids?: boolean
   /** The variant that the target is tested against has decided otherwise than the spec. */
   readonly differsFromSpec?: true

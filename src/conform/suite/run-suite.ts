@@ -50,7 +50,7 @@ export async function runSuite(
 ): Promise<SuiteRun> {
   const options: VisitOptions = { ...(patience !== undefined && { replyTimeout: patience }), ...given }
   const results: Result[] = []
-  let known: readonly Result[] = []
+  let knownFaults: readonly Result[] = []
   const all = [...cases.entries()].filter(([, each]) => each.combination === undefined)
   const combinations = cases.filter((each) => each.combination !== undefined)
   const alone = all.filter(([, each]) => needsTargetAlone(each, options))
@@ -59,7 +59,7 @@ export async function runSuite(
   const inStage = (stage: Stage) =>
     together.filter(([, each]) => stageOf(each) === stage).sort((a, b) => isEssential(b) - isEssential(a))
   const ordinary = inStage('ordinary')
-  // A server that the suite can restart needs no pause between the stages.
+  // A server that can't be restarted gets the riskiest requests last: `ordinary` cases, then `rarer`, then `unusual` ones.
   const isStaged = options.control === undefined
   // The first stays on the main target, so that its restart has to recover the writes of all concurrent cases.
   const queue = new CaseQueue(alone.slice(1), ([, each]) => linesFor(each, options))
@@ -82,7 +82,7 @@ export async function runSuite(
     await severalAtOnce(entries, width, async ([at, each]) => {
       const result = await run(each, width === 1)
       if (result.countsZxids !== true || width === 1) return done(at, result)
-      // It stands if the run ends before the repetition.
+      // A failed write's zxid can be verified only alone, so the case is repeated. This result counts if the run ends first.
       results[at] = result
       again.push([at, each])
     })
@@ -92,7 +92,7 @@ export async function runSuite(
     }
   }
   const runFirst = (visit: Visit): Promise<void> => {
-    known = visit.faults
+    knownFaults = visit.faults
     // The reason of a skip names all faulty operations, which only the next stage knows.
     return runTogether(visit, ordinary, (at, result) => {
       if (!isPrevented(result)) record(at, result)
@@ -107,8 +107,8 @@ export async function runSuite(
     await withSpare((own, control) =>
       visitTarget(own, { ...options, cases, control, signal }, async (visit) => {
         hasServed = true
-        // It would skip cases for a fault that the report doesn't have.
-        if (visit.faults.length <= known.length) await runQueued(visit, control)
+        // A spare with more faulty operations than the main target stays idle: the report couldn't explain its skips.
+        if (visit.faults.length <= knownFaults.length) await runQueued(visit, control)
       }),
     ).catch((error: unknown) => {
       // The other targets run the cases of one that doesn't start.
@@ -139,7 +139,7 @@ export async function runSuite(
   }
   const runRest = async (visit: Visit): Promise<SuiteRun> => {
     const { target, faults } = visit
-    known = faults
+    knownFaults = faults
     for (const each of faults) ended?.(each)
     const useful = Math.min(atOnce - 1, Math.floor(alone.length / minCasesPerSpare))
     onSpares = spares.slice(0, useful).map(runOnSpare)
@@ -155,7 +155,7 @@ export async function runSuite(
     await Promise.allSettled(onSpares)
     if (!(error instanceof Interrupted)) throw error
     const outcome = cases.map((each, at) => results[at] ?? skipped(each, interrupted))
-    throw new Interrupted(error.message, [...known, ...outagesAmong(outcome), ...outcome])
+    throw new Interrupted(error.message, [...knownFaults, ...outagesAmong(outcome), ...outcome])
   }
 }
 

@@ -29,7 +29,7 @@ export async function sendRequests(
 ): Promise<void> {
   spec.begin()
   if (!all.some(({ request }) => isSilent(request, options))) return sendTogether(all, spec, options)
-  // Without a reply, its place among the requests of other clients would be unknown. So the clients take turns.
+  // An unanswered `closeSession` has no zxid to order it among other clients' requests. So the clients take turns.
   for (const client of new Set(all.map(({ from }) => from)))
     await sendTogether(
       all.filter(({ from }) => from === client),
@@ -107,7 +107,7 @@ function inServedOrder(answered: readonly Answered[]): readonly Answered[] {
     // Some replies have no zxid; their requests were served after the client's earlier ones.
     const earlier = reached.get(each.from) ?? 0n
     const { request, reply } = each
-    // Some targets give a failed write the zxid of the write before it.
+    // Sorts by zxid, then by 3 ranks: the write, failed writes (some targets give them the previous zxid), and reads.
     const rank = !isWriteRequest(request) ? 2n : reply !== undefined && hasFailed(reply) ? 1n : 0n
     const own = 3n * (reply?.zxid ?? 0n) + rank
     const place = own < earlier ? earlier : own

@@ -31,7 +31,7 @@ function scopesOf({ case: of, suite }: Result, rules: readonly string[]): readon
 function keysOf(result: Result, rules: readonly string[]): readonly string[] {
   const found = result.withheld ?? result.deviation
   if (found === undefined) return scopesOf(result, rules)
-  // The symptoms of a detail are other names for it.
+  // A minor mismatch (a "detail"), such as a Stat field, can also be waived by the code of one of its symptoms.
   const names = found.isDetail === true || statFieldOf(found) ? [found, ...(found.symptoms ?? [])] : [found]
   return [...names.flatMap((each) => keysWithCode(result, each)), ...scopesOf(result, rules)]
 }
@@ -39,6 +39,7 @@ function keysOf(result: Result, rules: readonly string[]): readonly string[] {
 function keysWithCode(result: Result, found: Deviation): readonly string[] {
   const { rule, code } = found
   if (code === undefined) return []
+  // A waiver may give the first words of the code, or its hash from a redacted report.
   const prefixes = code.split(' ').map((_, at, words) => words.slice(0, words.length - at).join(' '))
   const codes = [hashText(code), ...prefixes]
   return scopesOf(result, [rule, generalRuleOf(found), ...earlierRulesOf(result)]).flatMap((scope) =>

@@ -92,7 +92,7 @@ class SuiteOnTarget {
     private readonly addresses: readonly Address[],
     private readonly options: VisitOptions,
   ) {
-    // For the suite's own requests. The user's limit holds for cases.
+    // The minimum applies only to the suite's own requests. Cases use the user's limit.
     this.replyTimeout = Math.max(options.replyTimeout ?? defaultReplyTimeout, minReplyTimeout)
     this.probeTimeout = Math.max(this.replyTimeout / 2, minReplyTimeout)
     this.heartbeat = new Heartbeat(this.clients, this.replyTimeout)
@@ -195,6 +195,7 @@ class SuiteOnTarget {
     await Promise.all(this.clients.map(disconnect))
   }
 
+  /** Waits for the work as long as new messages keep arriving from the server. */
   private async whileAnswering(work: Promise<unknown>): Promise<void> {
     const maxSilence = this.options.signal?.aborted === true ? minReplyTimeout : this.replyTimeout
     const [ended, { events }] = [succeeds(work), this.clients[0]!]
@@ -213,7 +214,7 @@ class SuiteOnTarget {
   }
 }
 
-/** Needed by more than 12 cases at the same time, as {@link CasesOnTarget} runs them. */
+/** Enough for the default of 12 concurrent cases, with 4 connections each. */
 const maxConnections = 48
 
 /** Time limit for one of many concurrent requests, in milliseconds. */

@@ -1,7 +1,10 @@
 /** The rows of the leader and follower diagram that `pair-poster.ts` draws: the steps of a normal start, then those of one write. */
 import type { Pair } from './pair-poster.js'
 
-/** From top to bottom. A message arrives with the step beside it. */
+/**
+ * From top to bottom. `left` is a transition of the leader and `right` one of the follower, as `source → target` or `state:
+ * EVENT`. A `message` triggers the transition on the side `to`, and its `kind` selects its colour.
+ */
 export const broadcastPair: Pair = {
   title: 'How a leader and its followers agree',
   colours: { left: 'leading', right: 'following' },

@@ -19,11 +19,11 @@ export function arrowName(
   return from === to && closed.includes(from) ? undefined : `${from || 'any'} → ${to}`
 }
 
-/** The transitions that a poster draws as arrows. Those within closed states are left out. */
+/** The transitions that a poster draws as arrows. @param closed paths of states that are drawn without their substates */
 export const arrowsOf = (chart: Chart, closed: readonly string[] = []): readonly ChartTransition[] =>
   allTransitions(chart).filter((transition) => arrowName(transition, closed) !== undefined)
 
-/** The distinct phrases of some transitions. Throws an Error for one without a phrase: another's phrase may be false of it. */
+/** The distinct phrases of some transitions. Throws if one has none, since its arrow would show only the others' phrases. */
 export function phrasesOf(transitions: readonly ChartTransition[]): readonly string[] {
   const phrases = transitions.map(({ source, event, description }) => {
     if (description === undefined)

@@ -17,6 +17,7 @@ type Visitor = (path: string, node: StoredZnode, server: Scanned) => unknown
 /** The most znodes that are kept in one list. */
 export const maxZnodes = 10_000
 
+/** Yields each change of a znode. A run is consecutive transactions in one log file, and a segment is a part of a run. */
 export function* writesIn(segments: readonly Segment[], reading: Reading) {
   for (const segment of segments)
     for (const { header, txn } of transactionsOf(segment, reading))
@@ -44,7 +45,7 @@ export function visitLostZnodes(lost: Range, servers: readonly Scanned[], readin
     visitSnapshot(file, reading, (path, node) => contains(lost, node.mzxid) && visit(path, node, file.server))
 }
 
-/** Oldest first, dropped ones too. */
+/** All snapshots of the servers, oldest first, including those that were set aside at a TRUNC or SNAP. */
 export const snapshotsOf = (servers: readonly Scanned[]) =>
   servers
     .flatMap((server) =>

@@ -58,7 +58,7 @@ export type Kind = keyof Details
 interface Common {
   readonly servers: readonly string[]
   readonly range: Range
-  /** If not, healthy servers or the way of copying them can leave the same trace. */
+  /** False if healthy servers, or the way in which their files were copied, can leave the same evidence. */
   readonly isCertain: boolean
 }
 

@@ -17,6 +17,7 @@ const file = process.platform === 'darwin' ? 'libgssapi_krb5.dylib' : 'libgssapi
 /** Bits of a result that mean failure, and the one for an unfinished establishment. */
 const failures = 0xffff_0000
 const continueNeeded = 1
+/** `GSS_C_INITIATE`, `GSS_C_ACCEPT` and `GSS_C_MUTUAL_FLAG` */
 const initiates = 1
 const accepts = 2
 const mutual = 2
@@ -30,7 +31,7 @@ export class UnknownServer extends SaslError {}
 export class GssLibrary {
   private constructor(
     private readonly call: Readonly<Record<string, (...args: unknown[]) => number>>,
-    private readonly later: (name: string, ...args: unknown[]) => Promise<number>,
+    private readonly callAsync: (name: string, ...args: unknown[]) => Promise<number>,
     private readonly bytesAt: (pointer: Pointer, length: number) => Uint8Array,
     private readonly realm: string | undefined,
   ) {}
@@ -89,7 +90,7 @@ export class GssLibrary {
         library.func(name, number, [numberOut, ...types]),
       ]),
     )
-    const later = (name: string, ...args: unknown[]): Promise<number> =>
+    const callAsync = (name: string, ...args: unknown[]): Promise<number> =>
       new Promise((resolve, reject) =>
         functions[name]!.async(...args, (error: Error | null, result: number) =>
           error ? reject(error) : resolve(result),
@@ -97,7 +98,7 @@ export class GssLibrary {
       )
     const bytesAt = (pointer: Pointer, length: number) =>
       Uint8Array.from(koffi.decode(pointer, 'uint8_t', length) as ArrayLike<number>)
-    return new GssLibrary(functions, later, bytesAt, javaProperties['java.security.krb5.realm'])
+    return new GssLibrary(functions, callAsync, bytesAt, javaProperties['java.security.krb5.realm'])
   }
 
   /** A principal, such as `zookeeper/host@REALM`. */
@@ -136,7 +137,7 @@ export class GssLibrary {
   async accept(context: Out<Pointer>, key: Pointer, token: Uint8Array) {
     const [minor, client, output] = [[0] as Out<number>, [null] as Out<Pointer>, {} as GssBuffer]
     const args = [minor, context, key, bufferOf(token), null, client, null, output, null, null, null]
-    const major = this.check(await this.later('gss_accept_sec_context', ...args), minor)
+    const major = this.check(await this.callAsync('gss_accept_sec_context', ...args), minor)
     this.call['gss_release_name']!(minor, client)
     return { token: this.take(output), isComplete: (major & continueNeeded) === 0 }
   }
@@ -152,7 +153,7 @@ export class GssLibrary {
     const name = [this.name(principal)]
     const args = [minor, name[0], 0, null, initiates, store, ticket, null, null]
     try {
-      this.check(await this.later('gss_acquire_cred_from', ...args), minor)
+      this.check(await this.callAsync('gss_acquire_cred_from', ...args), minor)
     } finally {
       this.run('gss_release_name', name)
     }
@@ -170,7 +171,7 @@ export class GssLibrary {
     const name = [this.name(server)]
     const args = [minor, ticket, context, name[0], null, mutual, 0, null, input, null, output, null, null]
     try {
-      const major = this.check(await this.later('gss_init_sec_context', ...args), minor)
+      const major = this.check(await this.callAsync('gss_init_sec_context', ...args), minor)
       return { token: this.take(output), isComplete: (major & continueNeeded) === 0 }
     } finally {
       this.run('gss_release_name', name)
@@ -214,6 +215,7 @@ export class GssLibrary {
 
   private check(major: number, [minor]: Out<number>): number {
     if ((major & failures) === 0) return major
+    // The types are `GSS_C_GSS_CODE` (1) for the major status, and `GSS_C_MECH_CODE` (2) for Kerberos's own.
     const texts = [this.status(major, 1), ...(minor === 0 ? [] : [this.status(minor, 2)])]
     throw minor === unknownServer ? new UnknownServer(texts.join(': ')) : new SaslError(texts.join(': '))
   }

@@ -47,6 +47,7 @@ export function findFatal(history: History): Deviation | undefined {
 /** @param isComplete whether the client has had the time to report each change */
 export function validate(history: History, isComplete: boolean): Verdict {
   const events = new EventOracle(history)
+  // `true` selects the watches that CLIENT-82 can excuse, because a client may drop them with their connection.
   const dropped = isComplete ? events.findUnreported(true) : undefined
   const isSilent = dropped?.rule === 'CLIENT-82'
   // A wrong setWatches causes wrong events, and a wrong event leaves a change unreported.

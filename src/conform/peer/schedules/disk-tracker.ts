@@ -34,7 +34,7 @@ export class DiskTracker {
     this.isTruncated = packet.type === 'TRUNC'
   }
 
-  /** The spec's server has taken a turn. */
+  /** Follows a "turn": one event of the model's server, with its states before and after, and the packets that it sends. */
   advance({ before, after, event, rules, sends }: Turn): void {
     const { disk } = before.peer
     const { log, snapshot } = after.peer.disk

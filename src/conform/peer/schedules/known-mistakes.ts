@@ -8,7 +8,7 @@ import { questions } from './questions.js'
 import type { ScheduledEnsemble } from './schedule.js'
 import type { Ending, Question } from './turn.js'
 
-/** The first choices of a schedule, with another ending. */
+/** A schedule cut after its first `choices` actions. Its `ending` is an invalid packet or a question. */
 export interface Prefix {
   readonly choices: number
   readonly ending: Ending
@@ -23,7 +23,7 @@ interface Exposure {
   readonly ending: Question | undefined
 }
 
-/** A mistake can be exposed by a step, or by the answer to a question. */
+/** A mistake shows in a step, or in a "question": a final crash, loss of peers or read that reveals the server's history. */
 const exposureKey = ({ id }: KnownMistake, by: Ending | 'step'): string => `${id} by ${by}`
 
 /** Number of schedules kept for each mistake. */
@@ -38,6 +38,7 @@ export class KnownMistakes {
     return [...this.nearMisses].filter(([id]) => !this.exposed.has(`${id} by step`)).map(([, paths]) => paths)
   }
 
+  /** Keeps, for each mutant, the shortest prefix of this schedule that silently corrupts its state. */
   learn(schedule: ScheduledEnsemble): void {
     const known = new Set<string>()
     for (let choices = 1; choices <= schedule.taken.length; choices++) {
@@ -65,6 +66,7 @@ export class KnownMistakes {
       .reduce((best, each) => (each.choices < best.choices ? each : best))
   }
 
+  /** Marks the mistakes that this prefix exposes as covered. It executes nothing. */
   run(schedule: ScheduledEnsemble, { choices, ending }: Prefix): void {
     for (const turn of schedule.turns)
       if (turn.choices <= choices)

@@ -21,7 +21,7 @@ interface ScheduleOptions extends StageOptions, RunOptions {
 
 interface Outcome {
   readonly result: Omit<Result, 'case' | 'seconds'>
-  /** How many choices had led to its end. */
+  /** How many of the schedule's actions (its "choices") were executed before the run ended. */
   readonly choices: number
 }
 
@@ -83,7 +83,7 @@ async function runOnStage(schedule: Schedule, options: StageOptions): Promise<Ou
   return { result: { ...outcome, transcript: stage.transcript.lines, decided, steps }, choices }
 }
 
-/** Removes choices as long as the same rule is broken. */
+/** Delta debugging: removes ever smaller blocks of choices, as long as the same rule is violated. */
 async function shorten(
   { initial, choices, ending }: Schedule,
   broken: Outcome,

@@ -16,8 +16,8 @@ export interface WrongPacket {
 }
 
 /**
- * Their zxids are after the server's history. Some packets are only forbidden in some states. BROADCAST-67 forbids those that no other rule
- * is about.
+ * The zxids skip ahead by 7, so none is the next one or a pending one. In a state that expects the packet's type (`isDue`), the
+ * packet violates that type's own rule. In any other state it violates BROADCAST-67.
  */
 export function wrongPackets(server: Server): readonly WrongPacket[] {
   const { disk, database } = server.peer
@@ -44,8 +44,8 @@ export function wrongPackets(server: Server): readonly WrongPacket[] {
     [{ type: 'NEWLEADER', epoch: disk.acceptedEpoch + 1, from }, 'BROADCAST-47', isReceiving],
     [{ type: 'UPTODATE', from }, 'BROADCAST-47', isReceiving],
   ]
-  return events.map(([event, spoken, isDue]) => {
-    const rule = isDue ? spoken : 'BROADCAST-67'
+  return events.map(([event, ownRule, isDue]) => {
+    const rule = isDue ? ownRule : 'BROADCAST-67'
     const about = isDue && event.type === 'COMMIT' ? aboutCommit(server) : ''
     return { event, rule, name: `${event.type} ${rule}${about}` }
   })

@@ -68,7 +68,7 @@ function settingsFor(path: readonly WalkedStep[], isChanging: boolean): readonly
 }
 const longTicks = ['tickTime=200000', 'initLimit=2', 'syncLimit=2']
 
-const starting = 30_000
+const startTimeout = 30_000
 
 const executedModels = [...steeredModels, 'reconfiguration']
 const changingSettings = [
@@ -146,7 +146,7 @@ async function startAtRest(
   const { ensemble: members, disk } = locals[leader - 1]!.peer
   for (const name of ensemble.names) ensemble.list(name, members)
   // The leader starts first, so that no other server is elected without it.
-  await ensemble.start(leader, starting)
+  await ensemble.start(leader, startTimeout)
   const wrong = (await untilServing(ensemble, members.participants)) ?? (await untilServing(ensemble))
   if (wrong !== undefined) throw new UnusableTarget(`the servers form no ensemble: ${wrong.found}`)
   for (let write = 1; write <= Math.max(1, path.at(-1)!.after.world.requests); write++)
@@ -175,6 +175,7 @@ async function writeHistory(
   const zxid = await untilSame(ensemble)
   await ensemble.killAll()
   const epochsAhead = epochOf(zxid) - before.locals[0]!.peer.disk.acceptedEpoch
+  // A scenario whose first step is `find` begins with disks that earlier epochs have left. Only then are files installed.
   if (action.kind !== 'world' || (action.action as WorldDoes).do !== 'find')
     return { epochsAhead, writes: past === 0 ? [] : [{ number: past, zxid }] }
   installDisks(
@@ -194,7 +195,7 @@ async function untilSame(ensemble: ProxiedEnsemble): Promise<bigint> {
     const [first, ...others] = statuses.map((word) => word?.zxid)
     return others.every((zxid) => zxid === first) ? first : undefined
   }
-  const zxid = await waitUntil(sharedZxid, starting, 50)
+  const zxid = await waitUntil(sharedZxid, startTimeout, 50)
   if (zxid !== undefined) return zxid
   throw new UnusableTarget('the servers do not reach the same zxid')
 }
@@ -202,7 +203,7 @@ async function untilSame(ensemble: ProxiedEnsemble): Promise<bigint> {
 /** The servers that run when the scenario begins. */
 async function startAll(ensemble: ProxiedEnsemble, locals: readonly Server[]): Promise<void> {
   const names = ensemble.names.filter((name) => locals[name - 1]!.life !== 'down')
-  const started = await Promise.all(names.map((name) => ensemble.start(name, starting)))
+  const started = await Promise.all(names.map((name) => ensemble.start(name, startTimeout)))
   const failed = names.find((_, at) => started[at] === false)
   if (failed === undefined) return
   const { output } = ensemble.server(failed)

@@ -17,6 +17,7 @@ export const frame = (...parts: Buffer[]): Buffer => {
   return Buffer.concat([int(body.length), body])
 }
 export const no = Buffer.from([0])
+/** A ConnectRequest with a timeout of 10 s. `seen` is lastZxidSeen. `old` clients omit the final readOnly flag. */
 export const hello = ({
   version = 0,
   id = 0n,
@@ -27,6 +28,7 @@ export const hello = ({
   frame(int(version), long(seen), int(10_000), long(id), buffer(passwd), ...(old ? [] : [no]))
 export const ask = (xid: number, type: number, ...record: Buffer[]): Buffer =>
   frame(int(xid), int(type), ...record)
+/** A ping has the fixed xid -2, and the opcode 11. */
 export const ping = ask(-2, 11)
 
 export const headerOf = (bytes: Buffer) => ({

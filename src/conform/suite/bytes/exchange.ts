@@ -19,13 +19,13 @@ export interface Exchange {
   /** Frames sent after the handshake. */
   readonly sent?: readonly Buffer[]
   readonly replies?: readonly Reply[]
-  /** Bytes sent after the last frame, without a length. */
+  /** The unframed text that the server must send after its last frame. */
   readonly text?: RegExp
   /** Whether the server closes the connection after its last reply. */
   readonly closes?: boolean
   /** The difference between the zxids of consecutive replies, from the second on. Such an exchange is run alone. */
   readonly zxids?: readonly bigint[]
-  /** This exchange needs the default `jute.maxbuffer`. With another known `limit`, it is replaced by this one. */
+  /** Set if the exchange assumes the default `jute.maxbuffer`. Returns the fields to replace for another limit. */
   readonly forLimit?: (limit: number) => Pick<Exchange, 'sent' | 'replies' | 'before'>
   /** Runs first, on its own connection, because a server that closes one may lose the replies that are due. */
   readonly before?: Pick<Exchange, 'sent' | 'replies'>
@@ -42,5 +42,5 @@ export interface Exchange {
   readonly isOursAlone?: boolean
 }
 
-/** Exchanges with their paths below a znode of their own. */
+/** Builds exchanges. `at` prefixes a path with the test's own znode. */
 export type Exchanges = (at: (path: string) => string) => readonly Exchange[]

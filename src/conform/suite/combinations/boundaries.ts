@@ -1,6 +1,6 @@
 /** Boundary values for the pairwise tests of `dimensions.ts`: the longest frames, extreme settings, and the last writes of a session. */
 
-/** WIRE-16 */
+/** WIRE-16: frames at the limit `jute.maxbuffer`. `option` is appended to the request, and pads its data to that length. */
 export const sizes = [
   { name: 'none', option: '' },
   { name: 'longest frame', option: ' frame=max' },
@@ -9,7 +9,7 @@ export const sizes = [
 
 const maxInt = 2 ** 31 - 1
 
-/** Lines of zoo.cfg. None of them changes an answer. */
+/** Extreme values in zoo.cfg. A correct server gives the same replies with each. In every list here, `none` is the default. */
 export const settings: readonly { readonly name: string; readonly lines: readonly string[] }[] = [
   { name: 'none', lines: [] },
   { name: 'smallest logs', lines: ['snapCount=2', 'preAllocSize=1'] },
@@ -21,7 +21,7 @@ export const settings: readonly { readonly name: string; readonly lines: readonl
     name: 'largest counts',
     lines: ['snapCount', 'globalOutstandingLimit'].map((key) => `${key}=${maxInt}`),
   },
-  // Apache then commits nothing while a pipeline is still arriving.
+  // With 60 ms before each fsync, Apache commits nothing while pipelined requests still arrive, so they are pending together.
   { name: 'delayed fsync', lines: ['flushDelay=60'] },
 ]
 
@@ -38,7 +38,10 @@ const closing = (name: string, committed: readonly string[], ...pending: readonl
   pending,
 })
 
-/** SESSION-60: the writes that are pending with their session's `closeSession`. They decide whether `/z` goes with the session. */
+/**
+ * SESSION-60: a session writes `committed` and awaits the replies. Then it pipelines `pending` with its `closeSession`. The close
+ * must delete `/z` exactly if it is ephemeral after the pending writes. `delete /none` fails, and rolls its multi back.
+ */
 export const closings = [
   closing('none', []),
   closing('ephemeral to persistent', [ephemeral], deletion, persistent),

@@ -10,13 +10,13 @@ export interface Space {
   readonly sizes: readonly number[]
   /** False if the values so far exclude each other. */
   isPossible(row: Row): boolean
-  /** Such a value is used only where it covers something new. */
+  /** A costly value is chosen only where it covers a new tuple. Its penalty of 0.5 in `rankValues` just breaks ties. */
   isCostly(dimension: number, value: number): boolean
   /** The dimension whose value keeps the others from having an effect, if any. The row covers only the tuples with that value. */
   maskOf(row: Row): number | undefined
 }
 
-/** All tuples of some dimensions. */
+/** The coverage of one pair or triple of dimensions: a flag for each tuple of values, at its mixed-radix index. */
 interface Table {
   readonly dimensions: readonly number[]
   readonly isCovered: Uint8Array

@@ -42,6 +42,7 @@ export const dimensions = {
   pendingFrom: ['none', 'the multi', 'the pipeline', 'another session'],
   number: ['one', 'many sessions', 'many watches', 'many children', 'many identities'],
   route: routes,
+  // Where the server's tree comes from: it has stayed in memory, or was recovered after a restart or an election.
   origin: ['memory', 'log', 'snapshot', 'DIFF', 'SNAP', 'new leader'],
   watches: [0, 1, 2]
     .flatMap((size) => subsets(watchKinds, size))
@@ -60,7 +61,7 @@ export const dimensionNames = Object.keys(dimensions) as readonly Dimension[]
 export type Combination = { readonly [Name in Dimension]: (typeof dimensions)[Name][number] }
 export type Value = Combination[Dimension]
 
-/** The values whose pairs one covering array has. A dimension that it lacks has its first value. */
+/** The input of one covering array: the values to combine. An omitted dimension is fixed at its first value. */
 export type Family = { readonly [Name in Dimension]?: readonly Combination[Name][] }
 
 const named = <Each extends { readonly name: string }>(all: readonly Each[], ...names: readonly string[]) =>
@@ -112,7 +113,7 @@ export function isCostly(values: Partial<Combination>): boolean {
 export const maskOf = (route: Route | undefined): Dimension | undefined =>
   route?.movedTo === undefined ? undefined : 'route'
 
-/** The depths that the pending write can leave, and at which the operation has its outcome. */
+/** The depths (how many znodes of `/p/x/c` exist) that the pending write can leave, and that give the wanted outcome. */
 export function depthsOf({
   operation,
   failure,
@@ -124,7 +125,7 @@ export function depthsOf({
 
 type Constraint = (values: Partial<Combination>) => boolean
 
-/** It holds as long as one of its dimensions has no value. */
+/** Builds a constraint on partial combinations. It passes until all dimensions in `on` have values. */
 const constraint =
   <Name extends Dimension>(
     on: readonly Name[],

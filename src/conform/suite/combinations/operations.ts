@@ -68,7 +68,7 @@ const multiParts: readonly Kind[] = [
   creation('create ephemeral', 'create /p/x mode=ephemeral'),
   {
     ...creation('create2 sequential', 'create2 /p/x'),
-    // Nobody knows its name, so it has to be readable from the start.
+    // The script can't know the sequential name, so the znode gets the open ACL from the start.
     requests: ['create2 /p/x mode=ephemeralSequential'],
     succeedsAt: withParent,
     failsAt: { NoNode: [0], NoAuth: withParent },

@@ -119,7 +119,7 @@ export class CrashRun {
       await this.reconnectAll(writes, (home) => (home === server ? 1 + (server % servers) : home))
       await control('start', killed)
       await this.compare('SERVICE-70')
-      // Before the next crash, each client is on another server again.
+      // The killed server's client moves back, so that the clients are spread over the servers again.
       const client = names.find((_, at) => this.serverOf(at) === server)
       if (client === undefined) return
       await this.clients.connect({ ...newSession, timeOut, client, session: client, server })
@@ -158,11 +158,11 @@ export class CrashRun {
     this.clients.drop()
     for (const each of lost) each.isIgnored = true
     this.clients.noteLateSessions()
-    const arrived = []
-    // Earlier requests take effect before that, or never (SERVICE-55).
+    const connectsOnSpec = []
+    // SERVICE-55: a request of the old connection takes effect before the reconnection, or never.
     for (const [at, client] of names.entries()) {
       const server = placeOf(this.serverOf(at))
-      arrived.push(
+      connectsOnSpec.push(
         await this.clients.connectOnTarget({ ...newSession, timeOut, client, session: client, server }),
       )
     }
@@ -178,7 +178,7 @@ export class CrashRun {
       this.spec.request(from.id, xid, request, reply ?? { xid, zxid, err: 0 })
     for (const each of lost) this.comparison.compareBeforeCrash(each)
     this.spec.restart()
-    for (const tell of arrived) await tell()
+    for (const connectOnSpec of connectsOnSpec) await connectOnSpec()
     await this.comparison.compare(this.clients.all, false)
     this.clients.noteLateSessions() // forgets the renewed sessions
     await this.compare('SERVICE-70')

@@ -35,12 +35,13 @@ export function effectiveWrites(
   return effective.sort((a, b) => (a.zxid < b.zxid ? -1 : 1))
 }
 
-/** SERVICE-23: a client's writes took effect in order, up to one of them. */
+/** SERVICE-23: returns the surviving writes of one client, which must be a prefix of those that it sent. */
 function prefixOf(own: readonly Written[], places: Places): readonly Effective[] {
   const there: Effective[] = []
   let missing: Written | undefined
   for (const write of own) {
     const { text, reply, from } = write
+    // A refused write leaves nothing in the tree, so only its reply tells its zxid.
     const zxid = reply !== undefined && reply.err !== 0 ? reply.zxid : placeOf(write, places)
     if (reply !== undefined && zxid !== reply.zxid) {
       const now = zxid === undefined ? 'is missing' : `has zxid ${formatHex(zxid)}`
@@ -98,7 +99,7 @@ function placeOf({ text, request }: Written, { created, written }: Places): Zxid
       throw new Error(`nobody can tell whether ${part.op} took effect`)
     return isSequential(part.flags) ? written.get(textOf(part.data)) : created.get(part.path)
   })
-  // SERVICE-21
+  // SERVICE-21: a multi is atomic, so all its parts have one zxid, or all are missing.
   if (new Set(zxids).size > 1) {
     const shown = zxids.map((zxid) => (zxid === undefined ? 'missing' : formatHex(zxid))).join(', ')
     throw new DeviationError(

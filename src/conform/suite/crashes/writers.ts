@@ -18,8 +18,8 @@ const maxWrites = 300
 /** The pause between two bursts while a command kills a server, in milliseconds. */
 const burstPause = 10
 /**
- * A steady client pauses for a millisecond after each list of writes, and leaves a window of them unanswered. While the crash
- * waits for a snapshot, it rests after as many writes as a burst has, so that its writes outlast a slow one.
+ * For writes that trickle in (`isSteady`): a client sleeps `pause` ms after each send, with about `window` writes in flight.
+ * While the kill waits for a snapshot, it sleeps `rest` ms every `burst` writes, so that `maxWrites` outlast a slow snapshot.
  */
 const steady = { pause: 1, rest: 200, window: 48 }
 /** How long a server that has lost its quorum is watched, in milliseconds. */

@@ -51,7 +51,7 @@ export const acrossRestarts = (restart: readonly string[]): fc.Arbitrary<readonl
       ...inspection(['a', 'b']),
       ...second,
       ...endOfSession('b'),
-      // What the first restart has left must take further writes, and be read again with them.
+      // A second restart checks that the recovered files, with the writes appended since, can be recovered too.
       ...restarts['a log'],
       ...inspection(['a']),
       ...third,

@@ -77,17 +77,17 @@ export function clauseOf(result: Result): Clause | undefined {
   return (mayBeExact ? findExactClause(result, deviation) : undefined) ?? main
 }
 
-/** Clients see their violation as a service that hasn't recovered, whichever protocol its members speak. */
+/** Rules between servers. To clients, a violation is just a failed recovery, whichever protocol the members speak. */
 const ofRecovery = new Set(['BROADCAST-74', 'BROADCAST-80', 'BROADCAST-85'])
 
 const findClause = (id: string) => clausesOf(ruleOfClause(id)).find((each) => each.id === id)
 
-/** A general rule, such as that of replies, is only as essential as the request that has failed. */
+/** Reclassifies a failure from Essential (binds any server) to Exact (drop-in replacements) if its request is only Exact. */
 function findExactClause({ case: of }: Result, { rule, line = 0 }: Deviation): Clause | undefined {
   const written = exactClauseOf(of)
   if (written !== undefined) return findClause(written)
   const step = of.steps.findLast((each) => each.line <= line)
-  // In a pipeline, any request may be the one.
+  // In a step with several requests, the failed one is unknown, so the step is ignored.
   const failed = { ...of, steps: step?.commands.length === 1 ? [step] : [] }
   const isOfBytes = of.exchange !== undefined && mainClause(of.rules[0]!)?.class === 'Exact'
   if (!isOfBytes && !isBeyondEssential(failed)) return undefined

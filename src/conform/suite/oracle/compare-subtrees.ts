@@ -10,13 +10,14 @@ import { masked } from './failure-code.js'
 import type { Subtree } from './read-subtree.js'
 
 /**
- * Throws {@link DeviationError} unless only details differ.
- * @param rule the violated rule if they differ
+ * Throws {@link DeviationError} for a difference. Minor ones ("details", such as Stat fields) are only noted in `spec.details`.
+ * @param rule the violated rule if the subtrees differ
  */
 export function compareSubtrees(rule: string, root: string, found: Subtree, spec: ParallelSpec): void {
   const { times } = spec
   const wanted = spec.subtree(root)
   const hasSamePaths = wanted.size === found.size && [...wanted.keys()].every((path) => found.has(path))
+  // Pairs of a mismatch and its symptom: another name for it, which older baselines and waivers may use.
   const details: (readonly [DeviationError, DeviationError])[] = []
   for (const [path, { data, stat }] of wanted) {
     const there = found.get(path)
@@ -28,6 +29,7 @@ export function compareSubtrees(rule: string, root: string, found: Subtree, spec
         [formatValue({ data, stat })],
         'a znode is missing',
       )
+    // The spec can't predict ctime and mtime. It learns them from the server, and checks that they are consistent.
     const wrong = times.learn(stat, there.stat)
     if (wrong !== undefined) {
       const why = `${path}: ${wrong.why}`

@@ -38,7 +38,7 @@ export async function awaitExpiry(
   const { timeOut } = from.client.response!
   const { tickTime, isEnsemble, root } = options
   const usual = timeOut + tickTime + expiryTolerance
-  // SESSION-57: an ensemble gets all the time that the model of its sessions allows.
+  // SESSION-57: an ensemble may take `maxExpiryDelay` half ticks longer. `isOverdue` adds `tolerance` back.
   const latest = isEnsemble ? Math.max(usual, timeOut + (maxExpiryDelay * tickTime) / 2 - tolerance) : usual
   const isOver = async (): Promise<boolean> =>
     ephemeral === undefined ? from.minSilence > latest : (await options.statOf(ephemeral)) === undefined

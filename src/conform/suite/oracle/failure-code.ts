@@ -8,7 +8,7 @@ import { differences } from '../../../compare/traces/differing-fields.js'
 export const masked = (data: string): string =>
   data.replaceAll(/zoospec-[\w-]+|-?0x[\da-f]+|\b[\da-f]{12,}\b|-?\d+(?:[.,] ?\d+)*/g, '#')
 
-/** Zxids by their places among the expected ones, so that the loss of another write is another failure: `1,3,0/3`. 0 is for any other. */
+/** Encodes zxids as positions in `expected`. `1,3,0/3`: the first and third of 3 were found, and an unexpected one (0). */
 export const placesIn = (expected: readonly bigint[], found: readonly bigint[]): string =>
   `${found.map((zxid) => expected.indexOf(zxid) + 1).join()}/${expected.length}`
 

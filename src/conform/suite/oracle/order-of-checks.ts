@@ -34,6 +34,7 @@ export function isOfLaterCheck(
   return alike.length > 0 && alike.every((served) => findAllErrors(served).includes(errors.found))
 }
 
+/** Re-evaluates a write on the spec's state before it, and collects the error of every failed check, not only the first. */
 function findAllErrors({ before, connection }: Served): readonly string[] {
   const { tree, settings, connections, zxid, now } = before
   const { session: sessionId, identities } = connections.get(connection)!

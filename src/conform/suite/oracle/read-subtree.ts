@@ -19,7 +19,7 @@ export type Subtree = ReadonlyMap<string, ReadZnode>
 /** A znode of the spec's and all below it. */
 export function subtreeOf(tree: Tree, root: string, settings: Settings): Subtree {
   const own = [...tree].filter(([path]) => path === root || path.startsWith(`${root}/`))
-  /** Each znode with its children: no more is in its Stat. */
+  /** For each znode, a small tree of it and its children, which is all that `statOf` needs. */
   const families = new Map(own.map(([path, node]) => [path, new Map<string, Znode>([[path, node]])]))
   for (const [path, node] of own) families.get(parentOf(path)!)?.set(path, node)
   return new Map(

@@ -5,11 +5,11 @@ import type { Result } from '../result.js'
 import { type Failure, isSameWay } from './way-of-failing.js'
 
 export class KnownFailures {
-  private readonly ways: readonly Failure[]
+  private readonly failures: readonly Failure[]
 
   constructor(failures: readonly Failure[]) {
     const distinct = new Map(failures.map((each) => [`${each.rule} ${each.code ?? each.why}`, each]))
-    this.ways = [...distinct.values()]
+    this.failures = [...distinct.values()]
   }
 
   /** Whether the case is generated or racy, and its failure is known. @param isNew the case has no earlier result */
@@ -19,10 +19,10 @@ export class KnownFailures {
     const renamed = earlierRulesOf(result).map((rule) => ({ ...deviation, rule }))
     // Different mistakes can have one symptom, so it counts only if the case has no repeatable failure to compare with.
     const symptoms = isNew || hasRace(of) ? [...(deviation.symptoms ?? []), ...renamed] : []
-    return [deviation, ...symptoms].some((now) => this.ways.some((known) => isSameMistake(known, now)))
+    return [deviation, ...symptoms].some((now) => this.failures.some((known) => isSameMistake(known, now)))
   }
 }
 
-/** A wrong field of a Stat has the rule of whichever request returns it first. */
+/** Ignores the rule for a wrong Stat field, since the rule depends on which request happens to return the Stat first. */
 const isSameMistake = (known: Failure, now: Failure): boolean =>
   isSameWay(known, now.code?.startsWith('wrong-field stat ') === true ? { ...now, rule: known.rule } : now)

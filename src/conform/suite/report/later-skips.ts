@@ -1,8 +1,9 @@
 /** Recognizes cases that older releases of the suite ran and this one skips, so that `baseline.ts` doesn't report them as regressions. */
 import { mayHarm, type Result } from '../result.js'
 
-/** The cases that have become destructive, by their rules. */
+/** The cases that now need `--destructive`, by their joined rule ids. */
 const markedLater = new Set(['SERVICE-39', 'SERVICE-39,SERVICE-20', 'TREE-88', 'WIRE-42'])
 
+/** `why` is the reason of the skip. CLIENT-85 lets a client end its session by its own clock, which also skips a case. */
 export const isLaterSkip = ({ case: { rules }, why = '' }: Result): boolean =>
   why === mayHarm ? markedLater.has(rules.join()) : why.endsWith('(CLIENT-85)')

@@ -24,9 +24,9 @@ const otherPages = ['client', 'recipes', 'proof']
 
 export function findNotTested(results: readonly Result[]): NotTested {
   const unreached = new Set(causesOf(results).flatMap((cause) => cause.unreached))
-  const outcome = results.filter((each) => each.outcome !== 'skipped' && !unreached.has(each))
+  const executed = results.filter((each) => each.outcome !== 'skipped' && !unreached.has(each))
   const tested = new Set(
-    outcome.flatMap(({ case: of, deviation, decided }) => [
+    executed.flatMap(({ case: of, deviation, decided }) => [
       ...of.rules,
       ...(deviation ? [deviation.rule] : []),
       ...(deviation === undefined || deviation.isDetail === true ? decided : []),
@@ -48,14 +48,14 @@ export function findNotTested(results: readonly Result[]): NotTested {
   return {
     of: binding.length,
     rules: binding.map(({ id }) => id).filter((id) => !tested.has(id)),
-    features: [...unusedFeatures(results, outcome), ...pages, ...untouched(ofOtherPages, sectionOf)],
+    features: [...unusedFeatures(results, executed), ...pages, ...untouched(ofOtherPages, sectionOf)],
     ...(unchecked.length > 0 && { unchecked }),
   }
 }
 
-/** Features that only cases need that were not run. */
-function unusedFeatures(results: readonly Result[], outcome: readonly Result[]): readonly Feature[] {
+/** The features that some case needs, but no executed case has used. */
+function unusedFeatures(results: readonly Result[], executed: readonly Result[]): readonly Feature[] {
   const neededBy = (some: readonly Result[]) => new Set(some.flatMap((each) => [...featuresOf(each.case)]))
-  const [needed, used] = [neededBy(results), neededBy(outcome)]
+  const [needed, used] = [neededBy(results), neededBy(executed)]
   return (Object.keys(features) as Feature[]).filter((each) => needed.has(each) && !used.has(each))
 }

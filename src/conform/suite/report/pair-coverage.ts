@@ -8,7 +8,7 @@ export interface PairCoverage {
   readonly suite: 'server' | 'ensemble'
   /** The number of pairs that a launched target of this suite can have. */
   readonly of: number
-  /** Those of the cases that were judged to their end. */
+  /** The number of pairs in the cases that ran to their end. */
   readonly ran: number
   /** The values that no case had, and then the missing pairs of the other values. */
   readonly notRun: readonly string[]
@@ -18,6 +18,7 @@ const dimensionPairs = subsets(dimensionNames, 2)
 const separator = ' × '
 
 export function pairsOf(combination: Combination): readonly string[] {
+  // On a connection that its session has left, the other values have no effect. Only pairs with `route` count then.
   const mask = maskOf(combination.route)
   return dimensionPairs
     .filter((pair) => mask === undefined || pair.includes(mask))

@@ -22,12 +22,12 @@ export function summarizeVariant(
   { id, title, requests = {} }: Variant,
   results: readonly Result[],
 ): VariantSummary {
-  const outcome = results.filter(({ outcome }) => outcome !== 'skipped')
+  const executed = results.filter(({ outcome }) => outcome !== 'skipped')
   return {
     id,
     title,
-    changedCases: outcome.filter((each) => each.differsFromSpec).length,
-    fixedCases: outcome.filter((each) => hasFixedAnswers(each.case)).length,
+    changedCases: executed.filter((each) => each.differsFromSpec).length,
+    fixedCases: executed.filter((each) => hasFixedAnswers(each.case)).length,
     notSent: Object.keys(requests),
   }
 }

@@ -7,13 +7,14 @@ import { formatStep } from './baseline.js'
 import type { Report } from './report.js'
 import { hashText } from './way-of-failing.js'
 
-const withheld = 'a destructive case failed; only the report on the terminal has the details'
+const placeholder = 'a destructive case failed; only the report on the terminal has the details'
 
+/** `write-report.ts` applies this to every format but the terminal's. A "destructive" case is one marked as harmful. */
 export function withholdDetails(report: Report): Report {
   const results = report.results.map((result) => {
     if (result.deviation === undefined) return result
     if (result.case.destructive !== undefined) return withoutFindings(withoutRequests(result), report.results)
-    // WIRE-44: the case has harmed this server, though it isn't marked.
+    // WIRE-44 (the server keeps serving): the case has stopped this server, though it isn't marked as destructive.
     return result.deviation.rule === 'WIRE-44' ? withoutRequests(result) : result
   })
   const outages = report.outages?.map((outage) => ({
@@ -25,6 +26,7 @@ export function withholdDetails(report: Report): Report {
   return { ...report, results, outages }
 }
 
+/** Drops the transcript. Steps are hashed instead, so that a later run can still match the failed step with its baseline. */
 function withoutRequests(result: Result): Result {
   const steps = result.case.steps.map((step) => ({ ...step, text: [hashText(formatStep(step))] }))
   return {
@@ -38,11 +40,16 @@ function withoutRequests(result: Result): Result {
   }
 }
 
+/**
+ * Replaces the failure's description. Its `code`, the fingerprint for baselines, can name the harmful request, so it is hashed.
+ * The original stays in `withheld`, to match waivers and clauses. That field is never published, because each format picks the
+ * fields that it prints, and none serializes a whole result.
+ */
 function withoutFindings(result: Result, all: readonly Result[]): Result {
   const { rule, line, code, cause } = result.deviation!
-  // The cases that were not reached are counted under this cause.
+  // Cases that this failure prevented quote its cause. The cause must stay, since the report groups them by it.
   const isCited = cause !== undefined && all.some(({ why }) => why === notReached(cause))
   const kept = { ...(isCited && { cause }), ...(code !== undefined && { code: hashText(code) }) }
-  const deviation = { rule, line, why: withheld, allowed: [], ...kept }
+  const deviation = { rule, line, why: placeholder, allowed: [], ...kept }
   return { ...result, level: levelOf(result), deviation, withheld: result.deviation! }
 }

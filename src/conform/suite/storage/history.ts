@@ -21,7 +21,7 @@ import { makeZxid } from '../../../core/tree/zxid.js'
 
 export interface HistoryOptions {
   readonly seed: number
-  /** The number of independent subtrees. A snapshot meets each at another moment, so one start of a server tests as many cuts. */
+  /** The number of independent subtrees. A fuzzy snapshot reads each at another moment, so one start tests many overlaps. */
   readonly subtrees: number
   readonly kind: keyof typeof kinds
 }
@@ -75,7 +75,7 @@ export const historyRoot = '/history'
 /** The timeout of all sessions in milliseconds: their ephemerals must outlast the case. */
 export const sessionTimeout = 600_000
 
-/** The server's number in these ids is none that the suite gives to a server. */
+/** A session id's top byte is its server's id. No launched server has 0x70, so new sessions can't collide with these. */
 const firstSession = 0x70n << 56n
 
 /** The nth ACL that permits everybody everything, so that the suite can read and delete all znodes. */
@@ -95,7 +95,7 @@ export function generateHistory(options: HistoryOptions): History {
     for (let left = random.below(4); left > 0; left--) writer.change(path)
   }
   const begin = writer.now
-  // No snapshot has the first and the last write after it, and no other write hides their loss.
+  // Sentinels: `first` and `last` are only in the log and never overwritten, so they show a replay that misses either end.
   writer.create(`${historyRoot}/first`, openAcl)
   const windows = paths.map((path) => {
     const from = writer.now
@@ -141,6 +141,7 @@ class HistoryWriter {
       this.commit({ op: 'createSession', timeOut: sessionTimeout })
     }
     if (this.kind.endsSessions === true) return this.ownOrClose(subtree)
+    // A weighted choice. The values from 16 on are the changes that `onlyGrows` forbids.
     const choice = this.random.below(this.kind.onlyGrows === true ? 16 : 24)
     if (choice < 10) this.commit(this.apply(this.randomWrite(subtree)))
     else if (choice < 15) this.commit({ op: 'multi', txns: this.parts(subtree) })

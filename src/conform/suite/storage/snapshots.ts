@@ -36,6 +36,7 @@ export function fuzzySnapshot(history: History, seed: number): Snapshot {
   const windows = new Map(history.windows.map((each) => [each.path, each]))
   let [at, last] = [history.begin, history.begin]
   return takeSnapshot(history, at, (path) => {
+    // At a subtree's root, time jumps into the `window` of that subtree's writes. Elsewhere it advances by 0 to 2 moments.
     const window = windows.get(path)
     if (window === undefined) return (at = Math.min(last, at + random.below(3)))
     last = window.to
@@ -132,15 +133,15 @@ export function snapshotStream(snapshot: Snapshot): Buffer {
 export function snapshotFile(snapshot: Snapshot): Buffer {
   const writer = new JuteWriter()
   writer.raw(Buffer.from('ZKSN'))
-  writer.int(2)
-  writer.long(-1n)
+  writer.int(2) // format version
+  writer.long(-1n) // database id
   writeContent(writer, snapshot)
   writer.long(BigInt(adler32(writer.view(), 0, writer.position)))
   writer.string('/')
   return writer.take()
 }
 
-/** FILES-41, FILES-42 */
+/** FILES-41, FILES-42: sessions, the table of ACLs, and znodes. The root's path is empty, and `/` marks the end. */
 function writeContent(writer: JuteWriter, { sessions, acls, nodes }: Snapshot): void {
   writer.vector(sessions, (_, id) => {
     writer.long(id)

@@ -8,13 +8,13 @@ import { succeeds } from '../with-limit.js'
 /** The request that only tests whether a server answers: `ping`, if the target has it. */
 export function probeRequest(isOffered: (feature: Feature) => boolean): Request {
   const path = '/'
-  const signs: readonly (Request & { readonly op: Feature })[] = [
+  const candidates: readonly (Request & { readonly op: Feature })[] = [
     { op: 'ping' },
     { op: 'exists', path, watch: false },
     { op: 'getData', path, watch: false },
     { op: 'getChildren', path, watch: false },
   ]
-  return signs.find(({ op }) => isOffered(op)) ?? { op: 'ping' }
+  return candidates.find(({ op }) => isOffered(op)) ?? { op: 'ping' }
 }
 
 const second = 1000
@@ -29,14 +29,14 @@ export class Heartbeat {
   /** Whether any server has answered the probe request. */
   hasAnswered = false
 
-  /** @param clients the suite's own, one for each server: others may take their places */
+  /** @param clients the suite's own clients, one for each server. The caller replaces entries when it reconnects */
   constructor(
     private readonly clients: readonly Client[],
     private readonly replyTimeout: number,
   ) {}
 
-  start(sign: Request): void {
-    this.probe = sign
+  start(probe: Request): void {
+    this.probe = probe
     this.timer = setInterval(() => {
       for (const client of this.clients) void this.beat(client).catch(() => {})
     }, second)

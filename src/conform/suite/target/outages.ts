@@ -24,7 +24,7 @@ export class Outages {
   /** Set once the target is down for good. */
   lost: Failure | undefined
   private readonly lock = new ReadWriteLock()
-  private count = 0
+  private outageCount = 0
   /** The number of running cases at the latest outage. */
   private suspects = 0
   private runningCheck: Promise<Failure | undefined> | undefined
@@ -47,12 +47,13 @@ export class Outages {
    */
   async run<T>(work: () => Promise<T>, isFine: (value: T) => boolean, of?: Case): Promise<Finished<T>> {
     const { first, failure } = await this.during('together', of, async () => {
-      const before = this.count
+      const before = this.outageCount
       const first = await attempt(work)
       if ('value' in first && isFine(first.value)) return { first }
-      return { first, failure: this.count === before ? await this.check() : outage('down') }
+      return { first, failure: this.outageCount === before ? await this.check() : outage('down') }
     })
     if (failure === undefined) return valueOf(first)
+    // Without a server there is no rerun. The first result counts only if no other case was running.
     if (this.lost !== undefined) return { ...(this.suspects === 1 && first), failure: this.lost }
     const repeat = async () => {
       // Another rerun may have crashed the restarted servers too.
@@ -93,7 +94,7 @@ export class Outages {
     if (earlier !== undefined || this.lost !== undefined) return earlier ?? this.lost
     this.runningCheck ??= this.servers.checkServers().then((failure) => {
       if (failure !== undefined) {
-        this.count++
+        this.outageCount++
         this.record(failure)
       }
       if (failure?.isPermanent === true) this.lost = failure

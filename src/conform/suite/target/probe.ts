@@ -47,7 +47,7 @@ export async function probe(
       : undefined
   if (isMissing('create', 'quotas') || (await hasNoQuotas(address, root, replyTimeout))) missing.add('quotas')
   const usual = behaviourOf('3.8')
-  const [ways, timeouts, enforceQuota, unreadable, isCheckRefused] = await Promise.all([
+  const [behaviour, timeouts, enforceQuota, unreadable, isCheckRefused] = await Promise.all([
     release === undefined
       ? askOrDefault(usual, () =>
           detectBehaviour(address, root, isMissing, replyTimeout, variantSpec?.variant),
@@ -73,14 +73,20 @@ export async function probe(
     tellsUnreadable: unreadable,
     refusesCheck: isCheckRefused,
     ...detectReconfig(tried),
-    ...ways,
+    ...behaviour,
   }
   const faulty = causesByFeature(tried)
   const closesSilently =
     tried.faults.get('closeSession')?.deviation?.rule === 'SERVICE-12' &&
     !isMissing('create', 'ephemerals') &&
     (await askOrDefault(false, () => executesClose(address, root, replyTimeout)))
-  const known = { address, addresses, settings, keepsWatchesByMode: ways.keepsWatchesByMode, connections }
+  const known = {
+    address,
+    addresses,
+    settings,
+    keepsWatchesByMode: behaviour.keepsWatchesByMode,
+    connections,
+  }
   return { ...known, clientAddress: clientAddress ?? '127.0.0.1', missing, faulty, closesSilently }
 }
 
@@ -90,7 +96,7 @@ function detectReconfig({ replies }: Tried): { readonly reconfigEnabled?: boolea
   return err === undefined ? {} : { reconfigEnabled: err !== ErrorCode.ReconfigDisabled }
 }
 
-/** The results of some requests; if one has no reply, a case will report it. */
+/** Runs a probe, and returns `usual` if the server doesn't answer it. A case will report that fault. */
 async function askOrDefault<T>(usual: T, ask: () => Promise<T>): Promise<T> {
   try {
     return await ask()

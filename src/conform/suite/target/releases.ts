@@ -16,9 +16,9 @@ export interface Behaviour {
   readonly tellsZxid: boolean
   /** WATCHER-12: a watch of each mode on a path. */
   readonly keepsWatchesByMode: boolean
-  /** WATCHER-53: beside that, the types of watches that 3.8 knows succeed wherever they do there. */
+  /** WATCHER-53: despite separate modes, a check or removal of data or child watches finds a persistent one too, as in 3.8. */
   readonly findsAnyWatch: boolean
-  /** WATCHER-54: and they remove half of a persistent watch. */
+  /** WATCHER-54: removing a data or child watch removes that half of a persistent watch. */
   readonly removesHalves: boolean
   /** WATCHER-67: the notifications of `setWatches` need READ. */
   readonly missedNeedsRead: boolean
@@ -50,8 +50,8 @@ const data = new Uint8Array()
 const hidden = [{ perms: Perms.ALL & ~Perms.READ, id: { scheme: 'world', id: 'anyone' } }]
 
 /**
- * Finds the target's variants. Throws `NoAnswer` if an available operation has no reply.
- * @param root a znode of the suite's own @param lacks whether the target lacks one of some features
+ * Detects each behaviour by experiment. Throws `NoAnswer` if an available operation has no reply.
+ * @param root a znode of the suite's own @param isMissing whether the target lacks one of some features
  */
 export async function detectBehaviour(
   address: Address,
@@ -87,7 +87,7 @@ export async function detectBehaviour(
   const heardOf = (at: string) =>
     client.heard('notification').filter(({ notification: { event } }) => event.path === at)
   const changes = heardOf(path)
-  // If the read has replaced the persistent watch, the second change triggers none.
+  // Type 3 is NodeDataChanged. If `getData` has replaced the persistent watch, as in 3.8, the second change fires nothing.
   const firesTwice = changes.filter(({ notification: { event } }) => event.type === 3).length > 1
   // A variant of the machine `watches` has a table for each mode, however often they fire.
   const keepsWatchesByMode = firesTwice || variant?.machines['watches'] !== undefined

@@ -27,7 +27,7 @@ const members = { joiningServers: null, leavingServers: null, newMembers: 'x' }
  * The request that tests whether a feature exists. Only `reconfig` could change something outside the suite's znode.
  * @param path a znode of the suite's own
  */
-const questions: Partial<Record<Feature, (path: string) => Request>> = {
+const probes: Partial<Record<Feature, (path: string) => Request>> = {
   ping: () => ({ op: 'ping' }),
   exists: (path) => ({ op: 'exists', path, watch: false }),
   getData: (path) => ({ op: 'getData', path, watch: false }),
@@ -109,7 +109,7 @@ export async function tryOperations(outages: Outages, options: TryOptions, earli
   if (creation !== undefined && !missing.has('create')) failures.set('create', creation)
   const isFine = (tried: Reply | NoAnswer) => !(tried instanceof NoAnswer)
   const attempt = async (feature: Feature, finish: () => void): Promise<void> => {
-    const request = questions[feature]!(root)
+    const request = probes[feature]!(root)
     const { value, failure } = await outages.run(
       () => askOnNewConnection(options, request).finally(finish),
       isFine,
@@ -123,11 +123,11 @@ export async function tryOperations(outages: Outages, options: TryOptions, earli
     else replies.set(feature, found)
   }
   const trying: Promise<void>[] = []
-  for (const feature of Object.keys(questions) as Feature[]) {
+  for (const feature of Object.keys(probes) as Feature[]) {
     if (outages.lost !== undefined) break
     if (options.untried.includes(feature) || replies.has(feature) || failures.has(feature)) continue
     if (missing.has(feature) || !(own.includes(feature) || (needed?.has(feature) ?? true))) continue
-    // One after the other, so that the one that ended the server is known. Only a slow one doesn't delay the next.
+    // Probes run in turn, so that a crash can be attributed. After 1/25 of the timeout, the next one starts anyway.
     const isHeard = new Promise<true>((resolve) => trying.push(attempt(feature, () => resolve(true))))
     if ((await withLimit(isHeard, options.replyTimeout / 25)) === true) await trying.at(-1)
   }
@@ -147,7 +147,7 @@ export async function tryOperations(outages: Outages, options: TryOptions, earli
   return { missing, faults, replies, failures }
 }
 
-/** Cases with `sasl` are for servers without a mechanism: the others want credentials. */
+/** Whether the server has a SASL mechanism. `sasl` then counts as missing, since its cases have no credentials. */
 const isByMechanism = (feature: Feature, { err, result }: Reply): boolean =>
   feature === 'sasl' && (err !== ErrorCode.Ok || (result?.op === 'sasl' && result.token !== null))
 
