@@ -1,6 +1,6 @@
 /** Parsing the lines of `zoo.cfg` that define an ensemble. */
 // runner: computes
-import { configText, verifierOf } from '../../src/server/config/ensemble-config.js'
+import { configText, hasSameVotes, verifierOf } from '../../src/server/config/ensemble-config.js'
 import test from 'ava'
 import { ConfigError, readConfig } from '../../src/server/config/read-config.js'
 
@@ -107,4 +107,15 @@ test('an invalid ensemble is rejected with the place and what was expected', (t)
   }
   for (const [text, message] of Object.entries(wrong))
     t.throws(() => read(text), { instanceOf: ConfigError, message }, text)
+})
+
+test('BROADCAST-105: another weight changes the votes, and another observer does not', (t) => {
+  const ensemble = (line: string) =>
+    read(`initLimit=5\nsyncLimit=2\nserver.1=a:1:2\nserver.2=b:1:2\nserver.3=c:1:2\ngroup.1=1:2:3\n${line}`)
+      .ensemble!
+  const lines = ['weight.1=9', 'weight.1=1', 'server.4=d:1:2:observer']
+  t.deepEqual(
+    lines.map((line) => hasSameVotes(ensemble(''), ensemble(line))),
+    [false, true, true],
+  )
 })

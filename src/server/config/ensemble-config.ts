@@ -76,7 +76,11 @@ export function configText({ members, groups, weights, version = 0n }: EnsembleC
 /** Whether the same servers decide in both, each with the same weight. */
 export function hasSameVotes(one: EnsembleConfig, other: EnsembleConfig): boolean {
   const votesOf = ({ members, groups, weights }: EnsembleConfig) =>
-    [...configText({ members: new Map(), groups, weights }).split('\n'), ...votersOf(members)].join()
+    [
+      ...[...groups].map(([group, sids]) => `${group}=${sids.join(':')}`),
+      // Weights count only in groups.
+      ...votersOf(members).map((sid) => `${sid}*${groups.size === 0 ? 1n : (weights.get(sid) ?? 1n)}`),
+    ].join()
   return votesOf(one) === votesOf(other)
 }
 
