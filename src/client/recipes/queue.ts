@@ -177,6 +177,9 @@ async function giveBack(client: RecipeClient, claim: string, session: Session): 
 }
 
 async function giveBackIfOwn(client: RecipeClient, claim: string, session: Session): Promise<void> {
-  const isClaimed = await isOwn(client, claim, session.signal).catch(() => false)
-  if (isClaimed) await giveBack(client, claim, session)
+  try {
+    if (await isOwn(client, claim, session.signal)) await giveBack(client, claim, session)
+  } catch {
+    // The call has already failed with its own error. A claim that can't be deleted ends with the session.
+  }
 }

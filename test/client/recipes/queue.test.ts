@@ -1,7 +1,7 @@
 /** Clients of a queue on a server. */
 import { channel } from 'node:diagnostics_channel'
 import test from 'ava'
-import { connect, ZooKeeperError } from '../../../src/client/io/connect.js'
+import { connect, Perms, ZooKeeperError } from '../../../src/client/io/connect.js'
 import { startServer } from '../../../src/server/io/embedded-server.js'
 
 test('QUEUE-20, QUEUE-22: each item is handled once, in its order', async (t) => {
@@ -96,3 +96,30 @@ test('a consumer that gives up releases its item at once', async (t) => {
     await item.finish()
   }
 })
+
+test.serial(
+  'QUEUE-23: an aborted take that may not delete its claim leaves no unhandled rejection',
+  async (t) => {
+    await using server = await startServer()
+    await using client = await connect(server.address)
+    await client.queue('/undeletable').put('job')
+    await client.setACL('/undeletable', [
+      { perms: Perms.READ | Perms.CREATE, id: { scheme: 'world', id: 'anyone' } },
+    ])
+    const call = new AbortController()
+    const deleting = new Promise<void>((resolve) => {
+      const started = channel('tracing:zookeeper:request:start')
+      const onRequest = (request: unknown) => {
+        const { operation, path } = request as { operation: string; path?: string }
+        if (path?.startsWith('/undeletable/') !== true) return
+        if (operation === 'getData') queueMicrotask(() => call.abort())
+        if (operation === 'delete') resolve()
+      }
+      started.subscribe(onRequest)
+      t.teardown(() => started.unsubscribe(onRequest))
+    })
+    await t.throwsAsync(client.queue('/undeletable').take({ signal: call.signal }), { any: true })
+    await deleting
+    t.regex((await client.getChildren('/undeletable')).children.join(), /claim-/)
+  },
+)
