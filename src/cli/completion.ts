@@ -42,7 +42,8 @@ export async function completionScript(shell: 'bash' | 'zsh', verbs: readonly Ve
 
 export async function bashScript(verbs: readonly Verb[]): Promise<string> {
   const cases: string[] = []
-  for (const { name, load } of verbs) {
+  // The shell takes the first case that matches, so `conform peer` must precede `conform`.
+  for (const { name, load } of verbs.toSorted((one, other) => other.name.length - one.name.length)) {
     const flags = Object.keys(allFlags((await load()).syntax)).map((flag) => `--${flag}`)
     cases.push(`    '${name} '*) words='${flags.join(' ')}' ;;`)
   }
@@ -55,9 +56,7 @@ export async function bashScript(verbs: readonly Verb[]): Promise<string> {
     ' ') words='${first}' ;;
 ${cases.join('\n')}
   esac
-  case "$written" in
-${seconds.map(([one, two]) => `    '${one} ') words="$words ${two}" ;;`).join('\n')}
-  esac
+${seconds.map(([one, two]) => `  if [ "$written" = '${one} ' ]; then words="$words ${two}"; fi`).join('\n')}
   COMPREPLY=($(compgen -W "$words" -- "$current"))
 }
 complete -o default -F _zoospec zoospec

@@ -21,11 +21,12 @@ onPosix(test)('the first word is a verb, the second may belong to it', async (t)
   t.true((await offered('')).includes('trace'))
   t.deepEqual(await offered('trace', ''), ['check'])
   t.deepEqual(await offered('conform', 'pe'), ['peer'])
+  t.deepEqual(await offered('log', ''), ['show', 'verify', 'recover'])
 })
 
 onPosix(test)("behind a verb come its own flags, a model's bounds too; else files", async (t) => {
   t.deepEqual(await offered('check', '--trans'), ['--transactions'])
-  t.true((await offered('conform', 'peer', '--')).includes('--launch'))
+  t.true((await offered('conform', 'peer', '--')).includes('--real'))
   t.deepEqual(await offered('replay', 'docs/'), [''])
 })
 
