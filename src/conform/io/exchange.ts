@@ -35,9 +35,10 @@ export async function exchange(
     for await (const chunk of socket as AsyncIterable<Buffer>) {
       rest = Buffer.concat([rest, chunk])
       const isFirst = frames.length === 0
-      while (rest.length >= 4 && rest.length >= 4 + rest.readInt32BE(0)) {
-        frames.push(rest.subarray(4, 4 + rest.readInt32BE(0)))
-        rest = rest.subarray(4 + rest.readInt32BE(0))
+      // A negative length is read as a huge one, so its bytes stay in `rest`.
+      while (rest.length >= 4 && rest.length >= 4 + rest.readUInt32BE(0)) {
+        frames.push(rest.subarray(4, 4 + rest.readUInt32BE(0)))
+        rest = rest.subarray(4 + rest.readUInt32BE(0))
       }
       if (isFirst && frames.length > 0 && then.length > 0) socket.write(Buffer.concat(then))
       if (frames.length >= wanted) return { frames, rest, closed: false }
