@@ -3,7 +3,7 @@
 /** A promise's value; undefined if it takes longer than the given number of milliseconds. */
 export async function withLimit<T>(wanted: Promise<T>, ms: number): Promise<T | undefined> {
   let timer: NodeJS.Timeout | undefined
-  const late = new Promise<undefined>((resolve) => (timer = setTimeout(resolve, ms, undefined)))
+  const late = new Promise<undefined>((resolve) => (timer = setTimeout(resolve, Math.max(0, ms), undefined)))
   try {
     return await Promise.race([wanted, late])
   } finally {

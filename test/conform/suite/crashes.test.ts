@@ -57,12 +57,12 @@ test('different trees of two servers after a crash are reported', (t) => {
   ])
   t.is(requireEqual([whole, new Map(whole)]), whole)
   const lacking = new Map([['/a', znode('one child less')]])
-  const missing = { message: /^\/a\/b is \{.*\} on server 1, and missing on server 3$/ }
+  const missing = { message: /^after a crash \/a\/b is \{.*\} on server 1, and missing on server 3$/ }
   t.like(
-    t.throws(() => requireEqual([whole, whole, lacking]), missing),
+    t.throws(() => requireEqual([whole, whole, lacking], true), missing),
     { rule: 'BROADCAST-74' },
   )
-  t.throws(() => requireEqual([lacking, whole]), { message: /\/a\/b is missing on server 1/ })
+  t.throws(() => requireEqual([lacking, whole]), { message: /^\/a\/b is missing on server 1/ })
   t.throws(() => requireEqual([whole, new Map([...whole, ['/a', znode('3')]])]), {
     message: /\/a is .* on server 2$/,
   })

@@ -187,7 +187,10 @@ export class CrashRun {
   /** Reads the tree from all running servers, which must agree. */
   private async readSubtree(): Promise<Subtree> {
     const { survey, root } = this.options
-    return requireEqual(await Promise.all(this.all.map((server) => survey(root, server))))
+    return requireEqual(
+      await Promise.all(this.all.map((server) => survey(root, server))),
+      /* isAfterCrash */ true,
+    )
   }
 
   private async compare(rule: string): Promise<void> {

@@ -28,7 +28,7 @@ export function subtreeOf(tree: Tree, root: string, settings: Settings): Subtree
 }
 
 /** BROADCAST-74: all servers of an ensemble have the same tree. Throws {@link DeviationError} if they differ. */
-export function requireEqual(surveys: readonly Subtree[]): Subtree {
+export function requireEqual(surveys: readonly Subtree[], isAfterCrash = false): Subtree {
   const [first = new Map<string, ReadZnode>(), ...others] = surveys
   for (const [at, other] of others.entries()) {
     const paths = [...new Set([...first.keys(), ...other.keys()])]
@@ -41,8 +41,10 @@ export function requireEqual(surveys: readonly Subtree[]): Subtree {
     throw new DeviationError(
       'BROADCAST-74',
       `trees-differ ${masked(path)} ${differingKeys(first.get(path), other.get(path))}`,
-      why,
+      // Baselines without codes recognize a failed crash case by its message and cause.
+      isAfterCrash ? `after a crash ${why}` : why,
       ['the same on all servers'],
+      isAfterCrash ? undefined : 'servers have different trees',
     )
   }
   return first

@@ -15,7 +15,7 @@ export interface Failure {
   readonly line?: number | undefined
   /** The text by which the report groups failures: a general description of the bug, or else the `why` of a similar failure. */
   readonly cause?: string | undefined
-  /** The commands at which a written case has failed. Reports of earlier releases lack them. */
+  /** The commands at which a case of a `.txt` file has failed. Reports of earlier releases lack them. */
   readonly step?: string | undefined
 }
 
@@ -46,8 +46,9 @@ export const outlineOf = (text: string): string =>
 function messageFingerprint({ why, allowed, cause = why }: Failure): string {
   // A closed connection may lose the replies to earlier requests too, so the first missing one differs from run to run.
   if (cause.endsWith(' is not answered, and the connection closed')) return 'closed'
+  // A cause with a wording of its own describes the bug, and so is steadier than one symptom.
   if (outlineOf(cause) !== outlineOf(why)) return normalize(cause, [])
-  // A scripted case has no steps, so only the expected value shows where it failed.
+  // A case in TypeScript has no steps, so only the expected value shows where it failed.
   const expected = allowed.join(' | ')
   const zxids = [...new Set(expected.match(hexadecimal))]
   return `${normalize(why, zxids)}\n${normalize(expected, zxids)}`
@@ -57,6 +58,7 @@ const hexadecimal = /-?0x[0-9a-f]+/g
 
 /**
  * Masks the values that vary between runs. Keeps only the first line, because the others are the server's own output.
+ * `xid 17 of write-2 at /n5` becomes `xid # of write-2 at /n#`: only a digit that ends a hyphenated name stays.
  * @param zxids the expected zxids. Each becomes its position in unary (`<ii>`), so losing a different write is a different failure
  */
 function normalize(text: string, zxids: readonly string[]): string {
