@@ -36,7 +36,7 @@ export interface IndexedRule extends RuleParts {
   readonly text: string
   readonly transitions: readonly IndexedTransition[]
   readonly places: Readonly<Record<PlaceKind, readonly Place[]>>
-  /** What the variant omits, and why. */
+  /** The kinds of places that the rule lacks, each with its reason. */
   readonly without: readonly { readonly kind: PlaceKind; readonly because: string }[]
   /** Deviations of real servers: the release, and what it does. */
   readonly otherwise: readonly { readonly server: string; readonly does: string }[]

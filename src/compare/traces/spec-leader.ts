@@ -124,7 +124,7 @@ export function membersAtFirst({
   }
 }
 
-/** RECONFIGURATION-20: a PROPOSE event with new members. */
+/** RECONFIGURATION-20: turns the server's proposal of new members into the spec's RECONFIG event. */
 export const reconfigOf = ({ lastProposed }: LeaderContext, list: MemberList): LeaderEvent => ({
   type: 'RECONFIG',
   request: lastProposed + 1,
