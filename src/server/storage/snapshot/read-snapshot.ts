@@ -94,7 +94,7 @@ export class Sealed {
   /** Yields the content without the final seal, and computes its checksum on the way. */
   *contentOf(chunks: Iterable<Buffer>): Generator<Buffer> {
     for (const chunk of chunks) {
-      // Join `tail` and the chunk only if necessary: so that the header comes in one piece, or if the chunk is too short for a
+      // Join `tail` and the chunk only if necessary: so that the header is in one buffer, or if the chunk is too short for a
       // seal.
       const isJoined = Math.min(this.size, chunk.length) < headerSize + sealSize
       const bytes = isJoined ? Buffer.concat([this.tail, chunk]) : chunk
