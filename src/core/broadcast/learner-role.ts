@@ -49,6 +49,8 @@ export class LearnerRole {
   private snapshotZxid: Zxid = -1n
   /** The configuration in NEWLEADER, which UPTODATE activates; empty if there is none to activate. */
   private config = ''
+  /** `config` supersedes the reconfigurations up to this zxid, which were committed before NEWLEADER. */
+  private supersededUpTo: Zxid = -1n
   private whyLeft = ''
 
   constructor(
@@ -227,6 +229,7 @@ export class LearnerRole {
     // UPTODATE without waiting for its commit. UPTODATE must not activate it then: its own commit will.
     const proposed = this.kept.list().slice(this.kept.committedCount)
     if (proposed.some((each) => readConfiguration(each) === this.config)) this.config = ''
+    else this.supersededUpTo = this.kept.list(this.kept.committedCount).at(-1)?.header.zxid ?? -1n
   }
 
   /** BROADCAST-45: after SNAP or TRUNC the new history is only in memory, and the ACK of NEWLEADER promises that it is on disk. */
@@ -268,10 +271,14 @@ export class LearnerRole {
     this.acks.epochWritten(this.epoch)
   }
 
-  /** Whether the configurations that UPTODATE activates give this server another role, or its leader no vote. */
+  /** Whether the newest configuration that UPTODATE activates gives this server another role, or its leader no vote. */
   isMisplaced(): boolean {
-    const committed = this.kept.list(this.kept.committedCount).map(readConfiguration)
-    const config = [this.config || undefined, ...committed].findLast((each) => each !== undefined)
+    const later = this.kept
+      .list(this.kept.committedCount)
+      .filter(({ header }) => header.zxid > this.supersededUpTo)
+    const config = [this.config || undefined, ...later.map(readConfiguration)].findLast(
+      (each) => each !== undefined,
+    )
     return config !== undefined && this.wouldMove(config)
   }
 

@@ -39,11 +39,19 @@ function nextTxn(model: LearnerModel, pick: number): Txn {
 const leads = ({ members }: Txn): boolean => members?.participants.includes(from) ?? true
 const only = (condition: boolean, input: LearnerInput) => (condition ? input : undefined)
 const isVersioned = ({ context }: LearnerModel): boolean => context.ensemble.version !== undefined
+/** No two configurations have the same version. */
+const mayChange = (model: LearnerModel, { zxid }: Txn): boolean =>
+  isVersioned(model) && !model.isBusy && zxid !== model.context.sentMembers?.version
 
-/** BROADCAST-101: the leader's last members are those of the last reconfiguration that it has sent. */
+/**
+ * BROADCAST-101: the leader's last members are those of the last reconfiguration that it has sent. If that is committed, they
+ * may be those of a later one, which the leader has seen but not logged (RECONFIGURATION-42).
+ */
 function seenByLeader(model: LearnerModel, pick: number): Configuration | undefined {
   const { database, notLogged, ensemble } = model.context
   const sent = [...database.txns, ...notLogged].map(proposedBy).findLast((each) => each !== undefined)
+  if (sent !== undefined && pick > 0 && model.uncommitted.length === 0)
+    return { version: lastReceived(model) + 1, ...nextMembers(model, pick - 1) }
   if (sent !== undefined || !isVersioned(model)) return sent
   return pick === 0 ? activeOf(ensemble) : { version: makeZxid(1, 0), ...nextMembers(model, pick - 1) }
 }
@@ -96,11 +104,11 @@ const moves = {
     const txn = { ...nextTxn(model, 0), members: nextMembers(model, pick) }
     // RECONFIGURATION-20: at most one configuration is pending.
     const isPending = model.uncommitted.some(({ members }) => members !== undefined)
-    return only(isVersioned(model) && !isPending && !model.isBusy, { type: 'PROPOSAL', from, txn })
+    return only(mayChange(model, txn) && !isPending, { type: 'PROPOSAL', from, txn })
   },
   informMembers: (model, pick) => {
     const txn = { ...nextTxn(model, pick % 4 === 3 ? 3 : 0), members: nextMembers(model, pick) }
-    return only(isVersioned(model) && !model.isBusy, {
+    return only(mayChange(model, txn), {
       type: 'INFORMANDACTIVATE',
       from,
       txn,
