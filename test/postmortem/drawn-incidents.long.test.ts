@@ -6,7 +6,7 @@
 // runner: computes
 import test from 'ava'
 import { firstSeed, isNight } from '../support/runs.js'
-import { validateIncident } from './validate-incident.js'
+import { isDueRepair, validateIncident } from './validate-incident.js'
 import { basicActs } from './operator.js'
 
 const seeds = Number(process.env['INCIDENTS'] ?? (isNight ? 1000 : 80))
@@ -101,3 +101,24 @@ for (const [what, [seed, line]] of Object.entries(rareOfAllActs))
     t.true(story.includes(line), 'the seed draws another incident: find one that draws this one')
     t.deepEqual(failures, [])
   })
+
+test.serial(
+  'BROADCAST-14: a server that stops before it writes currentEpoch needs a repair only for Apache',
+  async (t) => {
+    const { failures, report } = await validateIncident(81_184_559)
+    t.deepEqual(failures, [])
+    t.regex(report.sentence, /server 3 can't start: its file currentEpoch .* only Apache refuses that/)
+  },
+)
+
+test('BROADCAST-14: that repair is a false alarm for a synchronized server, and so is any other step', (t) => {
+  const images = ['1', '2'].map((current) => ({
+    files: new Map([
+      ['currentEpoch', Buffer.from(current)],
+      ['acceptedEpoch', Buffer.from('2')],
+    ]),
+  }))
+  t.true(isDueRepair('Stop server 1, and write that file again:', images))
+  t.false(isDueRepair('Stop server 2, and write that file again:', images))
+  t.false(isDueRepair('Stop server 1, and empty its folder:', images))
+})

@@ -85,6 +85,14 @@ function falseCauses({ findings, servers }: Postmortem, done: Incident['done']):
 const alarmsIn = ({ report }: Postmortem): string[] =>
   formatReport(report, { paint: noPaint, isWhole: true }).match(/.*\b(lost|[Ss]top|FAULT)\b.*/g) ?? []
 
+/** BROADCAST-14: a server that was stopped while it synchronized may need this step, because Apache would refuse to start. */
+export function isDueRepair(alarm: string, images: readonly Pick<Image, 'files'>[]): boolean {
+  const server = /Stop server (\d+), and write that file again:$/.exec(alarm)?.[1]
+  const files = [...(images[Number(server) - 1]?.files ?? [])]
+  const read = (name: string) => Number(files.find(([path]) => path.endsWith(name))?.[1].toString())
+  return read('currentEpoch') < read('acceptedEpoch')
+}
+
 /** Clients write between the copies. Minutes pass only now and then, because they take long to simulate. */
 async function copyApart(ensemble: OperatedEnsemble, hasLogs: boolean, random: Random): Promise<Postmortem> {
   const files = []
@@ -170,7 +178,8 @@ export async function validateIncident(seed: number, acts?: ActName[]) {
   if (next.verdict !== 'clean') failures.push(`5: not clean after the advice: ${next.sentence}`)
   if (done.length === 0) {
     const apart = await copyApart(ensemble, hasLogs, new Random(seed, 4))
-    expectNone([found, apart].flatMap(alarmsIn), '6: alarms about healthy servers')
+    const alarms = [...alarmsIn(found).filter((alarm) => !isDueRepair(alarm, images)), ...alarmsIn(apart)]
+    expectNone(alarms, '6: alarms about healthy servers')
     if (apart.report.verdict !== 'clean')
       failures.push(`6: copies of different times: ${apart.report.sentence}`)
   }

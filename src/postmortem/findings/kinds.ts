@@ -26,6 +26,7 @@ export interface Description {
 type Words = Readonly<Record<'who' | 'whoHas' | 'zxids', string>>
 
 const whileCopied = 'a copy of a running server can look the same'
+const onlyApache = 'only Apache refuses that'
 const inMemory =
   'A server that still runs may have writes in memory only. Save its tree first, from its admin server (docs/backup.md) or with a client.'
 const flaws = {
@@ -135,7 +136,9 @@ const kinds: { readonly [K in Kind]: (finding: Finding<K> & Words) => Descriptio
   }),
   'bad number': ({ who, file, flaw, right }) => {
     const reason = `its file ${baseName(file)} ${flaws[flaw]}`
-    const doubt = flaw === 'blank' ? 'only Apache refuses that' : whileCopied
+    // BROADCAST-14a: zoospec's server raises a currentEpoch that is too early.
+    const isRaised = flaw === 'low' && baseName(file) === 'currentEpoch'
+    const doubt = flaw === 'blank' ? onlyApache : isRaised ? `${onlyApache}, and ${whileCopied}` : whileCopied
     return { ...noStart(who, reason, 'write that file again', `echo ${right} > ${shellWord(file)}`), doubt }
   },
   'lone check': ({ who, zxids }) =>
