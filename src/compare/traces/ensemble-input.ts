@@ -1,5 +1,5 @@
 /** For trace validation: the events that record a server's configuration and the start of its role, and the spec's state built from them. */
-import type { Ensemble, Txn } from '../../../spec/broadcast/broadcast-types.js'
+import type { Ensemble, Members, Txn } from '../../../spec/broadcast/broadcast-types.js'
 import { noEffects } from '../../../spec/broadcast/effects.js'
 import type { Member, Sid } from '../../../spec/quorum/quorum.js'
 
@@ -32,3 +32,24 @@ export function peerAtFirst(begins: RoleBegins, ensemble: Ensemble, committedLog
   const database = { txns: [], lastProcessed: zxid, committedLog }
   return { sid, ensemble, disk, database, toLog: [], startsOver: false, ...noEffects }
 }
+
+/**
+ * The members at the beginning of a leader's term. A trace doesn't have their versions, which only need to be less than that of a later
+ * change.
+ */
+export function membersAtFirst({
+  next,
+  ...active
+}: EnsembleInput): Pick<Ensemble, 'participants' | 'observers' | 'version' | 'pending' | 'groups'> {
+  return {
+    ...membersIn(active),
+    version: 0,
+    pending: next === undefined ? null : { version: 1, ...membersIn(next) },
+  }
+}
+
+export const membersIn = ({ voters, observers, groups = [] }: MemberList): Members => ({
+  participants: voters,
+  observers,
+  ...(groups.length === 0 ? {} : { groups }),
+})

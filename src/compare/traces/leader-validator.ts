@@ -39,6 +39,8 @@ export class LeaderValidator {
   private rule = defaultRule
   /** Connections that the spec's leader closes in the current turn. */
   private ending: readonly Sid[] = []
+  /** Whether the leader has stopped committing after a reconfig, and so must leave in its next turn. */
+  private isHandingOver = false
 
   /** @param begins the input of the BEGIN event @param ensemble the members in the trace's last election */
   constructor(
@@ -72,6 +74,10 @@ export class LeaderValidator {
       readonly closed?: readonly number[]
       readonly committedFrom?: bigint
     }
+    if (this.isHandingOver && after !== 'left')
+      throw new Rejected('RECONFIGURATION-31', 'it stops committing after a reconfig, but keeps leading', [
+        'left',
+      ])
     const { learner } = input
     const isFirst = input.type === 'FOLLOWERINFO' || input.type === 'OBSERVERINFO'
     for (const connection of closed) if (connection !== learner || isFirst) this.lose(connection)
@@ -223,10 +229,26 @@ export class LeaderValidator {
         ])
     }
     for (const [sid, [missing]] of due)
-      if (missing !== undefined)
+      if (missing !== undefined && !this.acceptAsHandover(missing, sent))
         this.reject(`${input.type} did not send ${packetText(missing)} to ${nameOfSid(sid)}`, [
           packetText(missing),
         ])
+  }
+
+  /**
+   * RECONFIGURATION-30, 31: a leader whose quorum address changes commits nothing after the reconfig. Neither the spec's machine
+   * nor a trace has addresses, so those commits may be missing if the leader then leaves.
+   */
+  private acceptAsHandover(missing: LeaderPacket, sent: readonly SentPacket[]): boolean {
+    const last = sent.findLast(({ type }) => commits.includes(type))
+    const isAfterReconfig =
+      last?.type.endsWith('ACTIVATE') &&
+      commits.includes(missing.type) &&
+      zxidOf(missing)! > Number(last.zxid)
+    if (!isAfterReconfig) return false
+    if (!this.isHandingOver) this.coverage?.recordUnchecked('why a leader handed over')
+    this.isHandingOver = true
+    return true
   }
 
   /** BROADCAST-57: committed and older transactions may be acknowledged again. */
@@ -318,14 +340,10 @@ interface LearnerInfo {
 
 const nameOfSid = (sid: Sid): string => (sid < 0 ? `the observer on connection ${-sid}` : `server ${sid}`)
 
+const commits: readonly SentPacket['type'][] = ['COMMIT', 'INFORM', 'COMMITANDACTIVATE', 'INFORMANDACTIVATE']
+
 /** Packets that a leader may hold back. */
-const forwarded: readonly SentPacket['type'][] = [
-  'PROPOSAL',
-  'COMMIT',
-  'INFORM',
-  'COMMITANDACTIVATE',
-  'INFORMANDACTIVATE',
-]
+const forwarded: readonly SentPacket['type'][] = ['PROPOSAL', ...commits]
 
 /**
  * BROADCAST-36: whether a leader holds back proposals and commits until UPTODATE. A trace has no field for that, but the leader's packets show it.

@@ -17,10 +17,9 @@ import { formatZxid, lastCounter } from '../../../spec/broadcast/zxid.js'
 import { compilePure } from '../../core/machine/compile-pure.js'
 import { rulesOf, transitionsOf } from '../../core/machine/structure.js'
 import type { TraceEvent } from '../../server/trace/trace-event.js'
-import { type MemberList, peerAtFirst, type RoleBegins } from './ensemble-input.js'
+import { type MemberList, membersIn, peerAtFirst, type RoleBegins } from './ensemble-input.js'
 import { formatValue } from './format-event.js'
 import type { Rejection } from './rejection.js'
-import { membersIn } from './spec-leader.js'
 import type { Coverage } from './rule-coverage.js'
 
 const spec = compilePure(followerMachine)
@@ -43,6 +42,7 @@ interface LearnerBegins extends RoleBegins {
   /** Earlier traces have none. */
   readonly leader?: number
   readonly reconfigEnabled?: boolean
+  readonly configVersion?: bigint
   readonly isObserver: boolean
   readonly startsOver: boolean
 }
@@ -57,9 +57,10 @@ export class LearnerValidator {
 
   constructor(private readonly coverage?: Coverage) {}
 
-  accept(event: TraceEvent): Rejection | undefined {
+  /** @param active the server's active configuration, if the trace has recorded it */
+  accept(event: TraceEvent, active?: MemberList): Rejection | undefined {
     const input = event.input as Input
-    if (input.type === 'BEGIN') return this.begin(input as unknown as LearnerBegins)
+    if (input.type === 'BEGIN') return this.begin(input as unknown as LearnerBegins, active)
     if (this.context === undefined) return this.reject(event, 'the trace has no BEGIN event for the learner')
     this.sent = []
     for (const each of this.mapInput(event, input)) {
@@ -76,12 +77,10 @@ export class LearnerValidator {
     return this.reject(event, `${input.type} sent ${formatValue(found)}`, [formatValue(this.sent)])
   }
 
-  private begin(begins: LearnerBegins): undefined {
-    const { member, leader = 0, isObserver, startsOver, reconfigEnabled = false } = begins
+  private begin(begins: LearnerBegins, active: MemberList | undefined): undefined {
+    const { leader = 0, startsOver } = begins
     const ensemble: Ensemble = {
-      participants: isObserver ? [leader] : [leader, member],
-      observers: isObserver ? [member] : [],
-      ...(reconfigEnabled ? { version: 0, pending: null } : {}),
+      ...configurationAtBegin(begins, active),
       forceSnapSync: false,
       committedLogLimit: 1,
       counterLimit: lastCounter,
@@ -218,6 +217,22 @@ export class LearnerValidator {
   private reject(event: TraceEvent, why: string, allowed: readonly string[] = []): Rejection {
     return { event, rule: this.rule, why: `learner ${event.instance}: ${why}`, allowed }
   }
+}
+
+/**
+ * The spec learner's configuration at BEGIN. Its version decides whether that of NEWLEADER replaces it (BROADCAST-103).
+ * If the trace lacks it, or the learner's role is that of a pending configuration, the two servers' roles stand in for it.
+ */
+function configurationAtBegin(begins: LearnerBegins, active: MemberList | undefined) {
+  const { member, leader = 0, isObserver, reconfigEnabled, configVersion } = begins
+  const roles = {
+    participants: isObserver ? [leader] : [leader, member],
+    observers: isObserver ? [member] : [],
+  }
+  if (!reconfigEnabled) return roles
+  if (configVersion === undefined || active?.observers.includes(member) !== isObserver)
+    return { ...roles, version: 0, pending: null }
+  return { ...membersIn(active), version: Number(configVersion), pending: null }
 }
 
 /** The rule that allows an event in a state. */

@@ -104,6 +104,7 @@ export function checkMemberEvent({ subsystem, input, vars }: TraceEvent): void {
     )
   checkFields(input, input.type, needed)
   if (input.timeouts !== undefined) checkFields({ ...input.timeouts }, 'timeouts', timeouts)
+  if (input.configVersion !== undefined) checkFields(input, input.type, { configVersion: 'bigint' })
   for (const list of [input.voters, input.observers, input.groups, input.committed, vars?.sent, vars?.closed])
     if (list !== undefined && !(Array.isArray(list) && list.every((each) => each !== null)))
       throw new TraceInputError(`${input.type} needs a list, found another value`)

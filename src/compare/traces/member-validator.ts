@@ -38,7 +38,8 @@ export class MemberValidator {
     if (input.type === 'ENSEMBLE' || input.type === 'RECONFIGURED')
       this.ensemble = input as unknown as EnsembleInput
     if (subsystem === 'election') return this.election.accept(event)
-    if (subsystem === 'learner') return this.learner.accept(event) ?? this.reasons.accept(event)
+    if (subsystem === 'learner')
+      return this.learner.accept(event, this.ensemble) ?? this.reasons.accept(event)
     if (subsystem === 'leader') return this.acceptOfLeader(event) ?? this.reasons.accept(event)
     if (input.type === 'LATE') this.coverage?.recordUnchecked('whether a handshake was overdue')
     return checkTransition(event)

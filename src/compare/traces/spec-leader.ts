@@ -2,13 +2,20 @@
  * Drives the spec's leader machine for trace validation, and resolves its nondeterminism as a real leader does. It synchronizes a
  * learner at once if that needs no snapshot, and otherwise sends the SNAP when the transfer begins.
  */
-import type { LeaderPacket, Ensemble, Members } from '../../../spec/broadcast/broadcast-types.js'
+import type { LeaderPacket } from '../../../spec/broadcast/broadcast-types.js'
 import { noEffects } from '../../../spec/broadcast/effects.js'
 import { type LeaderContext, type LeaderEvent, leaderOf } from '../../../spec/broadcast/leader-context.js'
 import { leaderMachine } from '../../../spec/broadcast/leader-machine.js'
 import { lastCounter, type Sid } from '../../../spec/broadcast/zxid.js'
 import { compilePure, type PureTransition } from '../../core/machine/compile-pure.js'
-import { type EnsembleInput, peerAtFirst, type RoleBegins, type MemberList } from './ensemble-input.js'
+import {
+  type EnsembleInput,
+  membersAtFirst,
+  membersIn,
+  peerAtFirst,
+  type RoleBegins,
+  type MemberList,
+} from './ensemble-input.js'
 
 const spec = compilePure(leaderMachine)
 
@@ -17,9 +24,9 @@ export interface LeaderSend {
   readonly packet: LeaderPacket
 }
 
-/** The result of an event. */
+/** The effects of one event, with those of the synchronizations that it enables. */
 export interface LeaderTurn extends Pick<LeaderContext, 'closes' | 'notes'> {
-  /** To one learner they go in this order. */
+  /** Each learner's packets are in the order of sending. */
   readonly sends: readonly LeaderSend[]
   readonly transitions: readonly PureTransition[]
 }
@@ -47,7 +54,7 @@ export function beginLeader(begins: LeaderBegins, members: EnsembleInput): SpecL
 
 export class SpecLeader {
   value = 'elected'
-  /** Learners that get proposals and commits after UPTODATE, if it is up to the leader (BROADCAST-36). */
+  /** BROADCAST-36 lets a leader hold back proposals and commits until UPTODATE. The caller lists the learners for which it does. */
   readonly holding = new Set<Sid>()
   /** Learners that are receiving a snapshot. */
   private readonly startedSnapshots = new Set<Sid>()
@@ -107,32 +114,9 @@ const joined = (turns: readonly LeaderTurn[]): LeaderTurn => ({
   transitions: turns.flatMap(({ transitions }) => transitions),
 })
 
-// The members of a traced leader's ensemble while they change.
-
-/**
- * The members at the beginning of a role. A trace doesn't have their versions, which only need to be less than that of a later
- * change.
- */
-export function membersAtFirst({
-  next,
-  ...active
-}: EnsembleInput): Pick<Ensemble, 'participants' | 'observers' | 'version' | 'pending' | 'groups'> {
-  return {
-    ...membersIn(active),
-    version: 0,
-    pending: next === undefined ? null : { version: 1, ...membersIn(next) },
-  }
-}
-
 /** RECONFIGURATION-20: turns the server's proposal of new members into the spec's RECONFIG event. */
 export const reconfigOf = ({ lastProposed }: LeaderContext, list: MemberList): LeaderEvent => ({
   type: 'RECONFIG',
   request: lastProposed + 1,
   members: membersIn(list),
-})
-
-export const membersIn = ({ voters, observers, groups = [] }: MemberList): Members => ({
-  participants: voters,
-  observers,
-  ...(groups.length === 0 ? {} : { groups }),
 })

@@ -48,6 +48,7 @@ export class LearnerService implements Role, LeaderListener {
       currentEpoch: data.epochs.current,
       lastZxid: data.tree.lastProcessedZxid,
       startsOver,
+      configVersion: parts.configuration.version,
     }
     parts.trace?.learnerBegins({ ...start, leader, reconfigEnabled: config.reconfigEnabled }, config)
     const own = {
@@ -57,7 +58,6 @@ export class LearnerService implements Role, LeaderListener {
       tickTime: config.tickTime,
       initLimit: config.initLimit,
       syncLimit: config.syncLimit,
-      configVersion: parts.configuration.version,
     }
     this.learner = new LearnerCore(own, (text, nextLeader) => this.isMovedBy(text, nextLeader))
     this.link = new LeaderLink(parts, leader, this.learner, this)

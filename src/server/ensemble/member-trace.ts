@@ -26,6 +26,8 @@ export interface LearnerStart {
   readonly leader: bigint
   /** Whether it adopts configurations of its leader. */
   readonly reconfigEnabled: boolean
+  /** The version of its active configuration. */
+  readonly configVersion?: bigint
 }
 
 /** A leader's data when its role begins. */

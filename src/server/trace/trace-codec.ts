@@ -9,6 +9,7 @@ import { type TraceEvent, traceSubsystems } from './trace-event.js'
 /** The fields with 64-bit numbers. */
 const wide: ReadonlySet<string> = new Set([
   'zxid',
+  'configVersion',
   'czxid',
   'mzxid',
   'pzxid',

@@ -367,8 +367,6 @@ export class SimulatedEnsemble {
     this.tracer?.(event)
     this.validate(() => this.proof?.stepped(this.member(sid), event))
     if (event.before !== event.after) this.reached.mayHaveTurned()
-    if (this.administrator !== undefined && (event.subsystem === 'leader' || event.subsystem === 'learner'))
-      return
     this.validate(() => {
       // A server's first event begins a new process.
       if (event.seq === 1) this.validators.set(event.server, new ServerValidator(service, this.settings))

@@ -2,7 +2,7 @@
 // runner: computes
 import test from 'ava'
 import { ErrorCode } from '../../../spec/vocabulary/index.js'
-import { membersAtFirst } from '../../../src/compare/traces/spec-leader.js'
+import { membersAtFirst } from '../../../src/compare/traces/ensemble-input.js'
 import { MemberValidator } from '../../../src/compare/traces/member-validator.js'
 import type { TraceEvent } from '../../../src/server/trace/trace-event.js'
 import { line, threeMembers } from '../../support/changing-members.js'
