@@ -1,6 +1,7 @@
 /**
- * Rejects a user's formulas that the SMT solver and the refinement mapping would interpret differently (PROOF-61, PROOF-62). The
- * solver quantifies over all epochs and zxids. The mapping has only the zxids in use, and the epochs up to their latest.
+ * A domain-independence check of a variant's formulas, run before they are proved or evaluated (PROOF-61, PROOF-62). The SMT solver
+ * quantifies over all epochs and zxids. The refinement mapping evaluates the same formulas over the active domain: the zxids in
+ * use, and the epochs up to their latest. Both agree if each variable is range-restricted ("limited"), as in Datalog.
  */
 import { Epoch, type Formula, some, type Term, Zxid } from './logic.js'
 import type { Protocol } from './protocol.js'
@@ -60,7 +61,7 @@ function open(formula: Quantified, outer: readonly Term[]): { body: Formula; unl
   return { body, unlimited: narrow(variables.filter(isOrdered)) }
 }
 
-/** A formula's truth if one variable has an unused value; undefined if that doesn't decide it. */
+/** Three-valued evaluation: a formula's truth if one variable has an unused value; undefined if that doesn't decide it. */
 function truthWith(unused: Term, formula: Formula, unlimited: readonly Term[]): boolean | undefined {
   if (formula.is === 'fact') return formula.terms.includes(unused) ? false : undefined
   if ('terms' in formula) {

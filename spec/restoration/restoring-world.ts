@@ -1,4 +1,7 @@
-/** The environment ("world") of `restoring-network.ts`: issues the operator's restore request, and steps `restoration-machine.ts`. */
+/**
+ * The model checker's environment ("world") for restoring a backup, used by `restoring-network.ts`. It offers the operator's
+ * request as a nondeterministic step, and keeps the state of `restoration-machine.ts`. The restored data counts as one write.
+ */
 import type { Note } from '../broadcast/broadcast-types.js'
 import { lastCounter, makeZxid, type Sid, type Zxid } from '../broadcast/zxid.js'
 import type { Event, Stepper } from '../ensemble/ensemble-server.js'
@@ -25,7 +28,7 @@ export type RestoringEvent =
   | { readonly type: 'REPLACE_DATA'; readonly request: number }
   | { readonly type: 'END_EPOCH'; readonly backupEpoch: number }
 
-/** What the server of a restoration reports to it. */
+/** A server's progress, which `learnOfServer` passes to the machine. */
 export type OfServer =
   | { readonly type: 'serves'; readonly isLeader: boolean; readonly snapshot: Zxid }
   | { readonly type: 'ended' }
@@ -38,7 +41,7 @@ export type RestoringStep = Omit<WorldStep, 'action' | 'world' | 'events'> & {
 
 export type RestorationStepper = Stepper<RestorationContext, RestorationEvent>
 
-/** RESTORATION-10: an operator asks a leader, or a leader continues after its epoch has ended. */
+/** RESTORATION-10: the enabled steps. An operator asks a leader, or a leader continues after its epoch has ended. */
 export function restorations(
   machine: RestorationStepper,
   world: RestoringWorld,
@@ -67,7 +70,7 @@ export function restorations(
           text: `server ${server} ends its epoch, because the backup is of epoch ${backupEpoch}`,
         },
       ]
-    // A changed machine may take several LEADS in a row. Only the last replaces the data, and only if `request` is still 0.
+    // A user's variant may add states, and so take several LEADS in a row. Only the last replaces the data, and only once.
     if (restoration?.request || machine.can(taken.value, { backupEpoch }, leads))
       return [
         {
@@ -94,6 +97,7 @@ export function restorations(
   })
 }
 
+/** Steps the machine when the restoring server serves again, or stops. Other servers don't affect it. */
 export function learnOfServer(
   machine: RestorationStepper,
   world: RestoringWorld,

@@ -1,6 +1,6 @@
 /**
  * Detects lost writes for the post-mortem, even if all servers agree. Each committed write in a log or snapshot must be visible in the tree,
- * or superseded by a later write. Otherwise it is "unserved". A `Run` is a stretch of consecutive zxids in one log file.
+ * or superseded by a later write. Otherwise it is "unserved". `compare-servers.ts` calls `findUnserved`.
  *
  * The history has one segment per epoch, which `isJoined` if it is known to follow the previous one directly. `target` is the
  * zxid at which the tree was built. `isDigested` excludes the servers' own znodes below `/zookeeper`.
@@ -8,12 +8,11 @@
 import type { Zxid } from '../../spec/vocabulary/index.js'
 import type { DataTree } from '../core/tree/data-tree.js'
 import { isDigested } from '../core/tree/digest/znode-digest.js'
-import { counterOf, epochOf } from '../core/tree/zxid.js'
+import { epochOf } from '../core/tree/zxid.js'
 import { hasSkipped, lastChildChange, parentOf } from './behind.js'
-import { type Segment, segmentsOf, whole } from './files/read-transactions.js'
+import { segmentsOf } from './files/read-transactions.js'
 import { snapshotsOf, visitSnapshot, writesIn } from './files/read-writes.js'
-import type { Run, Scanned } from './files/scan-server.js'
-import { endsWithin } from './log-traces.js'
+import type { Scanned } from './files/scan-server.js'
 import { contains, earlier, later, merged, overlap, type Range } from './ranges.js'
 import type { ReplayPlan } from './replay.js'
 import type { Change } from './znode-stories.js'
@@ -62,6 +61,7 @@ export function findUnserved(tree: DataTree, servers: readonly Scanned[], plan: 
     const node = tree.get(path)
     const hasChange =
       part.op === 'setACL' ? (node?.aversion ?? 0) >= part.version : (node?.mzxid ?? 0n) >= zxid
+    // An absent znode may have been deleted later, and one with a later czxid was created again. Neither is a loss.
     const isMissing =
       node === undefined
         ? op !== 'delete' &&
@@ -74,7 +74,7 @@ export function findUnserved(tree: DataTree, servers: readonly Scanned[], plan: 
     if ('parentCVersion' in part && !earlierChildren.has(parentOf(path)))
       earlierChildren.set(parentOf(path), Math.max(0, part.parentCVersion - 1))
   }
-  // The loop also reaches the parents that it adds.
+  // Missing ancestors are lost too. The loop also visits the entries that it adds.
   for (const [path, { zxid }] of missing) {
     const parent = parentOf(path)
     if (tree.get(parent) === undefined && !missing.has(parent))
@@ -110,60 +110,4 @@ function unservedOfSnapshot(tree: DataTree, servers: readonly Scanned[], plan: R
     else if (node.mzxid < mzxid) found.push([path, { op: 'setData', zxid: mzxid }])
   })
   return isIntact ? found : []
-}
-
-/** The tail of a server's old logs, from the first write that the tree lacks. The known history can't tell whether it was committed. */
-export interface Unshown {
-  readonly server: Scanned
-  /** Undefined if no persistent znode or data has changed. */
-  readonly path: string | undefined
-  readonly range: Range
-}
-
-export function findUnshown(
-  tree: DataTree,
-  server: Scanned,
-  { history, runs, reading }: ReplayPlan,
-): Unshown[] {
-  const isUnknown = ({ last }: Range) => history.knownBetween(last - 1n, last).length === 0
-  // A former dataLogDir may have another history under known zxids, unless a current log confirms it.
-  const unused = server.dropped.filter(({ file }) =>
-    server.unusedLogs?.some((folder) => file.startsWith(folder)),
-  )
-  const isConfirmed = unused.some((run) => endsWithin(run, runs))
-  const segments = [
-    ...unused.filter((run) => !isConfirmed || isUnknown(run)).map(whole),
-    ...[...runsBeforeSnap(server).map(whole), ...droppedCommits(server)].filter(isUnknown),
-  ].filter(({ last }) => !history.excludes(last))
-  const lacking = new Map<string, Zxid>()
-  for (const { op, path, zxid, isEphemeral } of writesIn(segments, reading)) {
-    if (op === 'setACL' || isEphemeral === true || !isDigested(path)) continue
-    const changed = op === 'setData' ? tree.get(path)?.mzxid : tree.get(path)?.czxid
-    // If the tree shows this very write, it descends from this log, and the earlier writes were superseded.
-    if (changed === zxid) lacking.clear()
-    else if (op === 'delete' && changed === undefined) lacking.delete(path)
-    else if ((changed ?? 0n) < zxid) lacking.set(path, lacking.get(path) ?? zxid)
-  }
-  const [[path, first = history.head + 1n] = []] = lacking
-  const last = segments.findLast((segment) => segment.last >= first)?.last
-  return last === undefined ? [] : [{ server, path, range: { first, last } }]
-}
-
-/** The runs before the last SNAP, which Apache keeps. A SNAP shows as a snapshot whose zxid lies in a gap of the logs. */
-function runsBeforeSnap({ runs, snapshotFiles }: Scanned): Run[] {
-  const beforeSnap = runs.findLastIndex(({ last }, at) => {
-    const next = runs[at + 1]?.first
-    return snapshotFiles.some(
-      ({ zxid }) => zxid > last && (next === undefined || zxid < next) && counterOf(zxid) !== 0n,
-    )
-  })
-  return runs.slice(0, beforeSnap + 1)
-}
-
-/** At a SNAP, zoospec's server sets its last epoch's files aside (`dropped`). Their writes up to a snapshot were committed. */
-function droppedCommits({ dropped, droppedSnapshots }: Scanned): Segment[] {
-  return dropped.flatMap((run) => {
-    const snapshot = droppedSnapshots.findLast(({ zxid }) => contains(run, zxid))
-    return snapshot === undefined ? [] : [{ run, first: run.first, last: snapshot.zxid }]
-  })
 }
