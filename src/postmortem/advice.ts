@@ -34,7 +34,8 @@ export function adviceFor(found: Situation): Advice {
   if (findings.length === 0) {
     const behind = namesOf(servers.filter(({ last }) => history.upTo(last) < history.head))
     const steps = behind.length === 0 ? [] : [comparing]
-    return { gist: undefined, steps: electorate.isQuorum(behind) ? [...steps, startInOrder(found)] : steps }
+    if (electorate.isQuorum(behind)) steps.push(startInOrder(found), ...ifOutvoted(behind, found))
+    return { gist: undefined, steps }
   }
   const data = dataSteps(found)
   const isSplit = found.sides.length > 0
@@ -79,6 +80,18 @@ function startInOrder({ servers, history, electorate }: Situation): Step {
       ? `Server ${history.newest.name} has no vote, and its copy has the newest writes. If the others are down, start none: restore the snapshot of --recover DIR (docs/postmortem.md).`
       : `If it is down, start server ${first.name}, which has the newest writes. Then start the others that are down, ${oneAtATime}`,
   )
+}
+
+/** ELECTION-13: a later currentEpoch wins over newer writes, even if its leader failed before it had a quorum. */
+function ifOutvoted(behind: readonly string[], { servers, history: { newest } }: Situation): Step[] {
+  const winners = namesOf(
+    those(servers, behind).filter(({ currentEpoch }) => currentEpoch > newest.currentEpoch),
+  )
+  if (winners.length === 0) return []
+  const reason = `A later epoch began on ${named(winners)}, so server ${newest.name} may drop its last proposals.`
+  return [
+    step(`${reason} Once all serve, archive its own log and its folders dropped.*, which would show that.`),
+  ]
 }
 
 /**

@@ -88,6 +88,7 @@ for (const [what, [seed, lostWrites, words]] of Object.entries(rare))
 const rareOfAllActs: Readonly<Record<string, readonly [seed: number, line: string]>> = {
   'the logs after a restored snapshot are gone up to the next epoch': [308, '7072 ms: deletes logs 1, 4, 5'],
   'the repair empties a second server of an earlier quorum': [718, '10701 ms: removes the newest log 3'],
+  'a failed leader’s epoch outvotes the newest proposals': [81_184_899, '4901 ms: stops 2'],
   'logs conflict, but end alike': [70_000_092, '8225 ms: runs standalone 2, 1'],
   'only a former dataLogDir has another ensemble’s writes': [70_000_931, '10624 ms: changes dataLogDir 1, 3'],
   'a former dataLogDir is ahead, without a lasting write': [234_836_442, '12600 ms: changes dataLogDir 2, 3'],
