@@ -236,7 +236,11 @@ export class ClientStage {
 
   /** The result of a call that must succeed. */
   async expect(call: Call, rule: string): Promise<unknown> {
-    const answer = await this.ask(call, rule)
+    return this.expectResult(call, await this.ask(call, rule), rule)
+  }
+
+  /** An answer's result. An error violates the rule. */
+  expectResult(call: Call, answer: Answer, rule: string): unknown {
     if (answer.type === 'result') return answer.result
     return this.deviates(
       rule,
@@ -250,15 +254,10 @@ export class ClientStage {
   async eventually(call: Call, rule: string, passing?: readonly unknown[]): Promise<unknown> {
     const before = this.adapter.calls.length
     const answer = await this.lastingAnswer(call, rule, passing)
-    if (answer.type === 'result') return answer.result
     // CLIENT-33: an attempt whose answer was lost may have created the znode.
-    if (answer.error === ErrorCode.NodeExists && this.adapter.calls.length > before + 1) return undefined
-    return this.deviates(
-      rule,
-      `call-fails ${call.op} ${masked(errorOf(answer))}`,
-      `${call.op} fails with ${errorOf(answer)}`,
-      ['it succeeds'],
-    )
+    const isRepeated = this.adapter.calls.length > before + 1
+    if (isRepeated && answer.type === 'error' && answer.error === ErrorCode.NodeExists) return undefined
+    return this.expectResult(call, answer, rule)
   }
 
   /** Repeats a call while it fails with ConnectionLoss, as applications do. @param passing the errors to retry */

@@ -207,6 +207,16 @@ const mistakes: Readonly<Record<string, () => void>> = {
       if ((length as number) > 500_000) throw new Error('too long')
       return checked(length)
     }),
+  'loses each long list': inOutput(/"result":\["00000".*\]/, '"error":-4'),
+  'loses the first long list': () => {
+    let count = 0
+    change(FrameSplitter, 'checked', (checked, length) => {
+      if ((length as number) > 500_000 && count++ === 0) throw new Error('too late')
+      return checked(length)
+    })
+    // This client repeats a read by itself, and most others fail it.
+    inOutput(/"id":2,"result":\["00000".*\]/, '"id":2,"error":-4')()
+  },
   'gives up its session with its connection': () =>
     change(SessionConnection, 'lost', function (lost, why) {
       ;(this['handshake'] as SessionHandshake).forget()

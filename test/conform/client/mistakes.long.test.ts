@@ -163,6 +163,7 @@ const found: readonly (readonly [mistake: string, only: string, finding: string]
   ],
   ['takes each chunk for whole frames', 'in small pieces', 'WIRE-15: '],
   ['reads no long answers', '100,000 children', 'CLIENT-66: waited 5 s in vain'],
+  ['loses each long list', '100,000 children', 'CLIENT-66: getChildren fails with ConnectionLoss'],
   [
     'gives up its session with its connection',
     'SESSION-44',
@@ -234,6 +235,7 @@ const runs: readonly (readonly [
   ['starts its xids again', ['SESSION-44'], ['CLIENT-37']],
   ['starts its xids again', ['SESSION-44', 'CLIENT-37'], [undefined, 'CLIENT-37']],
   ['gives up its session after the timeout', ['CLIENT-85'], [undefined]],
+  ['loses the first long list', ['100,000 children'], [undefined]],
   ['drops its watches', ['a creation', 'a new child'], [undefined, undefined]],
   ['sets no exist watches again', ['a creation', 'a new child'], ['CLIENT-41', undefined]],
 ]

@@ -1,4 +1,5 @@
 /** Test cases of `zoospec conform client` for unexpected replies: unknown numbers, and malformed, truncated or very long frames. */
+import { ErrorCode } from '../../../../spec/vocabulary/index.js'
 import { writeNotification } from '../../../core/wire/index.js'
 import { getChildren, getData } from '../calls.js'
 import { clientCases } from '../client-case.js'
@@ -108,6 +109,13 @@ export const answerCases = clientCases('answer-cases.ts', {
     const names = Array.from({ length: 100_000 }, (_, at) => String(at).padStart(5, '0'))
     for (let at = 0; at < names.length; at += 1000)
       await other.multi(names.slice(at, at + 1000).map((name) => ({ create: `/a/${name}` })))
-    await stage.expect(getChildren('/a'), 'CLIENT-66')
+    const list = getChildren('/a')
+    let answer = await stage.ask(list, 'CLIENT-66')
+    // On a busy machine, a client's read timeout can expire during this answer. The rule allows for a lost connection.
+    if (answer.type === 'error' && answer.error === ErrorCode.ConnectionLoss) {
+      await stage.eventually(read, 'CLIENT-66')
+      answer = await stage.ask(list, 'CLIENT-66')
+    }
+    stage.expectResult(list, answer, 'CLIENT-66')
   },
 })
