@@ -4,19 +4,26 @@ import type { ExecutionContext } from 'ava'
 import { bundleMutated } from '../../tools/mutants/import-mutated.js'
 import type { Mutant } from '../../tools/mutants/mutant.js'
 
+const sleep = (ms: number) => `await new Promise((resolve) => setTimeout(resolve, ${ms}))`
+
 /**
- * @param snapshotTime milliseconds that each snapshot takes longer, as on a slow disk
+ * @param snapshotTime milliseconds that each snapshot takes longer, as on a slow disk. A purge then takes a tenth of that for each file
  * @returns the command for `--launch`
  */
 export async function mutatedServer(t: ExecutionContext, mutant: Mutant, snapshotTime = 0): Promise<string> {
   const file = await bundleMutated('dist/test/conform/serve.js', mutant)
   t.teardown(() => rmSync(file))
   if (snapshotTime > 0) {
-    const text = readFileSync(file, 'utf8')
-    const sleep = `await new Promise((resolve) => setTimeout(resolve, ${snapshotTime}));`
-    const slow = text.replace(/isWhole\d* = !isCancelled\d*\(\)/, `${sleep} $&`)
-    t.true(slow !== text, 'the end of saveSnapshot was not found')
-    writeFileSync(file, slow)
+    let text = readFileSync(file, 'utf8')
+    const delays = [
+      [/isWhole\d* = !isCancelled\d*\(\)/, `${sleep(snapshotTime)}; $&`],
+      [/for \(const file\d* of gone\d*\)/, `$& ${sleep(snapshotTime / 10)},`],
+    ] as const
+    for (const [place, delayed] of delays) {
+      t.true(place.test(text), `the server's code has no ${place.source}`)
+      text = text.replace(place, delayed)
+    }
+    writeFileSync(file, text)
   }
   return `"${process.execPath}" "${file}" {config}`
 }

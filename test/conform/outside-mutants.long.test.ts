@@ -15,15 +15,17 @@ const trials = outsideMutants.flatMap((mutant) =>
   Object.entries(mutant.foundBy).map(([suite, [only, rule]]) => ({ mutant, suite, only, rule })),
 )
 
-// These cases need the server's own snapshots, and must wait for them.
-const onSlowDisk = trials.filter(({ only }) => /new logs|whichever log|long multi|several logs/.test(only))
+// These cases need the server's own snapshots or its purge, and must wait for them.
+const onSlowDisk = trials.filter(({ only }) =>
+  /new logs|whichever log|long multi|several logs|a purge keeps/.test(only),
+)
 const all = [
   ...trials.map((each) => ({ ...each, snapshotTime: 0 })),
   ...onSlowDisk.map((each) => ({ ...each, snapshotTime: 600 })),
 ]
 
 for (const [declare, { mutant, suite, only, rule, snapshotTime }] of rotate(test.serial, all, 10)) {
-  const disk = snapshotTime > 0 ? ', with slow snapshots' : ''
+  const disk = snapshotTime > 0 ? ', on a slow disk' : ''
   declare(
     `${rule}: conform ${suite === 'peer' ? 'peer' : '--launch'} finds ${mutant.id}${disk}`,
     async (t) => {

@@ -21,7 +21,7 @@ export interface FilesOptions {
   readonly replyTimeout: number
 }
 
-/** How long a server that serves may take to purge, in milliseconds. */
+/** How long a server that serves may take to begin its purge, or to remove the next file, in milliseconds. */
 const purgeTime = 2000
 
 export async function runFiles({ rules }: Case, given: Files, options: FilesOptions): Promise<Outcome> {
@@ -56,7 +56,7 @@ export async function runFiles({ rules }: Case, given: Files, options: FilesOpti
     if (retained !== undefined) servers.configure(purging)
     await startAndCompare()
     if (retained === undefined) return { deviation: undefined, transcript }
-    if (!(await isPurged(folder, files[0]!.name))) return skip('the server does not purge when it starts')
+    if (!(await awaitPurge(folder, given))) return skip('the server does not purge when it starts')
     servers.configure([])
     await servers.apply('kill', [1])
     const left = folder.list()
@@ -74,5 +74,12 @@ export async function runFiles({ rules }: Case, given: Files, options: FilesOpti
   }
 }
 
-const isPurged = (folder: DataFolder, oldest: string): Promise<boolean> =>
-  holdsWithin(() => !folder.list().includes(oldest), purgeTime)
+/** Waits until the server has stopped removing files. A kill before that would hide wrong removals. @returns whether it purges */
+async function awaitPurge(folder: DataFolder, { files }: Files): Promise<boolean> {
+  if (!(await holdsWithin(() => !folder.list().includes(files[0]!.name), purgeTime))) return false
+  const countLeft = () => folder.list().filter((name) => files.some((file) => file.name === name)).length
+  for (;;) {
+    const left = countLeft()
+    if (!(await holdsWithin(() => countLeft() < left, purgeTime))) return true
+  }
+}
