@@ -3,6 +3,7 @@
 import test from 'ava'
 import { ErrorCode } from '../../../spec/vocabulary/index.js'
 import { membersAtFirst } from '../../../src/compare/traces/ensemble-input.js'
+import { checkMemberEvent } from '../../../src/compare/traces/member-inputs.js'
 import { MemberValidator } from '../../../src/compare/traces/member-validator.js'
 import type { TraceEvent } from '../../../src/server/trace/trace-event.js'
 import { line, threeMembers } from '../../support/changing-members.js'
@@ -76,4 +77,22 @@ test('QUORUM-30: a trace begins with the active members and the pending ones, ea
     version: 0,
     pending: { version: 1, participants: [1], observers: [2], groups: [[{ sid: 1, weight: 2 }]] },
   })
+})
+
+test('BROADCAST-103: configVersion must be a zxid in a learner’s BEGIN, and is ignored elsewhere', (t) => {
+  const fields = {
+    member: 1,
+    sid: 1,
+    learner: 1,
+    zxid: 0n,
+    acceptedEpoch: 0,
+    currentEpoch: 0,
+    configVersion: 0,
+  }
+  const check = (subsystem: TraceEvent['subsystem'], type: string) => () => {
+    const input = { type, ...fields, startsOver: false, isObserver: false }
+    checkMemberEvent({ seq: 1, time: 0, server: 's', instance: '1', subsystem, input })
+  }
+  t.throws(check('learner', 'BEGIN'), { message: /configVersion/ })
+  t.notThrows(check('leader', 'FOLLOWERINFO'))
 })
