@@ -19,6 +19,7 @@ import type { CaseClient } from './case-client.js'
 import { type CaseClients, lacksRole, newSession } from './case-clients.js'
 import { placed, placedRequest } from './case-paths.js'
 import { absentee } from './combinations/program.js'
+import { interleaved } from './interleaved.js'
 import { DeviationError, type Deviation, withSymptoms } from './oracle/deviation.js'
 import { earlyExpiry, expiryInPause, haveSurvived } from './oracle/ended-sessions.js'
 import { awaitExpiry, type ExpiryOptions } from './oracle/expiry.js'
@@ -304,7 +305,7 @@ export class CaseRun {
     for (const each of sessions) await awaitExpiry(each, this.options)
     // The sessions end in an unknown order, and the parent's Stat shows only the last zxid.
     const { from, ephemeral } = sessions.pop()!
-    for (const each of sessions) this.spec.expire(each.from.client.sessionId, undefined)
+    for await (const each of interleaved(sessions)) this.spec.expire(each.from.client.sessionId, undefined)
     const parent = ephemeral === undefined ? undefined : await this.options.statOf(parentOf(ephemeral)!)
     this.spec.expire(from.client.sessionId, parent?.pzxid)
   }

@@ -4,6 +4,7 @@ import type { Asked } from '../../../spec/service/service-events.js'
 import { isWriteRequest } from '../../../spec/service/serve-requests.js'
 import type { CaseClient } from './case-client.js'
 import { fillFrame } from './fill-frame.js'
+import { interleaved } from './interleaved.js'
 import { DeviationError } from './oracle/deviation.js'
 import type { OverdueOptions } from './oracle/overdue.js'
 import { hasFailed, type ParallelSpec } from './oracle/parallel-spec.js'
@@ -72,7 +73,7 @@ async function sendTogether(
         ['the connection is closed without a reply'],
       )
   }
-  for (const { from, xid, request, reply } of inServedOrder(answered)) {
+  for await (const { from, xid, request, reply } of interleaved(inServedOrder(answered))) {
     if (!spec.isOpen(from.id)) continue
     if (reply === undefined && isSilent(request, options)) spec.closeSilently(from.id, xid)
     else spec.request(from.id, xid, request, reply)

@@ -27,7 +27,7 @@ function variantWith(t: ExecutionContext, fields: string): string[] {
 test.serial(
   'a server that implements the variant passes, and reports and baselines name the variant',
   async (t) => {
-    t.timeout(900_000)
+    t.timeout(isNight ? 1_800_000 : 900_000)
     const launch = ['--launch', await serverWith(t, 'delete-own-acl', checkParent + checkZnode)]
     const folder = temporaryFolder(t)
     const formats = ['junit', 'tap', 'html']

@@ -7,6 +7,7 @@ import { sorted } from '../../../server/storage/names.js'
 import { holdsWithin } from '../wait-until.js'
 import { type CaseClients, newSession } from '../case-clients.js'
 import { placedRequest } from '../case-paths.js'
+import { interleaved } from '../interleaved.js'
 import { DeviationError, deviationOf } from '../oracle/deviation.js'
 import { haveSurvived } from '../oracle/ended-sessions.js'
 import { OutputComparison } from '../oracle/output-comparison.js'
@@ -174,7 +175,7 @@ export class CrashRun {
         `< ${names[at]!}: ${own.length} writes sent, ${answered} answered, ${there} present after the crash`,
       )
     }
-    for (const { from, xid, request, reply, zxid } of effective)
+    for await (const { from, xid, request, reply, zxid } of interleaved(effective))
       this.spec.request(from.id, xid, request, reply ?? { xid, zxid, err: 0 })
     for (const each of lost) this.comparison.compareBeforeCrash(each)
     this.spec.restart()
