@@ -211,8 +211,8 @@ export class SimulatedClient implements EnsembleClient {
   private greet(client: Client, host: string): Hello {
     const { random, timeOut, greeted } = this.options
     const { session, history } = this
-    // One reconnect in 30 deliberately sends a wrong password.
-    const hasPassword = session === undefined || random.below(30) > 0
+    // One reconnect in 30 deliberately sends a wrong password. That is a fault, since the retry can come too late for the session.
+    const hasPassword = session === undefined || random.below(30) > 0 || this.haveFaultsEnded
     const own = session && { sessionId: session.id, passwd: hasPassword ? session.passwd : Buffer.alloc(16) }
     history?.claims()
     void client.greet({ timeOut, lastZxidSeen: history?.lastSeen ?? 0n, ...own }).catch(() => {})
