@@ -224,6 +224,7 @@ test('the suite reads its programs before it connects, and does not block the pi
     ...each,
     get steps() {
       events.push('read')
+      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 10) // longer than a time slice
       setImmediate(() => events.push('other work'))
       return each.steps
     },
