@@ -256,9 +256,9 @@ export const isOfEpoch = ({ epoch }: FollowerContext, event: On<'NEWLEADER'>): b
 /** After SNAP and TRUNC, committed proposals were applied in memory only, so a snapshot must make them durable. */
 export const needsSnapshot = (follower: FollowerContext, event: On<'NEWLEADER'>): boolean =>
   isOfEpoch(follower, event) && !isDiff(follower)
-/** Whether a follower has committed proposals of a DIFF, which it must log before it acknowledges NEWLEADER. */
+/** Whether a learner has committed proposals of a DIFF, which it must log before it acknowledges NEWLEADER. */
 export const hasCommitted = (follower: FollowerContext, event: On<'NEWLEADER'>): boolean =>
-  isOfEpoch(follower, event) && !isObserver(follower) && follower.committed > 0
+  isOfEpoch(follower, event) && follower.committed > 0
 
 /** RECONFIGURATION-41: NEWLEADER's configuration replaces even a newer pending one, which can't have been committed. */
 export const seeMembers = (follower: FollowerContext, { members }: On<'NEWLEADER'>): FollowerContext => {

@@ -71,11 +71,6 @@ export const auditStep = (protocol: Protocol, universe: Universe, mapped: Mapped
     ? undefined
     : (lostRecord(mapped) ?? falseStatement(protocol, universe, mapped.next)))
 
-export const isInQuorum = (universe: Universe, sid: Sid): boolean =>
-  (['EpochQuorum', 'WriteQuorum'] as const).some((sort) =>
-    universe.elements[sort].some((quorum) => universe.isMember(sid, sort, quorum)),
-  )
-
 const storedIn = (state: State, sid: Sid) => ({
   disk: factsOf(state, 'disk', sid),
   acceptedEpoch: factsOf(state, 'accepted', sid).at(-1) ?? 0,
@@ -87,10 +82,7 @@ function sideEffect(universe: Universe, { state, next, sid, seen }: Mapped): Dep
   for (const server of universe.elements.Server) {
     const [real, abstract] = [server === sid ? seen : storedIn(state, server), storedIn(next, server)]
     for (const part of ['disk', 'acceptedEpoch', 'currentEpoch'] as const)
-      if (
-        String(real[part]) !== String(abstract[part]) &&
-        (part !== 'currentEpoch' || isInQuorum(universe, server))
-      )
+      if (String(real[part]) !== String(abstract[part]))
         return new Departure(
           `the abstract steps give server ${server} another ${part} than it has (PROOF-65)`,
         )

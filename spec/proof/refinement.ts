@@ -6,7 +6,7 @@
 import { epochOf, formatZxid, type Sid, type Zxid } from '../broadcast/zxid.js'
 import { subsets } from '../notation/subsets.js'
 import { isQuorum, type Decision, type QuorumSystem } from '../quorum/quorum.js'
-import { auditStart, auditStep, elementsInUse, isInQuorum, isRecorded } from './audit.js'
+import { auditStart, auditStep, elementsInUse, isRecorded } from './audit.js'
 import { after, type Arguments, factsOf, holds, lackedGuard, type State, type Universe } from './evaluate.js'
 import { Departure, type Observed } from './observed.js'
 import { listChanges, type Protocol } from './protocol.js'
@@ -200,9 +200,8 @@ const writes: Part = (run, N, { acceptedEpoch: E, disk }) => {
       )
 }
 
-/** PROOF-52: an observer writes its currentEpoch before its log (BROADCAST-46), and no quorum relies on it. */
+/** PROOF-52: a new currentEpoch needs the writes with which that epoch began. */
 const epochs: Part = (run, N, { currentEpoch: E }) => {
-  if (!isInQuorum(run.universe, N)) return undefined
   const known = run.facts('current', N).at(-1) ?? 0
   if (E < known)
     return new Departure(`the currentEpoch of server ${N} falls from ${known} to ${E}`, 'acksStay')

@@ -12,7 +12,7 @@ import { Violation } from '../../src/simulate/ensemble/oracle/violation.js'
 import type { Crash } from '../../src/simulate/ensemble/simulated-member.js'
 import type { TraceEvent } from '../../src/server/trace/trace-event.js'
 import { reconfigOf } from './reconfig-requests.js'
-import { SimulatedMachines } from './simulation/simulated-machines.js'
+import { hostOf, SimulatedMachines } from './simulation/simulated-machines.js'
 
 const clientPort = 2181
 
@@ -86,6 +86,15 @@ export class ChangingMembers extends SimulatedMachines {
 
   crash(sid: number, kind: Crash = 'kill'): void {
     this.member(sid).crash(kind)
+  }
+
+  /** Nothing passes between a server and some others. */
+  cut(sid: number, others: readonly number[]): void {
+    for (const other of others) {
+      this.network.cut(hostOf(sid), hostOf(other))
+      this.network.cut(hostOf(other), hostOf(sid))
+      this.network.reset(hostOf(sid), hostOf(other))
+    }
   }
 
   /** `/zookeeper/config` on a server, without the addresses: `1 2 3o @100000000`. */

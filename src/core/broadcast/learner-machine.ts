@@ -202,7 +202,7 @@ export const learnerMachine = setup({
                 meta: { rule: 'BROADCAST-45' },
               },
               {
-                // A follower has queued the committed transactions of a DIFF.
+                // The learner has queued the committed transactions of a DIFF.
                 guard: 'hasCommitted',
                 target: 'loggingCommitted',
                 actions: 'keepConfiguration',

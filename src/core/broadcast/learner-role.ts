@@ -215,9 +215,9 @@ export class LearnerRole {
     return this.isOfEpoch(event) && !this.isDiff
   }
 
-  /** Whether a follower has committed transactions from a DIFF, which it must log before it acknowledges NEWLEADER. */
+  /** Whether the learner has committed transactions from a DIFF, which it must log before it acknowledges NEWLEADER. */
   hasCommitted(event: On<'NEWLEADER'>): boolean {
-    return this.isOfEpoch(event) && !this.isObserver && this.kept.committedCount > 0
+    return this.isOfEpoch(event) && this.kept.committedCount > 0
   }
 
   /** BROADCAST-102: stores the configuration of NEWLEADER as proposed, and remembers it for UPTODATE to activate. */

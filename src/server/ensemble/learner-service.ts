@@ -76,7 +76,7 @@ export class LearnerService implements Role, LeaderListener {
   }
 
   async start(): Promise<void> {
-    if (this.keepsLog) await this.parts.data.closeGap()
+    await this.parts.data.closeGap()
     const failure = await this.link.connect()
     if (failure !== undefined) this.leaveUnconnected(failure)
   }
@@ -234,10 +234,10 @@ export class LearnerService implements Role, LeaderListener {
     this.parts.left(leaving)
   }
 
-  /** BROADCAST-56: an observer may skip its log, because no quorum depends on its disk. */
+  /** BROADCAST-56: an observer may skip its log while it serves. Its `currentEpoch` claims what came before (BROADCAST-46). */
   private get keepsLog(): boolean {
     const { config, members } = this.parts
-    return !members.isObserver || config.syncEnabled
+    return !members.isObserver || config.syncEnabled || this.core === undefined
   }
 
   /** Ends the role without any change of the data. */

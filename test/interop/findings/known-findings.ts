@@ -1,6 +1,6 @@
 /** The rows of the table of releases in docs/findings.md, each with the run that shows it. */
 import { conforming, killing, type Probe, replaying, staging, testing } from './probes.js'
-import { refusesEmptyLog, refusesReader } from './situations.js'
+import { observesWithoutDiff, refusesEmptyLog, refusesReader } from './situations.js'
 
 export interface Finding {
   readonly rule: string
@@ -41,6 +41,7 @@ export const findings: readonly Finding[] = [
   { rule: 'BROADCAST-80', title: 'no start with an empty newest log', probe: staging(refusesEmptyLog) },
   racingWithKill(inPeerCase('BROADCAST-46', 'NEWLEADER is acknowledged before the disk', 'all writes before NEWLEADER')),
   racingWithKill(inPeerCase('BROADCAST-47', 'the epoch is stored before its writes', 'a crash during NEWLEADER')),
+  { rule: 'BROADCAST-46', title: 'an observer stores the epoch without its DIFF', probe: staging(observesWithoutDiff) },
   inPeerCase('BROADCAST-63', 'a vote lacks the writes of DIFF', 'after DIFF, the leader is lost'),
   inCase('FILES-46', 'replay leaves a child out', 'delete and create again'),
   inCase('ACL-25', 'replay fails at a missing ACL', 'while other ACLs disappear'),

@@ -2,13 +2,40 @@
 import { truncateSync } from 'node:fs'
 import { ErrorCode } from '../../../spec/vocabulary/index.js'
 import { ask } from '../../../src/base/io/four-letter-words.js'
+import { joinLeader } from '../../../src/conform/peer/electing.js'
+import { Stage } from '../../../src/conform/peer/stage.js'
+import {
+  acceptEpoch,
+  acknowledgeNewLeader,
+  joinEpoch,
+  sendDiff,
+} from '../../../src/conform/peer/synchronizing.js'
+import { writes } from '../../../src/conform/peer/transactions.js'
+import { makeZxid } from '../../../src/core/tree/zxid.js'
 import type { ApacheRelease } from '../../../tools/install/apache-releases.js'
 import { filesOf, fill } from '../../support/data-directory.js'
 import { newFolder, removeFolder } from '../../support/folders.js'
 import { until } from '../../support/until.js'
-import { ApacheRefuses, startApache } from '../apache.js'
+import { ApacheRefuses, releaseCommand, startApache } from '../apache.js'
 import { headerOf, hello, talk } from '../bytes.js'
 import { MixedEnsemble } from '../mixed-ensemble.js'
+
+/** BROADCAST-46 */
+export async function observesWithoutDiff(release: ApacheRelease): Promise<boolean> {
+  const options = { command: releaseCommand(release), tickTime: 200, replyTimeout: 30_000 }
+  const stage = await Stage.set({ servers: 4, isObserver: true }, options)
+  let isSeen = false
+  await stage.run(async () => {
+    const learner = await joinEpoch(stage, 2)
+    sendDiff(learner, writes(1, 1, 3), 0n)
+    await acknowledgeNewLeader(learner, 2)
+    await stage.kill()
+    await stage.start()
+    const { currentEpoch, lastZxid } = await acceptEpoch(await joinLeader(stage), 3)
+    isSeen = currentEpoch === 2 && lastZxid < makeZxid(1, 3)
+  })
+  return isSeen
+}
 
 /** BROADCAST-80 */
 export async function refusesEmptyLog(release: ApacheRelease): Promise<boolean> {

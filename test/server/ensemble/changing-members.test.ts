@@ -104,6 +104,28 @@ test('BROADCAST-56: an observer without a log has all data on disk when it becom
   }
 })
 
+for (const syncEnabled of [true, false])
+  test(`BROADCAST-46: an observer with syncEnabled=${syncEnabled} has an epoch's history on disk before that epoch`, async (t) => {
+    const members = new ChangingMembers(1, { syncEnabled })
+    members.start([1, 2, 3], [line(1), line(2), line(3, 'observer')])
+    await members.until('a leader', () => members.modes === '1 following, 2 leading, 3 observing')
+    const client = await members.client(1)
+    await members.ask(client, create('/observed'))
+    await members.pass(100)
+    members.cut(3, [1, 2])
+    await members.ask(client, create('/missed'))
+    members.crash(2)
+    members.member(2).start()
+    await members.until('the next epoch', () => members.server(1).epochs.current === 2)
+    members.network.healAll()
+    await members.until('3 stores it', () => members.server(3).epochs.current === 2)
+    for (const sid of [1, 2, 3]) members.crash(sid)
+    members.member(3).start()
+    await members.until('3 has read its disk', () => members.member(3).server?.isStarted === true)
+    t.is(members.server(3).epochs.current, 2)
+    for (const path of ['/observed', '/missed']) t.truthy(members.server(3).tree.get(path), path)
+  })
+
 test('RECONFIGURATION-42: the next leader completes a change whose leader crashed before the commit', async (t) => {
   const members = await threeMembers()
   const client = await members.client(3)

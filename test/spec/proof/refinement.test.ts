@@ -8,7 +8,11 @@ import { zab } from '../../../spec/proof/zab-lemmas.js'
 import { majority } from '../../../spec/quorum/quorum.js'
 
 const servers = [1, 2, 3]
-const mapping = refinementOf(zab, servers, { epoch: majority(servers), write: majority(servers) })
+const observer = 4
+const mapping = refinementOf(zab, [...servers, observer], {
+  epoch: majority(servers),
+  write: majority(servers),
+})
 const [first, second] = [makeZxid(1, 1), makeZxid(1, 2)]
 
 /** A server, and what has changed on it. */
@@ -160,6 +164,11 @@ const departures: Readonly<
   'PROOF-52: a currentEpoch before its writes': [
     [...succeeded, [3, { currentEpoch: 2 }]],
     /false: server 3 has the writes with which epoch 2 began/,
+    'epochsClaimHistory',
+  ],
+  "PROOF-52: an observer's currentEpoch before its writes": [
+    [...succeeded, [observer, { acceptedEpoch: 2, leader: 2 }], [observer, { currentEpoch: 2 }]],
+    /false: server 4 has the writes with which epoch 2 began/,
     'epochsClaimHistory',
   ],
   'PROOF-52: a currentEpoch that falls': [

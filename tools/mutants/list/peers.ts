@@ -64,8 +64,8 @@ export const peerMutants: readonly PeerMutant[] = [
   {
     id: 'observer-drops-diff',
     file: learner,
-    find: 'ackNewLeader() {',
-    replace: 'ackNewLeader() {\n        if (this.isObserver) this.kept.takeCommitted();',
+    find: 'commitLogged() {',
+    replace: 'commitLogged() {\n        if (this.isObserver) this.kept.takeCommitted();',
     rules: ['BROADCAST-49'],
     only: 'writes of DIFF and of INFORM',
   },

@@ -31,7 +31,7 @@ export const zabMutants: readonly Mutant[] = [
   {
     id: 'newleader-acked-without-its-history',
     file: 'src/core/broadcast/learner-role.ts',
-    find: 'return this.isOfEpoch(event) && !this.isObserver && this.kept.committedCount > 0;',
+    find: 'return this.isOfEpoch(event) && this.kept.committedCount > 0;',
     replace: 'return false;',
     rules: ['BROADCAST-46'],
     tests,

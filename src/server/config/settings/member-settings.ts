@@ -104,7 +104,7 @@ export const memberSettings = {
   syncEnabled: either(
     flag('syncEnabled', true, {
       about:
-        'Whether an observer writes a log and snapshots. With `false` it needs more data from the leader after a restart.',
+        'Whether an observer writes a log and snapshots while it serves. With `false` it stores data only when it joins a leader, and needs more after a restart.',
     }),
     flag('observer.syncEnabled', true, { about: 'Another name of `syncEnabled`.' }),
   ),

@@ -44,7 +44,7 @@ interface Role {
 
 type Done = Partial<Pick<Observed, 'proposed' | 'committed'>>
 
-/** An observer is in no quorum, so only its reads matter. Its disk doesn't fit PROOF-25: it logs a DIFF after its epoch. */
+/** Only an observer's reads are compared, because the simulation may wipe its disk (PROOF-12). */
 const noDisk = { acceptedEpoch: 0, currentEpoch: 0, disk: [] }
 
 export class ProofSteps {
