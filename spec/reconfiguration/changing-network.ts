@@ -15,13 +15,19 @@ export interface ChangingSetup extends Pick<EnsembleSetup, 'snap' | 'anyTie'> {
   readonly servers: number
   /** The members at first, and those that clients ask for, one after the other. */
   readonly members: readonly [Members, ...Members[]]
+  /** A server that is no member at first adds itself to its own first list, as a voter. */
+  readonly ownLists?: boolean
 }
 
-export function changingNetwork(machines: Machines, { members, ...setup }: ChangingSetup) {
+export function changingNetwork(machines: Machines, { members, ownLists = false, ...setup }: ChangingSetup) {
   const network = ensembleNetwork(machines, { ...setup, observers: 0, history: 0 })
   const all = Array.from({ length: setup.servers }, (_, at): Sid => at + 1)
   const first: Configuration = { version: 0, ...members[0] }
   const ensemble: Ensemble = { ...network.ensemble, ...first, pending: null }
+  const firstListOf = (sid: Sid): Ensemble =>
+    ownLists && ![...first.participants, ...first.observers].includes(sid)
+      ? { ...ensemble, participants: [...first.participants, sid] }
+      : ensemble
 
   const possibleSteps: readonly PossibleSteps<World, OwnView, ChangingStep>[] = [
     ...electionsByOwnLists(all, setup.anyTie),
@@ -35,7 +41,7 @@ export function changingNetwork(machines: Machines, { members, ...setup }: Chang
     name: 'reconfiguration',
     ensemble,
 
-    initial: () => ({ ...network.initial(), locals: all.map((sid) => newServer(sid, ensemble, [])) }),
+    initial: () => ({ ...network.initial(), locals: all.map((sid) => newServer(sid, firstListOf(sid), [])) }),
 
     step(process: number, server: Server, event: Event) {
       const taken = network.step(process, server, event)
@@ -99,11 +105,12 @@ function competingRequests(
   const [first] = members
   const oneWrong = { ...first, participants: [...first.participants, servers + 1] }
   const allWrong = { ...first, participants: [servers + 1, servers + 2] }
+  const distinct = new Map([...members, oneWrong].map((each) => [formatMembers(each), each]))
   return views.flatMap(({ life, isServing, knows }, at): readonly ChangingStep[] => {
     if (life !== 'leading' || !isServing) return []
     const { pending } = knows
     const others = pending
-      ? [...members, oneWrong].filter((each) => formatMembers(each) !== formatMembers(pending))
+      ? [...distinct.values()].filter((each) => formatMembers(each) !== formatMembers(pending))
       : [allWrong]
     return others.map((each) => asking(world, at + 1, each, 'compete', servers))
   })

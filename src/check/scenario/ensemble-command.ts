@@ -5,6 +5,7 @@
  *     observers 1                and observer 4
  *     history 2                  writes of epoch 1 that all servers have
  *     members 1 2 3              the members at first, if they change; each further line has those that clients ask for next
+ *     members 1 2 observers 3    the same, with an observer
  *     backup 3                   a backup whose last write is of epoch 3
  *     snap                       every learner is sent a snapshot
  *     hold                       uncommitted proposals, and commits, wait for UPTODATE
@@ -43,7 +44,7 @@ export type EnsembleAction = NetworkAction<Event>
 
 export type EnsembleCommand =
   | { readonly type: 'servers' | 'observers' | 'history' | 'backup'; readonly count: number }
-  | { readonly type: 'members'; readonly sids: readonly Sid[] }
+  | { readonly type: 'members'; readonly sids: readonly Sid[]; readonly observers: readonly Sid[] }
   | { readonly type: 'snap' | 'hold' }
   | { readonly type: 'picture'; readonly name: string }
   | { readonly type: 'quietly'; readonly command: EnsembleCommand }
@@ -81,7 +82,10 @@ export function parseEnsembleCommand(line: string): EnsembleCommand {
     return { type: 'run', among: words.length === 0 ? null : words.map((word) => Number(word) - 1) }
   if (/^(servers|observers|history|backup) \d+$/.test(text))
     return { type: verb as 'servers' | 'observers' | 'history' | 'backup', count: Number(words[0]) }
-  if (/^members( \d+)+$/.test(text)) return { type: 'members', sids: words.map(Number) }
+  if (/^members( \d+)+( observers( \d+)+)?$/.test(text)) {
+    const [sids = [], observers = []] = text.split('observers').map((part) => part.match(/\d+/g)!.map(Number))
+    return { type: 'members', sids, observers }
+  }
   throw new EnsembleCommandError(`"${line}" is no command of an ensemble`)
 }
 

@@ -117,7 +117,7 @@ class Script {
       case 'backup':
         return this.setUp({ [command.type]: command.count })
       case 'members': {
-        const members = { participants: command.sids, observers: [] }
+        const members = { participants: command.sids, observers: command.observers }
         return this.setUp({ members: [...this.setup.members, members] })
       }
       case 'snap':

@@ -71,6 +71,10 @@ const about: Readonly<Record<NamesIn<EnsembleBounds>, string>> = {
   capacity: 'notifications that a channel holds',
   joining: 'servers that join',
   leaving: 'servers that leave',
+  promoted: 'further observers, which become voters',
+  demoted: 'the servers that leave stay as observers',
+  late: 'the servers that join have not connected yet, and each has its own first list',
+  undone: 'a further change restores the first list',
   messages: 'explore message by message; without it, servers take most packets at once, and none is slow',
   apart: 'servers join in one change and leave in the next, not all in one',
   weighted: 'one server of the last list has more weight than all others together',
@@ -85,6 +89,7 @@ const faults = ['crashes', 'partitions', 'silences', 'errors']
 /** The machines' events that each bound enables. */
 const brings: Partial<Record<keyof typeof about, readonly string[]>> = {
   observers: ['OBSERVERINFO', 'INFORM', 'INFORMANDACTIVATE'],
+  promoted: ['OBSERVERINFO', 'INFORMANDACTIVATE'],
   epochs: ['ELECTED', 'DIFF', 'TRUNC', 'SNAP', 'LEADERINFO'],
   transactions: ['leader CLIENT', 'PROPOSAL', 'LOG', 'ACK', 'COMMIT'],
   forwarded: ['follower CLIENT', 'REQUEST'],
@@ -113,7 +118,7 @@ function boundsFrom(defaults: EnsembleBounds): BoundOptions {
         default: value,
         about: about[name as keyof typeof about],
         ...(atLeastOne.includes(name) ? { min: 1 } : {}),
-        ...(name === 'servers' || name === 'observers' ? { max: maxServers } : {}),
+        ...(['servers', 'observers', 'promoted'].includes(name) ? { max: maxServers } : {}),
         ...(name === 'symmetry' ? { reduces: true } : {}),
         ...(faults.includes(name) ? { fault: true } : {}),
         ...(name in brings ? { brings: brings[name as keyof typeof about] } : {}),
@@ -164,7 +169,7 @@ const broadcastAlone: System = {
 
 const reconfigurationSystem: System = {
   name: 'reconfiguration',
-  about: 'an ensemble whose members change: servers join, leave, and lead without a vote',
+  about: 'an ensemble whose members change: servers join, leave, change roles, and lead without a vote',
   machines: ['server', 'leader', 'follower'],
   bounds: boundsFrom(defaultReconfigurationBounds),
   onlyByName: true,

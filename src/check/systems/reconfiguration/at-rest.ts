@@ -24,10 +24,18 @@ interface AtRest<Known = World> {
 /** Far more steps than the largest ensemble needs to synchronize. */
 const maxSteps = 5000
 
-/** Throws a {@link StartFailure} if a variant keeps the servers from coming to rest. @param electors the servers that elect the leader; the others find it later */
-export function atRest(network: Ensemble, leader: Sid, electors: readonly Sid[]): AtRest {
+/**
+ * Throws a {@link StartFailure} if a variant keeps the servers from coming to rest.
+ * @param electors the servers that elect the leader. The others find it later, unless they are `absent`
+ */
+export function atRest(
+  network: Ensemble,
+  leader: Sid,
+  electors: readonly Sid[],
+  absent: readonly Sid[] = [],
+): AtRest {
   try {
-    return synchronize(network, leader, electors)
+    return synchronize(network, leader, electors, absent)
   } catch (cause) {
     const reason = cause instanceof Error ? cause.message : String(cause)
     throw new StartFailure(
@@ -37,7 +45,12 @@ export function atRest(network: Ensemble, leader: Sid, electors: readonly Sid[])
   }
 }
 
-function synchronize(network: Ensemble, leader: Sid, electors: readonly Sid[]): AtRest {
+function synchronize(
+  network: Ensemble,
+  leader: Sid,
+  electors: readonly Sid[],
+  absent: readonly Sid[],
+): AtRest {
   const first = network.initial()
   const locals = [...first.locals]
   let { world } = first
@@ -64,7 +77,7 @@ function synchronize(network: Ensemble, leader: Sid, electors: readonly Sid[]): 
     throw new Error(`it has not ended after ${maxSteps} steps`)
   }
 
-  const all = locals.map((_, at) => at + 1)
+  const all = locals.map((_, at) => at + 1).filter((sid) => !absent.includes(sid))
   for (const sids of [electors, all.filter((sid) => !electors.includes(sid))]) {
     for (const sid of sids) take(sid - 1, { type: 'ELECTED', leader })
     untilRest()
@@ -119,7 +132,7 @@ export function fromRest<
         crashed: [],
         cut: [],
         isFault: false,
-        text: `server ${leader} leads, and all others follow it`,
+        text: `server ${leader} leads, and ${locals.some(({ life }) => life === 'looking') ? 'the other members' : 'all others'} follow it`,
         rules: ['ENSEMBLE-20'],
       }
       return first as unknown as OrBegin<WorldStep>

@@ -1,5 +1,6 @@
 /** The model of `zoospec check --model reconfiguration`: a synchronized ensemble changes its members while servers crash. */
 import type { Members, Packet } from '../../../../spec/broadcast/broadcast-types.js'
+import type { Sid } from '../../../../spec/broadcast/zxid.js'
 import { quorumsOf } from '../../../../spec/broadcast/ensemble-quorums.js'
 import type { Seen } from '../../../../spec/ensemble/ensemble-network.js'
 import type { Event, Server } from '../../../../spec/ensemble/ensemble-server.js'
@@ -17,13 +18,18 @@ import { permutationsOf, renamingBy } from '../ensemble-symmetry.js'
 import { machinesOf } from '../ensemble-system.js'
 import { atRest, type BeginEvent, fromRest } from './at-rest.js'
 
-/** The model's size limits. `apart` joins and leaves in two changes; `weighted` lets the last server outweigh the rest. */
+/** The model's size limits, which `systems-table.ts` describes. Sids run through voters, joiners, `promoted` and `observers`. */
 export const defaultReconfigurationBounds = {
-  /** Members at first, all of them voters. */
+  /** Voters at first. */
   servers: 2,
   joining: 1,
   leaving: 1,
+  observers: 0,
+  promoted: 0,
+  demoted: false,
+  late: false,
   apart: false,
+  undone: false,
   weighted: false,
   /** Elections after the start. */
   epochs: 1,
@@ -32,6 +38,7 @@ export const defaultReconfigurationBounds = {
   crashes: 1,
   partitions: 0,
   silences: 0,
+  snap: false,
   /** Without it, servers take most packets at once, as in `procedure-network-space.ts`. */
   messages: true,
   /** Only servers that are members at the same times exchange their names. */
@@ -50,12 +57,19 @@ export function reconfiguration(
 ): ReconfigurationNetwork {
   const bounds = { ...defaultReconfigurationBounds, ...given }
   const coverage = new Coverage()
-  const { servers, joining } = bounds
+  const { servers, joining, promoted, observers, late, snap } = bounds
   const members = membersOf(bounds)
-  const setup = { servers: servers + joining, members, snap: false, anyTie: true }
+  const setup = {
+    servers: servers + joining + promoted + observers,
+    members,
+    snap,
+    anyTie: true,
+    ownLists: late,
+  }
   const network = changingNetwork(machinesOf(variant, coverage), setup)
   const voters = members[0].participants
-  const starts = voters.map((leader) => atRest(network, leader, voters))
+  const absent = late ? range(servers + 1, servers + joining) : []
+  const starts = voters.map((leader) => atRest(network, leader, voters, absent))
   const reconfigurations = members.length - 1
   // The spec's leader refuses a competing request, so it adds no states.
   const budget = { ...budgetOf(bounds, bounds.epochs), reconfigurations, competing: 1 }
@@ -70,7 +84,7 @@ export function reconfiguration(
     ...bounded,
     ...fromRest({ ...network, ...bounded }, starts),
     coverage,
-    ...(bounds.symmetry ? { symmetry: renamingBy<Known>(renamingsOf(members, setup.servers)) } : {}),
+    ...(bounds.symmetry ? { symmetry: renamingBy<Known>(renamingsOf(members, setup.servers, absent)) } : {}),
     goal: { ...network.goal, excuse: excuseWithoutElections },
     stages: {
       ...ensembleStages,
@@ -83,22 +97,24 @@ export function reconfiguration(
   }
 }
 
-/** The lists of members one after the other: the first servers leave, the last ones join. */
-function membersOf({
-  servers,
-  joining,
-  leaving,
-  apart,
-  weighted = false,
-}: Pick<ReconfigurationBounds, 'servers' | 'joining' | 'leaving' | 'apart'> &
-  Partial<Pick<ReconfigurationBounds, 'weighted'>>): [Members, ...Members[]] {
-  const range = (from: number, to: number): Members => ({
-    participants: Array.from({ length: to - from + 1 }, (_, at) => from + at),
-    observers: [],
-  })
-  const between = apart ? [range(1, servers + joining)] : []
-  const last = range(1 + leaving, servers + joining)
-  return [range(1, servers), ...between, weighted ? withHeaviest(last) : last]
+const range = (from: Sid, to: Sid): readonly Sid[] =>
+  Array.from({ length: to - from + 1 }, (_, at) => from + at)
+
+/** The lists of members one after the other: the first servers lose their votes, and later ones get one. */
+function membersOf(bounds: ReconfigurationBounds): [Members, ...Members[]] {
+  const { servers, joining, leaving, promoted, demoted, apart, undone, weighted } = bounds
+  const lastVoter = servers + joining + promoted
+  const observers = range(lastVoter + 1, lastVoter + bounds.observers)
+  const first = {
+    participants: range(1, servers),
+    observers: [...range(servers + joining + 1, lastVoter), ...observers],
+  }
+  const between = apart ? [{ participants: range(1, lastVoter), observers }] : []
+  const last = {
+    participants: range(1 + leaving, lastVoter),
+    observers: [...range(1, demoted ? leaving : 0), ...observers],
+  }
+  return [first, ...between, weighted ? withHeaviest(last) : last, ...(undone ? [first] : [])]
 }
 
 function withHeaviest(members: Members): Members {
@@ -110,10 +126,16 @@ function withHeaviest(members: Members): Members {
   }
 }
 
-/** All renamings under which each list of members stays the same. */
-function renamingsOf(lists: readonly Members[], servers: number): readonly (readonly number[])[] {
+/** All renamings under which each list of members stays the same. @param withOwnList servers whose first list names them */
+function renamingsOf(
+  lists: readonly Members[],
+  servers: number,
+  withOwnList: readonly Sid[],
+): readonly (readonly number[])[] {
+  const roleIn = (members: Members, sid: Sid) =>
+    members.observers.includes(sid) ? 'observer' : weightOf(quorumsOf(members, 'write'), sid)
   const kindOf = (process: number): string =>
-    lists.map((members) => weightOf(quorumsOf(members, 'write'), process + 1)).join()
+    [withOwnList.indexOf(process + 1), ...lists.map((members) => roleIn(members, process + 1))].join()
   return permutationsOf(servers, servers).filter((to) =>
     to.every((after, at) => kindOf(after) === kindOf(at)),
   )
