@@ -119,8 +119,9 @@ export interface Effects {
 
 /** Packets from a learner to its leader, with the names of the wire. */
 export type LearnerPacket =
-  | { readonly type: 'FOLLOWERINFO'; readonly acceptedEpoch: number }
-  | { readonly type: 'OBSERVERINFO'; readonly acceptedEpoch: number }
+  /** `configVersion` is that of the learner's active configuration; absent if reconfiguration is disabled. */
+  | { readonly type: 'FOLLOWERINFO'; readonly acceptedEpoch: number; readonly configVersion?: Zxid }
+  | { readonly type: 'OBSERVERINFO'; readonly acceptedEpoch: number; readonly configVersion?: Zxid }
   /** `currentEpoch` is -1 if the learner had already accepted the epoch (BROADCAST-25). */
   | { readonly type: 'ACKEPOCH'; readonly currentEpoch: number; readonly lastZxid: Zxid }
   | { readonly type: 'ACK'; readonly zxid: Zxid }

@@ -12,7 +12,7 @@
  */
 import { close, noEffects, send } from './effects.js'
 import { append, applyAll, fastForward, flush, lastLogged, reload, saveSnapshot, truncate } from './store.js'
-import { activate, isVoter, proposedBy, see } from './members.js'
+import { activate, gainsVote, isVoter, proposedBy, see } from './members.js'
 import type {
   Arrival,
   Configuration,
@@ -46,6 +46,8 @@ export interface FollowerContext extends Store, Effects {
    * an ensemble without reconfiguration.
    */
   readonly sentMembers?: Configuration | null
+  /** It began as a follower, because its pending configuration promotes it from observer (RECONFIGURATION-47). */
+  readonly isPromoted?: true
 }
 
 export type FollowerEvent =
@@ -84,11 +86,17 @@ export function followerOf(store: Store, leader: Sid): FollowerContext {
     notLogged: [],
     committed: 0,
     pending: [],
+    ...(ensemble.observers.includes(sid) && gainsVote(ensemble, sid) ? { isPromoted: true } : {}),
     ...noEffects,
   }
 }
 
-export const isObserver = ({ ensemble, sid }: Store): boolean => ensemble.observers.includes(sid)
+export const isObserver = ({
+  ensemble,
+  sid,
+  isPromoted,
+}: Store & Pick<FollowerContext, 'isPromoted'>): boolean =>
+  ensemble.observers.includes(sid) && isPromoted !== true
 
 // Discovery
 
@@ -101,6 +109,7 @@ export const sendInfo = (follower: FollowerContext): FollowerContext =>
   send(follower, follower.leader, {
     type: isObserver(follower) ? 'OBSERVERINFO' : 'FOLLOWERINFO',
     acceptedEpoch: follower.disk.acceptedEpoch,
+    ...(follower.ensemble.version === undefined ? {} : { configVersion: follower.ensemble.version }),
   })
 
 export const rememberEpoch = (follower: FollowerContext, { epoch }: On<'LEADERINFO'>): FollowerContext => ({
@@ -221,12 +230,12 @@ export const isDiffAndNextProposal = (
   event: On<'INFORM' | 'INFORMANDACTIVATE'>,
 ): boolean => isDiff(follower) && isNextProposal(follower, event)
 
+/** RECONFIGURATION-22: a kept reconfig isn't stored yet. It would replace a pending configuration that may be committed. */
 export const keepProposal = (
   follower: FollowerContext,
   { txn }: On<'PROPOSAL' | 'INFORM' | 'INFORMANDACTIVATE'>,
 ): FollowerContext => ({
   ...follower,
-  ensemble: see(follower.ensemble, proposedBy(txn)),
   notLogged: [...follower.notLogged, txn],
 })
 
@@ -260,12 +269,17 @@ export const needsSnapshot = (follower: FollowerContext, event: On<'NEWLEADER'>)
 export const hasCommitted = (follower: FollowerContext, event: On<'NEWLEADER'>): boolean =>
   isOfEpoch(follower, event) && follower.committed > 0
 
-/** RECONFIGURATION-41: NEWLEADER's configuration replaces even a newer pending one, which can't have been committed. */
+/** RECONFIGURATION-41: stores NEWLEADER's configuration before the history, if it is newer than the active one. */
 export const seeMembers = (follower: FollowerContext, { members }: On<'NEWLEADER'>): FollowerContext => {
   if (members === undefined) return follower
   // RECONFIGURATION-40: UPTODATE must not activate a configuration whose proposal is uncommitted, and may still be lost.
   const isPending = follower.notLogged.slice(follower.committed).some(({ zxid }) => zxid === members.version)
-  return { ...follower, ensemble: see(follower.ensemble, members), sentMembers: isPending ? null : members }
+  const isNewer = members.version > (follower.ensemble.version ?? 0)
+  return {
+    ...follower,
+    ensemble: isNewer ? see(follower.ensemble, members) : follower.ensemble,
+    sentMembers: isPending ? null : members,
+  }
 }
 
 export const writeSnapshot = (follower: FollowerContext): FollowerContext => saveSnapshot(follower)
@@ -283,8 +297,10 @@ export const logCommitted = (follower: FollowerContext): FollowerContext => {
   return { ...logged, notLogged: follower.notLogged.slice(follower.committed), committed: 0 }
 }
 
+/** RECONFIGURATION-41: only now does it drop a pending configuration that the leader lacks. Its old log may have had that reconfig. */
 export const writeCurrentEpoch = (follower: FollowerContext): FollowerContext => ({
   ...follower,
+  ensemble: see(follower.ensemble, follower.sentMembers ?? undefined),
   syncMode: null,
   disk: { ...follower.disk, currentEpoch: follower.epoch },
 })
@@ -306,7 +322,7 @@ export const startServing = (follower: FollowerContext): FollowerContext => {
   return {
     ...applyAll(follower, committed),
     ...(follower.sentMembers === undefined ? {} : { sentMembers: null }),
-    ensemble: activeAfter(follower, committed),
+    ensemble: waiting.reduce((known, txn) => see(known, proposedBy(txn)), activeAfter(follower, committed)),
     toLog: [...follower.toLog, ...logging],
     pending: waiting,
     notLogged: [],
@@ -330,8 +346,8 @@ export const isInPlace = (follower: FollowerContext): boolean => {
   return isVoter(after, follower.leader) && !hasOtherRole(follower, after)
 }
 
-const hasOtherRole = ({ ensemble, sid }: FollowerContext, after: Ensemble): boolean =>
-  ensemble.observers.includes(sid) !== after.observers.includes(sid)
+const hasOtherRole = (follower: FollowerContext, after: Ensemble): boolean =>
+  isObserver(follower) !== after.observers.includes(follower.sid)
 
 // Broadcast
 

@@ -10,6 +10,7 @@
 import { close, note, send } from './effects.js'
 import {
   advance,
+  at,
   forward,
   isForwarded,
   isObserving,
@@ -27,6 +28,7 @@ import {
   alsoNeeding,
   hasActiveMembers,
   isAcked,
+  isAdmitted,
   mayBeAhead,
   mayCommit,
   sentVersion,
@@ -62,15 +64,17 @@ export const addLearner = (leader: LeaderContext, event: Info): LeaderContext =>
 }
 
 /** Only registers a learner. One that connects after the epoch was chosen doesn't change it. */
-export const keepLearner = (leader: LeaderContext, { type, from }: Info): LeaderContext =>
-  newcomer(leader, from, type === 'OBSERVERINFO')
+export const keepLearner = (leader: LeaderContext, { type, from, configVersion }: Info): LeaderContext => {
+  const known = newcomer(leader, from, type === 'OBSERVERINFO')
+  return configVersion === undefined ? known : at(known, from, { configVersion })
+}
 
 /** Registers a learner when the epoch is already on disk, and sends it LEADERINFO at once. */
 export const addLateLearner = (leader: LeaderContext, event: Info): LeaderContext =>
   offer(keepLearner(leader, event), event.from)
 
-export const makesQuorumConnected = (leader: LeaderContext, { from }: Info): boolean =>
-  isQuorum(leader.ensemble, joined(leader, leader.connected, from), 'epoch')
+export const makesQuorumConnected = (leader: LeaderContext, event: Info): boolean =>
+  isAdmitted(leader, event) && isQuorum(leader.ensemble, addLearner(leader, event).connected, 'epoch')
 export const isQuorumAlone = (leader: LeaderContext): boolean =>
   isQuorum(leader.ensemble, [leader.sid], 'epoch')
 
@@ -163,6 +167,9 @@ function synchronize(leader: LeaderContext, sid: Sid, lastZxid: Zxid): LeaderCon
 
 export const isSynchronizing = (leader: LeaderContext, { to }: On<'SYNCHRONIZED'>): boolean =>
   learnerOf(leader, to)?.stage === 'synchronizing'
+
+export const refuseOutdated = (leader: LeaderContext, { to }: On<'SYNCHRONIZED'>): LeaderContext =>
+  refuse(leader, { from: to })
 
 /**
  * Sends the snapshot, if there is one, then the queued packets, then NEWLEADER (BROADCAST-37). With `holds`, uncommitted

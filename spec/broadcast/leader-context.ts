@@ -18,7 +18,7 @@ import type {
   Voters,
 } from './broadcast-types.js'
 import { firstStage, type LearnerHandlerEvent, type Stage, stageAfter } from './learner-handler-machine.js'
-import { willVote } from './members.js'
+import { gainsVote, willVote } from './members.js'
 import type { Sid, Zxid } from './zxid.js'
 
 /** A learner in its leader's context. */
@@ -33,6 +33,8 @@ export interface Learner {
   readonly snapshot: Snapshot | null
   /** During synchronization: the packets to send. Later proposals and commits are appended. */
   readonly queue: readonly LeaderPacket[]
+  /** The version of the learner's active configuration when it connected; 0 after NEWLEADER, which is its last use. */
+  readonly configVersion?: Zxid
   /** The version of the configuration in the learner's NEWLEADER. The learner activates that configuration at UPTODATE. */
   readonly sentVersion?: Zxid
   /** Proposals and commits stay in `queue` after NEWLEADER, until UPTODATE (BROADCAST-36). */
@@ -158,7 +160,7 @@ export function advance(
 
 /**
  * Adds a server to a set that counts towards a quorum, if it votes in the active, the pending or the `earlier` configuration. A
- * learner that connected as an observer never counts, because it logs no proposals.
+ * learner that connected as an observer counts only while the pending configuration promotes it (RECONFIGURATION-47).
  */
 export function joined(
   leader: LeaderContext,
@@ -166,8 +168,10 @@ export function joined(
   sid: Sid,
   earlier: readonly Sid[] = [],
 ): readonly Sid[] {
-  const isVoting = willVote(leader.ensemble, sid) || earlier.includes(sid)
-  if (!isVoting || sids.includes(sid) || isObserving(leader, sid)) return sids
+  const isVoting = isObserving(leader, sid)
+    ? gainsVote(leader.ensemble, sid)
+    : willVote(leader.ensemble, sid) || earlier.includes(sid)
+  if (!isVoting || sids.includes(sid)) return sids
   return [...sids, sid].sort((a, b) => a - b)
 }
 

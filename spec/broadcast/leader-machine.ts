@@ -13,7 +13,7 @@
 import { setup } from 'xstate'
 import { named } from '../notation/named.js'
 import * as actions from './leader-actions.js'
-import { mayReconfigure } from './leader-members.js'
+import { hasNewerMembers, isAdmitted, mayReconfigure, wouldSkipMembers } from './leader-members.js'
 import type { LeaderContext, LeaderEvent } from './leader-context.js'
 
 const { when, does } = named<LeaderContext, LeaderEvent>()
@@ -24,16 +24,30 @@ const { when, does } = named<LeaderContext, LeaderEvent>()
  * chooses and queues its packets. Then the local event SYNCHRONIZED sends them, and NEWLEADER.
  */
 const joiningLearners = {
-  FOLLOWERINFO: { actions: 'addLateLearner', meta: { rule: 'BROADCAST-29' } },
-  OBSERVERINFO: { actions: 'addLateLearner', meta: { rule: 'BROADCAST-29' } },
+  FOLLOWERINFO: { guard: 'isAdmitted', actions: 'addLateLearner', meta: { rule: 'BROADCAST-29' } },
+  OBSERVERINFO: { guard: 'isAdmitted', actions: 'addLateLearner', meta: { rule: 'BROADCAST-29' } },
   ACKEPOCH: { guard: 'isOffered', actions: 'synchronizeLate', meta: { rule: 'BROADCAST-29' } },
   // The packets are ready at the leader. The learner has none of them yet.
-  SYNCHRONIZED: {
-    guard: 'isSynchronizing',
-    actions: 'sendSynchronization',
-    description: 'by their last zxids, it sends DIFF, SNAP or TRUNC',
-    meta: { rule: 'BROADCAST-37', way: 'normal' },
-  },
+  SYNCHRONIZED: [
+    {
+      guard: 'wouldSkipMembers',
+      actions: 'refuseOutdated',
+      meta: { rule: 'RECONFIGURATION-46', isException: true },
+    },
+    {
+      guard: 'isSynchronizing',
+      actions: 'sendSynchronization',
+      description: 'by their last zxids, it sends DIFF, SNAP or TRUNC',
+      meta: { rule: 'BROADCAST-37', way: 'normal' },
+    },
+  ],
+} as const
+
+/** In every state, a learner is either admitted or refused. */
+const refusingNewer = {
+  guard: 'hasNewerMembers',
+  actions: 'refuse',
+  meta: { rule: 'BROADCAST-68', isException: true },
 } as const
 
 /** A write gets the next zxid of the epoch; if there is none, the leader leaves, and a new election gives a new epoch. */
@@ -61,11 +75,14 @@ export const leaderMachine = setup({
   types: { context: {} as LeaderContext, events: {} as LeaderEvent, input: {} as LeaderContext },
   guards: {
     isQuorumAlone: when(actions.isQuorumAlone),
+    isAdmitted: when<'FOLLOWERINFO' | 'OBSERVERINFO'>(isAdmitted),
+    hasNewerMembers: when<'FOLLOWERINFO' | 'OBSERVERINFO'>(hasNewerMembers),
     makesQuorumConnected: when<'FOLLOWERINFO' | 'OBSERVERINFO'>(actions.makesQuorumConnected),
     isOffered: when<'ACKEPOCH'>(actions.isOffered),
     isAhead: when<'ACKEPOCH'>(actions.isAhead),
     makesQuorumAccepted: when<'ACKEPOCH'>(actions.makesQuorumAccepted),
     isSynchronizing: when<'SYNCHRONIZED'>(actions.isSynchronizing),
+    wouldSkipMembers: when<'SYNCHRONIZED'>(wouldSkipMembers),
     makesQuorumWithItself: when(actions.makesQuorumWithItself),
     isNewLeaderAck: when<'ACK'>(actions.isNewLeaderAck),
     makesQuorumSynced: when<'ACK'>(actions.makesQuorumSynced),
@@ -86,10 +103,11 @@ export const leaderMachine = setup({
     addLateLearner: does<'FOLLOWERINFO' | 'OBSERVERINFO'>(actions.addLateLearner),
     writeAcceptedEpoch: does(actions.writeAcceptedEpoch),
     offerEpoch: does(actions.offerEpoch),
-    refuse: does<'ACKEPOCH'>(actions.refuse),
+    refuse: does<'FOLLOWERINFO' | 'OBSERVERINFO' | 'ACKEPOCH'>(actions.refuse),
     acceptLearner: does<'ACKEPOCH'>(actions.acceptLearner),
     synchronizeWaiting: does(actions.synchronizeWaiting),
     synchronizeLate: does<'ACKEPOCH'>(actions.synchronizeLate),
+    refuseOutdated: does<'SYNCHRONIZED'>(actions.refuseOutdated),
     sendSynchronization: does<'SYNCHRONIZED'>(actions.sendSynchronization),
     writeCurrentEpoch: does(actions.writeCurrentEpoch),
     addSynced: does<'ACK'>(actions.addSynced),
@@ -150,9 +168,18 @@ export const leaderMachine = setup({
                 description: 'a quorum has connected: it picks a later epoch',
                 meta: { rule: 'BROADCAST-21', way: 'normal', carries: 'the newest epoch that it accepted' },
               },
-              { actions: 'addLearner', meta: { rule: 'BROADCAST-21' } },
+              { guard: 'isAdmitted', actions: 'addLearner', meta: { rule: 'BROADCAST-21' } },
             ],
-            OBSERVERINFO: { actions: 'addLearner', meta: { rule: 'BROADCAST-21' } },
+            OBSERVERINFO: [
+              {
+                guard: 'makesQuorumConnected',
+                target: 'acceptingEpoch',
+                actions: 'addLearner',
+                description: 'a quorum has connected: it picks a later epoch',
+                meta: { rule: 'RECONFIGURATION-47', isException: true },
+              },
+              { guard: 'isAdmitted', actions: 'addLearner', meta: { rule: 'BROADCAST-21' } },
+            ],
           },
         },
         // The leader counts itself in the epoch's quorum, so it writes the epoch first. Otherwise, after a crash, it could
@@ -160,8 +187,8 @@ export const leaderMachine = setup({
         acceptingEpoch: {
           description: 'writes the epoch to its own disk first',
           on: {
-            FOLLOWERINFO: { actions: 'keepLearner', meta: { rule: 'BROADCAST-22' } },
-            OBSERVERINFO: { actions: 'keepLearner', meta: { rule: 'BROADCAST-22' } },
+            FOLLOWERINFO: { guard: 'isAdmitted', actions: 'keepLearner', meta: { rule: 'BROADCAST-22' } },
+            OBSERVERINFO: { guard: 'isAdmitted', actions: 'keepLearner', meta: { rule: 'BROADCAST-22' } },
             WRITE: [
               {
                 guard: 'isQuorumAlone',
@@ -182,8 +209,8 @@ export const leaderMachine = setup({
         awaitingEpochAcks: {
           description: 'needs a quorum again, and refuses servers that are ahead of it',
           on: {
-            FOLLOWERINFO: { actions: 'addLateLearner', meta: { rule: 'BROADCAST-23' } },
-            OBSERVERINFO: { actions: 'addLateLearner', meta: { rule: 'BROADCAST-23' } },
+            FOLLOWERINFO: { guard: 'isAdmitted', actions: 'addLateLearner', meta: { rule: 'BROADCAST-23' } },
+            OBSERVERINFO: { guard: 'isAdmitted', actions: 'addLateLearner', meta: { rule: 'BROADCAST-23' } },
             ACKEPOCH: [
               // Such a learner may have committed writes that this leader lacks. Synchronizing it would erase them.
               { guard: 'isAhead', actions: 'refuse', meta: { rule: 'BROADCAST-27' } },
@@ -317,6 +344,8 @@ export const leaderMachine = setup({
     left: { description: 'its role ends: a new election', type: 'final' },
   },
   on: {
+    FOLLOWERINFO: refusingNewer,
+    OBSERVERINFO: refusingNewer,
     CLOSED: { actions: 'dropLearner', meta: { rule: 'BROADCAST-61' } },
     GIVE_UP: {
       target: '.left',

@@ -7,9 +7,17 @@
  * configuration's version is the zxid of its proposal.
  */
 import { note } from './effects.js'
-import { type LeaderContext, type Learner, type On, type Outstanding } from './leader-context.js'
+import { type LeaderContext, type Learner, learnerOf, type On, type Outstanding } from './leader-context.js'
 import { isQuorum } from './ensemble-quorums.js'
-import { activate, activeOf, areEnoughFor, decidingOn, isChanging, isVoter } from './members.js'
+import {
+  activate,
+  activeOf,
+  areEnoughFor,
+  decidingOn,
+  isChanging,
+  isVoter,
+  missesReconfig,
+} from './members.js'
 import type { Configuration, Ensemble, Members, Voters } from './broadcast-types.js'
 import { counterOf, type Sid } from './zxid.js'
 
@@ -38,9 +46,34 @@ export const isAcked = ({ ensemble }: LeaderContext, { txn, acks, earlier }: Out
 export const mayBeAhead = ({ ensemble }: LeaderContext, sid: Sid): boolean =>
   isChanging(ensemble) && !isVoter(ensemble, sid)
 
-/** The version of the configuration that NEWLEADER carries, to store with the learner. */
-export const sentVersion = ({ ensemble }: LeaderContext): Pick<Learner, 'sentVersion'> =>
-  ensemble.version === undefined ? {} : { sentVersion: ensemble.pending?.version ?? ensemble.version }
+type Info = On<'FOLLOWERINFO' | 'OBSERVERINFO'>
+
+/** BROADCAST-68: whether a learner has activated a configuration that this leader hasn't, whose quorums it might ignore. */
+export const hasNewerMembers = ({ ensemble }: LeaderContext, { configVersion = 0 }: Info): boolean =>
+  configVersion > (ensemble.version ?? 0)
+
+export const isAdmitted = (leader: LeaderContext, event: Info): boolean => !hasNewerMembers(leader, event)
+
+/**
+ * RECONFIGURATION-46: whether a learner that is ready for NEWLEADER has missed a reconfig, and NEWLEADER can't make up for that.
+ * It can if it carries the active configuration, and if the leader is established without this learner's ACK.
+ */
+export function wouldSkipMembers(leader: LeaderContext, { to }: On<'SYNCHRONIZED'>): boolean {
+  const { stage, configVersion } = learnerOf(leader, to) ?? {}
+  const isEstablished = leader.lastCommitted > 0
+  return (
+    stage === 'synchronizing' &&
+    configVersion !== undefined &&
+    missesReconfig(configVersion, leader.ensemble) &&
+    (isChanging(leader.ensemble) || !isEstablished)
+  )
+}
+
+/** The version of the configuration that NEWLEADER carries, to store with the learner in place of its own. */
+export const sentVersion = ({ ensemble }: LeaderContext): Pick<Learner, 'configVersion' | 'sentVersion'> =>
+  ensemble.version === undefined
+    ? {}
+    : { configVersion: 0, sentVersion: ensemble.pending?.version ?? ensemble.version }
 
 /**
  * RECONFIGURATION-40: whether the configuration in a learner's NEWLEADER is active at the leader. UPTODATE waits for that.
@@ -58,6 +91,8 @@ export const mayReconfigure = (leader: LeaderContext, { members }: On<'RECONFIG'
   const upToDate = leader.learners
     .filter(({ stage, observes }) => stage === 'uptodate' && observes !== true)
     .map(({ sid }) => sid)
+    // A follower that was made an observer is about to leave (RECONFIGURATION-33).
+    .filter((sid) => !leader.ensemble.observers.includes(sid))
   const { ensemble, sid } = leader
   return (
     ensemble.version !== undefined &&

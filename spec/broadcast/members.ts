@@ -9,7 +9,7 @@
 import { isQuorum as isQuorumIn } from '../quorum/quorum.js'
 import { quorumsOf } from './ensemble-quorums.js'
 import type { Configuration, Ensemble, Members, Txn, Voters } from './broadcast-types.js'
-import type { Sid, Zxid } from './zxid.js'
+import { counterOf, type Sid, type Zxid } from './zxid.js'
 
 export const isVoter = ({ participants }: Ensemble, sid: Sid): boolean => participants.includes(sid)
 
@@ -19,6 +19,14 @@ export const isChanging = ({ pending }: Ensemble): boolean => (pending ?? null) 
 /** Whether a server votes now, or will when the pending members are active. */
 export const willVote = (ensemble: Ensemble, sid: Sid): boolean =>
   isVoter(ensemble, sid) || ensemble.pending?.participants.includes(sid) === true
+
+/** RECONFIGURATION-47: whether the pending members give a vote to a server that has none. */
+export const gainsVote = (ensemble: Ensemble, sid: Sid): boolean =>
+  willVote(ensemble, sid) && !isVoter(ensemble, sid)
+
+/** RECONFIGURATION-46: whether a server with this active version has missed a reconfig. Versions with counter 0 come from none. */
+export const missesReconfig = (known: Zxid, { version = 0 }: Ensemble): boolean =>
+  known < version && counterOf(version) !== 0
 
 /** The members that a transaction proposes; undefined for any other write. */
 export const proposedBy = ({ zxid, members }: Txn): Configuration | undefined =>

@@ -14,7 +14,7 @@ import {
   supportersOutside,
 } from './tally.js'
 import type { ElectionContext, Notification, On } from './election-types.js'
-import { isBetter, isJoining, nobody, unknownZxid, type VoteOrder } from './vote.js'
+import { isActive, isBetter, isJoining, nobody, unknownZxid, type VoteOrder } from './vote.js'
 
 type Notified = On<'NOTIFICATION'>
 
@@ -44,10 +44,23 @@ const joinsAnyRound = ({ server, vote }: ElectionContext): boolean =>
  * ELECTION-32: ignores observing senders, and votes for non-voters. A server that may have lost its data (`unknownZxid`) takes
  * no part in a round: it could help to elect a leader that lacks a write which it once acknowledged.
  */
-export function isIgnored({ server, own }: ElectionContext, { state, vote }: Notified): boolean {
-  if (state === 'observing' || !server.voters.includes(vote.leader)) return true
+export function isIgnored(context: ElectionContext, notification: Notified): boolean {
+  const { server, own } = context
+  const { state, vote } = notification
+  if (state === 'observing') return true
+  if (!server.voters.includes(vote.leader) && !isFromObserverAhead(context, notification)) return true
   return state === 'looking' && (own.zxid === unknownZxid || vote.zxid === unknownZxid)
 }
+
+/**
+ * ELECTION-28: whether this is the first vote of a later round, from an observer that doesn't know of its pending promotion. Its
+ * vote may be needed, and it adopts no proposal of an earlier round.
+ */
+const isFromObserverAhead = ({ server, round }: ElectionContext, heard: Notified): boolean =>
+  heard.state === 'looking' &&
+  heard.vote.zxid === nobody &&
+  heard.round > round &&
+  !isActive({ sid: heard.from, ensemble: server.ensemble })
 
 /**
  * ELECTION-34: whether the server must switch to the sender's round. Despite the name, that round is an earlier one in the

@@ -67,7 +67,7 @@ export function firstVote({ sid, isVoter, ensemble }: Server, { zxid, peerEpoch 
 }
 
 /** Whether a server votes in the active configuration, which is the first of `quorums`. A second one is pending. */
-const isActive = ({ sid, ensemble }: Pick<Server, 'sid' | 'ensemble'>): boolean =>
+export const isActive = ({ sid, ensemble }: Pick<Server, 'sid' | 'ensemble'>): boolean =>
   votersOf(ensemble.quorums[0]!).includes(sid)
 
 /** Whether a reconfig is adding this server: it votes only in the pending configuration, or isn't listed at all (ELECTION-27). */

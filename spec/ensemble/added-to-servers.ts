@@ -20,16 +20,16 @@ const store: Store = { sid: 1, ensemble, disk: emptyDisk, database, toLog: [], s
 const known = {
   disk: Object.keys(emptyDisk),
   database: Object.keys(database),
-  following: [...Object.keys(followerOf(store, 1)), 'sentMembers'],
+  following: [...Object.keys(followerOf(store, 1)), 'sentMembers', 'isPromoted'],
   leading: Object.keys(leaderOf(store)),
-  learner: ['sid', 'stage', 'observes', 'lastZxid', 'snapshot', 'queue', 'sentVersion'],
+  learner: ['sid', 'stage', 'observes', 'lastZxid', 'snapshot', 'queue', 'configVersion', 'sentVersion'],
   outstanding: ['txn', 'acks', 'earlier'],
 } as const
 
 /** The fields of the spec's packets, by type. */
 const packetFields: { readonly [One in Packet as One['type']]: readonly Exclude<keyof One, 'type'>[] } = {
-  FOLLOWERINFO: ['acceptedEpoch'],
-  OBSERVERINFO: ['acceptedEpoch'],
+  FOLLOWERINFO: ['acceptedEpoch', 'configVersion'],
+  OBSERVERINFO: ['acceptedEpoch', 'configVersion'],
   ACKEPOCH: ['currentEpoch', 'lastZxid'],
   ACK: ['zxid'],
   REQUEST: ['request'],

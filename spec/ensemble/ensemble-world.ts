@@ -3,6 +3,7 @@
  * all commits so far. `world-steps.ts` and `elections.ts` have its steps.
  */
 import type { Ensemble, Note, Txn, Voters } from '../broadcast/broadcast-types.js'
+import { gainsVote } from '../broadcast/members.js'
 import { isSame } from '../broadcast/store.js'
 import { epochOf, formatZxid, type Sid, type Zxid } from '../broadcast/zxid.js'
 import type { Event, Life } from './ensemble-server.js'
@@ -71,9 +72,9 @@ export interface View {
   readonly alsoNeeds?: Voters
 }
 
-/** ELECTION-60, BROADCAST-54: whether a server is counted where it is a voter: by its own list it is no observer. */
+/** ELECTION-60, BROADCAST-54: whether a server is counted where it is a voter: by its own lists it is no observer. */
 export const counts = ({ knows }: Pick<View, 'knows'>, sid: Sid): boolean =>
-  knows?.observers.includes(sid) !== true
+  knows?.observers.includes(sid) !== true || gainsVote(knows, sid)
 
 export const viewOf = <Seen>(views: readonly Seen[], sid: Sid): Seen => views[sid - 1]!
 

@@ -1,6 +1,6 @@
 /** The nondeterministic steps of the environment ("world") in the ensemble's model: client requests, timeouts, faults and repairs. */
 import { isQuorum } from '../broadcast/ensemble-quorums.js'
-import { areEnoughFor, isChanging } from '../broadcast/members.js'
+import { areEnoughFor, gainsVote, isChanging } from '../broadcast/members.js'
 import type { Ensemble } from '../broadcast/broadcast-types.js'
 import type { Sid } from '../broadcast/zxid.js'
 import {
@@ -90,7 +90,8 @@ function givingUp(world: World, views: readonly View[], ensemble: Ensemble, sid:
     (view, other) =>
       view.leader === sid &&
       view.life !== 'down' &&
-      counts(view, other) &&
+      // RECONFIGURATION-47: an observer helps to establish a leader, but acknowledges no proposal.
+      (counts(view, other) || (!isServing && gainsVote(knows, other))) &&
       reaches(world, sid, other) &&
       (view.isServing || !needsServing),
   )

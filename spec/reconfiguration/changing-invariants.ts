@@ -70,6 +70,20 @@ const ofKnown = (first: Ensemble): readonly Invariant<[Known]>[] => [
         : `${formatMembers(local.peer.ensemble)} of version ${formatZxid(version!)} is active there, and was never committed`
     },
   },
+  {
+    rule: 'RECONFIGURATION-83',
+    name: 'uncommitted members directly follow the active ones',
+    broken({ local, world: { activations = [], committed } }) {
+      const { version, pending } = local.peer.ensemble
+      if (!pending || activations.some(({ members }) => members.version === pending.version)) return null
+      const skipped = committed.find(
+        ({ zxid, members }) => members && version! < zxid && zxid < pending.version,
+      )
+      return skipped === undefined
+        ? null
+        : `it counts quorums of ${formatMembers(local.peer.ensemble)} and ${formatMembers(pending)}, and none of ${formatTxn(skipped)} between them`
+    },
+  },
 ]
 
 const ofAllViews = (first: Ensemble): readonly Invariant<[ChangingViews]>[] => [

@@ -3,7 +3,7 @@
  * its own list (RECONFIGURATION-43, RECONFIGURATION-50).
  */
 import { isQuorum, mayLead } from '../broadcast/ensemble-quorums.js'
-import { activate, activeOf, isChanging, isVoter, willVote } from '../broadcast/members.js'
+import { activate, activeOf, gainsVote, isChanging, isVoter, willVote } from '../broadcast/members.js'
 import type { Configuration, Ensemble, Members } from '../broadcast/broadcast-types.js'
 import type { Sid } from '../broadcast/zxid.js'
 import { election, isBetter } from '../ensemble/elections.js'
@@ -87,9 +87,11 @@ function haveElected(
   anyTie: boolean,
 ): boolean {
   const newest = newestOf(views, group)
-  const voting = group.filter((sid) => counts(viewOf(views, sid), sid))
+  const adopted = (sid: Sid) => ({ knows: activate(viewOf(views, sid).knows, newest) })
   return group.every((sid) => {
-    const knows = activate(viewOf(views, sid).knows, newest)
+    const { knows } = adopted(sid)
+    // RECONFIGURATION-47: an observer's vote counts where its promotion is pending.
+    const voting = group.filter((other) => counts(adopted(other), other) || gainsVote(knows, other))
     const isAgainst =
       isVoter(knows, sid) && isBetter(viewOf(views, sid), sid, viewOf(views, leader), leader, anyTie)
     return mayLead(knows, leader) && !isAgainst && isQuorum(knows, voting, 'epoch')
@@ -110,8 +112,6 @@ function joins(world: World, views: readonly OwnView[], sid: Sid): readonly Chan
   return views.flatMap(({ life, knows }, at) => {
     const leader = at + 1
     if (life !== 'leading' || !reaches(world, sid, leader)) return []
-    // BROADCAST-68: a server with a newer configuration than the leader's can't join it.
-    if ((own.knows.version ?? 0) > (knows.version ?? 0)) return []
     const after = activate(own.knows, activeOf(knows))
     if (!willVote(after, leader)) return []
     const isAlike = !isChanging(after) && hasSameVoters(after, knows)

@@ -33,18 +33,26 @@ export function peerAtFirst(begins: RoleBegins, ensemble: Ensemble, committedLog
   return { sid, ensemble, disk, database, toLog: [], startsOver: false, ...noEffects }
 }
 
-/**
- * The members at the beginning of a leader's term. A trace doesn't have their versions, which only need to be less than that of a later
- * change.
- */
-export function membersAtFirst({
-  next,
-  ...active
-}: EnsembleInput): Pick<Ensemble, 'participants' | 'observers' | 'version' | 'pending' | 'groups'> {
+/** The versions of a leader's active and seen configuration. Only traces of leaders with `reconfigEnabled` can have them. */
+export interface Versions {
+  readonly configVersion: bigint
+  readonly seenVersion: bigint
+}
+
+export const hasVersions = (begins: object): begins is Versions =>
+  'seenVersion' in begins && 'configVersion' in begins
+
+/** The members at the beginning of a leader's term. Unknown versions only need to be less than that of a later change. */
+export function membersAtFirst(
+  { next, ...active }: EnsembleInput,
+  { configVersion, seenVersion }: Versions = { configVersion: 0n, seenVersion: next === undefined ? 0n : 1n },
+): Pick<Ensemble, 'participants' | 'observers' | 'version' | 'pending' | 'groups'> {
   return {
     ...membersIn(active),
-    version: 0,
-    pending: next === undefined ? null : { version: 1, ...membersIn(next) },
+    version: Number(configVersion),
+    // An election's trace omits a change that keeps the same servers.
+    pending:
+      seenVersion > configVersion ? { version: Number(seenVersion), ...membersIn(next ?? active) } : null,
   }
 }
 

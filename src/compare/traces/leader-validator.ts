@@ -4,9 +4,10 @@
  */
 import type { LeaderPacket, Txn } from '../../../spec/broadcast/broadcast-types.js'
 import { type LeaderEvent, learnerOf, type Learner, put } from '../../../spec/broadcast/leader-context.js'
+import { gainsVote } from '../../../spec/broadcast/members.js'
 import { makeZxid, type Sid, follows, type Zxid, formatZxid } from '../../../spec/broadcast/zxid.js'
 import type { TraceEvent } from '../../server/trace/trace-event.js'
-import type { EnsembleInput, MemberList } from './ensemble-input.js'
+import { type EnsembleInput, hasVersions, type MemberList } from './ensemble-input.js'
 import { formatValue } from './format-event.js'
 import {
   reconfigOf,
@@ -41,6 +42,8 @@ export class LeaderValidator {
   private ending: readonly Sid[] = []
   /** Whether the leader has stopped committing after a reconfig, and so must leave in its next turn. */
   private isHandingOver = false
+  /** Whether the trace has the versions of configurations, without which RECONFIGURATION-46 and 47 aren't checked. */
+  private readonly isVersioned: boolean
 
   /** @param begins the input of the BEGIN event @param ensemble the members in the trace's last election */
   constructor(
@@ -49,6 +52,7 @@ export class LeaderValidator {
     private readonly coverage?: Coverage,
   ) {
     this.spec = beginLeader(begins as unknown as LeaderBegins, ensemble)
+    this.isVersioned = hasVersions(begins)
   }
 
   accept(event: TraceEvent): Rejection | undefined {
@@ -144,8 +148,10 @@ export class LeaderValidator {
       case 'SNAPSHOT_SENT':
         return [{ type: 'SYNCHRONIZED', to: from, fuzzy: [] }]
       case 'FOLLOWERINFO':
-      case 'OBSERVERINFO':
-        return [{ type: input.type, from, acceptedEpoch: input.acceptedEpoch as number }]
+      case 'OBSERVERINFO': {
+        const version = this.isVersioned ? { configVersion: Number(input.configVersion ?? 0) } : {}
+        return [{ type: input.type, from, acceptedEpoch: input.acceptedEpoch as number, ...version }]
+      }
       case 'ACKEPOCH':
         return [
           { type: 'ACKEPOCH', from, currentEpoch: input.currentEpoch as number, lastZxid: Number(zxid) },
@@ -260,9 +266,10 @@ export class LeaderValidator {
     return (stage === 'newLeader' || stage === 'acked' || stage === 'uptodate') && event.zxid <= last
   }
 
-  /** Several observers may have the same sid (BROADCAST-68), so each gets its negated connection number as its sid. */
+  /** Several observers may have the same sid (BROADCAST-68), so each gets its negated connection number as its sid, unless it counts. */
   private addLearner({ learner, sid, type }: LearnerInfo): void {
-    this.sids.set(learner, type === 'OBSERVERINFO' ? -learner : sid)
+    const isPromoted = this.isVersioned && gainsVote(this.spec.context.ensemble, sid)
+    this.sids.set(learner, type === 'OBSERVERINFO' && !isPromoted ? -learner : sid)
   }
 
   private lose(connection: number): void {

@@ -4,7 +4,7 @@
  */
 import { isSameValue } from '../../core/machine/same-value.js'
 import type { AnyStateNode } from 'xstate'
-import type { Ensemble } from '../../../spec/broadcast/broadcast-types.js'
+import type { Ensemble, Packet } from '../../../spec/broadcast/broadcast-types.js'
 import { noEffects } from '../../../spec/broadcast/effects.js'
 import {
   type FollowerContext,
@@ -166,7 +166,7 @@ export class LearnerValidator {
     this.coverage?.recordTurn('learner', event.type, step.transition.rules)
     this.rule = step.transition.rules.at(-1) ?? defaultRule
     this.value = step.value
-    this.sent.push(...step.context.sends.map(({ packet }) => packet))
+    this.sent.push(...step.context.sends.map(({ packet }) => asTraced(packet)))
     this.context = shortened({ ...step.context, ...noEffects })
     return undefined
   }
@@ -253,6 +253,10 @@ function shortened(context: FollowerContext): FollowerContext {
     database: { ...database, txns: [], committedLog: [] },
   }
 }
+
+/** A learner's trace has the version of its configuration in BEGIN, and not in its first packet. */
+const asTraced = (packet: Packet): Packet =>
+  'acceptedEpoch' in packet ? { type: packet.type, acceptedEpoch: packet.acceptedEpoch } : packet
 
 /** A packet with the spec's numbers and names. */
 function plain(value: unknown): unknown {

@@ -106,6 +106,8 @@ export function checkMemberEvent({ subsystem, input, vars }: TraceEvent): void {
   if (input.timeouts !== undefined) checkFields({ ...input.timeouts }, 'timeouts', timeouts)
   if (needed === learner.BEGIN && input.configVersion !== undefined)
     checkFields(input, input.type, { configVersion: 'bigint' })
+  if (needed === leader.BEGIN && input.seenVersion !== undefined)
+    checkFields(input, input.type, { configVersion: 'bigint', seenVersion: 'bigint' })
   for (const list of [input.voters, input.observers, input.groups, input.committed, vars?.sent, vars?.closed])
     if (list !== undefined && !(Array.isArray(list) && list.every((each) => each !== null)))
       throw new TraceInputError(`${input.type} needs a list, found another value`)

@@ -10,6 +10,7 @@ import { lastCounter, type Sid } from '../../../spec/broadcast/zxid.js'
 import { compilePure, type PureTransition } from '../../core/machine/compile-pure.js'
 import {
   type EnsembleInput,
+  hasVersions,
   membersAtFirst,
   membersIn,
   peerAtFirst,
@@ -48,7 +49,12 @@ export function beginLeader(begins: LeaderBegins, members: EnsembleInput): SpecL
       request: Number(run.zxid) + at,
     })),
   )
-  const ensemble = { ...membersAtFirst(members), forceSnapSync, committedLogLimit, counterLimit: lastCounter }
+  const ensemble = {
+    ...membersAtFirst(members, hasVersions(begins) ? begins : undefined),
+    forceSnapSync,
+    committedLogLimit,
+    counterLimit: lastCounter,
+  }
   return new SpecLeader(leaderOf(peerAtFirst(begins, ensemble, committedLog)))
 }
 

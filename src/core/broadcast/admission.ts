@@ -38,6 +38,14 @@ export function aheadText(
   )
 }
 
+/** The reason for refusing a learner that has missed a reconfig (RECONFIGURATION-46). */
+export function outdatedText({ sid, info }: LearnerHandler, { lastReconfig = 0n }: LeaderOptions): string {
+  return (
+    `server ${sid} has configuration ${info!.configVersion.toString(16)}, and must adopt ${lastReconfig.toString(16)} in an election first; ` +
+    'if this repeats, set reconfigEnabled=true there'
+  )
+}
+
 /** The reason for dropping a learner whose message is not allowed in its state (BROADCAST-67). */
 export function unexpectedText({ sid, stageName }: LearnerHandler, message: LearnerMessage): string {
   const zxid = message.type === 'ACK' ? ` ${formatHex(message.zxid)}` : ''

@@ -79,7 +79,15 @@ export const leaderMachine = setup({
               },
               { actions: 'addLearner', meta: { rule: 'BROADCAST-21' } },
             ],
-            OBSERVERINFO: { actions: 'addLearner', meta: { rule: 'BROADCAST-21' } },
+            OBSERVERINFO: [
+              {
+                guard: 'makesQuorumConnected',
+                target: 'acceptingEpoch',
+                actions: 'addLearner',
+                meta: { rule: 'RECONFIGURATION-47' },
+              },
+              { actions: 'addLearner', meta: { rule: 'BROADCAST-21' } },
+            ],
           },
         },
         // The epoch is on disk before any learner hears of it. Otherwise this server could crash, and count for the same epoch again.

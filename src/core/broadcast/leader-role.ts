@@ -10,7 +10,7 @@ import type { Zxid } from '../../../spec/vocabulary/index.js'
 import type { Transaction } from '../tree/txn.js'
 import type { LeaderMessage, LearnerMessage } from '../wire/peer/quorum-message.js'
 import { counterOf, lastCounter, makeZxid } from '../tree/zxid.js'
-import { acceptedBy, aheadText, silenceText, unexpectedText } from './admission.js'
+import { acceptedBy, aheadText, outdatedText, silenceText, unexpectedText } from './admission.js'
 import { Commits } from './commits.js'
 import type { HalfTicks } from './half-ticks.js'
 import type { Arrival, Info, LeaderEvent, On } from './leader-event.js'
@@ -92,6 +92,10 @@ export class LeaderRole implements LearnersLeader {
     return this.options.quorums.isVoter(sid)
   }
 
+  gainsVote(sid: bigint): boolean {
+    return this.isVoter(sid) && this.options.quorums.active?.isVoter(sid) === false
+  }
+
   // Discovery
 
   /** BROADCAST-21: the new epoch exceeds every accepted epoch of a quorum, and so every epoch that was ever established. */
@@ -112,7 +116,7 @@ export class LeaderRole implements LearnersLeader {
     const { learner, message } = event
     this.keepLearner(event)
     this.proposeEpochAfter(message.acceptedEpoch)
-    if (learner.isVoter) this.connected.add(learner.sid)
+    this.connected.add(learner.voter)
   }
 
   /** Only marks the learner as `informed`. Unlike `addLearner`, it changes neither the epoch nor the quorum. */
@@ -162,8 +166,7 @@ export class LeaderRole implements LearnersLeader {
   /** BROADCAST-28; a voter that had accepted the epoch before doesn't count again (BROADCAST-25). */
   acceptLearner(event: On<'ACKEPOCH'>): void {
     const { learner, message } = event
-    const sid = acceptedBy(event)
-    if (sid !== undefined) this.accepted.add(sid)
+    this.accepted.add(acceptedBy(event))
     learner.lastZxid = message.lastZxid
     this.advance(learner, 'WAIT')
   }
@@ -188,7 +191,8 @@ export class LeaderRole implements LearnersLeader {
   }
 
   finishSynchronization({ learner }: On<'SNAPSHOT_SENT'>): void {
-    this.advance(learner, 'SENT')
+    if (this.wouldSkipMembers(learner)) this.drop(learner, outdatedText(learner, this.options))
+    else this.advance(learner, 'SENT')
   }
 
   /** Sends DIFF, TRUNC or SNAP, and to a follower the outstanding proposals. New writes follow from here on (BROADCAST-36). */
@@ -200,6 +204,8 @@ export class LeaderRole implements LearnersLeader {
     )
     if (choice.type === 'SNAP' && !learner.isFollower && this.sendsManySnapshots)
       return this.drop(learner, 'too many learners are being sent snapshots (leader.maxConcurrentSnapSyncs)')
+    if (choice.type !== 'SNAP' && this.wouldSkipMembers(learner))
+      return this.drop(learner, outdatedText(learner, this.options))
     const { sid, isFollower, isVoter, lastZxid } = learner
     this.effects.push({ type: 'SYNCHRONIZES', learner: { sid, isFollower, isVoter, lastZxid }, by: choice })
     if (choice.type === 'SNAP') {
@@ -235,7 +241,7 @@ export class LeaderRole implements LearnersLeader {
   addSynced({ learner }: On<'ACK'>): void {
     this.advance(learner, 'ACKED')
     learner.synchronizationSize = 0
-    if (learner.isVoter) this.synced.add(learner.sid)
+    this.synced.add(learner.voter)
   }
 
   // Broadcast
@@ -403,7 +409,14 @@ export class LeaderRole implements LearnersLeader {
     this.epoch = Math.max(this.epoch, acceptedEpoch + 1)
   }
 
-  /** Whether the limit of concurrent snapshots is reached. It refuses only observers, which no quorum needs. */
+  /** RECONFIGURATION-46: whether a learner has missed a reconfig, and a NEWLEADER that is sent now can't make up for that. */
+  private wouldSkipMembers({ info }: LearnerHandler): boolean {
+    const { lastReconfig } = this.options
+    if (lastReconfig === undefined || info!.configVersion >= lastReconfig) return false
+    return !this.isEstablished || this.pendingReconfiguration !== undefined
+  }
+
+  /** Whether the limit of concurrent snapshots is reached. It refuses only observers, which no commit needs. */
   private get sendsManySnapshots(): boolean {
     const sent = this.learners
       .all()

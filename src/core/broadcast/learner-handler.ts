@@ -29,6 +29,8 @@ export interface LearnersLeader {
   sizeOf(transaction: Transaction): number
   /** Whether a server is a participant. */
   isVoter(sid: bigint): boolean
+  /** Whether a server is a participant only in the pending configuration. */
+  gainsVote(sid: bigint): boolean
   readonly lastCommitted: Zxid
   /** The zxid of a reconfiguration that is proposed and not committed. */
   readonly pendingReconfiguration: Zxid | undefined
@@ -100,9 +102,9 @@ export class LearnerHandler implements LearnerHandlerContext {
     return this.isFollower && this.leader.isVoter(this.sid)
   }
 
-  /** The sid to count in a quorum; undefined for an observer, and for a follower that is no participant. */
+  /** The sid to count in the quorums that establish the leader, if any. An observer's pending promotion counts (RECONFIGURATION-47). */
   get voter(): bigint | undefined {
-    return this.isVoter ? this.sid : undefined
+    return this.isVoter || this.leader.gainsVote(this.sid) ? this.sid : undefined
   }
 
   /** Whether the next message must come from the learner. */

@@ -49,8 +49,6 @@ export class LearnerRole {
   private snapshotZxid: Zxid = -1n
   /** The configuration in NEWLEADER, which UPTODATE activates; empty if there is none to activate. */
   private config = ''
-  /** `config` supersedes the reconfigurations up to this zxid, which were committed before NEWLEADER. */
-  private supersededUpTo: Zxid = -1n
   private whyLeft = ''
 
   constructor(
@@ -229,7 +227,6 @@ export class LearnerRole {
     // UPTODATE without waiting for its commit. UPTODATE must not activate it then: its own commit will.
     const proposed = this.kept.list().slice(this.kept.committedCount)
     if (proposed.some((each) => readConfiguration(each) === this.config)) this.config = ''
-    else this.supersededUpTo = this.kept.list(this.kept.committedCount).at(-1)?.header.zxid ?? -1n
   }
 
   /** BROADCAST-45: after SNAP or TRUNC the new history is only in memory, and the ACK of NEWLEADER promises that it is on disk. */
@@ -273,9 +270,7 @@ export class LearnerRole {
 
   /** Whether the newest configuration that UPTODATE activates gives this server another role, or its leader no vote. */
   isMisplaced(): boolean {
-    const later = this.kept
-      .list(this.kept.committedCount)
-      .filter(({ header }) => header.zxid > this.supersededUpTo)
+    const later = this.kept.list(this.kept.committedCount)
     const config = [this.config || undefined, ...later.map(readConfiguration)].findLast(
       (each) => each !== undefined,
     )
@@ -289,12 +284,14 @@ export class LearnerRole {
   takeKept(): void {
     // BROADCAST-103: a reconfiguration that was proposed since NEWLEADER stays pending.
     if (this.config !== '') this.effects.push({ type: 'ACTIVATED', text: this.config })
-    for (const transaction of this.kept.list(this.isObserver ? this.kept.committedCount : undefined))
+    const committed = this.kept.takeCommitted()
+    // RECONFIGURATION-22: each committed configuration is active before the next one is stored.
+    for (const transaction of committed) {
       this.log(transaction)
-    for (const transaction of this.kept.takeCommitted()) {
       this.activateFrom(transaction)
-      this.commit(transaction)
     }
+    if (!this.isObserver) for (const transaction of this.kept.list()) this.log(transaction)
+    for (const transaction of committed) this.commit(transaction)
   }
 
   startServing(): void {

@@ -20,9 +20,9 @@ export class VotersSet {
 
   constructor(private readonly quorums: Quorums) {}
 
-  /** Observers never count: only voters are added. */
-  add(sid: bigint): void {
-    this.sids.add(sid)
+  /** @param sid undefined for a learner that doesn't count */
+  add(sid: bigint | undefined): void {
+    if (sid !== undefined) this.sids.add(sid)
   }
 
   /** Whether the set is a quorum, also counting a given server. */

@@ -64,8 +64,10 @@ export class Voting {
    * ELECTION-32: a server that may have lost its data takes no part. It could complete a quorum in which nobody has a committed
    * write.
    */
-  isIgnored({ heard: { state, vote } }: Notified): boolean {
-    if (state === 'OBSERVING' || !this.options.voters.has(vote.leader)) return true
+  isIgnored({ heard }: Notified): boolean {
+    const { state, vote } = heard
+    if (state === 'OBSERVING') return true
+    if (!this.options.voters.has(vote.leader) && !this.isFromObserverAhead(heard)) return true
     return state === 'LOOKING' && (this.history.zxid === unknownZxid || vote.zxid === unknownZxid)
   }
 
@@ -257,6 +259,12 @@ export class Voting {
    */
   private get joinsAnyRound(): boolean {
     return this.options.isJoining && this.vote!.leader === nobody
+  }
+
+  /** ELECTION-28: whether an observer that doesn't know of its pending promotion has begun a later round. */
+  private isFromObserverAhead({ from, state, vote, round }: Heard): boolean {
+    const isFirstVote = state === 'LOOKING' && vote.zxid === observersVote.zxid
+    return isFirstVote && round > this.round && !this.options.isActive(from)
   }
 
   private endRound(): void {

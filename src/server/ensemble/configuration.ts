@@ -3,6 +3,7 @@
  * proposed since, which is called "seen".
  */
 import type { Logger } from '../../base/platform/logger.js'
+import { counterOf } from '../../core/tree/zxid.js'
 import { StorageError } from '../storage/errors.js'
 import { ConfigError } from '../config/config-error.js'
 import { readConfigText } from '../config/dynamic-config.js'
@@ -83,9 +84,16 @@ export class Configuration {
     return versionOf(this.current)
   }
 
-  /** BROADCAST-105: learners with later configurations than this have other voters, or may have. */
+  /** RECONFIGURATION-46: the active version, if a reconfig has made it and this server adopts configurations. */
+  get lastReconfig(): bigint | undefined {
+    return this.options.isVersioned && counterOf(this.version) !== 0n ? this.version : undefined
+  }
+
+  /** BROADCAST-68, BROADCAST-105: the latest version that a learner may have. Only without reconfiguration do equal voters suffice. */
   get latestWithSameVoters(): bigint {
-    return this.sameVotersVersion > this.version ? this.sameVotersVersion : this.version
+    return !this.options.isVersioned && this.sameVotersVersion > this.version
+      ? this.sameVotersVersion
+      : this.version
   }
 
   /** BROADCAST-101: the text in a leader's NEWLEADER. @param zxid the epoch's */
@@ -131,7 +139,7 @@ export class Configuration {
   /** BROADCAST-103, RECONFIGURATION-24: a proposed configuration is committed. A newer one that was proposed since stays pending. */
   activate(text: string): void {
     const next = this.after(text)
-    if (next !== undefined && next !== this.current) this.take(next, (keep) => this.isKept(keep))
+    if (next !== undefined && next !== this.current) this.take(next)
   }
 
   /** The active configuration once a proposed one is committed; undefined if this server adopts none. */
@@ -156,16 +164,13 @@ export class Configuration {
     }
     if (!isLooking) return false
     const before = this.current
-    this.take(sent, (keep) => {
-      keep()
-      return true
-    })
+    this.take(sent)
     return serversOf(before) !== serversOf(sent)
   }
 
-  private take(ensemble: EnsembleConfig, write: (keep: () => void) => boolean): void {
+  private take(ensemble: EnsembleConfig): void {
     const { files, logger } = this.options
-    const isKept = write(() => files?.keepActive(ensemble))
+    const isKept = this.isKept(() => files?.keepActive(ensemble))
     this.current = ensemble
     logger.info({}, `ensemble configuration ${this.version.toString(16)} activated`)
     if (isKept && this.seen === ensemble) files?.dropSeen()

@@ -8,7 +8,6 @@ import { RepeatFilter } from '../../core/election/repeated-notifications.js'
 import type { Cancel, Clock } from '../../base/platform/clock.js'
 import type { Logger } from '../../base/platform/logger.js'
 import type { PeerAddress, PeerNetwork } from '../../base/platform/peer-network.js'
-import { StorageError } from '../storage/errors.js'
 import type { Notification } from '../../core/wire/peer/notification.js'
 import type { ServerConfig } from '../config/config.js'
 import { configText, type EnsembleConfig, verifierOf } from '../config/ensemble-config.js'
@@ -145,7 +144,7 @@ class MemberElection implements ElectionService {
     // The sender may have restarted at another address.
     if (notification.state === 'LOOKING') this.nextRefresh = 0
     const { active } = configuration
-    this.adoptNewer(from, notification)
+    configuration.received(from, notification.config, this.isLooking) // ELECTION-77, RECONFIGURATION-43
     if (configuration.active !== active) this.membersChanged()
     this.tell({ type: 'HEARD', from, notification })
     if (this.election.vote === vote) this.repeatTo(from, earlier, notification)
@@ -248,17 +247,6 @@ class MemberElection implements ElectionService {
     if (this.now() < this.nextRefresh) return
     this.nextRefresh = this.now() + refreshInterval
     this.options.names?.refresh()
-  }
-
-  /** ELECTION-77, RECONFIGURATION-43: adopts the newer configuration of a notification, during an election. */
-  private adoptNewer(from: bigint, { config }: Notification): void {
-    try {
-      this.options.configuration.received(from, config, this.isLooking)
-    } catch (error) {
-      // If the new configuration can't be stored, the election continues with the old one.
-      if (!(error instanceof StorageError)) throw error
-      this.logger.error({ file: error.file }, error.message)
-    }
   }
 
   /** Moves the election port to the active configuration's address. A removed server keeps its port. */

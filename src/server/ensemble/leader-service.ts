@@ -56,9 +56,11 @@ export class LeaderService implements Role {
       currentEpoch: data.epochs.current,
       lastZxid: data.tree.lastProcessedZxid,
     }
+    const { version, seen } = parts.configuration
+    const versions = config.reconfigEnabled ? { configVersion: version, seenVersion: seen.version ?? 0n } : {}
     trace?.leaderBegins(
       // The trace omits this flag when it is off.
-      { ...start, ...(config.forceSnapshotSync ? { forceSnapSync: true } : {}) },
+      { ...start, ...versions, ...(config.forceSnapshotSync ? { forceSnapSync: true } : {}) },
       data.committedLog.toArray().map(({ header }) => header.zxid),
       config,
     )
@@ -73,6 +75,9 @@ export class LeaderService implements Role {
       config: (epoch) => parts.configuration.ofLeader(makeZxid(epoch)), // BROADCAST-101
       get configVersion() {
         return parts.configuration.latestWithSameVoters
+      },
+      get lastReconfig() {
+        return parts.configuration.lastReconfig
       },
       forceSnapSync: config.forceSnapshotSync,
       maxSnapshots: config.maxConcurrentSnapSyncs,

@@ -33,6 +33,8 @@ export class LearnerService implements Role, LeaderListener {
   private reportDue = Infinity
   /** ENSEMBLE-60: why the role ends once its clients' writes are answered. */
   private retireReason: string | undefined
+  /** The configuration of NEWLEADER, if it is active here already. */
+  private confirmedConfig: string | undefined
 
   constructor(
     private readonly parts: RoleParts,
@@ -134,6 +136,7 @@ export class LearnerService implements Role, LeaderListener {
       case 'WRITE_ACCEPTED_EPOCH':
         return this.durably(data.epochs.writeAccepted(effect.epoch), { type: 'ACCEPTED_EPOCH_WRITTEN' })
       case 'WRITE_CURRENT_EPOCH':
+        if (this.confirmedConfig !== undefined) configuration.accept(this.confirmedConfig)
         return this.durably(data.epochs.writeCurrent(effect.epoch), { type: 'CURRENT_EPOCH_WRITTEN' })
       case 'APPEND':
         return this.append(effect.transaction)
@@ -142,7 +145,7 @@ export class LearnerService implements Role, LeaderListener {
       case 'WRITE_SNAPSHOT':
         return this.durably(data.installSnapshot(), { type: 'SNAPSHOT_WRITTEN' })
       case 'CONFIGURED':
-        return configuration.accept(effect.text)
+        return this.configured(effect.text)
       case 'BEGIN_EMPTY':
         return data.beginEmpty()
       case 'RECEIVE_SNAPSHOT':
@@ -164,6 +167,13 @@ export class LearnerService implements Role, LeaderListener {
       case 'STEPPED':
         return parts.trace?.learnerStep(effect.event, effect.before, effect.after)
     }
+  }
+
+  /** RECONFIGURATION-41: a pending configuration is dropped only with the epoch, when its reconfig has left the disk. */
+  private configured(text: string): void {
+    const { configuration } = this.parts
+    if (configuration.after(text) === configuration.active) this.confirmedConfig = text
+    else configuration.accept(text)
   }
 
   private forward(request: Forwarded): void {

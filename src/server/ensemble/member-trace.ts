@@ -31,7 +31,9 @@ export interface LearnerStart {
 }
 
 /** A leader's data when its role begins. */
-type LeaderStart = Pick<LearnerStart, 'acceptedEpoch' | 'currentEpoch' | 'lastZxid'> & {
+type LeaderStart = Pick<LearnerStart, 'acceptedEpoch' | 'currentEpoch' | 'lastZxid' | 'configVersion'> & {
+  /** The version of its seen configuration. A leader without `reconfigEnabled` has neither version. */
+  readonly seenVersion?: bigint
   /** Every learner is sent a snapshot. */
   readonly forceSnapSync?: boolean
 }
@@ -284,7 +286,12 @@ function leaderInput(event: LeaderEvent): Input {
   switch (message.type) {
     case 'FOLLOWERINFO':
     case 'OBSERVERINFO':
-      return { ...from, sid: Number(message.sid), acceptedEpoch: message.acceptedEpoch }
+      return {
+        ...from,
+        sid: Number(message.sid),
+        acceptedEpoch: message.acceptedEpoch,
+        configVersion: message.configVersion,
+      }
     case 'ACKEPOCH':
     case 'ACK':
     case 'REQUEST':

@@ -14,7 +14,7 @@ export function currentMembership(sid: bigint, configuration: Configuration): Me
   const own = configuration.memberOf(sid)!
   return {
     sid,
-    // RECONFIGURATION-34: an unlisted server is a follower. RECONFIGURATION-42: so is an observer with a pending promotion.
+    // RECONFIGURATION-34: an unlisted server is a follower. RECONFIGURATION-47: so is an observer with a pending promotion.
     isObserver: active.members.get(sid)?.role === 'observer' && seen.members.get(sid)?.role !== 'participant',
     quorums: new CurrentQuorums(configuration),
     line: `server.${sid}=${memberText(own)}`,

@@ -10,6 +10,7 @@ import { type TraceEvent, traceSubsystems } from './trace-event.js'
 const wide: ReadonlySet<string> = new Set([
   'zxid',
   'configVersion',
+  'seenVersion',
   'czxid',
   'mzxid',
   'pzxid',

@@ -1,7 +1,4 @@
-/**
- * A simulated operator copies configuration files to servers that can't learn them from others (RECONFIGURATION-86): a server whose
- * voters have all moved away, and one that doesn't know that a pending configuration needs its vote.
- */
+/** A simulated operator copies the active configuration to a server whose voters have all moved away (RECONFIGURATION-86). */
 import type { EnsembleConfig } from '../../server/config/ensemble-config.js'
 import type { SimulatedEnsemble } from './simulated-ensemble.js'
 import type { SimulatedMember } from './simulated-member.js'
@@ -26,11 +23,9 @@ function copyFiles({ members, network }: Watched): void {
     if (server?.isStarted !== true || server.core !== undefined) continue
     const active = newestActive(members)
     const isLost = versionOf(active) > versionOf(kept.active) && !knowsAnyVoter(member, network)
-    const pending = members.map(({ kept: { seen } }) => seen).find((seen) => needs(seen, member, active))
-    if (!isLost && pending === undefined) continue
+    if (!isLost) continue
     member.crash('kill')
-    if (isLost) kept.active = active
-    if (pending !== undefined) kept.seen = pending
+    kept.active = active
     member.start()
   }
 }
@@ -53,17 +48,6 @@ function knowsAnyVoter({ sid, kept }: SimulatedMember, network: SimulatedEnsembl
         of !== sid && role === 'participant' && election.some((address) => network.isOpen(address)),
     ),
   )
-}
-
-/** Whether `seen` is a pending configuration that makes a server a voter, and that server's own files don't. */
-function needs(
-  seen: EnsembleConfig | undefined,
-  { sid, kept }: SimulatedMember,
-  active: EnsembleConfig,
-): boolean {
-  const isPending = versionOf(seen) > versionOf(active)
-  const isVoter = [kept.active, kept.seen].some((list) => list?.members.get(sid)?.role === 'participant')
-  return isPending && !isVoter && seen?.members.get(sid)?.role === 'participant'
 }
 
 const versionOf = (ensemble: EnsembleConfig | undefined): bigint => ensemble?.version ?? 0n

@@ -15,6 +15,8 @@ type Move = (model: LeaderModel, sid: Sid, pick: number) => LeaderInput | undefi
 /** This server never gets further than its connection. */
 export const anonymous = 7
 export const observer = 9
+/** Variants of `connect`, by the learner's configuration. */
+export const picks = { older: 4, newer: 5 }
 
 export const nextMembers: readonly Members[] = [
   { participants: [1, 2, 4], observers: [9] },
@@ -49,17 +51,22 @@ const moves = {
   reconfigure: (model, _, pick) => {
     const { ensemble, learners } = model.context
     const members = choose(nextMembers, pick)
-    const upToDate = learners.filter(({ stage, observes }) => stage === 'uptodate' && !observes)
+    const upToDate = learners.filter(
+      ({ sid, stage, observes }) => stage === 'uptodate' && !observes && !ensemble.observers.includes(sid),
+    )
     const isSupported = areEnoughFor(members, [1, ...upToDate.map(({ sid }) => sid)])
     const isAllowed = model.value === 'broadcast' && ensemble.pending === null && isSupported
     return only(isAllowed, { type: 'RECONFIG', request: request(model), members })
   },
-  connect: ({ context: { disk } }, from, pick) => {
+  connect: ({ context: { disk, ensemble }, connections }, from, pick) => {
     if (from === anonymous) return undefined
     // BROADCAST-68: the first packet decides whether a learner observes, whatever the configuration says.
     const observes = (from === observer) !== (pick % 11 === 3)
     const acceptedEpoch = choose([disk.acceptedEpoch, -1, disk.acceptedEpoch + 2, 0], pick)
-    return { type: observes ? 'OBSERVERINFO' : 'FOLLOWERINFO', from, acceptedEpoch }
+    // A server closes the earlier connection only of a learner that it admits.
+    const offset = pick % 7 === picks.older ? -1 : Number(pick % 7 === picks.newer && !connections.has(from))
+    const version = ensemble.version === undefined ? {} : { configVersion: ensemble.version + offset }
+    return { type: observes ? 'OBSERVERINFO' : 'FOLLOWERINFO', from, acceptedEpoch, ...version }
   },
   connectSilently: ({ connections }) =>
     only(!connections.has(anonymous), { type: 'CONNECT', from: anonymous }),

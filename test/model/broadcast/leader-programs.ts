@@ -3,7 +3,15 @@ import fc from 'fast-check'
 import { lastCounter, type Sid } from '../../../spec/broadcast/zxid.js'
 import type { Scope } from './comparison.js'
 import { buildDisk, disks, threeVoters, versioned } from './disks.js'
-import { anonymous, type Command, moveNames, type Name, nextMembers, observer } from './leader-commands.js'
+import {
+  anonymous,
+  type Command,
+  moveNames,
+  type Name,
+  nextMembers,
+  observer,
+  picks,
+} from './leader-commands.js'
 import { flaws, type LeaderSetup } from './leader-inputs.js'
 import type { LeaderModel } from './leader-model.js'
 
@@ -69,6 +77,8 @@ const blocks = fc.oneof(
   ]),
 )
 
+const promoting = { version: 1, pending: { version: 2, participants: [1, 2, observer], observers: [] } }
+
 const setups: fc.Arbitrary<LeaderSetup> = fc.record({
   ensemble: fc
     .tuple(
@@ -79,7 +89,13 @@ const setups: fc.Arbitrary<LeaderSetup> = fc.record({
         counterLimit: fc.constantFrom(lastCounter, lastCounter, lastCounter, 4),
       }),
       // RECONFIGURATION-42: an earlier leader may have left a change unfinished.
-      fc.constantFrom({}, versioned, versioned, { version: 1, pending: { version: 2, ...nextMembers[0]! } }),
+      fc.constantFrom(
+        {},
+        versioned,
+        versioned,
+        { version: 1, pending: { version: 2, ...nextMembers[0]! } },
+        promoting,
+      ),
     )
     .map(([settings, members]) => ({ ...threeVoters, ...settings, ...members })),
   disk: disks,
@@ -224,6 +240,25 @@ export const leaderScopes: Readonly<Record<string, Scope<LeaderSetup, Command, L
     established([2]),
     [...progress, ['serve', 2, 1], ['reconfigure']],
     ({ context }) => String(context.lastProposed),
+  ),
+  'an observer whose promotion is pending': scope(
+    { participants: [1], ...promoting },
+    [],
+    [...progress, ['advance', observer], ['connect', observer, picks.newer]],
+    stages,
+  ),
+  ...Object.fromEntries(
+    [[], established([2]), [...established([2]), ['reconfigure'] as const]].flatMap((prefix, at) =>
+      [0, 1].map((pick) => [
+        `a learner with other members, situation ${at}, ${pick ? 'SNAP' : 'DIFF'}`,
+        scope(
+          versioned,
+          [...prefix, ['lead'], ['connect', 3, picks.newer], ['connect', 3, picks.older]],
+          [['write'], ['advance', 3, pick]],
+          stages,
+        ),
+      ]),
+    ),
   ),
   'changing members': scope(
     versioned,

@@ -37,7 +37,7 @@ const backlogLimit = 1_000_000
 const flawed = {
   'own sid': { sid: 1n },
   'old protocol': { protocolVersion: 0xffff },
-  'later configuration': { configVersion: 1n },
+  'later configuration': { configVersion: makeZxid(1000) },
   'last epoch': { acceptedEpoch: lastEpoch },
   repeated: {},
 }
@@ -94,6 +94,12 @@ export class LeaderSubject implements Subject<LeaderInput> {
       forceSnapSync: ensemble.forceSnapSync,
       counterLimit: BigInt(ensemble.counterLimit),
       config: ensemble.version === undefined ? null : () => formatMembers(seenBy(members.ensemble)!),
+      get configVersion() {
+        return BigInt(members.ensemble.version ?? 0)
+      },
+      get lastReconfig() {
+        return counterOf(this.configVersion) === 0n ? undefined : this.configVersion
+      },
     }
     this.leader = new LeaderCore(options, {
       logFrom: (zxid, before) => this.logFrom(zxid, before),
@@ -153,6 +159,7 @@ export class LeaderSubject implements Subject<LeaderInput> {
         return this.connect(input.from, {
           ...info(input.from, input.acceptedEpoch),
           type: input.type,
+          configVersion: BigInt(input.configVersion ?? 0),
           ...mark,
         })
       }

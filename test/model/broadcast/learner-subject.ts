@@ -36,7 +36,14 @@ export class LearnerSubject implements Subject<LearnerInput> {
     const isObserver = (this.isObserver = ensemble.observers.includes(own))
     this.members = ensemble
     this.server = new MemoryServer(disk, ensemble.committedLogLimit)
-    const options = { ...limits, ...this.server.roleOptions, sid: BigInt(own), isObserver, startsOver }
+    const options = {
+      ...limits,
+      ...this.server.roleOptions,
+      sid: BigInt(own),
+      isObserver,
+      startsOver,
+      configVersion: BigInt(ensemble.version ?? 0),
+    }
     this.learner = new LearnerCore(options, (text, nextLeader) => this.isMovedBy(text, nextLeader))
     this.learner.tick(0)
   }

@@ -83,7 +83,11 @@ export function toLearnerPacket(message: LearnerMessage): LearnerPacket {
   switch (type) {
     case 'FOLLOWERINFO':
     case 'OBSERVERINFO':
-      return { type, acceptedEpoch: message.acceptedEpoch }
+      return {
+        type,
+        acceptedEpoch: message.acceptedEpoch,
+        ...(message.configVersion === 0n ? {} : { configVersion: Number(message.configVersion) }),
+      }
     case 'ACKEPOCH':
       return { type, currentEpoch: message.currentEpoch, lastZxid: Number(message.lastZxid) }
     case 'ACK':

@@ -84,6 +84,8 @@ export interface LeaderOptions extends RoleOptions {
   readonly quorums: Quorums
   /** The configuration's text for NEWLEADER, which may depend on the epoch (BROADCAST-101); null where there is none. */
   readonly config?: string | null | ((epoch: number) => string)
+  /** The active configuration's version, if a reconfig has made it (RECONFIGURATION-46). It is read at each synchronization. */
+  readonly lastReconfig?: Zxid | undefined
   /** Every learner is sent a snapshot (`forceSnapSync`). */
   readonly forceSnapSync?: boolean
   /** Snapshots that may be sent at the same time, before further observers have to wait; no limit by default. */
