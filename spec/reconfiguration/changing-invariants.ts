@@ -7,6 +7,7 @@ import { formatZxid } from '../broadcast/zxid.js'
 import { type Each, isServing, type Known, noted, ofViews } from '../ensemble/ensemble-invariants.js'
 import { sidsWhere, type World } from '../ensemble/ensemble-world.js'
 import { formatMembers, formatTxn } from '../ensemble/format-ensemble.js'
+import type { Server } from '../ensemble/server-state.js'
 import type { Invariant } from '../notation/invariant.js'
 
 /** The latest committed configuration, or the initial one (`first`). `activations` is the history of committed changes. */
@@ -39,6 +40,7 @@ const ofWorld: readonly Invariant<[World]>[] = [
       return `${describe(fork.before)} is followed by ${after.map(({ members }) => describe(members)).join(' and by ')}`
     },
   },
+  noted('RECONFIGURATION-41', 'a learner keeps pending members while its disk has their reconfig'),
   noted('RECONFIGURATION-83', 'the version of a server’s active members never goes back'),
 ]
 
@@ -128,4 +130,14 @@ export const changingInvariants = { world: ofWorld, each: ofEach, known: ofKnown
 export function wentBack(before: Ensemble, after: Ensemble): string | null {
   const [from = 0, to = 0] = [before.version, after.version]
   return to < from ? `its active members went from version ${formatZxid(from)} to ${formatZxid(to)}` : null
+}
+
+/** RECONFIGURATION-41: describes a step in which a learner drops pending members too early; null for any other. */
+export function droppedEarly(before: Server, { life, peer: { ensemble, disk } }: Server): string | null {
+  const { pending } = before.peer.ensemble
+  if (life !== 'following' || !pending || ensemble.pending || ensemble.version! >= pending.version)
+    return null
+  return [...disk.snapshot.txns, ...disk.log].some(({ zxid }) => zxid === pending.version)
+    ? `it forgets ${describe(pending)}, and as a leader it would commit that reconfig from its disk`
+    : null
 }

@@ -6,7 +6,7 @@ import { type Event, type Machines, newServer, type Server } from '../ensemble/e
 import { type PossibleSteps, none, type World } from '../ensemble/ensemble-world.js'
 import { formatMembers } from '../ensemble/format-ensemble.js'
 import { worldSteps } from '../ensemble/world-steps.js'
-import { changingInvariants, wentBack } from './changing-invariants.js'
+import { changingInvariants, droppedEarly, wentBack } from './changing-invariants.js'
 import { canGoOn } from './changing-liveness.js'
 import { type ChangingStep, electionsByOwnLists, type OwnView } from './own-elections.js'
 
@@ -45,13 +45,14 @@ export function changingNetwork(machines: Machines, { members, ownLists = false,
 
     step(process: number, server: Server, event: Event) {
       const taken = network.step(process, server, event)
-      const wrong = taken === null ? null : wentBack(server.peer.ensemble, taken.local.peer.ensemble)
-      if (taken === null || wrong === null) return taken
-      const notes: readonly Seen[] = [
-        ...taken.notes,
-        { type: 'broken', rule: 'RECONFIGURATION-83', found: wrong },
-      ]
-      return { ...taken, notes }
+      if (taken === null) return null
+      const wrong = Object.entries({
+        'RECONFIGURATION-83': wentBack(server.peer.ensemble, taken.local.peer.ensemble),
+        'RECONFIGURATION-41': droppedEarly(server, taken.local),
+      }).flatMap(([rule, found]): readonly Seen[] =>
+        found === null ? [] : [{ type: 'broken', rule, found }],
+      )
+      return wrong.length === 0 ? taken : { ...taken, notes: [...taken.notes, ...wrong] }
     },
 
     view: (process: number, server: Server): OwnView => ({

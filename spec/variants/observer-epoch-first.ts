@@ -15,7 +15,7 @@ export const variant = defineVariant({
   id: 'observer-epoch-first',
   title: 'an observer writes currentEpoch before the writes of DIFF, and is then promoted',
   forbidden: ['BROADCAST-46'],
-  bounds: { model: 'reconfiguration', servers: 1, leaving: 0, promoted: 1 },
+  bounds: { model: 'reconfiguration', servers: 1, leaving: 0, promoted: 1, transactions: 1 },
   machines: {
     follower: provide({
       guards: {

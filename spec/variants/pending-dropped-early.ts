@@ -11,7 +11,7 @@ export const variant = defineVariant({
   id: 'pending-dropped-early',
   title: 'a learner forgets pending members while its log still has them',
   forbidden: ['RECONFIGURATION-41'],
-  bounds: { model: 'reconfiguration', servers: 3, joining: 0, epochs: 2, crashes: 2, snap: true },
+  bounds: { model: 'reconfiguration', snap: true },
   machines: {
     follower: provide({
       actions: {
