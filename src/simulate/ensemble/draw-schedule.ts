@@ -243,7 +243,7 @@ function drawFailures(
   const chosen = only !== undefined ? asked : some.length > 0 ? some : possible
   const latencies = hasRecipes(size) ? drawLatencies(seed, size, only) : []
   const faults = [...drawFaults(random, size, chosen, every), ...latencies].sort((a, b) => a.at - b.at)
-  return withChanges(faults, drawChanges(seed, size, only))
+  return withChanges(faults, only?.includes('reconfigure') ? drawChanges(seed, size) : [])
 }
 
 /** Draws faults as a Poisson process. @param every the mean milliseconds between two faults */
@@ -287,9 +287,16 @@ const changesStream = 4
 /** Milliseconds at the start without faults. */
 const calm = 3000
 
-/** Draws reconfigurations, but only if `only` names them. */
-function drawChanges(seed: number, size: Members, only?: readonly Fault['type'][]): readonly Timed[] {
-  if (only?.includes('reconfigure') !== true) return []
+/** Adds reconfigurations to the schedule of every fourth seed, unless it has inherited some from an earlier schedule. */
+export function withSomeChanges(schedule: Schedule): Schedule {
+  const { seed, faults } = schedule
+  const inherited = faults.filter(({ fault }) => fault.type === 'reconfigure')
+  const others = faults.filter((each) => !inherited.includes(each))
+  const changes = inherited.length === 0 && seed % 4 === 0 ? drawChanges(seed, schedule) : inherited
+  return { ...schedule, faults: withChanges(others, changes) }
+}
+
+function drawChanges(seed: number, size: Members): readonly Timed[] {
   const random = new Random(seed, changesStream)
   const every = random.pick([500, 2000, 8000])
   const changes: Timed[] = []

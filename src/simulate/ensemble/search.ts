@@ -1,7 +1,7 @@
 /** Coverage-guided fuzzing for `zoospec simulate`: half of the runs generate a fault schedule, and half mutate one that added coverage. */
 import { Random } from '../../base/random/random.js'
 import { isOwn, type Shard } from '../../base/shards/shard.js'
-import { drawLivenessSchedule, drawSchedule, type Size } from './draw-schedule.js'
+import { drawLivenessSchedule, drawSchedule, type Size, withSomeChanges } from './draw-schedule.js'
 import type { Fault, Schedule } from './fault.js'
 import { type RunOptions, type RunResult, runSchedule } from './run-schedule.js'
 
@@ -42,6 +42,8 @@ export async function* search(
   options: SearchOptions = {},
 ): AsyncGenerator<SearchRun> {
   const { shard, earlier, liveness = false } = options
+  // The other modes choose their own faults, and a reconfig would end the comparison with the proof.
+  const changesMembers = !(liveness || options.only || options.followsProof || size.overload || size.recipes)
   const reached = new Set(earlier?.reached)
   const corpus = [...(earlier?.schedules ?? [])]
   for (let seed = first; seed < first + count; seed++) {
@@ -49,7 +51,8 @@ export async function* search(
     const random = new Random(seed, randomStream)
     const isVaried = !liveness && corpus.length > 0 && random.below(2) === 0
     const drawn = (liveness ? drawLivenessSchedule : drawSchedule)(seed, size, options.only)
-    const schedule = isVaried ? vary(random.pick(corpus), drawn, random) : drawn
+    const chosen = isVaried ? vary(random.pick(corpus), drawn, random) : drawn
+    const schedule = changesMembers ? withSomeChanges(chosen) : chosen
     const result = await runSchedule(schedule, options)
     const before = reached.size
     for (const turn of result.reached) reached.add(turn)
