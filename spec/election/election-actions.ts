@@ -18,7 +18,7 @@ import {
   type ServerState,
   type Vote,
 } from './election-types.js'
-import { firstVote, isBetter, nobody, type VoteOrder } from './vote.js'
+import { firstVote, isBetter, nobody, serverOf, type VoteOrder } from './vote.js'
 
 type Change = Partial<ElectionContext>
 type Notified = On<'NOTIFICATION'>
@@ -135,6 +135,16 @@ export function followEstablished(context: ElectionContext, notification: Notifi
 /** Puts the leader's new epoch into the settled vote, so that a joining server gets matching answers from all (ELECTION-58). */
 export function updateEpoch({ vote }: ElectionContext, { peerEpoch }: On<'ESTABLISHED'>): Change {
   return { vote: vote === null ? null : { ...vote, peerEpoch } }
+}
+
+/** From now on, the new configurations decide who votes (ELECTION-77). */
+export function useMembers({ server }: ElectionContext, { ensemble }: On<'RECONFIGURED'>): Change {
+  return { server: serverOf(server.sid, ensemble) }
+}
+
+/** Abandons this round, and begins the next (ELECTION-77). Observers still get the vote from before the search (ELECTION-62). */
+export function restartRound(context: ElectionContext): Change {
+  return beginRound({ ...context, vote: context.last }, { type: 'LOOK', history: context.own })
 }
 
 /** A crash loses everything: nothing of the election is on disk (ELECTION-25). */

@@ -56,6 +56,8 @@ export const electionSetup = setup({
     followEstablished: does<'NOTIFICATION'>(actions.followEstablished),
     updateEpoch: does<'ESTABLISHED'>(actions.updateEpoch),
     voteForNamed: does<'NAMED'>(actions.voteForNamed),
+    useMembers: does<'RECONFIGURED'>(actions.useMembers),
+    restartRound: does(actions.restartRound),
     forget: does(actions.forget),
   },
 })
@@ -102,6 +104,7 @@ export const electionConfig = {
       description: 'after a reconfig, the old leader names its successor to running servers',
       meta: { rule: 'RECONFIGURATION-32' },
     },
+    RECONFIGURED: { actions: 'useMembers', meta: { rule: 'ELECTION-77' } },
   },
   states: {
     stopped: {
@@ -181,6 +184,12 @@ export const electionConfig = {
             meta: { rule: 'ELECTION-55' },
           },
         ],
+        RECONFIGURED: {
+          target: '.counting',
+          actions: ['useMembers', 'restartRound'],
+          description: 'it learns of other members: the next round',
+          meta: { rule: 'ELECTION-77' },
+        },
       },
       states: {
         counting: {

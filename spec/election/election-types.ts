@@ -35,7 +35,7 @@ export interface Ensemble {
   readonly observers: readonly Sid[]
 }
 
-/** A server's identity (ELECTION-10). It never changes; the machine's context refers to it. */
+/** A server's identity (ELECTION-10). Only RECONFIGURED changes it; the machine's context refers to it. */
 export interface Server {
   readonly sid: Sid
   readonly isVoter: boolean
@@ -108,6 +108,8 @@ export type ElectionEvent =
   | { readonly type: 'ESTABLISHED'; readonly peerEpoch: number }
   /** The last leader has named the next one, so no votes are counted (RECONFIGURATION-32). */
   | { readonly type: 'NAMED'; readonly leader: Sid }
+  /** Other servers are in its active or pending configuration (ELECTION-77). */
+  | { readonly type: 'RECONFIGURED'; readonly ensemble: Ensemble }
   | { readonly type: 'CRASH' }
 
 export type On<Type extends ElectionEvent['type']> = Extract<ElectionEvent, { readonly type: Type }>

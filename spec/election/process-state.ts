@@ -1,6 +1,6 @@
 /**
  * One server's election state as the model checker stores it ("local"), and the step on it. It leaves out two fields of the
- * machine's context: `server` is constant, and `outbox` is empty between steps.
+ * machine's context: `server` follows from the configuration, and `outbox` is empty between steps.
  */
 import { otherFields } from '../notation/added-fields.js'
 import type { StepElection } from './step-election.js'

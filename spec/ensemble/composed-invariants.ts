@@ -37,7 +37,7 @@ export interface All {
 }
 
 /** A step that violates an election rule records that in the global history (`World`). These invariants report it. */
-const ofSteps: readonly Invariant<[World]>[] = Object.entries(stepRules).map(([rule, name]) =>
+export const ofSteps: readonly Invariant<[World]>[] = Object.entries(stepRules).map(([rule, name]) =>
   noted(rule, name),
 )
 
@@ -48,7 +48,7 @@ function lifeOf({ election: { value } }: ComposedLocal): string {
   return outer === 'observing' ? 'following' : outer
 }
 
-const agreeing: Invariant<[Each]> = {
+export const agreeing: Invariant<[Each]> = {
   rule: 'ENSEMBLE-41',
   name: 'a server has the role on which it has settled, and the leader',
   broken({ local }) {

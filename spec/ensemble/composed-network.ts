@@ -5,10 +5,8 @@
 import type { Packet } from '../broadcast/broadcast-types.js'
 import { firstLocal, queued, timeoutsOf } from '../election/process-state.js'
 import type { StepElection } from '../election/step-election.js'
-import type { Notification, Server as Voter } from '../election/election-types.js'
-import { serverOf } from '../election/vote.js'
+import type { Notification } from '../election/election-types.js'
 import { formatNotification, showElection, tellNotified } from '../election/format-election.js'
-import { quorumsOf } from '../broadcast/ensemble-quorums.js'
 import { composedInvariants } from './composed-invariants.js'
 import {
   type ComposedEvent,
@@ -19,12 +17,14 @@ import {
   notifications,
   type Parts,
   stepComposed,
+  voterOf,
 } from './composed-server.js'
 import { type EnsembleSetup, ensembleNetwork } from './ensemble-network.js'
 import { ofViews } from './ensemble-invariants.js'
 import { type Machines, stepServer } from './ensemble-server.js'
 import { formatPacket } from './format-ensemble.js'
 import type { PossibleSteps, View, World } from './ensemble-world.js'
+import { livenessOf } from './liveness.js'
 import { serverName } from '../quorum/server-name.js'
 import { showWorld } from './show-ensemble.js'
 import { worldSteps } from './world-steps.js'
@@ -42,13 +42,17 @@ export interface ComposedView extends View {
   readonly isOutOfRounds: boolean
 }
 
-export function composedNetwork(machines: Machines, stepElection: StepElection, setup: ComposedSetup) {
-  const broadcast = ensembleNetwork(machines, { ...setup, anyTie: false })
+/** The servers without their elections. Their steps of the world, their invariants and their goal aren't used. */
+type Broadcast = Omit<ReturnType<typeof ensembleNetwork>, 'worldSteps' | 'invariants' | 'goal'>
+
+export function composedNetwork(
+  machines: Machines,
+  stepElection: StepElection,
+  setup: ComposedSetup,
+  broadcast: Broadcast = ensembleNetwork(machines, { ...setup, anyTie: false }),
+) {
   const { ensemble } = broadcast
-  const { participants, observers } = ensemble
-  const voters: readonly Voter[] = [...participants, ...observers].map((sid) =>
-    serverOf(sid, { quorums: [quorumsOf(ensemble, 'epoch')], observers }),
-  )
+  const voters = broadcast.initial().locals.map(voterOf)
   const parts = voters.map((voter, process): Parts => ({
     voter,
     stepElection,
@@ -106,7 +110,7 @@ export function composedNetwork(machines: Machines, stepElection: StepElection, 
     invariants: { ...composedInvariants(voters, stepElection.order), views: ofViews(ensemble) },
 
     goal: {
-      ...broadcast.goal,
+      ...livenessOf(ensemble),
       // A server that is refused in its last round can't look again.
       excuse: (_: World, views: readonly ComposedView[]): 'over' | null =>
         views.some((view) => view.isOutOfRounds) ? 'over' : null,

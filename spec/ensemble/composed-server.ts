@@ -2,11 +2,14 @@
  * The step function of one server in `composed-network.ts`: the synchronous product of its election, lifecycle and role machines.
  * Each event belongs to one machine. Its effects on the others happen in the same step (ENSEMBLE-41 to ENSEMBLE-44).
  */
-import type { Packet } from '../broadcast/broadcast-types.js'
+import type { Configuration, Packet } from '../broadcast/broadcast-types.js'
+import { quorumsOf } from '../broadcast/ensemble-quorums.js'
+import { activeOf } from '../broadcast/members.js'
 import { brokenByStep } from '../election/election-invariants.js'
 import { type ElectionLocal, isLooking, stepLocal, stoppedLocal } from '../election/process-state.js'
 import type { StepElection } from '../election/step-election.js'
 import type { ElectionEvent, History, Notification, On, Server as Voter } from '../election/election-types.js'
+import { serverOf } from '../election/vote.js'
 import { isServing } from './ensemble-invariants.js'
 import type { Seen } from './ensemble-network.js'
 import type { Event, Server } from './ensemble-server.js'
@@ -17,7 +20,10 @@ export interface ComposedLocal {
 }
 
 /** Events for a server's election; all others are for its life and its role. */
-export type NotifiedEvent = On<'NOTIFICATION' | 'RESEND' | 'SETTLE'>
+export type NotifiedEvent = On<'NOTIFICATION' | 'RESEND' | 'SETTLE'> & {
+  /** The sender's active configuration, if members can change (ELECTION-30). */
+  readonly members?: Configuration
+}
 export type ComposedEvent = Event | NotifiedEvent
 export type Message = Packet | Notification
 
@@ -43,7 +49,7 @@ export interface ComposedStep<Local = ComposedLocal> {
 
 type ServerStep = ComposedStep<Server>
 
-/** One server's configuration, and the step functions of its machines. */
+/** One server's first configuration, and the step functions of its machines. */
 export interface Parts {
   readonly voter: Voter
   readonly stepElection: StepElection
@@ -54,7 +60,25 @@ export interface Parts {
 
 /** The server after an event, or null if no rule allows it. */
 export function stepComposed(parts: Parts, local: ComposedLocal, event: ComposedEvent): ComposedStep | null {
-  return isNotified(event) ? electionFirst(parts, local, event) : serverFirst(parts, local, event)
+  if (!isNotified(event)) return serverFirst(parts, local, event)
+  const { members } = event
+  if (
+    members === undefined ||
+    !isLooking(local.election) ||
+    members.version <= local.server.peer.ensemble.version!
+  )
+    return electionFirst(parts, local, event)
+  // ELECTION-77: the notification's vote is counted by the configuration that it brings.
+  const adopted = serverFirst(parts, local, { type: 'NEWER_MEMBERS', members })
+  const counted = adopted && electionFirst(parts, adopted.local, event)
+  return counted && inSequence(adopted, counted)
+}
+
+/** A server's part in elections, by its active and its pending configuration. */
+export function voterOf({ peer: { sid, ensemble } }: Server): Voter {
+  const lists = ensemble.pending ? [ensemble, ensemble.pending] : [ensemble]
+  const quorums = lists.map((members) => quorumsOf(members, 'epoch'))
+  return serverOf(sid, { quorums, observers: lists.flatMap(({ observers }) => observers) })
 }
 
 /** A server without rounds left doesn't look again. This is a limit of the bounds, not of the protocol. */
@@ -66,7 +90,7 @@ export const isNotified = (event: ComposedEvent): event is NotifiedEvent =>
 
 /** ENSEMBLE-41: a server that settles starts its role at once. */
 function electionFirst(parts: Parts, local: ComposedLocal, event: NotifiedEvent): ComposedStep | null {
-  const electionStep = runElection(parts, local.election, event)
+  const electionStep = runElection(parts, local, event)
   if (electionStep === null) return null
   const { vote } = electionStep.election
   const hasSettled = isLooking(local.election) && !isLooking(electionStep.election)
@@ -80,14 +104,27 @@ function electionFirst(parts: Parts, local: ComposedLocal, event: NotifiedEvent)
 function serverFirst(parts: Parts, local: ComposedLocal, event: Event): ComposedStep | null {
   const taken = parts.stepServer(local.server, event)
   if (taken === null) return null
-  const { election } = local
+  const step = withMembers(parts, local, taken)
   const then = consequence(local.server, event, taken.local)
-  const isOutOfRounds = then?.event.type === 'LOOK' && election.round >= parts.rounds
-  if (then === null || isOutOfRounds) {
-    return { ...taken, local: { server: taken.local, election: isOutOfRounds ? stoppedLocal : election } }
-  }
-  const electionStep = runElection(parts, election, then.event)
-  return electionStep === null ? null : both(taken, electionStep, then.rule)
+  if (step === null || then === null) return step
+  if (then.event.type === 'LOOK' && local.election.round >= parts.rounds)
+    return { ...step, local: { server: taken.local, election: stoppedLocal } }
+  const electionStep = runElection(parts, step.local, then.event)
+  return electionStep === null ? null : both({ ...step, local: taken.local }, electionStep, then.rule)
+}
+
+/** ELECTION-77: reports to the election that a step has put other servers into the configurations. */
+function withMembers(
+  parts: Parts,
+  { election, server }: ComposedLocal,
+  taken: ServerStep,
+): ComposedStep | null {
+  const same = { ...taken, local: { server: taken.local, election } }
+  if (server.peer.ensemble.version === undefined) return same
+  const { ensemble } = voterOf(taken.local)
+  if (JSON.stringify(ensemble) === JSON.stringify(voterOf(server).ensemble)) return same
+  const electionStep = runElection(parts, same.local, { type: 'RECONFIGURED', ensemble })
+  return electionStep === null ? null : both(taken, electionStep, 'RECONFIGURATION-43')
 }
 
 /** The events that a server's other machines cause in its election. */
@@ -126,10 +163,12 @@ interface ElectionResult {
 }
 
 function runElection(
-  { stepElection, voter }: Parts,
-  election: ElectionLocal,
+  { stepElection, voter: first }: Parts,
+  { election, server }: ComposedLocal,
   event: ElectionEvent,
 ): ElectionResult | null {
+  const members = activeOf(server.peer.ensemble)
+  const voter = members === undefined ? first : voterOf(server)
   const taken = stepLocal(stepElection, voter, election, event)
   if (taken === null) return null
   const broken = brokenByStep(voter, election, event, taken.local, taken.rules, stepElection.order)
@@ -138,7 +177,7 @@ function runElection(
     sends: taken.sends.map(({ to, notification }) => ({
       to: to - 1,
       lane: notifications,
-      message: notification,
+      message: members === undefined ? notification : { ...notification, members },
     })),
     notes: broken === null ? [] : [{ type: 'broken', ...broken }],
     rules: taken.rules,
@@ -154,3 +193,11 @@ function both(taken: ServerStep, electionStep: ElectionResult, rule: string): Co
     rules: [...electionStep.rules, ...taken.rules, rule],
   }
 }
+
+const inSequence = (first: ComposedStep, second: ComposedStep): ComposedStep => ({
+  local: second.local,
+  sends: [...first.sends, ...second.sends],
+  closes: [...first.closes, ...second.closes],
+  notes: [...first.notes, ...second.notes],
+  rules: [...first.rules, ...second.rules],
+})

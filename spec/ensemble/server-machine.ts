@@ -23,6 +23,8 @@ export type ServerEvent =
       /** The newest active members of the servers that it heard from, if they can change. */
       readonly members?: Configuration
     }
+  /** A notification has a newer active configuration. */
+  | { readonly type: 'NEWER_MEMBERS'; readonly members: Configuration }
   /** The role ends: the leader or its quorum is lost. */
   | { readonly type: 'LEFT' }
   | { readonly type: 'CLOSED'; readonly from: Sid }
@@ -73,7 +75,7 @@ export const serverMachine = setup({
     raiseEpoch: does(raiseEpoch),
     load: does(load),
     loseMemory: does(loseMemory),
-    adoptMembers: does<'ELECTED'>(adoptMembers),
+    adoptMembers: does<'ELECTED' | 'NEWER_MEMBERS'>(adoptMembers),
     refuse: does<'FOLLOWERINFO' | 'OBSERVERINFO'>(refuse),
   },
 }).createMachine({
@@ -110,6 +112,7 @@ export const serverMachine = setup({
       on: {
         ...refusing,
         CLOSED: { meta: { rule: 'BROADCAST-65' } },
+        NEWER_MEMBERS: { actions: 'adoptMembers', meta: { rule: 'ELECTION-77' } },
         ELECTED: [
           {
             guard: 'isItself',

@@ -18,6 +18,8 @@ export function tellEvent(event: Event, before: Server, after: Server): string {
       return `finds the connection to ${named(event.from)} closed`
     case 'ELECTED':
       return `takes ${named(event.leader)} for its leader`
+    case 'NEWER_MEMBERS':
+      return `adopts the members ${formatMembers(event.members)}`
     case 'CRASH':
       return 'crashes'
     case 'START':

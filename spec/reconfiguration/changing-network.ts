@@ -10,7 +10,8 @@ import { changingInvariants, droppedEarly, wentBack } from './changing-invariant
 import { canGoOn } from './changing-liveness.js'
 import { type ChangingStep, electionsByOwnLists, type OwnView } from './own-elections.js'
 
-export interface ChangingSetup extends Pick<EnsembleSetup, 'snap' | 'anyTie'> {
+export interface ChangingSetup
+  extends Pick<EnsembleSetup, 'snap' | 'anyTie'>, Partial<Pick<EnsembleSetup, 'history'>> {
   /** All servers, members or not, have sids from 1 on. */
   readonly servers: number
   /** The members at first, and those that clients ask for, one after the other. */
@@ -20,7 +21,7 @@ export interface ChangingSetup extends Pick<EnsembleSetup, 'snap' | 'anyTie'> {
 }
 
 export function changingNetwork(machines: Machines, { members, ownLists = false, ...setup }: ChangingSetup) {
-  const network = ensembleNetwork(machines, { ...setup, observers: 0, history: 0 })
+  const network = ensembleNetwork(machines, { history: 0, ...setup, observers: 0 })
   const all = Array.from({ length: setup.servers }, (_, at): Sid => at + 1)
   const first: Configuration = { version: 0, ...members[0] }
   const ensemble: Ensemble = { ...network.ensemble, ...first, pending: null }
@@ -29,8 +30,7 @@ export function changingNetwork(machines: Machines, { members, ownLists = false,
       ? { ...ensemble, participants: [...first.participants, sid] }
       : ensemble
 
-  const possibleSteps: readonly PossibleSteps<World, OwnView, ChangingStep>[] = [
-    ...electionsByOwnLists(all, setup.anyTie),
+  const withoutElections: readonly PossibleSteps<World, OwnView, ChangingStep>[] = [
     ...worldSteps(network.ensemble),
     (world, views) => reconfigurations(world, views, members),
     (world, views) => competingRequests(world, views, members, setup.servers),
@@ -41,7 +41,10 @@ export function changingNetwork(machines: Machines, { members, ownLists = false,
     name: 'reconfiguration',
     ensemble,
 
-    initial: () => ({ ...network.initial(), locals: all.map((sid) => newServer(sid, firstListOf(sid), [])) }),
+    initial() {
+      const { world } = network.initial()
+      return { world, locals: all.map((sid) => newServer(sid, firstListOf(sid), world.committed)) }
+    },
 
     step(process: number, server: Server, event: Event) {
       const taken = network.step(process, server, event)
@@ -61,7 +64,8 @@ export function changingNetwork(machines: Machines, { members, ownLists = false,
       ...earlierVoters(server),
     }),
 
-    worldSteps: possibleSteps,
+    worldSteps: [...electionsByOwnLists(all, setup.anyTie), ...withoutElections],
+    withoutElections,
 
     // RECONFIGURATION-81: the invariants of a static ensemble hold too.
     invariants: {

@@ -53,6 +53,7 @@ export const modelBounds = {
     capacity: 'number',
     repeats: 'boolean',
     unequal: 'boolean',
+    pending: 'boolean',
   },
   answers: {
     servers: 'number',
@@ -63,7 +64,15 @@ export const modelBounds = {
     crashes: 'number',
     partitions: 'number',
   },
-  composed: { ...broadcastBounds, rounds: 'number', history: 'number', capacity: 'number' },
+  composed: {
+    ...broadcastBounds,
+    rounds: 'number',
+    history: 'number',
+    capacity: 'number',
+    added: 'number',
+    removed: 'number',
+    promoted: 'number',
+  },
   reconfiguration: {
     ...ensembleBounds,
     epochs: 'number',

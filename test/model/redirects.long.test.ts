@@ -51,7 +51,7 @@ test.serial('election: a redirect changes notifications or decisions', async (t)
   // Only a server that is a quorum by itself decides without hearing a vote.
   const shrink = { type: 'RECONFIGURE', ensemble: { quorums: [majority([4])], observers: [] } } as const
   const join = { type: 'RECONFIGURE', ensemble: { quorums: [majority([3, 4])], observers: [] } } as const
-  const alone = [[], [look(), named(3)], [join, look(), named(3)], [join, look(), named(4)]].map(
+  const alone = [[], [look()], [look(), named(3)], [join, look(), named(3)], [join, look(), named(4)]].map(
     (before): Program => ({ ensemble: three, sid: 4, commands: [...before, shrink, look()] }),
   )
   const probes = [...alone, ...findPaths(2).steps, ...findPaths(4).steps].map((program) => () => {

@@ -3,9 +3,17 @@ import { defaultBroadcastBounds, type BroadcastBounds } from './broadcast/broadc
 import { quorumsBy } from '../../../spec/broadcast/ensemble-quorums.js'
 import { majority } from '../../../spec/quorum/quorum.js'
 import { serverOf } from '../../../spec/election/vote.js'
+import type { All as ComposedState } from '../../../spec/ensemble/composed-invariants.js'
+import type { EnsembleState } from '../../../spec/variants/own-invariants.js'
 import type { Variant } from '../../../spec/variants/variant.js'
 import type { ModelRequest } from '../model/counterexample.js'
-import { type BoundOptions, type BoundValues, defaultsOf, type ModelOption } from '../model/model-options.js'
+import {
+  type BoundOption,
+  type BoundOptions,
+  type BoundValues,
+  defaultsOf,
+  type ModelOption,
+} from '../model/model-options.js'
 import { refinementName } from '../proof/within-proof.js'
 import { networkSpace } from '../spaces/network-space.js'
 import type { AnyNetwork } from '../spaces/network-values.js'
@@ -29,6 +37,7 @@ import {
   restoration,
   type RestorationBounds,
 } from './restoration/restoration-system.js'
+import { changesMembers, electing, noChange } from './reconfiguration/electing-system.js'
 import { refinement } from './refinement-system.js'
 import { subsystems, type Subsystem } from './subsystems.js'
 
@@ -44,6 +53,7 @@ type EnsembleBounds =
   | ComposedBounds
   | ReconfigurationBounds
   | RestorationBounds
+  | typeof noChange
 type NamesIn<Each> = Each extends unknown ? keyof Each : never
 
 const about: Readonly<Record<NamesIn<EnsembleBounds>, string>> = {
@@ -71,6 +81,8 @@ const about: Readonly<Record<NamesIn<EnsembleBounds>, string>> = {
   capacity: 'notifications that a channel holds',
   joining: 'servers that join',
   leaving: 'servers that leave',
+  added: 'servers that a reconfig adds',
+  removed: 'servers that a reconfig removes',
   promoted: 'further observers, which become voters',
   demoted: 'the servers that leave stay as observers',
   late: 'the servers that join have not connected yet, and each has its own first list',
@@ -110,7 +122,7 @@ const ofChangingMembers = ['RECONFIG', 'COMMITANDACTIVATE', 'INFORMANDACTIVATE']
 const maxServers = 7
 
 /** The options of bounds, from their defaults. */
-function boundsFrom(defaults: EnsembleBounds): BoundOptions {
+function boundsFrom(defaults: EnsembleBounds, more: Partial<BoundOption> = {}): BoundOptions {
   return Object.fromEntries(
     Object.entries(defaults).map(([name, value]: [string, number | boolean]) => [
       name,
@@ -122,6 +134,7 @@ function boundsFrom(defaults: EnsembleBounds): BoundOptions {
         ...(name === 'symmetry' ? { reduces: true } : {}),
         ...(faults.includes(name) ? { fault: true } : {}),
         ...(name in brings ? { brings: brings[name as keyof typeof about] } : {}),
+        ...more,
       },
     ]),
   )
@@ -217,26 +230,32 @@ const answersSystem: System = {
     ),
 }
 
+/** The states that a variant's own invariants get. */
+const composedStates = {
+  ensemble: ({ locals, world }: ComposedState): [EnsembleState] => [
+    { locals: locals.map(({ server }) => server), world },
+  ],
+  composed: (state: ComposedState): [ComposedState] => [state],
+}
+
 const composedSystem: System = {
   name: 'composed',
   never: ofChangingMembers,
   about: 'the ensemble with elections message by message: all machines of a server together',
   machines: ['election', 'server', 'leader', 'follower'],
-  bounds: boundsFrom(defaultComposedBounds),
+  bounds: { ...boundsFrom(defaultComposedBounds), ...boundsFrom(noChange, { onlyIfGiven: true }) },
   onlyByName: true,
   checksAlso: ['ensemble', 'composed'],
   make: (bounds, variant) =>
-    networkSpace(
-      networkWithChecks(composed(bounds, variant), variant, {
-        ensemble: ({ locals, world }) => [{ locals: locals.map(({ server }) => server), world }],
-        composed: (state) => [state],
-      }),
-    ),
+    changesMembers(bounds)
+      ? networkSpace(networkWithChecks(electing(bounds, variant), variant, composedStates))
+      : networkSpace(networkWithChecks(composed(bounds, variant), variant, composedStates)),
 }
 
 const electionBounds = {
   servers: { default: 3, min: 1, max: maxServers, about: about.servers },
   observers: { default: 0, max: maxServers, about: about.observers },
+  pending: { default: false, about: 'a pending configuration replaces server 1 with a further server' },
   rounds: { default: 1, min: 1, about: about.rounds },
   crashes: { default: 0, about: about.crashes, fault: true, brings: ['CRASH', 'START'] },
   lapses: {
@@ -257,12 +276,15 @@ const electionAlone: System = {
   machines: ['election'],
   bounds: electionBounds,
   make(bounds, variant) {
-    const { servers, observers, repeats, unequal, ...others } = bounds as BoundValues<typeof electionBounds>
-    const all = Array.from({ length: servers + observers }, (_, at) => at + 1)
+    const { servers, observers, pending, repeats, unequal, ...others } = bounds as BoundValues<
+      typeof electionBounds
+    >
+    const all = Array.from({ length: servers + observers + (pending ? 1 : 0) }, (_, at) => at + 1)
     const voters = all.slice(0, servers)
     const system =
       variant?.quorums === undefined ? majority(voters) : quorumsBy(variant.quorums, voters).epoch
-    const ensemble = { quorums: [system], observers: all.slice(servers) }
+    const next = pending ? [majority([...voters.slice(1), all.length])] : []
+    const ensemble = { quorums: [system, ...next], observers: all.slice(servers, servers + observers) }
     const histories = all.map((_, at) => (unequal && unequalHistories[at]) || { zxid: 0, peerEpoch: 0 })
     const network = electionSystem({ ensemble, histories, repeats, ...others }, variant)
     const voting = all.map((sid) => serverOf(sid, ensemble))

@@ -1,7 +1,7 @@
 /** Trace validation of leader election: replays a server's events on the spec's machine, and compares state, vote, round and messages. */
 import { isSameValue } from '../../core/machine/same-value.js'
 import { electionMachine } from '../../../spec/election/election-machine.js'
-import { isVoter } from '../../../spec/election/election-guards.js'
+import { isLooking } from '../../../spec/election/process-state.js'
 import { type ElectionState, type ElectionStep, stopped } from '../../../spec/election/step-election.js'
 import type { ElectionEvent, Send, Server } from '../../../spec/election/election-types.js'
 import { serverOf } from '../../../spec/election/vote.js'
@@ -19,6 +19,8 @@ const stepElection = compiledElection(electionMachine)
 
 export class ElectionValidator {
   private spec: ElectionState | undefined
+  /** The spec's step for RECONFIGURED during a search. A trace has its effects in the START that follows. */
+  private restart: ElectionStep | undefined
 
   constructor(private readonly coverage?: Coverage) {}
 
@@ -26,18 +28,24 @@ export class ElectionValidator {
     const { input } = event
     if (input.type === 'ENSEMBLE') {
       this.spec = stopped(serverIn(input))
+      this.restart = undefined
       return undefined
     }
     const { spec } = this
     if (spec === undefined) return reject(event, defaultRule, 'the trace has no ENSEMBLE event')
     if (input.type === 'RECONFIGURED') {
-      this.spec = reconfigured(spec, serverIn(input))
+      const step = stepElection(spec, { type: input.type, ensemble: serverIn(input).ensemble })!
+      if (isLooking(spec)) this.restart = step
+      else this.spec = step
       return undefined
     }
-    const step =
-      input.type === 'NAMED'
-        ? followNamed(spec, input['leader'] as number)
-        : stepElection(spec, plain(input) as ElectionEvent)
+    const { restart } = this
+    this.restart = undefined
+    if (restart !== undefined && input.type !== 'START')
+      return reject(event, 'ELECTION-77', `${input.type} comes before a round with the new members`, [
+        'START',
+      ])
+    const step = restart ?? stepElection(spec, plain(input) as ElectionEvent)
     if (step === null)
       return reject(
         event,
@@ -45,7 +53,12 @@ export class ElectionValidator {
         `${input.type} is not allowed in state ${spec.value}`,
         allowedIn(spec.value),
       )
-    this.coverage?.recordTurn('election', input.type, step.rules.slice(0, 1), step.rules.slice(1))
+    this.coverage?.recordTurn(
+      'election',
+      restart ? 'RECONFIGURED' : input.type,
+      step.rules.slice(0, 1),
+      step.rules.slice(1),
+    )
     this.spec = { value: step.value, context: step.context }
     const rule = step.rules.at(-1) ?? defaultRule
     const found = { state: event.after, ...event.vars }
@@ -69,26 +82,6 @@ function serverIn(input: TraceEvent['input']): Server {
     groups.length === 0 ? majority(voters) : hierarchical(groups),
   )
   return serverOf(member, { quorums, observers: lists.flatMap(({ observers }) => observers) })
-}
-
-/** ELECTION-77: a looking server begins a round with the new members. */
-function reconfigured({ value, context }: ElectionState, server: Server): ElectionState {
-  return value.startsWith('looking')
-    ? { value: 'stopped', context: { ...context, server, vote: context.last } }
-    : { value, context: { ...context, server } }
-}
-
-/** RECONFIGURATION-32: the last leader has named the next one, which needs no votes. */
-function followNamed({ context }: ElectionState, leader: number): ElectionStep {
-  const { server, vote, own } = context
-  const { zxid, peerEpoch } = vote ?? own
-  const role = isVoter(context) ? 'following' : 'observing'
-  return {
-    value: leader === server.sid ? 'leading' : role,
-    context: { ...context, vote: { leader, zxid, peerEpoch }, last: null, received: [], established: [] },
-    sends: [],
-    rules: ['RECONFIGURATION-32'],
-  }
 }
 
 /** Converts the trace's bigints to the numbers that the spec uses. */

@@ -12,6 +12,8 @@ export interface Heard {
 
 export type ElectionEvent =
   | { readonly type: 'LOOK'; readonly history: History }
+  /** The voters have changed during a search (ELECTION-77). */
+  | { readonly type: 'RECONFIGURED'; readonly history: History }
   | { readonly type: 'NOTIFICATION'; readonly heard: Heard }
   /** Votes are to be counted (ELECTION-42). */
   | { readonly type: 'COUNT' }

@@ -70,6 +70,11 @@ export const electionMachine = setup({
           },
           { target: '.collecting', actions: 'recordEstablished', meta: { rule: 'ELECTION-55' } },
         ],
+        RECONFIGURED: {
+          target: '.counting',
+          actions: ['abandonRound', 'beginRound'],
+          meta: { rule: 'ELECTION-77' },
+        },
       },
       states: {
         counting: {

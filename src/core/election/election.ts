@@ -110,12 +110,10 @@ export class Election {
     if (state === 'LOOKING' && round >= this.round && leader !== voting.options.sid) this.loseSupporter(from)
   }
 
-  /** Begins a new round after the voters have changed. A looking machine ignores LOOK, so it is reset first. */
+  /** Begins a new round after the voters have changed. */
   private restart(): void {
     if (!this.state.startsWith('looking')) return
-    this.stateNumber = machine.initial
-    this.voting.abandonRound()
-    this.transition({ type: 'LOOK', history: this.voting.history })
+    this.transition({ type: 'RECONFIGURED', history: this.voting.history })
     this.settleEarly()
   }
 

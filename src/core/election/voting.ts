@@ -38,11 +38,6 @@ export class Voting {
     private readonly times: ElectionTimes,
   ) {}
 
-  /** The round is over without a leader. */
-  abandonRound(): void {
-    this.vote = this.previousVote
-  }
-
   // --- guards ---
 
   /** ELECTION-62 */
@@ -144,6 +139,11 @@ export class Voting {
     this.voted.clear()
     this.times.beginRound()
     this.sendToAll()
+  }
+
+  /** ELECTION-77: the round is over without a leader. */
+  abandonRound(): void {
+    this.vote = this.previousVote
   }
 
   /** ELECTION-31 */

@@ -194,13 +194,14 @@ const claimOf = (state: string, vote: Vote, round: bigint): Plain => ({
   round: Number(round),
 })
 
-/** In the spec a server's first LOOK is its START. */
+/** In the spec a server's first LOOK is its START. A trace also records the round after RECONFIGURED as a START. */
 function electionInput(event: ElectionEvent, before: string): Input {
   switch (event.type) {
+    case 'RECONFIGURED':
     case 'LOOK': {
       const { zxid, peerEpoch } = event.history
       return {
-        type: before === 'stopped' ? 'START' : 'LOOK',
+        type: before === 'stopped' || event.type === 'RECONFIGURED' ? 'START' : 'LOOK',
         history: { zxid, peerEpoch: Number(peerEpoch) },
       }
     }

@@ -74,6 +74,8 @@ export const pairRun: Runnable<Queues> = {
   situations: broadcastSituations,
   conditions: {
     isQuorumAlone: 'the leader is the only voter',
+    isAdmitted: 'the follower has no newer members than the leader',
+    wouldSkipMembers: 'the follower has missed a change of the members',
     makesQuorumConnected: 'a quorum has connected',
     makesQuorumAccepted: 'a quorum has accepted the epoch',
     isSynchronizing: 'a follower has accepted the epoch, and waits for what it lacks',

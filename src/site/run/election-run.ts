@@ -149,7 +149,8 @@ export const electionRun: Runnable<Peers> = {
   },
   offers(state): readonly ElectionOffer[] {
     const snapshot = state.snapshots[0]!
-    const history = historyOf((snapshot.context as ElectionContext).server.sid)
+    const { server } = snapshot.context as ElectionContext
+    const history = historyOf(server.sid)
     return [
       { event: { type: 'START', history }, text: 'it starts' },
       { event: { type: 'SETTLE' }, text: 'no better vote has come' },
@@ -162,6 +163,14 @@ export const electionRun: Runnable<Peers> = {
         obstacle: snapshot.matches('stopped') && 'The server is not running.',
       },
       handover(state),
+      {
+        event: { type: 'RECONFIGURED', ensemble: { ...ensemble, observers: [4, 5] } },
+        text: 'it learns that a reconfig has added observer 5',
+        obstacle:
+          (!snapshot.matches('looking') && 'Only a looking server learns of members from a vote.') ||
+          (server.ensemble.observers.includes(5) && 'It knows the newest members already.'),
+        isDetour: true,
+      },
     ]
   },
   explain: ({ taken }) => ({ rule: taken.find(({ guard }) => guard === 'hasQuorum')?.rules[0] }),

@@ -97,7 +97,7 @@ export class LeaderSubject implements Subject<LeaderInput> {
       get configVersion() {
         return BigInt(members.ensemble.version ?? 0)
       },
-      get lastReconfig() {
+      get lastReconfig(): bigint | undefined {
         return counterOf(this.configVersion) === 0n ? undefined : this.configVersion
       },
     }

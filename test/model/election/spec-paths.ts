@@ -52,6 +52,7 @@ function listEvents(sid: number): readonly ElectionEvent[] {
     { type: 'LOOK', history: fresh },
     { type: 'ESTABLISHED', peerEpoch: 1 },
     { type: 'NAMED', leader: 3 },
+    { type: 'RECONFIGURED', ensemble: three },
     { type: 'CRASH' },
   ]
 }
@@ -64,6 +65,8 @@ function toCommand(event: ElectionEvent): Command {
     case 'SETTLE':
     case 'RESEND':
       return tick(60_000)
+    case 'RECONFIGURED':
+      return { ...event, type: 'RECONFIGURE' }
     default:
       return event
   }

@@ -128,14 +128,12 @@ export class SpecServer {
     this.take({ type: 'RESEND' })
   }
 
-  /** ELECTION-77. Observers are still answered with the vote from before the search (ELECTION-62). */
+  /** ELECTION-77. A server that isn't looking only replaces its options, and reports no step. */
   private reconfigure(ensemble: Ensemble): void {
-    const context = { ...this.at.context, server: serverOf(this.at.context.server.sid, ensemble) }
-    this.at = { ...this.at, context }
-    if (!this.isLooking) return
-    this.at = { value: 'stopped', context: { ...context, vote: context.last } }
-    this.take({ type: 'START', history: context.own })
-    this.settleEarly()
+    const wasLooking = this.isLooking
+    this.take({ type: 'RECONFIGURED', ensemble })
+    if (wasLooking) this.settleEarly()
+    else this.trace.pop()
   }
 
   /** ELECTION-49 */
@@ -165,7 +163,7 @@ export class SpecServer {
     const applies = (...numbers: number[]) => numbers.some((each) => rules.includes(`ELECTION-${each}`))
     this.at = { value, context }
     for (const rule of rules) this.reached.rules.add(rule)
-    if (applies(23, 24, 34)) {
+    if (applies(23, 24, 34) || (applies(77) && this.isLooking)) {
       this.interval = this.intervals.first
       this.silentSince = this.now
       this.voted.clear()

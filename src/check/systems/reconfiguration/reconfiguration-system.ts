@@ -46,7 +46,7 @@ export const defaultReconfigurationBounds = {
 }
 export type ReconfigurationBounds = Readonly<typeof defaultReconfigurationBounds>
 
-type ChangeCost = Cost | 'reconfigurations' | 'competing'
+export type ChangeCost = Cost | 'reconfigurations' | 'competing'
 /** The environment's state, with counters of the faults and requests that are still allowed. */
 type Known = Budgeted<World, ChangeCost>
 type ReconfigurationNetwork = Network<Server, Event | BeginEvent, Packet, Known, Seen, OwnView>
@@ -101,7 +101,7 @@ const range = (from: Sid, to: Sid): readonly Sid[] =>
   Array.from({ length: to - from + 1 }, (_, at) => from + at)
 
 /** The lists of members one after the other: the first servers lose their votes, and later ones get one. */
-function membersOf(bounds: ReconfigurationBounds): [Members, ...Members[]] {
+export function membersOf(bounds: ReconfigurationBounds): [Members, ...Members[]] {
   const { servers, joining, leaving, promoted, demoted, apart, undone, weighted } = bounds
   const lastVoter = servers + joining + promoted
   const observers = range(lastVoter + 1, lastVoter + bounds.observers)
@@ -141,7 +141,7 @@ function renamingsOf(
   )
 }
 
-function costOfChange(step: ChangingStep, views: readonly OwnView[]): ChangeCost | null {
+export function costOfChange(step: ChangingStep, views: readonly OwnView[]): ChangeCost | null {
   const { action } = step
   if (action.do === 'reconfigure') return 'reconfigurations'
   if (action.do === 'compete') return 'competing'
