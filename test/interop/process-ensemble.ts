@@ -64,6 +64,11 @@ export class ProcessEnsemble {
     return execCommand(process.execPath, cliPath, 'serve', '{config}', '--trace', file)
   }
 
+  /** The end of a server's log. */
+  outputOf(sid: number): string {
+    return this.servers.get(sid)!.output
+  }
+
   protected outputs(): string {
     return [...this.servers].map(([sid, { output }]) => `server ${sid}: ${output.slice(-600)}`).join('\n')
   }

@@ -17,7 +17,7 @@ test.serial('RECONFIGURATION-86: a server finds voters that moved while it was d
 })
 
 test.serial(
-  'RECONFIGURATION-86: removed servers learn that a pending change needs their votes',
+  'RECONFIGURATION-47: removed servers that restart as observers need no file for a change that adds them',
   async (t) => {
     const { violation, reconfigurations } = await run([
       { at: 4000, fault: { type: 'reconfigure', voters: [3], observers: [], moved: [] } },

@@ -9,6 +9,7 @@ import type { EnsembleConfig } from '../../server/config/ensemble-config.js'
 import type { Environment } from '../../server/config/environment/environment.js'
 import type { ReadConfig } from '../../server/config/read-config.js'
 import { clientSasl } from '../../server/io/client-sasl.js'
+import { findOwnLine } from '../../server/io/disk/configuration-files.js'
 import { readSid } from '../../server/io/member.js'
 import { TlsContext } from '../../server/io/tls/tls-context.js'
 import { reportOpenAccess } from '../../server/report-open-access.js'
@@ -55,7 +56,7 @@ async function checkSettings(file: string, environment: Environment): Promise<Ch
     const { config, ...read } = serverSettings(file, environment)
     warnings.push(...read.warnings)
     reportOpenAccess(config, logger)
-    if (read.ensemble !== undefined) warnings.push(...takeOwnLine(config, read, read.ensemble))
+    if (read.ensemble !== undefined) warnings.push(...takeOwnLine(config, read, read.ensemble, file))
     const { sslQuorum, portUnification, tls, quorumTls } = config
     if (acceptsTls(config)) await TlsContext.load(tls, logger)
     if (sslQuorum || portUnification) await TlsContext.load(quorumTls, logger)
@@ -72,16 +73,17 @@ function takeOwnLine(
   config: ServerConfig,
   { membersFile, places }: Pick<ReadConfig, 'membersFile' | 'places'>,
   ensemble: EnsembleConfig,
+  file: string,
 ): readonly string[] {
   let sid: bigint
   try {
-    sid = readSid(resolve(config.dataDir), ensemble, membersFile)
+    sid = readSid(resolve(config.dataDir), ensemble, membersFile, file)
   } catch (error) {
     if (error instanceof ConfigError) return [error.message]
     throw error
   }
   const name = `server.${sid}`
   const place = places.get(name) ?? membersFile
-  takeClientAddress(config, { name, place, ...ensemble.members.get(sid)! }, places)
+  takeClientAddress(config, { name, place, ...findOwnLine(sid, ensemble, file)! }, places)
   return checkTls(config, places)
 }

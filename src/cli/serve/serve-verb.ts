@@ -10,6 +10,7 @@ import { abandonLookups } from '../../server/io/abandon-lookups.js'
 import type { OwnServer } from '../../server/io/admin/own-server.js'
 import { outliveReaders } from '../../server/io/log-stream.js'
 import { consoleLogger } from '../../server/io/logger.js'
+import { findOwnLine } from '../../server/io/disk/configuration-files.js'
 import { readSid, startMember } from '../../server/io/member.js'
 import { auditStop, startAudited } from '../../server/io/server-audit.js'
 import { startServer } from '../../server/io/server.js'
@@ -134,15 +135,15 @@ async function adminOf(server: OwnServer, config: ServerConfig, logger: Logger, 
 /** Finds the member's id (`myid`), and copies the client ports of its `server.N` line into `config`. @returns the id */
 function takeOwnLine(
   { positional, flags }: ServeArguments,
-  { config, membersFile, places }: ReadConfig,
+  { config, membersFile, places, file }: Settings,
   ensemble: EnsembleConfig,
   logger: Logger,
 ): bigint {
   const dataDir = resolve(config.dataDir)
   writeMyid(process.env, dataDir, ensemble, logger, positional.length === 0 ? '1' : undefined)
-  const sid = readSid(dataDir, ensemble, membersFile)
+  const sid = readSid(dataDir, ensemble, membersFile, file)
   const name = `server.${sid}`
-  const about = { name, place: places.get(name) ?? membersFile, ...ensemble.members.get(sid)! }
+  const about = { name, place: places.get(name) ?? membersFile, ...findOwnLine(sid, ensemble, file)! }
   if (flags['client-port'] !== undefined)
     takeClientAddress(config, { ...about, client: undefined }, new Map([...places, ['clientPort', 'flag']]))
   else takeClientAddress(config, about, places)

@@ -3,7 +3,7 @@ import { resolve } from 'node:path'
 import type { ConnectionOptions } from 'node:tls'
 import { addressText } from '../../base/platform/connect-first.js'
 import { silent } from '../../base/platform/logger.js'
-import { ConfigurationFolder } from '../../server/io/disk/configuration-files.js'
+import { ConfigurationFolder, findOwnLine } from '../../server/io/disk/configuration-files.js'
 import { readSid } from '../../server/io/member.js'
 import type { ProbedPort } from '../../server/io/probe/probe-port.js'
 import { TlsContext } from '../../server/io/tls/tls-context.js'
@@ -69,7 +69,7 @@ function takeOwnLine({ config, ensemble, membersFile, places }: ReadConfig, file
   const dataDir = resolve(config.dataDir)
   let sid: bigint
   try {
-    sid = readSid(dataDir, ensemble, membersFile)
+    sid = readSid(dataDir, ensemble, membersFile, file)
   } catch (error) {
     if (!places.has('clientPort') && !places.has('secureClientPort')) throw error
     dropUnnamedPort(config, places)
@@ -77,7 +77,7 @@ function takeOwnLine({ config, ensemble, membersFile, places }: ReadConfig, file
   }
   const name = `server.${sid}`
   const place = places.get(name) ?? membersFile
-  takeClientAddress(config, { name, place, ...ensemble.members.get(sid)! }, places)
+  takeClientAddress(config, { name, place, ...findOwnLine(sid, ensemble, file)! }, places)
   if (!config.reconfigEnabled) return
   // A reconfig may have moved the ports, and the data directory has the newer line.
   const active = new ConfigurationFolder({ zooCfg: file, dataDir }, sid, ensemble, silent).active()

@@ -52,6 +52,7 @@ export async function main(
   const text =
     finding.kind === 'alive' ? finding.reason : flags.details ? finding.answer.trimEnd() : finding.mode
   output.write(`${text}\n`)
+  if (flags.details && 'details' in finding) output.write(`${finding.details}\n`)
   // A read-only server has no quorum either.
   const serves = finding.kind === 'mode' && finding.mode !== 'read-only'
   return serves || flags.alive ? 0 : 1
@@ -93,7 +94,7 @@ async function findConfigured(
       ? { kind: 'silent', reason: port.unknown }
       : await probePort(tls === undefined ? port : { ...port, tls }, timeout)
   const left = Math.floor(end - performance.now())
-  if (finding.kind === 'mode' || admin === undefined || left <= 0) return finding
+  if (finding.kind === 'mode' || 'details' in finding || admin === undefined || left <= 0) return finding
   const { probeAdmin, dataDirBehind } = await import('../../server/io/probe/probe-admin.js')
   // Another server on this machine may own the admin port, so compare the dataDir first.
   if ((await dataDirBehind(admin.commands, admin.tls, left)) !== dataDir) return finding

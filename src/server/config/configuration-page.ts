@@ -52,6 +52,7 @@ With \`reconfigEnabled\`, clients change the members by \`reconfig\` while the e
 | --- | --- |
 | \`zoo.cfg.dynamic.VERSION\` | the active configuration; \`dynamicConfigFile\` in \`zoo.cfg\` names it |
 | \`zoo.cfg.dynamic.next\` | a configuration that is proposed and not active yet |
+| \`zoo.cfg.joining\` | the first list of a server that isn't added yet, so that it can restart. Apache has no such file |
 | \`zoo.cfg.bak\` | the \`zoo.cfg\` from before the first change |
 
 The server moves lines for members out of \`zoo.cfg\`, and \`clientPort\` and \`clientPortAddress\` too if its own line has them. Other lines stay.

@@ -100,6 +100,10 @@ export function readConfig(
     standaloneEnabled: config.standaloneEnabled,
     ...(other === undefined ? {} : { version: versionInName(other) }),
   })
+  if (other !== undefined && named.ensemble === undefined && named.alone === undefined)
+    warnings.push(
+      `${other}: this dynamicConfigFile lists no server, so the server runs standalone; if it is a member of an ensemble, stop it and restore the lines server.N`,
+    )
   const listed = [...(named.ensemble?.members.values() ?? [])]
   if (named.alone !== undefined) takeMember(config, named.alone, places, other ?? file, warnings)
   else if (listed.every(({ client }) => client === undefined)) dropUnnamedPort(config, places)

@@ -15,6 +15,8 @@ export interface ConfigurationFiles {
   /** Stores a proposed configuration for the next start. */
   keepSeen(text: string): void
   keepActive(ensemble: EnsembleConfig): void
+  /** The file that has the stored proposal, for messages. */
+  readonly seenFile?: string | undefined
   /** Deletes the stored proposal. */
   dropSeen(): void
   /**
@@ -34,6 +36,8 @@ interface ConfigurationOptions {
   readonly active?: EnsembleConfig | undefined
   /** A configuration that was proposed but not activated before the restart. */
   readonly seen?: EnsembleConfig | undefined
+  /** This server's line, if `zoo.cfg` may lack it (RECONFIGURATION-36). */
+  readonly own?: Member | undefined
 }
 
 export class Configuration {
@@ -71,12 +75,15 @@ export class Configuration {
   }
 
   /**
-   * A member's line. A server that was removed keeps the addresses of its first one (RECONFIGURATION-34), and one that
-   * restarts before it is active has the pending one.
+   * This server's line. A server that was removed, or isn't added yet, keeps the one of its start (RECONFIGURATION-34).
    */
   memberOf(sid: bigint): Member | undefined {
-    const { current, first, proposed } = this
-    return current.members.get(sid) ?? first.members.get(sid) ?? proposed?.members.get(sid)
+    const { current, first } = this
+    return current.members.get(sid) ?? first.members.get(sid) ?? this.options.own
+  }
+
+  get seenFile(): string | undefined {
+    return this.options.files?.seenFile
   }
 
   /** BROADCAST-94: the version that this server reports to its leader. */

@@ -264,14 +264,35 @@ class MemberElection implements ElectionService {
   }
 
   private searchText(): string {
-    const { sid } = this.options
-    const { voters } = electionOptions(sid, this.options.configuration.active)
+    const { active, seen, seenFile } = this.options.configuration
+    const { voters } = bothQuorums(active, seen)
     const votes = [...this.lastNotifications]
       .filter(([from]) => voters.has(from))
       .map(([from, { state, leader }]) => `server ${from} is ${state} and votes for ${leader}`)
-    const silent = [...voters].filter((voter) => voter !== sid && !this.lastNotifications.has(voter))
-    const missing = silent.length === 0 ? [] : [`no message from ${silent.join(', ')}`]
-    return [...votes, ...missing].join('; ')
+    return [...votes, ...this.listNeeds(seenFile)].join('; ')
+  }
+
+  /** Any client may read this, so it names no file. */
+  describePending(): string | undefined {
+    const { active, seen } = this.options.configuration
+    return this.isLooking && seen !== active ? this.listNeeds().join('; ') : undefined
+  }
+
+  /** The pending configuration, and the voters that are silent. */
+  private listNeeds(file?: string): readonly string[] {
+    const {
+      sid,
+      configuration: { active, seen },
+    } = this.options
+    const listed = (list: EnsembleConfig) => [...verifierOf(list).voters].join(', ')
+    const pending = `a leader needs quorums of the voters ${listed(active)} and of the pending list ${listed(seen)}${file === undefined ? '' : ` in ${file}`}`
+    const silent = [...bothQuorums(active, seen).voters].filter(
+      (voter) => voter !== sid && !this.lastNotifications.has(voter),
+    )
+    return [
+      ...(seen === active ? [] : [pending]),
+      ...(silent.length === 0 ? [] : [`no message from ${silent.join(', ')}`]),
+    ]
   }
 
   close(): Promise<void> {

@@ -18,6 +18,8 @@ export interface ElectionService {
   membersChanged(): void
   /** BROADCAST-87: sends no notification until `look` or `named`. Absent where a test or a path of the spec decides elections. */
   withdraw?(): void
+  /** Describes a pending configuration that the running search needs, and whose votes are missing. */
+  describePending?(): string | undefined
   close(): Promise<void>
 }
 

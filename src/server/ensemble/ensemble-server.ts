@@ -67,7 +67,9 @@ export class EnsembleServer implements MemberContext {
       onAppend: options.events?.appended,
     })
     this.search = new LeaderSearch(outside, options, availability)
-    this.clients = new MemberClients(outside, options, this.data, this.metrics, availability)
+    this.clients = new MemberClients(outside, options, this.data, this.metrics, availability, () =>
+      this.search.describePending(),
+    )
     this.ending = new ServerEnd(logger)
     this.timers = new ServerTimers(outside.clock, () => {
       this.core?.flush()

@@ -65,6 +65,10 @@ export class LeaderSearch {
     return readOnlyMode && this.outside.clock.elapsed() - this.began > Math.max(shortestSearch, tickTime)
   }
 
+  describePending(): string | undefined {
+    return this.election?.describePending?.()
+  }
+
   /** There is a leader, and a role begins. */
   found(): void {
     this.availability.elected()

@@ -36,8 +36,9 @@ export class MemberClients implements ClientPorts {
     private readonly data: MemberData,
     private readonly metrics: ServerMetrics,
     private readonly availability: Availability,
+    describePending: () => string | undefined,
   ) {
-    this.notServing = new NotServing(outside.listener, options.config, options.logger)
+    this.notServing = new NotServing(outside.listener, options.config, options.logger, describePending)
   }
 
   /** Opens the ports, and logs them with those for other servers. Rejects if that fails. */
@@ -185,7 +186,9 @@ function memberView(config: ServerConfig, members: Membership, role: Role | unde
       ['quorumPort', members.ownQuorumAddresses.map(({ port }) => port).join('|')],
       ['peerType', members.isObserver ? 1 : 0],
     ],
-    membership: members.configText,
+    get membership() {
+      return members.configText
+    },
     proposalSizes: role?.proposalSizes,
   }
 }

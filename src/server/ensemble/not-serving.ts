@@ -35,6 +35,7 @@ export class NotServing implements Inbound {
     private readonly listener: Pick<Listener, 'send' | 'close' | 'drop' | 'hand'>,
     private readonly config: ServerConfig,
     logger: Logger,
+    private readonly describePending: () => string | undefined = () => undefined,
   ) {
     this.notes = new RepeatLimit((fields, message) => logger.info(fields, message))
   }
@@ -118,6 +119,8 @@ export class NotServing implements Inbound {
   private answer(word: string): string {
     if (!isAllowed(word, this.config)) return notAllowed(word)
     if (word === 'ruok') return 'imok'
-    return word === 'isro' ? 'null' : `${notServing}\n`
+    if (word === 'isro') return 'null'
+    const pending = word === 'srvr' ? this.describePending() : undefined
+    return `${notServing}\n${pending === undefined ? '' : `Reconfig: ${pending}\n`}`
   }
 }

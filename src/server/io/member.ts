@@ -14,7 +14,7 @@ import { LimitedLogger } from '../repeat-limit.js'
 import { reportOpenAccess } from '../report-open-access.js'
 import type { Tracer } from '../trace/trace-event.js'
 import { clientSasl } from './client-sasl.js'
-import { ConfigurationFolder } from './disk/configuration-files.js'
+import { ConfigurationFolder, findOwnLine } from './disk/configuration-files.js'
 import { startMeasured } from './prometheus/start-measured.js'
 import { outsideOf } from './server.js'
 import { peerNetworks } from './peers/peer-security.js'
@@ -56,7 +56,8 @@ export async function startMember({
     ? new ConfigurationFolder({ zooCfg: configFile, dataDir }, sid, ensemble, logger)
     : undefined
   const [active, seen] = [files?.active(), files?.seen()]
-  const configuration = new Configuration(ensemble, { isVersioned, logger, files, active, seen })
+  const own = findOwnLine(sid, ensemble, configFile)
+  const configuration = new Configuration(ensemble, { isVersioned, logger, files, active, seen, own })
   const hosts = () => hostsOf(configuration)
   const limitedLogger = new LimitedLogger(logger, clock)
   const names = new NameCache(systemNames.resolve, hosts, clock, limitedLogger)
@@ -99,14 +100,18 @@ function hostsOf({ active, seen }: Configuration): readonly string[] {
 const greatestOwnSid = 255n
 
 /**
- * Reads this member's sid from the file `myid` in `dataDir`. @param membersFile the file that lists the servers @throws
- * ConfigError if there is none, or the ensemble doesn't have it
+ * Reads this member's sid from the file `myid` in `dataDir`.
+ * @param membersFile the file that lists the servers
+ * @param zooCfg its path, beside which a server that is being added has its line
+ * @throws ConfigError if there is none, or the ensemble doesn't have it
  */
 export function readSid(
   dataDir: string,
-  { members, version = 0n }: EnsembleConfig,
+  ensemble: EnsembleConfig,
   membersFile: string,
+  zooCfg?: string,
 ): bigint {
+  const { members, version = 0n } = ensemble
   const file = join(dataDir, 'myid')
   const known = [...members.keys()].join(', ')
   const advice = `expected the number of one of this ensemble's servers: ${known}`
@@ -121,7 +126,7 @@ export function readSid(
     throw new ConfigError(
       `${file} holds ${sid}; expected 0 to ${greatestOwnSid}: ids of sessions begin with it`,
     )
-  if (sid !== undefined && members.has(sid)) return sid
+  if (sid !== undefined && findOwnLine(sid, ensemble, zooCfg) !== undefined) return sid
   if (sid !== undefined && version > 0n)
     throw new ConfigError(
       `${file} holds ${sid}, but ${membersFile} lists only the servers ${known}: a reconfig has removed server ${sid}, or not added it yet. To use it again, replace the line dynamicConfigFile in its zoo.cfg by the lines of these servers and server.${sid}=HOST:PORT:PORT:observer, start it, and make it a participant by reconfig`,

@@ -135,7 +135,8 @@ export class SimulatedMember {
 
   start(): void {
     const { network, host, random, config, logger = silent, sid, failed, scale, steering } = this.options
-    this.kept.putBack(sid, this.options.ensemble.members.get(sid)!)
+    const own = this.options.ensemble.members.get(sid)!
+    this.kept.putBack(sid, own)
     const { active: ensemble, seen } = this.kept
     network.join(host)
     this.hasFailedToWrite = false
@@ -146,7 +147,13 @@ export class SimulatedMember {
     const trace = this.traceOf(clock)
     const whole = { ...defaultConfig(), dataDir: '/data', clientPort: 2181, ...config }
     const isVersioned = whole.reconfigEnabled
-    const configuration = new Configuration(ensemble, { isVersioned, logger, files: this.kept, seen })
+    const configuration = new Configuration(ensemble, {
+      isVersioned,
+      logger,
+      files: this.kept,
+      seen,
+      own: seen?.members.get(sid) ?? own,
+    })
     this.clientPort = new ClientPort(peers.network, deriveLimits(whole, scale).connectionInput)
     const server: EnsembleServer = new EnsembleServer(
       {
@@ -358,7 +365,9 @@ class KeptConfiguration implements ConfigurationFiles {
 
   /** A removed server doesn't start. The administrator lists it as an observer in its file, which keeps its version. */
   putBack(sid: bigint, own: Member): void {
-    if (this.active.members.has(sid)) return
+    // RECONFIGURATION-36: a server that is being added starts without help.
+    const isAdded = this.seen?.members.has(sid) === true && this.seen.version! > (this.active.version ?? 0n)
+    if (this.active.members.has(sid) || isAdded) return
     const members = [...this.active.members, [sid, { ...own, role: 'observer' }] as const].sort(([a], [b]) =>
       a < b ? -1 : 1,
     )

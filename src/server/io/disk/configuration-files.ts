@@ -1,6 +1,7 @@
 /**
  * Stores the ensemble's configuration beside `zoo.cfg` as Apache does (BROADCAST-100): `zoo.cfg.dynamic.VERSION` is active,
- * `zoo.cfg.dynamic.next` is only proposed. Where that fails, the data directory has it.
+ * `zoo.cfg.dynamic.next` is only proposed. Where that fails, the data directory has it. `zoo.cfg.joining` is our own addition: the
+ * first list of a server that no active configuration has listed yet.
  */
 import {
   accessSync,
@@ -20,13 +21,29 @@ import { configText, type EnsembleConfig, hasSameVotes } from '../../config/ense
 import type { ConfigurationFiles } from '../../ensemble/configuration.js'
 import { reasonOf, StorageError } from '../../storage/errors.js'
 import { decodeText } from '../../../base/text/decode-text.js'
-import { memberText } from '../../config/members.js'
+import { type Member, memberText } from '../../config/members.js'
 import { FileDisk } from './file-disk.js'
 
 interface ConfigurationPlaces {
   /** Its path; undefined for a server that has none. */
   readonly zooCfg: string | undefined
   readonly dataDir: string
+}
+
+/**
+ * RECONFIGURATION-36: a server's own line. A server that is being added finds it in its pending configuration, or in its first
+ * list. Undefined for a removed server. Throws ConfigError for invalid text.
+ */
+export function findOwnLine(
+  sid: bigint,
+  listed: EnsembleConfig,
+  zooCfg: string | undefined,
+): Member | undefined {
+  if (listed.members.has(sid) || zooCfg === undefined || versionOf(listed) === 0n)
+    return listed.members.get(sid)
+  const next = readList(nextOf(zooCfg))
+  const pending = versionOf(next) > versionOf(listed) ? next : undefined
+  return pending?.members.get(sid) ?? readList(joiningOf(zooCfg))?.members.get(sid)
 }
 
 export class ConfigurationFolder implements ConfigurationFiles {
@@ -45,7 +62,8 @@ export class ConfigurationFolder implements ConfigurationFiles {
     private readonly logger: Logger,
   ) {
     this.zooCfg = zooCfg && resolve(zooCfg)
-    this.inData = new ConfigurationInData(resolve(dataDir), sid, listed, logger)
+    const own = findOwnLine(sid, listed, this.zooCfg)!
+    this.inData = new ConfigurationInData(resolve(dataDir), sid, own, logger)
     this.kept = listed
   }
 
@@ -64,8 +82,16 @@ export class ConfigurationFolder implements ConfigurationFiles {
 
   /** The configuration that was proposed before the last stop, and is not active. Throws ConfigError for invalid text. */
   seen(): EnsembleConfig | undefined {
-    const [beside, other] = [this.seenBeside(), this.inData.read('next')]
+    const [beside, other] = [
+      this.zooCfg === undefined ? undefined : readList(nextOf(this.zooCfg)),
+      this.inData.read('next'),
+    ]
     return versionOf(other) > versionOf(beside) ? other : beside
+  }
+
+  get seenFile(): string | undefined {
+    const beside = this.zooCfg === undefined ? [] : [nextOf(this.zooCfg)]
+    return [this.inData.fileOf('next'), ...beside].find((file) => existsSync(file))
   }
 
   /** RECONFIGURATION-22 */
@@ -81,7 +107,10 @@ export class ConfigurationFolder implements ConfigurationFiles {
       writeWhole(dynamic, dynamicFileText(ensemble))
       const zooCfg = decodeText(readFileSync(file), file)
       if (!/^\s*dynamicConfigFile/m.test(zooCfg)) copyFileSync(file, `${file}.bak`)
-      writeWhole(file, withDynamicFile(zooCfg, dynamic, ensemble.members.get(this.sid)))
+      const own = ensemble.members.get(this.sid)
+      if (own === undefined && versionOf(this.kept) === 0n) writeWhole(joiningOf(file), configText(this.kept))
+      writeWhole(file, withDynamicFile(zooCfg, dynamic, own))
+      if (own !== undefined) rmSync(joiningOf(file), { force: true })
     })
     this.kept = ensemble
   }
@@ -141,12 +170,6 @@ export class ConfigurationFolder implements ConfigurationFiles {
     }
   }
 
-  private seenBeside(): EnsembleConfig | undefined {
-    if (this.zooCfg === undefined) return undefined
-    const next = nextOf(this.zooCfg)
-    return existsSync(next) ? readConfigText(decodeText(readFileSync(next), next), next) : undefined
-  }
-
   /** Warns early about a read-only folder. A `zoo.cfg` that is mounted as a single file fails only later, with EBUSY. */
   private checkFolder(): void {
     const { zooCfg } = this
@@ -179,6 +202,10 @@ const wayOut = (error: unknown, folder: string): string =>
   `${isFull(error) ? 'Make room in' : 'Let this server write to'} ${folder}`
 
 const nextOf = (zooCfg: string): string => `${zooCfg}.dynamic.next`
+const joiningOf = (zooCfg: string): string => `${zooCfg}.joining`
+
+const readList = (file: string): EnsembleConfig | undefined =>
+  existsSync(file) ? readConfigText(decodeText(readFileSync(file), file), file) : undefined
 
 const versionOf = (ensemble: EnsembleConfig | undefined): bigint => ensemble?.version ?? 0n
 
@@ -193,14 +220,12 @@ class ConfigurationInData {
   /** The first line. On another machine, a copy of the directory must not join this server's ensemble. */
   private readonly heading: string
 
-  /** @param listed the servers in `zoo.cfg`, this one among them */
   constructor(
     private readonly dataDir: string,
     sid: bigint,
-    listed: EnsembleConfig,
+    { quorum, election }: Member,
     private readonly logger: Logger,
   ) {
-    const { quorum, election } = listed.members.get(sid)!
     this.heading = `# of server.${sid}=${memberText({ role: 'participant', quorum, election, client: undefined })}`
   }
 

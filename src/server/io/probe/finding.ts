@@ -9,7 +9,7 @@ export type Finding =
       readonly answer: string
     }
   /** It answers, but a probe learns nothing of its mode. */
-  | { readonly kind: 'alive'; readonly reason: string }
+  | { readonly kind: 'alive'; readonly reason: string; readonly details?: string }
   | { readonly kind: 'silent'; readonly reason: string }
 
 /** Both the four-letter words and the admin server answer so without a quorum, or with the reason why they can't commit. */
@@ -18,5 +18,6 @@ export const notServing = 'not currently serving requests'
 /** The finding for such an answer. */
 export function parseNotServing(answer: string): Finding {
   const reason = new RegExp(`${notServing}: ([^"\\n]+)`).exec(answer)?.[1]
-  return { kind: 'alive', reason: reason ?? 'no quorum' }
+  const details = /^Reconfig: .*/m.exec(answer)?.[0]
+  return { kind: 'alive', reason: reason ?? 'no quorum', ...(details === undefined ? {} : { details }) }
 }

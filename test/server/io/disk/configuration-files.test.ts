@@ -171,19 +171,39 @@ test('a server that the configuration doesn’t list any more is told how to ret
   const read = () => readConfig(readFileSync(file, 'utf8'), file, (other) => readFileSync(other, 'utf8'))
   const sid = () => {
     const { ensemble, membersFile } = read()
-    return readSid(path, ensemble!, membersFile)
+    return readSid(path, ensemble!, membersFile, file)
   }
   t.is(sid(), 2n)
   const files = new ConfigurationFolder({ zooCfg: file, dataDir: path }, 2n, read().ensemble!, silent)
+  files.keepActive(readConfigText(configuration(1, 1, 3), 'test'))
+  t.is(sid(), 2n, 'RECONFIGURATION-36: it is not added yet')
+  files.keepActive(readConfigText(configuration(2, 1, 2), 'test'))
   files.keepSeen(configuration(0x2a, 1, 3))
   t.deepEqual(files.seen()?.version, 0x2an)
   files.keepActive(files.seen()!)
   files.dropSeen()
-  t.deepEqual(readdirSync(path).sort(), ['myid', 'zoo.cfg', 'zoo.cfg.bak', 'zoo.cfg.dynamic.2a'])
+  t.deepEqual(readdirSync(path).sort(), [
+    'myid',
+    'zoo.cfg',
+    'zoo.cfg.bak',
+    ...['1', '2', '2a'].map((version) => `zoo.cfg.dynamic.${version}`),
+  ])
   t.is(
     t.throws(sid).message,
     `${join(path, 'myid')} holds 2, but ${file}.dynamic.2a lists only the servers 1, 3: a reconfig has removed server 2, or not added it yet. To use it again, replace the line dynamicConfigFile in its zoo.cfg by the lines of these servers and server.2=HOST:PORT:PORT:observer, start it, and make it a participant by reconfig`,
   )
+  files.keepSeen(configuration(2, 1, 2))
+  t.throws(sid, undefined, 'an outdated proposal is not pending')
+  files.keepSeen(configuration(0x2b, 1, 2))
+  t.is(sid(), 2n, 'RECONFIGURATION-36: it is being added again')
+})
+
+test('a dynamicConfigFile without servers is named in a warning', (t) => {
+  const warningsOf = (text: string) =>
+    readConfig('dataDir=/d\ndynamicConfigFile=/d/list', 'zoo.cfg', () => text).warnings.join()
+  for (const text of ['', '# none\r\n'])
+    t.regex(warningsOf(text), /\/d\/list: .* lists no server, so the server runs standalone/)
+  t.notRegex(warningsOf(member(1)), /lists no server/)
 })
 
 test('SESSION-12: a server’s own number fits into a byte; other servers may have greater ones', (t) => {
