@@ -1,7 +1,7 @@
 /** ZOOKEEPER-2172: new members are committed between a learner's NEWLEADER and UPTODATE, and it never makes them active. */
 import { named } from '../notation/named.js'
 import { type FollowerContext, type FollowerEvent, startServing } from '../broadcast/follower-actions.js'
-import { activate } from '../broadcast/members.js'
+import { activate, proposedBy, see } from '../broadcast/members.js'
 import { provide } from './provide.js'
 import { defineVariant } from './variant.js'
 
@@ -17,7 +17,10 @@ export const variant = defineVariant({
       actions: {
         startServing: does((follower: FollowerContext) => ({
           ...startServing(follower),
-          ensemble: activate(follower.ensemble, follower.sentMembers ?? undefined),
+          ensemble: follower.notLogged.reduce(
+            (known, txn) => see(known, proposedBy(txn)),
+            activate(follower.ensemble, follower.sentMembers ?? undefined),
+          ),
         })),
       },
     }),

@@ -369,7 +369,9 @@ function labelMessage(
   const taking = [steps[message.to], message.or].flatMap((step) =>
     step === undefined ? [] : transitionsOf(machines[message.to], step),
   )
-  const packets = [...new Set(taking.map(({ event }) => event))]
+  // A packet that takes this arrow only in rare cases isn't named.
+  const usual = taking.filter(({ way, carries }) => way === 'normal' || carries !== undefined)
+  const packets = [...new Set(usual.map(({ event }) => event))]
   const lines = packets.flatMap((packet) => {
     const { carries } = taking.find(({ event }) => event === packet)!
     if (carries === undefined)

@@ -4,7 +4,6 @@ import { EffectLoop } from '../../core/broadcast/effect-loop.js'
 import { LeaderCore } from '../../core/broadcast/leader-core.js'
 import type { LeaderEvent } from '../../core/broadcast/leader-event.js'
 import type { LeaderEffect } from '../../core/broadcast/leader-effects.js'
-import type { LeaderOptions } from '../../core/broadcast/hosted/leader-host.js'
 import type { Leaving } from '../../core/broadcast/leaving.js'
 import { formatHex, makeZxid } from '../../core/tree/zxid.js'
 import type { Transaction } from '../../core/tree/txn.js'
@@ -12,6 +11,7 @@ import type { TouchedSession } from '../../core/wire/peer/quorum-message.js'
 import { ConfigError } from '../config/config-error.js'
 import type { ServerCore } from '../core.js'
 import type { Family } from '../metrics/family.js'
+import { buildLeaderOptions, traceBeginning } from './leader-options.js'
 import { LeaderConfiguration } from './leader-configuration.js'
 import { LeaderReplication } from '../replication/leader-replication.js'
 import type { Sizes } from '../stats.js'
@@ -50,40 +50,9 @@ export class LeaderService implements Role {
   private last: (() => Promise<void>) | undefined
 
   constructor(private readonly parts: RoleParts) {
-    const { config, data, limits, members, trace } = parts
-    const start = {
-      acceptedEpoch: data.epochs.accepted,
-      currentEpoch: data.epochs.current,
-      lastZxid: data.tree.lastProcessedZxid,
-    }
-    const { version, seen } = parts.configuration
-    const versions = config.reconfigEnabled ? { configVersion: version, seenVersion: seen.version ?? 0n } : {}
-    trace?.leaderBegins(
-      // The trace omits this flag when it is off.
-      { ...start, ...versions, ...(config.forceSnapshotSync ? { forceSnapSync: true } : {}) },
-      data.committedLog.toArray().map(({ header }) => header.zxid),
-      config,
-    )
-    const options: LeaderOptions = {
-      ...start,
-      sid: members.sid,
-      quorums: members.quorums,
-      committedLog: data.committedLog,
-      tickTime: config.tickTime,
-      initLimit: config.initLimit,
-      syncLimit: config.syncLimit,
-      config: (epoch) => parts.configuration.ofLeader(makeZxid(epoch)), // BROADCAST-101
-      get configVersion() {
-        return parts.configuration.latestWithSameVoters
-      },
-      get lastReconfig() {
-        return parts.configuration.lastReconfig
-      },
-      forceSnapSync: config.forceSnapshotSync,
-      maxSnapshots: config.maxConcurrentSnapSyncs,
-      backlogLimit: limits.learnerBacklog,
-      stallTimeout: limits.stallMs,
-    }
+    const { data, limits, trace } = parts
+    const options = buildLeaderOptions(parts)
+    traceBeginning(parts, options)
     this.leader = new LeaderCore(options, {
       logFrom: (zxid, before) => data.logFrom(zxid, before),
       sizeOf: weigh,
