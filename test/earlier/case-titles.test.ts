@@ -11,6 +11,7 @@ import { waiversOf } from '../../src/cli/conform/waivers-argument.js'
 import { allClientCases } from '../../src/conform/client/cases/index.js'
 import { allPeerCases } from '../../src/conform/peer/cases/index.js'
 import { shippedScenarios } from '../../src/cli/conform-peer/conform-real.js'
+import type { Case } from '../../src/conform/suite/case.js'
 import { headingOf } from '../../src/conform/suite/scripted-cases.js'
 import { mayHarm, skipped } from '../../src/conform/suite/result.js'
 import { unusedWaivers } from '../../src/conform/suite/verdict.js'
@@ -70,7 +71,7 @@ for (const [release, hasCombinations] of [
     const args = ['--baseline', unpack(t, release, 'full-baseline.json'), '--json']
     const combinations = cases.filter(({ combination }) => combination !== undefined)
     const isBoundary = (name: string) => / (size|closing)=/.test(name)
-    const failed = combinations.map((each) => ({ ...fails('TREE-49: a case'), case: each }))
+    const failed = combinations.map(failing)
     const { code, text } = report([passes('TREE-49: other'), ...failed], args, server)
     const { results } = JSON.parse(text) as { results: { baseline: { standing: string } }[] }
     t.deepEqual(
@@ -79,6 +80,44 @@ for (const [release, hasCombinations] of [
     )
     t.is(code, Number(hasCombinations))
   })
+
+interface JsonReport {
+  readonly results: readonly { readonly name: string; readonly baseline?: { readonly standing: string } }[]
+  readonly classes: readonly { readonly class: string; readonly verdict: string }[]
+}
+
+const failing = (each: Case) => ({ ...fails('TREE-49: a case'), case: each })
+
+for (const release of ['fecbd58d', '5ab5cf12', '18520874'])
+  test(`a baseline of ${release} excuses the cases that its release lacked, whichever it has selected`, (t) => {
+    const full = JSON.parse(readFileSync(unpack(t, release, 'full-baseline.json'), 'utf8')) as JsonReport
+    const namesWith = (standing: string, earlier: JsonReport['results']) => {
+      const file = temporaryFile(t, 'baseline.json', JSON.stringify({ ...full, results: earlier }))
+      const now = cases.map((each) => passes(each.name, { case: each }))
+      const { results } = JSON.parse(report(now, ['--baseline', file, '--json'], server).text) as JsonReport
+      return results.filter((each) => each.baseline?.standing === standing).map(({ name }) => name)
+    }
+    const allPassed = full.results.map((each) => ({ ...each, outcome: 'kept' }))
+    t.deepEqual(namesWith('new', allPassed), [], 'list new cases in editions.ts')
+    t.deepEqual(namesWith('added', allPassed.slice(0, 1)), namesWith('added', allPassed))
+  })
+
+const later = cases.find(({ name }) => name.endsWith('an empty name of an ensemble is accepted'))!
+
+test("a later case is not excused in a user's own file, or beside a newer baseline", (t) => {
+  const old = ['--baseline', unpack(t, '5ab5cf12', 'full-baseline.json')]
+  const newer = baseline(t, [passes('TREE-49: other')], server)
+  t.is(report([failing(later)], old, server).code, 0)
+  t.is(report([failing({ ...later, file: 'own.txt' })], old, server).code, 1)
+  t.is(report([failing(later)], [...newer, ...old], server).code, 1)
+})
+
+test("an excused failure doesn't make its class conformant", (t) => {
+  const args = ['--baseline', unpack(t, '5ab5cf12', 'full-baseline.json'), '--json']
+  const { code, text } = report([passes('TREE-49: other'), failing(later)], args, server)
+  t.like((JSON.parse(text) as JsonReport).classes[0], { class: 'Essential', verdict: 'not conformant' })
+  t.is(code, 0)
+})
 
 test('a baseline that was taken with --destructive still needs that flag', (t) => {
   const marked = cases.filter(({ destructive }) => destructive !== undefined)

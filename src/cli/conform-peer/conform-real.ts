@@ -8,6 +8,7 @@ import type { Counterexample } from '../../check/model/counterexample.js'
 import { onOtherPorts } from '../../conform/io/retried-process.js'
 import { type Outcome, runScenario } from '../../conform/real/io/run-scenario.js'
 import { scenarioResult } from '../../conform/real/io/scenario-result.js'
+import { currentEdition } from '../../conform/suite/report/editions.js'
 import { findNotTested } from '../../conform/suite/report/not-tested.js'
 import { exitCodeOf } from '../../conform/suite/report/report.js'
 import { formatSummary } from '../../conform/suite/report/terminal-report.js'
@@ -49,7 +50,12 @@ export async function conformReal(servers: number, flags: PeerFlags, output: Out
     if (flags.json) {
       const { sids, epochsAhead } = outcome
       const waived = result.deviation && waiverOf(result, waivers)
-      const validated = { waived, baseline: result.baseline, notTested: findNotTested(results) }
+      const validated = {
+        edition: currentEdition,
+        waived,
+        baseline: result.baseline,
+        notTested: findNotTested(results),
+      }
       const scenariosLeft = scenarios.length - results.length
       output.write(followedJson(scenario, outcome, { sids, epochsAhead, name, scenariosLeft, ...validated }))
     } else if (failsRun(result, waivers) || flags.scenario !== undefined || flags.details)

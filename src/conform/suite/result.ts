@@ -37,7 +37,7 @@ export interface Result {
   readonly seconds: number
   /** The suite that has run the case. */
   readonly suite?: Suite
-  /** The comparison with a baseline. `known`: it fails as it did there. `new`: it was not run there. `added`: the baseline's run had no such check. */
+  /** The comparison with a baseline. `known`: it fails as it did there. `new`: it was not run there. `added`: the baseline's release had no such check. */
   readonly baseline?: {
     readonly standing: 'known' | 'worse' | 'better' | 'new' | 'added'
     readonly text: string

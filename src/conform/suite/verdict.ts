@@ -121,11 +121,13 @@ export function unmatchedWaivers(results: readonly Result[], waivers: Waivers): 
 
 export const isWorse = ({ baseline }: Result): boolean => baseline?.standing === 'worse'
 
+/** Whether a result violates a MUST, and neither a waiver nor a failure in the baseline accepts that. */
+export const isUnaccepted = (result: Result, waivers: Waivers): boolean =>
+  result.outcome === 'broken' && excuseOf(result, waivers) === undefined && levelOf(result) === 'must'
+
+/** A check that the baseline's release lacked doesn't fail the run. It still counts for the verdict of its class. */
 export const isViolation = (result: Result, waivers: Waivers): boolean =>
-  result.outcome === 'broken' &&
-  result.baseline?.standing !== 'added' &&
-  excuseOf(result, waivers) === undefined &&
-  levelOf(result) === 'must'
+  result.baseline?.standing !== 'added' && isUnaccepted(result, waivers)
 
 /** Whether this result alone makes the exit code 1. */
 export const failsRun = (result: Result, waivers: Waivers): boolean =>

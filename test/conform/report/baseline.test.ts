@@ -56,8 +56,8 @@ const changes: readonly (readonly [string, Result | undefined, Result | undefine
     /^worse than the baseline: played in the baseline, and skipped now: the server/,
   ],
   ['a case that is still skipped', lacking, lacking, 0, /1 case skipped/],
-  ['a new case that violates a MUST', undefined, fails(must), 0, /before +the baseline lacks this case/],
-  ['a new case that deviates from a SHOULD', undefined, fails(should), 0, /1 case new since the baseline/],
+  ['a new case that violates a MUST', undefined, fails(must), 1, /before +the baseline has not played/],
+  ['a new case that deviates from a SHOULD', undefined, fails(should), 0, /it: conformant with deviations/],
   ['a failure of a case that was skipped', lacking, fails(must), 1, /not conformant/],
   ['a case that is not selected', passes(must), undefined, 0, /1 case of the baseline not in this run/],
   [

@@ -23,11 +23,11 @@ import {
 } from '../result.js'
 import { waiverOf, type Waivers } from '../verdict.js'
 import { type BehavioursBySuite, changedBehaviours } from './behaviours.js'
+import { findFirstEdition } from './editions.js'
 import { KnownFailures } from './known-failures.js'
 import { isLaterSkip } from './later-skips.js'
 import { ascii, type Failure, isSameText, isSameWay } from './way-of-failing.js'
 import { notReached } from '../oracle/deviation.js'
-import { faultFile } from '../target/try-operations.js'
 import { noResumption } from '../target/try-sessions.js'
 
 /** A case in an earlier report. */
@@ -46,6 +46,8 @@ export interface EarlierResult {
 
 export interface EarlierRun {
   readonly results: readonly EarlierResult[]
+  /** The edition of the suites that wrote the report (`editions.ts`). */
+  readonly edition: number
   readonly choices: readonly Choice[]
   readonly behaviours?: BehavioursBySuite
   /** The id of the variant that it was validated by. */
@@ -62,11 +64,15 @@ export class Baseline {
   private readonly cases = new Map<string, EarlierResult[]>()
   private readonly choices: readonly Choice[]
   private readonly known: KnownFailures
+  /** The latest edition among the earlier runs of each suite. */
+  private readonly editions = new Map<Suite | undefined, number>()
 
   constructor(private readonly runs: readonly EarlierRun[]) {
     this.choices = runs.flatMap(({ choices }) => choices)
     const all = runs.flatMap(({ results }) => results)
     this.known = new KnownFailures(all.flatMap(failuresOf))
+    for (const { edition, results } of runs.toSorted((a, b) => a.edition - b.edition))
+      for (const { suite } of results) this.editions.set(suite, edition)
     for (const each of all) {
       const key = keyOf(each.suite, titleOf(each.name))
       if (!this.cases.has(key)) this.cases.set(key, [])
@@ -79,12 +85,13 @@ export class Baseline {
     const made = choicesOf(results)
     return results.map((result) => {
       const earlier = this.findEarlier(result)
+      const edition = this.editions.get(result.suite) ?? Infinity
       const isNew = earlier.every(({ outcome }) => outcome === 'skipped')
       const hasEndedEarly = earlier.length > 0 && earlier.every(({ failure, further }) => failure && !further)
       // Set after the failure at which the baseline ended this case. The baseline can't know the later failures.
       let isBeyond = false
       const compareOne = (each: Result): Result => {
-        const usual = this.known.explain(each, isNew) ? known : compareOutcomes(each, earlier)
+        const usual = this.known.explain(each, isNew) ? known : compareOutcomes(each, earlier, edition)
         const found =
           isBeyond && usual !== known ? added('the baseline ended this case at an earlier failure') : usual
         isBeyond ||= hasEndedEarly && usual === known
@@ -148,7 +155,7 @@ export class Baseline {
   }
 }
 
-function compareOutcomes(result: Result, earlier: readonly EarlierResult[]): Comparison {
+function compareOutcomes(result: Result, earlier: readonly EarlierResult[], edition: number): Comparison {
   const { outcome, why, case: of } = result
   const executed = earlier.filter((each) => each.outcome !== 'skipped')
   const failures = earlier.flatMap(failuresOf)
@@ -169,9 +176,8 @@ function compareOutcomes(result: Result, earlier: readonly EarlierResult[]): Com
     const isLost = wasAlwaysExecuted && !hasFailedForIt && !isBySuite && why !== interrupted && isSameCase
     return isLost ? worse(`played in the baseline, and skipped now: ${why!}`) : undefined
   }
-  // Two kinds of absent case aren't excused as `added`: an operation's probe (`faultFile`), which reports list only if it fails,
-  // and a seeded random case, which is meant to find new failures.
-  if (earlier.length === 0 && of.file !== faultFile && !isSeeded(result))
+  // A seeded random case is never excused, because it is meant to find new failures.
+  if (earlier.length === 0 && edition < findFirstEdition(of) && !isSeeded(result))
     return added('the baseline lacks this case')
   if (executed.length === 0) return { standing: 'new', text: 'the baseline has not played this case' }
   const failure = failureOf(result)

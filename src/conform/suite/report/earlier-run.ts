@@ -2,6 +2,7 @@
 import { type Choice, interrupted, type Suite, suites } from '../result.js'
 import type { EarlierResult, EarlierRun } from './baseline.js'
 import type { Behaviours } from './behaviours.js'
+import { inferEdition } from './editions.js'
 import type { Failure } from './way-of-failing.js'
 
 /** The message continues a sentence that begins with the file's name. */
@@ -37,15 +38,8 @@ function parseValues(text: string): readonly Fields[] {
   }
 }
 
-function parseReport({
-  verdict,
-  variant,
-  isPartial,
-  target,
-  results,
-  choices,
-  behaviours,
-}: Fields): EarlierRun {
+function parseReport(report: Fields): EarlierRun {
+  const { verdict, variant, isPartial, target, results, choices, behaviours } = report
   if (!Array.isArray(results) || typeof verdict !== 'string')
     throw new UnusableBaseline(`has no verdict and results; ${expected}`)
   const entries = results.map(fieldsOf)
@@ -54,6 +48,7 @@ function parseReport({
   const isFirstFormat = behaviours === undefined && entries.every(({ code }) => code === undefined)
   return {
     results: entries.map((entry, at) => ({ ...parseResult({ suite: usual, ...entry }, at), isFirstFormat })),
+    edition: inferEdition(report, isFirstFormat),
     choices: parseChoices(choices),
     variant: textOf(fieldsOf(variant)['id']),
     behaviours: Object.fromEntries(
@@ -81,7 +76,7 @@ function parseScenarios(lines: readonly Fields[]): EarlierRun {
       at,
     )
   })
-  return { results, choices: [] }
+  return { results, edition: inferEdition(lines[0]!, true), choices: [] }
 }
 
 function parseResult(entry: Fields, at: number): EarlierResult {

@@ -6,6 +6,7 @@ import { unmatchedWaivers, unusedWaivers, waiverOf } from '../verdict.js'
 import { failureOf } from './baseline.js'
 import { countStatuses, findStatuses } from './case-counts.js'
 import { findConsequence } from './consequences.js'
+import { currentEdition } from './editions.js'
 import { countBySubsystem, findKnownIn, scoreClasses } from './scorecard.js'
 import { findProblems } from './problems.js'
 import type { Report } from './report.js'
@@ -31,6 +32,7 @@ export function jsonReport(run: Report): string {
     verdict,
     variant,
     isPartial,
+    edition: currentEdition,
     target,
     behaviours,
     seconds: round(seconds),

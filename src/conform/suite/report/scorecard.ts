@@ -6,7 +6,7 @@ import { cutTo } from '../../../base/text/wrap-lines.js'
 import { classOfCase } from '../case-class.js'
 import { classOf, clauseOf, levelOf, rankOfClass } from '../oracle/clauses.js'
 import { findingsOf, interrupted, notOffered, ranToEnd, type Result, titleOf } from '../result.js'
-import { excuseOf, isViolation, violatedRules, ownWaiverOf } from '../verdict.js'
+import { excuseOf, isUnaccepted, violatedRules, ownWaiverOf } from '../verdict.js'
 import { type Counts, countStatuses, findStatuses, statusNames } from './case-counts.js'
 import { findConsequence, rankByHarm } from './consequences.js'
 import type { Problem } from './problems.js'
@@ -44,7 +44,7 @@ export function scoreClasses(report: Report): readonly ClassScore[] {
     const judged = own.filter(isJudged).length
     const decide = (): ClassScore['verdict'] => {
       if (judged === 0 && !failures.has(name)) return 'not tested'
-      if (found.some((each) => isViolation(each, waivers))) return 'not conformant'
+      if (found.some((each) => isUnaccepted(each, waivers))) return 'not conformant'
       if (report.isPartial === true || own.some(isOwed)) return 'incomplete'
       if (found.length === 0) return 'conformant'
       return own.some(({ outcome }) => outcome === 'kept')

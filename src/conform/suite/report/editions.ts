@@ -1,0 +1,73 @@
+/**
+ * Numbers the editions of the suites' set of cases. A baseline may lack a case because its release did, or because its user had not
+ * selected or written it. `baseline.ts` excuses only the first kind.
+ */
+import type { Case } from '../case.js'
+import { titlesOf } from '../earlier-titles.js'
+
+/** JSON reports record it. Raise it when you add cases to any suite, and list them in {@link addedTitles}. */
+export const currentEdition = 5
+
+/** The titles of the cases that each edition has added. */
+const addedTitles: ReadonlyMap<number, readonly string[]> = new Map([
+  [
+    2,
+    [
+      'an IPv6 address has eight groups, and a network of them 0 to 128 bits',
+      'a long write after a snapshot survives a crash',
+      'containers and TTL nodes are reaped after a restart from a log',
+      'containers and TTL nodes are reaped after a restart from a snapshot',
+      'a restart neither renews nor ends a time to live',
+      'a change of data renews a time to live',
+      'each part of a multi returns the Stat of its own moment',
+      'a read with a watch keeps a persistent watch, except in 3.8',
+      'a read with a watch keeps a recursive watch, except in 3.8',
+      'the types 4 and 5 remove only their own mode',
+      "the type for data removes a read's watch beside a persistent one",
+      'the type for data finds a persistent watch only for programs of 3.8',
+      'a client that reads its replies slowly, and pings, keeps its session',
+      'pending writes see each other, program 2',
+      'pending writes see each other, program 4',
+      'pending writes see each other, program 6',
+      'pending writes see each other, program 8',
+      'pending writes see each other, program 10',
+      'pending writes see each other, program 12',
+      'all state survives a restart from a log',
+      'all state survives a restart from a snapshot',
+      'all state survives a restart from a last log without a transaction',
+      'all state survives a restart from an empty last log',
+      'the logs correct the parents of ephemerals whose sessions ended during a snapshot',
+      'a client without a server keeps its session for the whole timeout',
+      'a new leader restarts the timeout of a session',
+    ],
+  ],
+  [
+    3,
+    [
+      "the name of the server's ensemble is accepted, and adds no identity",
+      'an empty name of an ensemble is accepted',
+      'the name of another ensemble closes the connection without an answer',
+      'a deletion sees that a pending closeSession has deleted the children',
+      'the types for data and children each remove half of a persistent watch, for programs of 3.8',
+      "setWatches reports no missed change of a znode that the client can't read",
+      'a watch whose missed change is withheld is not set again',
+      "the parent's ACL hides no missed change of a child",
+    ],
+  ],
+])
+
+/** The first edition that has a case. A user's own case could run in every edition. */
+export function findFirstEdition({ name, file, combination }: Case): number {
+  if (combination !== undefined) return / (size|settings|closing)=/.test(name) ? 4 : 3
+  if (!/^(spec|src.conform|docs.findings)[/\\]/.test(file)) return 1
+  const titles = titlesOf(name)
+  return [...addedTitles].find(([, added]) => titles.some((title) => added.includes(title)))?.[0] ?? 1
+}
+
+/** Editions before the fifth don't record their number, but each has added a field to the report. */
+export function inferEdition(report: Readonly<Record<string, unknown>>, isFirstFormat: boolean): number {
+  if (typeof report['edition'] === 'number') return report['edition']
+  if ('classes' in report) return 4
+  if ('problems' in report) return 3
+  return isFirstFormat ? 1 : 2
+}
