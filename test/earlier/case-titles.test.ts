@@ -12,6 +12,8 @@ import { allClientCases } from '../../src/conform/client/cases/index.js'
 import { allPeerCases } from '../../src/conform/peer/cases/index.js'
 import { shippedScenarios } from '../../src/cli/conform-peer/conform-real.js'
 import type { Case } from '../../src/conform/suite/case.js'
+import { Baseline } from '../../src/conform/suite/report/baseline.js'
+import { parseEarlierRun } from '../../src/conform/suite/report/earlier-run.js'
 import { headingOf } from '../../src/conform/suite/scripted-cases.js'
 import { mayHarm, skipped } from '../../src/conform/suite/result.js'
 import { unusedWaivers } from '../../src/conform/suite/verdict.js'
@@ -82,7 +84,7 @@ for (const [release, hasCombinations] of [
   })
 
 interface JsonReport {
-  readonly results: readonly { readonly name: string; readonly baseline?: { readonly standing: string } }[]
+  readonly results: readonly object[]
   readonly classes: readonly { readonly class: string; readonly verdict: string }[]
 }
 
@@ -92,10 +94,10 @@ for (const release of ['fecbd58d', '5ab5cf12', '18520874'])
   test(`a baseline of ${release} excuses the cases that its release lacked, whichever it has selected`, (t) => {
     const full = JSON.parse(readFileSync(unpack(t, release, 'full-baseline.json'), 'utf8')) as JsonReport
     const namesWith = (standing: string, earlier: JsonReport['results']) => {
-      const file = temporaryFile(t, 'baseline.json', JSON.stringify({ ...full, results: earlier }))
-      const now = cases.map((each) => passes(each.name, { case: each }))
-      const { results } = JSON.parse(report(now, ['--baseline', file, '--json'], server).text) as JsonReport
-      return results.filter((each) => each.baseline?.standing === standing).map(({ name }) => name)
+      const run = parseEarlierRun(JSON.stringify({ ...full, results: earlier }))
+      const now = cases.map((each) => passes(each.name, { case: each, ...server }))
+      const results = new Baseline([run]).compare(now, new Map())
+      return results.filter((each) => each.baseline?.standing === standing).map((each) => each.case.name)
     }
     const allPassed = full.results.map((each) => ({ ...each, outcome: 'kept' }))
     t.deepEqual(namesWith('new', allPassed), [], 'list new cases in editions.ts')
@@ -117,6 +119,19 @@ test("an excused failure doesn't make its class conformant", (t) => {
   const { code, text } = report([passes('TREE-49: other'), failing(later)], args, server)
   t.like((JSON.parse(text) as JsonReport).classes[0], { class: 'Essential', verdict: 'not conformant' })
   t.is(code, 0)
+})
+
+test.serial('a default run is no worse than a baseline of 18520874, though it skips more', async (t) => {
+  const own = await startServer({ config: { maxClientCnxns: 0, extendedTypesEnabled: true } })
+  t.teardown(() => own.stop())
+  const only = ['TREE-82', 'TREE-92', 'SESSION-19'].flatMap((rule) => ['--only', rule])
+  const { code, text } = await runConform(
+    `${own.port}`,
+    ...only,
+    '--baseline',
+    unpack(t, '18520874', 'full-baseline.json'),
+  )
+  t.is(code, 0, text)
 })
 
 test('a baseline that was taken with --destructive still needs that flag', (t) => {

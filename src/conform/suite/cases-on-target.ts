@@ -20,15 +20,7 @@ import { acceptsLongFrames, hasLocalSessions } from './target/probe.js'
 import type { Outages } from './target/outages.js'
 import { cannotStart, causedOutage, metOutage } from './outage-results.js'
 import { CaseRun, type Outcome, type CaseRunOptions } from './run-case.js'
-import {
-  findingsOf,
-  interrupted,
-  joinFindings,
-  ranToEnd,
-  type Result,
-  skipped,
-  writesOutside,
-} from './result.js'
+import { findingsOf, interrupted, joinFindings, ranToEnd, type Result, skipped } from './result.js'
 import { historyRoot } from './storage/history.js'
 import { isOfLaterCheck } from './oracle/order-of-checks.js'
 import { reapsOften } from './oracle/reaping.js'
@@ -321,7 +313,7 @@ export class CasesOnTarget {
             isLast,
           })
         : { ended: undefined, isClean: true }
-    if (guard?.hasRefused === true) return { result: skipped(each, writesOutside), isClean }
+    if (guard?.refusal !== undefined) return { result: skipped(each, guard.refusal), isClean }
     const isDoubtful = isUnclear === true || isLate === true
     // If the target no longer answers, a repetition would only lose the result.
     if (isDoubtful && isClean && tries > 1 && batch === undefined && !this.isStopped)

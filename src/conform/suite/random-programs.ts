@@ -9,6 +9,7 @@ import { findingsOf, joinFindings, type Result, writesOutside } from './result.j
 import type { Target } from './target/target.js'
 import { violatedRules, waiverOf, type Waivers } from './verdict.js'
 import type { Visit } from './visit-target.js'
+import { isConventional } from './write-guard.js'
 
 const client = fc.constantFrom('a', 'b', 'c')
 
@@ -24,8 +25,11 @@ function programsFor(target: Target, destructive: boolean): fc.Arbitrary<readonl
   const missing = new Set([...target.missing, ...target.faulty.keys()])
   if (target.closesSilently === true) missing.delete('closeSession')
   const isOffered = (text: string) => !featuresOfRequest(parseRequest(text)).some((each) => missing.has(each))
+  const { isGuarded = false } = target
+  const isAllowed = (text: string) => !isGuarded || isConventional(parseRequest(text))
   const offered = request.filter(
-    (text) => !unpredictable.test(text) && isOffered(text) && (destructive || !mayHarm.test(text)),
+    (text) =>
+      !unpredictable.test(text) && isOffered(text) && isAllowed(text) && (destructive || !mayHarm.test(text)),
   )
   const line = ([who, what]: readonly [string, string]) => `${who}: ${what}`
   const asked = fc.tuple(client, offered).map(line)
@@ -55,7 +59,7 @@ function programsFor(target: Target, destructive: boolean): fc.Arbitrary<readonl
     },
   )
   const mixed = fc.array(step, { minLength: 3, maxLength: 30 })
-  const pending = pendingWrites(!missing.has('quotas')).map((lines) => [lines])
+  const pending = pendingWrites(!isGuarded && !missing.has('quotas')).map((lines) => [lines])
   const [example] = fc.sample(pending, { seed: 1, numRuns: 1, unbiased: true })
   if ([...featuresOf(caseOf(example!, 0))].some((each) => missing.has(each))) return mixed
   return fc.oneof({ weight: 4, arbitrary: mixed }, { weight: 1, arbitrary: pending })

@@ -3,7 +3,7 @@
  * only `create`, `delete` and `getChildren`.
  *
  * The layout is `/zoospec-ID/1`, `/zoospec-ID/2`, … for the cases, and the ephemeral `/zoospec-ID/running`. Cases with quotas
- * also get the same path below `/zookeeper/quota` (`quotas`).
+ * also get the same path below `/zookeeper/quota` (`quotas`), in runs that may write there.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import {
@@ -52,11 +52,13 @@ export class SuiteRoot {
   /**
    * @param clients one for each server of the target; the first sends the requests, the others only check for lag
    * @param replyTimeout how long an answer may take, in milliseconds
+   * @param mayWriteOutside whether the run may write outside the suite's znodes
    */
   constructor(
     private readonly clients: readonly Client[],
     readonly root: string,
     private readonly replyTimeout: number,
+    private readonly mayWriteOutside = false,
   ) {}
 
   /** Creates the suite's znode if it doesn't exist, and an ephemeral in it that marks the running suite. */
@@ -81,7 +83,9 @@ export class SuiteRoot {
       const found = await this.ask({ op: 'getData', path: root, watch: false })
       const isOurs = found.result?.op === 'getData' && purpose.equals(found.result.data ?? new Uint8Array())
       if (!isOurs || (await this.isRunning(root))) continue
-      await this.deleteSubtree(quotas + root)
+      if (this.mayWriteOutside) await this.deleteSubtree(quotas + root)
+      // The znode stays with its quota, so that a run that may delete both finds them.
+      else if ((await this.statOf(quotas + root)) !== undefined) continue
       await this.deleteSubtree(root)
     }
   }
@@ -186,7 +190,8 @@ export class SuiteRoot {
   async deleteAll(): Promise<boolean> {
     this.isClosed = true
     for (let times = 0; times < 5; times++) {
-      const hasNoQuotas = !this.offers('quotas') || (await this.deleteSubtree(quotas + this.root))
+      const hasNoQuotas =
+        !this.mayWriteOutside || !this.offers('quotas') || (await this.deleteSubtree(quotas + this.root))
       if ((await this.deleteSubtree(this.root)) && hasNoQuotas) return true
     }
     return false

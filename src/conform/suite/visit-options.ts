@@ -34,6 +34,9 @@ export interface VisitOptions {
   readonly variantSpec?: VariantSpec
 }
 
+/** The features that can't be tried or tested without a write outside the suite's znode. */
+export const outsideFeatures: readonly Feature[] = ['reconfig', 'quotas']
+
 /** A server that the suite has launched has no data of anybody else. */
 export const allowsHarm = ({ destructive, control }: VisitOptions): boolean =>
   destructive ?? control?.renew !== undefined

@@ -20,7 +20,7 @@ import { connect, disconnect } from './suite-sessions.js'
 import type { Address, Feature, Target } from './target/target.js'
 import { TargetServers } from './target/target-servers.js'
 import { causesByFeature, type Tried, tryOperations, type TryOptions } from './target/try-operations.js'
-import { allowsHarm, type VisitOptions } from './visit-options.js'
+import { allowsHarm, outsideFeatures, type VisitOptions } from './visit-options.js'
 import { succeeds, withLimit } from './with-limit.js'
 
 export interface Visit {
@@ -107,7 +107,7 @@ class SuiteOnTarget {
     for (const each of addresses) clients.push(await this.unlessStopped(connect(each, 40_000, replyTimeout)))
     const root = `/zoospec-${BigInt.asUintN(64, clients[0]!.sessionId).toString(36)}`
     const sessionIds = new SessionIds()
-    const suiteRoot = new SuiteRoot(clients, root, replyTimeout)
+    const suiteRoot = new SuiteRoot(clients, root, replyTimeout, allowsHarm(options))
     this.suiteRoot = suiteRoot
     const commits = new Commits(root, replyTimeout)
     const servers = new TargetServers(
@@ -142,7 +142,7 @@ class SuiteOnTarget {
     const { addresses, clients, probeTimeout, heartbeat, options, tried: earlier } = this
     const { suiteRoot, outages, commits, connections, trial } = parts
     const wasLost = outages.lost !== undefined
-    const harmful: readonly Feature[] = allowsHarm(options) ? [] : ['reconfig']
+    const harmful = allowsHarm(options) ? [] : outsideFeatures
     const untried = isFirstStage ? rarerFeatures : harmful
     const tried = await this.unlessStopped(tryOperations(outages, { ...trial, untried }, earlier))
     this.tried = tried

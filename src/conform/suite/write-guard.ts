@@ -1,14 +1,16 @@
 /**
- * Protects a live server's data: `cases-on-target.ts` skips a case that would write outside the suite's znodes. The guard parses outgoing
- * bytes, and assumes the worst server: one that rejects nothing, resolves `..`, and resolves a null or relative path from the root.
+ * Protects a live server: `cases-on-target.ts` skips a case that would write outside the suite's znode, or unlike a client library. The guard
+ * parses outgoing bytes, and assumes the worst server: one that rejects nothing, resolves `..`, and resolves a null or relative path from the root.
  */
+import type { Asked } from '../../../spec/service/service-events.js'
+import { CreateMode } from '../../../spec/vocabulary/index.js'
 import { JuteReader, MarshallingError, readRequest, requestNames } from '../../core/wire/index.js'
-import { quotas } from './case-paths.js'
+import { mayHarm, writesOutside } from './result.js'
 import { framesOf } from './target/features-of.js'
 
 export class WriteGuard {
-  /** The case has tried to write elsewhere, so its outcome says nothing about the server. */
-  hasRefused = false
+  /** Why a request was not sent. The case's outcome then says nothing about the server. */
+  refusal: string | undefined
 
   /** @param root the suite's znode */
   constructor(private readonly root: string) {}
@@ -16,12 +18,10 @@ export class WriteGuard {
   /** @param bytes whole frames after the handshake */
   admits(bytes: Uint8Array): boolean {
     const frames = framesOf(Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length))
-    this.hasRefused ||= !frames.flatMap(writtenPaths).every((path) => this.isOwn(path))
-    return !this.hasRefused
-  }
-
-  private isOwn(path: string): boolean {
-    return isBelow(path, this.root) || isBelow(path, quotas + this.root)
+    if (!frames.flatMap(writtenPaths).every((path) => isBelow(path, this.root)))
+      this.refusal ??= writesOutside
+    else if (!frames.every(isConventionalFrame)) this.refusal ??= mayHarm
+    return this.refusal === undefined
   }
 }
 
@@ -40,9 +40,12 @@ export function isBelow(path: string, root: string): boolean {
 
 const writes = new Set(['create', 'create2', 'createContainer', 'createTTL', 'delete', 'setData', 'setACL'])
 
-/** The paths that a request writes. An unreadable path counts as the root. A frame begins with 4 bytes each of xid and opcode. */
+/** A frame begins with 4 bytes each of xid and opcode. */
+const operationOf = (frame: Buffer) => (frame.length < 8 ? undefined : requestNames.get(frame.readInt32BE(4)))
+
+/** The paths that a request writes. An unreadable path counts as the root. */
 function writtenPaths(frame: Buffer): readonly string[] {
-  const op = frame.length < 8 ? undefined : requestNames.get(frame.readInt32BE(4))
+  const op = operationOf(frame)
   if (op === undefined) return []
   if (op === 'reconfig') return ['/zookeeper/config']
   if (op === 'deleteContainer') return ['/']
@@ -56,5 +59,36 @@ function writtenPaths(frame: Buffer): readonly string[] {
   } catch (error) {
     if (error instanceof MarshallingError) return ['/']
     throw error
+  }
+}
+
+function isConventionalFrame(frame: Buffer): boolean {
+  const op = operationOf(frame)
+  if (op === undefined || !(writes.has(op) || op === 'multi' || op === 'check')) return true
+  try {
+    return isConventional(readRequest(op, new JuteReader(frame.subarray(8))))
+  } catch (error) {
+    if (error instanceof MarshallingError) return false
+    throw error
+  }
+}
+
+/** Whether a request uses its operation as client libraries do. */
+export function isConventional(request: Asked): boolean {
+  switch (request.op) {
+    case 'multi':
+      return request.ops.every((part) => part.op === 'check' || isConventional(part))
+    case 'create':
+    case 'create2':
+      return request.flags >= CreateMode.persistent && request.flags <= CreateMode.ephemeralSequential
+    case 'createContainer':
+      return request.flags === CreateMode.container
+    case 'createTTL':
+      return (
+        request.flags === CreateMode.persistentWithTTL ||
+        request.flags === CreateMode.persistentSequentialWithTTL
+      )
+    default:
+      return request.op !== 'check'
   }
 }

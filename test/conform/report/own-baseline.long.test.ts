@@ -29,7 +29,7 @@ async function startMutant(t: ExecutionContext, id: string) {
   t.teardown(() => server.stop())
   const { port } = server
   const run = async (cases: readonly Case[]) =>
-    (await runSuite({ host: '127.0.0.1', port }, cases, { replyTimeout: 60_000 })).results
+    (await runSuite({ host: '127.0.0.1', port }, cases, { replyTimeout: 60_000, destructive: true })).results
   return { port, run }
 }
 

@@ -22,7 +22,7 @@ async function validated(
   const server = await startServer({ config: { maxClientCnxns: 0, tickTime: 500, ...config } })
   t.teardown(() => server.stop())
   const said = configured === undefined ? [] : ['--configured', configured]
-  return runConform(`${server.port}`, '--only', only, '--reply-timeout', '1', ...said)
+  return runConform(`${server.port}`, '--only', only, '--destructive', '--reply-timeout', '1', ...said)
 }
 
 const quotas = 'a hard limit allows that many'

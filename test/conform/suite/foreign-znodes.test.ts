@@ -3,8 +3,10 @@ import anyTest, { type ExecutionContext } from 'ava'
 import { connectClient } from '../../../src/client/io/client-socket.js'
 import { parseCases } from '../../../src/conform/suite/case-file.js'
 import { readCases } from '../../../src/conform/suite/io/read-cases.js'
-import { writesOutside } from '../../../src/conform/suite/result.js'
+import { mayHarm, writesOutside } from '../../../src/conform/suite/result.js'
 import { runSuite } from '../../../src/conform/suite/run-suite.js'
+import { creation, purpose } from '../../../src/conform/suite/suite-root.js'
+import { behavioursOf } from '../../../src/conform/suite/report/behaviours.js'
 import { Interrupted } from '../../../src/conform/suite/visit-target.js'
 import { buffer, int } from '../../../src/conform/suite/bytes/by-hand.js'
 import { type Faults, startFaultyServer } from '../../support/faulty-server.js'
@@ -39,12 +41,13 @@ inGate(test)(
         'a: multi create /x; delete @/foreign',
         'a: create /x\n  b: setACL /zookeeper/foreign',
         'a: reconfig foreign',
+        'a: create /zookeeper/quota/foreign',
       ),
       ...readCases().filter(({ name }) => /TREE-13|a null path of setData/.test(name)),
     ]
     const isForeign = (each: string) =>
       /^(create|delete|setData|setACL|multi |reconfig)/.test(each) &&
-      (each.includes('foreign') || !each.includes('/zoospec-'))
+      (each.includes('foreign') || each.includes('/zookeeper') || !each.includes('/zoospec-'))
     const { results } = await runSuite(address, [
       ...foreign,
       ...casesOf('a: create /x/..\na: exists @/foreign'),
@@ -58,6 +61,43 @@ inGate(test)(
     t.true(sent.filter(isForeign).length >= foreign.length)
   },
 )
+
+inGate(test)('a write that no client library would send needs --destructive', async (t) => {
+  const address = await start(t, () => {}, { config: { extendedTypesEnabled: true } })
+  const kinds = ['create', 'create2', 'createContainer', 'createTTL', 'multi create']
+  const cases = casesOf(...kinds.map((kind) => `a: ${kind} /x mode=9`), 'a: check /x', 'a: malformed 14')
+  const outcomesWith = async (destructive: boolean) => {
+    const { results } = await runSuite(address, cases, { destructive })
+    return new Set(results.map(({ why, outcome }) => why ?? outcome))
+  }
+  t.deepEqual(await outcomesWith(false), new Set([mayHarm]))
+  t.deepEqual(await outcomesWith(true), new Set(['kept']))
+})
+
+inGate(test)("a default run records no behaviour that it hasn't detected", async (t) => {
+  const address = await start(t, () => {}, { config: { enforceQuota: true } })
+  const detect = async (destructive: boolean) =>
+    behavioursOf((await runSuite(address, [], { destructive })).target)
+  t.like(await detect(false), { enforceQuota: undefined, refusesCheck: undefined })
+  t.like(await detect(true), { enforceQuota: true, refusesCheck: false })
+})
+
+inGate(test)("a killed run's znode with a quota is deleted only with --destructive", async (t) => {
+  const address = await start(t, () => {})
+  const client = await connectClient({ ...address, timeOut: 40_000 })
+  const paths = ['/zoospec-1', '/zookeeper/quota/zoospec-1', '/zoospec-2']
+  for (const path of paths) await client.request(creation(path, purpose.toString()))
+  const existAfter = async (destructive: boolean) => {
+    await runSuite(address, [], { destructive })
+    const replies = await Promise.all(
+      paths.map((path) => client.request({ op: 'exists', path, watch: false })),
+    )
+    return replies.map(({ err }) => err === 0)
+  }
+  t.deepEqual(await existAfter(false), [true, true, false])
+  t.deepEqual(await existAfter(true), [false, false, false])
+  await client.close()
+})
 
 test('a baseline that has run such a case accepts its skip', (t) => {
   const [name, other] = ['TREE-13: a case', passes('TREE-41: another')]

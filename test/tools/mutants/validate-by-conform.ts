@@ -62,6 +62,7 @@ async function onOne(areAlone: boolean): Promise<string | undefined> {
   const cases = readCases().filter((each) => serversOf(each) === 1 && isAlone(each) === areAlone)
   return firstBroken([{ host: '127.0.0.1', port: control.port }], cases, {
     control,
+    destructive: true,
     configured: { ...configured, checkInterval },
   })
 }

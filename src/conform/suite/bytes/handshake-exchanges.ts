@@ -38,7 +38,12 @@ export const handshakeExchanges: Exchanges = () => [
     title: 'the password of a new session is ignored, null and long ones too',
     hello: hello({ passwd: null }),
   },
-  { rule: 'SESSION-19', title: 'the client’s protocol version is ignored', hello: hello({ version: 77 }) },
+  {
+    rule: 'SESSION-19',
+    title: 'the client’s protocol version is ignored',
+    isDestructive: true,
+    hello: hello({ version: 77 }),
+  },
   {
     rule: 'WIRE-11',
     title: 'bytes after a handshake are ignored',

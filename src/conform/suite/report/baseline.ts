@@ -25,7 +25,7 @@ import { waiverOf, type Waivers } from '../verdict.js'
 import { type BehavioursBySuite, changedBehaviours } from './behaviours.js'
 import { findFirstEdition } from './editions.js'
 import { KnownFailures } from './known-failures.js'
-import { isLaterSkip } from './later-skips.js'
+import { isLaterSkip, wasUnguarded } from './later-skips.js'
 import { ascii, type Failure, isSameText, isSameWay } from './way-of-failing.js'
 import { notReached } from '../oracle/deviation.js'
 import { noResumption } from '../target/try-sessions.js'
@@ -160,7 +160,7 @@ function compareOutcomes(result: Result, earlier: readonly EarlierResult[], edit
   const executed = earlier.filter((each) => each.outcome !== 'skipped')
   const failures = earlier.flatMap(failuresOf)
   // Earlier releases ran these cases without --destructive.
-  if (why === writesOutside) return undefined
+  if (why === writesOutside || wasUnguarded(result, edition)) return undefined
   if (outcome === 'skipped') {
     const wasAlwaysExecuted = executed.length > 0 && executed.length === earlier.length
     // A skip that the suite has introduced since the baseline is no regression. The exception is a client that passed then,

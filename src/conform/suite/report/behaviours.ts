@@ -31,9 +31,14 @@ const names = Object.keys(headings) as readonly Name[]
 export type Behaviours = Readonly<Partial<Record<Name, boolean | number>>>
 export type BehavioursBySuite = Readonly<Partial<Record<Suite, Behaviours>>>
 
-export function behavioursOf({ settings, keepsWatchesByMode }: Target): Behaviours {
+/** Only a run with `--destructive` or `--launch` detects these. */
+const needingConsent: readonly Name[] = ['enforceQuota', 'refusesCheck']
+
+export function behavioursOf({ settings, keepsWatchesByMode, isGuarded = false }: Target): Behaviours {
   const all: Behaviours = { ...settings, keepsWatchesByMode }
-  const detected = names.filter((name) => name !== 'reconfigEnabled' || all[name] !== undefined)
+  const detected = names
+    .filter((name) => name !== 'reconfigEnabled' || all[name] !== undefined)
+    .filter((name) => !isGuarded || !needingConsent.includes(name))
   return Object.fromEntries(detected.map((name) => [name, all[name] ?? false]))
 }
 

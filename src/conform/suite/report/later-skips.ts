@@ -7,3 +7,7 @@ const markedLater = new Set(['SERVICE-39', 'SERVICE-39,SERVICE-20', 'TREE-88', '
 /** `why` is the reason of the skip. CLIENT-85 lets a client end its session by its own clock, which also skips a case. */
 export const isLaterSkip = ({ case: { rules }, why = '' }: Result): boolean =>
   why === mayHarm ? markedLater.has(rules.join()) : why.endsWith('(CLIENT-85)')
+
+/** Whether an earlier edition ran a case without `--destructive`. If the case has no mark, `write-guard.ts` has skipped it. */
+export const wasUnguarded = ({ case: { rules, destructive }, why }: Result, edition: number): boolean =>
+  edition < 5 && why === mayHarm && (destructive === undefined || rules.join() === 'SESSION-19')

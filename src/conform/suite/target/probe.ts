@@ -7,7 +7,7 @@ import { quotas } from '../case-paths.js'
 import { creation } from '../suite-root.js'
 import { UnusableTarget } from '../../io/unusable-target.js'
 import { connect, disconnect } from '../suite-sessions.js'
-import type { VisitOptions } from '../visit-options.js'
+import { allowsHarm, type VisitOptions } from '../visit-options.js'
 import type { SessionIds } from '../oracle/session-ids.js'
 import { exchange } from '../../io/exchange.js'
 import { defaultMaxBuffer } from '../../../core/wire/index.js'
@@ -35,8 +35,10 @@ interface Probed {
 
 export async function probe(
   { addresses, root, tried, connections, replyTimeout, isFirstStage }: Probed,
-  { release, configured = {}, variantSpec }: VisitOptions,
+  options: VisitOptions,
 ): Promise<Target> {
+  const { release, configured = {}, variantSpec } = options
+  const isGuarded = !allowsHarm(options)
   const address = addresses[0]!
   const missing = new Set([...tried.missing, ...(isFirstStage ? rarerFeatures : [])])
   const isMissing = (...names: Feature[]) => names.some((each) => missing.has(each) || tried.faults.has(each))
@@ -45,7 +47,8 @@ export async function probe(
     whoAmI?.op === 'whoAmI'
       ? whoAmI.clientInfo.find(({ authScheme }) => authScheme === 'ip')?.user
       : undefined
-  if (isMissing('create', 'quotas') || (await hasNoQuotas(address, root, replyTimeout))) missing.add('quotas')
+  if (isMissing('create', 'quotas') || (!isGuarded && (await hasNoQuotas(address, root, replyTimeout))))
+    missing.add('quotas')
   const usual = behaviourOf('3.8')
   const [behaviour, timeouts, enforceQuota, unreadable, isCheckRefused] = await Promise.all([
     release === undefined
@@ -55,11 +58,13 @@ export async function probe(
       : behaviourOf(release),
     sessionBounds(address, configured, replyTimeout),
     configured.enforceQuota ??
-      (!isMissing('quotas') &&
+      (!isGuarded &&
+        !isMissing('quotas') &&
         askOrDefault(false, () => enforcesQuota(address, `${root}/limited`, replyTimeout))),
     !isMissing('create', 'exists') &&
       askOrDefault(false, () => notifiesOfUnreadable(address, `${root}/unreadable`, replyTimeout)),
-    !isMissing('multi') &&
+    !isGuarded &&
+      !isMissing('multi') &&
       !isFirstStage &&
       askOrDefault(false, () => refusesCheck(address, `${root}/none`, replyTimeout)),
   ])
@@ -86,6 +91,7 @@ export async function probe(
     settings,
     keepsWatchesByMode: behaviour.keepsWatchesByMode,
     connections,
+    isGuarded,
   }
   return { ...known, clientAddress: clientAddress ?? '127.0.0.1', missing, faulty, closesSilently }
 }

@@ -2,7 +2,7 @@
 import { type Case, hasCommand, needsZnode, serverActionsOf, serversOf } from '../case.js'
 import { notReached } from '../oracle/deviation.js'
 import { mayHarm, notOffered, writesOutside } from '../result.js'
-import { allowsHarm, type VisitOptions } from '../visit-options.js'
+import { allowsHarm, outsideFeatures, type VisitOptions } from '../visit-options.js'
 import { configuredFor } from './case-settings.js'
 import { unconfigured } from './configured.js'
 import { featuresOf } from './features-of.js'
@@ -31,7 +31,8 @@ export function findSkipReason(each: Case, target: Target, options: VisitOptions
   if (lack !== undefined) return lack
   const { control } = options
   if (each.destructive !== undefined && !allowsHarm(options)) return mayHarm
-  if (needed.includes('reconfig') && !allowsHarm(options)) return writesOutside
+  if (outsideFeatures.some((feature) => needed.includes(feature)) && !allowsHarm(options))
+    return writesOutside
   // The remaining checks concern cases that stop or pause servers. `control` has the user's means to do so.
   const actions = serverActionsOf(each)
   const needsManyConnections =

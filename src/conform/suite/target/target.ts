@@ -66,6 +66,8 @@ export interface Target {
   readonly faulty: ReadonlyMap<Feature, string>
   /** Its only fault in `closeSession` is the missing reply. */
   readonly closesSilently?: boolean
+  /** @internal The run must not harm it, so the behaviours that only destructive cases need were not detected. */
+  readonly isGuarded?: boolean
   /** How many connections it accepts from this machine, as far as the suite has tried. */
   readonly connections: number
 }
