@@ -9,6 +9,9 @@ export type ApacheRelease = (typeof apacheReleases)[number]
 /** The peer of the gate and of the benchmarks. */
 export const currentRelease: ApacheRelease = '3.9.6'
 
+/** The spec doesn't describe this release. A test only checks that `zoospec conform` doesn't harm it. */
+export const olderRelease = '3.6.4'
+
 const fromMaven = join(root, '.installed/java')
 
 function jarsIn(name: string): readonly string[] {
@@ -23,7 +26,7 @@ const fromDebian = ['zookeeper', 'netty-codec', 'netty-resolver', 'servlet-api']
 )
 
 /** The jars of a release, the server's own first. 3.8.0 is Debian's package, and `pom.xml` brings the others. */
-export function apacheJars(release: ApacheRelease): readonly string[] {
+export function apacheJars(release: ApacheRelease | typeof olderRelease): readonly string[] {
   if (release === '3.8.0') return fromDebian
   const own = ['zookeeper', 'zookeeper-jute'].map((name) => join(fromMaven, `${name}-${release}.jar`))
   return [...own, ...jarsIn('libraries')]
