@@ -8,8 +8,8 @@ const specifiers = /(?:\bfrom|\bimport)\s*\(?\s*'(\.{1,2}\/[^']+)'/g
 /** The file of a relative import; undefined for packages. */
 export function importedFile(file, specifier) {
   if (!specifier.startsWith('.')) return undefined
-  const source = resolve(dirname(file), specifier).replace(/\.js$/, '.ts')
-  return existsSync(source) ? source : undefined
+  const source = resolve(dirname(file), specifier)
+  return ['.ts', '.tsx'].map((extension) => source.replace(/\.js$/, extension)).find(existsSync)
 }
 
 /** The files that a file imports. */
@@ -22,7 +22,7 @@ export function importsOf(file) {
 export function sourceFiles(checkout, folders) {
   return folders.flatMap((folder) =>
     readdirSync(join(checkout, folder), { recursive: true, encoding: 'utf8' })
-      .filter((name) => name.endsWith('.ts'))
+      .filter((name) => /\.tsx?$/.test(name))
       .map((name) => join(checkout, folder, name)),
   )
 }

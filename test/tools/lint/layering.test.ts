@@ -1,5 +1,5 @@
 /** The lint rules report each forbidden import and statement, and no others. */
-import { basename, dirname, join } from 'node:path'
+import { basename, dirname, join, parse } from 'node:path'
 import test from 'ava'
 import { reports } from './reports.js'
 
@@ -98,6 +98,8 @@ const forbidden: readonly (readonly [file: string, text: string, why: RegExp])[]
   ['src/core/tree/new.ts', 'Promise.resolve()\n', /no-floating-promises/],
   ['test/new.ts', '[1].forEach(async () => {})\n', /no-misused-promises/],
   ['test/new.ts', 'export const it = { a: 1, ...{ b: 2 } }\n', /write the properties in place/],
+  ['src/site/film/new.ts', use('../browser/page.js'), /stands before src\/site\/browser/],
+  ['src/site/browser/new.tsx', use('./back.js'), /circle: .*new.tsx -> .*back.tsx -> /],
   ['tools/check/new.ts', 'export const it = await 1\n', /await-thenable/],
   [
     'spec/tree/new.ts',
@@ -149,8 +151,9 @@ for (const { path, text } of cases) {
   files.set(path, text)
   const imported = /'(\.[^']*)\.js'/.exec(text)?.[1]
   if (imported === undefined || join(dirname(path), imported).startsWith('..')) continue
-  const target = imported === './back' ? use(`./${basename(path, '.ts')}.js`) : 'export const it = 1\n'
-  files.set(join(dirname(path), `${imported}.ts`), target)
+  const target = imported === './back' ? use(`./${parse(path).name}.js`) : 'export const it = 1\n'
+  const module = join(dirname(path), imported)
+  files.set(`${module}.${module.includes('browser') ? 'tsx' : 'ts'}`, target)
 }
 const errorsOf = reports(files)
 
