@@ -1,6 +1,7 @@
 /**
  * Lists what a built checkout's public modules offer: exports, the members of every type that they reach, and the names in their machines.
  * To pin a release, run `node dist/test/earlier/api-surface.js CHECKOUT [EARLIER_PIN…] | gzip -9n > api.txt.gz`.
+ * With `--required` in place of the earlier pins, it prints `required.txt.gz`: the members that a program had to give each type.
  *
  * A line of a pin is a path, a colon, and the names at its end. In a path, `()` is a call's result, `(0)` a parameter, `<0>` a type
  * argument, `[]` a record's value, and `X.y` a member of the case X of a union. A path with `=` after its module leads through values, not types.
@@ -59,7 +60,7 @@ export class ApiSurface {
   }
 
   /** Each type is listed once, at its shortest path. */
-  async list(): Promise<readonly Line[]> {
+  private listTypes(): readonly { readonly path: string; readonly edges: readonly Edge[] }[] {
     const queue = [...this.modules.keys()].map((module) => ({ path: module, edges: this.exportsOf(module) }))
     const seen = new Set<ts.Type>()
     for (const { path, edges } of queue)
@@ -71,7 +72,11 @@ export class ApiSurface {
         if (type.isStringLiteral()) continue
         queue.push({ path: `${path} ${name}`, edges: this.edgesOf(type) })
       }
-    const types = queue.map(({ path, edges }): Line => [
+    return queue
+  }
+
+  async list(): Promise<readonly Line[]> {
+    const types = this.listTypes().map(({ path, edges }): Line => [
       path,
       [...new Set(edges.map(([name]) => name))].filter((name) => !/^[(<[]/.test(name)),
     ])
@@ -85,6 +90,44 @@ export class ApiSurface {
       const found = values.get(path) ?? this.follow(path).map(([name]) => name)
       return names.filter((name) => !found.includes(name)).map((name) => `${path}: ${name}`)
     })
+  }
+
+  /** The shapes of each type. A shape has the required members of one case of a union, joined by commas. */
+  listRequired(): readonly Line[] {
+    return [...new Set(this.listTypes().map(({ path }) => path))]
+      .map((path): Line => [path, [...new Set(this.findShapes(path).map((shape) => shape.join() || '-'))]])
+      .filter(([, shapes]) => shapes.length > 0)
+  }
+
+  /** The members that this checkout requires, and that a value of a pinned shape lacks. */
+  findNewlyRequired(pin: readonly Line[]): readonly string[] {
+    return pin.flatMap(([path, pinned]) => {
+      const shapes = this.findShapes(path)
+      return pinned.flatMap((shape) => {
+        const given = shape.split(',')
+        const [fewest = []] = shapes
+          .filter(([first]) => caseOf(first) === caseOf(given[0]))
+          .map((names) => names.filter((name) => !given.includes(name)))
+          .sort((one, other) => one.length - other.length)
+        return fewest.map((name) => `${path}: ${name}`)
+      })
+    })
+  }
+
+  private findShapes(path: string): readonly (readonly string[])[] {
+    const steps = path.split(' ')
+    const last = steps.pop()
+    return this.follow(steps.join(' '))
+      .flatMap(([name, type]) => (name !== last ? [] : type.isUnion() ? type.types : [type]))
+      .filter(isConstructible)
+      .flatMap((type) => {
+        const required = type.getProperties().filter(({ flags }) => !(flags & ts.SymbolFlags.Optional))
+        const names = byCase(
+          required.map((each) => [escape(each.name), this.checker.getTypeOfSymbol(each)]),
+        ).map(([name]) => name)
+        const cases = names.length === 0 ? [''] : [...new Set(names.map(caseOf))]
+        return cases.map((each) => names.filter((name) => caseOf(name) === each))
+      })
   }
 
   private follow(path: string): readonly Edge[] {
@@ -173,6 +216,16 @@ const isPublic = (member: ts.Symbol): boolean =>
   !member.getJsDocTags().some(({ name }) => name === 'hidden' || name === 'internal') &&
   !member.declarations?.some((each) => ts.getCombinedModifierFlags(each) & ts.ModifierFlags.Private)
 
+/** Whether a program can write a value of the type: it isn't a class, the inferred type of a constant, or a library's. */
+const isConstructible = (type: ts.Type): boolean =>
+  (type.flags & (ts.TypeFlags.Object | ts.TypeFlags.Intersection)) !== 0 &&
+  !(type.symbol?.flags & ts.SymbolFlags.Class) &&
+  !type.symbol?.declarations?.some((each) => ts.findAncestor(each, ts.isVariableDeclaration)) &&
+  type.getProperties().length > 0 &&
+  !type.getProperties().some(isForeign)
+
+const caseOf = (name = ''): string => name.slice(0, name.lastIndexOf('.') + 1)
+
 /** Prefixes members with their discriminant, so that one case of a union can't stand in for another. */
 function byCase(members: readonly Edge[]): readonly Edge[] {
   const [, tag] = members.find(([name]) => name === 'type') ?? members.find(([name]) => name === 'op') ?? []
@@ -185,10 +238,14 @@ function byCase(members: readonly Edge[]): readonly Edge[] {
 
 if (process.argv[1] === import.meta.filename) {
   const [checkout = '.', ...pins] = process.argv.slice(2)
+  const isRequired = pins[0] === '--required'
+  const surface = new ApiSurface(checkout)
   const known = new Set(
-    pins.flatMap(readPin).flatMap(([path, names]) => names.map((name) => `${path} ${name}`)),
+    (isRequired ? [] : pins)
+      .flatMap(readPin)
+      .flatMap(([path, names]) => names.map((name) => `${path} ${name}`)),
   )
-  for (const [path, names] of await new ApiSurface(checkout).list()) {
+  for (const [path, names] of isRequired ? surface.listRequired() : await surface.list()) {
     const added = names.filter((name) => !known.has(`${path} ${name}`))
     if (added.length > 0) console.log(`${path}: ${added.join(' ')}`)
   }

@@ -35,6 +35,10 @@ export interface LeaseInput {
   readonly stopsOnDisconnect: boolean
 }
 
+/** The type of a member that programs may omit, and may also read without a check. Only `any` allows both. */
+// oxlint-disable-next-line typescript/no-explicit-any
+type Defaulted = any
+
 export interface LeaseContext extends LeaseInput {
   /** The time until the lease ends. */
   readonly left: number
@@ -45,12 +49,12 @@ export interface LeaseContext extends LeaseInput {
   readonly promised: number
   /** The time since the last handshake, ping or sync. */
   readonly quiet: number
-  /** The time since R was sent: the newest handshake or request whose answer the client has waited for. */
-  readonly age: number
-  /** The time until the leader has certainly asked for a report of R. It starts with R's answer. */
-  readonly reportIn: number
-  /** Whether the application holds a lock, or waits for its lease. */
-  readonly isHeld: boolean
+  /** The time since R was sent: the newest handshake or request whose answer the client has waited for. Default: `quiet`. */
+  readonly age?: Defaulted
+  /** The time until the leader has certainly asked for a report of R. It starts with R's answer. Default: 0. */
+  readonly reportIn?: Defaulted
+  /** Whether the application holds a lock, or waits for its lease. Default: true. */
+  readonly isHeld?: Defaulted
 }
 
 export interface LeaseEvent {
@@ -81,14 +85,14 @@ export const leaseMachine = setup({
   types: { context: {} as LeaseContext, events: {} as LeaseEvent, input: {} as LeaseInput },
   guards: {
     isDue: when(({ quiet, timeout }) => quiet >= thirds(1, timeout)),
-    isHeld: when(({ isHeld }) => isHeld),
-    isReleased: when(({ isHeld }) => !isHeld),
-    mayRenew: when(({ isHeld, reportIn }) => isHeld && reportIn === 0),
+    isHeld: when(({ isHeld = true }) => isHeld),
+    isReleased: when(({ isHeld = true }) => !isHeld),
+    mayRenew: when(({ isHeld = true, reportIn = 0 }) => isHeld && reportIn === 0),
     trustsAnyAnswer: when(({ trustsAnyAnswer }) => trustsAnyAnswer),
     stopsOnDisconnect: when(({ stopsOnDisconnect }) => stopsOnDisconnect),
   },
   actions: {
-    countDown: does(({ left, promised, quiet, age, reportIn, timeout }) => ({
+    countDown: does(({ left, promised, quiet, age = quiet, reportIn = 0, timeout }) => ({
       left: Math.max(0, left - 1),
       promised: Math.max(0, promised - 1),
       quiet: Math.min(timeout, quiet + 1),
@@ -101,7 +105,7 @@ export const leaseMachine = setup({
       promised: trustsAnyAnswer ? thirds(2, timeout) : timeout,
     })),
     // For a sync and a write: the whole timeout, since they prove that the leader knows of the previous request (R above).
-    countFromLastRequest: does(({ timeout, age }) => ({ promised: timeout - age })),
+    countFromLastRequest: does(({ timeout, quiet, age = quiet }) => ({ promised: timeout - age })),
     startAge: assign({ age: 0, reportIn: 0 }),
     // Rounded down, so that the wait is never longer than the real one.
     awaitReport: does(({ timeout }) => ({ reportIn: Math.floor(timeout / 4) })),
