@@ -21,8 +21,6 @@ export interface Shared {
   readonly closed: Promise<void>
   /** Generates a unique id, by which a recipe recognizes its own znode after a lost reply. */
   newId(): string
-  /** Starts a timer, and returns a function that cancels it. */
-  after(ms: number, action: () => void): () => void
   /** Waits for a random time. @param longest milliseconds */
   pause(longest: number): Promise<void>
   /** Keeps the process alive until a promise settles. */

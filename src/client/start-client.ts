@@ -122,7 +122,6 @@ export async function startClient(
     closed,
     newId: () => host.newId(),
     holding: (promise) => host.holding(promise),
-    after: (ms, action) => host.after(ms, action),
     pause: (longest) =>
       host.holding(new Promise((resolve) => void host.after(host.random() * longest, resolve))),
     ...(host.traced === undefined ? {} : { traced: host.traced }),

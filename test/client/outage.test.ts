@@ -91,6 +91,14 @@ test('CLIENT-25: a release during an outage completes when the session ends', as
   await client.close()
 })
 
+test('CLIENT-55: with quorumLease: false, tryLock waits for more than four timeouts', async (t) => {
+  await using server = await startServer({ config: { tickTime: 500 } })
+  await using client = await connect(server.address, { sessionTimeout: 1000, quorumLease: false })
+  await server.kill()
+  const call = { signal: AbortSignal.timeout(4500) }
+  await t.throwsAsync(client.tryLock('/free', call), { any: true, name: 'TimeoutError' })
+})
+
 test('a signal ends a release, which runs on', async (t) => {
   await using server = await startServer()
   await using client = await connect(server.address)

@@ -176,6 +176,67 @@ test('CLIENT-55: with fast answers, an acquisition waits for no timer', async (t
   }
 })
 
+test("CLIENT-55: the program's own pause delays no acquisition, whether a timer or an answer ends it", async (t) => {
+  for (const job of [300, 1250, 1500, 2200])
+    for (let idle = 0; idle < 4000; idle += 149) {
+      const { server, link, hold } = slowlyConnected()
+      link.latency = 10
+      server.pass(idle)
+      for (let round = 0; round < 6; round++) {
+        const began = server.now()
+        const held = await hold()
+        t.true(server.now() <= began + 50, `job ${round} of ${job} ms, from ${idle}`)
+        if (idle % 2 === 0) server.ask({ op: 'sync', path: '/' })
+        server.pause(job)
+        t.true(held.lease.isValid)
+        held.release()
+      }
+    }
+})
+
+test('CLIENT-54, CLIENT-23: a lease that is granted after a pause is kept, and a pause uses it up', async (t) => {
+  for (const latency of [10, 300, 700, 1200])
+    for (let pause = 500; pause < 6000; pause += 250)
+      for (const idle of [100, 1400, 2600]) {
+        const { server, link, hold } = slowlyConnected()
+        link.latency = latency
+        server.pass(idle)
+        server.pause(pause)
+        const { lease } = await hold()
+        link.latency = Math.max(latency, 300)
+        server.pass(8000)
+        t.true(lease.isValid, `${latency} ms, after a pause of ${pause} ms at ${idle}`)
+        server.pause(6000)
+        t.false(lease.isValid)
+      }
+})
+
+test('CLIENT-55: after a job of more than half the timeout, the next lease outlasts the same job', async (t) => {
+  const { server, hold } = slowlyConnected()
+  for (let round = 0; round < 4; round++) {
+    const held = await hold()
+    server.pause(3300)
+    t.true(held.lease.isValid)
+    held.release()
+  }
+})
+
+test("CLIENT-55: tryLock's deadline adds up connections, and skips outages and pauses", async (t) => {
+  const { server, serve } = connected()
+  let isExpired = false
+  server.client.quorumLease!.startDeadline(6000, () => (isExpired = true))
+  await serve(12_000)
+  server.resume()
+  server.client.lost()
+  server.pass(60_000)
+  server.passUntil('open')
+  server.welcome(7n)
+  await serve(11_000)
+  t.false(isExpired)
+  await serve(1750)
+  t.true(isExpired)
+})
+
 test('CLIENT-55: above that latency an acquisition fails, and the renewals end', async (t) => {
   for (const latency of [1250, 1700, 3100]) {
     const { server, link, hold } = slowlyConnected()

@@ -58,7 +58,7 @@ test("SESSION-85: a lock ends before its session, if the client's link stalls an
   }
 })
 
-test('CLIENT-55, LOCK-31: over a slow link a lock fails, and leaves no znode; in an outage tryLock returns', async (t) => {
+test('CLIENT-55, LOCK-31: over a slow link a lock fails, and leaves no znode; tryLock outlasts an outage', async (t) => {
   t.plan(4)
   const ensemble = start(1, 1, 4000, async ({ client, name, sleep, inTime }) => {
     await client.create('/lock')
@@ -66,10 +66,21 @@ test('CLIENT-55, LOCK-31: over a slow link a lock fails, and leaves no znode; in
     await t.throwsAsync(client.lock('/lock'), { code: 'OperationTimeout' })
     await sleep(8000)
     t.deepEqual((await client.getChildren('/lock')).children, [])
-    applyFault(ensemble, { type: 'isolateClient', client: 0, for: forever })
-    await t.throwsAsync(inTime(client.tryLock('/lock')), { code: 'OperationTimeout' })
+    applyFault(ensemble, { type: 'isolateClient', client: 0, for: 25_000 })
+    ensemble.network.lag = () => 0
+    t.truthy(await inTime(client.tryLock('/lock')))
   })
-  await ensemble.runUntil(60_000)
+  await ensemble.runUntil(70_000)
+  t.is(ensemble.violation?.message, undefined)
+})
+
+test('CLIENT-55: tryLock fails if connections keep ending before its answers', async (t) => {
+  t.plan(2)
+  const ensemble = start(1, 1, 4000, async ({ client, name, inTime }) => {
+    ensemble.network.lag = (_, to) => (to === name && client.state === 'connected' ? 3000 : 0)
+    await t.throwsAsync(inTime(client.tryLock('/lock')), { code: 'OperationTimeout', message: /tryLock/ })
+  })
+  await ensemble.runUntil(40_000)
   t.is(ensemble.violation?.message, undefined)
 })
 

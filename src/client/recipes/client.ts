@@ -78,7 +78,7 @@ export class Client extends ZooKeeperClient {
 
   /**
    * Like `lock`, but resolves to null if the lock is taken.
-   * @throws OperationTimeout after four session timeouts without a result, also in an outage
+   * @throws OperationTimeout after four session timeouts with a connection and without a result, unless `quorumLease` is false
    * @throws ZooKeeperError as {@link Client.lock} does
    */
   tryLock(path: string, call?: LockCall): Promise<Lock | null> {
@@ -327,14 +327,14 @@ export class Client extends ZooKeeperClient {
   ): Promise<Lock | null> {
     const { timeout } = this.session
     const deadline = new AbortController()
-    const cancel = this.shared.after(Math.min(4 * timeout, 2 ** 31 - 1), () =>
+    const cancel = this.shared.connection.quorumLease?.startDeadline(timeout, () =>
       deadline.abort(tooSlow('tryLock', timeout, path)),
     )
     const signal = call?.signal ? AbortSignal.any([call.signal, deadline.signal]) : deadline.signal
     try {
       return await tryLock(client, path, contender, { signal })
     } finally {
-      cancel()
+      cancel?.()
     }
   }
 }

@@ -21,8 +21,8 @@ export interface Hold {
 
 interface Waiter {
   readonly znode: string
-  /** How many milliseconds it has waited with a connection. */
-  waited: number
+  /** The `connectedTime` at which it began to wait. */
+  readonly since: number
   grant(): void
   reject(error: Error): void
 }
@@ -32,7 +32,12 @@ interface LeaseConnection {
   ping(): void
   /** When the last request was sent. */
   sentAt(): number
+  /** With a connection, this timer is due at least once in each `checkInterval`. */
+  readonly timer: { readonly setAt: number; readonly dueAt: number; standstill(now: number): number }
 }
+
+/** The longest time between two timers. It is shorter than any pause that could make an answer late. */
+export const checkInterval = (timeout: number): number => Math.min(Math.ceil(timeout * pingInterval), maxWait)
 
 const operation = 'renew the lease'
 const sync: Request = { op: 'sync', path: '/' }
@@ -66,7 +71,9 @@ export class QuorumLease {
   private readonly holds = new Map<Hold, string>()
   private readonly waiters = new Set<Waiter>()
   private write = check
-  /** When `countWaiting` last added to the waiters' times. */
+  /** The clock of CLIENT-55's deadlines, in milliseconds. It advances while the process runs and has a connection. */
+  private connectedTime = 0
+  /** When `countWaiting` last advanced it. */
   private scheduledAt = 0
   private cancelTimer: Cancel = () => {}
 
@@ -87,12 +94,18 @@ export class QuorumLease {
    */
   async hold(signal: AbortSignal, znode: string): Promise<Hold> {
     signal.throwIfAborted()
+    this.notePause(this.clock.now())
     if (this.znode === undefined) this.renewals?.resume(this.clock.now())
     this.countWaiting()
     let waiter!: Waiter
     let hold: Hold | undefined
     const granted = new Promise<Hold>((resolve, reject) => {
-      waiter = { znode, waited: 0, grant: () => resolve((hold = this.addHold(znode))), reject }
+      waiter = {
+        znode,
+        since: this.connectedTime,
+        grant: () => resolve((hold = this.addHold(znode))),
+        reject,
+      }
     })
     this.waiters.add(waiter)
     this.schedule()
@@ -103,6 +116,26 @@ export class QuorumLease {
       this.waiters.delete(waiter)
       throw error
     }
+  }
+
+  /** CLIENT-55b: calls `expire` after four timeouts with a connection. */
+  startDeadline(timeout: number, expire: () => void): Cancel {
+    this.countWaiting()
+    const end = this.connectedTime + 4 * timeout
+    let cancel: Cancel
+    const poll = (): void => {
+      this.countWaiting()
+      if (this.connectedTime >= end) expire()
+      else cancel = this.clock.after(checkInterval(this.renewals?.timeout ?? timeout), poll)
+    }
+    poll()
+    return () => cancel()
+  }
+
+  /** CLIENT-55c: detects a pause that has just ended. An answer or a call can come before the overdue timer. */
+  notePause(now: number): void {
+    const { timer } = this.connection
+    if (timer.standstill(now) > 0) this.renewals?.paused(timer.setAt, timer.dueAt, now)
   }
 
   connected(handshakeAt: number, timeout: number): void {
@@ -116,7 +149,9 @@ export class QuorumLease {
 
   /** Records that a request or ping, sent at `sentAt`, has been answered. */
   touched(sentAt: number): void {
-    this.renewals?.answered(sentAt, this.clock.now())
+    const now = this.clock.now()
+    this.notePause(now)
+    this.renewals?.answered(sentAt, now)
   }
 
   /** CLIENT-53: the application's own write can stand in for the first renewal of a connection. */
@@ -152,11 +187,11 @@ export class QuorumLease {
     return hold
   }
 
-  /** Adds the elapsed time to each waiter, except time without a connection. A gap above `maxWait` was a pause of the process. */
+  /** Advances `connectedTime`. A gap above `checkInterval` was a pause of the process. */
   private countWaiting(): void {
     const now = this.clock.now()
-    const passed = this.renewals === undefined ? 0 : Math.min(now - this.scheduledAt, maxWait)
-    if (passed > 0) for (const waiter of this.waiters) waiter.waited += passed
+    if (this.renewals !== undefined)
+      this.connectedTime += Math.min(now - this.scheduledAt, checkInterval(this.renewals.timeout))
     this.scheduledAt = now
   }
 
@@ -165,7 +200,8 @@ export class QuorumLease {
     const canKeep = this.lease?.isValid === true && renewals.canKeep(this.until, this.clock.now())
     for (const waiter of this.waiters) {
       if (canKeep) waiter.grant()
-      else if (waiter.waited >= 2 * renewals.timeout) waiter.reject(tooSlow('acquire', renewals.timeout))
+      else if (this.connectedTime - waiter.since >= 2 * renewals.timeout)
+        waiter.reject(tooSlow('acquire', renewals.timeout))
       else break
       this.waiters.delete(waiter)
     }

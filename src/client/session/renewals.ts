@@ -20,6 +20,8 @@ const reportDelay = 1 / 4
 const maxGap = 1 - reportDelay - 2 * maxLatency
 /** Allows for the client's own work in a measured latency. Three round trips with it still fit into the spare 1/40. */
 const tolerance = 1 / 200
+/** CLIENT-55c: after a pause, a `reportDelay` and three such round trips fit into the shortest lease that is granted. */
+export const fastLatency = (2 * maxLatency - reportDelay) / 3
 
 interface Touch {
   readonly sentAt: number
@@ -43,6 +45,12 @@ export class Renewals {
   private attemptedUntil = -Infinity
   /** All requests since this time were answered within `maxLatency`, and at most `maxGap` apart. */
   private steadySince: number
+  /** Like `steadySince`, but for `fastLatency`, and without the pauses of this process. */
+  private fastSince: number
+  /** The pauses since the newest touch was sent, oldest first. */
+  private readonly pauses: { readonly from: number; readonly to: number }[] = []
+  /** The length of the last pause that exceeded `maxLatency`. */
+  private longPause = 0
 
   constructor(
     readonly timeout: number,
@@ -52,14 +60,29 @@ export class Renewals {
     this.byHandshake = handshakeAt + timeout
     this.touches = [{ sentAt: handshakeAt, reportedAt: handshakeAt }]
     this.steadySince = this.isLate(handshakeAt, now) ? now : handshakeAt
+    this.fastSince = now - handshakeAt > timeout * fastLatency ? now : handshakeAt
+  }
+
+  /**
+   * Records a pause of this process, which an overdue timer has shown. It began between `setAt` and `dueAt`. A long pause counts
+   * from `setAt`, so that no part of it looks like latency.
+   */
+  paused(setAt: number, dueAt: number, now: number): void {
+    const isLong = now - setAt > this.timeout * maxLatency
+    if (isLong) this.longPause = now - setAt
+    this.pauses.push({ from: Math.max(isLong ? setAt : dueAt, this.pauses.at(-1)?.to ?? -Infinity), to: now })
   }
 
   answered(sentAt: number, now: number): void {
-    const { touches, timeout } = this
+    const { touches, timeout, pauses } = this
     const previous = touches.at(-1)!.sentAt
     if (this.isLate(sentAt, now)) this.steadySince = now
     else if (now - previous > timeout * maxGap) this.steadySince = Math.max(this.steadySince, sentAt)
+    if (this.runningTime(sentAt, now) > timeout * fastLatency) this.fastSince = now
+    else if (this.runningTime(previous, now) > timeout * maxGap)
+      this.fastSince = Math.max(this.fastSince, sentAt)
     if (sentAt <= previous) return
+    while (pauses.length > 0 && pauses[0]!.to <= sentAt) pauses.shift()
     // Keep the list short: replace a touch that is close to its neighbours, and keep only the newest one that is already
     // reported.
     if (touches.length > 1 && sentAt - touches.at(-2)!.sentAt <= timeout * pingInterval) touches.pop()
@@ -69,14 +92,22 @@ export class Renewals {
 
   /** Called when the client begins to ping for a lock. After a long silence, the first answer may exceed `maxGap`. */
   resume(now: number): void {
-    if (now - this.touches.at(-1)!.sentAt > this.timeout * (maxGap - maxLatency)) this.steadySince = now
+    const { sentAt } = this.touches.at(-1)!
+    const maxSilence = this.timeout * (maxGap - maxLatency)
+    if (now - sentAt > maxSilence) this.steadySince = now
+    if (this.runningTime(sentAt, now) > maxSilence) this.fastSince = now
   }
 
-  /** CLIENT-55: whether a lease that ends at `until` is always renewed in time, unless an answer exceeds `maxLatency`. */
+  /**
+   * CLIENT-55: whether a lease that ends at `until` is always renewed in time, unless an answer exceeds `maxLatency`. After a
+   * pause the limit is `fastLatency`, and the lease must outlast another such pause.
+   */
   canKeep(until: number, now: number): boolean {
     const [next] = this.running
     const { timeout } = this
-    return until >= this.steadySince + timeout && until >= (next?.begunAt ?? now) + 2 * timeout * maxLatency
+    const renewalTime = 2 * timeout * maxLatency
+    if (until >= this.steadySince + timeout) return until >= (next?.begunAt ?? now) + renewalTime
+    return until >= this.fastSince + timeout && until >= now + Math.max(renewalTime, this.longPause)
   }
 
   /** When the next renewal is due; infinite if it needs another answer. @param isUrgent whether an acquisition waits */
@@ -103,6 +134,12 @@ export class Renewals {
   cancel(renewal: Renewal): void {
     this.end(renewal)
     this.attemptedUntil = -Infinity
+  }
+
+  private runningTime(since: number, now: number): number {
+    let time = now - since
+    for (const { from, to } of this.pauses) time -= Math.max(0, to - Math.max(from, since))
+    return time
   }
 
   private isLate(sentAt: number, now: number): boolean {

@@ -16,7 +16,7 @@ import { ZooKeeperError } from '../zookeeper-error.js'
 import type { Cancel } from '../../base/platform/clock.js'
 import { clientConnectionMachine, type SessionContext, type SessionEvent } from './connection-machine.js'
 import { KeepAlive } from './keep-alive.js'
-import { QuorumLease } from './quorum-lease.js'
+import { checkInterval, QuorumLease } from './quorum-lease.js'
 import { type Asked, isForEveryServer, RequestQueue } from './request-queue.js'
 import { RequestWriter } from './request-writer.js'
 import { type LoginHost, saslXid, ServerLogin } from './server-login.js'
@@ -82,6 +82,7 @@ export class SessionConnection implements SessionContext, LoginHost {
         ask: (asked) => this.ask(asked),
         ping: () => void (this.isConnected && this.ping()),
         sentAt: () => this.traffic.sentAt,
+        timer: this.timer,
       })
     this.outage = new SessionOutage(host)
     this.search = new WritableSearch(host, () => this.giveUp())
@@ -391,6 +392,7 @@ export class SessionConnection implements SessionContext, LoginHost {
     const [now, { timeout }] = [this.host.now(), this.handshake.welcome!]
     if (standstill > 0) {
       this.traffic.paused(standstill, now)
+      this.quorumLease?.notePause(now)
       this.step({ type: 'RESUMED' })
     }
     const leaveAt = this.traffic.leaveAt(timeout, this.timeToMove < Infinity)
@@ -399,7 +401,8 @@ export class SessionConnection implements SessionContext, LoginHost {
       return isAgain ? this.giveUp() : this.timer.after(1, (late) => this.checkConnection(late, true))
     if (now >= this.traffic.pingAt(timeout)) this.ping()
     const next = this.login.isPending ? leaveAt : Math.min(this.traffic.pingAt(timeout), leaveAt)
-    this.timer.after(Math.min(next - now, maxWait), (late) => this.checkConnection(late))
+    const interval = this.quorumLease === undefined ? maxWait : checkInterval(timeout)
+    this.timer.after(Math.min(next - now, interval), (late) => this.checkConnection(late))
   }
 
   /** CLIENT-22: a request that was sent then has been answered. After a gap another lease begins. */
@@ -429,17 +432,23 @@ const shortestStandstill = 50
 /** A single-slot timer that measures how late it fires, because the process was busy or the machine slept (CLIENT-26). */
 export class LateTimer {
   cancel: Cancel = () => {}
+  setAt = 0
+  dueAt = Infinity
 
   constructor(private readonly clock: LeaseClock) {}
 
   /** Replaces what was planned before. @param action learns for how many milliseconds the client didn't run when it should have acted */
   after(ms: number, action: (standstill: number) => void): void {
     this.cancel()
-    const due = this.clock.now() + ms
-    this.cancel = this.clock.after(ms, () => {
-      const late = this.clock.now() - due
-      action(late < shortestStandstill ? 0 : late)
-    })
+    this.setAt = this.clock.now()
+    this.dueAt = this.setAt + ms
+    this.cancel = this.clock.after(ms, () => action(this.standstill(this.clock.now())))
+  }
+
+  /** The milliseconds by which the timer is overdue; 0 if that is too little for a pause. */
+  standstill(now: number): number {
+    const late = now - this.dueAt
+    return late < shortestStandstill ? 0 : late
   }
 
   /** Acts when the client has run for so long. */

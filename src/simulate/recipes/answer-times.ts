@@ -1,7 +1,8 @@
 /** Tracks a simulated client's reply latency, so that the oracle knows when the client must not lose its locks (CLIENT-54). */
 export class AnswerTimes {
   private pending: { readonly xid: number; readonly sentAt: number }[] = []
-  private maxLatency = 0
+  private timeout = 0
+  private resumedAt = -Infinity
   /** The last time that excuses a lost lock: a late reply, a new connection, or the end of a pause, which may lie ahead. */
   private disturbedAt = -Infinity
 
@@ -9,9 +10,13 @@ export class AnswerTimes {
 
   connected(timeout: number): void {
     this.pending = []
-    // The rule applies only while every reply arrives within a fifth of the session timeout.
-    this.maxLatency = timeout / 5
+    this.timeout = timeout
     this.disturb()
+  }
+
+  paused(ms: number): void {
+    this.resumedAt = Math.max(this.resumedAt, this.clock.now + ms)
+    this.disturb(ms)
   }
 
   disturb(ms = 0): void {
@@ -30,6 +35,11 @@ export class AnswerTimes {
 
   isTimelySince(time: number): boolean {
     return this.disturbedAt < time && !this.isOverdue
+  }
+
+  /** The rule applies only while every reply arrives within this time. */
+  private get maxLatency(): number {
+    return this.timeout / (this.clock.now < this.resumedAt + this.timeout ? 20 : 5)
   }
 
   private get isOverdue(): boolean {

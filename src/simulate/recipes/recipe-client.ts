@@ -96,7 +96,7 @@ export class RecipeClient implements EnsembleClient {
   }
 
   pause(ms: number): void {
-    this.times.disturb(ms)
+    this.times.paused(ms)
     this.host.stop()
     this.options.queue.after(ms, () => this.host.goOn())
   }
@@ -211,8 +211,16 @@ export class RecipeClient implements EnsembleClient {
   }
 
   private inTime<Result>(call: Promise<Result>): Promise<Result> {
-    const late = () => this.violates('CLIENT-55', 'still waits for a call after four timeouts')
-    return call.finally(this.host.after(4 * this.sessionTimeout + 1, late))
+    const interval = this.sessionTimeout / 20
+    // Both the client and this check poll, so half a timeout is tolerated.
+    let left = 4.5 * this.sessionTimeout
+    const poll = (): void => {
+      if (this.isReady) left -= interval
+      if (left > 0) cancel = this.host.after(interval, poll)
+      else this.violates('CLIENT-55', 'still waits for a call after four timeouts with a connection')
+    }
+    let cancel = this.host.after(interval, poll)
+    return call.finally(() => cancel())
   }
 
   private violates(rule: string, what: string): void {

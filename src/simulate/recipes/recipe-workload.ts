@@ -27,7 +27,7 @@ export interface User {
   timeoutSignal(max: number, part?: number): AbortSignal | undefined
   /** Registers a lock, a lease or an item, which must not count as held when the session ends (SESSION-85), nor be lost while answers are fast (CLIENT-54). */
   holds(held: Held): void
-  /** Awaits a call that doesn't wait for other clients, so it must return within four timeouts (CLIENT-55). */
+  /** Awaits a call that doesn't wait for other clients, so it must return within four timeouts with a connection (CLIENT-55). */
   inTime<Result>(call: Promise<Result>): Promise<Result>
   /** Adds a line to the story of the run: `has the lock`. */
   tell(what: string): void
