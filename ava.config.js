@@ -61,7 +61,6 @@ export default {
     './dist/test/support/file-time.js',
     './dist/test/support/yield-processor.js',
     './dist/test/support/seed-properties.js',
-    './dist/test/support/without-fast-calls.js',
   ],
   timeout: '120s',
   concurrency: 4,

@@ -81,7 +81,7 @@ async function changed(
         return void server.write(frame)
       const refusal = Buffer.alloc(20)
       refusal.writeInt32BE(16)
-      frame.copy(refusal, 4, 4, 8)
+      refusal.set(frame.subarray(4, 8), 4)
       refusal.writeInt32BE(ErrorCode.NoAuth, 16)
       client.write(refusal)
     })

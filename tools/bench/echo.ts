@@ -19,11 +19,12 @@ const server = createServer({ noDelay: true }, (socket) => {
     while (splitter.next()) {
       if (!isGreeted) {
         isGreeted = true
-        at += welcome.copy(out, at)
+        out.set(welcome, at)
+        at += welcome.length
         continue
       }
-      reply.copy(out, at)
-      splitter.bytes.copy(out, at + 4, splitter.start, splitter.start + 4)
+      out.set(reply, at)
+      out.writeInt32BE(splitter.bytes.readInt32BE(splitter.start), at + 4)
       at += 24
     }
     socket.write(out.subarray(0, at))

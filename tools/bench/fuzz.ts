@@ -129,7 +129,7 @@ function read(
   fail: Fail,
 ): { isValue: boolean; found: string } {
   const memory = Buffer.alloc(bytes.length + 2 * margin, around)
-  bytes.copy(memory, margin)
+  memory.set(bytes, margin)
   const reader = new JuteReader(memory, margin, margin + bytes.length)
   writer.clear()
   try {

@@ -1,6 +1,7 @@
 // The project's own lint rules. `.oxlintrc.json` switches them on.
 import { allowedImports } from './allowed-imports.js'
 import { layersInOrder } from './layers.js'
+import { noBufferAbort } from './no-buffer-abort.js'
 import { noImportCircle } from './no-import-circle.js'
 import { noLiteralSpread } from './no-literal-spread.js'
 import { sansIo } from './sans-io.js'
@@ -10,6 +11,7 @@ export default {
   rules: {
     'allowed-imports': allowedImports,
     'layers-in-order': layersInOrder,
+    'no-buffer-abort': noBufferAbort,
     'no-import-circle': noImportCircle,
     'no-literal-spread': noLiteralSpread,
     'sans-io': sansIo,

@@ -14,6 +14,36 @@ export function copyBytes(from: DataView, start: number, length: number, to: Dat
   for (; done < length; done++) to.setUint8(at + done, from.getUint8(start + done))
 }
 
+/** V8 keeps a new buffer of up to this many bytes inside its heap. */
+const maxInHeap = 64
+
+/** Node 20 and browsers don't abort, and are faster with short buffers in the heap. */
+const mayAbort = parseInt(globalThis.process?.versions.node) > 20
+
+/**
+ * Makes a buffer safe for Node's native functions: `copy`, `write`, `equals`, `compare`, `indexOf`, `crc32` and the like.
+ *
+ * They move a short buffer out of V8's heap. That can start a garbage collection, at which optimized code aborts on Node 26.15
+ * (nodejs/node#66870). Reading `buffer` moves it safely, so `viewOf` and `subarray` have the same effect.
+ */
+export function outsideHeap<Bytes extends Uint8Array>(bytes: Bytes): Bytes {
+  if (mayAbort && bytes.length <= maxInHeap) void bytes.buffer
+  return bytes
+}
+
+/** A safe `Buffer.equals`. */
+export function equalBytes(one: Uint8Array, other: Uint8Array): boolean {
+  // oxlint-disable-next-line layering/no-buffer-abort
+  return Buffer.compare(outsideHeap(one), outsideHeap(other)) === 0
+}
+
+/** A safe `Buffer.copy` between two buffers, for a range that fits both. A long range proves that both are outside the heap. */
+export function copyRange(from: Buffer, start: number, length: number, to: Uint8Array, at: number): void {
+  // oxlint-disable-next-line layering/no-buffer-abort
+  if (length > maxInHeap) from.copy(to, at, start, start + length)
+  else for (let done = 0; done < length; done++) to[at + done] = from[start + done]!
+}
+
 export function viewOf(bytes: Uint8Array): DataView {
   return new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength)
 }

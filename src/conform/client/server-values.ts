@@ -2,6 +2,7 @@
  * Rewrites timeouts, zxids, session ids and passwords in the fault-injecting proxy, so that client cases can test boundary values that a real
  * server wouldn't choose. `show…` translates from server to client, and `real…` from client to server.
  */
+import { equalBytes } from '../../base/collections/copy-bytes.js'
 import type { ConnectRequest, ConnectResponse, Reply, Request, Stat } from '../../../spec/vocabulary/index.js'
 
 /** The session timeout that clients are usually told, in milliseconds. */
@@ -43,7 +44,7 @@ export class ServerValues {
   realHandshake(request: ConnectRequest): ConnectRequest {
     const real = { ...request, lastZxidSeen: this.realZxid(request.lastZxidSeen) }
     const own = this.sessions.get(request.sessionId)
-    if (own === undefined || !awkwardPassword(own.passwd).equals(request.passwd)) return real
+    if (own === undefined || !equalBytes(awkwardPassword(own.passwd), request.passwd)) return real
     return { ...real, sessionId: own.sessionId, passwd: own.passwd }
   }
 

@@ -1,4 +1,5 @@
 /** The type of a test case of `zoospec conform`: the clients' commands, and the rules that it tests. The spec computes the expected results. */
+import { equalBytes } from '../../base/collections/copy-bytes.js'
 import type { Request } from '../../../spec/vocabulary/index.js'
 import type { Asked } from '../../../spec/service/service-events.js'
 import type { Command } from '../../compare/scenario/scenario-command.js'
@@ -126,5 +127,5 @@ export const hasRace = ({ steps }: Case): boolean =>
 export function needsZnode({ exchange }: Case): boolean {
   if (exchange === undefined) return true
   const sentBelow = (root: string) => Buffer.concat(exchange(root).sent ?? [])
-  return !sentBelow('/a').equals(sentBelow('/b'))
+  return !equalBytes(sentBelow('/a'), sentBelow('/b'))
 }

@@ -6,6 +6,7 @@
  * also get the same path below `/zookeeper/quota` (`quotas`), in runs that may write there.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
+import { equalBytes } from '../../base/collections/copy-bytes.js'
 import {
   CreateMode,
   ErrorCode,
@@ -81,7 +82,8 @@ export class SuiteRoot {
     for (const name of result.children.filter((each) => ownName.test(each))) {
       const root = `/${name}`
       const found = await this.ask({ op: 'getData', path: root, watch: false })
-      const isOurs = found.result?.op === 'getData' && purpose.equals(found.result.data ?? new Uint8Array())
+      const isOurs =
+        found.result?.op === 'getData' && equalBytes(purpose, found.result.data ?? new Uint8Array())
       if (!isOurs || (await this.isRunning(root))) continue
       if (this.mayWriteOutside) await this.deleteSubtree(quotas + root)
       // The znode stays with its quota, so that a run that may delete both finds them.

@@ -1,4 +1,5 @@
 /** Splits a stream into frames, each with a 4-byte length (WIRE-12, WIRE-15, WIRE-16). */
+import { copyRange } from '../../base/collections/copy-bytes.js'
 
 /** Apache's default of `jute.maxbuffer`: bytes. */
 export const defaultMaxBuffer = 0xfffff
@@ -98,7 +99,7 @@ export class FrameSplitter {
   private keep(chunk: Buffer, at: number): void {
     this.filled = chunk.length - at
     this.pending = Buffer.allocUnsafeSlow(Math.max(64, this.filled))
-    chunk.copy(this.pending, 0, at)
+    copyRange(chunk, at, this.filled, this.pending, 0)
   }
 
   /** Extends the stored frame up to its end. @returns how many bytes of the chunk it used */
@@ -106,7 +107,7 @@ export class FrameSplitter {
     let taken = 0
     if (this.filled < 4) {
       taken = Math.min(4 - this.filled, chunk.length)
-      chunk.copy(pending, this.filled, 0, taken)
+      copyRange(chunk, 0, taken, pending, this.filled)
       this.filled += taken
       if (this.filled < 4) return taken
     }
@@ -115,10 +116,10 @@ export class FrameSplitter {
     let into = pending
     if (this.filled + more > into.length) {
       into = Buffer.allocUnsafeSlow(Math.min(total, Math.max(this.filled + more, into.length * 2)))
-      pending.copy(into, 0, 0, this.filled)
+      copyRange(pending, 0, this.filled, into, 0)
       this.pending = into
     }
-    chunk.copy(into, this.filled, taken, taken + more)
+    copyRange(chunk, taken, more, into, this.filled)
     this.filled += more
     return taken + more
   }

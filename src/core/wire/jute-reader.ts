@@ -2,6 +2,7 @@
  * Reads jute, ZooKeeper's big-endian serialization. It checks every length against the bytes that exist (WIRE-10, WIRE-11,
  * WIRE-12).
  */
+import { copyRange, outsideHeap } from '../../base/collections/copy-bytes.js'
 import { ErrorCode } from '../../../spec/vocabulary/index.js'
 import { viewOf } from '../../base/collections/copy-bytes.js'
 import { isLong } from '../tree/znode.js'
@@ -156,8 +157,10 @@ export class JuteReader {
     const length = this.length('a buffer', this.end - this.at - 4)
     if (length < 0) return null
     const at = this.need(length, 'a buffer')
-    const copy = mayShare && !isLong(length) ? Buffer.allocUnsafe(length) : Buffer.allocUnsafeSlow(length)
-    this.bytes.copy(copy, 0, at, at + length)
+    const isShared = mayShare && !isLong(length)
+    // Applications pass the copy to Node's native functions.
+    const copy = isShared ? Buffer.allocUnsafe(length) : outsideHeap(Buffer.allocUnsafeSlow(length))
+    copyRange(this.bytes, at, length, copy, 0)
     return copy
   }
 

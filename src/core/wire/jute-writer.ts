@@ -1,5 +1,5 @@
 /** Writes jute records into one growing buffer (WIRE-10). */
-import { copyBytes, viewOf } from '../../base/collections/copy-bytes.js'
+import { copyBytes, copyRange, viewOf } from '../../base/collections/copy-bytes.js'
 
 /** A buffer with a position. `take` or `view` returns its content, and `clear` starts over in the same memory. */
 export class JuteWriter {
@@ -21,7 +21,7 @@ export class JuteWriter {
     const end = at + count
     if (end > this.bytes.length) {
       const larger = Buffer.allocUnsafeSlow(Math.max(end, this.bytes.length * 2))
-      this.bytes.copy(larger, 0, 0, at)
+      copyRange(this.bytes, 0, at, larger, 0)
       this.bytes = larger
       this.words = viewOf(larger)
     }
@@ -151,8 +151,7 @@ export class JuteWriter {
   /** A copy of the content. Clears the writer. */
   take(): Buffer {
     const copy = Buffer.allocUnsafeSlow(this.position)
-    // Node 26.15 can abort in `Buffer.copy` into a short new buffer.
-    copy.set(this.bytes.subarray(0, this.position))
+    copyRange(this.bytes, 0, this.position, copy, 0)
     this.position = 0
     return copy
   }
@@ -161,8 +160,7 @@ export class JuteWriter {
   takeShared(): Buffer {
     const { bytes, position } = this
     const copy = Buffer.allocUnsafe(position)
-    if (position > 32) bytes.copy(copy, 0, 0, position)
-    else for (let at = 0; at < position; at++) copy[at] = bytes[at]!
+    copyRange(bytes, 0, position, copy, 0)
     this.position = 0
     return copy
   }

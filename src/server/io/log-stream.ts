@@ -4,6 +4,7 @@
  */
 import { writeSync } from 'node:fs'
 import { Buffer } from 'node:buffer'
+import { copyRange } from '../../base/collections/copy-bytes.js'
 import { logLimits } from '../limits.js'
 
 /** Waiting lines are copied into blocks of this size, so that their number costs no memory. */
@@ -74,11 +75,14 @@ export class LogStream {
     const last = this.waiting.at(-1)
     this.size += bytes.length
     if (last === undefined) return void this.waiting.push({ bytes, start: 0, end: bytes.length })
-    let copied = bytes.copy(last.bytes, last.end)
+    let copied = Math.min(bytes.length, last.bytes.length - last.end)
+    copyRange(bytes, 0, copied, last.bytes, last.end)
     last.end += copied
     for (; copied < bytes.length; copied += blockSize) {
       const block = Buffer.allocUnsafeSlow(blockSize)
-      this.waiting.push({ bytes: block, start: 0, end: bytes.copy(block, 0, copied) })
+      const end = Math.min(blockSize, bytes.length - copied)
+      copyRange(bytes, copied, end, block, 0)
+      this.waiting.push({ bytes: block, start: 0, end })
     }
   }
 

@@ -1,4 +1,5 @@
 /** Intercepts packets and disconnections between simulated servers, so that a counterexample's replay decides their order. Pings pass. */
+import { equalBytes } from '../../base/collections/copy-bytes.js'
 import type { Link, LinkListener, PeerNetwork } from '../../base/platform/peer-network.js'
 import { readLeaderMessage } from '../../core/wire/peer/leader-message-bytes.js'
 import { readLearnerMessage } from '../../core/wire/peer/learner-message-bytes.js'
@@ -142,7 +143,7 @@ class HeldLink implements Link {
     const copy = Buffer.from(bytes)
     if (this.snapshot !== undefined) {
       this.snapshot(copy)
-      if (copy.subarray(-snapshotEnd.length).equals(snapshotEnd)) this.snapshot = undefined
+      if (equalBytes(copy.subarray(-snapshotEnd.length), snapshotEnd)) this.snapshot = undefined
       return
     }
     this.stream.push(Buffer.from(copy))

@@ -30,7 +30,8 @@ type Learned = Map<string, Buffer>
 function fill(bytes: Buffer, fields: readonly NamedField[], learned: Learned): Buffer {
   const filled = Buffer.from(bytes)
   for (const { name, start, end, note } of fields) {
-    if (volatileFields.has(name) && note === '') learned.get(name)?.copy(filled, start, 0, end - start)
+    if (volatileFields.has(name) && note === '')
+      filled.set(learned.get(name)?.subarray(0, end - start) ?? [], start)
   }
   return filled
 }

@@ -35,7 +35,6 @@ const copied = [
     'file-time',
     'yield-processor',
     'seed-properties',
-    'without-fast-calls',
     'runs',
     'skips',
     'take-turns',

@@ -5,6 +5,7 @@
  * certainly read it up to the time `readUntil`, which is 0 without such proof. `finding` takes the rule, a code, what was found,
  * and what is allowed.
  */
+import { equalBytes } from '../../../base/collections/copy-bytes.js'
 import { formatHex } from '../../../core/tree/zxid.js'
 import { defaultMaxBuffer, requestNames } from '../../../core/wire/index.js'
 import { isForCall, keyOf } from './call-meaning.js'
@@ -97,7 +98,7 @@ export const validateSessions: Check = (history) => {
         ...held,
       )
     const password = own.get(sessionId)
-    if (password !== undefined && !Buffer.from(password).equals(passwd))
+    if (password !== undefined && !equalBytes(Buffer.from(password), passwd))
       return finding(
         'CLIENT-13',
         'wrong-password',

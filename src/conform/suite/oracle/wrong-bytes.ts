@@ -1,4 +1,5 @@
 /** A round-trip check of the server's frames: decoding and encoding must give the same bytes (WIRE-36). It finds what lenient decoders ignore. */
+import { equalBytes } from '../../../base/collections/copy-bytes.js'
 import { ErrorCode, type Request, Xid } from '../../../../spec/vocabulary/index.js'
 import {
   JuteReader,
@@ -35,7 +36,7 @@ export function wrongBytes(frame: Buffer, op: Answered): DeviationError | undefi
   }
   // The expected bytes, without the length prefix.
   const due = writer.view().subarray(4)
-  if (encoded === undefined || due.equals(frame)) return undefined
+  if (encoded === undefined || equalBytes(due, frame)) return undefined
   const { kind, subject, rule } = encoded
   if (reader.remaining > 0) {
     const why = `${subject} has these bytes after its end: ${digitsFrom(frame, reader.offset)}`

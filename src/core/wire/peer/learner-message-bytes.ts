@@ -1,4 +1,5 @@
 /** Encodes and decodes a learner's messages to its leader (BROADCAST-92, BROADCAST-94). */
+import { equalBytes } from '../../../base/collections/copy-bytes.js'
 import { OpCode } from '../../../../spec/vocabulary/index.js'
 import { type JuteReader, MarshallingError } from '../jute-reader.js'
 import { epochOf, makeZxid } from '../../tree/zxid.js'
@@ -91,7 +92,7 @@ function readInfo(type: 'FOLLOWERINFO' | 'OBSERVERINFO', { zxid, data }: QuorumP
   // Servers before 3.4 send no version, and those before 3.5 no configuration.
   const protocolVersion = record.remaining >= 4 ? record.int() : 0x1
   const configVersion = record.remaining >= 8 ? record.long() : 0n
-  const dropsLog = record.copyRest().equals(dropsLogMark)
+  const dropsLog = equalBytes(record.copyRest(), dropsLogMark)
   const info = { type, acceptedEpoch: epochOf(zxid), sid, protocolVersion, configVersion }
   return dropsLog ? { ...info, dropsLog } : info
 }

@@ -42,7 +42,7 @@ export function notificationBytes(notification: Omit<Notification, 'version'>): 
   bytes.writeBigInt64BE(notification.peerEpoch, 28)
   bytes.writeInt32BE(2, versionAt)
   bytes.writeInt32BE(config.length, configLengthAt)
-  config.copy(bytes, configAt)
+  bytes.set(config, configAt)
   return bytes
 }
 

@@ -2,6 +2,7 @@
 import { createRequire } from 'node:module'
 import { crc32, gzipSync, constants, createGunzip, gunzipSync } from 'node:zlib'
 import type * as SnappyModule from 'snappy'
+import { outsideHeap } from '../../../base/collections/copy-bytes.js'
 import type { Compression } from '../../../base/platform/compression.js'
 
 type Snappy = typeof SnappyModule
@@ -17,7 +18,7 @@ export const nodeCompression: Compression = {
   gzip: (bytes) => gzipSync(bytes),
   gunzip: gunzipChunks,
   compressBlock: (bytes) => snappy().compressSync(Buffer.from(bytes)),
-  crc32: (bytes, checksum) => crc32(bytes, checksum),
+  crc32: (bytes, checksum) => crc32(outsideHeap(bytes), checksum),
   uncompressBlock: (bytes) => Buffer.from(snappy().uncompressSync(Buffer.from(bytes))),
 }
 

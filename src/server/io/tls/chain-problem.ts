@@ -1,5 +1,6 @@
 /** X.509 path validation after the signatures are verified: checks each certificate's permitted uses and validity period (TLS-24). */
 import type { X509Certificate, KeyObject } from 'node:crypto'
+import { equalBytes } from '../../../base/collections/copy-bytes.js'
 import { type CertificateFields, certificateFields, isTrue } from '../../../base/tls/certificate-fields.js'
 import { contentOf, derValues, oidOf } from '../../../base/tls/der.js'
 import { permitsNames } from '../../../base/tls/name-constraints.js'
@@ -63,7 +64,7 @@ const anchorUseProblem = (fields: CertificateFields): string | undefined =>
   fields.version >= 3 && !mayIssue(fields) ? "is no authority's certificate" : undefined
 
 /** A self-issued certificate, which doesn't count towards the path length. */
-const isRenewal = ({ issuer, subject }: CertificateFields): boolean => sameBytes(issuer.bytes, subject.bytes)
+const isRenewal = ({ issuer, subject }: CertificateFields): boolean => equalBytes(issuer.bytes, subject.bytes)
 
 /** Whether a certificate is valid now. */
 export function datesProblem({ validFrom, validTo }: X509Certificate): string | undefined {
@@ -134,8 +135,6 @@ function allows(extensions: CertificateFields['extensions'], bit: number): boole
 
 /** Skips the first byte of a bit string, which counts unused bits. */
 const firstBits = (value: Uint8Array): number => contentOf(value)[1] ?? 0
-
-const sameBytes = (one: Uint8Array, other: Uint8Array): boolean => Buffer.compare(one, other) === 0
 
 const [minBits, minCurve] = [1024, 224]
 

@@ -1,5 +1,6 @@
 /** Chooses from a key store the certificates that a server shows, as Java does (TLS-26). */
 import type { KeyObject, X509Certificate } from 'node:crypto'
+import { equalBytes } from '../../../base/collections/copy-bytes.js'
 import type { Logger } from '../../../base/platform/logger.js'
 import { certificateFields } from '../../../base/tls/certificate-fields.js'
 import { TlsError } from '../../../base/tls/tls-settings.js'
@@ -83,7 +84,7 @@ function chainOf(own: X509Certificate, certificates: Certificates): readonly X50
   for (const each of chain) {
     const issuers = certificates
       .map(({ certificate }) => certificate)
-      .filter((issuer) => isSignedBy(each, issuer) && !chain.some(({ raw }) => raw.equals(issuer.raw)))
+      .filter((issuer) => isSignedBy(each, issuer) && !chain.some(({ raw }) => equalBytes(raw, issuer.raw)))
     const valid = issuers.filter((issuer) => datesProblem(issuer) === undefined)
     chain.push(...(valid.length > 0 ? valid : issuers.slice(0, 1)))
   }

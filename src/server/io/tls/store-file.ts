@@ -1,5 +1,6 @@
 /** Reads a key store or a trust store in each of its formats. */
 import { readFileSync } from 'node:fs'
+import { equalBytes } from '../../../base/collections/copy-bytes.js'
 import { reasonOf } from '../../storage/errors.js'
 import { decodeText } from '../../../base/text/decode-text.js'
 import { TlsError, type StoreSettings, type StoreType } from '../../../base/tls/tls-settings.js'
@@ -61,7 +62,7 @@ function typeOf(bytes: Buffer): StoreType | OtherType {
 const isPkcs12 = (bytes: Buffer): boolean => {
   const length = bytes[1] ?? 0
   const start = length > 0x80 ? 2 + (length & 0x7f) : 2
-  return bytes.subarray(start, start + 3).equals(Buffer.from([0x02, 0x01, 0x03]))
+  return equalBytes(bytes.subarray(start, start + 3), Buffer.from([0x02, 0x01, 0x03]))
 }
 
 /** The password of a store; undefined without one. */

@@ -1,5 +1,6 @@
 /** Builds and validates the path from a peer's certificate to a trust anchor, as Java does (TLS-21, TLS-23 to TLS-25). */
 import type { X509Certificate } from 'node:crypto'
+import { equalBytes } from '../../../base/collections/copy-bytes.js'
 import { reasonOf } from '../../storage/errors.js'
 import { certificateFields } from '../../../base/tls/certificate-fields.js'
 import { distinguishedName, subjectName } from '../../../base/tls/subject-name.js'
@@ -38,7 +39,8 @@ export class Trust {
     const [own, ...rest] = shown.certificates.slice(0, maxChainLength)
     if (own === undefined) return 'there is none'
     // TLS-23: a certificate that is itself in the trust store needs no chain.
-    if (this.anchors.some(({ raw }) => raw.equals(own.raw))) return this.revocations?.problemOfPinned(own)
+    if (this.anchors.some(({ raw }) => equalBytes(raw, own.raw)))
+      return this.revocations?.problemOfPinned(own)
     // The search visits each certificate once, so valid ones come first: a renewed authority must win over its expired copy.
     const isValid = (each: X509Certificate): boolean => datesProblem(each) === undefined
     const others = [...rest.filter(isValid), ...rest.filter((each) => !isValid(each))]

@@ -1,4 +1,5 @@
 /** The compression of a snapshot (`snapshot.compression.method`), by its file extension. */
+import { equalBytes } from '../../../base/collections/copy-bytes.js'
 import type { Compression } from '../../../base/platform/compression.js'
 
 /** `checked` is not compressed. */
@@ -96,7 +97,7 @@ export function* readSnappyStream(
     let at = 0
     if (!hasBegun) {
       if (bytes.length < snappyHeader.length) continue
-      if (!bytes.subarray(0, magic.length).equals(magic)) break
+      if (!equalBytes(bytes.subarray(0, magic.length), magic)) break
       hasBegun = true
       at = snappyHeader.length
     }
