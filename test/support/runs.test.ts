@@ -1,8 +1,8 @@
 /** Samples follow the seed, and give each item its turn. */
-// runner: computes
 import test from 'ava'
 import fc from 'fast-check'
-import { sampleBy, seed } from './runs.js'
+import { runNode } from './cli.js'
+import { sampleBy, sampleNumber, seed } from './runs.js'
 
 test('samples have one size, and successive seeds choose each item equally often', (t) => {
   const sizes = fc.integer({ min: 1, max: 30 })
@@ -22,4 +22,14 @@ test('samples have one size, and successive seeds choose each item equally often
 
 test('a property draws its cases from the seed of the run', (t) => {
   t.deepEqual(fc.sample(fc.integer(), 20), fc.sample(fc.integer(), { seed, numRuns: 20 }))
+})
+
+test('the sample number moves the sample of a fixed seed, and WHOLE_LISTS selects all items', (t) => {
+  const program = `import('./dist/test/support/runs.js').then(({ sampleOf }) => console.log(sampleOf([...Array(1000).keys()], 1000).join()))`
+  const sample = (WHOLE_LISTS?: string) =>
+    runNode(['-e', program], { env: { ...process.env, SEED: '1', NIGHT: undefined, WHOLE_LISTS } })
+      .stdout.split(',')
+      .map(Number)
+  t.deepEqual(sample(), [(1 + sampleNumber) % 1000])
+  t.is(sample('1').length, 1000)
 })

@@ -1,6 +1,6 @@
 /**
- * How much of a check runs: a part before a change lands, all of it in `npm run test:night`. The seed chooses the part, so each
- * item has its turn, and `SEED=7 npm test` repeats a run.
+ * How much of a check runs: a part before a change lands, all of it in `npm run test:night`. The sample number and
+ * the seed choose the part, and `SEED=7 npm test` repeats a run.
  */
 export const isNight = process.env['NIGHT'] !== undefined
 
@@ -10,13 +10,19 @@ export const isSmall = process.env['SMALL_RUNS'] !== undefined
 /** The seed of this test run. The runner chooses and prints it. */
 export const seed = Number(process.env['SEED'] ?? 1)
 
+/** Add 1 with each change that lands. The gate's seed is fixed, so only this number moves its samples to the next items. */
+export const sampleNumber = 1
+
+/** `WHOLE_LISTS=1` runs every item of each list, without the night's other work. */
+export const runsWholeLists = isNight || Boolean(process.env['WHOLE_LISTS'])
+
 /** The number of runs of a property, or of seeds. */
 export const runs = (all: number): number => (isNight ? all : Math.ceil(all / 5))
 
 /** The first of `count` consecutive seeds for simulations. Each seed of a test run has a block of its own. */
 export const firstSeed = (count: number): number => 1 + ((Math.abs(seed - 1) * count) % 2 ** 30)
 
-/** Every n-th item. The seed chooses the first one, and the list wraps around, so that all samples have the same size. */
+/** Every n-th item. `turn` chooses the first one, and the list wraps around, so that all samples have the same size. */
 export function sampleBy<Item>(turn: number, items: readonly Item[], every: number): readonly Item[] {
   const distance = (at: number): number => (at - (turn % items.length) + items.length) % items.length
   return items.filter((_, at) => distance(at) % every === 0)
@@ -24,4 +30,4 @@ export function sampleBy<Item>(turn: number, items: readonly Item[], every: numb
 
 /** The items that one test goes through. If each item has a test of its own, `rotate` also reports the others as skipped. */
 export const sampleOf = <Item>(items: readonly Item[], every = 5): readonly Item[] =>
-  isNight ? items : sampleBy(seed, items, every)
+  runsWholeLists ? items : sampleBy(seed + sampleNumber, items, every)

@@ -36,12 +36,12 @@ export const inGate = <Declare>(declare: Declare): Declare => skipUnless(!isSmal
 export const atNight = <Declare>(declare: Declare): Declare =>
   skipUnless(isNight, 'runs only in npm run test:night', declare)
 
-/** Pairs each item with the function that declares its test: every n-th runs, as the seed chooses, and at night all. */
+/** Pairs each item with the function that declares its test: every n-th runs, as `sampleOf` chooses, and at night all. */
 export function rotate<Declare, Item>(
   declare: Declare,
   items: readonly Item[],
   every = 5,
 ): readonly (readonly [Declare, Item])[] {
   const chosen = new Set(sampleOf([...items.keys()], every))
-  return items.map((item, at) => [skipUnless(chosen.has(at), "not in this seed's sample", declare), item])
+  return items.map((item, at) => [skipUnless(chosen.has(at), "not in this run's sample", declare), item])
 }

@@ -14,7 +14,7 @@ import { parseRequest } from '../../../src/compare/scenario/scenario-command.js'
 import { runScenario } from '../../support/scenario/run-scenario.js'
 import { parseScenario, type Scenario } from '../../../src/compare/scenario/scenario-file.js'
 import { handshake } from '../../support/requests.js'
-import { isNight } from '../../support/runs.js'
+import { runsWholeLists } from '../../support/runs.js'
 import { SpecWorld } from '../../support/scenario/spec-world.js'
 import { clientScenarioFolders, isOfMember } from '../../support/scenario/scenario-folders.js'
 import { beyond } from './beyond.js'
@@ -22,7 +22,7 @@ import { shortestPaths } from './paths.js'
 import { sideBySide } from '../support/side-by-side.js'
 
 /** How many of the paths are driven. */
-const max = Number(process.env.COMPARE_PATHS ?? (isNight ? Infinity : 40))
+const max = Number(process.env.COMPARE_PATHS ?? (runsWholeLists ? Infinity : 40))
 
 const coverage = new Coverage()
 /** Scenarios that a standalone server can't play. */

@@ -10,7 +10,7 @@ import { service } from '../../../spec/service/standard-service.js'
 import type { Service } from '../../../spec/service/service-state.js'
 import { parseRequest } from '../../../src/compare/scenario/scenario-command.js'
 import { handshake } from '../../support/requests.js'
-import { sampleBy, seed } from '../../support/runs.js'
+import { sampleBy, sampleNumber, seed } from '../../support/runs.js'
 import { scenarioStart } from '../../support/scenario/scenario-settings.js'
 
 /** A step of the machine, and the command that brings it about on a server; the service's own steps need none. */
@@ -108,5 +108,5 @@ export function shortestPaths(max: number): readonly (readonly (readonly string[
   const texts = new Set(lists.map((list) => list.join('\n')))
   const whole = lists.filter((list) => ![...texts].some((text) => text.startsWith(`${list.join('\n')}\n`)))
   const stride = Math.max(1, Math.floor(whole.length / max))
-  return sampleBy(seed, whole, stride).map((list) => list.map((command) => [command]))
+  return sampleBy(seed + sampleNumber, whole, stride).map((list) => list.map((command) => [command]))
 }

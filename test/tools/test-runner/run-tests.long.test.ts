@@ -17,6 +17,7 @@ import { join, resolve } from 'node:path'
 import anyTest, { type ExecutionContext } from 'ava'
 import { runNode } from '../../support/cli.js'
 import { temporaryFolder } from '../../support/folders.js'
+import { sampleNumber } from '../../support/runs.js'
 import { until } from '../../support/until.js'
 
 const test = anyTest.serial
@@ -49,7 +50,13 @@ import { atNight, ifInstalled, inGate, rotate } from './support/skips.js'
 `
 const planted = 'test/planted.test.ts'
 const ava = 'node_modules/ava/entrypoints/cli.mjs'
-const env = { ...process.env, NIGHT: undefined, ZOOSPEC_BUILT: undefined, ZOOSPEC_TEST_TIMES: undefined }
+const env = {
+  ...process.env,
+  NIGHT: undefined,
+  WHOLE_LISTS: undefined,
+  ZOOSPEC_BUILT: undefined,
+  ZOOSPEC_TEST_TIMES: undefined,
+}
 
 /** A checkout with one test file, in which nothing is built yet. */
 function checkoutWith(t: ExecutionContext, tests: string) {
@@ -218,7 +225,7 @@ for (const [declare, name] of rotate(test, ['a', 'b', 'c'], 3))
   const { status, text } = run('4')
   t.is(status, 0, text)
   t.true(
-    text.endsWith(`2 skipped: not in this seed's sample
+    text.endsWith(`2 skipped: not in this run's sample
 1 skipped: runs only in npm run test:night
 1 skipped: not installed: zookeeper; run .ci/install
 SEED=4 repeats this run.
@@ -228,7 +235,7 @@ SEED=4 repeats this run.
   )
   const gate = run('5', '--all-installed')
   t.is(gate.status, 1)
-  t.is(gate.read('ran'), 'bc')
+  t.is(gate.read('ran'), [4, 5].map((seed) => 'abc'[(seed + sampleNumber) % 3]).join(''))
 })
 
 test('soak runs the seeded files with fresh seeds, and lists the failing seeds of each', (t) => {
