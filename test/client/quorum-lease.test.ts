@@ -195,13 +195,15 @@ test("CLIENT-55: the program's own pause delays no acquisition, whether a timer 
 })
 
 test('CLIENT-54, CLIENT-23: a lease that is granted after a pause is kept, and a pause uses it up', async (t) => {
-  for (const latency of [10, 300, 700, 1200])
+  for (const latency of [10, 300, 850, 1200])
     for (let pause = 500; pause < 6000; pause += 250)
-      for (const idle of [100, 1400, 2600]) {
+      for (const idle of [0, 1400, 2600]) {
         const { server, link, hold } = slowlyConnected()
+        const earlier = await hold()
         link.latency = latency
         server.pass(idle)
         server.pause(pause)
+        earlier.release()
         const { lease } = await hold()
         link.latency = Math.max(latency, 300)
         server.pass(8000)

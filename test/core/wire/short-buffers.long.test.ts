@@ -9,6 +9,7 @@ import { JuteReader } from './dist/src/core/wire/jute-reader.js'
 const long = Buffer.alloc(200)
 long.writeInt32BE(64)
 const [short, ballast] = [long.subarray(0, 64), []]
+const reader = new JuteReader(long)
 const use = (bytes) => bytes.length + ${use}
 const call = () => use(${make})
 function optimize(name) {
@@ -33,7 +34,7 @@ for (const [make, use] of [
   ['Buffer.alloc(64)', 'copyRange(long, 0, 64, bytes, 0)'],
   ['Buffer.alloc(65)', 'copyRange(long, 0, 65, bytes, 0)'],
   ['Buffer.alloc(64)', 'equalBytes(bytes, short)'],
-  ['new JuteReader(long).buffer()', 'bytes.indexOf(1)'],
+  ['reader.reset(long, 0, 68).buffer()', 'bytes.equals(short)'],
 ] as const)
   test(`${use} survives garbage collections, with ${make}`, (t) => {
     const { status, stderr } = runNode([
