@@ -32,6 +32,7 @@ import {
   mayBeAhead,
   mayCommit,
   sentVersion,
+  wouldSkipMembers,
 } from './leader-members.js'
 import { proposedBy, see, seenBy, seeFirst } from './members.js'
 import { append, applyAll, fastForward, flush, saveSnapshot } from './store.js'
@@ -165,8 +166,9 @@ function synchronize(leader: LeaderContext, sid: Sid, lastZxid: Zxid): LeaderCon
   })
 }
 
-export const isSynchronizing = (leader: LeaderContext, { to }: On<'SYNCHRONIZED'>): boolean =>
-  learnerOf(leader, to)?.stage === 'synchronizing'
+/** Whether a learner waits for its packets and NEWLEADER, and may get them (RECONFIGURATION-46). */
+export const isSynchronizing = (leader: LeaderContext, event: On<'SYNCHRONIZED'>): boolean =>
+  learnerOf(leader, event.to)?.stage === 'synchronizing' && !wouldSkipMembers(leader, event)
 
 export const refuseOutdated = (leader: LeaderContext, { to }: On<'SYNCHRONIZED'>): LeaderContext =>
   refuse(leader, { from: to })

@@ -30,15 +30,15 @@ const joiningLearners = {
   // The packets are ready at the leader. The learner has none of them yet.
   SYNCHRONIZED: [
     {
-      guard: 'wouldSkipMembers',
-      actions: 'refuseOutdated',
-      meta: { rule: 'RECONFIGURATION-46', isException: true },
-    },
-    {
       guard: 'isSynchronizing',
       actions: 'sendSynchronization',
       description: 'by their last zxids, it sends DIFF, SNAP or TRUNC',
       meta: { rule: 'BROADCAST-37', way: 'normal' },
+    },
+    {
+      guard: 'wouldSkipMembers',
+      actions: 'refuseOutdated',
+      meta: { rule: 'RECONFIGURATION-46', isException: true },
     },
   ],
 } as const

@@ -47,10 +47,10 @@ test.serial('each transition of the server cites the rule of its counterpart in 
       [source, renamed[event] ?? event, turn, ...rules].join(' '),
     ),
   ) as [string[], string[]]
-  // A crashed server is a new object. Only the server has a timer that a lagging voter restarts.
+  // A crashed server is a new object, and a settled one only gets new options. Only the server has a timer that a lagging voter restarts.
   t.deepEqual(
     spec.filter((each) => !own.includes(each)),
-    [' CRASH 1 ELECTION-25'],
+    [' CRASH 1 ELECTION-25', ' RECONFIGURED 1 ELECTION-77'],
   )
   t.deepEqual(
     own.filter((each) => !spec.includes(each)),

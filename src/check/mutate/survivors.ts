@@ -446,7 +446,7 @@ export const survivors: readonly Survivor[] = [
   ...asserts(
     'leader/discovery.awaitingEpochAcks.ACKEPOCH#3/drop-guard',
     'leader/synchronization.ACKEPOCH/drop-guard',
-    'leader/synchronization.SYNCHRONIZED/drop-guard',
+    'leader/synchronization.SYNCHRONIZED#1/drop-guard',
     'leader/synchronization.writingEpoch.ACK/drop-guard',
     'leader/synchronization.awaitingNewLeaderAcks.ACK#2/drop-guard',
   ),
@@ -454,7 +454,7 @@ export const survivors: readonly Survivor[] = [
     'leader/broadcast.ACK#3/drop-guard',
     'leader/broadcast.ACK#4/drop-guard',
     'leader/broadcast.ACKEPOCH/drop-guard',
-    'leader/broadcast.SYNCHRONIZED/drop-guard',
+    'leader/broadcast.SYNCHRONIZED#1/drop-guard',
   ),
   ...nothingToDo('leader/broadcast.LOG/drop-guard'),
   ...notSent(

@@ -75,7 +75,6 @@ export const pairRun: Runnable<Queues> = {
   conditions: {
     isQuorumAlone: 'the leader is the only voter',
     isAdmitted: 'the follower has no newer members than the leader',
-    wouldSkipMembers: 'the follower has missed a change of the members',
     makesQuorumConnected: 'a quorum has connected',
     makesQuorumAccepted: 'a quorum has accepted the epoch',
     isSynchronizing: 'a follower has accepted the epoch, and waits for what it lacks',

@@ -114,17 +114,17 @@ test('ELECTION-36: a leading server answers with the changed configuration, and 
   t.false(await isReached(first))
 })
 
-test('a looking server that can’t store a newer configuration keeps its own, and logs why', async (t) => {
+test('RECONFIGURATION-46: a looking server that can’t store a newer configuration adopts it, and logs the failure', async (t) => {
   const [first, second, absent] = (await freePorts(3)) as [number, number, number]
   const full = () => {
     throw new StorageError('zoo.cfg', 'no space', 'Make room')
   }
-  const files = { keepSeen: full, keepActive: full, dropSeen: full, isInLog: false, leaveToLog: full }
+  const files = { keepSeen: full, keepActive: full, dropSeen: full, isInLog: false, leaveToLog() {} }
   const one = await start(t, 1, { 1: first, 3: absent }, 1, { files })
   one.look()
   const two = await start(t, 2, { 1: first, 2: second }, 2)
   two.look()
   await until('it is logged', () => one.errors.length === 1)
-  t.deepEqual(one.errors, ['zoo.cfg: no space. Make room'])
-  t.is(one.configuration.version, 1n)
+  t.deepEqual(one.errors, ['zoo.cfg: no space. Make room; until then only its log has the configuration'])
+  t.is(one.configuration.version, 2n)
 })

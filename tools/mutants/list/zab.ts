@@ -176,7 +176,7 @@ export const zabMutants: readonly Mutant[] = [
   {
     id: 'observer-among-the-voters',
     file: 'src/core/broadcast/learner-handler.ts',
-    find: 'return this.isVoter ? this.sid : undefined;',
+    find: 'return this.isVoter || this.leader.gainsVote(this.sid) ? this.sid : undefined;',
     replace: 'return this.sid;',
     rules: ['BROADCAST-21', 'BROADCAST-68'],
     tests,

@@ -157,7 +157,7 @@ export const betweenServers: readonly Reason[] = [
   {
     rules: [
       ...['RECONFIGURATION-12', 'RECONFIGURATION-13', 'RECONFIGURATION-14', 'RECONFIGURATION-15'],
-      ...['RECONFIGURATION-60', 'RECONFIGURATION-64'],
+      ...['RECONFIGURATION-36', 'RECONFIGURATION-60', 'RECONFIGURATION-64'],
     ],
     forms: ['machine'],
     because: 'it concerns the text of a configuration, which the machines get as input',
