@@ -39,6 +39,7 @@ export const usualBounds: Readonly<Record<string, readonly Bounds[]>> = {
     { servers: 1, observers: 1, rounds: 2, transactions: 0, crashes: 1 },
     { servers: 2, rounds: 2, transactions: 1, crashes: 1 },
     { servers: 2, rounds: 2, transactions: 0, crashes: 1, partitions: 1 },
+    { servers: 1, added: 1, transactions: 0, crashes: 1 },
   ],
   reconfiguration: [
     { servers: 2, crashes: 0 },
@@ -46,6 +47,8 @@ export const usualBounds: Readonly<Record<string, readonly Bounds[]>> = {
     { servers: 2, leaving: 2, crashes: 1 },
     { servers: 2, leaving: 0, crashes: 1 },
     { servers: 2, crashes: 0, partitions: 1, transactions: 1 },
+    { servers: 2, leaving: 0, late: true, undone: true, crashes: 0 },
+    { servers: 1, leaving: 0, promoted: 1, crashes: 1 },
   ],
   restoration: [
     { servers: 2, epochs: 2, transactions: 1, crashes: 1 },

@@ -2,7 +2,6 @@
 import test, { type ExecutionContext } from 'ava'
 import { MemberValidator } from '../../../src/compare/traces/member-validator.js'
 import type { Clock } from '../../../src/base/platform/clock.js'
-import { silent } from '../../../src/base/platform/logger.js'
 import { freePorts } from '../../../src/base/io/free-ports.js'
 import { SocketPeerNetwork } from '../../../src/server/io/peers/socket-peer-network.js'
 import { SystemClock } from '../../../src/base/io/system-clock.js'
@@ -34,9 +33,9 @@ async function start(
   { files, clock = new SystemClock() }: { files?: ConfigurationFiles; clock?: Clock } = {},
 ) {
   const ensemble = readConfigText(text(list, version), 'test')
-  const configuration = new Configuration(ensemble, { isVersioned: true, logger: silent, files })
   const errors: string[] = []
   const logger = logMessagesTo(errors, 'error')
+  const configuration = new Configuration(ensemble, { isVersioned: true, logger, files })
   const validator = new MemberValidator()
   const trace = new MemberTrace(
     (event) => t.is(validator.accept({ seq: 0, server: '', ...event }), undefined),
