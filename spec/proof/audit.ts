@@ -3,7 +3,7 @@
  * abstract step's postcondition, and each mapped state (PROOF-65, PROOF-66).
  */
 import { epochOf, type Sid } from '../broadcast/zxid.js'
-import { type Arguments, factsOf, holds, type State, type Universe } from './evaluate.js'
+import { type AnyUniverse, type Arguments, factsOf, holds, type State, type Universe } from './evaluate.js'
 import type { Formula, Sort } from './logic.js'
 import { refusedAxiom, refusedStep } from './meaning.js'
 import { Departure, type Observed } from './observed.js'
@@ -23,7 +23,7 @@ const results: Readonly<Record<string, readonly Formula[]>> = {
 }
 
 /** PROOF-65: whether a step's postcondition holds in the next state. */
-export const isRecorded = (step: string, universe: Universe, next: State, given: Arguments): boolean =>
+export const isRecorded = (step: string, universe: AnyUniverse, next: State, given: Arguments): boolean =>
   (results[step] ?? []).every((fact) => holds(fact, universe, next, given))
 
 /** PROOF-62: a changed effect can put an epoch or a zxid into any relation. 0 is the vote of a server that has none. */

@@ -1,15 +1,23 @@
 /** Evaluates the first-order formulas and steps of the abstract protocol on finite states, for the refinement mapping and `zoospec prove`. */
-import type { Assignment, Formula, Sort, Term } from './logic.js'
+import type { AnySort, AnyTerm, Assignment, Formula, Sort } from './logic.js'
 import type { Guard, Step } from './protocol.js'
 
-/** The facts that hold. A key is a relation with its first arguments, as in `acked 1 2`; its value lists the last ones, ascending. */
+/**
+ * The facts that hold. A key is a relation with its first arguments, as in `acked 1 2`; its value lists the last ones, ascending.
+ * A field with its owner is a key too. It lists the field's value, unless that is 0.
+ */
 export type State = Readonly<Record<string, readonly number[]>>
 
 /** The finite domain of each sort (type), such as servers or quorums. Epochs and zxids are ordered as numbers. */
-export interface Universe {
-  readonly elements: Readonly<Record<Sort, readonly number[]>>
-  isMember(server: number, sort: Sort, quorum: number): boolean
+export interface Universe<Of extends AnySort = Sort> {
+  readonly elements: Readonly<Record<Of, readonly number[]>>
+  isMember(server: number, sort: Of, quorum: number): boolean
   epochOf(zxid: number): number
+}
+
+/** It needs only the sorts of the formulas that are evaluated in it. */
+export interface AnyUniverse extends Omit<Universe<AnySort>, 'elements'> {
+  readonly elements: Partial<Universe<AnySort>['elements']>
 }
 
 /** The values of a step's parameters, by name. */
@@ -19,13 +27,17 @@ export type Arguments = Readonly<Record<string, number>>
 export const factsOf = (state: State, relation: string, ...first: readonly number[]): readonly number[] =>
   state[[relation, ...first].join(' ')] ?? []
 
-export const holds = (formula: Formula, universe: Universe, state: State, given: Arguments = {}): boolean =>
-  cached(formula, () => compile(formula, 0))({ universe, state, given, bound: [] })
+export const holds = (
+  formula: Formula,
+  universe: AnyUniverse,
+  state: State,
+  given: Arguments = {},
+): boolean => cached(formula, () => compile(formula, 0))({ universe, state, given, bound: [] })
 
 /** The first guard of a step that is false; undefined if the step can be taken. */
 export const lackedGuard = (
-  step: Step,
-  universe: Universe,
+  step: Step<AnySort>,
+  universe: AnyUniverse,
   state: State,
   given: Arguments,
 ): Guard | undefined =>
@@ -34,24 +46,40 @@ export const lackedGuard = (
 /**
  * The state after a step. An effect redefines one key: it lists each value for which the effect's formula held before the step.
  */
-export function after({ effects }: Step, universe: Universe, state: State, given: Arguments): State {
+export function after(
+  { effects, updates = [] }: Step<AnySort>,
+  universe: AnyUniverse,
+  state: State,
+  given: Arguments,
+): State {
   const scope: Scope = { universe, state, given, bound: [] }
   const next = { ...state }
-  for (const effect of effects) {
-    const test = cached(effect, () => compile(effect.holds(variable(effect.sort, 0)), 1))
-    const key = keyOf(effect.relation, effect.first)(scope)
-    const facts = universe.elements[effect.sort].filter((last) => {
-      scope.bound[0] = last
-      return test(scope)
-    })
+  const put = (key: string, facts: readonly number[]) => {
     if (facts.length > 0) next[key] = facts
     else delete next[key]
+  }
+  for (const effect of effects) {
+    const { sort, each } = effect
+    const test = cached(effect, () => compile(effect.holds(variable(sort, 0), each && variable(each, 1)), 2))
+    const key = keyOf(effect.relation, effect.first)(scope)
+    const list = (other = 0) =>
+      universe.elements[sort]!.filter((last) => {
+        scope.bound[0] = last
+        scope.bound[1] = other
+        return test(scope)
+      })
+    if (each === undefined) put(key, list())
+    else for (const other of universe.elements[each]!) put(`${key} ${other}`, list(other))
+  }
+  for (const { field, owner, value, when } of updates) {
+    const number = valueOf(value)(scope)
+    if (holds(when, universe, state, given)) put(keyOf(field, [owner])(scope), number === 0 ? [] : [number])
   }
   return next
 }
 
 interface Scope {
-  readonly universe: Universe
+  readonly universe: AnyUniverse
   readonly state: State
   readonly given: Arguments
   /** The values of the bound variables, outermost first. */
@@ -65,9 +93,14 @@ const cached = (of: Formula | Assignment, make: () => Test): Test =>
   tests.get(of) ?? tests.set(of, make()).get(of)!
 
 /** A bound variable is named by its place in {@link Scope.bound}. */
-const variable = (sort: Sort, place: number): Term => ({ sort, name: String(place) })
+const variable = (sort: AnySort, place: number): AnyTerm => ({ sort, name: String(place) })
 
-function valueOf({ name, epochOf }: Term): (scope: Scope) => number {
+function valueOf({ name, epochOf, owner, isZero }: AnyTerm): (scope: Scope) => number {
+  if (isZero) return () => 0
+  if (owner !== undefined) {
+    const key = keyOf(name, [owner])
+    return (scope) => scope.state[key(scope)]?.[0] ?? 0
+  }
   if (epochOf !== undefined) {
     const zxid = valueOf(epochOf)
     return (scope) => scope.universe.epochOf(zxid(scope))
@@ -81,7 +114,7 @@ function valueOf({ name, epochOf }: Term): (scope: Scope) => number {
   }
 }
 
-function keyOf(relation: string, first: readonly Term[]): (scope: Scope) => string {
+function keyOf(relation: string, first: readonly AnyTerm[]): (scope: Scope) => string {
   const values = first.map(valueOf)
   return (scope) => values.reduce((key, value) => `${key} ${value(scope)}`, relation)
 }
@@ -110,7 +143,7 @@ function compile(formula: Formula, depth: number): Test {
   return variables.reduceRight(
     (inner: Test, { sort }, at): Test =>
       (scope) =>
-        scope.universe.elements[sort][combine]((value) => {
+        scope.universe.elements[sort]![combine]((value) => {
           scope.bound[depth + at] = value
           return inner(scope)
         }),

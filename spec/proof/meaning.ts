@@ -3,7 +3,7 @@
  * quantifies over all epochs and zxids. The refinement mapping evaluates the same formulas over the active domain: the zxids in
  * use, and the epochs up to their latest. Both agree if each variable is range-restricted ("limited"), as in Datalog.
  */
-import { Epoch, type Formula, some, type Term, Zxid } from './logic.js'
+import { Epoch, type Formula, some, type AnyTerm, Zxid } from './logic.js'
 import type { Protocol } from './protocol.js'
 
 type Quantified = Extract<Formula, { readonly is: 'all' | 'some' }>
@@ -35,10 +35,10 @@ export function refusedStep({ steps }: Protocol): string | undefined {
   return undefined
 }
 
-const isOrdered = ({ sort }: Term): boolean => sort === Epoch || sort === Zxid
+const isOrdered = ({ sort }: AnyTerm): boolean => sort === Epoch || sort === Zxid
 
 /** Variables are compared by identity, so they need no names. */
-const variablesOf = ({ sorts }: Quantified): readonly Term[] => sorts.map((sort) => ({ sort, name: '' }))
+const variablesOf = ({ sorts }: Quantified): readonly AnyTerm[] => sorts.map((sort) => ({ sort, name: '' }))
 
 function hasQuantifier(formula: Formula, test: (quantified: Quantified) => boolean): boolean {
   if ('parts' in formula) return formula.parts.some((part) => hasQuantifier(part, test))
@@ -49,12 +49,15 @@ function hasQuantifier(formula: Formula, test: (quantified: Quantified) => boole
  * A quantifier's body, and the variables whose unused values may decide it.
  * @param outer the variables around it that may have unused values
  */
-function open(formula: Quantified, outer: readonly Term[]): { body: Formula; unlimited: readonly Term[] } {
+function open(
+  formula: Quantified,
+  outer: readonly AnyTerm[],
+): { body: Formula; unlimited: readonly AnyTerm[] } {
   const variables = variablesOf(formula)
   const body = formula.body(...variables)
   // A variable is limited if an unused value makes the body true under `all`, or false under `some`, and so can't matter. In "all
   // e: started(e) implies …", e is limited. One can limit another: "a is before b, and b has started".
-  const narrow = (left: readonly Term[]): readonly Term[] => {
+  const narrow = (left: readonly AnyTerm[]): readonly AnyTerm[] => {
     const fewer = left.filter((each) => truthWith(each, body, [...outer, ...left]) !== (formula.is === 'all'))
     return fewer.length < left.length ? narrow(fewer) : left
   }
@@ -62,7 +65,7 @@ function open(formula: Quantified, outer: readonly Term[]): { body: Formula; unl
 }
 
 /** Three-valued evaluation: a formula's truth if one variable has an unused value; undefined if that doesn't decide it. */
-function truthWith(unused: Term, formula: Formula, unlimited: readonly Term[]): boolean | undefined {
+function truthWith(unused: AnyTerm, formula: Formula, unlimited: readonly AnyTerm[]): boolean | undefined {
   if (formula.is === 'fact') return formula.terms.includes(unused) ? false : undefined
   if ('terms' in formula) {
     const [a, b] = formula.terms

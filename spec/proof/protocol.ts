@@ -1,5 +1,5 @@
 /** The types of a first-order transition system with its inductive invariant, for `zoospec prove`. Also applies a user's changes to one. */
-import type { Assignment, Formula, Sort, Term } from './logic.js'
+import type { AnySort, Assignment, Formula, Sort, Term, Update } from './logic.js'
 import { checkEffects, checkFormula, type Vocabulary } from './well-formed.js'
 
 /** An axiom, a lemma or a guarantee. */
@@ -18,28 +18,30 @@ export interface Guard {
   readonly neededBy: string
 }
 
-export interface Step {
+export interface Step<Of extends AnySort = Sort> {
   readonly rule: string
   /** In words, with the names of its parameters. */
   readonly says: string
   /** The rules of the machines that it stands for. */
   readonly abstracts: readonly string[]
-  readonly parameters: readonly Term[]
+  readonly parameters: readonly Term<Of>[]
   readonly guards: ByName<Guard>
   /** All read the state before the step. */
   readonly effects: readonly Assignment[]
+  readonly updates?: readonly Update[]
 }
 
 type ByName<Value> = Readonly<Record<string, Value>>
 
-export interface Protocol {
+export interface Protocol<Of extends AnySort = Sort> {
   readonly relations: readonly {
     readonly id: string
-    readonly sorts: readonly Sort[]
+    readonly sorts: readonly Of[]
     readonly says: string
   }[]
+  readonly fields?: readonly { readonly id: string; readonly owner: Of; readonly sort: Of }[]
   readonly axioms: ByName<Statement>
-  readonly steps: ByName<Step>
+  readonly steps: ByName<Step<Of>>
   /** Together they are an inductive invariant. */
   readonly lemmas: ByName<Statement>
   /** They follow from the lemmas. No variant can change them. */

@@ -3,11 +3,19 @@
  * simulation. It observes disks, proposals and served writes, but no packets. For each change of a server, it takes the abstract
  * steps that lead to the same disk, or returns a `Departure` that names the failed guard.
  */
-import { epochOf, formatZxid, type Sid, type Zxid } from '../broadcast/zxid.js'
-import { subsets } from '../notation/subsets.js'
-import { isQuorum, type Decision, type QuorumSystem } from '../quorum/quorum.js'
+import { epochOf, formatZxid, type Sid } from '../broadcast/zxid.js'
+import type { Decision, QuorumSystem } from '../quorum/quorum.js'
 import { auditStart, auditStep, elementsInUse, isRecorded } from './audit.js'
-import { after, type Arguments, factsOf, holds, lackedGuard, type State, type Universe } from './evaluate.js'
+import { factsOf, type State, type Universe } from './evaluate.js'
+import {
+  areSame,
+  compareDisk,
+  compareServed,
+  type Conventions,
+  Run,
+  smallestQuorums,
+  unmetAxiom,
+} from './mapping.js'
 import { Departure, type Observed } from './observed.js'
 import { listChanges, type Protocol } from './protocol.js'
 import { zab } from './zab-lemmas.js'
@@ -15,11 +23,11 @@ import { zab } from './zab-lemmas.js'
 export { Departure, type Observed }
 
 /** The mapping for one ensemble. */
-export interface Refinement {
+export interface Refinement<Server = Observed> {
   /** A departure if the quorums don't meet an axiom, or if a changed protocol is refused. */
   readonly initial: State | Departure
   /** The abstract state after a step of a server. */
-  follow(state: State, sid: Sid, seen: Observed): State | Departure
+  follow(state: State, sid: Sid, seen: Server): State | Departure
 }
 
 /** @param servers all of them, observers too */
@@ -47,13 +55,14 @@ export function refinementOf(
   return {
     initial: (isChanged ? auditStart(protocol, empty) : undefined) ?? unmetAxiom(protocol, empty) ?? {},
     follow(state, sid, seen) {
-      const run = new Run(protocol, universeOf(state, seen), state)
+      const universe = universeOf(state, seen)
+      const run = new Run(protocol.steps, conventions, universe, state)
       for (const part of parts) {
         const departure = part(run, sid, seen)
         if (departure !== undefined) return departure
       }
       const next = run.state
-      return isChanged ? (auditStep(protocol, run.universe, { state, next, sid, seen }) ?? next) : next
+      return isChanged ? (auditStep(protocol, universe, { state, next, sid, seen }) ?? next) : next
     },
   }
 }
@@ -71,83 +80,15 @@ function elementsOfZab(servers: readonly Sid[], state: State, seen?: Observed) {
   }
 }
 
-function unmetAxiom({ axioms }: Protocol, universe: Universe): Departure | undefined {
-  const unmet = Object.values(axioms).find((axiom) => !holds(axiom.holds, universe, {}))
-  return (
-    unmet && new Departure(`the proof assumes that ${unmet.says} (${unmet.rule}), and these quorums don't`)
-  )
+const conventions: Conventions = {
+  isRecorded,
+  inWords: (says, given) =>
+    says.replaceAll(/\b[NLECZ]\b/g, (name) => {
+      const value = given[name]
+      if (value === undefined) return name
+      return name === 'Z' ? formatZxid(value) : `${'NL'.includes(name) ? 'server' : 'epoch'} ${value}`
+    }),
 }
-
-const smallestQuorums = (servers: readonly Sid[], system: QuorumSystem): readonly (readonly Sid[])[] =>
-  subsets(servers).filter(
-    (sids) =>
-      isQuorum(system, sids) &&
-      !sids.some((one) =>
-        isQuorum(
-          system,
-          sids.filter((sid) => sid !== one),
-        ),
-      ),
-  )
-
-/** Takes abstract steps, one after the other. */
-class Run {
-  constructor(
-    private readonly protocol: Protocol,
-    readonly universe: Universe,
-    public state: State,
-  ) {}
-
-  facts(relation: string, ...first: readonly number[]): readonly number[] {
-    return factsOf(this.state, relation, ...first)
-  }
-
-  /** Takes a step if its guards allow it and its effects record it, with any quorum. */
-  tries(name: string, given: Arguments): boolean {
-    const step = this.protocol.steps[name]!
-    for (const each of this.choices(name, given)) {
-      if (lackedGuard(step, this.universe, this.state, each) !== undefined) continue
-      const next = after(step, this.universe, this.state, each)
-      if (!isRecorded(name, this.universe, next, each)) continue
-      this.state = next
-      return true
-    }
-    return false
-  }
-
-  /** Like `tries`, but the step is required: if it is disabled, the result says why. */
-  takes(name: string, given: Arguments): Departure | undefined {
-    if (this.tries(name, given)) return undefined
-    const step = this.protocol.steps[name]!
-    const taken = `${inWords(step.says, given)} (${step.rule})`
-    const lacked = this.choices(name, given).map((each) => lackedGuard(step, this.universe, this.state, each))
-    if (lacked.length === 0) return new Departure(`${taken}, but there is no quorum`)
-    if (lacked.includes(undefined))
-      return new Departure(`${taken}, but the effects of the step ${name} don't record that (PROOF-65)`)
-    const { says, neededBy } = lacked[0]!
-    return new Departure(`${taken}. This condition is false: ${inWords(says, given)}`, neededBy)
-  }
-
-  private choices(name: string, given: Arguments): readonly Arguments[] {
-    const open = this.protocol.steps[name]!.parameters.find(
-      (parameter) => given[parameter.name] === undefined,
-    )
-    return open === undefined
-      ? [given]
-      : this.universe.elements[open.sort].map((value) => ({ ...given, [open.name]: value }))
-  }
-}
-
-const inWords = (says: string, given: Arguments): string =>
-  says.replaceAll(/\b[NLECZ]\b/g, (name) => {
-    const value = given[name]
-    if (value === undefined) return name
-    return name === 'Z' ? formatZxid(value) : `${'NL'.includes(name) ? 'server' : 'epoch'} ${value}`
-  })
-
-const listed = (zxids: readonly Zxid[]): string => zxids.map(formatZxid).join(', ') || 'nothing'
-const areSame = (a: readonly Zxid[], b: readonly Zxid[]): boolean =>
-  a.length === b.length && a.every((zxid, at) => zxid === b[at])
 
 /** Maps one aspect of server N's change. As in `zab-steps.ts`, L is a leader, E an epoch, C a currentEpoch and Z a zxid. */
 type Part = (run: Run, N: Sid, seen: Observed) => Departure | undefined
@@ -190,14 +131,7 @@ const writes: Part = (run, N, { acceptedEpoch: E, disk }) => {
   const departure = isCut
     ? cut && run.takes('truncate', { N, E, Z: cut })
     : run.takes('copy', { N, E, Z: last })
-  if (departure) return departure
-  const allowed = run.facts('disk', N)
-  return areSame(allowed, disk)
-    ? undefined
-    : new Departure(
-        `the disk of server ${N} has ${listed(disk)}, where the history has ${listed(allowed)}`,
-        'disksMatch',
-      )
+  return departure || compareDisk(run, N, disk)
 }
 
 /** PROOF-52: a new currentEpoch needs the writes with which that epoch began. */
@@ -225,18 +159,4 @@ const commits: Part = (run, _, { acceptedEpoch, committed, served }) => {
   return undefined
 }
 
-/** PROOF-54: clients read a beginning of a history; at a leader, at least the writes with which its epoch began. */
-const reads: Part = (run, N, { served, leads }) => {
-  if (served === null) return undefined
-  const begun = run.facts('history', leads).filter((zxid) => epochOf(zxid) < leads)
-  const last = Math.max(served.at(-1) ?? 0, begun.at(-1) ?? 0)
-  const due = run.facts('history', epochOf(last)).filter((zxid) => zxid <= last)
-  return areSame(served, due)
-    ? undefined
-    : new Departure(
-        `server ${N} serves ${listed(served)}, where the history has ${listed(due)}`,
-        'historiesMatch',
-      )
-}
-
-const parts: readonly Part[] = [discovery, proposals, writes, epochs, acks, commits, reads]
+const parts: readonly Part[] = [discovery, proposals, writes, epochs, acks, commits, compareServed]

@@ -7,7 +7,7 @@ import {
   Server,
   type Sort,
   sorts,
-  type Term,
+  type AnyTerm,
   WriteQuorum,
   Zxid,
 } from './logic.js'
@@ -15,7 +15,7 @@ import {
 /** The names that a formula may use. */
 export interface Vocabulary {
   readonly relations: readonly { readonly id: string; readonly sorts: readonly Sort[] }[]
-  readonly terms: readonly Term[]
+  readonly terms: readonly AnyTerm[]
 }
 
 const signatures = {
@@ -60,8 +60,9 @@ export function checkEffects(effects: readonly Assignment[], known: Vocabulary):
   if (!Array.isArray(effects) || !effects.every((effect) => typeof effect?.holds === 'function'))
     throw new Error('expected a list of effects, made by add or assign')
   const assigned = new Set<string>()
-  for (const { relation, first, sort, holds } of effects) {
+  for (const { relation, first, sort, each, holds } of effects) {
     if (assigned.has(relation)) throw new Error(`two effects assign ${relation}; join them in one assign`)
+    if (each !== undefined) throw new Error(`the effect on ${relation} must be made by add or assign`)
     assigned.add(relation)
     const last = variableOf(sort)
     for (const formula of [{ is: 'fact', relation, terms: [...first, last] }, holds(last)])
@@ -69,11 +70,11 @@ export function checkEffects(effects: readonly Assignment[], known: Vocabulary):
   }
 }
 
-const variableOf = (sort: Sort): Term => ({ sort, name: 'a variable' })
+const variableOf = (sort: Sort): AnyTerm => ({ sort, name: 'a variable' })
 
 function checkTerms(
   name: string,
-  terms: readonly Term[],
+  terms: readonly AnyTerm[],
   allowed: readonly (readonly Sort[])[],
   known: Vocabulary,
 ): void {
@@ -83,6 +84,10 @@ function checkTerms(
     throw new Error(`${name} takes (${expected.join(') or (')}), found (${found})`)
   for (const term of terms)
     if ('epochOf' in term) checkTerms('epochOf', [term.epochOf!], [[Zxid]], known)
-    else if (!known.terms.some((each) => each.name === term.name && each.sort === term.sort))
+    else if (
+      term.owner ||
+      term.isZero ||
+      !known.terms.some((each) => each.name === term.name && each.sort === term.sort)
+    )
       throw new Error(`${term.name} is no parameter here; bind it with all or some`)
 }

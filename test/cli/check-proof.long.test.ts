@@ -138,6 +138,34 @@ test.serial('PROOF-61: a proof with an axiom about the state exits with 3', asyn
   t.regex(text, /not known: its own proof is refused: the axiom moved/)
 })
 
+const changing = '--model reconfiguration --no-beyond'
+
+for (const world of [changing, `${changing} --no-messages --crashes 0 --weighted --transactions 1`])
+  test.serial(`PROOF-130 to PROOF-132: the spec stays within the proof with ${world}`, async (t) => {
+    const { code, text } = await check(t, `${world} --proof`)
+    t.is(code, 0)
+    t.regex(text, /^holds: reconfiguration[^]*proof {8}stays within the proof: in all [\d,]+ states/)
+  })
+
+test.serial(
+  'a variant of changing members is told its step out of the proof, which can be replayed',
+  async (t) => {
+    const out = temporaryFolder(t)
+    const file = variantFile(t, 'machines: { leader: withoutEpoch }')
+    const { code, text } = await check(
+      t,
+      `${changing} --crashes 0 --epochs 0 --leaving 0 --proof`,
+      '--variant',
+      file,
+      '--out',
+      out,
+    )
+    t.is(code, 3)
+    t.regex(text, /leaves the proof: in step 1: NEWLEADER .*PROOF-91.* The lemma PROOF-113 needs it/)
+    t.is(await replayWith(engine, [join(out, 'changing-refinement-proof-55.txt')], kept()), 1)
+  },
+)
+
 test('--proof refuses runs that are partial or of another model', async (t) => {
   await t.throwsAsync(check(t, '--proof --walk'), { message: /can't be combined with --walk/ })
   await t.throwsAsync(check(t, '--proof --model election'), { message: /add --model ensemble/ })

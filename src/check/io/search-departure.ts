@@ -6,7 +6,7 @@ import { amount } from '../../base/text/format-numbers.js'
 import type { CheckResult, Progress } from '../engine/check-result.js'
 import { cornersAround } from '../larger-bounds/corners.js'
 import type { Counterexample, ModelRequest } from '../model/counterexample.js'
-import { formatStates, refinementName, refinementRule, type WithinProof } from '../proof/within-proof.js'
+import { formatStates, refinementRule, refinements, type WithinProof } from '../proof/within-proof.js'
 import { replay } from '../replay/replay-counterexample.js'
 import type { CheckOptions, Engine } from './engine.js'
 import { firstWalks, oneThread, Prober } from './prober.js'
@@ -26,9 +26,12 @@ export interface DepartureSearch {
 /** Unless the search is thorough, it adds only seconds to a check of any size. */
 const maxStates = 150_000
 
-const refined = (request: ModelRequest): ModelRequest => ({ ...request, model: refinementName })
+const refined = (request: ModelRequest): ModelRequest => ({
+  ...request,
+  model: refinements.get(request.model)!,
+})
 
-/** @param run a run of `ensemble` without a violation */
+/** @param run a run of `ensemble` or `reconfiguration` without a violation */
 export async function searchDeparture(
   on: Engine,
   { request, model }: Omit<CompleteRun, 'result'>,

@@ -1,6 +1,9 @@
 /** Formats the result of `zoospec prove` for the terminal. */
+import { changingZab } from '../../../spec/proof/changing-proof.js'
+import type { AnySort } from '../../../spec/proof/logic.js'
 import { listChanges, type Protocol } from '../../../spec/proof/protocol.js'
 import { zab } from '../../../spec/proof/zab-lemmas.js'
+import { changingPrefix } from './argued-obligations.js'
 import { exampleLength } from './long-runs.js'
 import type { Obligation } from './obligations.js'
 import type { Proof } from './prove.js'
@@ -21,10 +24,10 @@ export function headlineOf(proof: Proof): string {
   }
 }
 
-function claimOf({ kind, step, goal }: Obligation, isTrue: boolean): string {
+function claimOf({ kind, step, goal }: Obligation<AnySort>, isTrue: boolean): string {
   const named = `${goal.rule}: ${goal.says}`
-  if (step !== undefined) return `the step ${step.rule} ${isTrue ? 'keeps' : 'breaks'} ${named}`
   if (kind === 'start') return `the start ${isTrue ? 'has' : 'lacks'} ${named}`
+  if (step !== undefined) return `the step ${step.rule} ${isTrue ? 'keeps' : 'breaks'} ${named}`
   return `the lemmas ${isTrue ? '' : "don't "}imply ${named}`
 }
 
@@ -37,8 +40,33 @@ export const detailsOf = (proof: Proof, protocol: Protocol): readonly string[] =
 const rows = (title: string, lines: readonly string[]) =>
   lines.map((line, at) => `  ${(at === 0 ? title : '').padEnd(12)}${line}`)
 
+const count = (all: object) => Object.keys(all).length
+
+const explainChanging = (
+  obligations: number,
+  { axioms, steps, lemmas, guarantees } = changingZab,
+): readonly string[] => [
+  'with changing members, for any number of configurations:',
+  ...rows(
+    'guarantees',
+    Object.values(guarantees).map(({ rule, says }) => `${rule} ${says}`),
+  ),
+  ...rows('assumed', [
+    ...Object.values(axioms).map(({ says }) => says),
+    'synced disks keep their data and configurations, and members change only by reconfig',
+  ]),
+  ...rows('shown', [
+    `${obligations} obligations, for ${count(lemmas)} lemmas and ${count(steps)} steps`,
+    'no contradiction: an example meets the axioms, takes each step, and commits reconfigs under changing leaders',
+  ]),
+  ...notProved,
+]
+
+const notProved = rows('not proved', [
+  'liveness, and that the machines follow this protocol: check --proof explores that within bounds',
+])
+
 function explain(proof: Proof, { axioms, steps, lemmas, guarantees }: Protocol): readonly string[] {
-  const count = (all: object) => Object.keys(all).length
   switch (proof.verdict) {
     case 'proved':
       return [
@@ -51,12 +79,11 @@ function explain(proof: Proof, { axioms, steps, lemmas, guarantees }: Protocol):
           'synced disks keep their data, and the members stay the same',
         ]),
         ...rows('shown', [
-          `${proof.obligations} obligations: the start has ${count(lemmas)} lemmas, ${count(steps)} steps keep them, and they imply the guarantees`,
+          `${proof.obligations - (proof.changing ?? 0)} obligations: the start has ${count(lemmas)} lemmas, ${count(steps)} steps keep them, and they imply the guarantees`,
           `no contradiction: examples meet the axioms, take each step, and commit in ${exampleLength} epochs under changing leaders`,
         ]),
-        ...rows('not proved', [
-          'liveness, and that the machines follow this protocol: check --proof explores that within bounds',
-        ]),
+        ...notProved,
+        ...(proof.changing === undefined ? [] : explainChanging(proof.changing)),
       ]
     case 'vacuous':
       return [
@@ -67,6 +94,10 @@ function explain(proof: Proof, { axioms, steps, lemmas, guarantees }: Protocol):
         'Try another --solver. A formula with "for all … there is" from a sort back to itself may have no answer.',
       ]
     case 'refuted':
+      if (proof.obligation.name.startsWith(changingPrefix))
+        return [
+          `${proof.obligation.name} doesn't follow from the premises that it names (PROOF-120). A guard or a premise is missing; --out writes the obligation.`,
+        ]
       return [
         '',
         ...(proof.counterexample.length > 0

@@ -1,17 +1,27 @@
 /** The verification conditions of `zoospec prove`: the lemmas hold initially, each step preserves them, and they imply the guarantees. */
-import { all, type Formula, not } from '../../../spec/proof/logic.js'
+import {
+  all,
+  type AnySort,
+  type Formula,
+  not,
+  reads,
+  type Sort,
+  type Term,
+} from '../../../spec/proof/logic.js'
 import { refusedAxiom } from '../../../spec/proof/meaning.js'
 import type { Protocol, Statement, Step } from '../../../spec/proof/protocol.js'
 import { records } from '../../../spec/proof/zab-lemmas.js'
 import { InputError } from '../model/input-error.js'
 
 /** The premises must imply the goal; if there is a step, in the state after it. */
-export interface Obligation {
+export interface Obligation<Of extends AnySort = Sort> {
   /** For files: `copy-keeps-acksStay`. */
   readonly name: string
-  readonly kind: 'start' | 'step' | 'guarantee'
+  readonly kind: 'start' | 'step' | 'claim' | 'guarantee'
   readonly premises: readonly Formula[]
-  readonly step?: Step
+  readonly step?: Step<Of>
+  /** Arbitrary values that the premises and the goal may name, besides the step's parameters. */
+  readonly constants?: readonly Term<Of>[]
   readonly goal: Statement
 }
 
@@ -22,13 +32,9 @@ export function obligationsOf(protocol: Protocol): readonly Obligation[] {
   const { relations, axioms, steps, lemmas, guarantees } = protocol
   const assumed = Object.values(axioms).map(({ holds }) => holds)
   const known = [...assumed, ...Object.values(lemmas).map(({ holds }) => holds)]
-  const nothingHolds = relations.map(({ id, sorts }) =>
-    all(sorts, (...terms) => not({ is: 'fact', relation: id, terms })),
-  )
   const ofStep = (stepName: string, step: Step) =>
     Object.entries(lemmas)
-      // A step keeps every lemma that reads none of the relations that it assigns.
-      .filter(([, { holds }]) => step.effects.some(({ relation }) => reads(holds, relation)))
+      .filter(([, { holds }]) => affects(step, holds))
       .map(([name, goal]): Obligation => {
         const premises = [...known, ...Object.values(step.guards).map(({ holds }) => holds)]
         return { name: `${stepName}-keeps-${name}`, kind: 'step', premises, step, goal }
@@ -37,7 +43,7 @@ export function obligationsOf(protocol: Protocol): readonly Obligation[] {
     ...Object.entries(lemmas).map(([name, goal]): Obligation => ({
       name: `start-has-${name}`,
       kind: 'start',
-      premises: [...assumed, ...nothingHolds],
+      premises: [...assumed, ...nothingHolds(relations)],
       goal,
     })),
     ...Object.entries(steps).flatMap(([name, step]) => [
@@ -69,10 +75,14 @@ const ofRecords = (name: string, step: Step, known: readonly Formula[]): readonl
       }
     })
 
-function reads(formula: Formula, relation: string): boolean {
-  if (formula.is === 'fact') return formula.relation === relation
-  if ('parts' in formula) return formula.parts.some((part) => reads(part, relation))
-  return (
-    'body' in formula && reads(formula.body(...formula.sorts.map((sort) => ({ sort, name: '' }))), relation)
-  )
-}
+export const nothingHolds = (relations: Protocol<AnySort>['relations']): readonly Formula[] =>
+  relations.map(({ id, sorts }) => all(sorts, (...terms) => not({ is: 'fact', relation: id, terms })))
+
+export const listAssigned = ({ effects, updates = [] }: Step<AnySort>): readonly string[] => [
+  ...effects.map(({ relation }) => relation),
+  ...updates.map(({ field }) => field),
+]
+
+/** A step keeps every formula that reads none of the relations and fields that it assigns. */
+export const affects = (step: Step<AnySort>, formula: Formula): boolean =>
+  listAssigned(step).some((id) => reads(formula, id))

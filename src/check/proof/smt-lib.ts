@@ -5,21 +5,26 @@
 import {
   all,
   and,
+  type AnySort,
+  type AnyTerm,
   type Assignment,
   Epoch,
   epochOf,
   type Formula,
   implies,
   or,
+  type OrderedSort,
+  orderedSorts,
   same,
   type Sort,
   sorts,
-  type Term,
+  type Update,
   upTo,
+  zero,
   Zxid,
 } from '../../../spec/proof/logic.js'
 import type { Protocol } from '../../../spec/proof/protocol.js'
-import type { Obligation } from './obligations.js'
+import { listAssigned, type Obligation } from './obligations.js'
 
 export interface Solver {
   /** The solver's name and version. */
@@ -33,52 +38,70 @@ export interface Solver {
 export type Sizes = Readonly<Record<Sort, number>>
 
 interface Printing {
-  /** Relations that are read after the step. */
+  /** Relations and fields that are read after the step. */
   readonly primed: ReadonlySet<string>
   readonly sizes: Sizes | undefined
 }
 
-/** The axioms that make `upTo` (≤) a total order on epochs and on zxids. Integers don't need them. */
-const orders: readonly Formula[] = ([Epoch, Zxid] as const).flatMap((sort) => [
+/** The axioms that make `upTo` (≤) a total order. Integers don't need them. */
+const orderOf = (sort: OrderedSort): readonly Formula[] => [
   all([sort, sort], (a, b) =>
     and(or(upTo(a, b), upTo(b, a)), implies(and(upTo(a, b), upTo(b, a)), same(a, b))),
   ),
   all([sort, sort, sort], (a, b, c) => implies(and(upTo(a, b), upTo(b, c)), upTo(a, c))),
-])
+]
 const zxidsFollowEpochs = all([Zxid, Zxid], (a, b) => implies(upTo(a, b), upTo(epochOf(a), epochOf(b))))
+const zerosComeFirst = [
+  ...orderedSorts.map((sort) => all([sort], (a) => upTo(zero(sort), a))),
+  same(epochOf(zero(Zxid)), zero(Epoch)),
+]
 
 /** The script whose answer is `unsat` if the obligation holds. @param sizes for a search among small states only */
 export function scriptOf(
-  { relations }: Protocol,
-  { name, premises, step, goal }: Obligation,
+  { relations, fields = [] }: Protocol<AnySort>,
+  { name, premises, step, goal, constants = [] }: Obligation<AnySort>,
   sizes?: Sizes,
 ): string {
   const now = { primed: new Set<string>(), sizes }
-  const effects = step?.effects ?? []
-  const next = { primed: new Set(effects.map(({ relation }) => relation)), sizes }
-  const parameters = step?.parameters ?? []
-  const within = (term: string, sort: Sort) => `(assert (and (<= 1 ${term}) (<= ${term} ${sizes![sort]})))`
+  const { effects = [], updates = [] } = step ?? {}
+  const next = { primed: new Set(step && listAssigned(step)), sizes }
+  const parameters = [...(step?.parameters ?? []), ...constants]
+  const used = [...new Set([...sorts, ...relations.flatMap((each) => each.sorts)])]
+  const ordered = orderedSorts.filter((sort) => used.includes(sort))
+  // Fields begin at 0. A protocol without them needs no name for it.
+  const hasZeros = fields.length > 0
+  const within = (term: string, sort: AnySort) =>
+    `(assert (and (<= 1 ${term}) (<= ${term} ${sizes![sort as Sort]})))`
   return [
     `; ${name}: unsat means that it holds`,
     `(set-logic ${sizes === undefined ? 'UF' : 'QF_UFLIA'})`,
-    ...sorts.map((sort) =>
+    ...used.map((sort) =>
       sizes === undefined ? `(declare-sort ${sort} 0)` : `(define-sort ${sort} () Int)`,
     ),
     '(declare-fun epochOf (Zxid) Epoch)',
-    ...['Epoch', 'Zxid'].map((sort) => `(declare-fun upTo${sort} (${sort} ${sort}) Bool)`),
-    ...['EpochQuorum', 'WriteQuorum'].map((sort) => `(declare-fun member${sort} (Server ${sort}) Bool)`),
+    ...ordered.map((sort) => `(declare-fun upTo${sort} (${sort} ${sort}) Bool)`),
+    ...used
+      .filter((sort) => sort.endsWith('Quorum'))
+      .map((sort) => `(declare-fun member${sort} (Server ${sort}) Bool)`),
     ...relations.map(({ id, sorts: over }) => `(declare-fun ${id} (${over.join(' ')}) Bool)`),
-    ...parameters.map((each) => `(declare-const ${each.name} ${each.sort})`),
+    ...fields.map(({ id, owner, sort }) => `(declare-fun ${id} (${owner}) ${sort})`),
+    ...[...(hasZeros ? ordered.map(zero) : []), ...parameters].map(
+      (each) => `(declare-const ${each.name} ${each.sort})`,
+    ),
     ...(sizes === undefined
       ? []
       : [
           ...parameters.map((each) => within(each.name, each.sort)),
           ...elements(sizes.Zxid).map((zxid) => within(`(epochOf ${zxid})`, Epoch)),
         ]),
-    ...[...(sizes === undefined ? orders : []), zxidsFollowEpochs, ...premises].map(
-      (each) => `(assert ${print(each, now)})`,
-    ),
+    ...[
+      ...(sizes === undefined ? ordered.flatMap(orderOf) : []),
+      zxidsFollowEpochs,
+      ...(hasZeros ? zerosComeFirst : []),
+      ...premises,
+    ].map((each) => `(assert ${print(each, now)})`),
     ...effects.map((effect) => define(effect, now)),
+    ...updates.map((update) => defineField(update, now)),
     `(assert (not ${print(goal.holds, next)}))`,
     '(check-sat)\n',
   ].join('\n')
@@ -89,27 +112,41 @@ export const elements = (size: number): readonly number[] => Array.from({ length
 /**
  * Defines a relation's value after the step, `NAMEAfter`: `holds` where its leading arguments equal `first`, otherwise unchanged.
  */
-function define({ relation, first, sort, holds }: Assignment, printing: Printing): string {
+function define({ relation, first, sort, each, holds }: Assignment, printing: Printing): string {
   const last = { sort, name: 'last' }
   const others = first.map((term, at) => ({ sort: term.sort, name: `first${at}` }))
+  const free = each && { sort: each, name: 'each' }
+  const terms = [...others, ...(free ? [free] : []), last]
   const isAssigned = print(and(...others.map((other, at) => same(other, first[at]!))), printing)
-  const unchanged = print({ is: 'fact', relation, terms: [...others, last] }, printing)
-  return `(define-fun ${relation}After (${declared([...others, last])}) Bool (ite ${isAssigned} ${print(holds(last), printing)} ${unchanged}))`
+  const unchanged = print({ is: 'fact', relation, terms }, printing)
+  return `(define-fun ${relation}After (${declared(terms)}) Bool (ite ${isAssigned} ${print(holds(last, free), printing)} ${unchanged}))`
 }
 
-const declared = (variables: readonly Term[]): string =>
+function defineField({ field, owner, value, when }: Update, printing: Printing): string {
+  const isSet = print(and(same({ sort: owner.sort, name: 'owner' }, owner), when), printing)
+  return `(define-fun ${field}After ((owner ${owner.sort})) ${value.sort} (ite ${isSet} ${printTerm(value, printing)} (${field} owner)))`
+}
+
+const declared = (variables: readonly AnyTerm[]): string =>
   variables.map(({ name, sort }) => `(${name} ${sort})`).join(' ')
 
-const printTerm = (term: Term): string =>
-  term.epochOf === undefined ? term.name : `(epochOf ${printTerm(term.epochOf)})`
+const symbolOf = (id: string, { primed }: Printing): string => (primed.has(id) ? `${id}After` : id)
+
+function printTerm(term: AnyTerm, printing: Printing): string {
+  if (term.epochOf !== undefined) return `(epochOf ${printTerm(term.epochOf, printing)})`
+  return term.owner === undefined
+    ? term.name
+    : `(${symbolOf(term.name, printing)} ${printTerm(term.owner, printing)})`
+}
 
 /** @param depth how many variables are bound around the formula: each gets a name of its own */
 function print(formula: Formula, printing: Printing, depth = 0): string {
-  const { primed, sizes } = printing
-  const call = (name: string, terms: readonly Term[]) => `(${name} ${terms.map(printTerm).join(' ')})`
+  const { sizes } = printing
+  const call = (name: string, terms: readonly AnyTerm[]) =>
+    `(${name} ${terms.map((term) => printTerm(term, printing)).join(' ')})`
   switch (formula.is) {
     case 'fact':
-      return call(formula.relation + (primed.has(formula.relation) ? 'After' : ''), formula.terms)
+      return call(symbolOf(formula.relation, printing), formula.terms)
     case 'same':
       return call('=', formula.terms)
     case 'upTo':
@@ -126,7 +163,7 @@ function print(formula: Formula, printing: Printing, depth = 0): string {
     case 'all':
     case 'some': {
       if (sizes !== undefined) {
-        const cases = tuplesOf(formula.sorts, sizes).map((tuple) =>
+        const cases = tuplesOf(formula.sorts as readonly Sort[], sizes).map((tuple) =>
           formula.body(...tuple.map((value, at) => ({ sort: formula.sorts[at]!, name: String(value) }))),
         )
         return print({ is: formula.is === 'all' ? 'and' : 'or', parts: cases }, printing)

@@ -1,9 +1,19 @@
 /** The result of the refinement check: whether the spec's machines take only steps of the proved protocol. `--json` prints these fields. */
 import { amount } from '../../base/text/format-numbers.js'
-import type { Counterexample } from '../model/counterexample.js'
+import type { Counterexample, ModelRequest } from '../model/counterexample.js'
 
 export const refinementName = 'refinement'
+export const changingRefinementName = 'changing-refinement'
+/** The models that are compared with a proof, each with the model that does so. */
+export const refinements: ReadonlyMap<string, string> = new Map([
+  ['ensemble', refinementName],
+  ['reconfiguration', changingRefinementName],
+])
 export const refinementRule = 'PROOF-55'
+
+/** Whether a check of these models is compared with a proof. After another model, `reconfiguration` gets only a short run. */
+export const hasComparedModel = (requests: readonly ModelRequest[]): boolean =>
+  requests[0]?.model === 'reconfiguration' || requests.some(({ model }) => model === 'ensemble')
 
 export interface WithinProof {
   /** `open`: no departure was seen, and too little was explored to say more. */

@@ -14,7 +14,7 @@ import {
   defaultsOf,
   type ModelOption,
 } from '../model/model-options.js'
-import { refinementName } from '../proof/within-proof.js'
+import { changingRefinementName, refinementName } from '../proof/within-proof.js'
 import { networkSpace } from '../spaces/network-space.js'
 import type { AnyNetwork } from '../spaces/network-values.js'
 import type { Space } from '../model/space.js'
@@ -38,6 +38,7 @@ import {
   type RestorationBounds,
 } from './restoration/restoration-system.js'
 import { changesMembers, electing, noChange } from './reconfiguration/electing-system.js'
+import { changingRefinementNetwork } from './changing-refinement-system.js'
 import { refinement } from './refinement-system.js'
 import { subsystems, type Subsystem } from './subsystems.js'
 
@@ -199,6 +200,18 @@ const reconfigurationSystem: System = {
   },
 }
 
+const changingRefinementSystem: System = {
+  ...reconfigurationSystem,
+  name: changingRefinementName,
+  about: 'an ensemble whose members change, beside the proved abstract protocol',
+  make(bounds, variant) {
+    const network = changingRefinementNetwork(bounds, variant)
+    return bounds.messages === false
+      ? new ProcedureNetworkSpace(network as unknown as AnyNetwork, false)
+      : networkSpace(network)
+  },
+}
+
 const restorationSystem: System = {
   name: 'restoration',
   never: ofChangingMembers,
@@ -337,5 +350,5 @@ const baseOf = (file: string): string => file.replace(/^.*[/\\]/, '')
 
 /** Looks up a model. A model's file matches by its base name, because counterexamples store relative paths. */
 export const systemNamed = (name: string): System | undefined =>
-  [...systems, refinementSystem].find((each) => each.name === name) ??
+  [...systems, refinementSystem, changingRefinementSystem].find((each) => each.name === name) ??
   systems.find((each) => /\.([cm]?[jt]s|txt)$/i.test(name) && baseOf(each.name) === baseOf(name))

@@ -10,6 +10,7 @@ import { smallestFirst } from '../../check/larger-bounds/state-growth.js'
 import type { ModelRequest } from '../../check/model/counterexample.js'
 import { isFinalPass } from '../../check/model/final-pass.js'
 import type { ModelOption } from '../../check/model/model-options.js'
+import { hasComparedModel } from '../../check/proof/within-proof.js'
 import { readMerged } from '../part/merged-report.js'
 import { UsageError } from '../usage.js'
 import type { CheckFlags } from './check-syntax.js'
@@ -52,9 +53,9 @@ async function planCheck(flags: CheckFlags, models: readonly ModelOption[]): Pro
   const asked = modelRequests(flags, models, variant)
   const requests = variant === undefined ? smallestFirst(asked) : finalPassLast(asked, models)
   const earlier = flags.after === undefined ? undefined : earlierWalks(flags.after)
-  if (flags.proof && requests.every(({ model }) => model !== 'ensemble'))
+  if (flags.proof && !hasComparedModel(requests))
     throw new UsageError(
-      '--proof compares the model ensemble with the proof, and this check runs another; add --model ensemble for a change of server, leader or follower',
+      '--proof compares the models ensemble and reconfiguration with the proof, and this check runs another; add --model ensemble for a change of server, leader or follower',
     )
   const { checkpoint, depth, states, 'max-memory': memory } = flags
   return {

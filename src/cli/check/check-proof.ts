@@ -1,6 +1,6 @@
 /**
- * The refinement check of `zoospec check`: whether the ensemble model stays within the proved abstract protocol. It yields the
- * line `proof`.
+ * The refinement check of `zoospec check`: whether the models `ensemble` and `reconfiguration` stay within their proved abstract
+ * protocols. It yields the line `proof`.
  *
  * The verdict is `within`, `leaves` (a step, the "departure", has no abstract counterpart), or `open` (undecided). `plan.proof`
  * is the flag `--proof`, whereas `variant.proof` is a variant's own change of the abstract protocol (`zab`).
@@ -14,7 +14,7 @@ import { departureOnPath, searchDeparture } from '../../check/io/search-departur
 import type { CompleteRun } from '../../check/io/search-larger-bounds.js'
 import { changedMachines } from '../../check/model/model-options.js'
 import { headlineOf } from '../../check/proof/format-proof.js'
-import type { WithinProof } from '../../check/proof/within-proof.js'
+import { hasComparedModel, refinements, type WithinProof } from '../../check/proof/within-proof.js'
 import { proveWithProgress } from '../prove/prove-verb.js'
 import type { Output } from '../terminal/output.js'
 import { withFixedServers } from './check-larger-bounds.js'
@@ -35,29 +35,36 @@ interface Comparing {
 /** Undefined for a run that says nothing about the proof. @param run with the verdict of its larger bounds */
 export async function proofOf(run: CompleteRun, comparing: Comparing): Promise<WithinProof | undefined> {
   const found = await compareWithProof(run, comparing)
-  const changes = listChanges(zab, changedProtocol(zab, comparing.plan.variant?.proof))
+  const changes = listChanges(zab, changedProtocol(zab, ownProofOf(run, comparing.plan)))
   return found && changes.length > 0 ? { ...found, changes } : found
 }
+
+/** A variant can change only the proof for fixed members. */
+const ownProofOf = ({ request }: CompleteRun, { variant }: CheckPlan) =>
+  request.model === 'reconfiguration' ? undefined : variant?.proof
 
 async function compareWithProof(run: CompleteRun, comparing: Comparing): Promise<WithinProof | undefined> {
   const { on, plan, output, signal, onProgress } = comparing
   const { request, result } = run
   const { variant, proof: isThorough, beyond, options } = plan
+  const ownProof = ownProofOf(run, plan)
   const isChanged =
     variant !== undefined &&
-    (variant.proof !== undefined || changedMachines(variant).some((id) => mapped.includes(id)))
-  if (request.model !== 'ensemble') {
+    (ownProof !== undefined || changedMachines(variant).some((id) => mapped.includes(id)))
+  if (!refinements.has(request.model)) {
     // If no model of the plan is compared, say so once, with the first model.
     const isUnchecked =
-      isChanged &&
-      request.model === plan.requests[0]!.model &&
-      plan.requests.every(({ model }) => model !== 'ensemble')
+      isChanged && request.model === plan.requests[0]!.model && !hasComparedModel(plan.requests)
     return isUnchecked
-      ? { verdict: 'open', says: 'only --model ensemble is compared with the proof' }
+      ? {
+          verdict: 'open',
+          says: 'only --model ensemble and --model reconfiguration are compared with the proof',
+        }
       : undefined
   }
-  if ('goal' in request.bounds || (variant !== undefined && !isChanged && !isThorough)) return undefined
-  const protocol = changedProtocol(zab, variant?.proof)
+  const isWanted = isChanged || isThorough || (variant === undefined && request.model === 'ensemble')
+  if ('goal' in request.bounds || !isWanted) return undefined
+  const protocol = changedProtocol(zab, ownProof)
   const refusal = refusedAxiom(protocol) ?? refusedStep(protocol)
   if (refusal !== undefined) return { verdict: 'open', says: `its own proof is refused: ${refusal}` }
   const [violation] = result.violations
@@ -74,7 +81,7 @@ async function compareWithProof(run: CompleteRun, comparing: Comparing): Promise
     return shortest?.verdict === 'leaves' ? shortest : departureOnPath(on, violation)
   }
   const found = await searchDeparture(on, searched, search)
-  if (found.verdict !== 'within' || variant?.proof === undefined) return found
+  if (found.verdict !== 'within' || ownProof === undefined) return found
 
   // Staying within a protocol of one's own means nothing until that is proved.
   const { says } = found
@@ -98,5 +105,6 @@ export function proofCodeOf(
   if (!proof) return 0
   const isTested = variant === undefined || checked.some(({ result }) => result.covered.exercised === true)
   if (!isTested && !json) output.write('--proof: the variant differs from the spec in no explored state\n')
-  return isTested && checked.some((each) => each.proof?.verdict === 'within') ? 0 : 3
+  const verdicts = checked.flatMap((each) => each.proof?.verdict ?? [])
+  return isTested && verdicts.length > 0 && verdicts.every((each) => each === 'within') ? 0 : 3
 }

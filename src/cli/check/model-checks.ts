@@ -27,6 +27,7 @@ import type { Beside } from '../../check/report/format-result.js'
 import { type ProgressLine, progressLine } from '../../check/report/progress-line.js'
 import { neverTests } from '../../check/variants/changed-events.js'
 import { halfQuorums } from '../../check/variants/half-quorums.js'
+import { refinements } from '../../check/proof/within-proof.js'
 import type { Output } from '../terminal/output.js'
 import { beyondOf, checkLargerBounds, isFurtherModel, searchModels } from './check-larger-bounds.js'
 import type { Checked } from './check-part.js'
@@ -139,7 +140,7 @@ export class ModelChecks {
     const main = isComplete(run) && !isFurtherModel(run, plan) ? run : undefined
     const result = searched === undefined ? run.result : this.afterSearch(run.result, searched)
     const isCompared = !isFurtherModel(run, plan)
-    if (isCompared && request.model === 'ensemble') this.say(request.model, 'comparing with the proof')
+    if (isCompared && refinements.has(request.model)) this.say(request.model, 'comparing with the proof')
     // Use the plain engine: a step outside the proof counts even if the unchanged spec takes it too.
     const comparing = { on: this.given, plan, output, signal, onProgress }
     const proof = model && isCompared ? await proofOf({ request, model, result }, comparing) : undefined

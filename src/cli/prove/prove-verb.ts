@@ -1,12 +1,15 @@
 /** `zoospec prove`: discharges the obligations of the abstract protocol, and prints the verdict. */
 import { mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import type { Argument } from '../../../spec/proof/argument.js'
+import { changingZab } from '../../../spec/proof/changing-proof.js'
 import { changedProtocol, listChanges, type Protocol } from '../../../spec/proof/protocol.js'
 import { zab } from '../../../spec/proof/zab-lemmas.js'
 import { duration } from '../../base/text/format-numbers.js'
 import { openSolver, type SolverName, solverNames } from '../../check/io/solver/solvers.js'
 import { loadVariant } from '../../check/io/variant-file.js'
 import { InputError } from '../../check/model/input-error.js'
+import { arguedObligations } from '../../check/proof/argued-obligations.js'
 import { detailsOf, headlineOf } from '../../check/proof/format-proof.js'
 import { obligationsOf } from '../../check/proof/obligations.js'
 import { type Proof, prove } from '../../check/proof/prove.js'
@@ -21,6 +24,7 @@ import { UsageError } from '../usage.js'
 export const syntax = defineSyntax({
   usage: 'prove [--variant FILE] [--solver NAME] [--out DIR] [--json]',
   about: `Proves that the abstract protocol of spec/proof loses no committed write, for any number of servers, epochs and writes.
+Without --variant, it also proves the protocol with changing members, for any number of configurations.
 That the machines follow this protocol is checked within bounds, by zoospec check --proof.
 Exit codes: 0: proved; 1: refuted, or vacuous; 2: wrong input, or no solver; 3: unknown, or interrupted.`,
   flags: {
@@ -47,10 +51,12 @@ async function proveWith(args: readonly string[], output: Output, signal: AbortS
   const { flags } = parseArguments(syntax, args)
   const { variant: file, solver: name, out } = flags
   const protocol = file === undefined ? zab : await protocolOf(file)
-  if (out !== undefined) output.aside.write(`${writeObligations(protocol, out)} obligations are in ${out}\n`)
+  const changing = file === undefined ? changingZab : undefined
+  if (out !== undefined)
+    output.aside.write(`${writeObligations(protocol, changing, out)} obligations are in ${out}\n`)
 
   const began = performance.now()
-  const result = await proveWithProgress(protocol, name, output, signal)
+  const result = await proveWithProgress(protocol, name, output, signal, changing)
   if (result === undefined) {
     output.aside.write('interrupted: nothing is proved\n')
     return 3
@@ -81,6 +87,7 @@ export async function proveWithProgress(
   name: SolverName | undefined,
   output: Output,
   signal: AbortSignal,
+  changing?: Argument,
 ): Promise<{ readonly proof: Proof; readonly solver: string } | undefined> {
   const solver = await openSolver(name)
   let line = 'prove: starting the solver'
@@ -90,7 +97,7 @@ export async function proveWithProgress(
     const proof = await withProgressLines(
       output,
       () => line,
-      () => Promise.race([prove(protocol, solver, onProgress), whenAborted(signal)]),
+      () => Promise.race([prove(protocol, solver, onProgress, changing), whenAborted(signal)]),
       5000,
     )
     return proof && { proof, solver: solver.name }
@@ -117,12 +124,16 @@ async function protocolOf(file: string): Promise<Protocol> {
 }
 
 /** Obligations of an earlier protocol would be solved with these, so they are removed. @returns their number */
-function writeObligations(protocol: Protocol, folder: string): number {
-  const obligations = obligationsOf(protocol)
+function writeObligations(protocol: Protocol, changing: Argument | undefined, folder: string): number {
+  const obligations = [
+    ...obligationsOf(protocol).map((each) => [protocol, each] as const),
+    ...(changing ? arguedObligations(changing).map((each) => [changing, each] as const) : []),
+  ]
   mkdirSync(folder, { recursive: true })
   for (const name of readdirSync(folder))
-    if (/^(start-has|\w+-keeps(-all)?|lemmas-imply)-\w+\.smt2$/.test(name)) rmSync(join(folder, name))
-  for (const obligation of obligations)
-    writeFileSync(join(folder, `${obligation.name}.smt2`), scriptOf(protocol, obligation))
+    if (/^(changing-)?(start-has|\w+-implies|\w+-keeps(-all)?|lemmas-imply)-\w+\.smt2$/.test(name))
+      rmSync(join(folder, name))
+  for (const [owner, obligation] of obligations)
+    writeFileSync(join(folder, `${obligation.name}.smt2`), scriptOf(owner, obligation))
   return obligations.length
 }

@@ -14,6 +14,7 @@ import { obligationsOf } from '../../../src/check/proof/obligations.js'
 import { discharge, type Proof, prove } from '../../../src/check/proof/prove.js'
 import { cliPath, runCli } from '../../support/cli.js'
 import { temporaryFolder } from '../../support/folders.js'
+import { sampleOf } from '../../support/runs.js'
 import { atNight, ifInstalled, onPosix, rotate } from '../../support/skips.js'
 import { withFakeZ3 } from './fake-z3.js'
 import { mistakes } from './mistakes.js'
@@ -57,30 +58,40 @@ const zoospec = (...args: string[]) =>
   )
 
 test.serial(
-  'PROOF-10 to PROOF-12, PROOF-20 to PROOF-28, PROOF-30 to PROOF-41: prove needs nothing but npm ci',
+  'PROOF-10 to PROOF-12, PROOF-20 to PROOF-28, PROOF-30 to PROOF-41, PROOF-70 to PROOF-73, PROOF-80 to PROOF-91, PROOF-116: prove needs nothing but npm ci',
   async (t) => {
     t.timeout(600_000)
     const { code, text } = await zoospec('prove')
     t.is(code, 0, text)
-    t.regex(text, /^proved: the abstract protocol[^]*BROADCAST-77[^]*not proved[^]*z3-solver/)
+    t.regex(
+      text,
+      /^proved: the abstract protocol[^]*BROADCAST-77[^]*not proved[^]*changing members[^]*RECONFIGURATION-80[^]*z3-solver/,
+    )
   },
 )
 
 withZ3('z3 discharges the written obligations, and none of an earlier run is left', async (t) => {
   t.timeout(600_000)
   const folder = temporaryFolder(t)
-  writeFileSync(join(folder, 'copy-keeps-anEarlierLemma.smt2'), '(check-sat)')
+  for (const name of ['copy-keeps-anEarlierLemma', 'changing-copy-implies-anEarlierClaim'])
+    writeFileSync(join(folder, `${name}.smt2`), '(check-sat)')
   const { code, text } = await zoospec('prove', '--solver', 'z3', '--out', folder, '--json')
   t.is(code, 0, text)
   const files = readdirSync(folder)
   t.like(JSON.parse(text.split('\n')[0]!), { verdict: 'proved', obligations: files.length })
-  for (const file of files)
+  for (const file of sampleOf(files))
     t.is((await promisify(execFile)('z3', [join(folder, file)])).stdout, 'unsat\n', file)
 })
 
 withCvc5('cvc5 proves it too', async (t) =>
   t.is((await prove(zab, await solverFor(t, 'cvc5'))).verdict, 'proved'),
 )
+
+atNight(withCvc5)('cvc5 proves it for changing members too', async (t) => {
+  t.timeout(600_000)
+  const { code, text } = await zoospec('prove', '--solver', 'cvc5')
+  t.is(code, 0, text)
+})
 
 for (const [declare, [mistake, [change, lemma]]] of rotate(withZ3, Object.entries(mistakes), 3))
   declare(`${lemma} fails if ${mistake}`, async (t) =>

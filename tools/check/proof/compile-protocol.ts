@@ -1,5 +1,5 @@
 /** Translates a protocol to JavaScript for one finite world. It shares no code with the evaluator or the prover, which it tests. */
-import type { Formula, Sort, Term } from '../../../spec/proof/logic.js'
+import type { Formula, Sort, AnyTerm } from '../../../spec/proof/logic.js'
 import type { Protocol, Step } from '../../../spec/proof/protocol.js'
 
 /** Elements count from 0. A quorum has one bit for each of its servers. */
@@ -43,7 +43,7 @@ export class Compiler {
     const rows = effects.map(({ relation, first }) => this.row(relation, first))
     const values = effects.map(({ sort, holds }) =>
       Array.from(
-        { length: sizesOf(this.world)[sort] },
+        { length: sizesOf(this.world)[sort as Sort] },
         (_, bit) => `(${this.formula(holds({ sort, name: `${bit}` }))} << ${bit})`,
       ).join(' | '),
     )
@@ -63,7 +63,7 @@ export class Compiler {
     return new Function('world', `return (rows, values) => { ${body} }`)(this.world) as Move
   }
 
-  private row(relation: string, first: readonly Term[]): string {
+  private row(relation: string, first: readonly AnyTerm[]): string {
     return `rows[${[firstRowOf(this.protocol, relation), ...first.map((each, at) => `${4 ** at} * ${term(each)}`)].join(' + ')}]`
   }
 
@@ -85,7 +85,7 @@ export class Compiler {
       case 'some': {
         const [sort, ...others] = formula.sorts
         if (sort === undefined) return this.formula(formula.body())
-        const parts = Array.from({ length: sizesOf(this.world)[sort] }, (_, value): Formula => ({
+        const parts = Array.from({ length: sizesOf(this.world)[sort as Sort] }, (_, value): Formula => ({
           is: formula.is,
           sorts: others,
           body: (...terms) => formula.body({ sort, name: `${value}` }, ...terms),
@@ -96,6 +96,6 @@ export class Compiler {
   }
 }
 
-const term = ({ name, epochOf }: Term): string =>
+const term = ({ name, epochOf }: AnyTerm): string =>
   epochOf ? `(${term(epochOf)} / ${zxidsPerEpoch} | 0)` : name
-const hasBit = (bits: string, bit: Term): string => `((${bits} >> ${term(bit)} & 1) === 1)`
+const hasBit = (bits: string, bit: AnyTerm): string => `((${bits} >> ${term(bit)} & 1) === 1)`

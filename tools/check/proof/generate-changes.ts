@@ -146,7 +146,8 @@ function vary(formula: Formula, join: typeof and, terms: readonly Term[], random
     const seed = random.word()
     return {
       ...formula,
-      body: (...bound) => vary(formula.body(...bound), join, [...terms, ...bound], new Random(seed)),
+      body: (...bound: readonly Term[]) =>
+        vary(formula.body(...bound), join, [...terms, ...bound], new Random(seed)),
     }
   }
   if ('parts' in formula && random.below(4) > 0) {

@@ -5,14 +5,16 @@ export const betweenServers: readonly Reason[] = [
   {
     rules: [
       10, 11, 12, 20, 21, 22, 23, 24, 25, 26, 27, 28, 30, 31, 32, 33, 34, 35, 36, 37, 38, 39, 40, 41, 50, 51,
-      52, 53, 54, 55, 60, 61, 62, 63, 65, 66, 68,
+      52, 53, 54, 55, 60, 61, 62, 63, 65, 66, 68, 70, 71, 72, 73, 80, 81, 82, 83, 84, 85, 86, 87, 88, 89, 90,
+      91, 100, 101, 102, 103, 104, 105, 106, 107, 108, 109, 110, 111, 112, 113, 114, 115, 116, 117, 120, 121,
+      122, 130, 131, 132,
     ].map((number) => `PROOF-${number}`),
     forms: ['code'],
     because:
       'it belongs to the abstract protocol or its mapping, which judge the server and are no part of it',
   },
   {
-    rules: ['PROOF-64', 'PROOF-67'],
+    rules: ['PROOF-64', 'PROOF-67', 'PROOF-123'],
     forms: ['machine', 'code'],
     because: 'it binds the prover, which is no part of the machines or the server',
   },

@@ -54,6 +54,7 @@ type ReconfigurationNetwork = Network<Server, Event | BeginEvent, Packet, Known,
 export function reconfiguration(
   given: Partial<ReconfigurationBounds> = {},
   variant?: Variant,
+  buildNetwork = changingNetwork,
 ): ReconfigurationNetwork {
   const bounds = { ...defaultReconfigurationBounds, ...given }
   const coverage = new Coverage()
@@ -66,7 +67,7 @@ export function reconfiguration(
     anyTie: true,
     ownLists: late,
   }
-  const network = changingNetwork(machinesOf(variant, coverage), setup)
+  const network = buildNetwork(machinesOf(variant, coverage), setup)
   const voters = members[0].participants
   const absent = late ? range(servers + 1, servers + joining) : []
   const starts = voters.map((leader) => atRest(network, leader, voters, absent))
