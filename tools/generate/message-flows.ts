@@ -1,6 +1,6 @@
 /**
- * Draws the message flow of an ensemble, phase by phase: a sequence diagram for each part of a scenario of `spec/ensemble` with
- * a comment `picture NAME`. The scenario is run again, so a picture shows the current machines.
+ * Draws the message flow of an ensemble, phase by phase: a sequence diagram for each part of a scenario with
+ * a command `picture NAME`. The scenario is run again, so a picture shows the current machines.
  */
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -12,10 +12,15 @@ import { findRoot } from '../../src/base/io/read-rules.js'
 import { parseScenario } from '../../src/compare/scenario/scenario-file.js'
 import { decodeText } from '../../src/base/text/decode-text.js'
 
-const scenarios = join('spec', 'ensemble', 'scenarios')
+/** The folders whose scenarios have pictures. */
+export const picturedFolders = ['spec/ensemble/scenarios', 'spec/reconfiguration/scenarios']
 
 /** The files: for each picture the SVG, and a page with the Mermaid diagram. */
 export function drawFlows(): readonly { readonly name: string; readonly text: string }[] {
+  return picturedFolders.flatMap(drawFolder)
+}
+
+function drawFolder(scenarios: string): ReturnType<typeof drawFlows> {
   const folder = join(findRoot(), scenarios)
   const files = readdirSync(folder).filter((name) => name.endsWith('.txt'))
   return files.sort().flatMap((file) => {
@@ -23,7 +28,7 @@ export function drawFlows(): readonly { readonly name: string; readonly text: st
     return picturesIn(outcome).flatMap((picture) => {
       const sequence = flowOf(outcome, picture)
       const title = picture.replaceAll('-', ' ')
-      const from = `From [${file}](../../spec/ensemble/scenarios/${file}).`
+      const from = `From [${file}](../../${scenarios}/${file}).`
       const mermaid = `# Message flow: ${title}\n\n${from}\n\n\`\`\`mermaid\n${sequenceMermaid(sequence)}\`\`\`\n`
       return [
         { name: `flow-${picture}.svg`, text: sequenceSvg(sequence, `Message flow: ${title}`) },

@@ -4,13 +4,14 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'
 import { playEnsemble } from '../../../src/check/scenario/run-ensemble.js'
-import { drawFlows, flowOf } from '../../../tools/generate/message-flows.js'
+import { drawFlows, flowOf, picturedFolders } from '../../../tools/generate/message-flows.js'
 import { findRoot } from '../../../src/base/io/read-rules.js'
 import { parseScenario } from '../../../src/compare/scenario/scenario-file.js'
 
 const pictures = [
   'broadcast',
   'discovery',
+  'reconfig',
   'recovery',
   'synchronization-by-diff',
   'synchronization-by-snap',
@@ -26,9 +27,9 @@ test('each phase has a picture, as SVG and as Mermaid', (t) => {
 })
 
 test('a picture begins and ends where nothing that it shows is under way', (t) => {
-  const folder = join(findRoot(), 'spec', 'ensemble', 'scenarios')
-  for (const file of readdirSync(folder)) {
-    const outcome = playEnsemble(parseScenario(readFileSync(join(folder, file), 'utf8')), file)
+  const folders = picturedFolders.map((folder) => join(findRoot(), folder))
+  for (const file of folders.flatMap((folder) => readdirSync(folder).map((name) => join(folder, name)))) {
+    const outcome = playEnsemble(parseScenario(readFileSync(file, 'utf8')), file)
     for (const name of pictures) {
       for (const { text, sent, ends } of flowOf(outcome, name).messages) {
         t.true(sent > 0, `${name}: ${text} was sent before`)
