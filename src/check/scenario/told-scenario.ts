@@ -9,7 +9,7 @@ import type { AnyModel } from '../model/space.js'
 import { type ElectionStep, playElection } from './run-election.js'
 import { playEnsemble } from './run-ensemble.js'
 
-interface ToldScenario {
+export interface ToldScenario {
   readonly processes: readonly string[]
   readonly blocks: readonly ToldBlock[]
   /** The model that allows its steps; undefined for a scenario of clients or of an election. */
@@ -22,6 +22,8 @@ interface ToldScenario {
 interface ToldBlock {
   readonly about: string
   readonly steps: readonly PathStep[]
+  /** All of its commands begin with `quietly`. */
+  readonly isQuiet?: boolean
 }
 
 /** Throws a ScenarioError or an InputError for an invalid file. */
@@ -34,6 +36,7 @@ export function tellScenario(text: string, file: string): ToldScenario {
   const told = blocks.map((steps, at) => ({
     about: commentOf(scenario.blocks[at]!),
     steps: steps.map(({ step }) => step),
+    isQuiet: scenario.blocks[at]!.commands.every((command) => command.startsWith('quietly ')),
   }))
   return { processes, blocks: told, model }
 }

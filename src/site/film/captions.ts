@@ -1,5 +1,6 @@
 /** Builds an animation's captions for `player.ts`. Consecutive steps of one kind (a "passage") share a caption, which gets a reading time. */
 import { tellBeginning, tellPassage } from './ensemble/tell-passage.js'
+import { nameWrites } from './name-writes.js'
 import type { Frame, Picture } from './picture.js'
 
 /** Whether a scene tells a whole election in one caption, or each step in its own; by default each passage has one. */
@@ -93,8 +94,9 @@ export function captionsOf(frames: readonly Frame[], sections: readonly Section[
 /** An epoch's beginning commits what earlier leaders left in the new leader's log. */
 function withInherited(text: string, before: Picture, after: Picture): string {
   const writes = after.committed.filter((write) => !before.committed.includes(write))
-  return writes.length === 0 || !/Epoch \d+ begins/.test(text)
-    ? text
+  if (writes.length === 0 || !/Epoch \d+ begins/.test(text)) return text
+  return after.reconfigs !== undefined
+    ? `${text} This commits ${nameWrites(writes, after.reconfigs)}.`
     : `${text} This commits ${writes.length === 1 ? 'write' : 'writes'} ${writes.join(' and ')}.`
 }
 

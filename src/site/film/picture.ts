@@ -72,6 +72,8 @@ export interface Picture {
   readonly cut: readonly (readonly [number, number])[]
   /** Writes that are committed, oldest first. */
   readonly committed: readonly string[]
+  /** The writes that change the members; absent if there are none. */
+  readonly reconfigs?: readonly string[]
   /** The znodes, in pictures of clients. */
   readonly tree?: readonly Znode[]
   /** The changes of the last step, for models without their own picture. */

@@ -7,6 +7,7 @@ export function roleText(server: ServerPicture): string {
   if (server.isDamaged === true) return `${roleText({ ...server, isDamaged: false })}, damaged`
   if (isSilent === true) return 'no network'
   if (timeout !== undefined) return role === 'leading' ? 'lacks a quorum' : 'hears nothing'
+  const noVote = server.members?.split(' ').includes(name) === false ? ', no vote' : ''
   switch (role) {
     case 'down':
       return 'down'
@@ -14,9 +15,9 @@ export function roleText(server: ServerPicture): string {
       return vote === null ? 'looking' : `votes for ${vote}`
     case 'leading':
       if (!isServing) return 'starts to lead'
-      return epoch === 0 ? 'serves' : `leads epoch ${epoch}`
+      return epoch === 0 ? 'serves' : `leads epoch ${epoch}${noVote}`
     case 'following':
-      return `follows ${(leader ?? 0) + 1}`
+      return `follows ${(leader ?? 0) + 1}${noVote}`
     case 'observing':
       return `observes ${(leader ?? 0) + 1}`
   }

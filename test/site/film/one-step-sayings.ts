@@ -60,6 +60,7 @@ export const oneStepSayings: readonly Saying[] = [
     /^Server (\d) learns that the new list of members is committed/,
     ({ server }, name) => server(name!).members !== undefined,
   ],
+  [/^The leader commits (?:write|reconfig) (\d)/, ({ picture }, write) => picture.committed.includes(write!)],
   // What a server does not do is in no picture.
   [/^Server \d writes nothing new/, () => true],
 ]

@@ -9,7 +9,11 @@ for (const subsystem of ['ensemble', 'reconfiguration', 'restoration'])
   test(`scenarios of ${subsystem} are films`, (t) => {
     for (const name of readdirSync(`spec/${subsystem}/scenarios`)) {
       const text = readFileSync(`spec/${subsystem}/scenarios/${name}`, 'utf8')
-      const steps = tellScenario(text, name).blocks.flatMap((block) => block.steps)
+      // A film of a reconfig skips the two blocks that set up and start the ensemble.
+      const skipped = subsystem === 'reconfiguration' ? 2 : 0
+      const steps = tellScenario(text, name)
+        .blocks.slice(skipped)
+        .flatMap((block) => block.steps)
       t.is(scenarioStory(text, name).maker.film.frames.length, steps.length + 1, name)
     }
   })

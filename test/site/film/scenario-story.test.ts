@@ -4,6 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import test from 'ava'
 import { tellScenario } from '../../../src/check/scenario/told-scenario.js'
 import { scenarioStory } from '../../../src/site/film/opened/scenario-story.js'
+import { roleText } from '../../../src/site/film/role-text.js'
 import { wrongCaptions } from './compare-captions.js'
 
 const read = (subsystem: string, name: string) => readFileSync(`spec/${subsystem}/scenarios/${name}`, 'utf8')
@@ -65,4 +66,29 @@ test("each caption of an election's scenario says what its picture shows", (t) =
     const { maker, scenes } = scenarioStory(read('election', name), name)
     t.deepEqual(wrongCaptions(maker.film.frames, scenes), [], name)
   }
+})
+
+const reconfigFilm = (name: string) => scenarioStory(read('reconfiguration', name), name).maker.film
+
+test('the film of a reconfig begins with a running ensemble, and shows who votes', (t) => {
+  const { maker, scenes } = scenarioStory(read('reconfiguration', 'replaced-server.txt'), 'replaced')
+  const { frames } = maker.film
+  const roles = (at: number) => frames.at(at)!.picture.servers.map(roleText)
+  t.deepEqual(roles(0), ['follows 3', 'follows 3', 'leads epoch 1', 'follows 3, no vote'])
+  t.deepEqual(roles(-1), ['follows 3, no vote', 'follows 3', 'leads epoch 1', 'follows 3'])
+  t.deepEqual(wrongCaptions(frames, scenes), [])
+})
+
+test('a film calls a reconfig by its name, and counts both lists at its commit', (t) => {
+  const film = reconfigFilm('replaced-server.txt')
+  t.notRegex(JSON.stringify(film), /write 1|the write/)
+  t.is(
+    film.frames.find(({ picture }) => picture.committed.length > 0)!.text,
+    'The leader commits reconfig 1. It has acknowledgements from 2 of the old voters {1 2 3}, and from 2 of the new voters {2 3 4}.',
+  )
+})
+
+test('the caption of a commit counts no former member', (t) => {
+  const { frames } = reconfigFilm('leader-leaves.txt')
+  t.regex(frames.map(({ text }) => text).join('\n'), /of write 2 from 2 of 2 servers/)
 })

@@ -70,7 +70,7 @@ export const serversSayings: readonly Saying[] = [
       ),
   ],
   [
-    /^Server (\d) removes write (\d) from its disk/,
+    /^Server (\d) removes (?:write|reconfig) (\d) from its disk/,
     ({ server, before }, name, write) =>
       onDisk(before.servers[Number(name) - 1]!, write!) && !onDisk(server(name!), write!),
   ],
@@ -100,7 +100,7 @@ export const serversSayings: readonly Saying[] = [
     },
   ],
   [
-    /^Server (\d) notes on disk that it has the data of epoch (\d)’s leader\. But its disk still lacks write (\d)/,
+    /^Server (\d) notes on disk that it has the data of epoch (\d)’s leader\. But its disk still lacks (?:write|reconfig) (\d)/,
     ({ server }, name, epoch, write) =>
       server(name!).epoch === Number(epoch) && !onDisk(server(name!), write!),
   ],
@@ -120,12 +120,12 @@ export const serversSayings: readonly Saying[] = [
   [/^A client asks server (\d) for a write/, ({ server }, name) => server(name!).isServing],
   [/^The leader receives the write that server (\d) forwarded/, ({ picture }) => canClientsWrite(picture)],
   [
-    /^The leader has the write on its own disk/,
+    /^The leader has the (?:write|reconfig) on its own disk/,
     ({ picture: { servers } }) =>
       servers.some(({ role, log }) => role === 'leading' && log.at(-1)?.isOnDisk === true),
   ],
   [
-    /^Server (\d) receives the write\. It is only in memory so far/,
+    /^Server (\d) receives the (?:write|reconfig)\. It is only in memory so far/,
     ({ server }, name) => server(name!).log.at(-1)?.isOnDisk === false,
   ],
   [
@@ -149,14 +149,20 @@ export const serversSayings: readonly Saying[] = [
       ),
   ],
   [
-    /^Server (\d) has the write on disk, and only now/,
+    /^Server (\d) has the (?:write|reconfig) on disk, and only now/,
     ({ server }, name) => server(name!).log.some(({ isOnDisk }) => isOnDisk),
   ],
-  [/^Server (\d) acknowledges write (\d)/, ({ server }, name, write) => onDisk(server(name!), write!)],
+  [
+    /^Server (\d) acknowledges (?:write|reconfig) (\d)/,
+    ({ server }, name, write) => onDisk(server(name!), write!),
+  ],
   [
     /^The leader has acknowledgements of write (\d) from (\d) of (\d) servers/,
     ({ picture, voters }, write, count, all) =>
-      picture.committed.includes(write!) && Number(all) === voters.length && Number(count) * 2 > Number(all),
+      picture.committed.includes(write!) &&
+      Number(all) ===
+        (picture.servers.find(({ role }) => role === 'leading')?.members?.split(' ') ?? voters).length &&
+      Number(count) * 2 > Number(all),
   ],
   [
     /^Server (\d) applies the committed write/,

@@ -4,6 +4,7 @@ import type { ChangingStep } from '../../../../spec/reconfiguration/own-election
 import type { AnyModel } from '../../../check/model/space.js'
 import { canonical } from '../../../check/values/canonical.js'
 import type { Doable, FilmMaker, Upcoming } from '../film-maker.js'
+import { nameWrites } from '../name-writes.js'
 import type { Film, Flight, Frame, Picture, ServerPicture, ClientMood, ClientPicture } from '../picture.js'
 import { drawEnsemble, type EnsembleState, partsOf } from './ensemble-picture.js'
 import { followMessages, type OnTheirWay } from './follow-messages.js'
@@ -154,7 +155,7 @@ export class EnsembleFilm implements FilmMaker {
     const picture: Picture = {
       ...drawn,
       servers: servers.map((server, at) => withTimeout(server, at + 1, possible, state)),
-      clients: clientsOf(asked),
+      clients: clientsOf(asked, drawn.reconfigs),
     }
     this.moments.push({ frame: { ...step, picture }, state, flights, onTheirWay, asked, possible })
   }
@@ -261,14 +262,15 @@ function followAsked(
 }
 
 /** One client for each server that was asked, with its last request. */
-function clientsOf(asked: readonly Asked[]): readonly ClientPicture[] {
+function clientsOf(asked: readonly Asked[], reconfigs: Picture['reconfigs']): readonly ClientPicture[] {
   const last = new Map(asked.map((each) => [each.server, each]))
   return [...last.values()].map(({ write, server, mood }) => ({
     name: 'client',
     server,
     says: {
-      waiting: `write ${write}`,
-      done: `write ${write} is done`,
+      waiting: nameWrites([write], reconfigs),
+      // A longer text doesn't fit into the client's box.
+      done: reconfigs?.includes(String(write)) === true ? 'reconfig done' : `write ${write} is done`,
       failed: `no answer to ${write}`,
       idle: '',
     }[mood],

@@ -28,6 +28,7 @@ export function partsOf(local: Local): Parts {
 
 /** `locals` are the servers' states, and `world` has the network faults and the commits. A picture's indexes are sids minus 1. */
 export function drawEnsemble({ locals, world }: EnsembleState): Omit<Picture, 'clients'> {
+  const reconfigs = findReconfigs(world)
   return {
     servers: locals.map((local, at) => ({
       ...drawServer(partsOf(local), at + 1),
@@ -35,8 +36,16 @@ export function drawEnsemble({ locals, world }: EnsembleState): Omit<Picture, 'c
     })),
     cut: (world.cut ?? []).map(([a, b]) => [a - 1, b - 1]),
     committed: (world.committed ?? []).map(({ request }) => String(request)),
+    ...(reconfigs.length === 0 ? {} : { reconfigs }),
   }
 }
+
+/** A transaction's noun in texts. */
+export const kindOf = (txn: Txn | undefined): string => (txn?.members === undefined ? 'write' : 'reconfig')
+
+/** The numbers of the reconfigs that leaders have proposed. */
+export const findReconfigs = ({ proposed = [] }: Partial<World>): readonly string[] =>
+  proposed.flatMap(({ request, members }) => (members === undefined ? [] : [String(request)]))
 
 function drawServer({ server, election }: Parts, sid: number): ServerPicture {
   const role = server === undefined ? roleInElection(election!) : roleOf(server, sid)

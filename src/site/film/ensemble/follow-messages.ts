@@ -6,7 +6,7 @@ import { counterOf, type Zxid, epochOf, formatZxid } from '../../../../spec/broa
 import type { NetworkAction } from '../../../check/model/network.js'
 import { canonical } from '../../../check/values/canonical.js'
 import type { Flight, MessageKind, MessageContent } from '../picture.js'
-import type { EnsembleState } from './ensemble-picture.js'
+import { type EnsembleState, kindOf } from './ensemble-picture.js'
 
 /** Each channel's indexes into `flights`, oldest first, by `lane from to`. Null is a connection's end, which isn't drawn. */
 export type OnTheirWay = ReadonlyMap<string, readonly (number | null)[]>
@@ -109,6 +109,9 @@ function labelOf(message: Message, txns: readonly Txn[]): Label {
       return { kind: 'ack', label: counterOf(message.zxid) === 0 ? 'ACK' : `ACK ${write(message.zxid)}` }
     case 'COMMIT':
       return { kind: 'commit', label: `COMMIT ${write(message.zxid)}` }
+    case 'COMMITANDACTIVATE':
+    case 'INFORMANDACTIVATE':
+      return { kind: 'commit', label: message.type }
     default:
       // A variant may have packets of its own.
       return { kind: 'sync', label: (message as { readonly type: string }).type }
@@ -122,8 +125,10 @@ function labelOf(message: Message, txns: readonly Txn[]): Label {
  */
 function contentOf(message: Message, txns: readonly Txn[], committed: readonly Txn[] = txns): MessageContent {
   const last = (zxid: Zxid): string => {
-    const request = txns.find((txn) => txn.zxid === zxid)?.request
-    return request === undefined ? formatZxid(zxid) : `${formatZxid(zxid)}, which is write ${request}`
+    const txn = txns.find((each) => each.zxid === zxid)
+    return txn === undefined
+      ? formatZxid(zxid)
+      : `${formatZxid(zxid)}, which is ${kindOf(txn)} ${txn.request}`
   }
   if ('round' in message) {
     const { state, vote, round } = message
@@ -169,6 +174,8 @@ const meanings: Readonly<Record<string, string>> = {
   ACK: 'I have this on disk.',
   COMMIT: 'This write is committed. Apply it, so that clients can read it.',
   INFORM: 'This write is committed. Apply it, so that clients can read it.',
+  COMMITANDACTIVATE: 'This reconfig is committed. Use the new list of members.',
+  INFORMANDACTIVATE: 'This reconfig is committed. Use the new list of members.',
   REQUEST: 'A client asks me for this write. Propose it to all.',
 }
 
@@ -178,7 +185,7 @@ function fieldsOf(packet: object, last: (zxid: Zxid) => string): MessageContent[
     if (name === 'txn') {
       const { request, zxid } = value as Txn
       return [
-        ['write', String(request)],
+        [kindOf(value as Txn), String(request)],
         ['zxid', `${formatZxid(zxid)}: epoch ${epochOf(zxid)}, number ${counterOf(zxid)}`],
       ]
     }

@@ -4,11 +4,12 @@
  * Consecutive steps with the same `passage.id` are later merged into one sentence, and an `aside` is a minor step. A write is
  * named by its `request` number. `behind` are the packets queued after the one that arrives.
  */
-import type { Txn } from '../../../../spec/broadcast/broadcast-types.js'
+import type { Txn, Voters } from '../../../../spec/broadcast/broadcast-types.js'
 import { epochOf } from '../../../../spec/broadcast/zxid.js'
 import { isServing } from '../../../../spec/ensemble/ensemble-invariants.js'
 import type { Server } from '../../../../spec/ensemble/server-state.js'
-import { logOf } from './ensemble-picture.js'
+import { nameWrites } from '../name-writes.js'
+import { kindOf, logOf } from './ensemble-picture.js'
 import { aside, type Narrated, type ServerStep } from './server-step.js'
 
 export function narrateBroadcast(step: ServerStep): Partial<Narrated> {
@@ -16,6 +17,7 @@ export function narrateBroadcast(step: ServerStep): Partial<Narrated> {
   const { server: after } = step.after
   if (before === undefined || after === undefined) return {}
   return (
+    committedByBothLists(step, before) ??
     usesNewMembers(step, before, after) ??
     lostRole(step, before, after) ??
     (after.life === 'leading' ? asLeader(step, before, after) : asLearner(step, before, after)) ??
@@ -27,6 +29,30 @@ const tell = (id: string, who: number | null, text: string): Partial<Narrated> =
   text,
   passage: { id, who },
 })
+
+/** RECONFIGURATION-21: a reconfig, and a write that was proposed while it was pending, need two quorums. */
+function committedByBothLists(
+  { sid, event, committed, reconfigs }: ServerStep,
+  before: Server,
+): Partial<Narrated> | null {
+  if (before.life !== 'leading') return null
+  const { outstanding, ensemble } = before.peer
+  const [first, ...later] = committed.map(({ request }) => request)
+  const proposal = outstanding.find(({ txn }) => txn.request === first)
+  if (proposal === undefined) return null
+  const { txn, acks, earlier } = proposal
+  if (txn.members === undefined && earlier === undefined) return null
+  const count = ({ participants }: Voters, age: string): string => {
+    const acked = participants.filter((each) => acks.includes(each) || each === (event.from ?? sid))
+    return `${acked.length} of the ${age} voters {${participants.join(' ')}}`
+  }
+  const then = later.length === 0 ? '' : ` It also commits ${nameWrites(later, reconfigs)}.`
+  return tell(
+    'committed',
+    sid,
+    `The leader commits ${kindOf(txn)} ${first}. It has acknowledgements from ${count(earlier ?? ensemble, 'old')}, and from ${count(txn.members ?? ensemble, 'new')}.${then}`,
+  )
+}
 
 /** RECONFIGURATION-40: from then on, a server counts votes by another list. */
 function usesNewMembers({ sid }: ServerStep, before: Server, after: Server): Partial<Narrated> | null {
@@ -52,7 +78,7 @@ function lostRole({ sid, event }: ServerStep, before: Server, after: Server): Pa
 }
 
 function asLeader(step: ServerStep, before: Server, after: Server): Partial<Narrated> | null {
-  const { sid, event, committed, voters } = step
+  const { sid, event, committed } = step
   const epoch = after.life === 'leading' ? after.peer.epoch : 0
   const { from = null } = event
   if (!isServing(before) && isServing(after))
@@ -61,7 +87,8 @@ function asLeader(step: ServerStep, before: Server, after: Server): Partial<Narr
       null,
       `A quorum has confirmed that it has the data of server ${sid}. Epoch ${epoch} begins, and clients can write.`,
     )
-  if (committed.length > 0) return tell('committed', sid, committedBy(committed, voters))
+  if (committed.length > 0)
+    return tell('committed', sid, committedBy(step, before.peer.ensemble.participants.length))
   switch (event.type) {
     case 'FOLLOWERINFO':
     case 'OBSERVERINFO':
@@ -87,7 +114,7 @@ function asLeader(step: ServerStep, before: Server, after: Server): Partial<Narr
         `Server ${sid} compares the two logs, and decides how to bring the other server up to date.`,
       )
     case 'LOG':
-      return tell('logged', sid, `The leader has the write on its own disk.`)
+      return tell('logged', sid, `The leader has the ${kindOf(before.peer.toLog[0])} on its own disk.`)
     case 'ACK':
       return aside(acknowledged(step, before))
     case 'REQUEST':
@@ -109,14 +136,18 @@ function acknowledged({ event: { from, message } }: ServerStep, leader: Server):
   const { peer } = leader
   const learner = leader.life === 'leading' ? leader.peer.learners.find(({ sid }) => sid === from) : undefined
   const write = [...peer.database.txns, ...peer.disk.log, ...peer.toLog].find((txn) => txn.zxid === zxid)
-  if (write !== undefined) return `Server ${from} acknowledges write ${write.request}, which it has on disk.`
+  if (write !== undefined)
+    return `Server ${from} acknowledges ${kindOf(write)} ${write.request}, which it has on disk.`
   return learner?.stage === 'uptodate'
     ? `Server ${from} tells its leader that it serves clients.`
     : `Server ${from} acknowledges epoch ${epochOf(zxid)}, as a sign that it has the leader's data.`
 }
 
-const committedBy = (committed: ServerStep['committed'], voters: number): string =>
-  `The leader has acknowledgements of write ${committed.map(({ request }) => request).join(', ')} from ${Math.floor(voters / 2) + 1} of ${voters} servers, and commits it.`
+const committedBy = ({ committed, reconfigs }: ServerStep, voters: number): string =>
+  `The leader has acknowledgements of ${nameWrites(
+    committed.map(({ request }) => request),
+    reconfigs,
+  )} from ${Math.floor(voters / 2) + 1} of ${voters} servers, and commits it.`
 
 function asLearner(step: ServerStep, before: Server, after: Server): Partial<Narrated> | null {
   const { sid, event } = step
@@ -149,16 +180,19 @@ function asLearner(step: ServerStep, before: Server, after: Server): Partial<Nar
     case 'UPTODATE':
       return tell('same data', sid, `Server ${sid} is up to date, and serves clients.`)
     case 'PROPOSAL': {
-      const { request } = (event.message as { readonly txn: Txn }).txn
+      const { txn } = event.message as { readonly txn: Txn }
       return ofWrite(
         'logged',
-        onDisk(before).includes(request)
-          ? `Server ${sid} receives write ${request} again.`
-          : `Server ${sid} receives the write. It is only in memory so far.`,
+        onDisk(before).includes(txn.request)
+          ? `Server ${sid} receives ${kindOf(txn)} ${txn.request} again.`
+          : `Server ${sid} receives the ${kindOf(txn)}. It is only in memory so far.`,
       )
     }
     case 'LOG':
-      return ofWrite('logged', `Server ${sid} has the write on disk, and only now acknowledges it.`)
+      return ofWrite(
+        'logged',
+        `Server ${sid} has the ${kindOf(before.peer.toLog[0])} on disk, and only now acknowledges it.`,
+      )
     case 'COMMIT':
     case 'INFORM':
       return ofWrite(
@@ -184,7 +218,10 @@ const proposedIn = (messages: readonly unknown[]): readonly number[] =>
 const writesOf = ({ server }: ServerStep['sender']): readonly number[] =>
   server === undefined ? [] : logOf(server).map(({ write }) => Number(write))
 
-function synchronizedByDiff({ sid, sender, behind }: ServerStep, before: Server): Partial<Narrated> {
+function synchronizedByDiff(
+  { sid, sender, behind, reconfigs }: ServerStep,
+  before: Server,
+): Partial<Narrated> {
   // Proposals that aren't committed follow a DIFF, too.
   if (proposedIn(behind).length > 0)
     return tell('missing', sid, `Server ${sid} gets only the writes that it lacks.`)
@@ -192,11 +229,18 @@ function synchronizedByDiff({ sid, sender, behind }: ServerStep, before: Server)
   const missing = writesOf(sender).filter((write) => !own.includes(write))
   return missing.length === 0
     ? tell('same data', null, `Server ${sid} lacks nothing: its last write is the leader's.`)
-    : tell('missing', sid, `Server ${sid} lacks write ${missing.join(', ')}, and its leader doesn't send it.`)
+    : tell(
+        'missing',
+        sid,
+        `Server ${sid} lacks ${nameWrites(missing, reconfigs)}, and its leader doesn't send it.`,
+      )
 }
 
 /** A leader may remove a write that it has itself. */
-function truncated({ sid, event, sender, behind }: ServerStep, { peer: { disk } }: Server): string {
+function truncated(
+  { sid, event, sender, behind, reconfigs }: ServerStep,
+  { peer: { disk } }: Server,
+): string {
   const { zxid } = event.message as { readonly zxid: number }
   const removed = [...disk.snapshot.txns, ...disk.log]
     .filter((txn) => txn.zxid > zxid)
@@ -207,11 +251,11 @@ function truncated({ sid, event, sender, behind }: ServerStep, { peer: { disk } 
   const then = removed.every((write) => sent.includes(write))
     ? 'and gets it again'
     : 'though its leader has it'
-  return `Server ${sid} must remove write ${removed.join(', ')} from its log, ${then}.`
+  return `Server ${sid} must remove ${nameWrites(removed, reconfigs)} from its log, ${then}.`
 }
 
 /** The caption for a learner's disk write other than a logged proposal: an epoch, a truncation, or its leader's data. */
-function written({ sid, all }: ServerStep, before: Server, after: Server): Partial<Narrated> {
+function written({ sid, all, reconfigs }: ServerStep, before: Server, after: Server): Partial<Narrated> {
   const { acceptedEpoch, currentEpoch } = after.peer.disk
   if (acceptedEpoch > before.peer.disk.acceptedEpoch)
     return tell(
@@ -219,19 +263,20 @@ function written({ sid, all }: ServerStep, before: Server, after: Server): Parti
       sid,
       `Server ${sid} has promised epoch ${acceptedEpoch} on its disk. It will follow no older leader.`,
     )
-  const cut = cutBetween(before, after).join(', ')
-  if (cut !== '') return tell('removed', sid, `Server ${sid} removes write ${cut} from its disk.`)
+  const cut = cutBetween(before, after)
+  if (cut.length > 0)
+    return tell('removed', sid, `Server ${sid} removes ${nameWrites(cut, reconfigs)} from its disk.`)
   if (currentEpoch === before.peer.disk.currentEpoch && hasMore(before, after)) {
     const inMemory = logOf(after).flatMap(({ isOnDisk, write }) => (isOnDisk ? [] : [write]))
     return aside(
       inMemory.length === 0
         ? `Server ${sid} has written the leader's data to disk.`
-        : `Server ${sid} has written to its disk, which still lacks write ${inMemory.join(', ')}.`,
+        : `Server ${sid} has written to its disk, which still lacks ${nameWrites(inMemory, reconfigs)}.`,
     )
   }
   // The epoch claims that its data is on the disk. A server that writes it too early makes a false claim.
-  const missing = missingOnDisk(after, all).join(', ')
-  return missing === ''
+  const missing = missingOnDisk(after, all)
+  return missing.length === 0
     ? tell(
         'same data',
         sid,
@@ -240,7 +285,7 @@ function written({ sid, all }: ServerStep, before: Server, after: Server): Parti
     : tell(
         'false claim',
         sid,
-        `Server ${sid} notes on disk that it has the data of epoch ${currentEpoch}’s leader. But its disk still lacks write ${missing}.`,
+        `Server ${sid} notes on disk that it has the data of epoch ${currentEpoch}’s leader. But its disk still lacks ${nameWrites(missing, reconfigs)}.`,
       )
 }
 

@@ -9,7 +9,7 @@ import { nobody } from '../../../../spec/election/vote.js'
 import type { WorldAction } from '../../../../spec/ensemble/ensemble-world.js'
 import type { ChangingStep } from '../../../../spec/reconfiguration/own-elections.js'
 import type { Told } from '../../../check/model/model.js'
-import { type EnsembleState, partsOf } from './ensemble-picture.js'
+import { type EnsembleState, findReconfigs, partsOf } from './ensemble-picture.js'
 import { narrateBroadcast } from './narrate-broadcast.js'
 import type { EnsembleAction } from './natural-pace.js'
 import { type Narrated, type ServerStep, type TakenEvent, aside } from './server-step.js'
@@ -32,8 +32,7 @@ export function narrate(
     sender: action.kind === 'deliver' ? partsOf(before.locals[action.from]!) : {},
     behind: action.kind === 'deliver' ? before.channels[action.lane]![action.from]![action.to]!.slice(1) : [],
     committed: (after.world.committed ?? []).slice((before.world.committed ?? []).length),
-    voters:
-      after.locals.length - (partsOf(after.locals[process]!).server?.peer.ensemble.observers.length ?? 0),
+    reconfigs: findReconfigs(after.world),
   }
   return { ...own, ...(narrateElection(step) ?? narrateBroadcast(step)) }
 }
@@ -119,7 +118,7 @@ function narrateNewMembers(action: object): Partial<Narrated> {
   if (members === undefined) return {}
   const { participants } = members
   return {
-    text: `A client asks server ${server} for a change of the members: from now on, only ${participants.length === 1 ? 'server' : 'servers'} ${list(participants)} shall vote.`,
+    text: `A client asks server ${server} for a change of the members: once it is committed, only ${participants.length === 1 ? 'server' : 'servers'} ${list(participants)} will vote.`,
   }
 }
 

@@ -32,6 +32,6 @@ export interface ServerStep {
   readonly all: readonly Parts[]
   /** The sender's further messages that are still in the channel, oldest first. */
   readonly behind: readonly unknown[]
-  /** How many servers vote. */
-  readonly voters: number
+  /** The numbers of the writes that change the members. */
+  readonly reconfigs: readonly string[]
 }

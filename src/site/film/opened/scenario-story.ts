@@ -1,5 +1,5 @@
 /** Converts a scenario file of the spec to an animation in scenes (a "story"). Each comment of the file begins a scene. */
-import { tellScenario } from '../../../check/scenario/told-scenario.js'
+import { tellScenario, type ToldScenario } from '../../../check/scenario/told-scenario.js'
 import type { Scene, Story } from '../chapters/chapter.js'
 import { EnsembleFilm } from '../ensemble/ensemble-film.js'
 import type { EnsembleAction } from '../ensemble/natural-pace.js'
@@ -13,14 +13,14 @@ import { RecordedFilm } from './recorded-film.js'
 
 /** Throws an Error for an invalid file. */
 export function scenarioStory(text: string, file: string): Story {
-  const { processes, blocks, model, election } = tellScenario(text, file)
+  const { processes, blocks, model, election, start } = skipStartup(tellScenario(text, file))
   const steps = blocks.flatMap((block) => block.steps)
   const maker =
     election !== undefined
       ? filmOfElection(election)
       : model === undefined
         ? filmOfSteps({ processes, steps })
-        : new EnsembleFilm(model)
+        : new EnsembleFilm(model, start)
   if (maker instanceof EnsembleFilm) for (const { action } of steps) maker.take(action as EnsembleAction)
   const { frames } = maker.film
   const scenes: Scene[] = []
@@ -35,13 +35,34 @@ export function scenarioStory(text: string, file: string): Story {
         from: scenes.length === 0 ? 0 : frames[taken + 1]!.at,
         title: titleOf(file),
         text: about,
-        // In an election's scenario, each vote gets its own caption.
-        ...(election === undefined ? {} : { detail: 'steps' }),
+        // Each vote of an election, and each acknowledgement of a reconfig, gets its own caption.
+        ...(election === undefined && start === undefined ? {} : { detail: 'steps' }),
       })
     taken += own.length
   }
   return { maker, scenes: scenes.length > 0 ? scenes : [{ from: 0, title: titleOf(file), text: '' }] }
 }
+
+/** A film of a reconfig begins with a running ensemble: the first steps are skipped if their block is quiet. */
+function skipStartup(scenario: ToldScenario): ToldScenario & { readonly start?: EnsembleState } {
+  const { blocks, model } = scenario
+  const [startup, ...rest] = blocks.filter(({ steps }) => steps.length > 0)
+  if (model === undefined || startup?.isQuiet !== true) return scenario
+  if (!rest.some(({ steps }) => steps.some(({ action }) => isReconfig(action as EnsembleAction))))
+    return scenario
+  let start = model.initial()[0] as EnsembleState
+  for (const { action } of startup.steps) start = model.next(start, action) as EnsembleState
+  // A film can only draw the messages that were sent in it.
+  if (start.channels.flat(3).length > 0) return scenario
+  return {
+    ...scenario,
+    start,
+    blocks: blocks.map((block) => (block === startup ? { ...block, steps: [] } : block)),
+  }
+}
+
+const isReconfig = (action: EnsembleAction): boolean =>
+  action.kind === 'world' && (action.action as { readonly do: string }).do === 'reconfigure'
 
 /** `scenario.ensemble.late-follower.txt` is called `Late follower`. */
 function titleOf(file: string): string {
