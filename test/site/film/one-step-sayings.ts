@@ -14,6 +14,15 @@ export const oneStepSayings: readonly Saying[] = [
     ({ server }, name, leader) => server(name!).leader === Number(leader) - 1,
   ],
   [
+    /^Server (\d) leads, and the other members follow it/,
+    ({ server }, leader) =>
+      server(leader!)
+        .members!.split(' ')
+        .every((name) =>
+          name === leader ? server(name).role === 'leading' : server(name).leader === Number(leader) - 1,
+        ),
+  ],
+  [
     /^Server (\d) leads, and all others follow it/,
     ({ server, picture: { servers } }, leader) =>
       server(leader!).role === 'leading' &&

@@ -49,8 +49,10 @@ export const serversSayings: readonly Saying[] = [
   [/^Server (\d) accepts epoch (\d)/, ({ server }, name, epoch) => server(name!).promised === Number(epoch)],
   [
     /^A quorum accepts epoch (\d)/,
-    ({ voters }, epoch) =>
-      voters.filter(({ promised }) => promised! >= Number(epoch)).length * 2 > voters.length,
+    ({ voters }, epoch) => {
+      const listed = voters.filter(({ name, members }) => members?.split(' ').includes(name) ?? true)
+      return listed.filter(({ promised }) => promised! >= Number(epoch)).length * 2 > listed.length
+    },
   ],
   [/^Server (\d) compares the two logs/, ({ server }, name) => server(name!).role === 'leading'],
   [
@@ -77,8 +79,10 @@ export const serversSayings: readonly Saying[] = [
   [
     /^Server (\d) gets a copy of all data/,
     ({ server, picture }, name) =>
-      leaderOf(picture, server(name!)).log.every(({ write }) =>
-        server(name!).log.some((each) => each.write === write),
+      leaderOf(picture, server(name!)).log.every(
+        ({ write, isApplied, isOnDisk }) =>
+          // A snapshot lacks what the leader has only proposed.
+          !(isApplied || isOnDisk) || server(name!).log.some((each) => each.write === write),
       ),
   ],
   [

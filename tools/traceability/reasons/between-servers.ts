@@ -152,9 +152,9 @@ export const betweenServers: readonly Reason[] = [
     because: 'it concerns time, and the machines have no clock: a server can look at any moment',
   },
   {
-    rules: ['BROADCAST-104', 'BROADCAST-105'],
+    rules: ['BROADCAST-105'],
     forms: ['machine'],
-    because: 'the machines have a constant configuration',
+    because: 'in each model, all servers adopt configurations or none does',
   },
   {
     rules: [
