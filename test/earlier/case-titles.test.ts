@@ -124,7 +124,10 @@ test("an excused failure doesn't make its class conformant", (t) => {
 test.serial('a default run is no worse than a baseline of 18520874, though it skips more', async (t) => {
   const own = await startServer({ config: { maxClientCnxns: 0, extendedTypesEnabled: true } })
   t.teardown(() => own.stop())
-  const only = ['TREE-82', 'TREE-92', 'SESSION-19'].flatMap((rule) => ['--only', rule])
+  const only = ['TREE-82', 'TREE-92', 'SESSION-19', 'WATCHER-66', 'WIRE-11', 'WIRE-40'].flatMap((rule) => [
+    '--only',
+    rule,
+  ])
   const { code, text } = await runConform(
     `${own.port}`,
     ...only,

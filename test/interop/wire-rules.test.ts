@@ -7,6 +7,7 @@ import { passwordOf } from '../../spec/session/password.js'
 import { isApacheInstalled, startApache } from './apache.js'
 import { exchangesBelow } from '../../src/conform/suite/bytes/byte-cases.js'
 import { runExchange } from '../../src/conform/suite/bytes/run-exchange.js'
+import { markedInEdition5 } from '../../src/conform/suite/report/later-skips.js'
 import { startTemporary, type TemporaryServer } from '../support/server.js'
 import { ask, buffer, headerOf, hello, int, talk } from './bytes.js'
 import { skipMissing } from '../support/skips.js'
@@ -19,7 +20,8 @@ function rules(name: string, start: () => Promise<TemporaryServer>): void {
 
   for (const exchange of exchangesBelow('')) {
     const { rule, title, isOursAlone, zxids, isDestructive } = exchange
-    if ((isOursAlone === true || isDestructive === true) && name !== 'zoospec') continue
+    const mayHarm = isDestructive === true && !markedInEdition5.has(rule.replaceAll(' ', ''))
+    if ((isOursAlone === true || mayHarm) && name !== 'zoospec') continue
     // The tests count zxids, so the serial ones run first, one by one.
     const run = zxids === undefined ? test : test.serial
     run(`${rule}: ${title}, on ${name}`, async (t) => {

@@ -1,5 +1,5 @@
 /**
- * Protects a live server: `cases-on-target.ts` skips a case that would write outside the suite's znode, or unlike a client library. The guard
+ * Protects a live server: `cases-on-target.ts` skips a case that would write outside the suite's znode, or use an operation unlike a client library. The guard
  * parses outgoing bytes, and assumes the worst server: one that rejects nothing, resolves `..`, and resolves a null or relative path from the root.
  */
 import type { Asked } from '../../../spec/service/service-events.js'
@@ -40,6 +40,8 @@ export function isBelow(path: string, root: string): boolean {
 
 const writes = new Set(['create', 'create2', 'createContainer', 'createTTL', 'delete', 'setData', 'setACL'])
 
+const forLeader = new Set([...writes, 'multi', 'check', 'sync'])
+
 /** A frame begins with 4 bytes each of xid and opcode. */
 const operationOf = (frame: Buffer) => (frame.length < 8 ? undefined : requestNames.get(frame.readInt32BE(4)))
 
@@ -64,17 +66,18 @@ function writtenPaths(frame: Buffer): readonly string[] {
 
 function isConventionalFrame(frame: Buffer): boolean {
   const op = operationOf(frame)
-  if (op === undefined || !(writes.has(op) || op === 'multi' || op === 'check')) return true
+  if (op === undefined) return true
   try {
     return isConventional(readRequest(op, new JuteReader(frame.subarray(8))))
   } catch (error) {
-    if (error instanceof MarshallingError) return false
+    if (error instanceof MarshallingError) return !forLeader.has(op)
     throw error
   }
 }
 
 /** Whether a request uses its operation as client libraries do. */
 export function isConventional(request: Asked): boolean {
+  if (('path' in request && request.path === '') || ('acl' in request && request.acl === null)) return false
   switch (request.op) {
     case 'multi':
       return request.ops.every((part) => part.op === 'check' || isConventional(part))

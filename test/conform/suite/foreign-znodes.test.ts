@@ -62,10 +62,17 @@ inGate(test)(
   },
 )
 
-inGate(test)('a write that no client library would send needs --destructive', async (t) => {
+inGate(test)('a request that no client library would send needs --destructive', async (t) => {
   const address = await start(t, () => {}, { config: { extendedTypesEnabled: true } })
   const kinds = ['create', 'create2', 'createContainer', 'createTTL', 'multi create']
-  const cases = casesOf(...kinds.map((kind) => `a: ${kind} /x mode=9`), 'a: check /x', 'a: malformed 14')
+  const cases = casesOf(
+    ...kinds.map((kind) => `a: ${kind} /x mode=9`),
+    'a: check /x',
+    'a: sync ""',
+    'a: create /x acl=null',
+    'a: malformed 9',
+    'a: malformed 14',
+  )
   const outcomesWith = async (destructive: boolean) => {
     const { results } = await runSuite(address, cases, { destructive })
     return new Set(results.map(({ why, outcome }) => why ?? outcome))

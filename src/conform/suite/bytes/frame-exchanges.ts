@@ -42,8 +42,20 @@ export const frameExchanges: Exchanges = (at) => [
     sent: [Buffer.from('ruok')],
     closes: true,
   },
-  { rule: 'WIRE-40', title: 'an empty frame closes the connection', sent: [frame()], closes: true },
-  { rule: 'WIRE-40', title: 'half a header closes the connection', sent: [frame(int(1))], closes: true },
+  {
+    rule: 'WIRE-40',
+    title: 'an empty frame closes the connection',
+    isDestructive: true,
+    sent: [frame()],
+    closes: true,
+  },
+  {
+    rule: 'WIRE-40',
+    title: 'half a header closes the connection',
+    isDestructive: true,
+    sent: [frame(int(1))],
+    closes: true,
+  },
   {
     rule: 'WIRE-41',
     title: 'an unknown type is refused with zxid -1, and the connection is closed',
@@ -61,7 +73,7 @@ export const frameExchanges: Exchanges = (at) => [
   {
     rule: 'WIRE-42',
     title: 'a truncated read fails, and the connection continues',
-    sent: [ask(5, 4, buffer('/'))],
+    sent: [ask(5, 4, buffer('/').subarray(0, 2))],
     replies: [{ xid: 5, err: -5, body: '' }],
   },
   {
@@ -73,6 +85,7 @@ export const frameExchanges: Exchanges = (at) => [
   ...[-2, -3, -100].map((count): Exchange => ({
     rule: 'WIRE-11',
     title: `a vector with a count of ${count} is empty`,
+    isDestructive: true,
     sent: [ask(-8, 101, long(0n), int(count), int(count), int(count))],
     replies: [{ xid: -8, err: 0, body: '' }],
   })),
@@ -214,6 +227,7 @@ export const frameExchanges: Exchanges = (at) => [
   {
     rule: 'WATCHER-66',
     title: 'setWatches with a null list can’t be read',
+    isDestructive: true,
     sent: [ask(-8, 101, long(0n), int(-1), int(0), int(0))],
     replies: [{ xid: -8, err: -5, body: '' }],
   },

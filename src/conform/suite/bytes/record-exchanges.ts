@@ -68,6 +68,7 @@ const nullAcls: Exchanges = (at) =>
     {
       rule: 'ACL-45, ACL-40',
       title: `creating with an ACL that has ${title}, and setting it`,
+      isDestructive: acl.length === 4,
       sent: [make(1, at('/null-acl'), 0, acl), ask(2, 7, buffer(at('/')), acl, int(-1))],
       replies: [
         { xid: 1, err, body: '' },
