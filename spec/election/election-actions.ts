@@ -143,8 +143,11 @@ export function useMembers({ server }: ElectionContext, { ensemble }: On<'RECONF
 }
 
 /** Abandons this round, and begins the next (ELECTION-77). Observers still get the vote from before the search (ELECTION-62). */
-export function restartRound(context: ElectionContext): Change {
-  return beginRound({ ...context, vote: context.last }, { type: 'LOOK', history: context.own })
+export function restartRound(
+  context: ElectionContext,
+  { history = context.own }: On<'RECONFIGURED'>,
+): Change {
+  return beginRound({ ...context, vote: context.last }, { type: 'LOOK', history })
 }
 
 /** A crash loses everything: nothing of the election is on disk (ELECTION-25). */

@@ -57,7 +57,7 @@ export const electionSetup = setup({
     updateEpoch: does<'ESTABLISHED'>(actions.updateEpoch),
     voteForNamed: does<'NAMED'>(actions.voteForNamed),
     useMembers: does<'RECONFIGURED'>(actions.useMembers),
-    restartRound: does(actions.restartRound),
+    restartRound: does<'RECONFIGURED'>(actions.restartRound),
     forget: does(actions.forget),
   },
 })

@@ -108,8 +108,8 @@ export type ElectionEvent =
   | { readonly type: 'ESTABLISHED'; readonly peerEpoch: number }
   /** The last leader has named the next one, so no votes are counted (RECONFIGURATION-32). */
   | { readonly type: 'NAMED'; readonly leader: Sid }
-  /** Other servers are in its active or pending configuration (ELECTION-77). */
-  | { readonly type: 'RECONFIGURED'; readonly ensemble: Ensemble }
+  /** Other servers are in its active or pending configuration (ELECTION-77). That may change the history in its vote. */
+  | { readonly type: 'RECONFIGURED'; readonly ensemble: Ensemble; readonly history?: History }
   | { readonly type: 'CRASH' }
 
 export type On<Type extends ElectionEvent['type']> = Extract<ElectionEvent, { readonly type: Type }>

@@ -4,7 +4,7 @@
  */
 import type { Configuration, Packet } from '../broadcast/broadcast-types.js'
 import { quorumsOf } from '../broadcast/ensemble-quorums.js'
-import { activeOf } from '../broadcast/members.js'
+import { activeOf, gainsVote } from '../broadcast/members.js'
 import { brokenByStep } from '../election/election-invariants.js'
 import { type ElectionLocal, isLooking, stepLocal, stoppedLocal } from '../election/process-state.js'
 import type { StepElection } from '../election/step-election.js'
@@ -123,7 +123,11 @@ function withMembers(
   if (server.peer.ensemble.version === undefined) return same
   const { ensemble } = voterOf(taken.local)
   if (JSON.stringify(ensemble) === JSON.stringify(voterOf(server).ensemble)) return same
-  const electionStep = runElection(parts, same.local, { type: 'RECONFIGURED', ensemble })
+  const electionStep = runElection(parts, same.local, {
+    type: 'RECONFIGURED',
+    ensemble,
+    history: historyOf(taken.local),
+  })
   return electionStep === null ? null : both(taken, electionStep, 'RECONFIGURATION-43')
 }
 
@@ -150,8 +154,9 @@ function consequence(before: Server, event: Event, after: Server): Consequence |
     : null
 }
 
-/** BROADCAST-15: the history in a server's vote. */
+/** BROADCAST-15, RECONFIGURATION-48: the history in a server's vote. */
 function historyOf({ peer }: Server): History {
+  if (gainsVote(peer.ensemble, peer.sid)) return { zxid: 0, peerEpoch: 0 }
   return { zxid: peer.database.lastProcessed, peerEpoch: peer.disk.currentEpoch }
 }
 

@@ -31,3 +31,26 @@ test.serial(
     t.is(reconfigurations, 2)
   },
 )
+
+test.serial(
+  'RECONFIGURATION-48: a joiner that is ahead, and one that knows of no change, need no file either',
+  async (t) => {
+    const faults: readonly Timed[] = [
+      { at: 4000, fault: { type: 'reconfigure', voters: [5], observers: [], moved: [] } },
+      { at: 8000, fault: { type: 'cut', from: 5, to: 1, for: 2500 } },
+      { at: 8000, fault: { type: 'slowDisk', sid: 5, factor: 1000, for: 1500 } },
+      { at: 8100, fault: { type: 'reconfigure', voters: [1, 2], observers: [], moved: [] } },
+      { at: 9000, fault: { type: 'crash', sid: 5, kind: 'ordered', for: 500 } },
+      { at: 9000, fault: { type: 'crash', sid: 1, kind: 'kill', for: 500 } },
+    ]
+    const { violation } = await runSchedule({
+      seed: 1,
+      servers: 5,
+      observers: 0,
+      clients: 2,
+      duration: 14_000,
+      faults,
+    })
+    t.is(violation, undefined)
+  },
+)

@@ -2,8 +2,8 @@
 import { isSameValue } from '../../core/machine/same-value.js'
 import { electionMachine } from '../../../spec/election/election-machine.js'
 import { isLooking } from '../../../spec/election/process-state.js'
-import { type ElectionState, type ElectionStep, stopped } from '../../../spec/election/step-election.js'
-import type { ElectionEvent, Send, Server } from '../../../spec/election/election-types.js'
+import { type ElectionState, stopped } from '../../../spec/election/step-election.js'
+import type { ElectionEvent, On, Send, Server } from '../../../spec/election/election-types.js'
 import { serverOf } from '../../../spec/election/vote.js'
 import { hierarchical, majority } from '../../../spec/quorum/quorum.js'
 import type { TraceEvent } from '../../server/trace/trace-event.js'
@@ -19,8 +19,8 @@ const stepElection = compiledElection(electionMachine)
 
 export class ElectionValidator {
   private spec: ElectionState | undefined
-  /** The spec's step for RECONFIGURED during a search. A trace has its effects in the START that follows. */
-  private restart: ElectionStep | undefined
+  /** RECONFIGURED during a search. A trace has its history and its effects in the START that follows. */
+  private restart: On<'RECONFIGURED'> | undefined
 
   constructor(private readonly coverage?: Coverage) {}
 
@@ -34,9 +34,9 @@ export class ElectionValidator {
     const { spec } = this
     if (spec === undefined) return reject(event, defaultRule, 'the trace has no ENSEMBLE event')
     if (input.type === 'RECONFIGURED') {
-      const step = stepElection(spec, { type: input.type, ensemble: serverIn(input).ensemble })!
-      if (isLooking(spec)) this.restart = step
-      else this.spec = step
+      const change = { type: 'RECONFIGURED', ensemble: serverIn(input).ensemble } as const
+      if (isLooking(spec)) this.restart = change
+      else this.spec = stepElection(spec, change)!
       return undefined
     }
     const { restart } = this
@@ -45,7 +45,7 @@ export class ElectionValidator {
       return reject(event, 'ELECTION-77', `${input.type} comes before a round with the new members`, [
         'START',
       ])
-    const step = restart ?? stepElection(spec, plain(input) as ElectionEvent)
+    const step = stepElection(spec, { ...(plain(input) as object), ...restart } as ElectionEvent)
     if (step === null)
       return reject(
         event,

@@ -14,7 +14,7 @@ export type ElectionInput =
   /** The last leader has named the next one, so no votes are counted (RECONFIGURATION-32). */
   | { readonly type: 'NAMED'; readonly leader: bigint }
   /** The voters have changed: a looking server begins a round with them (ELECTION-77). */
-  | { readonly type: 'RESTART' }
+  | { readonly type: 'RESTART'; readonly history?: History }
   /** Time has passed. */
   | { readonly type: 'TICK' }
 

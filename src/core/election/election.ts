@@ -86,7 +86,7 @@ export class Election {
         this.transition(input)
         break
       case 'RESTART':
-        this.restart()
+        this.restart(input.history)
         break
       case 'TICK':
         this.tick()
@@ -111,9 +111,9 @@ export class Election {
   }
 
   /** Begins a new round after the voters have changed. */
-  private restart(): void {
+  private restart(history = this.voting.history): void {
     if (!this.state.startsWith('looking')) return
-    this.transition({ type: 'RECONFIGURED', history: this.voting.history })
+    this.transition({ type: 'RECONFIGURED', history })
     this.settleEarly()
   }
 

@@ -5,6 +5,7 @@ import type { ElectionEffect, ElectionInput } from '../../core/election/election
 import { ElectionConnections, type KnownPeers } from '../../core/election/election-connections.js'
 import { withSharedNames, without } from '../../core/election/known-addresses.js'
 import { RepeatFilter } from '../../core/election/repeated-notifications.js'
+import { type History, unknownZxid } from '../../core/election/vote.js'
 import type { Cancel, Clock } from '../../base/platform/clock.js'
 import type { Logger } from '../../base/platform/logger.js'
 import type { PeerAddress, PeerNetwork } from '../../base/platform/peer-network.js'
@@ -31,6 +32,8 @@ interface ElectionServiceOptions {
   /** Absent without a trace. */
   readonly trace?: MemberTrace | undefined
 }
+
+const noHistory: History = { zxid: 0n, peerEpoch: 0n }
 
 /** Milliseconds between the TICK events of a running election. Unrelated to `tickTime`. */
 const tick = 20
@@ -79,6 +82,8 @@ class MemberElection implements ElectionService {
   private readonly election: Election
   private isLooking = false
   private isWithdrawn = false
+  /** The server's data when the search began. */
+  private history = noHistory
   private lookingSince = 0
   /** Milliseconds of the search until the next warning. */
   private nextWarning = 0
@@ -197,7 +202,16 @@ class MemberElection implements ElectionService {
     this.nextWarning = firstWarning
     this.lastNotifications.clear()
     this.cancel ??= this.options.clock.every(tick, () => this.tell({ type: 'TICK' }))
-    this.tell({ type: 'LOOK', history: { zxid, peerEpoch: BigInt(epoch) } })
+    this.history = { zxid, peerEpoch: BigInt(epoch) }
+    this.tell({ type: 'LOOK', history: this.claimedHistory })
+  }
+
+  /** RECONFIGURATION-48: a server that votes only in the pending configuration doesn't compete with its data. */
+  private get claimedHistory(): History {
+    const { sid, configuration } = this.options
+    const gainsVote =
+      verifierOf(configuration.seen).isVoter(sid) && !verifierOf(configuration.active).isVoter(sid)
+    return gainsVote && this.history.zxid !== unknownZxid ? noHistory : this.history
   }
 
   withdraw(): void {
@@ -224,7 +238,7 @@ class MemberElection implements ElectionService {
     if (servers === this.servers) return
     this.servers = servers
     trace?.reconfigured(configuration.active, configuration.seen)
-    this.tell({ type: 'RESTART' })
+    this.tell({ type: 'RESTART', history: this.claimedHistory })
   }
 
   /** ELECTION-38: resends this server's vote to a peer that has just changed to LOOKING: it kept no earlier notifications. */
