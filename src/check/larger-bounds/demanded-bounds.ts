@@ -76,10 +76,12 @@ export function boundsToWalk(bounds: Bounds, model: Model, covered: Covered): re
 
 /** Raises by one step each of `bounds` that `usefulBounds` would raise in `from`. */
 function allRaised(bounds: Bounds, from: Bounds, model: Model): Bounds {
-  return usefulBounds(from, model).reduce(
-    (all, { raised }) => boundsAbove(all, model).find((larger) => larger.raised === raised)?.bounds ?? all,
-    bounds,
-  )
+  return usefulBounds(from, model)
+    .filter(({ raised }) => !model.bounds[raised]!.isRaisedAlone)
+    .reduce(
+      (all, { raised }) => boundsAbove(all, model).find((larger) => larger.raised === raised)?.bounds ?? all,
+      bounds,
+    )
 }
 
 /** `servers` is raised only from 2 to 3, where one can be left behind. `corners.ts` covers larger ensembles. */

@@ -16,6 +16,8 @@ export interface BoundOption {
   readonly onlyIfGiven?: true
   /** Whether the switch demands what the spec doesn't promise, or drops one of its assumptions. No search turns it on. */
   readonly demands?: true
+  /** Whether a search raises it only by itself. With all others, the ensemble would be too large to walk. */
+  readonly isRaisedAlone?: true
   /** Whether the bound counts faults. These are tried first, since most mistakes need one. */
   readonly fault?: true
   /** Events of the machines that the bound brings about: `DISK_ERROR`, or `follower CLIENT` for one machine only. */

@@ -123,7 +123,7 @@ const ofChangingMembers = ['RECONFIG', 'COMMITANDACTIVATE', 'INFORMANDACTIVATE']
 const maxServers = 7
 
 /** The options of bounds, from their defaults. */
-function boundsFrom(defaults: EnsembleBounds, more: Partial<BoundOption> = {}): BoundOptions {
+function boundsFrom(defaults: Partial<EnsembleBounds>, more: Partial<BoundOption> = {}): BoundOptions {
   return Object.fromEntries(
     Object.entries(defaults).map(([name, value]: [string, number | boolean]) => [
       name,
@@ -185,7 +185,10 @@ const reconfigurationSystem: System = {
   name: 'reconfiguration',
   about: 'an ensemble whose members change: servers join, leave, change roles, and lead without a vote',
   machines: ['server', 'leader', 'follower'],
-  bounds: boundsFrom(defaultReconfigurationBounds),
+  bounds: {
+    ...boundsFrom(defaultReconfigurationBounds),
+    ...boundsFrom({ observers: 0, promoted: 0 }, { isRaisedAlone: true }),
+  },
   onlyByName: true,
   small: { servers: 2, crashes: 0 },
   onlyMajorities: true,

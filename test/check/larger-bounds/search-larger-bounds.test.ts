@@ -45,6 +45,16 @@ test('where a change makes no difference, bounds that bring about its events are
   t.true(later < transactions, `${later} ${transactions}`)
 })
 
+test('walks of changing members try observers, and never more than seven servers', (t) => {
+  const model = modelNamed('reconfiguration')
+  const tried = boundsToWalk(defaultsOf(model), model, changing('leader', 'ACK'))
+  const sizes = tried.map((each) =>
+    ['servers', 'joining', 'observers', 'promoted'].reduce((sum, name) => sum + Number(each[name]), 0),
+  )
+  t.is(Math.max(...sizes), 7)
+  t.true(tried.some((each) => each['observers'] === 1))
+})
+
 test('corners name only bounds that their models have', (t) => {
   for (const [name, all] of Object.entries(corners))
     for (const { bounds } of all)

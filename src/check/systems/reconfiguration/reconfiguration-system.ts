@@ -14,7 +14,7 @@ import type { Network } from '../../model/network.js'
 import { type Budgeted, withinBudget } from '../budget.js'
 import { type Cost, costOf, excuseWithoutElections, budgetOf } from '../ensemble-bounds.js'
 import { cameTo, ensembleStages } from '../ensemble-stages.js'
-import { permutationsOf, renamingBy } from '../ensemble-symmetry.js'
+import { renamingBy } from '../ensemble-symmetry.js'
 import { machinesOf } from '../ensemble-system.js'
 import { atRest, type BeginEvent, fromRest } from './at-rest.js'
 
@@ -137,8 +137,13 @@ function renamingsOf(
     members.observers.includes(sid) ? 'observer' : weightOf(quorumsOf(members, 'write'), sid)
   const kindOf = (process: number): string =>
     [withOwnList.indexOf(process + 1), ...lists.map((members) => roleIn(members, process + 1))].join()
-  return permutationsOf(servers, servers).filter((to) =>
-    to.every((after, at) => kindOf(after) === kindOf(at)),
+  const kinds = Array.from({ length: servers }, (_, process) => kindOf(process))
+  return kinds.reduce<readonly (readonly number[])[]>(
+    (begun, kind) =>
+      begun.flatMap((to) =>
+        kinds.flatMap((other, after) => (other === kind && !to.includes(after) ? [[...to, after]] : [])),
+      ),
+    [[]],
   )
 }
 
