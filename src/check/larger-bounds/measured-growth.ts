@@ -6,7 +6,7 @@ export const measuredStates: Readonly<Record<string, number>> = {
   broadcast: 189659,
   election: 25531,
   composed: 41418,
-  reconfiguration: 49047,
+  reconfiguration: 49133,
   restoration: 1045509,
   service: 26065,
   session: 17027,

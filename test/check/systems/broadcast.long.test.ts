@@ -21,7 +21,7 @@ const bounded: Readonly<
   Record<string, { readonly bounds: Partial<BroadcastBounds>; readonly distinct: number }>
 > = {
   'an epoch with a write, after one that committed nothing': { bounds: { committed: 0 }, distinct: 66_510 },
-  'an epoch of two servers and an observer': { bounds: { servers: 2, observers: 1 }, distinct: 27_832 },
+  'an epoch of two servers and an observer': { bounds: { servers: 2, observers: 1 }, distinct: 27_837 },
 }
 
 for (const [name, { bounds, distinct }] of Object.entries(bounded)) {

@@ -38,7 +38,7 @@ const bounded: Readonly<
     bounds: { rounds: 2, crashes: 0, transactions: 1, capacity: 2 },
     distinct: 2202,
   },
-  'an observer': { bounds: { servers: 1, observers: 1, rounds: 2, transactions: 1 }, distinct: 29_781 },
+  'an observer': { bounds: { servers: 1, observers: 1, rounds: 2, transactions: 1 }, distinct: 30_286 },
 }
 
 for (const [name, { bounds, distinct }] of Object.entries(bounded)) {

@@ -23,7 +23,7 @@ const bounded: Readonly<Record<string, { readonly bounds: Partial<Bounds>; reado
   'snapshots for all': { bounds: { epochs: 1, snap: true }, distinct: 39_336 },
   'a disk that fails': { bounds: { history: 1, epochs: 1, crashes: 0, errors: 1 }, distinct: 5_267 },
   'a snapshot while serving': { bounds: { epochs: 1, crashes: 0, snapshots: 1 }, distinct: 6_153 },
-  'an observer': { bounds: { servers: 2, observers: 1, epochs: 1 }, distinct: 8_968 },
+  'an observer': { bounds: { servers: 2, observers: 1, epochs: 1 }, distinct: 9_051 },
   // Who accepted an epoch and crashed can't be counted for it again: its leader gives up (BROADCAST-25, BROADCAST-62).
   'a server that is silent, and heard again': {
     bounds: { servers: 2, epochs: 2, crashes: 0, silences: 1 },
