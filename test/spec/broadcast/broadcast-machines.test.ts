@@ -222,3 +222,40 @@ test('BROADCAST-14: a server that accepted less than it is in does not start', (
   t.false(server.can('down', torn, { type: 'START' }))
   t.true(server.can('down', storeOf({ acceptedEpoch: 2, currentEpoch: 2 }), { type: 'START' }))
 })
+
+const reconfigured = { ...leading.ensemble, version: makeZxid(1, 2) }
+
+test('BROADCAST-68: a leader refuses a learner with a later active configuration', (t) => {
+  const before = { ...leading, ensemble: reconfigured, learners: [] }
+  for (const state of ['discovery.awaitingLearners', 'synchronization.writingEpoch', 'broadcast'])
+    for (const type of ['FOLLOWERINFO', 'OBSERVERINFO'] as const) {
+      const closed = (configVersion: number) =>
+        leader.step(state, before, { type, from: 2, acceptedEpoch: 1, configVersion })!.context.closes
+      t.deepEqual([closed(makeZxid(1, 2)), closed(makeZxid(1, 3))], [[], [2]], `${type} in ${state}`)
+    }
+})
+
+test('RECONFIGURATION-46: a learner that has missed a reconfig gets NEWLEADER only from an established leader with none pending', (t) => {
+  const learners = [{ ...learner(1, 'synchronizing'), configVersion: makeZxid(1, 0) }]
+  const established = { ...leading, ensemble: reconfigured, learners }
+  const pending = { version: makeZxid(1, 5), participants: [1, 3], observers: [] }
+  const closed = (state: string, context: LeaderContext) =>
+    leader.step(state, context, { type: 'SYNCHRONIZED', to: 1, fuzzy: [] })!.context.closes
+  t.deepEqual(closed('broadcast', established), [])
+  t.deepEqual(closed('broadcast', { ...established, ensemble: { ...reconfigured, pending } }), [1])
+  t.deepEqual(closed('synchronization.awaitingNewLeaderAcks', { ...established, lastCommitted: 0 }), [1])
+})
+
+test('RECONFIGURATION-47: an observer completes the quorum of the pending members that promote it', (t) => {
+  const pending = { version: makeZxid(1, 5), participants: [1, 2, 3, 4], observers: [] }
+  const before = { ...leading, ensemble: { ...reconfigured, pending }, learners: [], connected: [2, 3] }
+  const after = (from: number) =>
+    leader.step('discovery.awaitingLearners', before, { type: 'OBSERVERINFO', from, acceptedEpoch: 1 })!.value
+  t.deepEqual([after(4), after(5)], ['discovery.acceptingEpoch', 'discovery.awaitingLearners'])
+})
+
+test('ELECTION-77: a looking server activates the later members that it hears of', (t) => {
+  const members = { version: makeZxid(1, 5), participants: [1, 3], observers: [] }
+  const before = { ...storeOf({}), ensemble: reconfigured }
+  t.like(server.step('looking', before, { type: 'NEWER_MEMBERS', members })!.context.ensemble, members)
+})

@@ -75,6 +75,16 @@ const untaken: Readonly<Record<string, string>> = {
   'follower synchronization.truncating DISK_ERROR': 'takes a cut log, so three servers and two epochs',
   'follower synchronization.awaitingSync DIFF': 'as TRUNC: who starts over',
   'leader RECONFIG': 'members change in spec/reconfiguration/changing-members.test.ts',
+  ...Object.fromEntries(
+    [
+      'server NEWER_MEMBERS',
+      'leader  FOLLOWERINFO hasNewerMembers',
+      'leader  OBSERVERINFO hasNewerMembers',
+      'leader discovery.awaitingLearners OBSERVERINFO makesQuorumConnected',
+      'leader synchronization SYNCHRONIZED wouldSkipMembers',
+      'leader broadcast SYNCHRONIZED wouldSkipMembers',
+    ].map((each) => [each, 'takes a server that has missed a reconfig']),
+  ),
   'follower COMMITANDACTIVATE': 'as RECONFIG',
   'follower INFORMANDACTIVATE': 'as RECONFIG; with observers in simulate/changing-members.long.test.ts',
   'follower synchronization.awaitingUptodate UPTODATE undefined': 'as RECONFIG',
