@@ -1,7 +1,7 @@
 /**
  * A running server's data directory: recovers the data, then writes the log and the snapshots.
  *
- * The order of calls is `open`, `recover`, `begin`, `follow`, and at the end `close`, or `abandon` and `idle`, and then
+ * The order of calls is `open`, `recover`, `begin`, and at the end `close`, or `abandon` and `idle`, and then
  * `release`. An operator "declares" a server to be new with a file named `initialize`, which `begin` removes.
  */
 import type { Zxid } from '../../spec/vocabulary/index.js'
@@ -16,7 +16,7 @@ import { LogWriter } from './storage/log/log-writer.js'
 import type { Recovered } from './storage/recovery.js'
 import { saveSnapshot, type SnapshotPlace } from './storage/snapshot/snapshot-file.js'
 import type { SessionEntry } from './storage/snapshot/snapshot-format.js'
-import { SnapshotPolicy } from './storage/snapshot/snapshot-policy.js'
+import { Housekeeping } from './storage/housekeeping.js'
 import type { DataTree, TreeOptions } from '../core/tree/data-tree.js'
 import type { Transaction } from '../core/tree/txn.js'
 import type { ServerConfig } from './config/config.js'
@@ -58,8 +58,8 @@ export class DataDirectory {
   readonly place: SnapshotPlace
   /** The current log writer. `reopen` replaces it. */
   log: LogWriter
-  /** Decides when the current tree gets a snapshot. */
-  snapshots!: SnapshotPolicy
+  readonly housekeeping: Housekeeping
+  private hasRecovered = false
   private readonly fsyncTime = new FsyncTime()
   private readonly claim = new FolderClaim()
 
@@ -75,20 +75,22 @@ export class DataDirectory {
     const memory = (this.snapshotMemory = new SnapshotMemory(this.limits.snapshotChunk))
     this.place = { disk, clock, compression, method, withZxid, memory, folder: this.folders.snapshots }
     this.log = this.newLog()
+    const { snapCount, snapSizeLimitInKb, snapRetainCount } = config
+    this.housekeeping = new Housekeeping({
+      ...this.place,
+      random: outside.random,
+      logger,
+      folders: this.folders,
+      snapCount,
+      snapSizeLimitInKb,
+      snapRetainCount,
+      onSaved: (ms) => options.metrics.snapshots.add(ms),
+    })
   }
 
-  /** WIRE-84: whether the log or a snapshot is so far behind that new transactions must wait. */
-  get congestion(): 'log' | 'snapshot' | undefined {
-    if (this.log.unlogged >= this.limits.unlogged) return 'log'
-    return this.isSnapshotBehind ? 'snapshot' : undefined
-  }
-
-  /**
-   * Whether unfinished snapshots keep too many earlier versions of znodes. Writes continue during a snapshot, so the
-   * versions that it has yet to save stay in memory.
-   */
-  get isSnapshotBehind(): boolean {
-    return this.snapshotMemory.oldVersions >= this.limits.oldVersions
+  /** WIRE-84: whether the log is so far behind that new transactions must wait. */
+  get congestion(): 'log' | undefined {
+    return this.log.unlogged >= this.limits.unlogged ? 'log' : undefined
   }
 
   /** Group commit for this log, unless it is switched off. */
@@ -125,8 +127,10 @@ export class DataDirectory {
       tree: this.treeOptions,
       trustEmpty: config.snapshotTrustEmpty,
       logger,
+      keepsDrafts: this.hasRecovered,
       ...(onApplied && { onApplied }),
     })
+    this.hasRecovered = true
     // FILES-30: Apache can't start beside such a file, and a log of a later epoch wouldn't replace it.
     for (const file of recovered.headlessLogs) {
       logger.warn({ file }, 'the log has no header and no transaction, as after a crash: removed')
@@ -142,52 +146,32 @@ export class DataDirectory {
     removeDeclaration(this.options.outside.disk, this.options.config)
   }
 
-  /** Sets the tree and the sessions of which snapshots are taken from now on. */
-  follow(tree: DataTree, sessions: () => readonly SessionEntry[]): void {
-    const { outside, config, logger, metrics } = this.options
-    const { snapCount, snapSizeLimitInKb, snapRetainCount } = config
-    // `close` wouldn't wait for a purge of the previous policy.
-    this.snapshots?.cancel()
-    this.snapshots = new SnapshotPolicy({
-      ...this.place,
-      random: outside.random,
-      logger,
-      folders: this.folders,
-      tree,
-      sessions,
-      snapCount,
-      snapSizeLimitInKb,
-      snapRetainCount,
-      onSaved: (ms) => metrics.snapshots.add(ms),
-    })
+  /** Closes the log and suspends the housekeeping until `reopen`, so that files can be truncated or replaced. */
+  async suspend(): Promise<void> {
+    await Promise.all([this.housekeeping.suspend(), this.log.close()])
   }
 
-  /** Makes the log durable, and closes it. */
-  async close(): Promise<void> {
-    this.snapshots.cancel()
-    await this.log.close()
-    await this.snapshots.idle()
-    await this.idle()
-  }
-
-  /** Begins a new log after `close`. */
+  /** Begins a new log after the last one was closed. */
   reopen(): void {
     this.log = this.newLog()
+    this.housekeeping.resume()
+  }
+
+  /** Makes the log durable, and waits until no thread changes a file. */
+  async close(): Promise<void> {
+    await this.suspend()
+    await this.idle()
   }
 
   /** Closes the files as they are. */
   abandon(): void {
-    this.snapshots.cancel()
-    this.log.abandon()
+    void this.housekeeping.suspend()
+    void this.log.abandon()
   }
 
-  /** Waits for the changes that other threads are making, so that the files can be read or handed over. */
+  /** Waits for the changes that other threads are making, so that the files can be handed over. */
   async idle(): Promise<void> {
-    const { background } = this.options.outside.disk
-    if (background === undefined) return
-    this.fsyncs.begin()
-    await background.idle()
-    this.fsyncs.finish()
+    await this.options.outside.disk.background?.idle()
   }
 
   private newLog(): LogWriter {

@@ -119,7 +119,7 @@ export interface Limits {
   readonly snapshotChunk: number
   /** Unsent chunks at which a learner's snapshot pauses. */
   readonly snapshotAhead: number
-  /** Earlier versions of znodes that unfinished snapshots need. Further writes wait. */
+  /** Earlier versions of znodes that a learner's unfinished snapshot needs. Further writes wait. */
   readonly oldVersions: number
 
   // Time.

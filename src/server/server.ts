@@ -158,7 +158,7 @@ export class Server implements RunningServer, LifeContext {
 
   closeConnections(): void {
     this.timers.stop()
-    this.directory.snapshots.cancel()
+    void this.directory.housekeeping.suspend()
     this.core.closeAll()
     this.core.flush()
     this.end().catch((error: unknown) => this.ending.abort(error))
@@ -201,7 +201,7 @@ export class Server implements RunningServer, LifeContext {
     const { config, directory, logger, metrics, timers } = this
     const { clock } = this.outside
     const reap = (now: number): void => this.core.reap(now)
-    const purge = (): void => directory.snapshots.purge()
+    const purge = (): void => directory.housekeeping.purge()
     startMaintenance(timers, { clock, config, logger, metrics, reap, purge })
     const stopwatch = new Stopwatch(config.tickTime)
     const waits = new WaitMonitor(metrics.quorum, logger)
@@ -235,12 +235,12 @@ export class Server implements RunningServer, LifeContext {
       location: { ports: this, folders: directory.folders, stall: () => directory.fsyncs.stall },
     })
     const { sessions } = this.core.context.parts
-    directory.follow(tree, () => sessions.entries())
+    directory.housekeeping.follow({ tree, sessions: () => sessions.entries() })
     if (tracer !== undefined) startTrace(tracer, config, tree, found, isFresh, begins)
   }
 
   /**
-   * The limits and callbacks by which writes wait while the log or a snapshot is behind. The queue proposes waiting writes
+   * The limits and callbacks by which writes wait while the log is behind. The queue proposes waiting writes
    * through `run`, so that the core handles them like any other event.
    */
   private pacing(): Pacing {
@@ -263,7 +263,7 @@ export class Server implements RunningServer, LifeContext {
     const isServing = () => life.stateName(this.state) === 'serving'
     return {
       restoreRefusal: () => (isServing() ? undefined : 'the server is not serving'),
-      takeSnapshot: async () => (isServing() ? directory.snapshots.take() : undefined),
+      takeSnapshot: async () => (isServing() ? directory.housekeeping.takeSnapshot() : undefined),
       nextZxid: async (newest) => epochAfter(newest, this.core.state.tree.lastProcessedZxid),
       replaceTree: (tree, draft) => this.replaceTree(tree, draft),
     }
@@ -282,7 +282,7 @@ export class Server implements RunningServer, LifeContext {
         new Promise<void>((resolve) => (this.onIdle = resolve)),
         this.stopped.catch(() => {}),
       ])
-    await directory.close()
+    await directory.suspend()
     if (life.stateName(this.state) !== 'serving')
       throw new BackupError('unavailable', 'the server has stopped')
     try {
@@ -317,7 +317,7 @@ export class Server implements RunningServer, LifeContext {
     const { core } = this
     core.logDurable(zxid)
     core.flush()
-    this.directory.snapshots.consider(this.directory.log)
+    this.directory.housekeeping.consider(this.directory.log)
     this.reportIdle()
   }
 

@@ -26,6 +26,7 @@ export class SimulatedDisk implements Disk {
   private readonly claimed = new Set<string>()
   /** How often a folder was synced after its names had changed. */
   nameSyncs = 0
+  background?: NonNullable<Disk['background']>
   fault: Fault = () => {}
   /** Called when a sync begins; {@link finishSync} ends it. */
   syncBegins = (): void => {}

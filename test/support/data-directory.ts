@@ -35,7 +35,7 @@ export async function refused(
 
 /** Waits for a snapshot that is being written: a stop would cancel it, and no other begins meanwhile. */
 export const snapshotWritten = (server: RunningServer): Promise<void> =>
-  (Reflect.get(server, 'directory') as DataDirectory).snapshots.idle()
+  (Reflect.get(server, 'directory') as DataDirectory).housekeeping.idle()
 
 /** Creates znodes, one after the other. */
 export async function create(server: RunningServer, names: readonly string[]): Promise<void> {

@@ -50,6 +50,7 @@ export const ensembleLoads: readonly Load[] = [
   onEnsemble('getData', 2.5),
   onEnsemble('setData', 6),
   { ...single('setData', 1), name: 'setData 1x1', connections: 1 },
+  { ...single('setData', 1), name: 'setData 9x1', connections: 9 },
   { ...onEnsemble('mixed', 2), name: '3 of 32 write 18x32' },
   onEnsemble('create', 2),
 ]

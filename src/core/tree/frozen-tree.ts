@@ -2,16 +2,21 @@
 import type { Acl, Zxid } from '../../../spec/vocabulary/index.js'
 import { none } from './records/column.js'
 import { type Descent, Walk } from './records/families.js'
+import { Chunk } from './records/record-heap.js'
 import type { ZnodeRecords } from './records/znode-records.js'
 import type { Znode } from './znode.js'
+
+const copiesSize = 8192
 
 export class FrozenTree {
   /** Every ACL that a znode had, each once, but the open one and the unknown one. */
   readonly aclLists: readonly (readonly Acl[])[]
   private readonly links: Descent
   private readonly walk: Walk
-  /** The old versions of znodes that were changed or deleted since, by id. */
+  /** The old versions of znodes that were changed or deleted since, by id. WIRE-84: each is copied at most once. */
   private readonly before = new Map<number, Znode>()
+  /** Copies share buffers, because a buffer's objects are larger than most records. */
+  private copies = new Chunk(Buffer.alloc(0))
   /** The bytes of these znodes. */
   keptBytes = 0
   /** 1 for each id that `next` has returned. */
@@ -32,7 +37,9 @@ export class FrozenTree {
   keep(node: Znode): void {
     const isAwaited = (this.links.next[node.id] ?? none) !== none && this.passed[node.id] === 0
     if (!isAwaited || this.before.has(node.id)) return
-    this.before.set(node.id, node.copy())
+    if (this.copies.end + node.size > this.copies.bytes.length)
+      this.copies = new Chunk(Buffer.allocUnsafeSlow(Math.max(node.size, copiesSize)))
+    this.before.set(node.id, node.copyTo(this.copies))
     this.keptBytes += weighCopy(node)
   }
 

@@ -4,7 +4,7 @@
  */
 import type { Acl, Bytes, Stat, Zxid } from '../../../spec/vocabulary/index.js'
 import { copyBytes } from '../../base/collections/copy-bytes.js'
-import { Chunk } from './records/record-heap.js'
+import type { Chunk } from './records/record-heap.js'
 
 /** The offsets in a record. Numbers are big-endian. */
 export const Field = {
@@ -144,11 +144,12 @@ export class Znode implements StoredZnode {
     return (this.creations * 2 - this.childCount) | 0
   }
 
-  /** A copy outside of the tree. */
-  copy(): Znode {
-    const chunk = new Chunk(Buffer.allocUnsafe(this.size))
-    copyBytes(this.chunk.words, this.at, this.size, chunk.words, 0)
-    return new Znode(this.id, chunk, 0, this.acl, this.longData)
+  /** A copy outside of the tree, at the end of a chunk that has space for it. */
+  copyTo(chunk: Chunk): Znode {
+    const at = chunk.end
+    chunk.end += this.size
+    copyBytes(this.chunk.words, this.at, this.size, chunk.words, at)
+    return new Znode(this.id, chunk, at, this.acl, this.longData)
   }
 
   // TREE-20: the stored part of the Stat.

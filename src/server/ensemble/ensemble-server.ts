@@ -137,13 +137,13 @@ export class EnsembleServer implements MemberContext {
   /** The bytes in its queues, once it is started. */
   get heldBytes(): HeldBytes {
     const { log, snapshotMemory } = this.data.directory
-    const snapshots = [snapshotMemory, ...(this.role?.snapshots ?? [])]
+    const streams = this.role?.snapshots ?? []
     return {
       ...(this.role?.heldBytes ?? withoutRole),
       unlogged: log.unlogged,
       committedLog: this.data.committedLog.bytes,
-      oldVersions: snapshots.reduce((sum, { oldVersions }) => sum + oldVersions, 0),
-      snapshotChunk: Math.max(...snapshots.map(({ maxChunkLength }) => maxChunkLength)),
+      oldVersions: streams.reduce((sum, { oldVersions }) => sum + oldVersions, 0),
+      snapshotChunk: Math.max(...[snapshotMemory, ...streams].map(({ maxChunkLength }) => maxChunkLength)),
     }
   }
 
@@ -354,7 +354,7 @@ export class EnsembleServer implements MemberContext {
     const { clock } = this.outside
     const { metrics } = this
     const reap = (now: number): void => this.core?.reap(now)
-    const purge = (): void => this.data.directory.snapshots.purge()
+    const purge = (): void => this.data.directory.housekeeping.purge()
     startMaintenance(this.timers, { clock, config, logger, metrics, reap, purge })
     this.timers.every(1000, () => this.configuration.tick())
     const stopwatch = new Stopwatch(config.tickTime)

@@ -15,7 +15,7 @@ export interface HeldBytes extends RoleBytes {
   /** Records that wait for the disk. */
   readonly unlogged: number
   readonly committedLog: number
-  /** Earlier versions of znodes that unfinished snapshots need. */
+  /** Earlier versions of znodes that the learners' unfinished snapshots need. */
   readonly oldVersions: number
   /** The longest chunk of a snapshot so far. */
   readonly snapshotChunk: number

@@ -26,14 +26,13 @@ export class LeaderHealth {
   /**
    * BROADCAST-87: whether the leader's own disk has blocked it for too long. `pendingMs` is the age of its running fsync, and
    * `waits` says what writes wait for. Only a full log queue proves that the followers' disks are faster, so it gets the short
-   * timeout (`stallMs`), and the other waits get `syncLimit`.
+   * timeout (`stallMs`), and the write of an epoch gets `syncLimit`.
    */
   get isHeldUpByDisk(): boolean {
     const { data, limits, timeouts } = this.parts
     const { pendingMs } = data.directory.fsyncs
-    const { cause, waited } = this.waits
     if (!this.leader.isEstablished) return pendingMs >= timeouts.sync
-    return cause === 'log' ? pendingMs >= limits.stallMs : cause === 'snapshot' && waited >= timeouts.sync
+    return this.waits.cause === 'log' && pendingMs >= limits.stallMs
   }
 
   /** BROADCAST-87: whether the followers are a quorum without the leader, and no proposal is outstanding. */

@@ -86,9 +86,8 @@ export class LearnerService implements Role, LeaderListener {
   /** The leader's silence counts only while it is connected. Connecting has its own timeout. */
   tick(now: number, passedMs: number): void {
     if (this.learner.isServing) {
-      // WIRE-86: the leader's PING may wait behind other packets, or behind this server's own snapshot.
+      // WIRE-86: the leader's PING may wait behind other packets.
       if (this.link.takeIsBusy() && now >= this.reportDue) this.report(0.5)
-      if (this.parts.data.directory.isSnapshotBehind) this.learner.progress()
       if (this.parts.data.directory.congestion !== undefined)
         this.parts.metrics.diskWaits.value += Math.round(passedMs)
       this.link.resumeReading()

@@ -54,7 +54,9 @@ export class MemberBackup implements BackupHost {
   }
 
   async takeSnapshot(): Promise<string | undefined> {
-    return this.member.role()?.core === undefined ? undefined : this.data.directory.snapshots.take()
+    return this.member.role()?.core === undefined
+      ? undefined
+      : this.data.directory.housekeeping.takeSnapshot()
   }
 
   /**
@@ -68,7 +70,9 @@ export class MemberBackup implements BackupHost {
       throw new BackupError('invalid', `no epoch is left after zxid ${formatHex(newest)}`)
     if (epoch > epochs.current) {
       this.checkLeads()
-      await epochs.writeAccepted(Math.max(epochs.accepted, epoch)) // RESTORATION-20
+      const accepted = epochs.writeAccepted(Math.max(epochs.accepted, epoch)) // RESTORATION-20
+      this.data.busy(accepted.catch(() => {}))
+      await accepted
       this.checkLeads()
       const ending = await this.roleAfter(async () => this.data.endEpoch())
       if (ending !== 'leads') throw this.unchanged(ending)

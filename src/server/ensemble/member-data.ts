@@ -58,7 +58,7 @@ export class MemberData {
         this.durable = zxid
         this.role?.logged(zxid)
         // BROADCAST-58: a snapshot has committed data only, which the tree has while clients are served.
-        if (this.entries !== undefined) this.directory.snapshots.consider(this.directory.log)
+        if (this.entries !== undefined) this.directory.housekeeping.consider(this.directory.log)
       },
     })
     this.committedLog = new CommittedLog(config.commitLogCount, this.directory.limits.committedLog)
@@ -164,16 +164,22 @@ export class MemberData {
     const { snapshotSizeFactor: share } = this.options.config
     if (share < 0) return []
     const limit = share === 0 ? Infinity : Math.max(smallLog, this.tree.approximateDataSize * share)
-    const { folders, limits, fsyncs, snapshots } = this.directory
-    // This read blocks. During a purge, a file may vanish, such as the snapshot that reveals a gap in the log.
-    if (fsyncs.stall !== undefined || snapshots.isRemoving) return []
-    return readLogFrom(this.options.outside.disk, folders, zxid, before, limit, limits.committedLog)
+    const { folders, limits, fsyncs } = this.directory
+    // This read blocks.
+    if (fsyncs.stall !== undefined) return []
+    try {
+      return readLogFrom(this.options.outside.disk, folders, zxid, before, limit, limits.committedLog)
+    } catch (error) {
+      // A purge has just removed the oldest log.
+      if ((error as { readonly code?: string }).code === 'ENOENT') return []
+      throw error
+    }
   }
 
   /** BROADCAST-41: truncates the log, and reloads the rest. */
   async truncate(zxid: Zxid): Promise<Truncated> {
     const { disk } = this.options.outside
-    await this.directory.close()
+    await this.directory.suspend()
     const dropped = await keepLater({ ...this.directory.place, folders: this.directory.folders }, zxid)
     const isTruncated = truncateLog(disk, this.directory.folders, zxid)
     if (isTruncated) {
@@ -209,7 +215,7 @@ export class MemberData {
 
   /** BROADCAST-45, RESTORATION-22: replaces all data on disk, the log too, by a snapshot of the tree. */
   async installSnapshot(): Promise<void> {
-    await this.directory.close()
+    await this.directory.suspend()
     const { folders } = this.directory
     const isLoss = this.replaced !== undefined && lacks(this.tree, this.replaced)
     const dropped = isLoss ? await keepAll({ ...this.directory.place, folders }) : undefined
@@ -224,7 +230,7 @@ export class MemberData {
 
   /** SERVICE-76: replaces all data by a restored tree, whose snapshot is written to a draft. */
   async restore(tree: DataTree, draft: string): Promise<void> {
-    await this.directory.close()
+    await this.directory.suspend()
     installRestored(this.options.outside.disk, this.directory.folders, draft)
     this.committedLog.clear()
     this.entries = undefined
@@ -241,7 +247,7 @@ export class MemberData {
   /** BROADCAST-63, BROADCAST-64: flushes the log after a role, and makes the memory equal to the disk. */
   async settle(after: DatabaseAfter): Promise<void> {
     await Promise.all(this.effects)
-    await this.directory.close()
+    await this.directory.log.close()
     const isBehind = this.tree.lastProcessedZxid !== this.lastLogged
     if (after === 'fromDisk' || (after === 'withLog' && isBehind)) this.load()
     else this.use(this.tree, this.sessions)
@@ -264,7 +270,7 @@ export class MemberData {
   private use(tree: DataTree, sessions: Map<SessionId, number>): void {
     this.tree = tree
     this.sessions = sessions
-    this.directory.follow(tree, () => this.sessionEntries())
+    this.directory.housekeeping.follow({ tree, sessions: () => this.entries?.() })
   }
 
   private sessionEntries(): readonly SessionEntry[] {

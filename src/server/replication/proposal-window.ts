@@ -21,7 +21,7 @@ import type { Limits } from '../limits.js'
 import { TimeSlicer } from '../flow/time-slicer.js'
 
 /** What has to catch up before further writes. */
-export type Congestion = 'log' | 'snapshot' | 'learner'
+export type Congestion = 'log' | 'learner'
 
 /** Holds writes back, so that they are proposed together. */
 export interface Batching {

@@ -11,14 +11,13 @@ const longWaitMs = 2000
 const descriptions: Readonly<Record<Exclude<Cause, 'batch'>, string>> = {
   commit: 'the commit of earlier writes',
   log: "this server's log",
-  snapshot: "this server's snapshot",
   learner: 'a learner that is behind',
 }
 
 export class WaitMonitor {
   cause: Cause | undefined
   /** Milliseconds for which the cause has stayed the same. */
-  waited = 0
+  private waited = 0
 
   constructor(
     private readonly metrics: QuorumMetrics,

@@ -3,17 +3,19 @@ import type { BackgroundDisk, BackgroundFile, Disk } from './disk.js'
 
 /** The disk's asynchronous interface. An in-memory disk has none, so its synchronous calls are wrapped. */
 export function inBackground(disk: Disk): BackgroundDisk {
-  return (
-    disk.background ?? {
-      create: (file) => createAtOnce(disk, file),
-      list: async (folder) => disk.list(folder),
-      stat: async (file) => ({ size: disk.size(file), time: 0 }),
-      read: async (file, from, length) => disk.read(file).subarray(from, from + length),
-      rename: async (from, to) => disk.rename(from, to),
-      remove: async (path) => disk.remove(path),
-      fsyncFolder: async (folder) => disk.fsyncFolder(folder),
-    }
-  )
+  return disk.background ?? wrapBlocking(disk)
+}
+
+export function wrapBlocking(disk: Disk): BackgroundDisk {
+  return {
+    create: (file) => createAtOnce(disk, file),
+    list: async (folder) => disk.list(folder),
+    stat: async (file) => ({ size: disk.size(file), time: 0 }),
+    read: async (file, from, length) => disk.read(file).subarray(from, from + length),
+    rename: async (from, to) => disk.rename(from, to),
+    remove: async (path) => disk.remove(path),
+    fsyncFolder: async (folder) => disk.fsyncFolder(folder),
+  }
 }
 
 function createAtOnce(disk: Disk, path: string): BackgroundFile {

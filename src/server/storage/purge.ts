@@ -7,6 +7,7 @@ import type { Compression } from '../../base/platform/compression.js'
 import { inBackground } from './background-disk.js'
 import { type Disk, inFolder } from './disk.js'
 import type { Folders } from './folders.js'
+import { Job } from './job.js'
 import { lastDropped, logsAfter, sorted } from './names.js'
 import { ReadAhead, Sealed } from './snapshot/read-snapshot.js'
 import { uncompressed } from './snapshot/snapshot-compression.js'
@@ -19,9 +20,6 @@ interface PurgeOptions {
   readonly folders: Folders
   /** How many snapshots are kept. */
   readonly keep: number
-  readonly isCancelled?: () => boolean
-  /** Called before the first file is removed. */
-  readonly onRemoving?: () => void
 }
 
 /** The paths that a purge has removed, and those of unreadable snapshots. */
@@ -31,7 +29,7 @@ interface Purged {
   readonly unreadable: readonly string[]
 }
 
-export async function purge(options: PurgeOptions): Promise<Purged> {
+export async function purge(options: PurgeOptions, job = new Job()): Promise<Purged> {
   const { folders } = options
   const disk = inBackground(options.disk)
   const snapshots = sorted('snapshot', await disk.list(folders.snapshots))
@@ -42,7 +40,8 @@ export async function purge(options: PurgeOptions): Promise<Purged> {
   while (readable < keep) {
     if (--oldest < 0) return { removed: [], unreadable }
     const path = inFolder(folders.snapshots, snapshots[oldest]!.name)
-    if (await isReadableSnapshot(options, path)) readable++
+    if (await isReadableSnapshot(options, path, job)) readable++
+    else if (job.isCancelled) return { removed: [], unreadable }
     else unreadable.push(path)
   }
   const { zxid } = snapshots[oldest]!
@@ -53,15 +52,15 @@ export async function purge(options: PurgeOptions): Promise<Purged> {
   for (const folder of new Set([folders.snapshots, folders.logs]))
     for (const name of await disk.list(folder))
       if ((lastDropped(name) ?? zxid) < zxid) dropped.push(inFolder(folder, name))
-  if (options.isCancelled?.() === true) return { removed: [], unreadable }
+  // Snapshots go before logs, oldest first, so each snapshot that an unfinished purge leaves has its logs.
   const gone = [
     ...dropped,
     ...snapshots.slice(0, oldest).map(({ name }) => inFolder(folders.snapshots, name)),
     ...logs.filter(({ name }) => !needed.has(name)).map(({ name }) => inFolder(folders.logs, name)),
   ]
-  options.onRemoving?.()
-  for (const file of gone) await disk.remove(file)
-  return { removed: gone, unreadable }
+  const removed: string[] = []
+  for (const file of gone) if (await job.changeFile(() => disk.remove(file))) removed.push(file)
+  return { removed, unreadable }
 }
 
 interface SnapshotCheck {
@@ -70,8 +69,8 @@ interface SnapshotCheck {
   readonly compression: Compression
 }
 
-/** Verifies a snapshot's checksum in chunks, without blocking the server. */
-export async function isReadableSnapshot(check: SnapshotCheck, path: string): Promise<boolean> {
+/** Verifies a snapshot's checksum in chunks, without blocking the server. False also if the job is cancelled. */
+export async function isReadableSnapshot(check: SnapshotCheck, path: string, job?: Job): Promise<boolean> {
   const { disk, clock, compression } = check
   const sealed = new Sealed()
   let isFirst = true
@@ -79,7 +78,7 @@ export async function isReadableSnapshot(check: SnapshotCheck, path: string): Pr
     const stored = new ReadAhead(disk, path)
     await stored.fill()
     for (const chunk of sealed.contentOf(uncompressed(path, stored, compression))) {
-      if (isFirst && !isSnapshotHeader(chunk)) return false
+      if (job?.isCancelled === true || (isFirst && !isSnapshotHeader(chunk))) return false
       isFirst = false
       await Promise.all([stored.fill(), nextTurn(clock)])
     }

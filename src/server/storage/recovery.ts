@@ -41,6 +41,8 @@ export interface RecoveryOptions {
   /** `snapshot.trust.empty` */
   readonly trustEmpty: boolean
   readonly logger: Logger
+  /** True if a running server reloads its data: unfinished snapshots then belong to its own jobs. */
+  readonly keepsDrafts?: boolean
   /** Called for each transaction that is applied from the logs, in order. */
   readonly onApplied?: (transaction: Transaction) => void
   /** The snapshot is loaded, and the logs follow. */
@@ -59,7 +61,7 @@ export function recover(options: RecoveryOptions): Recovered {
   const { disk, folders, logger } = options
   checkFolders(disk, folders)
   finishInstalling(disk, folders)
-  removeDrafts(disk, folders.snapshots)
+  if (options.keepsDrafts !== true) removeDrafts(disk, folders.snapshots)
   const { tree, sessions, zxid } = loadSnapshot(options)
   options.onSnapshotLoaded?.()
   const logs = sorted('log', disk.list(folders.logs))

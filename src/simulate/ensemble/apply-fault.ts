@@ -150,6 +150,12 @@ function applyLiveness(
         later(() => network.names!.failing.delete(ensemble.host(sid)))
       }
       return
+    case 'slowHousekeeping':
+      for (const sid of fault.sids) {
+        ensemble.member(sid).housekeeping.delay = fault.delay
+        later(() => (ensemble.member(sid).housekeeping.delay = 0))
+      }
+      return
     case 'probeClients':
       for (let count = 0; count < fault.count; count++)
         liveness!.addProbe(fault.kind, ensemble.member(fault.sid), queue.now + fault.for)

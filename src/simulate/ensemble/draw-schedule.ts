@@ -153,8 +153,11 @@ const stallingKinds = (unit: number): readonly Kind[] => [
   })),
 ]
 
-/** Their names. */
-export const stallingTypes = stallingKinds(0).map(({ type }) => type)
+/** The names of the servers' faults that need a liveness phase. */
+export const stallingTypes: readonly Fault['type'][] = [
+  ...stallingKinds(0).map(({ type }) => type),
+  'slowHousekeeping',
+]
 
 /** Floods are short, because they are expensive to simulate. */
 const loadKinds: readonly Kind[] = [
@@ -196,7 +199,19 @@ export function drawLivenessSchedule(seed: number, size: Size, only?: readonly F
     ...drawLate(loadKinds, 3000, 2 * onset),
   ].sort((a, b) => a.at - b.at)
   const liveness = { quorum, socketBuffer, timing: random.pick(realTimings) }
-  return prependOutages({ seed, ...size, liveness, faults }, random, only)
+  const schedule = prependOutages({ seed, ...size, liveness, faults }, random, only)
+  return (only?.includes('slowHousekeeping') ?? random.below(2) === 0)
+    ? slowHousekeeping(schedule, random)
+    : schedule
+}
+
+/** Slows the housekeeping of one server or of all for the whole run, so that it meets every other fault. */
+function slowHousekeeping(schedule: Schedule, random: Random): Schedule {
+  const all = allSids(schedule)
+  const sids = random.below(2) === 0 ? all : [random.pick(all)]
+  const delay = random.pick([200, 3000, 60_000])
+  const fault = { type: 'slowHousekeeping', sids, delay, for: schedule.duration } as const
+  return { ...schedule, faults: [{ at: 0, fault }, ...schedule.faults] }
 }
 
 /** Begins a schedule with one fault that hits a server or all of them several times, and with the time to recover from it. */

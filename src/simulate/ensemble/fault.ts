@@ -105,6 +105,13 @@ export type LivenessFault =
       readonly delay: number
       readonly for: number
     }
+  /** Each read, write and fsync of these servers' purges and periodic snapshots takes `delay`. */
+  | {
+      readonly type: 'slowHousekeeping'
+      readonly sids: readonly number[]
+      readonly delay: number
+      readonly for: number
+    }
   /** Clients of one server whose waits are timed. */
   | {
       readonly type: 'probeClients'
@@ -121,6 +128,7 @@ export const livenessTypes: readonly LivenessFault['type'][] = [
   'thinLink',
   'dropConnections',
   'failLookups',
+  'slowHousekeeping',
   'probeClients',
   'restartXids',
 ]

@@ -57,6 +57,7 @@ const fields: Readonly<Record<Fault['type'], Readonly<Record<string, Field>>>> =
   thinLink: { sid: 'sid', direction: ['in', 'out', 'both'], rate: 'count', for: 'time' },
   dropConnections: { sids: 'sids', idle: 'time' },
   failLookups: { sids: 'sids', delay: 'time', for: 'time' },
+  slowHousekeeping: { sids: 'sids', delay: 'time', for: 'time' },
   probeClients: { kind: probeKinds, count: 'clients', sid: 'sid', for: 'time' },
   restartXids: { for: 'time' },
 }

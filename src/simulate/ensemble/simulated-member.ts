@@ -26,6 +26,7 @@ import { type ClockError, MachineClock } from './machine-clock.js'
 import type { SimulatedNetwork } from './network.js'
 import { DurableData } from './oracle/durable-data.js'
 import { maxSyncTime } from './oracle/injected-faults.js'
+import { SlowHousekeeping } from './slow-housekeeping.js'
 
 /** A crash after which nothing is left that was not synced. */
 export const nothingKept = { part: () => 0 }
@@ -95,6 +96,7 @@ export class SimulatedMember {
   /** The factor by which syncs are slower than usual. */
   diskFactor = 1
   isDiskFull = false
+  readonly housekeeping = new SlowHousekeeping()
   /** The files whose fsyncs don't return, and the number of such fsyncs so far. */
   hungFiles: 'log' | 'all' | undefined
   hungSyncs = 0
@@ -289,6 +291,7 @@ export class SimulatedMember {
 
   private watchDisk(disk: SimulatedDisk): void {
     const { random, steering } = this.options
+    disk.background = this.housekeeping.wrap(disk, this.clock, () => this.server?.core !== undefined)
     disk.syncBegins = () => {
       const { server } = this
       const finish = () => {

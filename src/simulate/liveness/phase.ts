@@ -50,6 +50,6 @@ export function sparesQuorum(fault: Fault, quorum: readonly number[]): boolean {
   if ('sid' in fault) return !quorum.includes(fault.sid)
   if (fault.type === 'cut') return !quorum.includes(fault.from) || !quorum.includes(fault.to)
   if (fault.type === 'split') return new Set(quorum.map((sid) => fault.side.includes(sid))).size === 1
-  // These are harmless: servers replace broken connections, and have already resolved each other's addresses.
-  return ['reset', 'dropConnections', 'failLookups'].includes(fault.type)
+  // These are harmless: servers replace broken connections, know each other's addresses, and don't wait for housekeeping.
+  return ['reset', 'dropConnections', 'failLookups', 'slowHousekeeping'].includes(fault.type)
 }

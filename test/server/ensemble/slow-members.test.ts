@@ -152,16 +152,27 @@ test('BROADCAST-87: a leader whose disk hangs commits until its memory is full, 
   t.is(ensemble.counted(leader, 'resignation_count'), 1)
 })
 
-test('BROADCAST-87: a leader resigns if writes keep waiting for its snapshot', async (t) => {
+test('BROADCAST-86, WIRE-84: slow snapshots delay no overwrite, keep one copy at most, and finish', async (t) => {
   const ensemble = await SmallEnsemble.start(1)
   const client = await ensemble.client(leader)
-  const { data } = ensemble.server(leader) as unknown as { data: MemberData }
-  Object.defineProperty(data.directory, 'isSnapshotBehind', { value: true })
-  ignore(write(client, 5))
-  await ensemble.pass(timeouts.sync - tickTime)
+  const count = 80
+  const overwrite = () =>
+    ensemble.finish(
+      write(client, count, (at) => set(`/${at}`)),
+      2 * tickTime,
+    )
+  await ensemble.finish(
+    write(client, count, (at) => ({ op: 'create', path: `/${at}`, data: large, acl: openAcl, flags: 0 })),
+  )
+  for (const sid of [1, 2, 3]) ensemble.member(sid).housekeeping.delay = tickTime
+  for (let round = 0; round < 6; round++) await overwrite()
+  for (const sid of [1, 2, 3]) {
+    const { oldVersions } = (Reflect.get(ensemble.server(sid), 'data') as MemberData).directory.snapshotMemory
+    t.true(oldVersions > limits.oldVersions && oldVersions < 1.1 * count * large.length, String(oldVersions))
+  }
+  await ensemble.pass((count + 10) * tickTime)
+  t.is(ensemble.logged(/snapshot written/).length, 3)
   t.deepEqual(ensemble.logged(losses), [])
-  await ensemble.pass(2 * tickTime)
-  t.is(ensemble.counted(leader, 'resignation_count'), 1)
 })
 
 test('BROADCAST-87: a server whose disk hangs while it writes its epoch wins one election only', async (t) => {

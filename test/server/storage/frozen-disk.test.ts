@@ -55,7 +55,7 @@ async function servingLeader(t: ExecutionContext, ...settings: string[]) {
   const data = Reflect.get(server, 'data') as MemberData
   for (const name of 'abcd') {
     await client.request(create(`/${name}`))
-    await data.directory.snapshots.take()
+    await data.directory.housekeeping.takeSnapshot()
   }
   await until('the log is durable', () => data.directory.log.unlogged === 0)
   const readLog = () => data.logFrom(data.tree.lastProcessedZxid - 1n, data.tree.lastProcessedZxid)
@@ -70,8 +70,8 @@ test.serial('logs, snapshots, purges, epochs and sizes need no blocking call', a
   for (const name of 'efg') await client.request(create(`/${name}`))
   await server.backup.snapshot()
   await data.epochs.writeAccepted(data.epochs.accepted)
-  data.directory.snapshots.purge()
-  await data.directory.snapshots.idle()
+  data.directory.housekeeping.purge()
+  await data.directory.housekeeping.idle()
   t.regex(await say(server.port, 'dirs'), /^datadir_size: [1-9]/)
   t.deepEqual(blocking, [])
   t.is(members.fileNames(3).filter((name) => name.startsWith('snapshot.')).length, 3)
@@ -90,16 +90,36 @@ test.serial('a leader whose log is frozen commits through its followers, and rea
   t.deepEqual(data.logFrom((1n << 32n) + 1n, (1n << 32n) + 3n), [])
 })
 
-test.serial('BROADCAST-34: a leader reads no log while a purge removes files', async (t) => {
-  const { data, readLog } = await servingLeader(t)
-  const frozen = freeze(t, fs.promises, 'rm')
-  data.directory.snapshots.purge()
-  await until('the purge removes a file', () => frozen.calls > 0)
-  t.deepEqual(readLog(), [])
-  frozen.thaw()
-  await data.directory.snapshots.idle()
-  t.is(readLog().length, 1)
-})
+test.serial(
+  'BROADCAST-34: a leader reads its log during a purge, unless the file has vanished',
+  async (t) => {
+    const { data, readLog } = await servingLeader(t)
+    const frozen = freeze(t, fs.promises, 'rm')
+    data.directory.housekeeping.purge()
+    await until('the purge removes a file', () => frozen.calls > 0)
+    t.is(readLog().length, 1)
+    wrap(t, fs, 'openSync', (proceed, [path]) => {
+      if (String(path).includes('/log.')) fs.unlinkSync(String(path))
+      return proceed()
+    })
+    t.deepEqual(readLog(), [])
+  },
+)
+
+for (const [job, owner, call] of [
+  ['purge', fs.promises, 'open'],
+  ['purge', fs.promises, 'rm'],
+  ['takeSnapshot', fs, 'open'],
+  ['takeSnapshot', fs.promises, 'rename'],
+] as const)
+  test.serial(`BROADCAST-86: a server is ready for an election while ${job} hangs in ${call}`, async (t) => {
+    const { members, server, data } = await servingLeader(t)
+    const frozen = freeze(t, owner, call, 'snapshot.')
+    void data.directory.housekeeping[job]()
+    await until('the job hangs', () => frozen.calls > 0)
+    await Promise.all([1, 2].map((sid) => members.server(sid).kill()))
+    await t.notThrowsAsync(until('it looks for a leader', () => server.state.includes('looking')))
+  })
 
 for (const [call, forceSync] of [
   ['open', 'yes'],

@@ -56,7 +56,7 @@ test('BROADCAST-34: any log is read across files and epochs, from the last trans
   let many = 0
   fc.assert(
     fc.property(asked, ({ history, snapshots, zxid, before, folders }) => {
-      const disk = diskWith(history, folders, snapshots)
+      const disk = diskWith(history, folders, [0, ...snapshots])
       const content = contentOf(disk, folders.logs)
       const transactions = readLogFrom(disk, folders, zxid, before, Infinity)
       const wanted = range(history.zxids, zxid, before)
@@ -76,7 +76,7 @@ inGate(test)('BROADCAST-34: with missing files, no transactions with a gap are r
   let holes = 0
   fc.assert(
     fc.property(asked, ({ history, zxid, before, folders, without }) => {
-      const disk = diskWith(history, folders, [])
+      const disk = diskWith(history, folders, [0])
       const taken = new Set<Zxid>()
       // An epoch whose last transactions are missing shows in nothing but the snapshots.
       history.zxids.forEach((zxid, at) => {
@@ -199,6 +199,8 @@ test('BROADCAST-34: transactions of a snapshot that Apache received between its 
     t.deepEqual(read(disk, zxidAt(1, 1), zxidAt(1, 3)), [zxidAt(1, 1), zxidAt(1, 2)], path)
     disk.remove(path)
   }
+  disk.remove('data/snapshot.1')
+  t.deepEqual(read(disk, 2n, zxidAt(1, 3)), [], 'a purge may have removed such a snapshot')
 })
 
 test('BROADCAST-34: while a log is written, the records in its files are returned', async (t) => {

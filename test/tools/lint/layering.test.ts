@@ -44,7 +44,7 @@ const forbidden: readonly (readonly [file: string, text: string, why: RegExp])[]
   ['src/server/storage/recovery.ts', use('node:fs'), /only folders named io/],
   ['src/server/storage/recovery.ts', use('../io/disk/file-disk.js'), /do not know who runs them/],
   [
-    'src/server/storage/snapshot/snapshot-policy.ts',
+    'src/server/storage/snapshot/snapshot-file.ts',
     'export const any = () => Math.random()\n',
     /Chance is an input/,
   ],

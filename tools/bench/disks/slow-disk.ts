@@ -1,4 +1,4 @@
-/** Delays the syncs and log writes of any program, by preloading `slow-sync.c`. Needs Linux and gcc. */
+/** Delays the syncs, log writes and snapshots of any program, by preloading `slow-sync.c`. Needs Linux and gcc. */
 import { spawnSync } from 'node:child_process'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -13,8 +13,8 @@ export class SlowDisk {
   /** The variables of a process that uses this disk. */
   readonly variables: Readonly<Record<string, string>>
   private readonly durationFile: string
-  /** The durations of a sync and of a write. */
-  private readonly microseconds = new Uint32Array(2)
+  /** The durations of a sync, of a write, and of 1 MB of a snapshot. */
+  private readonly microseconds = new Uint32Array(3)
 
   /** Compiles the library into a folder. The disk has no delay at first. */
   constructor(folder: string) {
@@ -38,6 +38,11 @@ export class SlowDisk {
   /** Delays each write to a transaction log. */
   setWriteMs(ms: number): void {
     this.setDuration(1, ms)
+  }
+
+  /** Limits the megabytes a second at which snapshots are read and written. */
+  setSnapshotRate(rate: number): void {
+    this.setDuration(2, 1000 / rate)
   }
 
   private setDuration(at: number, ms: number): void {

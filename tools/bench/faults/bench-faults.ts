@@ -70,6 +70,7 @@ async function prepare(ensemble: FaultyEnsemble, fault: Fault): Promise<void> {
 }
 
 async function measure(ensemble: FaultyEnsemble, fault: Fault): Promise<Outcome> {
+  await fault.prepare?.(ensemble)
   const victim = fault.victim && ensemble[fault.victim]
   const clients: WellBehavedClient[] = []
   for (const { port } of ensemble.members.filter((member) => member !== victim))

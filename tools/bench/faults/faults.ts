@@ -1,11 +1,12 @@
 /** The rows of `npm run bench -- faults`. Their durations are fixed, so both kinds of server get the same fault. */
-import { rmSync } from 'node:fs'
+import { linkSync, readdirSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { ask, statusOf } from '../../../src/base/io/four-letter-words.js'
 import { connectClient } from '../../../src/client/io/client-socket.js'
 import { connect } from '../../../src/client/io/connect.js'
 import { startTcpProxy } from '../../../src/conform/io/tcp-proxy.js'
+import { fileName, sorted } from '../../../src/server/storage/names.js'
 import { Relay } from '../../../test/support/relay.js'
 import type { FaultyEnsemble, FaultyMember, Setup } from './faulty-ensemble.js'
 
@@ -15,6 +16,8 @@ export interface Fault extends Setup {
   readonly victim?: 'leader' | 'last'
   /** The number of znodes of 1 MB that it needs, from `/0` on. */
   readonly documents?: number
+  /** Runs right before the measured clients connect. */
+  prepare?(ensemble: FaultyEnsemble): Promise<void>
   /** Resolves when writes should be possible again, with any finding that the gap doesn't show. */
   inject(ensemble: FaultyEnsemble): Promise<string | void>
 }
@@ -24,6 +27,9 @@ const usual = [2000, 10, 5] as const
 const officialImage = [2000, 5, 2] as const
 const faultMs = 30_000
 const readers = 48
+const keptSnapshots = 30
+const snapCount = 200
+const deletedDocuments = 60
 
 export const faults: readonly Fault[] = [
   { name: 'killed leader', limits: usual, victim: 'leader', inject: ({ leader }) => leader.process.kill() },
@@ -124,7 +130,54 @@ export const faults: readonly Fault[] = [
     documents: readers,
     inject: readSteadily,
   },
+  {
+    name: 'leader stops while a follower purges',
+    limits: usual,
+    lines: [
+      `snapCount=${snapCount}`,
+      'autopurge.purgeInterval=1',
+      `autopurge.snapRetainCount=${keptSnapshots}`,
+    ],
+    victim: 'leader',
+    documents: 4,
+    prepare: beginSlowPurge,
+    inject: ({ leader }) => leader.process.stop(),
+  },
+  {
+    name: 'deletions during snapshots of 30 s',
+    limits: officialImage,
+    lines: [`snapCount=${snapCount}`],
+    documents: deletedDocuments,
+    async inject(ensemble) {
+      for (const { disk } of ensemble.members) disk.setSnapshotRate(2)
+      const client = await beginSnapshots(ensemble)
+      const paths = Array.from({ length: deletedDocuments }, (_, at) => `/${at}`)
+      await Promise.allSettled([sleep(faultMs), ...paths.map((path) => client.delete(path))])
+    },
+  },
 ]
+
+/** Writes until each member has begun a snapshot. @returns the writer */
+async function beginSnapshots(ensemble: FaultyEnsemble): ReturnType<typeof connect> {
+  const client = ensemble.own(await connect(`${host}:${ensemble.leader.port}`, { sessionTimeout: faultMs }))
+  for (let count = 0; count < snapCount; count++) await client.setData('/', 'x')
+  return client
+}
+
+/** Restarts a follower, which then purges. Links stand for its older snapshots, and each takes 0.8 s to read. */
+async function beginSlowPurge(ensemble: FaultyEnsemble): Promise<void> {
+  const { disk, port, process } = ensemble.last
+  await (await beginSnapshots(ensemble)).close()
+  await sleep(3000)
+  await process.stop()
+  const folder = join(process.dataFolder, 'version-2')
+  const newest = join(folder, sorted('snapshot', readdirSync(folder)).at(-1)!.name)
+  for (let zxid = 1n; zxid < keptSnapshots; zxid++) linkSync(newest, join(folder, fileName('snapshot', zxid)))
+  disk.setSnapshotRate(5)
+  process.start()
+  const signal = AbortSignal.timeout(4 * faultMs)
+  while ((await statusOf(port))?.mode === undefined) await sleep(200, undefined, { signal })
+}
 
 /** The next fsync takes this long. The measured clients cause one at once. */
 async function hangDisk({ disk }: FaultyMember, ms: number): Promise<void> {

@@ -12,6 +12,8 @@ import { SlowDisk } from '../disks/slow-disk.js'
 
 export interface Setup {
   readonly limits: readonly [tickTime: number, initLimit: number, syncLimit: number]
+  /** Further lines of zoo.cfg. */
+  readonly lines?: readonly string[]
   readonly voters?: number
   readonly observers?: number
   /** A relay accepts a connection that its target would refuse, so only faults of links use relays. */
@@ -80,7 +82,7 @@ export class FaultyEnsemble {
   private async launch(
     own: Member,
     all: readonly Member[],
-    { limits, isRelayed }: Setup,
+    { limits, isRelayed, lines = [] }: Setup,
   ): Promise<FaultyMember> {
     const relays: Relay[] = []
     const relay = async (port: number): Promise<number> => {
@@ -93,6 +95,7 @@ export class FaultyEnsemble {
       'admin.enableServer=false',
       'standaloneEnabled=false',
       'maxSessionTimeout=300000',
+      ...lines,
     ]
     for (const other of all) {
       const isDirect = other === own || isRelayed !== true

@@ -52,7 +52,18 @@ const slowDisks: Schedule = {
   faults: sids.map((sid) => ({ at: 5000, fault: { type: 'slowDisk', sid, factor: 600, for: 60_000 } })),
 }
 
+/** The writes begin a snapshot on each server, which never ends. Later the leader dies. */
+const slowSnapshots: Schedule = {
+  ...schedule([]),
+  faults: [
+    { at: 2000, fault: { type: 'slowHousekeeping', sids, delay: forever, for: forever } },
+    { at: 3000, fault: probes('bulkWriter', 4) },
+    { at: 30_000, fault: killLeader },
+  ],
+}
+
 export const livenessExamples = {
+  slowSnapshots,
   repeatedOutages,
   slowDisks,
   hungLeader: schedule([{ type: 'hungDisk', sid: 3, files: 'log', for: forever }]),
@@ -73,6 +84,22 @@ export const livenessExamples = {
 }
 
 const mistakes: readonly LivenessMutant[] = [
+  {
+    id: 'election-waits-for-housekeeping',
+    file: 'src/server/ensemble/member-data.ts',
+    find: 'await this.directory.log.close();',
+    replace: 'await this.directory.log.close(); await this.directory.housekeeping.idle();',
+    rules: ['BROADCAST-86'],
+    schedule: slowSnapshots,
+  },
+  {
+    id: 'writes-wait-for-a-snapshot',
+    file: 'src/server/data-directory.ts',
+    find: 'this.log.unlogged >= this.limits.unlogged',
+    replace: 'this.log.unlogged >= this.limits.unlogged || this.snapshotMemory.oldVersions > 0',
+    rules: ['BROADCAST-86'],
+    schedule: slowSnapshots,
+  },
   {
     id: 'member-abstains-for-init-limit',
     file: 'src/server/ensemble/leader-search.ts',

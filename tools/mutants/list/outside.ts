@@ -61,8 +61,8 @@ const withLogs: readonly Listed[] = [
   },
   {
     id: 'periodic-snapshot-without-sessions',
-    file: 'src/server/storage/snapshot/snapshot-policy.ts',
-    find: 'tree, sessions(), ',
+    file: 'src/server/storage/housekeeping.ts',
+    find: 'tree, sessions, ',
     replace: 'tree, [], ',
     foundBy: { launch: ['begins new logs', 'SERVICE-51'] },
   },

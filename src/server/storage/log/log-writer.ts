@@ -111,21 +111,23 @@ export class LogWriter {
     this.count = 0
   }
 
-  /** Makes everything durable, and begins to close the file. */
+  /** Makes everything durable, and closes the file. */
   async close(): Promise<void> {
     while (!this.isFailed && (this.isScheduled || this.isFsyncing || this.writer.position > 0)) {
       await new Promise<void>((resolve) => this.idleWaiters.push(resolve))
     }
     this.trimPreallocated()
-    this.abandon()
+    this.options.fsyncs?.begin()
+    await this.abandon()
+    this.options.fsyncs?.finish()
   }
 
   /** Closes the file as it is. */
-  abandon(): void {
+  async abandon(): Promise<void> {
     this.isFailed = true
-    for (const file of this.retired.splice(0)) void file.close()
-    void this.file?.close()
+    const files = [...this.retired.splice(0), ...(this.file === undefined ? [] : [this.file])]
     this.file = undefined
+    await Promise.all(files.map((file) => file.close()))
   }
 
   private schedule(): void {

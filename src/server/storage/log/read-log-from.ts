@@ -128,7 +128,8 @@ function isWhole(disk: Disk, folders: Folders, found: readonly Transaction[], be
   const [first] = found
   if (first === undefined) return true
   const logged = new Set(found.map(({ header }) => header.zxid))
-  return sorted('snapshot', disk.list(folders.snapshots)).every(
-    ({ zxid }) => zxid <= first.header.zxid || zxid >= before || logged.has(zxid),
-  )
+  const snapshots = sorted('snapshot', disk.list(folders.snapshots))
+  // An unfinished purge may have removed the snapshot that would reveal a gap between two epochs.
+  if (epochOf(first.header.zxid) < epochOf(snapshots[0]?.zxid ?? 0n)) return false
+  return snapshots.every(({ zxid }) => zxid <= first.header.zxid || zxid >= before || logged.has(zxid))
 }

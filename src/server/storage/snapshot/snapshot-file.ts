@@ -4,6 +4,7 @@ import type { Compression } from '../../../base/platform/compression.js'
 import type { DataTree } from '../../../core/tree/data-tree.js'
 import { flushed, fsynced, inBackground } from '../background-disk.js'
 import { type Disk, inFolder } from '../disk.js'
+import type { Job } from '../job.js'
 import { fileName } from '../names.js'
 import { compressed, type CompressionMethod, suffixOf } from './snapshot-compression.js'
 import { type SessionEntry, writeSnapshot } from './snapshot-format.js'
@@ -32,11 +33,12 @@ export async function saveSnapshot(
   { disk, clock, compression, method, folder, withZxid, memory }: SnapshotPlace,
   tree: DataTree,
   sessions: readonly SessionEntry[],
-  isCancelled: () => boolean = () => false,
+  job?: Job,
   prefix = '',
 ): Promise<string | undefined> {
   const name = fileName('snapshot', tree.lastProcessedZxid) + suffixOf(method)
-  const draft = inFolder(folder, `tmp.${name}`)
+  // A cancelled job may still be writing when the server saves another snapshot with the same zxid.
+  const draft = inFolder(folder, job === undefined ? `tmp.${name}` : `tmp.${name}.background`)
   const background = inBackground(disk)
   const file = background.create(draft)
   let isWhole = false
@@ -44,17 +46,22 @@ export async function saveSnapshot(
     for (const chunk of compressed(writeSnapshot(tree, sessions, withZxid, memory), method, compression)) {
       file.append(chunk)
       await Promise.all([flushed(file), nextTurn(clock)])
-      if (isCancelled()) return undefined
+      if (job?.isCancelled === true) return undefined
     }
     await fsynced(file)
-    isWhole = !isCancelled()
+    isWhole = true
   } finally {
     await file.close()
     if (!isWhole) await background.remove(draft)
   }
-  if (!isWhole) return undefined
   const path = inFolder(folder, prefix + name)
-  if (path !== draft) await background.rename(draft, path)
+  const publish = () => background.rename(draft, path)
+  if (job === undefined) {
+    if (path !== draft) await publish()
+  } else if (!(await job.changeFile(publish))) {
+    await background.remove(draft)
+    return undefined
+  }
   await background.fsyncFolder(folder)
   return path
 }

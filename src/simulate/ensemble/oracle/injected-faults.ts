@@ -95,7 +95,7 @@ export class InjectedFaults {
       case 'pauseLeader':
         return fault.for > maxPause ? links(sids) : []
       default:
-        // The others affect only clients, names or wall clocks, or they end a process, which the oracles see directly.
+        // The others affect only clients, names, housekeeping or wall clocks, or they end a process, which the oracles see directly.
         return []
     }
   }
