@@ -35,6 +35,12 @@ export interface BackgroundFile {
   flush(done: Done): void
   /** Reports when they are durable. */
   fsync(done: Done): void
+  /**
+   * Appends a copy of the bytes and makes it durable, directly after earlier commits. If several commits share an fsync or an
+   * error, only the last one reports it.
+   * @returns false, with nothing done, if the caller has to use `append` and `fsync`
+   */
+  commit?(bytes: Uint8Array, done: Done): boolean
   /** Never rejects. */
   close(): Promise<void>
 }

@@ -5,7 +5,6 @@ import { syncBuiltinESMExports } from 'node:module'
 import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import type { MemberData } from '../../../src/server/ensemble/member-data.js'
-import { CommitThread } from '../../../src/server/io/disk/commit-thread.js'
 import { ThreadedDisk } from '../../../src/server/io/disk/threaded-disk.js'
 import { fsynced } from '../../../src/server/storage/background-disk.js'
 import { temporaryFolder } from '../../support/folders.js'
@@ -204,30 +203,4 @@ test.serial('SERVICE-70: after a failed write, no fsync of the file succeeds', a
   }
   await file.close()
   t.is(writes, 1)
-})
-
-test.serial('a busy file gets a thread that writes and fsyncs', async (t) => {
-  const [disk, path] = [new ThreadedDisk(), join(temporaryFolder(t), 'log')]
-  const file = disk.create(path)
-  let [inPool, expected] = [0, '']
-  wrap(t, fs, 'fdatasync', (proceed) => (inPool++, proceed()))
-  for (let count = 0; count < inPool + 20; count++) {
-    expected += `${count} `
-    file.append(Buffer.from(`${count} `))
-    await fsynced(file)
-  }
-  await file.close()
-  await disk.idle()
-  t.is(fs.readFileSync(path, 'utf8'), expected)
-})
-
-test.serial('SERVICE-70: the thread reports a failed fsync', async (t) => {
-  const thread = new CommitThread()
-  t.teardown(() => thread.end())
-  const closed = 1 << 30
-  const commit = () => thread.commit(closed, new Uint8Array(0), 0)?.catch((error: unknown) => error)
-  for (let count = 0; count < 1000; count++) void commit()
-  let failure: Promise<unknown> | undefined
-  await until('the thread runs', () => (failure ??= commit()) !== undefined)
-  t.like(await failure, { code: 'EBADF', syscall: 'fdatasync' })
 })

@@ -132,8 +132,8 @@ const own: readonly Omit<Mutant, 'tests'>[] = [
   {
     id: 'sync-counts-what-came-meanwhile',
     file: 'src/server/storage/log/log-writer.ts',
-    find: 'this.fsync(this.file, () => this.done(upTo));',
-    replace: 'this.fsync(this.file, () => this.done(this.appended));',
+    find: 'this.fsync(this.file, () => this.done(batch));',
+    replace: 'this.fsync(this.file, () => this.done({ ...batch, zxid: this.appended }));',
     rules: ['BROADCAST-52', 'SERVICE-70'],
   },
   {

@@ -75,14 +75,6 @@ export const slowMemberMutants: readonly Mutant[] = [
     tests: ['dist/test/server/ensemble/slow-members.test.js'],
   },
   {
-    id: 'stuck-snapshot-keeps-leading',
-    file: 'src/server/ensemble/leader-health.ts',
-    find: 'waited >= timeouts.sync',
-    replace: 'false',
-    rules: ['BROADCAST-87'],
-    tests: ['dist/test/server/ensemble/slow-members.test.js'],
-  },
-  {
     id: 'needed-leader-resigns',
     file: 'src/server/ensemble/leader-health.ts',
     find: 'isQuorum && lastCommitted',

@@ -1,60 +1,98 @@
 /**
- * A thread that writes and fsyncs in one trip. Node's pool needs two, and the fsync would wait for the event loop in between.
- * A thread costs about 10 MB, so it starts only once the log is in steady use.
+ * The log's own thread. It writes and fsyncs all bytes that wait in a shared ring buffer, and then those that have arrived
+ * meanwhile. So the disk never waits for the event loop. A thread costs about 10 MB, so it starts only once the log is in steady use.
  */
 import { Worker } from 'node:worker_threads'
+import type { Done } from '../../storage/disk.js'
 
 const commitsBeforeStart = 256
-const maxBytes = 1 << 18
+/** A byte's place in the ring is its offset in the file, modulo this size. */
+const ringSize = 1 << 19
+/** The write that enters a block of this size fills its rest with zeros. Later fsyncs then have nothing to allocate. */
+export const blockSize = 1 << 18
 
-/** The thread's program is text, so that it survives any bundler. It reports its start, and the result of each commit. */
+/**
+ * The thread's program is text, so that it survives any bundler. It reports 0 at its start, and the durable end of the file after
+ * each fsync. Any error ends it, so no later fsync can succeed.
+ */
 const program = `
 const { fdatasyncSync, writeSync } = require('node:fs')
-const { parentPort, workerData: { signal, request, bytes } } = require('node:worker_threads')
-parentPort.postMessage(null)
-for (;;) {
-  while (Atomics.exchange(signal, 0, 0) === 0) Atomics.wait(signal, 0, 0)
-  const [fd, length, at] = request
-  try {
-    for (let done = 0; done < length; ) done += writeSync(fd, bytes, done, length - done, at + done)
-    fdatasyncSync(fd)
-    parentPort.postMessage(null)
-  } catch (error) {
-    parentPort.postMessage({ ...error, message: error.message })
+const { parentPort, workerData: { waiting, file, ring } } = require('node:worker_threads')
+const zeros = new Uint8Array(${blockSize})
+const roundUp = (offset) => Math.ceil(offset / zeros.length) * zeros.length
+function write(fd, bytes, at, end) {
+  while (at < end) {
+    const from = at % bytes.length
+    at += writeSync(fd, bytes, from, Math.min(end - at, bytes.length - from), at)
   }
+}
+function commit(length) {
+  const fd = file[0], at = file[1], end = (file[1] += length)
+  write(fd, ring, at, end)
+  if (end > roundUp(at)) write(fd, zeros, end, Math.min(roundUp(end), file[2]))
+  fdatasyncSync(fd)
+  parentPort.postMessage(end)
+}
+parentPort.postMessage(0)
+for (;;) {
+  const length = Atomics.exchange(waiting, 0, 0)
+  if (length > 0) commit(length)
+  else Atomics.wait(waiting, 0, 0)
 }`
 
 const createShared = () => ({
-  signal: new Int32Array(new SharedArrayBuffer(4)),
-  request: new Float64Array(new SharedArrayBuffer(3 * 8)),
-  bytes: new Uint8Array(new SharedArrayBuffer(maxBytes)),
+  /** The number of bytes that the thread has not taken yet. */
+  waiting: new Int32Array(new SharedArrayBuffer(4)),
+  /** The fields of `OpenFile`. They belong to the thread while a commit is pending. */
+  file: new Float64Array(new SharedArrayBuffer(3 * 8)),
+  ring: new Uint8Array(new SharedArrayBuffer(ringSize)),
 })
+
+export interface OpenFile {
+  readonly fd: number
+  /** The end of the content. */
+  readonly end: number
+  /** The length with the preallocated hole. */
+  readonly size: number
+}
 
 export class CommitThread {
   private commits = 0
-  private running: { readonly worker: Worker; readonly shared: ReturnType<typeof createShared> } | undefined
-  private isFree = false
-  private current: { resolve(): void; reject(error: Error): void } | undefined
+  private worker: Worker | undefined
+  /** Set once the thread runs. */
+  private shared: ReturnType<typeof createShared> | undefined
+  /** Consecutive ranges of one file, oldest first. */
+  private readonly pending: { readonly fd: number; readonly at: number; readonly done: Done }[] = []
 
-  /** Writes bytes at an offset, and fsyncs the file. @returns undefined, with nothing done, if the thread can't take them */
-  commit(fd: number, bytes: Uint8Array, at: number): Promise<void> | undefined {
-    if (bytes.length > maxBytes) return undefined
+  /** As `BackgroundFile.commit`. */
+  commit({ fd, end: at, size }: OpenFile, bytes: Uint8Array, done: Done): boolean {
     if (++this.commits === commitsBeforeStart) this.start()
-    if (this.running === undefined || !this.isFree) return undefined
-    const { worker, shared } = this.running
-    this.isFree = false
-    shared.bytes.set(bytes)
-    shared.request.set([fd, bytes.length, at])
-    Atomics.store(shared.signal, 0, 1)
-    Atomics.notify(shared.signal, 0)
-    worker.ref()
-    return new Promise((resolve, reject) => (this.current = { resolve, reject }))
+    if (this.shared === undefined || bytes.length === 0) return false
+    const { waiting, file, ring } = this.shared
+    const commit = { fd, at, done }
+    const oldest = this.pending[0] ?? commit
+    if (oldest.fd !== fd || at + bytes.length - oldest.at > ringSize) return false
+    if (oldest === commit) {
+      file[0] = fd
+      file[1] = at
+      file[2] = size
+      this.worker!.ref()
+    }
+    this.pending.push(commit)
+    const from = at % ringSize
+    if (from + bytes.length <= ringSize) ring.set(bytes, from)
+    else {
+      ring.set(bytes.subarray(0, ringSize - from), from)
+      ring.set(bytes.subarray(ringSize - from))
+    }
+    if (Atomics.add(waiting, 0, bytes.length) === 0) Atomics.notify(waiting, 0)
+    return true
   }
 
   /** No commit may be under way. */
   end(): void {
-    void this.running?.worker.terminate()
-    this.running = undefined
+    void this.worker?.terminate()
+    this.worker = this.shared = undefined
   }
 
   private start(): void {
@@ -64,22 +102,26 @@ export class CommitThread {
       const apart = { execArgv: [], env: {}, stdout: true, stderr: true }
       const resourceLimits = { maxYoungGenerationSizeMb: 1, codeRangeSizeMb: 8 }
       const worker = new Worker(program, { eval: true, workerData: shared, resourceLimits, ...apart })
-      worker.on('message', this.answered)
+      worker.on('message', (end: number) => {
+        if (end > 0) this.finish(end, null)
+        else if (this.worker === worker) this.shared = shared
+      })
       worker.on('error', (error: Error) => {
-        this.running = undefined
-        this.current?.reject(error)
+        this.worker = this.shared = undefined
+        this.finish(Infinity, error)
       })
       worker.unref()
-      this.running = { worker, shared }
+      this.worker = worker
     } catch {
       // Where threads are forbidden, the pool continues.
     }
   }
 
-  private readonly answered = (failure: { readonly message: string } | null): void => {
-    this.isFree = true
-    this.running?.worker.unref()
-    if (failure === null) this.current?.resolve()
-    else this.current?.reject(Object.assign(new Error(failure.message), failure))
+  private finish(end: number, error: Error | null): void {
+    const { pending } = this
+    let done: Done | undefined
+    while (pending.length > 0 && pending[0]!.at < end) done = pending.shift()!.done
+    if (pending.length === 0) this.worker?.unref()
+    done?.(error)
   }
 }

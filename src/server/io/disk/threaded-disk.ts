@@ -4,7 +4,7 @@ import { dirname } from 'node:path'
 import { promisify } from 'node:util'
 import { setImmediate } from '../../../base/io/real-time.js'
 import type { BackgroundDisk, BackgroundFile, Done } from '../../storage/disk.js'
-import { CommitThread } from './commit-thread.js'
+import { blockSize, CommitThread, type OpenFile } from './commit-thread.js'
 
 export class ThreadedDisk implements BackgroundDisk {
   private readonly changes = new Set<Promise<void>>()
@@ -79,28 +79,23 @@ async function fsyncFolder(folder: string): Promise<void> {
   }
 }
 
-/** Bytes of zeros that are written ahead of a file's content at a time. */
-const zeros = new Uint8Array(1 << 18)
+const zeros = new Uint8Array(blockSize)
+const roundUp = (offset: number): number => Math.ceil(offset / blockSize) * blockSize
 
-interface Write {
-  readonly bytes: Uint8Array
-  readonly at: number
-}
-
-type Step = Write | (() => Promise<unknown>)
+type Step = () => Promise<unknown>
 
 /** Collects operations as steps, which `flush`, `fsync` and `close` run in order. After an error, all later steps are skipped. */
-class ThreadedFile implements BackgroundFile {
-  private fd = -1
-  /** The end of the content. `size` is the file's length after `resize`, which leaves a sparse hole. */
-  private end = 0
-  private size = 0
-  /** The end of the zeros that were written into that hole, so that its blocks are allocated. */
-  private placed = 0
+class ThreadedFile implements BackgroundFile, OpenFile {
+  fd = -1
+  end = 0
+  size = 0
   /** The steps since the last `submit`. */
   private readonly steps: Step[] = [async () => (this.fd = await promisify(fs.open)(this.path, 'w'))]
   /** Resolves after all earlier steps. */
   private submitted = Promise.resolve()
+  private unfinishedSubmits = 0
+  /** The newest commit, while the thread has it. Later steps wait for it. */
+  private lastCommit: { onDone: (() => void) | undefined } | undefined
   private error: Error | null = null
 
   constructor(
@@ -110,12 +105,26 @@ class ThreadedFile implements BackgroundFile {
   ) {}
 
   append(bytes: Uint8Array): void {
-    this.steps.push({ bytes, at: this.end })
+    const at = this.end
+    const end = (this.end += bytes.length)
+    this.steps.push(() => this.write(bytes, at))
+    const ahead = Math.min(roundUp(end), this.size) - end
+    if (end > roundUp(at) && ahead > 0) this.steps.push(() => this.write(zeros.subarray(0, ahead), end))
+  }
+
+  commit(bytes: Uint8Array, done: Done): boolean {
+    if (this.steps.length > 0 || this.unfinishedSubmits > 0 || this.error !== null) return false
+    const commit: ThreadedFile['lastCommit'] = { onDone: undefined }
+    const isTaken = this.thread.commit(this, bytes, (error) => {
+      this.error = error
+      if (this.lastCommit === commit) this.lastCommit = undefined
+      commit.onDone?.()
+      done(error)
+    })
+    if (!isTaken) return false
+    this.lastCommit = commit
     this.end += bytes.length
-    if (this.end < this.placed || this.end >= this.size) return
-    // Later syncs are quicker where the disk has nothing to allocate.
-    this.placed = Math.min(this.size, this.end + zeros.length)
-    this.steps.push({ bytes: zeros.subarray(0, this.placed - this.end), at: this.end })
+    return true
   }
 
   resize(size: number): void {
@@ -134,11 +143,7 @@ class ThreadedFile implements BackgroundFile {
   }
 
   fsync(done: Done): void {
-    // The last write and the fsync go to the commit thread as one job. If it declines, Node's pool does both.
-    const last = typeof this.steps.at(-1) === 'object' ? (this.steps.pop() as Write) : undefined
-    this.steps.push(
-      () => (last && this.thread.commit(this.fd, last.bytes, last.at)) ?? this.commitInPool(last),
-    )
+    this.steps.push(() => promisify(fs.fdatasync)(this.fd))
     this.flush(done)
   }
 
@@ -151,24 +156,22 @@ class ThreadedFile implements BackgroundFile {
 
   private submit(): Promise<void> {
     const steps = this.steps.splice(0)
+    this.unfinishedSubmits++
     return (this.submitted = this.track(this.submitted.then(() => this.run(steps))))
   }
 
   private async run(steps: readonly Step[]): Promise<void> {
-    if (this.error !== null) return
+    const { lastCommit } = this
+    if (lastCommit !== undefined) await new Promise<void>((resolve) => (lastCommit.onDone = resolve))
     try {
-      for (const step of steps) await (typeof step === 'function' ? step() : this.write(step))
+      if (this.error === null) for (const step of steps) await step()
     } catch (error) {
       this.error = error as Error
     }
+    this.unfinishedSubmits--
   }
 
-  private async commitInPool(last: Write | undefined): Promise<void> {
-    if (last !== undefined) await this.write(last)
-    await promisify(fs.fdatasync)(this.fd)
-  }
-
-  private async write({ bytes, at }: Write): Promise<void> {
+  private async write(bytes: Uint8Array, at: number): Promise<void> {
     for (let done = 0; done < bytes.length;)
       done += await new Promise<number>((resolve, reject) =>
         fs.write(this.fd, bytes, done, bytes.length - done, at + done, (error, count) =>

@@ -1,6 +1,6 @@
 /**
  * Writes the transaction log. One write and fsync is in progress at a time, and all records that arrive meanwhile share the
- * next. It reports the last durable zxid after each fsync.
+ * next. If the file has `commit`, they are handed over meanwhile, so that the next fsync starts at once. It reports the last durable zxid after each fsync.
  *
  * Any error stops the writer for good. After a failed fsync the system may have dropped the data, so a successful retry would
  * prove nothing.
@@ -11,7 +11,7 @@ import type { Logger } from '../../../base/platform/logger.js'
 import type { Transaction } from '../../../core/tree/txn.js'
 import { JuteWriter } from '../../../core/wire/index.js'
 import { inBackground } from '../background-disk.js'
-import { type BackgroundFile, type Disk, inFolder } from '../disk.js'
+import { type BackgroundFile, type Disk, type Done, inFolder } from '../disk.js'
 import { reasonOf, StorageError } from '../errors.js'
 import type { FsyncWatch } from '../fsync-watch.js'
 import { logHeader, writeRecord } from './log-format.js'
@@ -47,6 +47,12 @@ const failedSteps: Readonly<Record<string, string>> = {
   ftruncate: 'written',
 }
 
+/** The log up to one record, and the writer's `weight` at that point. */
+interface Batch {
+  readonly zxid: Zxid
+  readonly weight: number
+}
+
 export class LogWriter {
   private file: BackgroundFile | undefined
   /** The path of the file that was written last. */
@@ -65,21 +71,29 @@ export class LogWriter {
   private appended: Zxid = 0n
   private written: Zxid = 0n
   private isScheduled = false
-  private isFsyncing = false
+  /** The newest batch that the disk has; undefined while the disk is idle. */
+  private running: Batch | undefined
+  /** Whether the disk takes further batches before that one is durable. */
+  private isPipelining = false
+  private fsyncBeganAt = 0
   private isFailed = false
   /** Files that get no more records, and are not fsynced yet. */
   private readonly retired: BackgroundFile[] = []
   private idleWaiters: (() => void)[] = []
   /** Records since the last roll. */
   count = 0
-  /** Records since the last fsync began. */
-  private unsynced = 0
-  /** Bytes of the records that are not durable, plus a fixed amount each for the work of committing them. */
-  unlogged = 0
-  /** The part of `unlogged` that the current fsync covers. */
-  private fsyncingBytes = 0
+  /** Totals since the writer's start. */
+  private records = 0
+  private reportedRecords = 0
+  private weight = 0
+  private durableWeight = 0
 
   constructor(private readonly options: LogWriterOptions) {}
+
+  /** Bytes of the records that are not durable, plus a fixed amount each for the work of committing them. */
+  get unlogged(): number {
+    return this.weight - this.durableWeight
+  }
 
   /** Bytes of the current file's records. */
   get bytes(): number {
@@ -95,9 +109,9 @@ export class LogWriter {
     const size = writeRecord(this.writer, transaction)
     this.appended = zxid
     this.count++
-    this.unsynced++
-    this.unlogged += size + transactionWeight
-    if (!this.isScheduled && !this.isFsyncing) this.schedule()
+    this.records++
+    this.weight += size + transactionWeight
+    if (this.running === undefined || this.isPipelining) this.schedule()
     return size
   }
 
@@ -113,7 +127,7 @@ export class LogWriter {
 
   /** Makes everything durable, and closes the file. */
   async close(): Promise<void> {
-    while (!this.isFailed && (this.isScheduled || this.isFsyncing || this.writer.position > 0)) {
+    while (!this.isFailed && (this.isScheduled || this.running !== undefined || this.writer.position > 0)) {
       await new Promise<void>((resolve) => this.idleWaiters.push(resolve))
     }
     this.trimPreallocated()
@@ -131,6 +145,7 @@ export class LogWriter {
   }
 
   private schedule(): void {
+    if (this.isScheduled) return
     this.isScheduled = true
     this.options.clock.soon(this.commit)
   }
@@ -139,65 +154,98 @@ export class LogWriter {
   private readonly commit = (): void => {
     this.isScheduled = false
     if (this.isFailed) return
-    this.isFsyncing = true
+    const batch = { zxid: this.appended, weight: this.weight }
+    this.isPipelining = this.pipeline(batch)
+    if (this.running !== undefined) return
+    this.running = batch
     // A new file must not be durable before the old one, or a crash would leave a gap.
     const old = this.retired[0]
     if (old !== undefined) {
       this.fsync(old, () => {
         void old.close()
         this.retired.shift()
+        this.running = undefined
         this.commit()
       })
       return
     }
     if (this.writer.position > 0) this.write()
     if (this.isFailed) return
-    const upTo = this.appended
-    this.fsyncingBytes = this.unlogged
-    if (this.file === undefined) this.done(upTo)
-    else this.fsync(this.file, () => this.done(upTo))
+    if (this.file === undefined) this.done(batch)
+    else this.fsync(this.file, () => this.done(batch))
+  }
+
+  /** Hands the collected records to the file's `commit`. @returns whether it has taken them */
+  private pipeline(batch: Batch): boolean {
+    const { file, writer } = this
+    if (file?.commit === undefined || !this.options.forceSync || this.retired.length > 0) return false
+    this.grow(file, writer.position)
+    const done = this.afterFsync(() => {
+      if (this.running !== batch) this.beginFsync()
+      this.done(batch)
+    })
+    if (!file.commit(writer.view(), done)) return false
+    if (this.running === undefined) this.beginFsync()
+    this.running = batch
+    this.size += writer.position
+    this.written = batch.zxid
+    writer.clear()
+    return true
   }
 
   private fsync(file: BackgroundFile, then: () => void): void {
-    const { forceSync, clock, logger, syncWarningMs, onSynced, fsyncs } = this.options
-    const transactions = this.unsynced
-    this.unsynced = 0
-    // Time for which the process was suspended doesn't count as disk latency.
-    const waited = () => clock.elapsed() - (clock.stoodStill?.() ?? 0)
-    const started = waited()
-    const { path, lent } = this
+    const { forceSync } = this.options
+    const { lent } = this
     this.lent = undefined
-    fsyncs?.begin()
-    file[forceSync ? 'fsync' : 'flush']((error) => {
+    this.beginFsync()
+    file[forceSync ? 'fsync' : 'flush'](
+      this.afterFsync(() => {
+        this.spare ??= lent
+        then()
+      }),
+    )
+  }
+
+  private beginFsync(): void {
+    this.fsyncBeganAt = this.runningTime
+    this.options.fsyncs?.begin()
+  }
+
+  /** The callback of an fsync: it reports the duration, and continues unless the log has failed. */
+  private afterFsync(then: () => void): Done {
+    const { records } = this
+    return (error) => {
+      const { forceSync, logger, syncWarningMs, onSynced, fsyncs } = this.options
       fsyncs?.finish()
       if (this.isFailed) return
       if (error !== null)
         return this.fail(failedSteps[(error as { syscall?: string }).syscall ?? ''] ?? 'synced', error)
-      this.spare ??= lent
       if (!forceSync) return then()
-      const took = waited() - started
-      onSynced?.(took, transactions)
-      if (took > syncWarningMs) {
-        logger.warn({ file: path, ms: Math.round(took) }, 'slow sync of the log')
-      }
+      const took = this.runningTime - this.fsyncBeganAt
+      onSynced?.(took, records - this.reportedRecords)
+      this.reportedRecords = records
+      if (took > syncWarningMs) logger.warn({ file: this.path, ms: Math.round(took) }, 'slow sync of the log')
       then()
-    })
+    }
   }
 
-  private done(upTo: Zxid): void {
-    mustBeWithin(upTo, this.written, 'only what was written is durable')
-    this.unlogged -= this.fsyncingBytes
-    this.isFsyncing = false
-    this.options.onDurable(upTo)
+  /** Time for which the process was suspended doesn't count as disk latency. */
+  private get runningTime(): number {
+    const { clock } = this.options
+    return clock.elapsed() - (clock.stoodStill?.() ?? 0)
+  }
+
+  private done(batch: Batch): void {
+    mustBeWithin(batch.zxid, this.written, 'only what was written is durable')
+    this.durableWeight = batch.weight
+    if (this.running === batch) this.running = undefined
+    this.options.onDurable(batch.zxid)
     if (this.isFailed) return
     const { sizeLimit } = this.options
     if (sizeLimit > 0 && this.size > sizeLimit) this.roll()
     // `onDurable` may have appended more records.
-    if (this.writer.position > 0 || this.retired.length > 0) {
-      if (!this.isScheduled) this.schedule()
-    } else {
-      for (const resolve of this.idleWaiters.splice(0)) resolve()
-    }
+    if (this.writer.position > 0 || this.retired.length > 0) this.schedule()
+    else for (const resolve of this.idleWaiters.splice(0)) resolve()
   }
 
   private write(): void {
