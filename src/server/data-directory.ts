@@ -159,13 +159,14 @@ export class DataDirectory {
 
   /** Makes the log durable, and waits until no thread changes a file. */
   async close(): Promise<void> {
+    this.housekeeping.stop()
     await this.suspend()
     await this.idle()
   }
 
   /** Closes the files as they are. */
   abandon(): void {
-    void this.housekeeping.suspend()
+    this.housekeeping.stop()
     void this.log.abandon()
   }
 

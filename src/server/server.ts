@@ -158,7 +158,7 @@ export class Server implements RunningServer, LifeContext {
 
   closeConnections(): void {
     this.timers.stop()
-    void this.directory.housekeeping.suspend()
+    this.directory.housekeeping.stop()
     this.core.closeAll()
     this.core.flush()
     this.end().catch((error: unknown) => this.ending.abort(error))

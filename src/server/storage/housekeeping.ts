@@ -35,7 +35,7 @@ export class Housekeeping {
   private readonly saving = new Job()
   private readonly purging = new Job()
   private source: SnapshotSource | undefined
-  private isSuspended = false
+  private state: 'active' | 'suspended' | 'stopped' = 'active'
   /** Whether a purge was asked for and has not ended. A cancelled one begins again. */
   private isPurgeDue = false
   /** The number of logged transactions at which the next snapshot begins. */
@@ -54,7 +54,7 @@ export class Housekeeping {
   consider(log: LogWriter): void {
     const sizeLimit = this.options.snapSizeLimitInKb * 1024
     const isDue = log.count >= this.due || (sizeLimit > 0 && log.bytes > sizeLimit)
-    if (!isDue || this.saving.isRunning || this.isSuspended) return
+    if (!isDue || this.saving.isRunning || this.state !== 'active') return
     this.due = this.draw()
     log.roll()
     void this.saving.run(() => this.savePeriodic())
@@ -74,13 +74,19 @@ export class Housekeeping {
 
   /** Cancels both jobs, and starts none until `resume`. Once it resolves, they publish and delete no snapshot or log. */
   async suspend(): Promise<void> {
-    this.isSuspended = true
+    if (this.state === 'active') this.state = 'suspended'
     await Promise.all([this.saving.cancel(), this.purging.cancel()])
   }
 
   resume(): void {
-    this.isSuspended = false
+    if (this.state === 'suspended') this.state = 'active'
     this.purgeIfDue()
+  }
+
+  /** Cancels both jobs for good. A role's last steps may still call `resume` after the server has stopped. */
+  stop(): void {
+    this.state = 'stopped'
+    void this.suspend()
   }
 
   /** Waits until both jobs have ended. */
@@ -95,7 +101,7 @@ export class Housekeeping {
   }
 
   private async save(): Promise<string | undefined> {
-    const sessions = this.isSuspended ? undefined : this.source?.sessions()
+    const sessions = this.state === 'active' ? this.source?.sessions() : undefined
     return sessions && saveSnapshot(this.options, this.source!.tree, sessions, this.saving)
   }
 
@@ -115,7 +121,7 @@ export class Housekeeping {
   }
 
   private purgeIfDue(): void {
-    if (!this.isPurgeDue || this.isSuspended || this.purging.isRunning) return
+    if (!this.isPurgeDue || this.state !== 'active' || this.purging.isRunning) return
     void this.purging.run(() => this.removeOld()).then(() => this.purgeIfDue())
   }
 

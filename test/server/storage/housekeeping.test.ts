@@ -81,17 +81,20 @@ for (const [job, expected] of [
     t.deepEqual([...calls], [...expected])
   })
 
-test('FILES-12: a cancelled purge begins again', async (t) => {
-  const { disk, hung, jobs } = hangingAt(1)
-  jobs.purge()
-  const stuck = await hung
-  await jobs.suspend()
-  jobs.resume()
-  stuck.release()
-  await jobs.idle()
-  await jobs.idle()
-  t.deepEqual(disk.list('data').toSorted(), ['log.4', 'snapshot.3'])
-})
+for (const isStopped of [false, true])
+  test(`FILES-12: a cancelled purge ${isStopped ? 'stays cancelled after a stop' : 'begins again'}`, async (t) => {
+    const { disk, hung, jobs } = hangingAt(1)
+    const all = disk.list('data').toSorted()
+    jobs.purge()
+    const stuck = await hung
+    if (isStopped) jobs.stop()
+    await jobs.suspend()
+    jobs.resume()
+    stuck.release()
+    await jobs.idle()
+    await jobs.idle()
+    t.deepEqual(disk.list('data').toSorted(), isStopped ? all : ['log.4', 'snapshot.3'])
+  })
 
 test('FILES-12: a cancelled snapshot leaves another draft of its zxid alone', async (t) => {
   const { disk, hung, jobs, place, tree } = hangingAt(0)
