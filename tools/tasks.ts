@@ -121,6 +121,7 @@ export const fromSources: Readonly<Record<string, Task>> = {
     command: tool('generate/renew-diagrams'),
   },
   architecture: { about: 'the picture of the layers', command: ['tools/lint/layer-picture.js'] },
+  'model-features': { about: 'the features of each model', command: tool('generate/model-features') },
   'bytes-page': { about: 'the pages that show bytes', command: tool('generate/renew-bytes-page') },
 }
 

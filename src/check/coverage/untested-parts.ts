@@ -17,6 +17,27 @@ export const findUntested = (covered: Covered): readonly string[] => [
   ...inMachines(covered),
 ]
 
+/** Why runs with this coverage have not exercised a variant. */
+export function explainUnexercised(covered: Covered): string {
+  const [untested] = findUntested(covered)
+  if (untested !== undefined) return untested
+  const { transitions } = covered
+  const differing = transitions.filter(({ differs }) => differs).map(({ machine }) => machine)
+  const changed = transitions.filter(
+    ({ change, machine }) => change !== undefined && !differing.includes(machine),
+  )
+  const untaken = changed.find(({ change, taken }) => change !== 'gone' && taken === 0)
+  if (untaken !== undefined && changed.every(({ taken }) => taken === 0)) {
+    const own = transitions.filter(({ machine }) => machine === untaken.machine)
+    return `${formatTransition(untaken)}: ${explain(untaken, own)}`
+  }
+  const taken = changed.find((each) => each.taken > 0)
+  if (taken !== undefined) return `${formatTransition(taken)} is taken, but always with the spec's result`
+  return changed[0] === undefined
+    ? "every step has the spec's result"
+    : `${formatTransition(changed[0])} is removed, but no step needs it`
+}
+
 const inRequests = ({ succeeded = {} }: Covered): readonly string[] =>
   Object.keys(succeeded)
     .filter((op) => !succeeded[op])

@@ -4,7 +4,9 @@
  *
  * | pass | where | how |
  * | --- | --- | --- |
- * | `glance` | the next bounds, and every corner | a few random walks, which show where the variant differs |
+ * | `glance` | the next bounds | a few random walks, which show where the variant differs |
+ * | `focus` | around a feature that the change needs, such as observers | walks and states, with one more bound raised and in corners |
+ * | `survey` | every corner | as in `glance` |
  * | `near` | where the variant differs from the spec | more walks, and their states, which also checks the goals |
  * | `wide` | everywhere | short guided walks, and random ones |
  * | `deep` | deep corners | a guided walk, which is long while a part of the change is not exercised |
@@ -17,11 +19,19 @@ import { isExercised } from '../coverage/untested-parts.js'
 import { type Corner, cornersAround } from '../larger-bounds/corners.js'
 import {
   boundsToWalk,
+  featuresToAdd,
+  testsMoreThan,
   byDemand,
   hasUnexercisedPart,
   shareOfChange,
 } from '../larger-bounds/demanded-bounds.js'
-import { type Bounds, boundsAbove, flagsBeyond, keyOfBounds } from '../larger-bounds/raise-bounds.js'
+import {
+  type Bounds,
+  boundsAbove,
+  flagsBeyond,
+  keyOfBounds,
+  raiseToDefaults,
+} from '../larger-bounds/raise-bounds.js'
 import type { Ahead, Difference, ExploredCorner } from '../larger-bounds/reached-bounds.js'
 import { budgetFor, type SearchBudget } from '../larger-bounds/search-budget.js'
 import type { Engine } from './engine.js'
@@ -29,7 +39,7 @@ import { firstWalks, maxServers, oneThread, type Probe, probeOf, Prober } from '
 import { type CompleteRun, exploreLargerBounds, searchAbove } from './search-larger-bounds.js'
 import { usualDepth } from './walk-space.js'
 
-export const passes = ['glance', 'near', 'wide', 'deep', 'rest'] as const
+export const passes = ['glance', 'focus', 'survey', 'near', 'wide', 'deep', 'rest'] as const
 type Pass = (typeof passes)[number]
 
 export interface SearchOptions {
@@ -59,6 +69,9 @@ const randomWalks = { glance: 20, wide: firstWalks, near: 600 }
 /** The lengths of guided walks. In corners with two servers, steps are so cheap that `wide` takes `twoServers` of them. */
 const guidedSteps = { wide: 4000, twoServers: 20_000, deep: 40_000, unexercised: 200_000 }
 
+/** Several features often exercise the same transition. */
+const maxFeatures = 2
+
 /** All passes of one search. */
 export async function searchBeyond(
   engine: Engine,
@@ -77,6 +90,8 @@ export class VariantSearch {
   private readonly prober: Prober
   private readonly corners: readonly Corner[]
   private readonly next: readonly Bounds[]
+  /** The bounds with one more feature, if a part of the change is not exercised. */
+  private readonly features: readonly Bounds[]
 
   constructor(
     private readonly engine: Engine,
@@ -87,6 +102,8 @@ export class VariantSearch {
     // Walks can't check a goal, and a goal may need the writes or servers that a corner leaves out.
     this.corners = 'goal' in request.bounds ? [] : cornersAround(request.bounds, model)
     this.next = options.isBrief ? [] : boundsToWalk(request.bounds, model, result.covered)
+    const isUntested = hasUnexercisedPart(result.covered, this.reliedOn)
+    this.features = isUntested && this.corners.length > 0 ? featuresToAdd(request.bounds, model) : []
     this.budget = budgetFor(model.name, result, this.next.length)
     this.prober = new Prober(engine, request, model, options.signal, this.budget)
   }
@@ -98,8 +115,9 @@ export class VariantSearch {
   /** Takes the probes of a pass in their order, up to the first violation. */
   async take(pass: Pass): Promise<void> {
     const { workers, signal, onProbe } = this.options
-    const planned = !this.options.isBrief ? this[pass]() : pass === 'wide' ? this.brief() : []
-    const tasks = planned.filter((task) => !this.taken.has(keyOf(task)) && this.hasBudgetFor(task))
+    const planned = this.options.isBrief ? this.brief(pass) : this[pass]()
+    const distinct = new Map(planned.map((task) => [keyOf(task), task])).values()
+    const tasks = [...distinct].filter((task) => !this.taken.has(keyOf(task)) && this.hasBudgetFor(task))
     for (const task of tasks) this.taken.add(keyOf(task))
     const stop = new AbortController()
     const started: Promise<readonly Probe[]>[] = []
@@ -183,11 +201,32 @@ export class VariantSearch {
   }
 
   private glance(): readonly Task[] {
-    const corners = this.corners.map(({ bounds }) => this.randomWalks(bounds, randomWalks.glance))
-    const isOneFlag = (bounds: Bounds) =>
-      flagsBeyond(bounds, this.run.request.bounds).split('--').length === 2
-    const next = this.next.filter(isOneFlag).map((bounds) => this.randomWalks(bounds, randomWalks.glance))
-    return this.run.result.verdict === 'holds' ? [...next, ...corners] : [...corners, ...next]
+    const next = this.next.filter((bounds) => differsByOneFlag(bounds, this.run.request.bounds))
+    return next.map((bounds) => this.randomWalks(bounds, randomWalks.glance))
+  }
+
+  private focus(): readonly Task[] {
+    const { model, result } = this.run
+    const known = [result.covered, ...this.reliedOn]
+    const isNeeded = ({ covered }: Probe) =>
+      testsMoreThan(covered, known) || (covered.exercised === true && !known.some((each) => each.exercised))
+    const needed = this.features.filter((bounds) => this.probesAt(bounds).some(isNeeded))
+    return needed.slice(0, maxFeatures).flatMap((feature) => {
+      const next = boundsToWalk(feature, model, result.covered).filter((each) =>
+        differsByOneFlag(each, feature),
+      )
+      const corners = cornersAround(feature, model).filter(({ bounds }) => serversIn(bounds) < maxServers)
+      return [
+        ...[feature, ...next].map((bounds) => this.randomWalks(bounds, randomWalks.wide)),
+        // Only an exploration checks the goals, and lets either of two equal votes win.
+        ...[feature, raiseToDefaults(feature, model)].map((bounds) => this.states(bounds)),
+        ...corners.map(({ bounds }) => this.guidedWalk(bounds, guidedSteps.wide)),
+      ]
+    })
+  }
+
+  private survey(): readonly Task[] {
+    return this.corners.map(({ bounds }) => this.randomWalks(bounds, randomWalks.glance))
   }
 
   private near(): readonly Task[] {
@@ -236,8 +275,10 @@ export class VariantSearch {
     )
   }
 
-  private brief(): readonly Task[] {
-    return this.corners.map(({ bounds }) => this.randomWalks(bounds, randomWalks.wide))
+  private brief(pass: Pass): readonly Task[] {
+    if (pass === 'glance') return this.features.map((bounds) => this.randomWalks(bounds, randomWalks.glance))
+    if (pass === 'focus') return this.focus()
+    return pass === 'wide' ? this.corners.map(({ bounds }) => this.randomWalks(bounds, randomWalks.wide)) : []
   }
 
   private thorough(withNext: boolean, corners: readonly Corner[]): readonly Task[] {
@@ -314,6 +355,11 @@ export class VariantSearch {
     return hasUnexercisedPart(own, this.options.elsewhere ?? [])
   }
 
+  /** A full search relies on no other model: the same transition may differ there for another reason. */
+  private get reliedOn(): readonly Covered[] {
+    return this.options.isBrief ? (this.options.elsewhere ?? []) : []
+  }
+
   private get everywhere(): readonly Bounds[] {
     return [...this.corners.map(({ bounds }) => bounds), ...this.next]
   }
@@ -332,6 +378,9 @@ export class VariantSearch {
 }
 
 const keyOf = ({ place, method }: Task): string => `${method} at ${place}`
+
+const differsByOneFlag = (bounds: Bounds, from: Bounds): boolean =>
+  flagsBeyond(bounds, from).split('--').length === 2
 
 const isBroken = ({ broken }: Probe): boolean => broken !== null
 

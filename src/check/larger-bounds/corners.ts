@@ -57,6 +57,8 @@ export const corners: Readonly<Record<string, readonly Corner[]>> = {
     large({ servers: 2, rounds: 1, transactions: 5, crashes: 0 }),
   ],
   answers: [
+    small({ servers: 3, clients: 3, requests: 1, crashes: 0, lagging: true }),
+    small({ servers: 1, clients: 2, requests: 2, crashes: 0, observers: 1, lagging: true }),
     small({ servers: 3, clients: 2, requests: 2, crashes: 0 }),
     large({ servers: 5, clients: 2, requests: 2, crashes: 0 }),
     large({ servers: 2, clients: 2, requests: 6, crashes: 0 }),

@@ -2,7 +2,8 @@
 import type { Covered, TransitionCount } from '../coverage/coverage.js'
 import { placeOf } from '../coverage/transitions-of.js'
 import type { ModelOption } from '../model/model-options.js'
-import { type Bounds, boundsAbove, type RaisedBounds } from './raise-bounds.js'
+import { corners } from './corners.js'
+import { type Bounds, boundsAbove, leftOut, type RaisedBounds } from './raise-bounds.js'
 
 type Model = Pick<ModelOption, 'bounds'>
 
@@ -72,6 +73,17 @@ export function boundsToWalk(bounds: Bounds, model: Model, covered: Covered): re
   const once = allRaised(bounds, bounds, model)
   const alone = byDemand(usefulBounds(bounds, model), model, covered).map((larger) => larger.bounds)
   return alone.length < 2 ? alone : [...alone, once, allRaised(once, bounds, model)]
+}
+
+/** Each way to switch on a bound that is off, such as `observers`, unless all corners vary it anyway. */
+export function featuresToAdd(
+  bounds: Bounds,
+  model: Pick<ModelOption, 'name' | 'bounds'>,
+): readonly Bounds[] {
+  const off = leftOut(bounds, model).filter((name) =>
+    corners[model.name]?.some((corner) => !(name in corner.bounds)),
+  )
+  return boundsAbove(bounds, model).flatMap((larger) => (off.includes(larger.raised) ? [larger.bounds] : []))
 }
 
 /** Raises by one step each of `bounds` that `usefulBounds` would raise in `from`. */

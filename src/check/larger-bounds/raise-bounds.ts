@@ -35,6 +35,14 @@ function raisedOnce(
   return value === false && !reduces ? true : null
 }
 
+/** Raises each number that is below the model's default. */
+export function raiseToDefaults(bounds: Bounds, { bounds: options }: Pick<ModelOption, 'bounds'>): Bounds {
+  const raised = Object.entries(options).flatMap(([name, { default: usual, max = Infinity }]) =>
+    typeof usual === 'number' && Number(bounds[name]) < usual ? [[name, Math.min(usual, max)] as const] : [],
+  )
+  return { ...bounds, ...Object.fromEntries(raised) }
+}
+
 /** The bounds that are 0 or off. */
 export function leftOut(bounds: Bounds, { bounds: options }: Pick<ModelOption, 'bounds'>): readonly string[] {
   return Object.entries(options).flatMap(([name, { reduces, zeroIsAny, demands }]) =>

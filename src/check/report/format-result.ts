@@ -3,7 +3,7 @@ import type { Counterexample, ModelRequest } from '../model/counterexample.js'
 import type { CheckResult, ClusterEffort } from '../engine/check-result.js'
 import type { Verdict } from '../engine/verdict.js'
 import { type ExcusedDifference, formatDecisions } from '../coverage/excused.js'
-import { findUntested } from '../coverage/untested-parts.js'
+import { explainUnexercised, findUntested } from '../coverage/untested-parts.js'
 import { formatRequest } from './format-counterexample.js'
 import { formatCovered, formatMissingEvents } from './format-covered.js'
 import {
@@ -135,7 +135,7 @@ export function summaryRows(
     ['fixed', fixed],
     ...(ahead === undefined ? [] : formatAhead(ahead, request.bounds, hint)),
     ['variant', isOwn && result.covered.exercised !== undefined && formatExercised(result)],
-    ...(isOwn && result.verdict === 'not exercised' ? findUntested(result.covered) : []).map(
+    ...(isOwn && result.verdict === 'not exercised' ? listReasons(result) : []).map(
       (line) => ['untested', line] as const,
     ),
     ['try', isOwn && exercise !== undefined && formatDifference({ exercise, tried }, request.bounds, hint)],
@@ -175,6 +175,11 @@ function formatInSpec(inSpec: readonly Counterexample[]): string {
 function formatEffort({ processes, travelled, bytes: sent, waiting }: ClusterEffort): string {
   const each = travelled === 0 ? '' : `, ${Math.round(sent / travelled)} bytes each`
   return `${processes} processes; ${amount(travelled)} states travelled${each}; ${Math.round(100 * waiting)} % of the time waiting`
+}
+
+function listReasons({ covered }: CheckResult): readonly string[] {
+  const parts = findUntested(covered)
+  return parts.length > 0 ? parts : [explainUnexercised(covered)]
 }
 
 /** Whether a variant was put to the test. */

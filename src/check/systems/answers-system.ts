@@ -20,6 +20,7 @@ import { type Budgeted, withinBudget } from './budget.js'
 import { type Cost, costOf, excuseWithoutElections, budgetOf } from './ensemble-bounds.js'
 import { ensembleStages } from './ensemble-stages.js'
 import { machinesOf } from './ensemble-system.js'
+import { type LagEvent, withLaggingLearner } from './lagging-learner.js'
 import { atRest } from './reconfiguration/at-rest.js'
 import { variedQuorums } from './varied-quorums.js'
 
@@ -33,15 +34,26 @@ export const defaultAnswersBounds = {
   epochs: 0,
   crashes: 1,
   partitions: 0,
+  lagging: false,
 }
 export type AnswersBounds = Readonly<typeof defaultAnswersBounds>
 
 /** The environment's state, with counters of the faults and requests that are still allowed. */
 type Known = Budgeted<AnswersWorld, Cost | 'requests'>
 type Notes = Seen | ToClients
-type AnswersNetwork = Network<AnsweringServer, AnsweringEvent, Packet, Known, Notes, View>
+export type AnswersNetwork<Event = AnsweringEvent> = Network<
+  AnsweringServer,
+  Event,
+  Packet,
+  Known,
+  Notes,
+  View
+>
 
-export function answers(given: Partial<AnswersBounds> = {}, variant?: Variant): AnswersNetwork {
+export function answers(
+  given: Partial<AnswersBounds> = {},
+  variant?: Variant,
+): AnswersNetwork<AnsweringEvent | LagEvent> {
   const bounds = { ...defaultAnswersBounds, ...given }
   const { servers, observers, clients, requests } = bounds
   const coverage = new Coverage()
@@ -63,7 +75,7 @@ export function answers(given: Partial<AnswersBounds> = {}, variant?: Variant): 
     return atRest(ensemble, leader, participants)
   })
   const budget = { ...budgetOf(bounds, bounds.epochs), requests }
-  return {
+  const bounded: AnswersNetwork = {
     ...network,
     ...withinBudget<AnsweringServer, AnswersWorld, View, Notes, AnswersStep, Cost | 'requests'>(
       network,
@@ -81,6 +93,7 @@ export function answers(given: Partial<AnswersBounds> = {}, variant?: Variant): 
     },
     stages: { ...ensembleStages, ask: 'story', ANSWER: 'story' },
   }
+  return bounds.lagging ? withLaggingLearner(bounded) : bounded
 }
 
 /** The events that a variant's machine names, and the spec's doesn't. */

@@ -91,6 +91,7 @@ const about: Readonly<Record<NamesIn<EnsembleBounds>, string>> = {
   messages: 'explore message by message; without it, servers take most packets at once, and none is slow',
   apart: 'servers join in one change and leave in the next, not all in one',
   weighted: 'one server of the last list has more weight than all others together',
+  lagging: 'the last server starts one write behind, perhaps with a request under way',
   later: 'the backup is of a later epoch than the ensemble',
 }
 
@@ -233,7 +234,7 @@ const answersSystem: System = {
   never: ofChangingMembers,
   about: 'clients of one server or several: their writes, reads and syncs, and each answer',
   machines: ['answers', 'server', 'leader', 'follower'],
-  bounds: boundsFrom(defaultAnswersBounds),
+  bounds: { ...boundsFrom(defaultAnswersBounds), ...boundsFrom({ lagging: false }, { isRaisedAlone: true }) },
   onlyByName: true,
   small: {},
   checksAlso: ['ensemble', 'answers'],

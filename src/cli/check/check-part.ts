@@ -23,6 +23,8 @@ export interface Checked {
   readonly kept: readonly string[]
   /** The flags that repeat a violation beyond the variant's bounds. */
   readonly repeat?: string | undefined
+  /** Larger bounds at which a variant that was not exercised differs from the spec. */
+  readonly differsAt?: ModelRequest['bounds'] | undefined
   readonly proof?: WithinProof | undefined
 }
 

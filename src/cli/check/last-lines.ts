@@ -2,6 +2,8 @@
 import type { Look } from '../../base/text/colors.js'
 import { duration } from '../../base/text/format-numbers.js'
 import { shellWord } from '../../base/text/shell-word.js'
+import { coveredByAll } from '../../check/coverage/coverage.js'
+import { explainUnexercised } from '../../check/coverage/untested-parts.js'
 import type { CheckResult } from '../../check/engine/check-result.js'
 import type { Verdict } from '../../check/engine/verdict.js'
 import { flagsBeyond } from '../../check/larger-bounds/raise-bounds.js'
@@ -43,6 +45,7 @@ export function formatVerdict(
 ): string {
   const broken = checked.find(({ result }) => result.verdict === verdict && result.violations.length > 0)
   const head = `verdict${plan.variant ? ` on ${plan.variant.id}` : ''}: ${paintVerdict(verdict, paint)(verdict)}`
+  if (verdict === 'not exercised') return `${formatReason(checked)}\n${head}\n`
   if (broken === undefined) {
     // "Leaves": the variant takes a step that the proved abstract protocol lacks. `code` is the exit code.
     const leaves = checked.some(({ proof }) => proof?.verdict === 'leaves')
@@ -60,6 +63,16 @@ export function formatVerdict(
     : `${violation.rule}: ${violation.name}`
   const command = shortestCommand(broken, plan, models) ?? ['check', ...args]
   return `${head}, ${cause}\n  npx zoospec ${command.map(shellWord).join(' ')}\n`
+}
+
+function formatReason(checked: readonly Checked[]): string {
+  const near = checked.find(({ differsAt }) => differsAt !== undefined)
+  const reason = explainUnexercised(coveredByAll(checked.map(({ result }) => result.covered)))
+  const advice =
+    near === undefined
+      ? 'it may need larger bounds, or features that no model combines: see "Limits" in spec/variants/README.md'
+      : `it differs from the spec in ${near.request.model} with ${flagsBeyond(near.differsAt!, near.request.bounds)}`
+  return `reason: ${reason}\n  ${advice}`
 }
 
 /**

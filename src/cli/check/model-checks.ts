@@ -150,7 +150,14 @@ export class ModelChecks {
       ...(await shown.show(request, result, { ...larger, ...this.limitsOf(run), ...(proof && { proof }) })),
     ]
     const { broken, repeat } = searched?.ahead ?? {}
-    const checked = { request: broken?.request ?? request, result, kept, proof, repeat }
+    const checked = {
+      request: broken?.request ?? request,
+      result,
+      kept,
+      proof,
+      repeat,
+      differsAt: searched?.exercise?.bounds,
+    }
     if (main === undefined || plan.minutes === undefined) return void this.checked.push(checked)
     const onBroken = async (above: ModelRequest, result: CheckResult) => {
       this.clearLine()
