@@ -1,29 +1,32 @@
 /** The invariant of the machine `permission`: its result for each request, whatever its states and guards are. */
 import type { Invariant } from '../notation/invariant.js'
-import { Perms, type Request } from '../vocabulary/index.js'
+import { type Covers, Perms, type Request } from '../vocabulary/index.js'
 import type { AclContext } from './acl-machine.js'
 import { permits } from './acl-model.js'
-import type { PermissionEvent } from './permission-machine.js'
+import type { DecidedOperation, PermissionEvent } from './permission-machine.js'
+
+const needs = [
+  [['create', 'create2', 'createContainer', 'createTTL'], Perms.CREATE, 'parent'],
+  [['delete'], Perms.DELETE, 'parent'],
+  [['setData'], Perms.WRITE, 'znode'],
+  [['setACL'], Perms.ADMIN, 'znode'],
+  [
+    ['check', 'exists', 'getData', 'getChildren', 'getChildren2', 'getAllChildrenNumber'],
+    Perms.READ,
+    'znode',
+  ],
+  [['getACL'], Perms.READ | Perms.ADMIN, 'znode'],
+  [
+    ['getEphemerals', 'sync', 'addWatch', 'checkWatches', 'removeWatches', 'setWatches', 'setWatches2'],
+    0,
+    'znode',
+  ],
+] as const
+true satisfies Covers<(typeof needs)[number][0][number], DecidedOperation>
 
 /** ACL-50: requests, the permissions of which they need one, and the ACL that must grant it. */
 export const neededPermissions: readonly (readonly [readonly Request['op'][], number, 'znode' | 'parent'])[] =
-  [
-    [['create', 'create2', 'createContainer', 'createTTL'], Perms.CREATE, 'parent'],
-    [['delete'], Perms.DELETE, 'parent'],
-    [['setData'], Perms.WRITE, 'znode'],
-    [['setACL'], Perms.ADMIN, 'znode'],
-    [
-      ['check', 'exists', 'getData', 'getChildren', 'getChildren2', 'getAllChildrenNumber'],
-      Perms.READ,
-      'znode',
-    ],
-    [['getACL'], Perms.READ | Perms.ADMIN, 'znode'],
-    [
-      ['getEphemerals', 'sync', 'addWatch', 'checkWatches', 'removeWatches', 'setWatches', 'setWatches2'],
-      0,
-      'znode',
-    ],
-  ]
+  needs
 
 export const permissionInvariant: Invariant<
   [client: AclContext, request: PermissionEvent, isPermitted: boolean]

@@ -8,7 +8,14 @@
  */
 import { setup } from 'xstate'
 import { named } from '../notation/named.js'
-import { type Acl, Perms, type Request } from '../vocabulary/index.js'
+import {
+  type Acl,
+  type Covers,
+  operationsWith,
+  type OperationWith,
+  Perms,
+  type Request,
+} from '../vocabulary/index.js'
 import { type AclContext, decide, guards as aclGuards } from './acl-machine.js'
 import { aliasEarlierStates } from './earlier-states.js'
 
@@ -26,8 +33,26 @@ export interface PermissionEvent {
   readonly parent: readonly Acl[]
 }
 
+/** The operations that the machine decides. It gets a multi part by part, and `deleteContainer` is always refused. */
+export type DecidedOperation = Exclude<
+  OperationWith<{ on: 'tree' | 'watches' }> | 'sync',
+  'multi' | 'multiRead' | 'deleteContainer'
+>
+
+/** The operations of a group need the same permission. */
+const requests = {
+  create: ['create', 'create2', 'createContainer', 'createTTL'],
+  delete: ['delete'],
+  setData: ['setData'],
+  read: ['getData', 'getChildren', 'getChildren2', 'getAllChildrenNumber', 'check'],
+  getAcl: ['getACL'],
+  setAcl: ['setACL'],
+  none: ['exists', 'getEphemerals', 'sync', ...operationsWith({ on: 'watches' })],
+} as const
+true satisfies Covers<(typeof requests)[keyof typeof requests][number], DecidedOperation>
+
 const { when, does } = named<PermissionContext, PermissionEvent>()
-const is = (...ops: readonly Request['op'][]) => when((_, { op }) => ops.includes(op))
+const is = (ops: readonly Request['op'][]) => when((_, { op }) => ops.includes(op))
 
 // The machine `acl` decides whether an ACL permits a client. The guards here ask it, and tell its reasons apart.
 const exemptions = ['aclIsSkipped', 'listIsEmpty', 'clientIsSuper'] as const
@@ -47,24 +72,15 @@ const rule = 'ACL-50'
 export const permissionMachine = setup({
   types: { context: {} as PermissionContext, events: {} as PermissionEvent, input: {} as AclContext },
   guards: {
-    isCreate: is('create', 'create2', 'createContainer', 'createTTL'),
-    isDelete: is('delete'),
-    isSetData: is('setData'),
-    isRead: is('getData', 'getChildren', 'getChildren2', 'getAllChildrenNumber', 'check'),
+    isCreate: is(requests.create),
+    isDelete: is(requests.delete),
+    isSetData: is(requests.setData),
+    isRead: is(requests.read),
     isExists: when(({ settings }, { op }) => op === 'exists' && settings.existsNeedsRead === true),
-    isGetAcl: is('getACL'),
-    isSetAcl: is('setACL'),
+    isGetAcl: is(requests.getAcl),
+    isSetAcl: is(requests.setAcl),
     // `exists` gets here only in releases in which it needs no READ, because `isExists` is tried first.
-    needsNone: is(
-      'exists',
-      'getEphemerals',
-      'sync',
-      'addWatch',
-      'checkWatches',
-      'removeWatches',
-      'setWatches',
-      'setWatches2',
-    ),
+    needsNone: is(requests.none),
     aclIsSkipped: passes('aclIsSkipped'),
     listIsEmpty: passes('listIsEmpty'),
     clientIsSuper: passes('clientIsSuper'),

@@ -2,8 +2,18 @@
  * Guards and actions of `service-machine.ts` that serve a connection's oldest queued request (SERVICE-11 to SERVICE-45).
  * `spec/tree` computes the effect on the znodes; this file assigns the zxid, and emits notifications and the reply.
  */
-import { ErrorCode, OpCode, Xid, type Reply, type Request, type Result } from '../vocabulary/index.js'
+import {
+  ErrorCode,
+  isTreeRead,
+  OpCode,
+  operationsWith,
+  type Reply,
+  type Request,
+  type Result,
+  Xid,
+} from '../vocabulary/index.js'
 import { specAccess } from '../tree/access-control.js'
+import { checksOf } from '../tree/check-order.js'
 import type { Evaluation } from '../tree/tree-types.js'
 import type { Asked, ConnectionId, Malformed, ServiceOutput } from './service-events.js'
 import { outcomeOfMalformed } from './malformed.js'
@@ -17,28 +27,9 @@ export { hangUp, replyOf, say, take } from './take-request.js'
 export { refuseUnproved, serveAuth, serveSasl } from './serve-proofs.js'
 
 /** Every request that is a write: it takes a place in the order, even if it fails (SERVICE-20). */
-export const writes: ReadonlySet<Asked['op']> = new Set([
-  'create',
-  'create2',
-  'createContainer',
-  'createTTL',
-  'delete',
-  'deleteContainer',
-  'setData',
-  'setACL',
-  'check',
-  'multi',
-  'reconfig',
-  'closeSession',
-] as const)
+export const writes: ReadonlySet<Asked['op']> = new Set(operationsWith({ kind: 'write' }))
 
-const watchRequests: ReadonlySet<Asked['op']> = new Set([
-  'addWatch',
-  'setWatches',
-  'setWatches2',
-  'checkWatches',
-  'removeWatches',
-] as const)
+const watchRequests: ReadonlySet<Asked['op']> = new Set(operationsWith({ on: 'watches' }))
 
 /** Requests that are served whatever the state of their session (SERVICE-58). */
 const askNoSession: ReadonlySet<Asked['op']> = new Set(['closeSession', 'deleteContainer'] as const)
@@ -309,7 +300,9 @@ function isDenied(
 ): boolean {
   const { session: sessionId, identities, waiting } = connections.get(event.connection)!
   const request = waiting[0]!.request as Request
-  if (request.op !== 'sync' && request.op !== 'getEphemerals' && !watchRequests.has(request.op)) return false
+  const isUncheckedRead =
+    isTreeRead(request) && request.op !== 'multiRead' && checksOf(request.op) === undefined
+  if (request.op !== 'sync' && !isUncheckedRead && !watchRequests.has(request.op)) return false
   const { isPermitted = specAccess.isPermitted } = submodels
   return !isPermitted({ tree, request, by: { sessionId, identities }, settings })
 }

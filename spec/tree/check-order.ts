@@ -1,5 +1,5 @@
 /** The preconditions of each znode request, in order: the first that fails decides the error (TREE-14). `checks.ts` has the predicates. */
-import { ErrorCode } from '../vocabulary/index.js'
+import { ErrorCode, operationOf } from '../vocabulary/index.js'
 import * as checks from './checks.js'
 import type { Asked } from './checks.js'
 import type { Refusal } from './tree-types.js'
@@ -85,6 +85,14 @@ export const checkOrder = {
 } as const satisfies Record<string, Readonly<Record<string, Must>>>
 
 export type Checked = keyof typeof checkOrder
+
+/** An operation has the checks under its own name, if there are any. Creations share theirs, and so do other reads of a znode. */
+export function checksOf(op: string): Checked | undefined {
+  if (Object.hasOwn(checkOrder, op)) return op as Checked
+  const row = operationOf(op)
+  if (row?.on !== 'tree' || !('path' in row.request)) return undefined
+  return row.kind === 'read' ? 'read' : 'create'
+}
 
 /** Why a request is refused; undefined if it passes all its checks. */
 export type Validator = (kind: Checked, asked: Asked) => Refusal | undefined

@@ -1,7 +1,14 @@
 /** The preconditions of znode requests as predicates, such as "the parent exists". `check-order.ts` has their order and error codes. */
 import { specAccess } from './access-control.js'
 import { fixup } from '../acl/acl-model.js'
-import { CreateMode, ErrorCode, type AskedAcl, type Request } from '../vocabulary/index.js'
+import {
+  type AskedAcl,
+  CreateMode,
+  ErrorCode,
+  operations,
+  operationsWith,
+  type Request,
+} from '../vocabulary/index.js'
 import { createdPath, hasTtlMode } from './creation-modes.js'
 import { maxTtl, sessionOf } from './owners.js'
 import { isPath, parentOf, specialPaths } from './paths.js'
@@ -107,14 +114,10 @@ export const mayDelete = may(parentExists, 'delete')
 export const mayWrite = may(nodeExists, 'setData')
 export const mayAdmin = may(nodeExists, 'setACL')
 export const mayRead = may(nodeExists, 'check')
-export const mayReadIt = may(
-  nodeExists,
-  'getData',
-  'getChildren',
-  'getChildren2',
-  'getAllChildrenNumber',
-  'getACL',
+const znodeReads = operationsWith({ on: 'tree', kind: 'read' }).filter(
+  (op) => 'path' in operations[op].request,
 )
+export const mayReadIt = may(nodeExists, 'getData', ...znodeReads.filter((op) => op !== 'exists'))
 export const mayLook = may(nodeExists, 'exists')
 
 export const versionMatches: Check = (asked) => matches(fields(asked).version, nodeOf(asked)?.version)

@@ -94,17 +94,6 @@ export function endOfParts(request: Multi, tree: Tree, by: Requester, at: At, se
 
 /** A part's result under the name that multis use: all creations with a Stat are `create2` (WIRE-61). */
 function partResult(result: Result): MultiResult {
-  switch (result.op) {
-    case 'createContainer':
-    case 'createTTL':
-      return { ...result, op: 'create2' }
-    case 'create':
-    case 'create2':
-    case 'setData':
-    case 'delete':
-    case 'check':
-      return result as MultiResult
-    default:
-      throw new Error(`${result.op} is no part of a multi`)
-  }
+  const isRenamed = result.op === 'createContainer' || result.op === 'createTTL'
+  return isRenamed ? { ...result, op: 'create2' } : (result as MultiResult)
 }

@@ -1,23 +1,20 @@
 /** The answers of reads that pass their checks (`check-order.ts`): TREE-70 to TREE-78. Nothing changes. */
-import { ErrorCode, Perms, type MultiResult, type Request, type Result } from '../vocabulary/index.js'
+import {
+  ErrorCode,
+  type MultiResult,
+  Perms,
+  type Request,
+  type Result,
+  type TreeRead,
+} from '../vocabulary/index.js'
 import { masked, permits } from '../acl/acl-model.js'
-import { findRefusal, type Validator } from './check-order.js'
+import { checksOf, findRefusal, type Validator } from './check-order.js'
 import { sessionOf } from './owners.js'
 import { at, childrenOf, statOf } from './stat.js'
 import type { Evaluation, Requester, Settings, Tree } from './tree-types.js'
 
 /** The requests that read the tree. */
-export type Read = Request & {
-  readonly op:
-    | 'exists'
-    | 'getData'
-    | 'getACL'
-    | 'getChildren'
-    | 'getChildren2'
-    | 'getAllChildrenNumber'
-    | 'getEphemerals'
-    | 'multiRead'
-}
+export type Read = Request & { readonly op: TreeRead }
 
 /**
  * Evaluates a read.
@@ -44,7 +41,7 @@ export function read(
     )
   if (request.op === 'multiRead')
     return multiReadBy((part) => read(tree, part, by, settings, refused), request.ops, tree)
-  const refusal = refused(request.op === 'exists' ? 'exists' : 'read', { tree, request, by, settings })
+  const refusal = refused(checksOf(request.op)!, { tree, request, by, settings })
   if (refusal !== undefined) return { tree, changes: [], ...refusal }
 
   const { op, path } = request

@@ -3,7 +3,7 @@
  * to TREE-88. `tree-model.ts` has the effects.
  */
 import { assign, setup } from 'xstate'
-import { ErrorCode } from '../vocabulary/index.js'
+import { ErrorCode, type OperationWith, type TreeRead } from '../vocabulary/index.js'
 import { type Checked, type CheckName, checkOrder, type ErrorName, type Must } from './check-order.js'
 import * as checks from './checks.js'
 import type { Case } from './checks.js'
@@ -80,6 +80,17 @@ const requestState = (kind: Checked, effect: string, description: string) => ({
 const dispatch = <Guard extends string>(guard: Guard, target: string, description: string) =>
   ({ guard, target, actions: 'keepRequest', description }) as const
 
+/** The reads that share the checks `read`. `getChildren` stands for `getChildren2` too. */
+type PlainRead = Exclude<TreeRead & OperationWith<{ request: { path: 'path' } }>, Checked | 'getChildren2'>
+
+/** The transitions to their answers, in order. Only the last has no guard. */
+const answers = {
+  getData: { guard: 'isGetData', target: 'data' },
+  getChildren: { guard: 'isGetChildren', target: 'children' },
+  getACL: { guard: 'isGetAcl', target: 'acl' },
+  getAllChildrenNumber: { target: 'number' },
+} as const satisfies Record<PlainRead, { guard?: CheckName; target: string }>
+
 const keepRequest = assign<TreeContext, TreeEvent, undefined, TreeEvent, never>({
   asked: ({ event }) => event.asked,
 })
@@ -136,14 +147,7 @@ export const treeMachine = setup({
       initial: 'znode',
       states: {
         ...checkStates('read', 'answer'),
-        answer: {
-          always: [
-            { guard: 'isGetData', target: 'data' },
-            { guard: 'isGetChildren', target: 'children' },
-            { guard: 'isGetAcl', target: 'acl' },
-            { target: 'number' },
-          ],
-        },
+        answer: { always: Object.values(answers) },
         data: grant('TREE-73'),
         children: grant('TREE-74'),
         acl: grant('TREE-75'),

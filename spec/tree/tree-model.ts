@@ -1,9 +1,9 @@
 /** The tree and the effect of every request, as one pure function: `evaluate`. `reads.ts`, `writes.ts` and `multi.ts` have the parts. */
-import { ErrorCode, type SessionId } from '../vocabulary/index.js'
+import { ErrorCode, isTreeRead, isTreeWrite, type SessionId } from '../vocabulary/index.js'
 import { multi } from './multi.js'
 import { containerOwner, sessionOf, ttlOf } from './owners.js'
 import { parentOf } from './paths.js'
-import { read, type Read } from './reads.js'
+import { read } from './reads.js'
 import { findRefusal, type Validator } from './check-order.js'
 import type { At, Evaluate, Evaluation, Settings, Tree, Znode, ZnodeChange } from './tree-types.js'
 import { deleted, write } from './writes.js'
@@ -43,32 +43,11 @@ export function evaluateBy(
   refused: Validator,
   ...[tree, request, by, at, settings]: Parameters<Evaluate>
 ): Evaluation {
-  switch (request.op) {
-    case 'multi':
-      return multi(request, tree, by, at, settings, refused)
-    case 'create':
-    case 'create2':
-    case 'createContainer':
-    case 'createTTL':
-    case 'delete':
-    case 'deleteContainer':
-    case 'reap':
-    case 'setData':
-    case 'setACL':
-    case 'check':
-      return write(tree, request, by, at, settings, tree, refused)
-    case 'exists':
-    case 'getData':
-    case 'getACL':
-    case 'getChildren':
-    case 'getChildren2':
-    case 'getAllChildrenNumber':
-    case 'getEphemerals':
-    case 'multiRead':
-      return read(tree, request as Read, by, settings, refused)
-    default:
-      throw new Error(`${request.op} does not concern the tree`)
-  }
+  if (request.op === 'multi') return multi(request, tree, by, at, settings, refused)
+  if (request.op === 'reap' || isTreeWrite(request))
+    return write(tree, request, by, at, settings, tree, refused)
+  if (isTreeRead(request)) return read(tree, request, by, settings, refused)
+  throw new Error(`${request.op} does not concern the tree`)
 }
 
 /** Deletes the znodes of a session that ends (TREE-85). */

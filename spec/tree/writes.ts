@@ -1,12 +1,13 @@
 /** The effects of single writes that pass their checks (`check-order.ts`). TREE-41 to TREE-69. */
 import {
-  CreateMode,
-  ErrorCode,
   type Acl,
   type AskedAcl,
   type Bytes,
+  CreateMode,
+  ErrorCode,
   type MultiOp,
-  type Request,
+  type RequestOf,
+  type TreeWrite,
 } from '../vocabulary/index.js'
 import { fixup } from '../acl/acl-model.js'
 import { findRefusal, type Validator } from './check-order.js'
@@ -22,7 +23,7 @@ export type { At } from './tree-types.js'
 export { hasTtlMode, isSequential, suffix } from './creation-modes.js'
 
 /** The writes except multis. */
-export type SingleWrite = MultiOp | Reaping | Extract<Request, { op: 'deleteContainer' | 'setACL' }>
+export type SingleWrite = MultiOp | Reaping | RequestOf<Exclude<TreeWrite, MultiOp['op'] | 'multi'>>
 type Create = Extract<SingleWrite, { flags: number }>
 
 /**
@@ -65,7 +66,10 @@ export function write(
       return setAcl(tree, request, by, settings)
     case 'check':
       return { tree, err: ErrorCode.Ok, result: { op: 'check' }, changes: [], rule: 'TREE-69' }
-    default:
+    case 'create':
+    case 'create2':
+    case 'createContainer':
+    case 'createTTL':
       return create(tree, request, by, at, settings)
   }
 }

@@ -2,43 +2,15 @@
  * The request types that ZooKeeper's client protocol numbers (`RequestHeader.type`).
  * Shared vocabulary: names and numbers only, no behaviour.
  */
+import { operationNames } from './operation-lists.js'
+import { type OperationName, operations } from './operations.js'
 
-/** Every operation by name, with its number on the wire. */
-export const OpCode = {
-  notification: 0,
-  create: 1,
-  delete: 2,
-  exists: 3,
-  getData: 4,
-  setData: 5,
-  getACL: 6,
-  setACL: 7,
-  getChildren: 8,
-  sync: 9,
-  ping: 11,
-  getChildren2: 12,
-  check: 13,
-  multi: 14,
-  create2: 15,
-  reconfig: 16,
-  checkWatches: 17,
-  removeWatches: 18,
-  createContainer: 19,
-  deleteContainer: 20,
-  createTTL: 21,
-  multiRead: 22,
-  auth: 100,
-  setWatches: 101,
-  sasl: 102,
-  getEphemerals: 103,
-  getAllChildrenNumber: 104,
-  setWatches2: 105,
-  addWatch: 106,
-  whoAmI: 107,
-  createSession: -10,
-  closeSession: -11,
-  error: -1,
-} as const
+const requested = Object.fromEntries(operationNames.map((op) => [op, operations[op].code])) as {
+  readonly [Op in OperationName]: (typeof operations)[Op]['code']
+}
+
+/** Every operation by name, with its number on the wire: those of `operations.ts`, and three that only servers use. */
+export const OpCode = { notification: 0, ...requested, createSession: -10, error: -1 } as const
 
 /** The name of an operation. */
 export type OpName = keyof typeof OpCode

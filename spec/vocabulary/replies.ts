@@ -1,49 +1,40 @@
 /** A server's answers as plain values: the reply's header and its record. */
-import type { Acl, Bytes, Stat, WatcherEvent, Zxid } from './records.js'
+import type { PlainResults, ResultKind } from './field-kinds.js'
+import type { OperationName, operations, OperationWith } from './operations.js'
+import type { Bytes, WatcherEvent, Zxid } from './records.js'
+
+/** The value of each kind of a result's field. */
+export interface ResultValues extends PlainResults {
+  parts: readonly MultiResult[]
+}
+
+/** One object type for operations with the same result. */
+type Answered<Op extends OperationName, Kinds = (typeof operations)[Op]['result']> = {
+  readonly [Name in 'op' | keyof Kinds]: Name extends keyof Kinds
+    ? ResultValues[Kinds[Name] & ResultKind]
+    : Op
+}
+
+/** The results of these operations, with one case for each. */
+export type ResultOf<Op extends OperationName> = { [Each in Op]: Answered<Each> }[Op]
+
+// The operations of each group share a case of the union, so that a generic function can build any of them.
+type Created = Answered<'create2' | 'createContainer' | 'createTTL'>
+type GroupedParts = Created | Answered<'delete' | 'check'>
+type Grouped =
+  | Created
+  | Answered<'exists' | 'setData' | 'setACL'>
+  | Answered<'multi' | 'multiRead'>
+  | Answered<OperationWith<{ result: Record<string, never> }>>
 
 /** The outcome of one part of a `multi` or `multiRead`. */
 export type MultiResult =
-  | { readonly op: 'create'; readonly path: string }
-  | { readonly op: 'create2' | 'createContainer' | 'createTTL'; readonly path: string; readonly stat: Stat }
-  | { readonly op: 'setData'; readonly stat: Stat }
-  | { readonly op: 'delete' | 'check' }
-  | { readonly op: 'getData'; readonly data: Bytes | null; readonly stat: Stat }
-  | { readonly op: 'getChildren'; readonly children: readonly string[] }
+  | GroupedParts
+  | ResultOf<Exclude<OperationWith<{ partOf: string }>, GroupedParts['op']>>
   | { readonly op: 'error'; readonly err: number }
 
-/** The record of a successful reply, named by the request's operation. */
-export type Result =
-  | { readonly op: 'create'; readonly path: string }
-  /** The request's path, null as it was (WIRE-45). */
-  | { readonly op: 'sync'; readonly path: string | null }
-  | { readonly op: 'create2' | 'createContainer' | 'createTTL'; readonly path: string; readonly stat: Stat }
-  | { readonly op: 'exists' | 'setData' | 'setACL'; readonly stat: Stat }
-  | { readonly op: 'getData'; readonly data: Bytes | null; readonly stat: Stat }
-  | { readonly op: 'getACL'; readonly acl: readonly Acl[]; readonly stat: Stat }
-  | { readonly op: 'getChildren'; readonly children: readonly string[] }
-  | { readonly op: 'getChildren2'; readonly children: readonly string[]; readonly stat: Stat }
-  | { readonly op: 'multi' | 'multiRead'; readonly results: readonly MultiResult[] }
-  | { readonly op: 'getEphemerals'; readonly ephemerals: readonly string[] }
-  | { readonly op: 'getAllChildrenNumber'; readonly totalNumber: number }
-  | {
-      readonly op: 'whoAmI'
-      readonly clientInfo: readonly { readonly authScheme: string; readonly user: string }[]
-    }
-  | { readonly op: 'sasl'; readonly token: Bytes | null }
-  | {
-      readonly op:
-        | 'delete'
-        | 'deleteContainer'
-        | 'check'
-        | 'addWatch'
-        | 'setWatches'
-        | 'setWatches2'
-        | 'checkWatches'
-        | 'removeWatches'
-        | 'auth'
-        | 'ping'
-        | 'closeSession'
-    }
+/** The record of a successful reply, named by the request's operation. That of `reconfig` is named `getData`. */
+export type Result = Grouped | ResultOf<Exclude<OperationName, Grouped['op'] | 'reconfig'>>
 
 /** A reply: header, and the record if `err` is 0. A failed `multi` has a record too. */
 export interface Reply {

@@ -2,7 +2,44 @@
  * Every request of clients as a plain value: the content of the wire format without its bytes. A null buffer, vector or string
  * (jute length -1) is `null`.
  */
+import type { ArgumentKind, PlainArguments } from './field-kinds.js'
+import type { OperationName, operations, OperationWith } from './operations.js'
 import type { AskedAcl, Bytes, Zxid } from './records.js'
+
+/** The value of each kind of argument. */
+export interface ArgumentValues extends PlainArguments {
+  writes: readonly MultiOp[]
+  reads: readonly MultiReadOp[]
+}
+
+/** One object type for operations with the same arguments. */
+type Requested<Op extends OperationName, Kinds = (typeof operations)[Op]['request']> = {
+  readonly [Name in 'op' | keyof Kinds]: Name extends keyof Kinds
+    ? ArgumentValues[Kinds[Name] & ArgumentKind]
+    : Op
+}
+
+/** The requests of these operations, with one case for each. */
+export type RequestOf<Op extends OperationName = OperationName> = { [Each in Op]: Requested<Each> }[Op]
+
+// The operations of each group share a case of `Request`, so that a generic function can build any of them.
+type Creating = 'create' | 'create2' | 'createContainer'
+type Watching = 'exists' | 'getData' | 'getChildren' | 'getChildren2'
+type Grouped =
+  | Requested<Creating>
+  | Requested<Watching>
+  | Requested<'getACL' | 'sync' | 'getAllChildrenNumber'>
+  | Requested<'checkWatches' | 'removeWatches'>
+  | Requested<'whoAmI' | 'ping' | 'closeSession'>
+
+/** A request: `op` names its operation, and {@link operations} lists its other fields. */
+export type Request = Grouped | RequestOf<Exclude<OperationName, Grouped['op']>>
+
+/** The operations that can be parts of a `multi`. */
+export type MultiOp = Requested<Creating> | RequestOf<Exclude<OperationWith<{ partOf: 'multi' }>, Creating>>
+
+/** The operations that can be parts of a `multiRead`. */
+export type MultiReadOp = RequestOf<OperationWith<{ partOf: 'multiRead' }>>
 
 export interface CreateFields {
   readonly path: string
@@ -12,24 +49,6 @@ export interface CreateFields {
   readonly flags: number
 }
 
-/** The operations that can be parts of a `multi`. */
-export type MultiOp =
-  | ({ readonly op: 'create' | 'create2' | 'createContainer' } & CreateFields)
-  | ({ readonly op: 'createTTL'; readonly ttl: bigint } & CreateFields)
-  | { readonly op: 'delete'; readonly path: string; readonly version: number }
-  | {
-      readonly op: 'setData'
-      readonly path: string
-      readonly data: Bytes | null
-      readonly version: number
-    }
-  | { readonly op: 'check'; readonly path: string; readonly version: number }
-
-/** The operations that can be parts of a `multiRead`. */
-export type MultiReadOp =
-  | { readonly op: 'getData'; readonly path: string; readonly watch: boolean }
-  | { readonly op: 'getChildren'; readonly path: string; readonly watch: boolean }
-
 /** A client's watches, which it sends when it reconnects. */
 export interface WatchesToSet {
   /** The last zxid that the client saw. */
@@ -38,50 +57,6 @@ export interface WatchesToSet {
   readonly existWatches: readonly string[]
   readonly childWatches: readonly string[]
 }
-
-/** A request, named by its operation. */
-export type Request =
-  | MultiOp
-  | {
-      readonly op: 'exists' | 'getData' | 'getChildren' | 'getChildren2'
-      readonly path: string
-      readonly watch: boolean
-    }
-  | { readonly op: 'getACL' | 'sync' | 'getAllChildrenNumber'; readonly path: string }
-  | {
-      readonly op: 'setACL'
-      readonly path: string
-      readonly acl: readonly AskedAcl[] | null
-      readonly version: number
-    }
-  | { readonly op: 'multi'; readonly ops: readonly MultiOp[] }
-  | { readonly op: 'multiRead'; readonly ops: readonly MultiReadOp[] }
-  | { readonly op: 'getEphemerals'; readonly prefixPath: string }
-  | { readonly op: 'addWatch'; readonly path: string; readonly mode: number }
-  | ({ readonly op: 'setWatches' } & WatchesToSet)
-  | ({
-      readonly op: 'setWatches2'
-      readonly persistentWatches: readonly string[]
-      readonly persistentRecursiveWatches: readonly string[]
-    } & WatchesToSet)
-  | { readonly op: 'checkWatches' | 'removeWatches'; readonly path: string; readonly type: number }
-  | {
-      readonly op: 'auth'
-      readonly authType: number
-      readonly scheme: string
-      readonly auth: Bytes | null
-    }
-  | { readonly op: 'sasl'; readonly token: Bytes | null }
-  | {
-      readonly op: 'reconfig'
-      readonly joiningServers: string | null
-      readonly leavingServers: string | null
-      readonly newMembers: string | null
-      readonly curConfigId: bigint
-    }
-  /** The service refuses a client's `deleteContainer`, whatever its record contains (TREE-88). */
-  | { readonly op: 'deleteContainer' }
-  | { readonly op: 'whoAmI' | 'ping' | 'closeSession' }
 
 /** The handshake's first frame (jute `ConnectRequest`, with the read-only flag that newer clients append). */
 export interface ConnectRequest {

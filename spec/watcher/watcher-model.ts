@@ -14,12 +14,13 @@ import {
   AddWatchMode,
   ErrorCode,
   type EventType,
-  KeeperState,
-  Perms,
-  WatcherType,
   type Id,
+  KeeperState,
+  type OperationWith,
+  Perms,
   type Request,
   type WatcherEvent,
+  WatcherType,
   type WatchesToSet,
   type Zxid,
 } from '../vocabulary/index.js'
@@ -70,7 +71,7 @@ export type MayRead = (connection: ConnectionId, path: string) => boolean
 export type ZxidsOf = (path: string) => { readonly mzxid: Zxid; readonly pzxid: Zxid } | undefined
 
 /** A read that can set a watch. */
-export type WatchingRead = Extract<Request, { op: 'exists' | 'getData' | 'getChildren' | 'getChildren2' }>
+export type WatchingRead = Extract<Request, { watch: boolean }>
 
 /**
  * `keepsWatchesByMode` selects the four tables of 3.9. The other two make such a server compatible with clients of 3.8:
@@ -344,6 +345,7 @@ export function watch(
     case 'removeWatches':
       return removeWatches(watches, connection, request.path, request.type, effect, settings)
     default:
+      request satisfies { op: Exclude<Request['op'], WatchingRead['op'] | OperationWith<{ on: 'watches' }>> }
       return unchanged(watches, 'WATCHER-24')
   }
 }

@@ -94,6 +94,7 @@ export function changeOf(txn: Txn): (Pick<Change, 'op'> & Partial<Change>) | und
     case 'deleteContainer':
       return { op: 'delete', by: 'cleanup' }
     default:
+      txn.op satisfies 'multi' | 'check' | 'error' | 'createSession' | 'closeSession'
       return undefined
   }
 }

@@ -6,7 +6,10 @@ import {
   type Bytes,
   ErrorCode,
   type Id,
+  isTreeRead,
+  type OperationWith,
   type Request,
+  type RequestOf,
   type WatcherEvent,
 } from '../../spec/vocabulary/index.js'
 import type { Access } from '../core/acl/access.js'
@@ -65,20 +68,13 @@ export class Database {
   }
 
   /** Answers a request that changes nothing but the watches of its connection. */
-  read(request: Request, by: Asker, connection: ConnectionNumber, deliver: Deliver): Outcome {
+  read(request: RequestOf, by: Asker, connection: ConnectionNumber, deliver: Deliver): Outcome {
     switch (request.op) {
       case 'exists':
       case 'getData':
       case 'getChildren':
       case 'getChildren2':
         return this.watchingRead(request, by, connection)
-      case 'getACL':
-      case 'getAllChildrenNumber':
-        return this.plainRead({ op: request.op, path: request.path }, by)
-      case 'getEphemerals':
-      // WATCHER-24: the watch flags within a multiRead are ignored.
-      case 'multiRead':
-        return this.plainRead(request, by)
       // SERVICE-33: a `sync` gets here only after the replication has applied the writes that it waits for.
       case 'sync':
         return { err: ErrorCode.Ok, result: { op: 'sync', path: request.path } }
@@ -103,6 +99,9 @@ export class Database {
       case 'closeSession':
         return done.closeSession
       default:
+        // WATCHER-24: the watch flags within a multiRead are ignored. A read with a flag of its own needs a case above.
+        if (isTreeRead(request)) return this.plainRead(request satisfies { op: string; watch?: never }, by)
+        request.op satisfies OperationWith<{ kind: 'write' }> | 'auth' | 'sasl'
         return { err: ErrorCode.Unimplemented }
     }
   }
@@ -117,7 +116,7 @@ export class Database {
   }
 
   private watchingRead(
-    request: Extract<Request, { op: 'exists' | 'getData' | 'getChildren' | 'getChildren2' }>,
+    request: Extract<Request, { watch: boolean }>,
     by: Asker,
     connection: ConnectionNumber,
   ): Outcome {

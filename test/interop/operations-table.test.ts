@@ -1,13 +1,23 @@
 /** The table "Operations at a glance" of `spec/wire`: run on this server and, where it is installed, on Apache ZooKeeper. */
 import { readFileSync } from 'node:fs'
 import test, { type ExecutionContext } from 'ava'
-import { ErrorCode, OpCode, openAcl, type ErrorName, type Request } from '../../spec/vocabulary/index.js'
+import {
+  argumentsOf,
+  ErrorCode,
+  type ErrorName,
+  extensions,
+  fieldOf,
+  OpCode,
+  type Request,
+} from '../../spec/vocabulary/index.js'
 import { readSpecPage } from '../../src/base/rules/spec-page.js'
 import { Bench } from '../support/bench.js'
 import { startTemporary, type TemporaryServer } from '../support/server.js'
 import { isApacheInstalled, isAtLeast, startApache } from './apache.js'
 import { ask, buffer, headerOf, hello, int, long, no, ping, talk } from './bytes.js'
 import { skipMissing } from '../support/skips.js'
+import { sampleRequest } from '../../src/compare/scenario/sample-request.js'
+import { argumentCodecs, JuteWriter } from '../../src/core/wire/index.js'
 
 interface Row {
   readonly op: Request['op']
@@ -64,6 +74,17 @@ const records: Readonly<Record<string, (path: Buffer) => readonly Buffer[]>> = {
   whoAmI: () => [],
   auth: () => [int(0), buffer('digest'), buffer('u:p')],
   sasl: () => [buffer('token')],
+  ...Object.fromEntries(extensions.map((op) => [op, (path: Buffer) => sampleRecord(op, path)])),
+}
+
+function sampleRecord(op: Request['op'], path: Buffer): readonly Buffer[] {
+  const sample = sampleRequest(op, '/none/such')
+  return argumentsOf(op).map(([name, kind]) => {
+    if (kind === 'path' || kind === 'prefix') return path
+    const writer = new JuteWriter()
+    argumentCodecs[kind].write(writer, fieldOf<never>(sample, name))
+    return writer.take()
+  })
 }
 
 test('The table has every operation that a client may ask for', (t) => {
@@ -146,51 +167,12 @@ function runs(name: string, start: () => Promise<TemporaryServer>, followed: rea
   })
 }
 
-/** A request of each operation, for the server without sockets. */
-const path = '/none/such'
-const fields = { path, data: null, acl: openAcl, flags: 0 }
-const lists = { relativeZxid: 0n, dataWatches: [path], existWatches: [], childWatches: [] }
-const requests: Readonly<Partial<Record<Request['op'], Request>>> = {
-  create: { op: 'create', ...fields },
-  create2: { op: 'create2', ...fields },
-  createContainer: { op: 'createContainer', ...fields },
-  createTTL: { op: 'createTTL', ...fields, flags: 5, ttl: 1n },
-  delete: { op: 'delete', path, version: -1 },
-  setData: { op: 'setData', path, data: null, version: -1 },
-  setACL: { op: 'setACL', path, acl: openAcl, version: -1 },
-  check: { op: 'check', path, version: -1 },
-  multi: { op: 'multi', ops: [] },
-  deleteContainer: { op: 'deleteContainer' },
-  reconfig: {
-    op: 'reconfig',
-    joiningServers: null,
-    leavingServers: null,
-    newMembers: null,
-    curConfigId: -1n,
-  },
-  exists: { op: 'exists', path, watch: false },
-  getData: { op: 'getData', path, watch: false },
-  getACL: { op: 'getACL', path },
-  getChildren: { op: 'getChildren', path, watch: false },
-  getChildren2: { op: 'getChildren2', path, watch: false },
-  getAllChildrenNumber: { op: 'getAllChildrenNumber', path },
-  getEphemerals: { op: 'getEphemerals', prefixPath: '/' },
-  multiRead: { op: 'multiRead', ops: [] },
-  sync: { op: 'sync', path },
-  addWatch: { op: 'addWatch', path, mode: 0 },
-  checkWatches: { op: 'checkWatches', path, type: 3 },
-  removeWatches: { op: 'removeWatches', path, type: 3 },
-  setWatches: { op: 'setWatches', ...lists },
-  setWatches2: { op: 'setWatches2', ...lists, persistentWatches: [], persistentRecursiveWatches: [] },
-  ping: { op: 'ping' },
-  whoAmI: { op: 'whoAmI' },
-  auth: { op: 'auth', authType: 0, scheme: 'digest', auth: Buffer.from('u:p') },
-  sasl: { op: 'sasl', token: Buffer.from('x') },
-}
-
 for (const { op, touches } of rows) {
-  const request = requests[op]
-  if (request === undefined) continue
+  if (op === 'closeSession') continue
+  const request =
+    op === 'auth'
+      ? { op, authType: 0, scheme: 'digest', auth: Buffer.from('u:p') }
+      : sampleRequest(op, '/none/such')
   test(`SESSION-25: ${op} ${touches ? 'touches' : 'does not touch'} its session`, (t) => {
     const bench = new Bench({ tickTime: 1000 })
     bench.connect(1)
@@ -208,6 +190,6 @@ if (isApacheInstalled)
   runs(
     'Apache ZooKeeper',
     () => startApache(undefined, ['maxClientCnxns=0', 'extendedTypesEnabled=true']),
-    rows.map(onApache),
+    rows.filter(({ op }) => !extensions.includes(op)).map(onApache),
   )
 else skipMissing('Operations at a glance on Apache ZooKeeper', 'zookeeper')

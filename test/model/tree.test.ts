@@ -9,32 +9,31 @@ import fc from 'fast-check'
 import { closeSession, emptyTree, evaluate, reapable } from '../../spec/tree/tree-model.js'
 import { at as nodeAt, childrenOf, statOf } from '../../spec/tree/stat.js'
 import type { Reaping, Requester, Settings, Tree } from '../../spec/tree/tree-types.js'
-import { ErrorCode, EventType, type Request } from '../../spec/vocabulary/index.js'
+import {
+  ErrorCode,
+  EventType,
+  isTreeRead,
+  type MultiResult,
+  operationsWith,
+  type Request,
+  type Result,
+} from '../../spec/vocabulary/index.js'
 import { Access } from '../../src/core/acl/access.js'
 import { type Outcome, outcomeOf } from '../../src/server/requests/outcome.js'
 import { Database } from '../../src/server/database.js'
 import { DataTree } from '../../src/core/tree/data-tree.js'
 import { Preparer, type WriteRequest } from '../../src/core/tree/prepare.js'
-import type { ReadRequest } from '../../src/core/tree/evaluate-read.js'
 import type { Transaction } from '../../src/core/tree/txn.js'
 import { WatchTable } from '../../src/core/watcher/watchers-by-path.js'
 import { initialClient, initialRequests, walk } from '../support/tree-walks.js'
+import { sortResult } from '../../src/compare/traces/compare-outputs.js'
+import { JuteReader, JuteWriter, readTransaction, writeTransaction } from '../../src/core/wire/index.js'
 
 const changeNames = new Map<number, string>([
   [EventType.NodeCreated, 'created'],
   [EventType.NodeDeleted, 'deleted'],
   [EventType.NodeDataChanged, 'dataChanged'],
   [EventType.NodeChildrenChanged, 'childrenChanged'],
-])
-const reads = new Set<Request['op']>([
-  'exists',
-  'getData',
-  'getACL',
-  'getChildren',
-  'getChildren2',
-  'getAllChildrenNumber',
-  'getEphemerals',
-  'multiRead',
 ])
 
 /** The implementation's tree and what it needs, without sessions, log and watches. */
@@ -74,35 +73,22 @@ function asTransaction(asked: Request | Reaping): WriteRequest {
 /** Whatever array they are in. */
 const bytesOf = (data: Uint8Array | null) => data && [...data]
 
-/** A result with unordered lists sorted, and data as plain lists. */
-function sorted({ err, result }: { err: number; result?: Outcome['result'] }) {
-  if (result === undefined) return { err }
-  const listOf = (list: readonly string[]) => [...list].sort()
-  switch (result.op) {
-    case 'getChildren':
-    case 'getChildren2':
-      return { err, result: { ...result, children: listOf(result.children) } }
-    case 'getData':
-      return { err, result: { ...result, data: bytesOf(result.data) } }
-    case 'getEphemerals':
-      return { err, result: { ...result, ephemerals: listOf(result.ephemerals) } }
-    case 'multiRead':
-      return {
-        err,
-        result: {
-          ...result,
-          results: result.results.map((part) =>
-            part.op === 'getChildren'
-              ? { ...part, children: listOf(part.children) }
-              : part.op === 'getData'
-                ? { ...part, data: bytesOf(part.data) }
-                : part,
-          ),
-        },
-      }
-    default:
-      return { err, result }
-  }
+/** A result with data as plain lists. */
+function withPlainData(result: Result | MultiResult): object {
+  if ('results' in result) return { ...result, results: result.results.map(withPlainData) }
+  return Object.fromEntries(
+    Object.entries(result).map(([name, value]) => [name, value instanceof Uint8Array ? [...value] : value]),
+  )
+}
+
+const sorted = ({ err, result }: Outcome) => ({ err, result: result && withPlainData(sortResult(result)) })
+
+const writer = new JuteWriter()
+
+/** A transaction as a follower or a restarted server reads it. */
+function throughLog(transaction: Transaction): Transaction {
+  writeTransaction(writer, transaction)
+  return readTransaction(new JuteReader(writer.take()))
 }
 
 function sameTrees(spec: Tree, tree: DataTree, rules: Settings): void {
@@ -122,6 +108,7 @@ function sameTrees(spec: Tree, tree: DataTree, rules: Settings): void {
 test('TREE-12 to TREE-95: the implementation’s tree equals the spec’s, also with pending writes', (t) => {
   const lags = fc.infiniteStream(fc.integer({ min: 0, max: 5 }))
   const closings = fc.array(fc.nat(30), { maxLength: 3 })
+  const succeeded = new Set<string>()
   fc.assert(
     fc.property(walk, lags, closings, ([rules, requests], lag, closed) => {
       const { tree, state, preparer, changes, apply } = implementation(rules)
@@ -135,12 +122,13 @@ test('TREE-12 to TREE-95: the implementation’s tree equals the spec’s, also 
       const step = (who: Requester, asked: Request | Reaping | { op: 'closeSession' }) => {
         if (asked.op === 'deleteContainer') return // TREE-88: refused before it reaches the tree
         const now = 1000 + Number(zxid) * 10
-        if (reads.has(asked.op as Request['op'])) {
+        if (isTreeRead(asked)) {
           applyAll()
           const at = { zxid, now }
-          const expected = evaluate(spec, asked as Request, who, at, rules)
-          const got = state.read(asked as ReadRequest, who, 1, nobody)
+          const expected = evaluate(spec, asked, who, at, rules)
+          const got = state.read(asked, who, 1, nobody)
           assert.deepEqual(sorted(got), sorted(expected), asked.op)
+          if (got.err === ErrorCode.Ok) succeeded.add(asked.op)
           return
         }
         // Quotas may be validated by somewhat earlier counts while writes are under way (TREE-92).
@@ -160,7 +148,8 @@ test('TREE-12 to TREE-95: the implementation’s tree equals the spec’s, also 
         )
         waiting.push(() => {
           changes.length = 0
-          const got = apply(transaction, asked as Request)
+          const got = apply(at.zxid % 2n === 0n ? transaction : throughLog(transaction), asked as Request)
+          if (got.err === ErrorCode.Ok) succeeded.add(asked.op)
           assert.deepEqual(
             sorted(asked.op === 'reap' ? { err: got.err } : got),
             sorted(expected as Outcome),
@@ -188,7 +177,12 @@ test('TREE-12 to TREE-95: the implementation’s tree equals the spec’s, also 
     }),
     { numRuns: 800 },
   )
-  t.pass()
+  const others = operationsWith({ on: 'tree' }).filter((op) => !succeeded.has(op))
+  t.deepEqual(
+    others,
+    ['deleteContainer'],
+    'each other operation must succeed in a walk of test/support/tree-walks.ts',
+  )
 })
 
 /** For messages: JSON has no bigint. */

@@ -1,7 +1,23 @@
 /** Arbitrary requests, results and transactions for property tests: every value that the wire format can carry. */
 import fc from 'fast-check'
-import { type Acl, type MultiOp, OpCode, type Request, type Stat } from '../../spec/vocabulary/index.js'
+import {
+  type Acl,
+  OpCode,
+  type OperationName,
+  operationNames,
+  operationsWith,
+  type Request,
+  type Result,
+  resultFieldsOf,
+  type ResultKind,
+  type ResultValues,
+  type Stat,
+} from '../../spec/vocabulary/index.js'
 import type { MultiTxnPart, Transaction, Txn } from '../../src/core/tree/txn.js'
+import {
+  arbitraryRequest,
+  type ArgumentArbitraries,
+} from '../../src/conform/suite/generated/arbitrary-request.js'
 
 /** A record with the ordinary prototype, so that deep equality compares only values. */
 function plain<T>(model: { [K in keyof T]: fc.Arbitrary<T[K]> }) {
@@ -34,54 +50,56 @@ export const stat: fc.Arbitrary<Stat> = plain({
   pzxid: long,
 })
 
-const createFields = { path: text, data: nullableBytes, acl: fc.option(acls), flags: int }
+const values: Omit<ArgumentArbitraries, 'writes' | 'reads'> = {
+  path: text,
+  prefix: text,
+  paths: strings,
+  nullablePaths: strings,
+  data: nullableBytes,
+  acl: fc.option(acls),
+  version: int,
+  createMode: int,
+  ttl: long,
+  watch: fc.boolean(),
+  watchMode: int,
+  watcherType: int,
+  int,
+  long,
+  boolean: fc.boolean(),
+  string: text,
+  nullableString: fc.option(text),
+  bytes: nullableBytes,
+}
 
-const multiOp: fc.Arbitrary<MultiOp> = fc.oneof(
-  plain({ op: fc.constantFrom('create', 'create2', 'createContainer'), ...createFields }),
-  plain({ op: fc.constant('createTTL'), ...createFields, ttl: long }),
-  plain({ op: fc.constantFrom('delete', 'check'), path: text, version: int }),
-  plain({ op: fc.constant('setData'), path: text, data: nullableBytes, version: int }),
-)
+/** The copy has the ordinary prototype. */
+const anyOf = <Op extends OperationName>(ops: readonly Op[], given: Partial<ArgumentArbitraries> = values) =>
+  fc.oneof(...ops.map((op) => arbitraryRequest(given, op))).map((each) => ({ ...each }))
 
-const watches = { relativeZxid: long, dataWatches: strings, existWatches: strings, childWatches: strings }
+export const request: fc.Arbitrary<Request> = anyOf(operationNames, {
+  ...values,
+  writes: fc.array(anyOf(operationsWith({ partOf: 'multi' })), { maxLength: 3 }),
+  reads: fc.array(anyOf(operationsWith({ partOf: 'multiRead' })), { maxLength: 3 }),
+})
 
-export const request: fc.Arbitrary<Request> = fc.oneof(
-  multiOp,
-  plain({
-    op: fc.constantFrom('exists', 'getData', 'getChildren', 'getChildren2'),
-    path: text,
-    watch: fc.boolean(),
-  }),
-  plain({ op: fc.constantFrom('getACL', 'sync', 'getAllChildrenNumber'), path: text }),
-  plain({ op: fc.constant('setACL'), path: text, acl: fc.option(acls), version: int }),
-  plain({ op: fc.constant('multi'), ops: fc.array(multiOp, { maxLength: 3 }) }),
-  plain({
-    op: fc.constant('multiRead'),
-    ops: fc.array(plain({ op: fc.constantFrom('getData', 'getChildren'), path: text, watch: fc.boolean() }), {
-      maxLength: 3,
-    }),
-  }),
-  plain({ op: fc.constant('getEphemerals'), prefixPath: text }),
-  plain({ op: fc.constant('addWatch'), path: text, mode: int }),
-  plain({ op: fc.constant('setWatches'), ...watches }),
-  plain({
-    op: fc.constant('setWatches2'),
-    ...watches,
-    persistentWatches: strings,
-    persistentRecursiveWatches: strings,
-  }),
-  plain({ op: fc.constantFrom('checkWatches', 'removeWatches'), path: text, type: int }),
-  plain({ op: fc.constant('auth'), authType: int, scheme: text, auth: nullableBytes }),
-  plain({ op: fc.constant('sasl'), token: nullableBytes }),
-  plain({
-    op: fc.constant('reconfig'),
-    joiningServers: fc.option(text),
-    leavingServers: fc.option(text),
-    newMembers: fc.option(text),
-    curConfigId: long,
-  }),
-  plain({ op: fc.constantFrom('whoAmI', 'ping', 'closeSession', 'deleteContainer') }),
-) as fc.Arbitrary<Request>
+const resultValues: { [Kind in ResultKind]: fc.Arbitrary<ResultValues[Kind]> } = {
+  string: text,
+  requestedPath: text,
+  orderedStrings: strings,
+  unorderedStrings: strings,
+  data: nullableBytes,
+  stat,
+  acl: acls,
+  int,
+  long,
+  boolean: fc.boolean(),
+  unorderedIdentities: fc.array(plain({ authScheme: text, user: text }), { maxLength: 3 }),
+  parts: fc.array(plain({ op: fc.constant('error'), err: int }), { maxLength: 3 }),
+}
+
+export function arbitraryResult(op: Result['op']): fc.Arbitrary<Result> {
+  const fields = resultFieldsOf(op).map(([name, kind]) => [name, resultValues[kind]] as const)
+  return plain({ op: fc.constant(op), ...Object.fromEntries(fields) }) as fc.Arbitrary<Result>
+}
 
 const createTxn = (op: 'create' | 'create2') =>
   plain({

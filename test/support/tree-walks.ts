@@ -4,7 +4,15 @@
  */
 import fc from 'fast-check'
 import type { Reaping, Requester } from '../../spec/tree/tree-types.js'
-import type { Acl, AskedAcl, MultiOp, Request } from '../../spec/vocabulary/index.js'
+import {
+  type Acl,
+  type AskedAcl,
+  type MultiOp,
+  type OperationName,
+  operationsWith,
+  type Request,
+} from '../../spec/vocabulary/index.js'
+import { arbitraryRequest } from '../../src/conform/suite/generated/arbitrary-request.js'
 
 const bytes = (text: string) => new TextEncoder().encode(text)
 const open: Acl = { perms: 31, id: { scheme: 'world', id: 'anyone' } }
@@ -98,42 +106,38 @@ const acl = fc.oneof(
 )
 const version = fc.constantFrom(-1, -1, 0, 1, 2, -2)
 const flags = fc.oneof({ weight: 3, arbitrary: fc.constantFrom(0, 1, 2, 3) }, fc.integer({ min: -1, max: 7 }))
+const ttl = fc.constantFrom(-1n, 0n, 1n, 60n, 60n, 60n, 60n, 1n << 40n)
+const paths = fc.array(path, { maxLength: 3 })
+const values = { path, prefix: path, paths, data, bytes: data, acl, version, createMode: flags, ttl }
+const any = (...ops: readonly [OperationName, ...OperationName[]]) => arbitraryRequest(values, ...ops)
+
 const part = fc.oneof(
-  fc.record({ op: fc.constantFrom('create', 'create2', 'createContainer'), path, data, acl, flags }),
-  fc.record({
-    op: fc.constant('createTTL'),
-    path,
-    data,
-    acl,
-    flags: fc.constantFrom(-1, 0, 1, 2, 4, 5, 5, 5, 5, 6, 6, 6),
-    ttl: fc.constantFrom(-1n, 0n, 1n, 60n, 60n, 60n, 60n, 1n << 40n),
-  }),
-  fc.record({ op: fc.constant('delete'), path, version }),
-  fc.record({ op: fc.constant('setData'), path, data, version }),
-  fc.record({ op: fc.constant('check'), path, version }),
+  any('create', 'create2', 'createContainer'),
+  arbitraryRequest(
+    { ...values, createMode: fc.constantFrom(-1, 0, 1, 2, 4, 5, 5, 5, 5, 6, 6, 6) },
+    'createTTL',
+  ),
+  any('delete'),
+  any('setData'),
+  any('check'),
+  ...operationsWith({ partOf: 'multi', isExtension: true }).map((op) => any(op)),
 ) as fc.Arbitrary<MultiOp>
+const usualReads = arbitraryRequest({ path, watch: fc.constant(false) }, 'getData', 'getChildren')
+const readPart = operationsWith({ partOf: 'multiRead', isExtension: true }).reduce<fc.Arbitrary<Request>>(
+  (others, op) => fc.oneof(others, any(op)),
+  usualReads,
+)
 const request = fc.oneof(
   { weight: 5, arbitrary: part },
-  fc.record({ op: fc.constant('setACL'), path, acl, version }),
-  fc.record({ op: fc.constant('deleteContainer') }),
+  any('setACL'),
+  any('deleteContainer'),
   fc.record({ op: fc.constant('reap'), path }),
-  fc.record({
-    op: fc.constantFrom('exists', 'getData', 'getChildren', 'getChildren2'),
-    path,
-    watch: fc.boolean(),
-  }),
-  fc.record({ op: fc.constantFrom('getACL', 'getAllChildrenNumber'), path }),
-  fc.record({ op: fc.constant('getEphemerals'), prefixPath: path }),
-  fc.record({
-    op: fc.constant('multiRead'),
-    ops: fc.array(
-      fc.record({ op: fc.constantFrom('getData', 'getChildren'), path, watch: fc.constant(false) }),
-      {
-        maxLength: 3,
-      },
-    ),
-  }),
+  any('exists', 'getData', 'getChildren', 'getChildren2'),
+  any('getACL', 'getAllChildrenNumber'),
+  any('getEphemerals'),
+  fc.record({ op: fc.constant('multiRead'), ops: fc.array(readPart, { maxLength: 3 }) }),
   { weight: 4, arbitrary: fc.record({ op: fc.constant('multi'), ops: fc.array(part, { maxLength: 4 }) }) },
+  ...operationsWith({ on: 'tree', isExtension: true }).map((op) => ({ weight: 2, arbitrary: any(op) })),
 ) as fc.Arbitrary<Request | Reaping>
 
 /** A configuration, and requests of two sessions. */

@@ -1,6 +1,7 @@
 /** A valid record of each operation and transaction, as seeds for mutations. */
-import { OpCode, type Request } from '../../spec/vocabulary/index.js'
+import { extensions, OpCode, type Request } from '../../spec/vocabulary/index.js'
 import type { MultiTxnPart, Transaction, Txn } from '../../src/core/tree/txn.js'
+import { sampleRequest } from '../../src/compare/scenario/sample-request.js'
 
 const acl = [
   { perms: 31, id: { scheme: 'world', id: 'anyone' } },
@@ -59,6 +60,7 @@ export const seedRequests: readonly Request[] = [
   { op: 'whoAmI' },
   { op: 'ping' },
   { op: 'closeSession' },
+  ...extensions.map((op) => sampleRequest(op, '/a')),
 ]
 
 const parts: readonly MultiTxnPart[] = [

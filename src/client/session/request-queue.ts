@@ -1,5 +1,5 @@
 /** The request queues of `session-connection.ts`: unsent requests, and those in flight. After a disconnection, it resends or fails each. */
-import type { Reply, Request } from '../../../spec/vocabulary/index.js'
+import { operationsWith, type Reply, type Request } from '../../../spec/vocabulary/index.js'
 import { Fifo } from '../../base/collections/fifo.js'
 import { lostBy } from './lost-writes.js'
 import { ZooKeeperError } from '../zookeeper-error.js'
@@ -28,14 +28,7 @@ interface Sent {
 
 /** Requests that change nothing, so that they can be sent twice. */
 const reads: ReadonlySet<Request['op']> = new Set([
-  'exists',
-  'getData',
-  'getChildren',
-  'getChildren2',
-  'getACL',
-  'getAllChildrenNumber',
-  'getEphemerals',
-  'multiRead',
+  ...operationsWith({ on: 'tree', kind: 'read' }),
   'sync',
   'whoAmI',
   'addWatch',

@@ -20,18 +20,24 @@
  *     lose-quorum    the server becomes read-only; `find-quorum` ends that
  *     set KEY=VALUE  configures the server, before the first connect
  *
+ * Any other operation takes its paths in order, `NAME` for a boolean that is true, and `NAME=VALUE` for other arguments.
  * `length=N` fills the data up with dots. `\u0001` is that character. A word in double quotes may contain spaces or be empty.
  * ACL: `SCHEME:ID:PERMS`, joined by `;`, PERMS of `cdrwa`: `world:anyone:r;auth::cdrwa`. Default: `world:anyone:cdrwa`.
  */
 import {
-  AddWatchMode,
-  CreateMode,
-  WatcherType,
   type Acl,
+  AddWatchMode,
+  type ArgumentKind,
+  argumentsOf,
+  type ArgumentValues,
   type Bytes,
+  CreateMode,
+  type CreateModeName,
   type MultiOp,
   type MultiReadOp,
+  operationOf,
   type Request,
+  WatcherType,
 } from '../../../spec/vocabulary/index.js'
 import type { Malformed } from '../../../spec/service/service-events.js'
 
@@ -111,90 +117,55 @@ function clientCommand(client: string, text: string): Command {
 export function parseRequest(text: string): Request {
   const [op = '', ...rest] = words(text)
   const { plain, options } = args(rest)
-  const path = plain[0] ?? ''
-  const watch = plain.includes('watch')
-  const paths = (key: string): string[] => (options.get(key) ?? '').split(',').filter((each) => each !== '')
-  switch (op) {
-    case 'exists':
-    case 'getData':
-    case 'getChildren':
-    case 'getChildren2':
-      return { op, path, watch }
-    case 'getACL':
-    case 'sync':
-    case 'getAllChildrenNumber':
-      return { op, path }
-    case 'deleteContainer':
-      return { op }
-    case 'getEphemerals':
-      return { op, prefixPath: path === '' ? '/' : path }
-    case 'setACL':
-      return { op, path, acl: acl(options.get('acl')), version: version(options) }
-    case 'addWatch':
-      return { op, path, mode: pick(AddWatchMode, options.get('mode') ?? 'persistent') }
-    case 'checkWatches':
-    case 'removeWatches':
-      return { op, path, type: pick(WatcherType, options.get('type') ?? 'any') }
-    case 'setWatches':
-    case 'setWatches2': {
-      const lists = {
-        relativeZxid: BigInt(options.get('since') ?? 0),
-        dataWatches: paths('data'),
-        existWatches: paths('exist'),
-        childWatches: paths('child'),
-      }
-      if (op === 'setWatches') return { op, ...lists }
-      return {
-        op,
-        ...lists,
-        persistentWatches: paths('persistent'),
-        persistentRecursiveWatches: paths('recursive'),
-      }
-    }
-    case 'auth':
-      return { op, authType: 0, scheme: path, auth: bytes(plain[1] ?? '') }
-    case 'sasl':
-      return { op, token: bytes(path) }
-    case 'reconfig':
-      return { op, joiningServers: path, leavingServers: null, newMembers: null, curConfigId: -1n }
-    case 'whoAmI':
-    case 'ping':
-    case 'closeSession':
-      return { op }
-    case 'multi':
-      return { op, ops: parts(text, op).map((part) => parseRequest(part) as MultiOp) }
-    case 'multiRead':
-      return { op, ops: parts(text, op).map((part) => parseRequest(part) as MultiReadOp) }
-    case 'delete':
-    case 'check':
-      return { op, path, version: version(options) }
-    case 'setData':
-      return { op, path, data: data(options), version: version(options) }
-    case 'create':
-    case 'create2':
-    case 'createContainer':
-    case 'createTTL':
-      return create(op, path, options)
-    default:
-      throw new CommandError(`unknown operation "${op}"`)
+  const [first = '', second = ''] = plain
+  if (op === 'auth') return { op, authType: 0, scheme: first, auth: bytes(second) }
+  if (op === 'sasl') return { op, token: bytes(first) }
+  if (op === 'reconfig')
+    return { op, joiningServers: first, leavingServers: null, newMembers: null, curConfigId: -1n }
+  if (operationOf(op) === undefined) throw new CommandError(`unknown operation "${op}"`)
+  const unread = [...plain]
+  const paths = (name: string) => (options.get(name) ?? '').split(',').filter((each) => each !== '')
+  const parsers: { [Kind in ArgumentKind]: (name: string) => ArgumentValues[Kind] } = {
+    path: () => unread.shift() ?? '',
+    prefix: () => unread.shift() || '/',
+    paths,
+    nullablePaths: paths,
+    data: (name) => data(options, name),
+    acl: (name) => acl(options.get(name)),
+    version: (name) => number(options.get(name) ?? '-1', name),
+    createMode: () => pick(CreateMode, options.get('mode') ?? usualMode(op)),
+    ttl: (name) => BigInt(options.get(name) ?? 1000),
+    watch: (name) => plain.includes(name),
+    watchMode: (name) => pick(AddWatchMode, options.get(name) ?? 'persistent'),
+    watcherType: (name) => pick(WatcherType, options.get(name) ?? 'any'),
+    int: (name) => number(options.get(name) ?? '0', name),
+    long: (name) => BigInt(options.get(name) ?? 0),
+    boolean: (name) => plain.includes(name),
+    string: (name) => options.get(name) ?? '',
+    nullableString: (name) => options.get(name) ?? null,
+    bytes: (name) => data(options, name),
+    writes: () => parts(text, op).map((part) => parseRequest(part) as MultiOp),
+    reads: () => parts(text, op).map((part) => parseRequest(part) as MultiReadOp),
   }
+  const fields = argumentsOf(op).map(([name, kind]) => [name, parsers[kind](optionName(name))])
+  return { op, ...Object.fromEntries(fields) } as Request
 }
 
-function create(
-  op: 'create' | 'create2' | 'createContainer' | 'createTTL',
-  path: string,
-  options: ReadonlyMap<string, string>,
-): Request {
-  const usual =
-    op === 'createContainer' ? 'container' : op === 'createTTL' ? 'persistentWithTTL' : 'persistent'
-  const fields = {
-    path,
-    data: data(options),
-    acl: acl(options.get('acl')),
-    flags: pick(CreateMode, options.get('mode') ?? usual),
-  }
-  return op === 'createTTL' ? { op, ...fields, ttl: BigInt(options.get('ttl') ?? 1000) } : { op, ...fields }
+const shortNames: Readonly<Record<string, string>> = {
+  relativeZxid: 'since',
+  dataWatches: 'data',
+  existWatches: 'exist',
+  childWatches: 'child',
+  persistentWatches: 'persistent',
+  persistentRecursiveWatches: 'recursive',
 }
+
+/** The name of a request's field in a command. */
+export const optionName = (field: string): string => shortNames[field] ?? field
+
+/** The mode of a creation whose command names none. */
+export const usualMode = (op: string): CreateModeName =>
+  op === 'createContainer' ? 'container' : op === 'createTTL' ? 'persistentWithTTL' : 'persistent'
 
 /** Words; a part in double quotes is one. */
 function words(text: string): string[] {
@@ -229,11 +200,8 @@ function parts(text: string, op: string): readonly string[] {
     .filter((part) => part !== '')
 }
 
-const version = (options: ReadonlyMap<string, string>): number =>
-  number(options.get('version') ?? '-1', 'version')
-
-function data(options: ReadonlyMap<string, string>): Bytes | null {
-  const text = options.get('data')
+function data(options: ReadonlyMap<string, string>, name: string): Bytes | null {
+  const text = options.get(name)
   const length = options.has('length') ? number(options.get('length'), 'length') : 0
   return text === 'null' ? null : bytes((text ?? '').padEnd(length, '.'))
 }

@@ -1,5 +1,12 @@
 /** Deep equality of a server's output and the spec's, for trace validation and conformance tests. Unordered lists are sorted first. */
-import type { MultiResult, Result } from '../../../spec/vocabulary/index.js'
+import {
+  fieldOf,
+  type MultiResult,
+  type Result,
+  resultFieldsOf,
+  type ResultKind,
+  type ResultValues,
+} from '../../../spec/vocabulary/index.js'
 import type { ServiceOutput } from '../../../spec/service/service-events.js'
 
 /** Whether two plain values are equal: bytes by content, 64-bit numbers by their two's complement, absent fields as undefined. */
@@ -35,26 +42,24 @@ export function inOrder(output: ServiceOutput): ServiceOutput {
 }
 
 function resultInOrder(result: Result): Result {
-  switch (result.op) {
-    case 'getChildren':
-    case 'getChildren2':
-      return { ...result, children: [...result.children].sort() }
-    case 'getEphemerals':
-      return { ...result, ephemerals: [...result.ephemerals].sort() }
-    case 'whoAmI': // SERVICE-38: the identities have no order.
-      return { ...result, clientInfo: [...result.clientInfo].sort(byIdentity) }
-    case 'multi':
-      return { ...result, results: result.results.map((part) => asCreate2(part)) }
-    case 'multiRead':
-      return {
-        ...result,
-        results: result.results.map((part) =>
-          part.op === 'getChildren' ? { ...part, children: [...part.children].sort() } : part,
-        ),
-      }
-    default:
-      return result
-  }
+  return sortResult(result.op === 'multi' ? { ...result, results: result.results.map(asCreate2) } : result)
+}
+
+/** Sorts the lists that the table of operations calls unordered. */
+export function sortResult<Sorted extends Result | MultiResult>(result: Sorted): Sorted {
+  let sorted = result
+  for (const [name, kind] of resultFieldsOf(result.op))
+    if (kind in sorters)
+      sorted = { ...sorted, [name]: sorters[kind as Unordered](fieldOf<never>(result, name)) }
+  return sorted
+}
+
+type Unordered = Extract<ResultKind, `unordered${string}` | 'parts'>
+
+const sorters: { readonly [Kind in Unordered]: (list: ResultValues[Kind]) => ResultValues[Kind] } = {
+  unorderedStrings: (strings) => [...strings].sort(),
+  unorderedIdentities: (identities) => [...identities].sort(byIdentity), // SERVICE-38
+  parts: (parts) => parts.map(sortResult),
 }
 
 type ClientInfo = Extract<Result, { op: 'whoAmI' }>['clientInfo'][number]

@@ -4,13 +4,17 @@
  */
 import {
   AddWatchMode,
-  CreateMode,
-  WatcherType,
-  type AskedAcl,
+  type ArgumentKind,
+  argumentsOf,
+  type ArgumentValues,
   type Bytes,
+  CreateMode,
+  fieldOf,
   type Request,
+  WatcherType,
 } from '../../../spec/vocabulary/index.js'
 import { formatAcl, formatBytes, nameOf } from './format-event.js'
+import { optionName, usualMode } from '../scenario/scenario-command.js'
 
 const usualAcl = 'world:anyone:cdrwa'
 
@@ -21,87 +25,52 @@ export function formatRequest(request: Request): string {
 
 function formatWords(request: Request): readonly string[] {
   const { op } = request
-  switch (op) {
-    case 'exists':
-    case 'getData':
-    case 'getChildren':
-    case 'getChildren2':
-      return [quoted(request.path), request.watch ? 'watch' : '']
-    case 'getACL':
-    case 'sync':
-    case 'getAllChildrenNumber':
-      return [quoted(request.path)]
-    case 'getEphemerals':
-      return [quoted(request.prefixPath)]
-    case 'setACL':
-      return [quoted(request.path), formatAclOption(request.acl), formatVersion(request.version)]
-    case 'addWatch':
-      return [quoted(request.path), option('mode', nameOf(AddWatchMode, request.mode), 'persistent')]
-    case 'checkWatches':
-    case 'removeWatches':
-      return [quoted(request.path), option('type', nameOf(WatcherType, request.type), 'any')]
-    case 'setWatches':
-    case 'setWatches2':
-      return [
-        option('since', String(request.relativeZxid), '0'),
-        paths('data', request.dataWatches),
-        paths('exist', request.existWatches),
-        paths('child', request.childWatches),
-        ...(op === 'setWatches2'
-          ? [
-              paths('persistent', request.persistentWatches),
-              paths('recursive', request.persistentRecursiveWatches),
-            ]
-          : []),
-      ]
-    case 'auth':
-      return [quoted(request.scheme), quoted(formatNullable(request.auth))]
-    case 'sasl':
-      return [quoted(formatNullable(request.token))]
-    case 'reconfig':
-      return [quoted(request.joiningServers ?? '')]
-    case 'multi':
-    case 'multiRead':
-      return [request.ops.map((part) => formatRequest(part)).join('; ')]
-    case 'delete':
-    case 'check':
-      return [quoted(request.path), formatVersion(request.version)]
-    case 'setData':
-      return [quoted(request.path), formatData(request.data), formatVersion(request.version)]
-    case 'create':
-    case 'create2':
-    case 'createContainer':
-    case 'createTTL': {
-      const usual =
-        op === 'createContainer' ? 'container' : op === 'createTTL' ? 'persistentWithTTL' : 'persistent'
-      return [
-        quoted(request.path),
-        formatData(request.data),
-        option('mode', nameOf(CreateMode, request.flags), usual),
-        formatAclOption(request.acl),
-        op === 'createTTL' ? option('ttl', String(request.ttl), '1000') : '',
-      ]
-    }
-    case 'deleteContainer':
-    case 'whoAmI':
-    case 'ping':
-    case 'closeSession':
-      return []
-  }
+  if (op === 'auth') return [quoted(request.scheme), quoted(formatNullable(request.auth))]
+  if (op === 'sasl') return [quoted(formatNullable(request.token))]
+  if (op === 'reconfig') return [quoted(request.joiningServers ?? '')]
+  return argumentsOf(op)
+    .toSorted(([, one], [, other]) => lastKinds.indexOf(one) - lastKinds.indexOf(other))
+    .map(([name, kind]) => formatters[kind](fieldOf<never>(request, name), optionName(name), op))
 }
+
+/** These arguments follow all others. */
+const lastKinds: readonly ArgumentKind[] = ['acl', 'version', 'ttl']
 
 const option = (name: string, value: string, usual: string): string =>
   value === usual ? '' : `${name}=${quoted(value)}`
 
-const formatVersion = (version: number): string => option('version', String(version), '-1')
+const formatData = (data: Bytes | null, name: string) =>
+  option(name, data === null ? 'null' : formatBytes(data), '')
+const formatPaths = (list: readonly string[], name: string) => option(name, list.join(','), '')
+const formatFlag = (isSet: boolean, name: string) => (isSet ? name : '')
+const formatNumber = (usual: string) => (value: number | bigint, name: string) =>
+  option(name, String(value), usual)
+const formatParts = (parts: readonly Request[]) => parts.map(formatRequest).join('; ')
 
-const formatData = (data: Bytes | null): string =>
-  option('data', data === null ? 'null' : formatNullable(data), '')
-
-const formatAclOption = (acl: readonly AskedAcl[] | null): string =>
-  option('acl', acl === null ? 'null' : acl.map(formatAcl).join(';'), usualAcl)
-
-const paths = (name: string, list: readonly string[]): string => option(name, list.join(','), '')
+const formatters: {
+  readonly [Kind in ArgumentKind]: (value: ArgumentValues[Kind], name: string, op: string) => string
+} = {
+  path: quoted,
+  prefix: quoted,
+  paths: formatPaths,
+  nullablePaths: formatPaths,
+  data: formatData,
+  acl: (acl, name) => option(name, acl === null ? 'null' : acl.map(formatAcl).join(';'), usualAcl),
+  version: formatNumber('-1'),
+  createMode: (flags, _, op) => option('mode', nameOf(CreateMode, flags), usualMode(op)),
+  ttl: formatNumber('1000'),
+  watch: formatFlag,
+  watchMode: (mode, name) => option(name, nameOf(AddWatchMode, mode), 'persistent'),
+  watcherType: (type, name) => option(name, nameOf(WatcherType, type), 'any'),
+  int: formatNumber('0'),
+  long: formatNumber('0'),
+  boolean: formatFlag,
+  string: (text, name) => option(name, text, ''),
+  nullableString: (text, name) => (text === null ? '' : `${name}=${quoted(text)}`),
+  bytes: formatData,
+  writes: formatParts,
+  reads: formatParts,
+}
 
 const formatNullable = (bytes: Bytes | null): string => (bytes === null ? '' : formatBytes(bytes))
 

@@ -134,6 +134,7 @@ function rebuildPart(txn: Txn): MultiOp {
     case 'deleteContainer':
       return { op: 'delete', path: txn.path, version: -1 }
     default:
+      txn.op satisfies 'setACL' | 'multi' | 'error' | 'createSession' | 'closeSession'
       throw new TypeError(`${txn.op} is no part of a multi`)
   }
 }

@@ -1,7 +1,7 @@
 /** Finds a test case's conformance class, such as Essential (applications rely on it) or Exact (Apache does it). A failure has its clause's class. */
 import { rules } from '../../base/io/read-rules.js'
 import { type Clause, type ConformanceClass, parseRule } from '../../base/rules/rule-clauses.js'
-import { ErrorCode } from '../../../spec/vocabulary/index.js'
+import { ErrorCode, extensions, operations } from '../../../spec/vocabulary/index.js'
 import { hasOddInput } from './case-order.js'
 import type { Case } from './case.js'
 import type { Suite } from './result.js'
@@ -35,6 +35,9 @@ const exactFeatures: Partial<Record<Feature, string>> = {
   reconfig: 'SERVICE-36',
   whoAmI: 'SERVICE-38',
   sasl: 'WIRE-55',
+  ...Object.fromEntries(
+    extensions.map((op) => [op, 'rule' in operations[op] ? operations[op].rule : 'WIRE-50']),
+  ),
 }
 
 export const rulesOfExactFeatures = (each: Case): readonly string[] =>

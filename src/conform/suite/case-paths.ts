@@ -1,5 +1,5 @@
 /** Isolates concurrent conformance cases: prefixes each path with the case's own znode, like a chroot, and strips the prefix for reports. */
-import type { Request } from '../../../spec/vocabulary/index.js'
+import { argumentsOf, fieldOf, type Request } from '../../../spec/vocabulary/index.js'
 import type { Deviation } from './oracle/deviation.js'
 import { masked } from './oracle/failure-code.js'
 
@@ -25,11 +25,11 @@ export function placedRequest<T extends Request>(request: T, root: string): T {
   const at = (path: string) => placed(path, root)
   const all = (paths: readonly string[]) => paths.map(at)
   const change: Record<string, unknown> = {}
-  for (const [key, value] of Object.entries(request)) {
-    if (key === 'path' || key === 'prefixPath') change[key] = at(value as string)
-    else if (key.endsWith('Watches')) change[key] = all(value as readonly string[])
-    else if (key === 'ops')
-      change[key] = (value as readonly Request[]).map((part) => placedRequest(part, root))
+  for (const [name, kind] of argumentsOf(request.op)) {
+    if (kind === 'path' || kind === 'prefix') change[name] = at(fieldOf(request, name))
+    else if (kind === 'paths' || kind === 'nullablePaths') change[name] = all(fieldOf(request, name))
+    else if (kind === 'writes' || kind === 'reads')
+      change[name] = fieldOf<readonly Request[]>(request, name).map((part) => placedRequest(part, root))
   }
   // A sequential create of `/` needs the slash. Otherwise it would create a sibling of the case's znode.
   if ('flags' in request && request.path === '/' && (request.flags & sequential) !== 0)

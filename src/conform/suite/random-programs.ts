@@ -1,5 +1,6 @@
 /** Property-based testing for `zoospec conform --minutes`: runs random programs of several clients. fast-check shrinks a failure to a reusable case. */
 import fc from 'fast-check'
+import { extensions, type OperationName, operationsWith } from '../../../spec/vocabulary/index.js'
 import { parseRequest } from '../../compare/scenario/scenario-command.js'
 import type { Case } from './case.js'
 import { parseCases } from './case-file.js'
@@ -10,6 +11,8 @@ import type { Target } from './target/target.js'
 import { violatedRules, waiverOf, type Waivers } from './verdict.js'
 import type { Visit } from './visit-target.js'
 import { isConventional } from './write-guard.js'
+import { arbitraryRequest } from './generated/arbitrary-request.js'
+import { formatRequest } from '../../compare/traces/format-request.js'
 
 const client = fc.constantFrom('a', 'b', 'c')
 
@@ -170,12 +173,16 @@ const setData = fc
   .tuple(path, data, version)
   .map(([at, bytes, expected]) => `setData ${at} data=${bytes} version=${expected}`)
 
+const generated = (op: OperationName) =>
+  arbitraryRequest({ path, prefix: path, version }, op).map(formatRequest)
+
 const part = fc.oneof(
   fc.tuple(path, data, mode).map(([at, bytes, kind]) => `create ${at} data=${bytes} mode=${kind}`),
   fc.tuple(path, mode).map(([at, kind]) => `create2 ${at} mode=${kind}`),
   deletion,
   setData,
   fc.tuple(path, version).map(([at, expected]) => `check ${at} version=${expected}`),
+  ...operationsWith({ partOf: 'multi', isExtension: true }).map(generated),
 )
 const paths = fc
   .uniqueArray(fc.constantFrom('/a', '/b', '/a/x', '/c'), { maxLength: 3 })
@@ -249,4 +256,5 @@ export const request = fc.oneof(
   { weight: 1, arbitrary: fc.tuple(paths, paths).map(([d, c]) => `setWatches since=2 data=${d} child=${c}`) },
   { weight: 2, arbitrary: fc.constantFrom('auth digest ann:secret', 'auth digest bob:pass', 'auth ip x') },
   { weight: 1, arbitrary: fc.constantFrom('whoAmI', 'ping') },
+  ...extensions.map((op) => ({ weight: 2, arbitrary: generated(op) })),
 )

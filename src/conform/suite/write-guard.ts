@@ -3,7 +3,14 @@
  * parses outgoing bytes, and assumes the worst server: one that rejects nothing, resolves `..`, and resolves a null or relative path from the root.
  */
 import type { Asked } from '../../../spec/service/service-events.js'
-import { CreateMode } from '../../../spec/vocabulary/index.js'
+import {
+  argumentsOf,
+  changingOperations,
+  CreateMode,
+  extensions,
+  fieldOf,
+  type Request,
+} from '../../../spec/vocabulary/index.js'
 import { JuteReader, MarshallingError, readRequest, requestNames } from '../../core/wire/index.js'
 import { mayHarm, writesOutside } from './result.js'
 import { framesOf } from './target/features-of.js'
@@ -38,9 +45,7 @@ export function isBelow(path: string, root: string): boolean {
   return true
 }
 
-const writes = new Set(['create', 'create2', 'createContainer', 'createTTL', 'delete', 'setData', 'setACL'])
-
-const forLeader = new Set([...writes, 'multi', 'check', 'sync'])
+const forLeader = new Set([...changingOperations, 'check', 'sync'])
 
 /** A frame begins with 4 bytes each of xid and opcode. */
 const operationOf = (frame: Buffer) => (frame.length < 8 ? undefined : requestNames.get(frame.readInt32BE(4)))
@@ -51,17 +56,25 @@ function writtenPaths(frame: Buffer): readonly string[] {
   if (op === undefined) return []
   if (op === 'reconfig') return ['/zookeeper/config']
   if (op === 'deleteContainer') return ['/']
+  if (!changingOperations.includes(op)) return []
   const reader = new JuteReader(frame.subarray(8))
   try {
-    if (writes.has(op)) return [reader.nullableString() ?? '/']
-    const request = op === 'multi' && reader.remaining > 0 ? readRequest(op, reader) : undefined
-    return request?.op === 'multi'
-      ? request.ops.flatMap((part) => (writes.has(part.op) ? part.path : []))
-      : []
+    if (op === 'multi' && reader.remaining === 0) return []
+    if (op === 'multi' || extensions.includes(op)) return changedPaths(readRequest(op, reader))
+    // Apache's other writes begin with their only path, which counts even if the rest is unreadable.
+    return [reader.nullableString() ?? '/']
   } catch (error) {
     if (error instanceof MarshallingError) return ['/']
     throw error
   }
+}
+
+function changedPaths(request: Request): readonly string[] {
+  if (request.op === 'multi') return request.ops.flatMap(changedPaths)
+  if (request.op === 'check') return []
+  return argumentsOf(request.op)
+    .filter(([, kind]) => ['path', 'prefix', 'paths', 'nullablePaths'].includes(kind))
+    .flatMap(([name]) => fieldOf<string | readonly string[]>(request, name))
 }
 
 function isConventionalFrame(frame: Buffer): boolean {

@@ -4,20 +4,16 @@ import {
   type Id,
   type MultiReadOp,
   type MultiResult,
-  type Request,
+  type RequestOf,
   type SessionId,
+  type TreeRead,
 } from '../../../spec/vocabulary/index.js'
 import type { Access } from '../acl/access.js'
 import type { Answer, DataTree } from './data-tree.js'
 import type { Znode } from './znode.js'
 
 /** The requests that the tree answers without a transaction. */
-export type ReadRequest =
-  | Extract<
-      Request,
-      { op: 'exists' | 'getData' | 'getChildren' | 'getChildren2' | 'getEphemerals' | 'multiRead' }
-    >
-  | { readonly op: 'getACL' | 'getAllChildrenNumber'; readonly path: string }
+export type ReadRequest = RequestOf<TreeRead>
 
 /** The sender of a request: its session, and the identities that its connection has proved. */
 export interface Asker {

@@ -1,5 +1,11 @@
 /** Turns a write into its transaction or its error. A multi is atomic. */
-import { ErrorCode, type MultiOp, OpCode, type Request } from '../../../spec/vocabulary/index.js'
+import {
+  ErrorCode,
+  type MultiOp,
+  OpCode,
+  type OperationWith,
+  type RequestOf,
+} from '../../../spec/vocabulary/index.js'
 import type { Access } from '../acl/access.js'
 import type { DataTree } from './data-tree.js'
 import { OutstandingChanges } from './outstanding.js'
@@ -21,12 +27,11 @@ export type { Place } from './operations.js'
 /** The requests that become transactions. */
 export type WriteRequest =
   | MultiOp
-  | Extract<Request, { op: 'setACL' | 'multi' }>
+  | RequestOf<Exclude<OperationWith<{ kind: 'write' }>, MultiOp['op'] | 'deleteContainer' | 'reconfig'>>
   /** A reaping: the server's own, never a client's (TREE-88). */
   | { readonly op: 'deleteContainer'; readonly path: string }
   | ({ readonly op: 'reconfig' } & Reconfigure)
   | { readonly op: 'createSession'; readonly timeOut: number }
-  | { readonly op: 'closeSession' }
 
 /** TREE-89: the body of every write that is refused for its length. */
 export const tooLongTxn: Txn = { op: 'error', err: tooLong.err }

@@ -1,19 +1,59 @@
-/** Encodes and decodes replies and notifications (WIRE-30, WIRE-34, WIRE-35, WIRE-36, WIRE-50, WIRE-61 to WIRE-63). */
+/**
+ * Encodes and decodes replies and notifications (WIRE-30, WIRE-34, WIRE-35, WIRE-36, WIRE-50, WIRE-61 to WIRE-63) by the table
+ * of operations. The frequent results are spelled out, because access to fields by computed names is slow.
+ */
 import {
   ErrorCode,
-  OpCode,
-  Xid,
   type EventType,
   type MultiResult,
   type Notification,
+  OpCode,
+  operationOf,
   type Reply,
   type Request,
   type Result,
+  resultFieldsOf,
+  type ResultValues,
+  Xid,
 } from '../../../spec/vocabulary/index.js'
 import type { JuteReader } from './jute-reader.js'
 import type { JuteWriter } from './jute-writer.js'
 import { readAcls, readStat, readStrings, writeAcls, writeStat, writeStrings } from './records.js'
-import { writeMultiHeader } from './requests.js'
+import { requestNames, writeMultiHeader } from './requests.js'
+import {
+  boolean,
+  buffer,
+  type Codecs,
+  int,
+  long,
+  nullableString,
+  readFields,
+  string,
+  writeFields,
+} from './fields.js'
+
+/** The encoding of each kind of field. */
+export const resultCodecs: Codecs<ResultValues> = {
+  string,
+  requestedPath: { read: string.read, write: nullableString.write },
+  orderedStrings: { read: readStrings, write: writeStrings },
+  unorderedStrings: { read: readStrings, write: writeStrings },
+  data: buffer,
+  stat: { read: readStat, write: writeStat },
+  acl: { read: (reader) => readAcls(reader) ?? [], write: writeAcls },
+  int,
+  long,
+  boolean,
+  unorderedIdentities: {
+    read: (reader) => reader.vector(8, (each) => ({ authScheme: each.string(), user: each.string() })) ?? [],
+    write: (writer, identities) =>
+      writer.vector(identities, (each, { authScheme, user }) => {
+        each.string(authScheme)
+        each.string(user)
+      }),
+  },
+  parts: { read: readParts, write: writeParts },
+}
 
 /** Writes a complete frame: length, header, and the record if there is one. @param type the request's opcode */
 export function writeReply(writer: JuteWriter, reply: Reply, type?: number): void {
@@ -45,26 +85,18 @@ export function writeNotification(writer: JuteWriter, { zxid, event }: Notificat
 export function writeResult(writer: JuteWriter, result: Result): void {
   switch (result.op) {
     case 'create':
-    case 'sync':
       writer.string(result.path)
       return
     case 'create2':
-    case 'createContainer':
-    case 'createTTL':
       writer.string(result.path)
       writeStat(writer, result.stat)
       return
     case 'exists':
     case 'setData':
-    case 'setACL':
       writeStat(writer, result.stat)
       return
     case 'getData':
       writer.buffer(result.data)
-      writeStat(writer, result.stat)
-      return
-    case 'getACL':
-      writeAcls(writer, result.acl)
       writeStat(writer, result.stat)
       return
     case 'getChildren':
@@ -74,33 +106,18 @@ export function writeResult(writer: JuteWriter, result: Result): void {
       writeStrings(writer, result.children)
       writeStat(writer, result.stat)
       return
-    case 'multi':
-    case 'multiRead':
-      for (const part of result.results) writePart(writer, part)
-      writeMultiHeader(writer, -1, true, -1)
-      return
-    case 'getEphemerals':
-      writeStrings(writer, result.ephemerals)
-      return
-    case 'getAllChildrenNumber':
-      writer.int(result.totalNumber)
-      return
-    case 'whoAmI':
-      writer.vector(result.clientInfo, (each, info) => {
-        each.string(info.authScheme)
-        each.string(info.user)
-      })
-      return
-    case 'sasl':
-      writer.buffer(result.token)
-      return
     // An `ErrorResponse`, though nothing went wrong.
     case 'addWatch':
       writer.int(ErrorCode.Ok)
       return
     default:
-      return
+      writeFields(writer, result, resultFieldsOf(result.op), resultCodecs)
   }
+}
+
+function writeParts(writer: JuteWriter, parts: readonly MultiResult[]): void {
+  for (const part of parts) writePart(writer, part)
+  writeMultiHeader(writer, -1, true, -1)
 }
 
 function writePart(writer: JuteWriter, part: MultiResult): void {
@@ -127,38 +144,14 @@ export function readWatcherEvent(reader: JuteReader): Notification['event'] {
 export function readResult(op: Request['op'], reader: JuteReader): Result {
   switch (op) {
     case 'create':
-    case 'sync':
       return { op, path: reader.string() }
     case 'create2':
-    case 'createContainer':
-    case 'createTTL':
       return { op, path: reader.string(), stat: readStat(reader) }
     case 'exists':
     case 'setData':
-    case 'setACL':
       return { op, stat: readStat(reader) }
     case 'getData':
       return { op, data: reader.buffer(), stat: readStat(reader) }
-    case 'getACL':
-      return { op, acl: readAcls(reader) ?? [], stat: readStat(reader) }
-    case 'getChildren':
-      return { op, children: readStrings(reader) }
-    case 'getChildren2':
-      return { op, children: readStrings(reader), stat: readStat(reader) }
-    case 'multi':
-    case 'multiRead':
-      return { op, results: readParts(reader) }
-    case 'getEphemerals':
-      return { op, ephemerals: readStrings(reader) }
-    case 'getAllChildrenNumber':
-      return { op, totalNumber: reader.int() }
-    case 'whoAmI':
-      return {
-        op,
-        clientInfo: reader.vector(8, (each) => ({ authScheme: each.string(), user: each.string() })) ?? [],
-      }
-    case 'sasl':
-      return { op, token: reader.buffer() }
     case 'addWatch':
       reader.int()
       return { op }
@@ -166,7 +159,7 @@ export function readResult(op: Request['op'], reader: JuteReader): Result {
     case 'reconfig':
       return { op: 'getData', data: reader.buffer(), stat: readStat(reader) }
     default:
-      return { op }
+      return readFields(reader, op, resultFieldsOf(op), resultCodecs) as Result
   }
 }
 
@@ -182,28 +175,9 @@ function readParts(reader: JuteReader): MultiResult[] {
 }
 
 function readPart(type: number, reader: JuteReader): MultiResult {
-  switch (type) {
-    case OpCode.create:
-      return { op: 'create', path: reader.string() }
-    case OpCode.create2:
-      return { op: 'create2', path: reader.string(), stat: readStat(reader) }
-    case OpCode.createContainer:
-      return { op: 'createContainer', path: reader.string(), stat: readStat(reader) }
-    case OpCode.createTTL:
-      return { op: 'createTTL', path: reader.string(), stat: readStat(reader) }
-    case OpCode.setData:
-      return { op: 'setData', stat: readStat(reader) }
-    case OpCode.delete:
-      return { op: 'delete' }
-    case OpCode.check:
-      return { op: 'check' }
-    case OpCode.getData:
-      return { op: 'getData', data: reader.buffer(), stat: readStat(reader) }
-    case OpCode.getChildren:
-      return { op: 'getChildren', children: readStrings(reader) }
-    case OpCode.error:
-      return { op: 'error', err: reader.int() }
-    default:
-      throw reader.error("the type of a multi's result", String(type))
-  }
+  if (type === OpCode.error) return { op: 'error', err: reader.int() }
+  const op = requestNames.get(type)
+  if (op === undefined || operationOf(op)?.partOf === undefined)
+    throw reader.error("the type of a multi's result", String(type))
+  return readResult(op, reader) as MultiResult
 }

@@ -1,18 +1,73 @@
-/** Encodes and decodes requests (WIRE-30, WIRE-50, WIRE-60). */
-import { OpCode, type MultiOp, type MultiReadOp, type Request } from '../../../spec/vocabulary/index.js'
+/**
+ * Encodes and decodes requests (WIRE-30, WIRE-50, WIRE-60) by the table of operations. The frequent ones are spelled out,
+ * because access to fields by computed names is slow.
+ */
+import {
+  argumentsOf,
+  type ArgumentValues,
+  type MultiOp,
+  type MultiReadOp,
+  OpCode,
+  operationNames,
+  operationsWith,
+  type Request,
+} from '../../../spec/vocabulary/index.js'
 import { type JuteReader, NullPathError } from './jute-reader.js'
 import type { JuteWriter } from './jute-writer.js'
 import { readAskedAcls, writeAcls, writeStrings } from './records.js'
+import {
+  boolean,
+  buffer,
+  type Codec,
+  type Codecs,
+  int,
+  long,
+  nullableString,
+  readFields,
+  string,
+  writeFields,
+} from './fields.js'
 
-/** Operations that no client requests. */
-const internal: readonly string[] = ['notification', 'createSession', 'error']
+const byNumber = <Op extends Request['op']>(ops: readonly Op[]): ReadonlyMap<number, Op> =>
+  new Map(ops.map((op) => [OpCode[op], op]))
 
 /** The request of each type; undefined for a type that no client may send. */
-export const requestNames: ReadonlyMap<number, Request['op']> = new Map(
-  Object.entries(OpCode).flatMap(([op, type]) =>
-    internal.includes(op) ? [] : [[type, op as Request['op']]],
-  ),
-)
+export const requestNames = byNumber(operationNames)
+const multiOps = byNumber(operationsWith({ partOf: 'multi' }))
+const multiReadOps = byNumber(operationsWith({ partOf: 'multiRead' }))
+const multiReadParts = `${[...multiReadOps.values()].join(' or ')}, the parts of a multiRead`
+
+const stringOrEmpty: Codec<string> = { ...string, read: (reader) => reader.nullableString() ?? '' }
+
+/** The encoding of each kind of argument. */
+export const argumentCodecs: Codecs<ArgumentValues> = {
+  path: { ...string, read: (reader) => reader.path() },
+  prefix: stringOrEmpty,
+  paths: { read: readPaths, write: writeStrings },
+  nullablePaths: { read: readLastingPaths, write: writeStrings },
+  data: { ...buffer, read: (reader) => reader.data() },
+  acl: { read: readAskedAcls, write: writeAcls },
+  version: int,
+  createMode: int,
+  ttl: long,
+  watch: boolean,
+  watchMode: int,
+  watcherType: int,
+  int,
+  long,
+  boolean,
+  string: stringOrEmpty,
+  nullableString,
+  bytes: buffer,
+  writes: {
+    read: (reader) => readParts(reader, multiOps, 'the type of a part that a multi may have') as MultiOp[],
+    write: writeParts,
+  },
+  reads: {
+    read: (reader) => readParts(reader, multiReadOps, multiReadParts) as MultiReadOp[],
+    write: writeParts,
+  },
+}
 
 /**
  * Reads the record that follows a request's header.
@@ -38,72 +93,21 @@ function checkNumber(request: Request, reader: JuteReader): void {
 
 function readRecord(op: Request['op'], reader: JuteReader): Request {
   switch (op) {
-    case 'create':
-    case 'create2':
-    case 'createContainer':
-    case 'createTTL':
-    case 'delete':
-    case 'setData':
-    case 'check':
-      return readMultiOp(op, reader)
     case 'getData':
     case 'getChildren':
     case 'exists':
     case 'getChildren2':
       return { op, path: reader.path(), watch: reader.bool() }
-    case 'getACL':
-    case 'sync':
-    case 'getAllChildrenNumber':
-      return { op, path: reader.path() }
-    case 'setACL':
-      return { op, path: reader.path(), acl: readAskedAcls(reader), version: reader.int() }
-    case 'multi':
-      return { op, ops: readMulti(reader) }
-    case 'multiRead':
-      return { op, ops: readMultiRead(reader) }
-    case 'getEphemerals':
-      return { op, prefixPath: reader.nullableString() ?? '' }
-    case 'addWatch':
-      return { op, path: reader.path(), mode: reader.int() }
-    case 'setWatches':
-      return { op, ...readWatches(reader) }
-    case 'setWatches2':
-      return {
-        op,
-        ...readWatches(reader),
-        persistentWatches: readLastingPaths(reader),
-        persistentRecursiveWatches: readLastingPaths(reader),
-      }
-    case 'checkWatches':
-    case 'removeWatches':
-      return { op, path: reader.path(), type: reader.int() }
-    case 'auth':
-      return { op, authType: reader.int(), scheme: reader.nullableString() ?? '', auth: reader.buffer() }
-    case 'sasl':
-      return { op, token: reader.buffer() }
-    case 'reconfig':
-      return {
-        op,
-        joiningServers: reader.nullableString(),
-        leavingServers: reader.nullableString(),
-        newMembers: reader.nullableString(),
-        curConfigId: reader.long(),
-      }
-    // Rejected whatever its record (TREE-88).
-    case 'deleteContainer':
-    case 'whoAmI':
-    case 'ping':
-    case 'closeSession':
-      return { op }
-  }
-}
-
-function readWatches(reader: JuteReader) {
-  return {
-    relativeZxid: reader.long(),
-    dataWatches: readPaths(reader),
-    existWatches: readPaths(reader),
-    childWatches: readPaths(reader),
+    case 'create':
+    case 'create2':
+      return { op, path: reader.path(), data: reader.data(), acl: readAskedAcls(reader), flags: reader.int() }
+    case 'delete':
+    case 'check':
+      return { op, path: reader.path(), version: reader.int() }
+    case 'setData':
+      return { op, path: reader.path(), data: reader.data(), version: reader.int() }
+    default:
+      return readFields(reader, op, argumentsOf(op), argumentCodecs) as Request
   }
 }
 
@@ -121,71 +125,22 @@ function readLastingPaths(reader: JuteReader): string[] {
   return paths.filter((path) => path !== null)
 }
 
-function readMultiOp(op: MultiOp['op'], reader: JuteReader): MultiOp {
-  switch (op) {
-    case 'create':
-    case 'create2':
-    case 'createContainer':
-      return {
-        op,
-        path: reader.path(),
-        data: reader.data(),
-        acl: readAskedAcls(reader),
-        flags: reader.int(),
-      }
-    case 'createTTL':
-      return {
-        op,
-        path: reader.path(),
-        data: reader.data(),
-        acl: readAskedAcls(reader),
-        flags: reader.int(),
-        ttl: reader.long(),
-      }
-    case 'delete':
-    case 'check':
-      return { op, path: reader.path(), version: reader.int() }
-    case 'setData':
-      return { op, path: reader.path(), data: reader.data(), version: reader.int() }
-  }
-}
-
 /** Reads parts up to the final header. */
-function* parts(reader: JuteReader): Generator<number> {
+function readParts(
+  reader: JuteReader,
+  allowed: ReadonlyMap<number, Request['op']>,
+  expected: string,
+): Request[] {
+  const parts: Request[] = []
   for (;;) {
     const type = reader.int()
     const done = reader.bool()
     reader.int()
-    if (done) return
-    yield type
+    if (done) return parts
+    const op = allowed.get(type)
+    if (op === undefined) throw reader.error(expected, String(type))
+    parts.push(readRecord(op, reader))
   }
-}
-
-const multiOps: ReadonlyMap<number, MultiOp['op']> = new Map(
-  (['create', 'create2', 'createContainer', 'createTTL', 'delete', 'setData', 'check'] as const).map((op) => [
-    OpCode[op],
-    op,
-  ]),
-)
-
-function readMulti(reader: JuteReader): MultiOp[] {
-  const ops: MultiOp[] = []
-  for (const type of parts(reader)) {
-    const op = multiOps.get(type)
-    if (op === undefined) throw reader.error('the type of a part that a multi may have', String(type))
-    ops.push(readMultiOp(op, reader))
-  }
-  return ops
-}
-
-function readMultiRead(reader: JuteReader): MultiReadOp[] {
-  const ops: MultiReadOp[] = []
-  for (const type of parts(reader)) {
-    const op = type === OpCode.getData ? 'getData' : type === OpCode.getChildren ? 'getChildren' : undefined
-    if (op === undefined) throw reader.error('getData or getChildren, the parts of a multiRead', String(type))
-    ops.push({ op, path: reader.path(), watch: reader.bool() })
-  }
-  return ops
 }
 
 /** Writes a complete frame: length, header, record. */
@@ -201,13 +156,10 @@ function writeRequestRecord(writer: JuteWriter, request: Request): void {
   switch (request.op) {
     case 'create':
     case 'create2':
-    case 'createContainer':
-    case 'createTTL':
       writer.string(request.path)
       writer.buffer(request.data)
       writeAcls(writer, request.acl)
       writer.int(request.flags)
-      if (request.op === 'createTTL') writer.long(request.ttl)
       return
     case 'delete':
     case 'check':
@@ -226,67 +178,17 @@ function writeRequestRecord(writer: JuteWriter, request: Request): void {
       writer.string(request.path)
       writer.bool(request.watch)
       return
-    case 'getACL':
-    case 'sync':
-    case 'getAllChildrenNumber':
-      writer.string(request.path)
-      return
-    case 'setACL':
-      writer.string(request.path)
-      writeAcls(writer, request.acl)
-      writer.int(request.version)
-      return
-    case 'multi':
-    case 'multiRead':
-      for (const op of request.ops) {
-        writeMultiHeader(writer, OpCode[op.op], false, -1)
-        writeRequestRecord(writer, op)
-      }
-      writeMultiHeader(writer, -1, true, -1)
-      return
-    case 'getEphemerals':
-      writer.string(request.prefixPath)
-      return
-    case 'addWatch':
-      writer.string(request.path)
-      writer.int(request.mode)
-      return
-    case 'setWatches':
-    case 'setWatches2':
-      writer.long(request.relativeZxid)
-      writeStrings(writer, request.dataWatches)
-      writeStrings(writer, request.existWatches)
-      writeStrings(writer, request.childWatches)
-      if (request.op === 'setWatches2') {
-        writeStrings(writer, request.persistentWatches)
-        writeStrings(writer, request.persistentRecursiveWatches)
-      }
-      return
-    case 'checkWatches':
-    case 'removeWatches':
-      writer.string(request.path)
-      writer.int(request.type)
-      return
-    case 'auth':
-      writer.int(request.authType)
-      writer.string(request.scheme)
-      writer.buffer(request.auth)
-      return
-    case 'sasl':
-      writer.buffer(request.token)
-      return
-    case 'reconfig':
-      writer.string(request.joiningServers)
-      writer.string(request.leavingServers)
-      writer.string(request.newMembers)
-      writer.long(request.curConfigId)
-      return
-    case 'deleteContainer':
-    case 'whoAmI':
-    case 'ping':
-    case 'closeSession':
-      return
+    default:
+      writeFields(writer, request, argumentsOf(request.op), argumentCodecs)
   }
+}
+
+function writeParts(writer: JuteWriter, parts: readonly Request[]): void {
+  for (const part of parts) {
+    writeMultiHeader(writer, OpCode[part.op], false, -1)
+    writeRequestRecord(writer, part)
+  }
+  writeMultiHeader(writer, -1, true, -1)
 }
 
 /** Writes the jute `MultiHeader` that precedes each part, and ends them. */

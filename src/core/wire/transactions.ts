@@ -68,6 +68,8 @@ function writeTxn(writer: JuteWriter, txn: Txn): void {
     case 'multi':
       writer.vector(txn.txns, writePart)
       return
+    default:
+      txn satisfies never
   }
 }
 

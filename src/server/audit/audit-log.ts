@@ -1,12 +1,13 @@
 /** Logs who changed what (`audit.enable`), with Apache's text, by a logger of its own. */
 import {
-  type SessionId,
   type AskedAcl,
   CreateMode,
   type CreateModeName,
   ErrorCode,
+  type OperationWith,
   Perms,
   type Request,
+  type SessionId,
 } from '../../../spec/vocabulary/index.js'
 import type { Access } from '../../core/acl/access.js'
 import type { Logger } from '../../base/platform/logger.js'
@@ -82,6 +83,7 @@ function auditedRequest(request: Request, { err, result }: Outcome): readonly Au
     case 'multi':
       return auditedMulti(request, result)
     default:
+      request.op satisfies OperationWith<{ kind: 'read' }> | 'check' | 'deleteContainer' | 'closeSession'
       return []
   }
 }

@@ -1,5 +1,5 @@
 /** Estimates the size of a read's reply without executing the read, so that `admission.ts` can delay it until there is memory. */
-import { OpCode, type Request } from '../../../spec/vocabulary/index.js'
+import { OpCode, type OperationWith, type RequestOf } from '../../../spec/vocabulary/index.js'
 import type { DataTree } from '../../core/tree/data-tree.js'
 import { JuteReader, MarshallingError, readRequest, requestNames } from '../../core/wire/index.js'
 import type { Frame } from '../connection/backlog.js'
@@ -7,6 +7,12 @@ import type { Connection } from '../connection/connection.js'
 
 /** Assumed bytes of a name, a path or an ACL's entry. Adding up the real ones would cost as much as the read. */
 const listEntry = 64
+
+/** The operations that need no estimate: writes, and those whose reply has no list and no znode's data. */
+type ShortReply =
+  | OperationWith<{ kind: 'write' } | { result: Record<string, 'stat' | 'int' | 'long' | 'boolean'> }>
+  | 'sync'
+  | 'sasl'
 
 export class ReplySizes {
   private readonly reader = new JuteReader(Buffer.alloc(0))
@@ -31,7 +37,7 @@ export class ReplySizes {
     }
   }
 
-  private of(request: Request, connection: Connection): number {
+  private of(request: RequestOf, connection: Connection): number {
     const { tree } = this
     switch (request.op) {
       case 'getData':
@@ -53,6 +59,7 @@ export class ReplySizes {
           listEntry * (request.dataWatches.length + request.existWatches.length + request.childWatches.length)
         )
       default:
+        request.op satisfies ShortReply
         return 0
     }
   }

@@ -53,6 +53,7 @@ export class WriteMeter {
       case 'setACL':
         return this.sizes.of(txn.path)?.add(txn.path.length)
       default: // writes no znode, or was looked at in its parts
+        txn.op satisfies 'multi' | 'check' | 'error' | 'createSession' | 'closeSession'
     }
   }
 }

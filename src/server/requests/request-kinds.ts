@@ -1,37 +1,24 @@
 /** Classifies request types: writes, reads of the tree, and requests about the connection. */
-import { OpCode, type OpName } from '../../../spec/vocabulary/index.js'
-import { requestNames } from '../../core/wire/index.js'
+import {
+  extensions,
+  OpCode,
+  operationNames,
+  operations,
+  operationsWith,
+} from '../../../spec/vocabulary/index.js'
 
 /** How a request is handled. */
 export const Kind = { unknown: 0, read: 1, write: 2, auth: 3, sasl: 4 } as const
 export type Kind = (typeof Kind)[keyof typeof Kind]
 
-/** Includes `check` outside of a multi, which takes a zxid and returns only a header (WIRE-54). */
-const writes: readonly OpName[] = [
-  'create',
-  'create2',
-  'createContainer',
-  'createTTL',
-  'delete',
-  'deleteContainer',
-  'setData',
-  'setACL',
-  'check',
-  'multi',
-  'reconfig',
-  'closeSession',
-]
-/** Some opcodes are negative, so the table's indexes are shifted. */
-const offset = 16
-const kinds = new Uint8Array(128)
-for (const type of requestNames.keys()) kinds[type + offset] = Kind.read
-for (const name of writes) kinds[OpCode[name] + offset] = Kind.write
-kinds[OpCode.auth + offset] = Kind.auth
-kinds[OpCode.sasl + offset] = Kind.sasl
+/** `check` outside of a multi is a write: it takes a zxid and returns only a header (WIRE-54). */
+const kinds = new Map<number, Kind>(
+  operationNames.map((op) => [OpCode[op], Kind[op === 'auth' || op === 'sasl' ? op : operations[op].kind]]),
+)
 
 /** How a request type is handled; `unknown` for a number that no client may send, createSession's among them (WIRE-53). */
 export function kindOf(type: number): Kind {
-  return (kinds[type + offset] ?? Kind.unknown) as Kind
+  return kinds.get(type) ?? Kind.unknown
 }
 
 /**
@@ -39,20 +26,13 @@ export function kindOf(type: number): Kind {
  * is short.
  */
 export function readsList(type: number): boolean {
-  return lists[type] === 1
+  return type !== OpCode.getData && type !== OpCode.exists && reads.has(type)
 }
 
-const lists = new Uint8Array(128)
-const listing: readonly OpName[] = [
-  'getChildren',
-  'getChildren2',
-  'getAllChildrenNumber',
-  'getEphemerals',
-  'getACL',
-  'multiRead',
-  'whoAmI',
-]
-for (const name of listing) lists[OpCode[name]] = 1
+const reads = new Set<number>([
+  OpCode.whoAmI,
+  ...operationsWith({ on: 'tree', kind: 'read' }).map((op) => OpCode[op]),
+])
 
 /** The names of operations in `cons`. */
 const shortNames = new Map<number, string>([
@@ -86,6 +66,7 @@ const shortNames = new Map<number, string>([
   [OpCode.whoAmI, 'HOMI'],
   [OpCode.createSession, 'SESS'],
   [OpCode.closeSession, 'CLOS'],
+  ...extensions.map((op) => [OpCode[op], op.toUpperCase()] as const),
 ])
 
 /** The name that `cons` shows for a connection's last operation. */

@@ -2,6 +2,7 @@
  * Trace events as lines of text, and back. 64-bit numbers are `0x` and hexadecimal digits (two's complement),
  * bytes are `{"base64": "..."}`. Which fields are 64 bits wide is known by their names, so that a znode named `0x1` stays a name.
  */
+import { argumentsOf, operationNames, resultFieldsOf } from '../../../spec/vocabulary/index.js'
 import { formatHex } from '../../core/tree/zxid.js'
 import { nearest } from '../../base/text/nearest-name.js'
 import { type TraceEvent, traceSubsystems } from './trace-event.js'
@@ -15,12 +16,12 @@ const wide: ReadonlySet<string> = new Set([
   'mzxid',
   'pzxid',
   'lastZxidSeen',
-  'relativeZxid',
   'session',
   'sessionId',
   'ephemeralOwner',
-  'ttl',
-  'curConfigId',
+  ...operationNames
+    .flatMap((op) => [...argumentsOf(op), ...resultFieldsOf(op)])
+    .flatMap(([name, kind]) => (kind === 'long' || kind === 'ttl' ? name : [])),
 ])
 
 /** A line that isn't a trace event. */

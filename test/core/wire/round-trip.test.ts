@@ -3,8 +3,15 @@
 import assert from 'node:assert/strict'
 import test from 'ava'
 import fc from 'fast-check'
-import { OpCode, type Reply } from '../../../spec/vocabulary/index.js'
 import {
+  argumentsOf,
+  OpCode,
+  operationNames,
+  type Reply,
+  resultFieldsOf,
+} from '../../../spec/vocabulary/index.js'
+import {
+  argumentCodecs,
   JuteReader,
   JuteWriter,
   readConnectRequest,
@@ -14,13 +21,25 @@ import {
   readTransaction,
   readWatcherEvent,
   requestNames,
+  resultCodecs,
   writeConnectRequest,
   writeNotification,
   writeReply,
   writeRequest,
+  writeResult,
   writeTransaction,
 } from '../../../src/core/wire/index.js'
-import { acls, bytes, long, request, stat, text, transaction } from '../../support/arbitraries.js'
+import {
+  acls,
+  arbitraryResult,
+  bytes,
+  long,
+  request,
+  stat,
+  text,
+  transaction,
+} from '../../support/arbitraries.js'
+import { writeFields } from '../../../src/core/wire/fields.js'
 
 test('WIRE-30: every request survives its frame', (t) => {
   fc.assert(
@@ -37,6 +56,23 @@ test('WIRE-30: every request survives its frame', (t) => {
     }),
   )
   t.pass()
+})
+
+test('WIRE-50: the records that are spelled out for speed have the layout of the table', (t) => {
+  const [fast, byTable] = [new JuteWriter(), new JuteWriter()]
+  for (const each of fc.sample(request, 600)) {
+    writeRequest(fast, 1, each)
+    writeFields(byTable, each, argumentsOf(each.op), argumentCodecs)
+    t.deepEqual(fast.take().subarray(12), byTable.take(), each.op)
+  }
+  for (const op of operationNames.filter((each) => each !== 'reconfig' && each !== 'addWatch'))
+    for (const result of fc.sample(arbitraryResult(op), 5)) {
+      writeResult(fast, result)
+      writeFields(byTable, result, resultFieldsOf(op), resultCodecs)
+      const written = fast.take()
+      t.deepEqual(written, byTable.take(), op)
+      t.deepEqual(readResult(op, new JuteReader(written)), result)
+    }
 })
 
 test('every transaction survives', (t) => {

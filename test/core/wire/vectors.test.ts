@@ -2,7 +2,7 @@
 // runner: computes
 import { readFileSync } from 'node:fs'
 import test from 'ava'
-import type { Request } from '../../../spec/vocabulary/index.js'
+import { extensions, type Request } from '../../../spec/vocabulary/index.js'
 import {
   JuteReader,
   JuteWriter,
@@ -77,6 +77,7 @@ test('WIRE-50: there is a vector for every operation that has a record', (t) => 
   const seen = new Set(vectors.map(([name]) => name))
   t.deepEqual(
     [...requestNames.values()].filter((op) => !seen.has(op) && !without.includes(op)),
-    [],
+    extensions,
+    'an operation that Apache lacks needs isExtension in spec/vocabulary/operations.ts',
   )
 })

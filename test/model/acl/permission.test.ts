@@ -4,33 +4,28 @@ import test from 'ava'
 import { permissionMachine } from '../../../spec/acl/permission-machine.js'
 import { apacheSettings, defaultSettings } from '../../../spec/tree/default-settings.js'
 import { emptyTree, evaluate } from '../../../spec/tree/tree-model.js'
-import { type Acl, ErrorCode, type Id, openAcl, Perms, type Request } from '../../../spec/vocabulary/index.js'
+import {
+  type Acl,
+  ErrorCode,
+  extensions,
+  type Id,
+  operations,
+  operationsWith,
+  Perms,
+  type Request,
+} from '../../../spec/vocabulary/index.js'
 import { Bench } from '../../support/bench.js'
-import { create, exists, get } from '../../support/requests.js'
+import { create, get } from '../../support/requests.js'
 import { follow } from '../support/followed-machine.js'
 import { TransitionCoverage } from '../support/transition-coverage.js'
+import { sampleRequest } from '../../../src/compare/scenario/sample-request.js'
 
 const ann: Id = { scheme: 'digest', id: 'ann:x' }
 const path = '/parent/znode'
-const other = create('/parent/other')
 
-const treeRequests: readonly Request[] = [
-  other,
-  { ...other, op: 'create2' },
-  { ...other, op: 'createContainer', flags: 4 },
-  { ...other, op: 'createTTL', flags: 5, ttl: 1000n },
-  { op: 'delete', path, version: -1 },
-  { op: 'setData', path, data: null, version: -1 },
-  { op: 'setACL', path, acl: openAcl, version: -1 },
-  { op: 'check', path, version: -1 },
-  get(path),
-  exists(path),
-  { op: 'getChildren', path, watch: false },
-  { op: 'getChildren2', path, watch: false },
-  { op: 'getAllChildrenNumber', path },
-  { op: 'getACL', path },
-  { op: 'getEphemerals', prefixPath: '/' },
-]
+const treeRequests = operationsWith({ on: 'tree' })
+  .filter((op) => op !== 'multi' && op !== 'multiRead' && op !== 'deleteContainer')
+  .map((op) => sampleRequest(op, 'flags' in operations[op].request ? '/parent/other' : path))
 
 const acls: readonly (readonly Acl[])[] = [
   [],
@@ -72,7 +67,9 @@ test('ACL-20 to ACL-23, ACL-50: the machine ends in NoAuth exactly where the tre
         machine.send({ type: 'REQUEST', op: request.op, znode, parent })
         const by = { sessionId: 1n, identities: client.identities }
         const { err } = evaluate(tree, request, by, at, client.settings)
-        if (results[machine.state] !== err)
+        // The sample of an extension may fail a later check.
+        const isExcused = extensions.includes(request.op) && err !== ErrorCode.NoAuth
+        if (results[machine.state] !== (isExcused ? ErrorCode.Ok : err))
           t.fail(
             `${request.op}: ${machine.state}, but ${err} with ${JSON.stringify({ parent, znode, client })}`,
           )

@@ -1,8 +1,10 @@
 /** Programs of clients that aim at access control: one branch of the tree, whose ACLs change, and every request on it. */
 import fc from 'fast-check'
-import { type AskedAcl, CreateMode, type Request } from '../../../spec/vocabulary/index.js'
+import { type AskedAcl, CreateMode, extensions, type Request } from '../../../spec/vocabulary/index.js'
 import { type Action, connect, send } from '../support/lockstep.js'
 import { addresses, askedAcl, permissionBits, proof, proofs } from './samples.js'
+import { sampleRequest } from '../../../src/compare/scenario/sample-request.js'
+import { formatRequest } from '../../../src/compare/traces/format-request.js'
 
 const branch = ['/g', '/g/p', '/g/p/n']
 const certified = [{ scheme: 'x509', id: 'CN=ann' }]
@@ -26,6 +28,7 @@ const requestsOn = (path: string): readonly string[] => [
   ...['create', 'create2', 'createContainer'].map((op) => `${op} ${path}/x`),
   `delete ${path}/x`,
   `setACL ${path} version=77`,
+  ...extensions.map((op) => formatRequest(sampleRequest(op, path))),
   `delete ${path}`,
 ]
 

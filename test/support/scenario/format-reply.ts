@@ -3,13 +3,17 @@
  * from run to run. Zxids count from 1.
  */
 import {
+  type ConnectResponse,
   errorName,
   EventType,
-  type ConnectResponse,
+  fieldOf,
   type MultiResult,
   type Notification,
   type Reply,
   type Result,
+  resultFieldsOf,
+  type ResultKind,
+  type ResultValues,
   type Stat,
 } from '../../../spec/vocabulary/index.js'
 import { formatAcl, formatBytes, nameOf } from '../../../src/compare/traces/format-event.js'
@@ -55,62 +59,28 @@ export function formatSeen(seen: Seen, names: Naming): string {
 
 function formatResult(result: Result | undefined, names: Naming): string {
   if (result === undefined) return ''
-  switch (result.op) {
-    case 'create':
-      return result.path
-    case 'sync':
-      return result.path ?? 'null'
-    case 'create2':
-    case 'createContainer':
-    case 'createTTL':
-      return `${result.path} ${formatStat(result.stat, names)}`
-    case 'exists':
-    case 'setData':
-    case 'setACL':
-      return formatStat(result.stat, names)
-    case 'getData':
-      return `${formatData(result.data)} ${formatStat(result.stat, names)}`
-    case 'getACL':
-      return `${result.acl.map(formatAcl).join(';')} ${formatStat(result.stat, names)}`
-    case 'getChildren':
-      return formatList(result.children)
-    case 'getChildren2':
-      return `${formatList(result.children)} ${formatStat(result.stat, names)}`
-    case 'multi':
-    case 'multiRead':
-      return `[${result.results.map((part) => formatPart(part, names)).join('; ')}]`
-    case 'getEphemerals':
-      return formatList(result.ephemerals)
-    case 'getAllChildrenNumber':
-      return String(result.totalNumber)
-    case 'whoAmI':
-      return `[${result.clientInfo.map(({ authScheme, user }) => `${authScheme}:${user}`).join(' ')}]`
-    case 'sasl':
-      return formatData(result.token)
-    default:
-      return ''
+  const formatters: { [Kind in ResultKind]: (value: ResultValues[Kind]) => string } = {
+    string: String,
+    requestedPath: String,
+    orderedStrings: formatList,
+    unorderedStrings: (strings) => formatList(strings.toSorted()),
+    data: formatData,
+    stat: (stat) => formatStat(stat, names),
+    acl: (acl) => acl.map(formatAcl).join(';'),
+    int: String,
+    long: String,
+    boolean: String,
+    unorderedIdentities: (all) => formatList(all.map(({ authScheme, user }) => `${authScheme}:${user}`)),
+    parts: (parts) => `[${parts.map((part) => formatPart(part, names)).join('; ')}]`,
   }
+  return resultFieldsOf(result.op)
+    .map(([name, kind]) => formatters[kind](fieldOf<never>(result, name)))
+    .join(' ')
 }
 
 function formatPart(part: MultiResult, names: Naming): string {
-  switch (part.op) {
-    case 'create':
-      return part.path
-    case 'create2':
-    case 'createContainer':
-    case 'createTTL':
-      return `${part.path} ${formatStat(part.stat, names)}`
-    case 'setData':
-      return formatStat(part.stat, names)
-    case 'getData':
-      return `${formatData(part.data)} ${formatStat(part.stat, names)}`
-    case 'getChildren':
-      return formatList(part.children)
-    case 'error':
-      return part.err === 0 ? 'undone' : (errorName(part.err) ?? `error ${part.err}`)
-    default:
-      return 'ok'
-  }
+  if (part.op !== 'error') return formatResult(part, names) || 'ok'
+  return part.err === 0 ? 'undone' : (errorName(part.err) ?? `error ${part.err}`)
 }
 
 /** A Stat; its times only if there is a reference time. */
@@ -130,4 +100,4 @@ function formatStat(stat: Stat, names: Naming): string {
 const timeOf = (time: number, start: number): string => (time === 0 ? '0' : `+${time - start}`)
 
 const formatData = (data: Uint8Array | null): string => (data === null ? 'null' : `"${formatBytes(data)}"`)
-const formatList = (list: readonly string[]): string => `[${[...list].sort().join(' ')}]`
+const formatList = (list: readonly string[]): string => `[${list.join(' ')}]`

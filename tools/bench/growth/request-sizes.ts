@@ -5,6 +5,7 @@ import {
   ErrorCode,
   type MultiOp,
   openAcl,
+  operationsWith,
   Perms,
   type Request,
 } from '../../../spec/vocabulary/index.js'
@@ -27,6 +28,7 @@ import {
   times,
   words,
 } from './sizes.js'
+import { sampleRequest } from '../../../src/compare/scenario/sample-request.js'
 
 const { ephemeral, container, persistentWithTTL } = CreateMode
 
@@ -106,6 +108,10 @@ export const requestSizes: readonly Size[] = [
       ),
       request((n) => [setData('/a'), ...repeat(n, read('getData', '/a'))], { detail: 'reads behind it' }),
       request((n) => repeat(n, { op: 'getAllChildrenNumber', path: '/a' }), { detail: 'of N znodes' }),
+      // A write needs a handwritten row that undoes it.
+      ...operationsWith({ kind: 'read', isExtension: true }).map((op) =>
+        request(each((path) => sampleRequest(op, path))),
+      ),
     ],
   },
   {

@@ -258,8 +258,8 @@ const inBytes: readonly Listed[] = [
   {
     id: 'null-for-no-ephemerals',
     file: replies,
-    find: 'writeStrings(writer, result.ephemerals);',
-    replace: 'writeStrings(writer, result.ephemerals.length === 0 ? null : result.ephemerals);',
+    find: 'writeFields(writer, result,',
+    replace: 'writeFields(writer, result.ephemerals?.length === 0 ? { ephemerals: null } : result,',
     foundBy: { launch: ['TREE-77', 'WIRE-36'] },
   },
 ]

@@ -1,8 +1,8 @@
 /** Differential check of a user's variant of the znode tree: compares a request's result with the spec's, and names the changed rules. */
-import { type Checked, checkOrder, type Must } from '../../../../spec/tree/check-order.js'
+import { checkOrder, checksOf, type Must } from '../../../../spec/tree/check-order.js'
 import { partOf } from '../../../../spec/tree/multi.js'
 import type { Evaluate, Evaluation, Tree } from '../../../../spec/tree/tree-types.js'
-import { ErrorCode } from '../../../../spec/vocabulary/index.js'
+import { ErrorCode, operations, type TreeRead, type TreeWrite } from '../../../../spec/vocabulary/index.js'
 import { isSameValue } from '../../../core/machine/same-value.js'
 import { formatError } from '../format-codes.js'
 import { type Broken, comparison, differs } from '../statements.js'
@@ -11,25 +11,6 @@ export const sameDecision = comparison('TREE-30', 'decide the same, by the same 
 
 /** The tree, the request, its client, its zxid and time, and the server's settings. */
 type Asked = Parameters<Evaluate>
-
-/** The requests that have checks, each with the rule of its effect. */
-const checkedRequests: Readonly<Record<string, readonly [checks: Checked, effect: string]>> = {
-  create: ['create', 'TREE-41'],
-  create2: ['create', 'TREE-41'],
-  createContainer: ['create', 'TREE-41'],
-  createTTL: ['create', 'TREE-41'],
-  delete: ['delete', 'TREE-50'],
-  reap: ['reap', 'TREE-50'],
-  setData: ['setData', 'TREE-59'],
-  setACL: ['setACL', 'TREE-65'],
-  check: ['check', 'TREE-69'],
-  exists: ['exists', 'TREE-70'],
-  getData: ['read', 'TREE-73'],
-  getChildren: ['read', 'TREE-74'],
-  getChildren2: ['read', 'TREE-74'],
-  getACL: ['read', 'TREE-75'],
-  getAllChildrenNumber: ['read', 'TREE-76'],
-}
 
 /** The two sides of a comparison. */
 export interface Evaluators {
@@ -94,9 +75,9 @@ function differencesInParts(
  * If it refuses earlier than the spec, the rule of its own check has, and so has the rule of the request's effect.
  */
 function changedRules(op: string, found: Evaluation, expected: Evaluation): readonly string[] {
-  const checked = checkedRequests[op]
-  if (checked === undefined || found.err === ErrorCode.Ok) return rulesOfCheck(expected)
-  const [checks, effect] = checked
+  const checks = checksOf(op)
+  if (checks === undefined || found.err === ErrorCode.Ok) return rulesOfCheck(expected)
+  const effect = operations[op === 'reap' ? 'delete' : (op as TreeRead | TreeWrite)].rule
   const order = Object.values<Must>(checkOrder[checks])
   const positionOf = ({ err, rule }: Evaluation): number =>
     err === ErrorCode.Ok
@@ -113,7 +94,7 @@ const rulesOfCheck = ({ err, rule }: Evaluation): readonly string[] =>
 
 /** The rules by which the tree checks a request's permission. */
 export function permissionRulesOf(op: string): readonly string[] {
-  const [checks] = checkedRequests[op] ?? []
+  const checks = checksOf(op)
   const order = checks === undefined ? [] : Object.values<Must>(checkOrder[checks])
   return order.filter(({ err }) => err === 'NoAuth').map(({ rule }) => rule)
 }

@@ -1,8 +1,18 @@
 /** The input alphabet of the checker's model `tree`: the valid and invalid requests that its client can send. */
 import { sampleRequests } from '../../../../spec/variants/new-requests.js'
 import type { Variant } from '../../../../spec/variants/variant.js'
-import { type Acl, CreateMode, type MultiOp, Perms, type Request } from '../../../../spec/vocabulary/index.js'
+import {
+  type Acl,
+  CreateMode,
+  isTreeRead,
+  type MultiOp,
+  operationOf,
+  operationsWith,
+  Perms,
+  type Request,
+} from '../../../../spec/vocabulary/index.js'
 import { withAncestors } from '../../../../spec/watcher/watch-tables.js'
+import { sampleRequest } from '../../../compare/scenario/sample-request.js'
 
 const anyone = { scheme: 'world', id: 'anyone' }
 const open: readonly Acl[] = [{ perms: 31, id: anyone }]
@@ -50,6 +60,7 @@ export const basicRequests: readonly Request[] = [
   { op: 'getACL', path: '/a' },
   { op: 'getAllChildrenNumber', path: '/' },
   { op: 'getEphemerals', prefixPath: '/' },
+  ...operationsWith({ on: 'tree', isExtension: true }).map((op) => sampleRequest(op, '/a')),
 ]
 
 const { READ, WRITE, CREATE, DELETE, ADMIN, ALL } = Perms
@@ -95,26 +106,14 @@ export const furtherRequests: readonly Request[] = [
   { op: 'multiRead', ops: [get('getData', '/a/b'), get('getChildren', '/a')] },
 ]
 
-const readOps = [
-  'exists',
-  'getData',
-  'getChildren',
-  'getChildren2',
-  'getACL',
-  'getAllChildrenNumber',
-  'getEphemerals',
-  'multiRead',
-]
-const treeOps = new Set([...basicRequests, ...furtherRequests].map(({ op }) => op))
-
 export const isRead = ({ op }: Request, variant: Variant | undefined): boolean =>
-  readOps.includes(op) || variant?.requests?.[op]?.kind === 'read'
+  isTreeRead({ op }) || variant?.requests?.[op]?.kind === 'read'
 
 /** A variant's new requests, and the spec's with its sample values. Those that don't concern the tree are left to `service`. */
 export function declaredRequests(variant: Variant): readonly Request[] {
   const { paths = [], acls = [], data = [], requests = [] } = variant.samples ?? {}
   const isEvaluated = ({ op }: Request): boolean =>
-    treeOps.has(op) || variant.requests?.[op]?.evaluate !== undefined
+    operationOf(op)?.on === 'tree' || variant.requests?.[op]?.evaluate !== undefined
   const added = sampleRequests(variant.requests).filter(isEvaluated)
   const parts = added.filter((request) => !isRead(request, variant)) as MultiOp[]
   return [

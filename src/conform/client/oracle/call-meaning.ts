@@ -6,6 +6,7 @@
  */
 import { toApplication, toServer } from '../../../../spec/client/chroot-model.js'
 import {
+  changingOperations,
   ErrorCode,
   errorName,
   type MultiOp,
@@ -23,7 +24,7 @@ const ofConnections = new Set(['ping', 'auth', 'sasl', 'setWatches', 'setWatches
 /** Whether an API call can cause this request. The others only maintain the connection and the session. */
 export const isForCall = ({ op }: Request): boolean => !ofConnections.has(op)
 
-export const isWrite = ({ op }: Request): boolean => /^(create.*|delete|setData|setACL|multi)$/.test(op)
+export const isWrite = ({ op }: Request): boolean => changingOperations.includes(op)
 
 export function requestFor(call: RequestCall, chroot: string): Request {
   if (call.op === 'multi') return { op: 'multi', ops: call.ops.map((part) => partFor(part, chroot)) }

@@ -1,4 +1,5 @@
 /** Maps a failed case to the clause of the rule that it violates. Reports take the level (MUST or SHOULD) and the conformance class from it. */
+import { changingOperations } from '../../../../spec/vocabulary/index.js'
 import {
   type Clause,
   classes,
@@ -30,11 +31,10 @@ const hasCode =
     pattern.test(code)
 
 const isWithoutZxid = byCode('SERVICE-20', 'zxid-reused error')
-const writes = ['create', 'create2', 'createContainer', 'createTTL', 'delete', 'setData', 'setACL', 'multi']
 const isHarmful = byCode(
   'WIRE-45',
   'wrong-error getEphemerals',
-  ...writes.map((op) => `wrong-error ${op} Ok`),
+  ...changingOperations.map((op) => `wrong-error ${op} Ok`),
 )
 
 /** The failures that violate another clause than the first MUST of their rule. The first match counts. */

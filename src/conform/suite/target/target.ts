@@ -1,4 +1,5 @@
 /** The "target" of `zoospec conform`, which is the server or ensemble under test: its addresses, features, settings and process control. */
+import { extensions, type OperationWith } from '../../../../spec/vocabulary/index.js'
 import type { Settings } from '../../../../spec/tree/tree-types.js'
 import type { Client } from '../../../client/recording-client.js'
 import { openClient } from '../../../client/io/client-socket.js'
@@ -38,6 +39,9 @@ export const features = {
   getEphemerals: 'getEphemerals',
   getAllChildrenNumber: 'getAllChildrenNumber',
   whoAmI: 'whoAmI',
+  ...(Object.fromEntries(extensions.map((op) => [op, op])) as {
+    [Op in OperationWith<{ isExtension: true }>]: Op
+  }),
   watches: '',
   ephemerals: '',
   sequential: '',

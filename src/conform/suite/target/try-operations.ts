@@ -2,7 +2,13 @@
  * A smoke test before the conformance cases: tries each operation once, on its own connection. A missing or broken operation is reported once,
  * and the cases that need it are skipped.
  */
-import { ErrorCode, openAcl, type Reply, type Request } from '../../../../spec/vocabulary/index.js'
+import {
+  ErrorCode,
+  extensions,
+  openAcl,
+  type Reply,
+  type Request,
+} from '../../../../spec/vocabulary/index.js'
 import { formatError } from '../../../compare/traces/format-event.js'
 import { askWithin, failing, missingOperation, NoAnswer, noAnswerOf } from '../ask-within.js'
 import { headingOf } from '../scripted-cases.js'
@@ -16,6 +22,7 @@ import { withLimit } from '../with-limit.js'
 import type { Failure } from './target-servers.js'
 import { codeOf } from '../oracle/failure-code.js'
 import { tryResumption } from './try-sessions.js'
+import { sampleRequest } from '../../../compare/scenario/sample-request.js'
 
 const data = new Uint8Array()
 const watches = { relativeZxid: 0n, dataWatches: [], existWatches: [], childWatches: [] }
@@ -57,6 +64,8 @@ const probes: Partial<Record<Feature, (path: string) => Request>> = {
   getEphemerals: (prefixPath) => ({ op: 'getEphemerals', prefixPath }),
   getAllChildrenNumber: (path) => ({ op: 'getAllChildrenNumber', path }),
   whoAmI: () => ({ op: 'whoAmI' }),
+  // An extension may be a write, so it gets a path of its own.
+  ...Object.fromEntries(extensions.map((op) => [op, (path: string) => sampleRequest(op, `${path}/${op}`)])),
 }
 
 /** Features of all servers since ZooKeeper 3.4, whose absence is an error. Others are optional. */
