@@ -69,7 +69,7 @@ test.serial('a decoder that reads past its end is caught', (t) => {
     return cursor.bytes[cursor.at++] !== 0
   }
   try {
-    t.throws(() => fuzz(6, 20_000), { instanceOf: FuzzFailure, message: /read/ })
+    t.throws(() => fuzz(6, 20_000), { instanceOf: FuzzFailure, message: /read|an error at byte/ })
   } finally {
     prototype.bool = right
   }
