@@ -70,6 +70,9 @@ const { outputFiles } = await build({
   ...common,
   entryPoints: [join(built, 'cli/serve/serve-verb.js')],
   plugins: [outside((file) => loaded.has(file)), places],
+  // Whitespace is almost a third of this second copy of the server. Names stay, for stack traces.
+  minifyWhitespace: true,
+  lineLimit: 120,
   banner: {
     js: "import { createRequire as requireFrom } from 'node:module'; const require = requireFrom(import.meta.url);",
   },
