@@ -1,8 +1,19 @@
 /**
- * What the spec expects of a leader. The machine decides wherever it has a transition. This file adds the rules that only the
- * prose has: time, unexpected packets, `sync` and the bound of a queue.
+ * What the spec expects of a leader. The machine and its timers decide wherever they apply. This file adds the rules that only the
+ * prose has: unexpected packets, the order of answers and the bound of a queue.
  */
-import { isQuorum } from '../../../spec/broadcast/ensemble-quorums.js'
+import {
+  awaitedBySync,
+  firstLeaderTimers,
+  forgetLearner,
+  hearLearner,
+  learnersToDrop,
+  learnersToPing,
+  mustStopLeading,
+  passHalfTick,
+  restartTimers,
+  shouldStopLeading,
+} from '../../../spec/broadcast/broadcast-timers.js'
 import { isCounterUsedUp } from '../../../spec/broadcast/leader-actions.js'
 import {
   isForwarded,
@@ -12,7 +23,7 @@ import {
   learnerOf,
 } from '../../../spec/broadcast/leader-context.js'
 import { mayCommit } from '../../../spec/broadcast/leader-members.js'
-import { areEnoughFor, willVote } from '../../../spec/broadcast/members.js'
+import { willVote } from '../../../spec/broadcast/members.js'
 import { makeZxid, type Sid, type Zxid } from '../../../spec/broadcast/zxid.js'
 import { SpecLeader } from '../../../src/compare/traces/spec-leader.js'
 import type { Model } from './comparison.js'
@@ -20,7 +31,7 @@ import { limits, loadStore } from './disks.js'
 import { emptyTrace, type LeaderInput, type LeaderSetup, sortTrace } from './leader-inputs.js'
 
 const own = 1
-/** RECONFIGURATION-35 */
+/** RECONFIGURATION-35c leaves this time to each server. */
 const earlierVoterTicks = 2
 
 export class LeaderModel implements Model<LeaderInput, LeaderModel> {
@@ -30,10 +41,9 @@ export class LeaderModel implements Model<LeaderInput, LeaderModel> {
   isRetiring = false
   /** The requests of `sync`, each with the zxid whose commit it waits for. */
   syncs: readonly { readonly from: Sid; readonly zxid: Zxid }[] = []
-  /** The open connections: the half tick of the last packet or change of stage, and the last proposal that was acknowledged. */
-  connections = new Map<Sid, { readonly heardAt: number; readonly acked: Zxid }>()
-  private now = 0
-  private phaseBegan = 0
+  /** The open connections, each with the last proposal that was acknowledged. */
+  connections = new Map<Sid, Zxid>()
+  private timers = firstLeaderTimers
   private successors: readonly Sid[] = []
   private trace = emptyTrace()
 
@@ -55,7 +65,7 @@ export class LeaderModel implements Model<LeaderInput, LeaderModel> {
   /** The zxid after which a learner's next acknowledgement is due. */
   ackedBy(sid: Sid): Zxid {
     const { lastCommitted, epoch } = this.context
-    return Math.max(makeZxid(epoch, 0), lastCommitted, this.connections.get(sid)?.acked ?? 0)
+    return Math.max(makeZxid(epoch, 0), lastCommitted, this.connections.get(sid) ?? 0)
   }
 
   after(input: LeaderInput): LeaderModel {
@@ -105,10 +115,10 @@ export class LeaderModel implements Model<LeaderInput, LeaderModel> {
       case 'OBSERVERINFO':
         // BROADCAST-68: a server has one connection.
         if (this.connections.has(input.from)) this.close(input.from)
-        this.connections.set(input.from, { heardAt: this.now, acked: 0 })
+        this.connect(input.from)
         return this.receive(input)
       case 'CONNECT':
-        return void this.connections.set(input.from, { heardAt: this.now, acked: 0 })
+        return this.connect(input.from)
       case 'BAD_INFO':
         return this.close(input.from)
       case 'BACKLOG':
@@ -157,7 +167,7 @@ export class LeaderModel implements Model<LeaderInput, LeaderModel> {
     const last = this.ackedBy(from)
     // BROADCAST-52: acknowledgements come in order.
     if (zxid > last + 1) return this.close(from)
-    if (stage === 'uptodate' && zxid > last) this.connections.set(from, { heardAt: this.now, acked: zxid })
+    if (stage === 'uptodate' && zxid > last) this.connections.set(from, zxid)
     // BROADCAST-38, BROADCAST-57: from NEWLEADER on, a repeated or late acknowledgement is ignored.
     const isIgnored = zxid <= last && ['newLeader', 'acked', 'uptodate'].includes(stage)
     if (!this.step({ type: 'ACK', from, zxid }) && !isIgnored) this.close(from)
@@ -183,7 +193,7 @@ export class LeaderModel implements Model<LeaderInput, LeaderModel> {
 
   /** ANSWERS-21 */
   private sync(from: Sid): void {
-    this.syncs = [...this.syncs, { from, zxid: this.context.lastProposed }]
+    this.syncs = [...this.syncs, { from, zxid: awaitedBySync(this.context) }]
     this.answerSyncs(from, this.context.lastCommitted)
   }
 
@@ -194,39 +204,24 @@ export class LeaderModel implements Model<LeaderInput, LeaderModel> {
     else this.trace.sends.push(...due.map(() => ({ to, packet: { type: 'SYNC' } as const })))
   }
 
-  /** BROADCAST-59, BROADCAST-62 */
+  /** BROADCAST-59, BROADCAST-62, RECONFIGURATION-35 */
   private halfTick(): void {
-    this.now++
-    for (const [sid, { heardAt }] of this.connections) {
-      const stage = this.stageOf(sid) ?? ''
-      const waitsForLeader = ['informed', 'waiting', 'acked'].includes(stage)
-      const limit = stage === 'uptodate' ? limits.syncLimit : limits.initLimit
-      if (!waitsForLeader && this.now - heardAt > 2 * limit) this.close(sid)
-    }
-    if (this.value === 'elected') return
-    const isLate = this.now - this.phaseBegan > 2 * limits.initLimit
-    if (this.value === 'broadcast' ? this.lacksQuorum() : isLate) return void this.step({ type: 'GIVE_UP' })
-    for (const { sid, stage } of this.context.learners)
-      if (stage === 'uptodate')
-        this.trace.sends.push({ to: sid, packet: { type: 'PING', zxid: this.context.lastProposed } })
+    this.timers = passHalfTick(this.timers)
+    for (const sid of learnersToDrop(this.timers, this.context, limits)) this.close(sid)
+    const { timers, context } = this
+    if (mustStopLeading(timers, this, limits) || shouldStopLeading(timers, context, earlierVoterTicks))
+      return void this.step({ type: 'GIVE_UP' })
+    for (const to of learnersToPing(context))
+      this.trace.sends.push({ to, packet: { type: 'PING', zxid: context.lastProposed } })
   }
 
-  /** BROADCAST-62, RECONFIGURATION-35 */
-  private lacksQuorum(): boolean {
-    const { learners, ensemble, outstanding } = this.context
-    const able = learners.filter((each) => isForwarded(each) && !each.observes && each.stage !== 'acked')
-    const all = [own, ...able.map(({ sid }) => sid)]
-    const responsive = all.filter(
-      (sid) => sid === own || this.now - this.connections.get(sid)!.heardAt <= 2 * earlierVoterTicks,
-    )
-    const earlier = outstanding[0]?.earlier
-    const isStuck = (sids: readonly Sid[]) => earlier !== undefined && !areEnoughFor(earlier, sids)
-    return !isQuorum(ensemble, all) || isStuck(all) || (isStuck(responsive) && isQuorum(ensemble, responsive))
+  private connect(sid: Sid): void {
+    this.connections.set(sid, 0)
+    this.hear(sid)
   }
 
   private hear(sid: Sid): void {
-    const connection = this.connections.get(sid)
-    if (connection !== undefined) this.connections.set(sid, { ...connection, heardAt: this.now })
+    if (this.connections.has(sid)) this.timers = hearLearner(this.timers, sid)
   }
 
   private close(from: Sid): void {
@@ -253,11 +248,9 @@ export class LeaderModel implements Model<LeaderInput, LeaderModel> {
     const spec = this.spec()
     const turn = spec.take(event)
     if (turn === null) return false
-    if (spec.value.split('.')[0] !== this.value.split('.')[0]) this.phaseBegan = this.now
+    this.timers = restartTimers(this.timers, this, spec)
     this.value = spec.value
     this.context = spec.context
-    for (const { sid, stage } of spec.context.learners)
-      if (stage !== learnerOf(before, sid)?.stage) this.hear(sid)
     for (const { to, packet } of turn.sends) {
       // SNAP was sent when the snapshot began.
       if (packet.type !== 'SNAP' || !learnerOf(before, to)?.snapshot) trace.sends.push({ to, packet })
@@ -275,6 +268,7 @@ export class LeaderModel implements Model<LeaderInput, LeaderModel> {
     trace.closes.push(...closes)
     for (const sid of event.type === 'CLOSED' ? [event.from] : closes) {
       this.connections.delete(sid)
+      this.timers = forgetLearner(this.timers, sid)
       // ANSWERS-22
       this.syncs = this.syncs.filter(({ from }) => from !== sid)
     }

@@ -1,7 +1,8 @@
 /**
- * What the spec expects of a follower or an observer. The machine decides wherever it has a transition. This file adds the rules
- * that only the prose has: time, unexpected packets, and packets that wait for the disk.
+ * What the spec expects of a follower or an observer. The machine and its timers decide wherever they apply. This file adds
+ * the rules that only the prose has: unexpected packets, and packets that wait for the disk.
  */
+import { countSilence, mustLeaveLeader } from '../../../spec/broadcast/broadcast-timers.js'
 import type { Disk, Ensemble, LearnerPacket, Txn } from '../../../spec/broadcast/broadcast-types.js'
 import { noEffects } from '../../../spec/broadcast/effects.js'
 import {
@@ -154,10 +155,10 @@ export class LearnerModel implements Model<LearnerInput, LearnerModel> {
     return !isObserver(context) || this.uncommitted.length > 0
   }
 
-  /** BROADCAST-60. The time that the learner's own disk takes is no silence of the leader. */
+  /** BROADCAST-60 */
   private halfTick(): void {
-    this.silence = this.isBusy && !this.isReceiving ? 0 : this.silence + 1
-    if (this.silence > 2 * (this.value === 'broadcast' ? limits.syncLimit : limits.initLimit)) this.leave()
+    this.silence = countSilence(this.silence, this.isBusy && !this.isReceiving)
+    if (mustLeaveLeader(this.value, this.silence, limits)) this.leave()
   }
 
   private leave(closes = true): void {

@@ -1,6 +1,7 @@
 /** A model of ELECTION-39: when a member replaces the connection of a server that sends nothing. */
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
+import { reconnectsAt } from '../../../spec/election/election-timers.js'
 import { serverOf } from '../../../spec/election/vote.js'
 import { five, fresh, hear, tick } from './commands.js'
 import { openMember } from './compare-member.js'
@@ -47,7 +48,7 @@ export async function compareSilences({ tickTime, syncLimit, looksAt, steps }: S
     now += ms
     await network.drain()
     for (const [sid, { isOpen }] of links) {
-      const silentUntil = (heardAt.get(sid) ?? 0) + syncLimit * tickTime
+      const silentUntil = reconnectsAt(heardAt.get(sid) ?? 0, syncLimit, tickTime)
       const due = voters.includes(sid) ? Math.max(lookingSince + 1000, silentUntil) : Infinity
       const found = `the connection of ${sid} is ${isOpen ? 'open' : 'closed'} at ${now}, and due at ${due}`
       assert.ok(isOpen ? now < due + tolerance : now >= due, found)

@@ -1,5 +1,13 @@
-/** The expected server: the spec's machine, and the rules about time and desertion that the machine leaves to prose. */
+/** The expected server: the spec's machine and timers, and the rule about desertion that they leave to prose. */
 import { electionMachine } from '../../../spec/election/election-machine.js'
+import {
+  beginsRound,
+  type ElectionTimers,
+  firstElectionTimers,
+  maySettleEarly,
+  nextTimeout,
+  restartTimers,
+} from '../../../spec/election/election-timers.js'
 import type { ElectionEvent, Ensemble, Heard, Send, Vote } from '../../../spec/election/election-types.js'
 import { type ElectionState, type StepElection, stopped } from '../../../spec/election/step-election.js'
 import { serverOf } from '../../../spec/election/vote.js'
@@ -29,19 +37,12 @@ export class Reached {
 }
 
 const compiled = compiledElection(electionMachine)
-/** ELECTION-44 */
-const wait = 200
 
 export class SpecServer {
   now = 0
   private at: ElectionState
   private trace: Observation[] = []
-  private readonly intervals: NonNullable<Program['intervals']>
-  /** ELECTION-35 */
-  private interval = 0
-  private silentSince = 0
-  /** ELECTION-44 */
-  private waitsSince = 0
+  private timers: ElectionTimers
   /** ELECTION-49: the senders of a vote of this round, and the times of failed connections. */
   private readonly voted = new Set<number>()
   private readonly failedAt = new Map<number, number>()
@@ -49,12 +50,12 @@ export class SpecServer {
   private electors: readonly number[] = []
 
   constructor(
-    { sid, ensemble, intervals = { first: 200, longest: 60_000 } }: Omit<Program, 'commands'>,
+    { sid, ensemble, intervals }: Omit<Program, 'commands'>,
     private readonly reached: Reached,
     private readonly step: StepElection = compiled,
   ) {
     this.at = stopped(serverOf(sid, ensemble))
-    this.intervals = intervals
+    this.timers = firstElectionTimers(intervals)
   }
 
   get standing(): Standing {
@@ -106,9 +107,7 @@ export class SpecServer {
 
   private hear(heard: Heard): void {
     const { from, state, vote, round } = heard
-    const { sid, voters } = this.at.context.server
-    // ELECTION-35, ELECTION-62
-    if (voters.includes(from)) this.silentSince = this.now
+    const { sid } = this.at.context.server
     this.failedAt.delete(from)
     this.take({ ...heard, type: 'NOTIFICATION' })
     if (state !== 'looking') return this.settleEarly()
@@ -119,13 +118,10 @@ export class SpecServer {
 
   /** ELECTION-35, ELECTION-46 */
   private tick(): void {
-    const { now, at } = this
-    if (at.value === 'looking.settling' && now - this.waitsSince >= wait) this.take({ type: 'SETTLE' })
-    if (at.value !== 'looking.collecting' || now - this.silentSince < this.interval) return
-    this.interval = Math.min(2 * this.interval, this.intervals.longest)
-    this.silentSince = now
-    this.trace.push({ type: 'CONNECT_ALL' })
-    this.take({ type: 'RESEND' })
+    const timeout = nextTimeout(this.timers, this.at.value)
+    if (timeout === undefined || this.now < timeout.at) return
+    if (timeout.type === 'RESEND') this.trace.push({ type: 'CONNECT_ALL' })
+    this.take({ type: timeout.type })
   }
 
   /** ELECTION-77. A server that isn't looking only replaces its options, and reports no step. */
@@ -138,12 +134,8 @@ export class SpecServer {
 
   /** ELECTION-49 */
   private settleEarly(): void {
-    const { sid, voters, isVoter } = this.at.context.server
-    if (this.at.value !== 'looking.settling' || !isVoter) return
-    const others = voters.filter((voter) => voter !== sid)
-    const isLost = (voter: number) => this.now - (this.failedAt.get(voter) ?? -Infinity) < wait
-    if (!others.every((voter) => this.voted.has(voter) || isLost(voter))) return
-    this.reached.early.add(others.length)
+    if (!maySettleEarly(this.at, this.voted, this.failedAt, this.now)) return
+    this.reached.early.add(this.at.context.server.voters.length - 1)
     this.take({ type: 'SETTLE' })
   }
 
@@ -163,13 +155,8 @@ export class SpecServer {
     const applies = (...numbers: number[]) => numbers.some((each) => rules.includes(`ELECTION-${each}`))
     this.at = { value, context }
     for (const rule of rules) this.reached.rules.add(rule)
-    if (applies(23, 24, 34) || (applies(77) && this.isLooking)) {
-      this.interval = this.intervals.first
-      this.silentSince = this.now
-      this.voted.clear()
-    }
-    // ELECTION-44. The wait continues after the notifications that are ignored, or come from servers without a vote.
-    if (value === 'looking.settling' && applies(33, 42, 44)) this.waitsSince = this.now
+    this.timers = restartTimers(this.timers, event, step, this.now)
+    if (beginsRound(step)) this.voted.clear()
     for (const send of sends) this.trace.push({ type: 'SEND', ...send })
     const name = event.type === 'START' ? 'LOOK' : event.type
     this.trace.push({ type: 'STEPPED', event: name, before, ...this.standing })

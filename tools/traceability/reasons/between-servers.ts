@@ -77,7 +77,7 @@ export const betweenServers: readonly Reason[] = [
   {
     rules: [
       ...['ELECTION-70', 'ELECTION-71', 'ELECTION-72', 'ELECTION-73', 'ELECTION-74', 'ELECTION-79'],
-      ...['ELECTION-39', 'ENSEMBLE-25', 'ENSEMBLE-62'],
+      ...['ENSEMBLE-25', 'ENSEMBLE-62'],
     ],
     forms: ['machine'],
     because: 'it concerns connections and bytes, and the machines work on decoded notifications',

@@ -1,0 +1,127 @@
+/**
+ * The deadlines of leaders and learners. The machines allow a timeout at any moment, and these functions define when it is due.
+ * Time is counted in half ticks, the interval of a leader's PINGs. A paused process counts none.
+ */
+import { isQuorum } from './ensemble-quorums.js'
+import { isForwarded, type LeaderContext, learnerOf } from './leader-context.js'
+import type { Stage } from './learner-handler-machine.js'
+import { areEnoughFor } from './members.js'
+import type { Sid, Zxid } from './zxid.js'
+
+/** A member's limits, in ticks. */
+export interface TickLimits {
+  readonly initLimit: number
+  readonly syncLimit: number
+}
+
+/** A leader's machine at one moment. */
+export interface LeaderState {
+  readonly value: string
+  readonly context: LeaderContext
+}
+
+export interface LeaderTimers {
+  readonly now: number
+  /** When discovery, synchronization or broadcast began. */
+  readonly phaseBegan: number
+  /** The time of each connection's last packet or change of stage. */
+  readonly heardAt: ReadonlyMap<Sid, number>
+}
+
+/** BROADCAST-60, BROADCAST-62: the limit of a wait depends on whether the learner serves. */
+export const limitOf = (isServing: boolean): keyof TickLimits => (isServing ? 'syncLimit' : 'initLimit')
+
+const exceeds = (halfTicks: number, ticks: number): boolean => halfTicks > 2 * ticks
+
+// The learner
+
+/** BROADCAST-60: the leader's silence after another half tick. A learner that waits for its disk reads no packets. */
+export const countSilence = (silence: number, waitsForDisk: boolean): number =>
+  waitsForDisk ? 0 : silence + 1
+
+/** BROADCAST-60. @param value the learner's state */
+export const mustLeaveLeader = (value: string, silence: number, limits: TickLimits): boolean =>
+  exceeds(silence, limits[limitOf(value === 'broadcast')])
+
+// The leader
+
+export const firstLeaderTimers: LeaderTimers = { now: 0, phaseBegan: 0, heardAt: new Map() }
+
+export const passHalfTick = (timers: LeaderTimers): LeaderTimers => ({ ...timers, now: timers.now + 1 })
+
+/** BROADCAST-62a: a learner has connected, sent a packet, or read a part of its snapshot. */
+export function hearLearner(timers: LeaderTimers, sid: Sid): LeaderTimers {
+  const { now, heardAt } = timers
+  return heardAt.get(sid) === now ? timers : { ...timers, heardAt: new Map(heardAt).set(sid, now) }
+}
+
+/** BROADCAST-61 */
+export function forgetLearner(timers: LeaderTimers, sid: Sid): LeaderTimers {
+  return { ...timers, heardAt: new Map([...timers.heardAt].filter(([other]) => other !== sid)) }
+}
+
+/** BROADCAST-62: each phase of the leader, and each stage of a learner, gets the full time. */
+export function restartTimers(timers: LeaderTimers, before: LeaderState, after: LeaderState): LeaderTimers {
+  let next = phaseOf(before) === phaseOf(after) ? timers : { ...timers, phaseBegan: timers.now }
+  for (const { sid, stage } of after.context.learners)
+    if (stage !== learnerOf(before.context, sid)?.stage) next = hearLearner(next, sid)
+  return next
+}
+
+/** BROADCAST-59a: the learners that get a PING in each half tick. */
+export const learnersToPing = ({ learners }: LeaderContext): readonly Sid[] =>
+  learners.filter(({ stage }) => stage === 'uptodate').map(({ sid }) => sid)
+
+/** BROADCAST-62a: the learners that owe an answer, and have been silent for too long. */
+export function learnersToDrop(
+  timers: LeaderTimers,
+  context: LeaderContext,
+  limits: TickLimits,
+): readonly Sid[] {
+  return [...timers.heardAt.keys()].filter((sid) => {
+    const stage = learnerOf(context, sid)?.stage
+    return !waitsForLeader(stage) && isSilentFor(limits[limitOf(stage === 'uptodate')], timers, sid)
+  })
+}
+
+/** BROADCAST-62c, RECONFIGURATION-35a, RECONFIGURATION-35b. Silent learners are dropped first. */
+export function mustStopLeading(
+  timers: LeaderTimers,
+  { value, context }: LeaderState,
+  limits: TickLimits,
+): boolean {
+  if (value === 'elected' || value === 'left') return false
+  if (value !== 'broadcast') return exceeds(timers.now - timers.phaseBegan, limits.initLimit)
+  const able = ableToAcknowledge(context)
+  return !isQuorum(context.ensemble, able) || lacksEarlierQuorum(context, able)
+}
+
+/** RECONFIGURATION-35c. @param ticks how long this leader chooses to wait for a silent voter of the previous configuration */
+export function shouldStopLeading(timers: LeaderTimers, context: LeaderContext, ticks: number): boolean {
+  const responsive = ableToAcknowledge(context).filter(
+    (sid) => sid === context.sid || !isSilentFor(ticks, timers, sid),
+  )
+  return lacksEarlierQuorum(context, responsive) && isQuorum(context.ensemble, responsive)
+}
+
+/** ANSWERS-21: a `sync` that the leader takes now is answered when this zxid is committed. */
+export const awaitedBySync = ({ lastProposed }: LeaderContext): Zxid => lastProposed
+
+const phaseOf = ({ value }: LeaderState) => value.split('.')[0]
+
+const waitsForLeader = (stage: Stage | undefined): boolean =>
+  stage === 'informed' || stage === 'waiting' || stage === 'acked'
+
+const isSilentFor = (ticks: number, { now, heardAt }: LeaderTimers, sid: Sid): boolean =>
+  exceeds(now - heardAt.get(sid)!, ticks)
+
+/** A follower that waits for UPTODATE acknowledges nothing. */
+function ableToAcknowledge({ sid, learners }: LeaderContext): readonly Sid[] {
+  const followers = learners.filter((each) => isForwarded(each) && !each.observes && each.stage !== 'acked')
+  return [sid, ...followers.map((each) => each.sid)]
+}
+
+function lacksEarlierQuorum({ outstanding }: LeaderContext, sids: readonly Sid[]): boolean {
+  const earlier = outstanding[0]?.earlier
+  return earlier !== undefined && !areEnoughFor(earlier, sids)
+}
