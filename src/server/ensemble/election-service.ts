@@ -88,6 +88,7 @@ class MemberElection implements ElectionService {
   /** Milliseconds of the search until the next warning. */
   private nextWarning = 0
   private nextRefresh = 0
+  private checkedAt = 0
   /** The last notification of each server during the search. */
   private readonly lastNotifications = new Map<bigint, Notification>()
   private readonly logger: LimitedLogger
@@ -133,11 +134,9 @@ class MemberElection implements ElectionService {
     const { sid, trace, config } = this.options
     const { minNotificationInterval, maxNotificationInterval } = config
     const { active, seen } = this.options.configuration
-    trace?.ensemble(active, seen)
-    return new Election(electionOptions(sid, active, seen), {
-      first: minNotificationInterval,
-      longest: maxNotificationInterval,
-    })
+    const intervals = { first: minNotificationInterval, longest: maxNotificationInterval }
+    trace?.ensemble(active, seen, intervals)
+    return new Election(electionOptions(sid, active, seen), intervals)
   }
 
   private hear(from: bigint, notification: Notification): void {
@@ -153,6 +152,14 @@ class MemberElection implements ElectionService {
     if (configuration.active !== active) this.membersChanged()
     this.tell({ type: 'HEARD', from, notification })
     if (this.election.vote === vote) this.repeatTo(from, earlier, notification)
+  }
+
+  private checkTimers(): void {
+    const now = this.now()
+    this.tell({ type: 'TICK' })
+    // A longer gap is a pause of the process, or lies between two searches.
+    this.options.trace?.electionRan(Math.min(now - this.checkedAt, tick))
+    this.checkedAt = now
   }
 
   /** Steps the election core, and executes its effects. */
@@ -201,7 +208,7 @@ class MemberElection implements ElectionService {
     this.lookingSince = this.now()
     this.nextWarning = firstWarning
     this.lastNotifications.clear()
-    this.cancel ??= this.options.clock.every(tick, () => this.tell({ type: 'TICK' }))
+    this.cancel ??= this.options.clock.every(tick, () => this.checkTimers())
     this.history = { zxid, peerEpoch: BigInt(epoch) }
     this.tell({ type: 'LOOK', history: this.claimedHistory })
   }

@@ -208,6 +208,7 @@ export class LeaderLink {
   private takeSnapshot(intake: SnapshotIntake): boolean {
     const rest = intake.push(this.stream.takeRest())
     this.learner.progress()
+    this.parts.trace?.learnerProgressed()
     if (rest === undefined) return false
     this.stream.push(rest)
     this.intake = undefined

@@ -131,6 +131,7 @@ export class LeaderService implements Role {
       const delayed = (core.context.parts.sessions.delayedReports = links.delayedReports)
       if (delayed.size > 0) this.parts.metrics.reportWaits.value += Math.round(passedMs)
     }
+    this.parts.trace?.leaderQueued(replication?.holdsRequests === true)
     this.loop.run(() => this.leader.tick(now))
     this.isTicking = false
     this.flush()
@@ -322,7 +323,8 @@ export class LeaderService implements Role {
 
   private close(id: number, why: string): void {
     if (!this.leader.hasLeft && this.links.sidOf(id) >= 0n) this.parts.metrics.droppedLearners.value++
-    if (this.last !== undefined) return // `finish` closes all connections after `last`
+    // `finish` closes all connections after `last`.
+    if (this.last !== undefined) return this.parts.trace?.leaderClosed(id)
     if (this.endsInOrder) this.links.end(id, why)
     else this.links.close(id, why)
   }

@@ -95,7 +95,7 @@ export class LearnerLinks {
   tick(passedMs: number): void {
     const now = this.parts.clock.steady()
     for (const [id, { link, stream, brake, reports, isPaused, resumeSnapshot }] of this.links) {
-      if (isPaused) this.leader.progress(id) // WIRE-86
+      if (isPaused) this.progress(id) // WIRE-86
       reports?.tick(now, isPaused || link.unsent > 0, stream.incomplete > 0)
       if (brake.isOn()) this.parts.metrics.forwardWaits.value += Math.round(passedMs)
       brake.tick()
@@ -229,7 +229,7 @@ export class LearnerLinks {
       while (learner.link.unsent > this.parts.limits.snapshotAhead && this.links.has(id))
         await new Promise<void>((resolve) => (learner.resumeSnapshot = resolve))
       learner.resumeSnapshot = undefined
-      this.leader.progress(id)
+      this.progress(id)
     }
     this.loop.run(() => this.leader.snapshotSent(id))
     this.host.flush()
@@ -242,6 +242,12 @@ export class LearnerLinks {
   private disconnect(link: Link): void {
     if (link.reset !== undefined && this.host.hasTimedOut()) link.reset()
     else link.close()
+  }
+
+  /** Restarts a learner's timeout, although no packet of it was read. */
+  private progress(id: number): void {
+    this.leader.progress(id)
+    this.parts.trace?.leaderSawProgress(id)
   }
 
   private forget(id: number, { link, sid }: LearnerLink, why: string): void {

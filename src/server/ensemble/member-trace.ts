@@ -4,6 +4,7 @@ import type { LearnerEvent } from '../../core/broadcast/learner-event.js'
 import type { LeaderEvent } from '../../core/broadcast/leader-event.js'
 import type { ElectionEvent } from '../../core/election/election-event.js'
 import type { ElectionEffect, SentNotification } from '../../core/election/election-steps.js'
+import type { RepetitionIntervals } from '../../core/election/election-times.js'
 import type { Vote } from '../../core/election/vote.js'
 import type { Timeouts, Tracer, TraceEvent } from '../trace/trace-event.js'
 import type { LeaderMessage, LearnerMessage } from '../../core/wire/peer/quorum-message.js'
@@ -47,6 +48,13 @@ export class MemberTrace {
   private proposed: Plain | undefined
   /** Where the committed log begins, if the leader has chosen a snapshot in the current step. */
   private log: Plain | undefined
+  /** The connections that have made progress without a packet since the leader's last half tick. */
+  private readonly progress = new Set<number>()
+  private queued = false
+  /** Whether the learner has received a part of a snapshot since its last step. */
+  private hasProgress = false
+  /** The time for which elections have checked their timers, without the pauses of the process. */
+  private runningMs = 0
 
   /** @param clients traces requests and replies too; absent if they aren't needed */
   constructor(
@@ -59,8 +67,12 @@ export class MemberTrace {
   // Election
 
   /** An election begins with these members. `next`: those of a pending configuration. */
-  ensemble(active: EnsembleConfig, next = active): void {
-    this.trace('election', { type: 'ENSEMBLE', ...this.membersOf(active, next) })
+  ensemble(active: EnsembleConfig, next = active, intervals?: RepetitionIntervals): void {
+    this.trace('election', {
+      type: 'ENSEMBLE',
+      ...this.membersOf(active, next),
+      ...(intervals && { intervals }),
+    })
   }
 
   /** Other members are active or pending (QUORUM-30). */
@@ -72,9 +84,19 @@ export class MemberTrace {
     this.sent.election.push({ to: Number(to), ...claimOf(state, vote, round) })
   }
 
+  /** The election has checked its timers, after running for so many milliseconds. */
+  electionRan(ms: number): void {
+    this.runningMs += ms
+  }
+
   electionStep({ event, before, after, vote, round }: ElectionStep): void {
     if (vote === undefined) return
-    const vars = { vote: voteOf(vote), round: Number(round), sent: this.sent.election.splice(0) }
+    const vars = {
+      vote: voteOf(vote),
+      round: Number(round),
+      sent: this.sent.election.splice(0),
+      runningMs: Math.floor(this.runningMs),
+    }
     this.trace('election', electionInput(event, before), { before, after, vars })
   }
 
@@ -92,8 +114,14 @@ export class MemberTrace {
     this.sent.learner.push(packetOf(message))
   }
 
+  /** BROADCAST-95: a part of a snapshot has arrived. */
+  learnerProgressed(): void {
+    this.hasProgress = true
+  }
+
   learnerStep(event: LearnerEvent, before: string, after: string): void {
-    const vars = { sent: this.sent.learner.splice(0) }
+    const vars = { sent: this.sent.learner.splice(0), ...(this.hasProgress && { progress: true }) }
+    this.hasProgress = false
     this.trace('learner', learnerInput(event), { before, after, vars })
   }
 
@@ -105,6 +133,7 @@ export class MemberTrace {
   ): void {
     this.sent.leader.length = 0
     this.closed = []
+    this.progress.clear()
     this.trace('leader', {
       type: 'BEGIN',
       member: Number(this.sid),
@@ -134,11 +163,29 @@ export class MemberTrace {
     this.closed.push(connection)
   }
 
+  /** WIRE-86: a learner has read a part of its snapshot, or its packets wait unread. */
+  leaderSawProgress(connection: number): void {
+    this.progress.add(connection)
+  }
+
+  /** BROADCAST-50: whether requests wait in the leader's queue. */
+  leaderQueued(queued: boolean): void {
+    this.queued = queued
+  }
+
   leaderStep(event: LeaderEvent, before: string, after: string): void {
-    const vars = { sent: this.sent.leader.splice(0), closed: this.closed.splice(0), ...this.log }
+    const waits = event.type === 'HALF_TICK' ? this.takeWaits() : undefined
+    const vars = { sent: this.sent.leader.splice(0), closed: this.closed.splice(0), ...this.log, ...waits }
     const input = event.type === 'PROPOSE' ? { type: event.type, ...this.proposed } : leaderInput(event)
     this.proposed = this.log = undefined
     this.trace('leader', input, { before, after, vars })
+  }
+
+  private takeWaits(): Plain {
+    const { queued } = this
+    const progress = [...this.progress]
+    this.progress.clear()
+    return { ...(progress.length > 0 && { progress }), ...(queued && { queued }) }
   }
 
   private membersOf(active: EnsembleConfig, next: EnsembleConfig): Plain {
@@ -180,6 +227,7 @@ function listOf({ members, groups, weights }: EnsembleConfig): Plain {
 
 const timeoutsIn = ({ tickTime, initLimit, syncLimit }: Timeouts): Plain => ({
   timeouts: { tickTime, initLimit, syncLimit },
+  tracesWaits: true,
 })
 
 const voteOf = ({ leader, zxid, peerEpoch }: Vote): Plain => ({

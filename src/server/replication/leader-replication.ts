@@ -62,6 +62,11 @@ export class LeaderReplication extends OrderingReplication implements Replicatio
     return this.arriving + this.window.waiting + this.origins.length
   }
 
+  /** Whether requests wait for their turn. A retiring leader takes none (ENSEMBLE-61). */
+  get holdsRequests(): boolean {
+    return this.isRetiring || this.window.waiting > 0
+  }
+
   override propose(pending: Pending): void {
     if (!this.isRetiring) super.propose(pending)
   }
