@@ -1,6 +1,7 @@
 /** Trace validation of leader election: replays a server's events on the spec's machine, and compares state, vote, round and messages. */
 import { isSameValue } from '../../core/machine/same-value.js'
 import { electionMachine } from '../../../spec/election/election-machine.js'
+import type { ResendIntervals } from '../../../spec/election/election-timers.js'
 import { isLooking } from '../../../spec/election/process-state.js'
 import { type ElectionState, stopped } from '../../../spec/election/step-election.js'
 import type { ElectionEvent, On, Send, Server } from '../../../spec/election/election-types.js'
@@ -8,6 +9,7 @@ import { serverOf } from '../../../spec/election/vote.js'
 import { hierarchical, majority } from '../../../spec/quorum/quorum.js'
 import type { TraceEvent } from '../../server/trace/trace-event.js'
 import { compiledElection } from './compiled-election.js'
+import { ElectionDeadlines } from './deadlines/election-deadlines.js'
 import type { EnsembleInput } from './ensemble-input.js'
 import { formatValue } from './format-event.js'
 import type { Rejection } from './rejection.js'
@@ -19,15 +21,34 @@ const stepElection = compiledElection(electionMachine)
 
 export class ElectionValidator {
   private spec: ElectionState | undefined
+  private deadlines: ElectionDeadlines | undefined
   /** RECONFIGURED during a search. A trace has its history and its effects in the START that follows. */
   private restart: On<'RECONFIGURED'> | undefined
 
   constructor(private readonly coverage?: Coverage) {}
 
+  /** The peer epoch of the vote on which the server has settled. */
+  get peerEpoch(): number | undefined {
+    const { spec } = this
+    return spec === undefined || isLooking(spec) ? undefined : spec.context.vote?.peerEpoch
+  }
+
+  /** Checks that no timeout is missing before an event of any subsystem. */
+  checkTimers(event: TraceEvent): Rejection | undefined {
+    const { spec, deadlines } = this
+    // The first event of a process follows a crash.
+    if (spec === undefined || event.seq === 1) return undefined
+    const omitted = deadlines?.findOmitted(event, spec.value)
+    if (omitted === undefined) return undefined
+    const { type, rule, at } = omitted
+    return reject(event, rule, `${type} was due ${Math.round(event.time - at)} ms ago`, [`${type} in time`])
+  }
+
   accept(event: TraceEvent): Rejection | undefined {
     const { input } = event
     if (input.type === 'ENSEMBLE') {
       this.spec = stopped(serverIn(input))
+      this.deadlines = new ElectionDeadlines(input.intervals as ResendIntervals | undefined, this.coverage)
       this.restart = undefined
       return undefined
     }
@@ -45,7 +66,8 @@ export class ElectionValidator {
       return reject(event, 'ELECTION-77', `${input.type} comes before a round with the new members`, [
         'START',
       ])
-    const step = stepElection(spec, { ...(plain(input) as object), ...restart } as ElectionEvent)
+    const taken = { ...(plain(input) as object), ...restart } as ElectionEvent
+    const step = stepElection(spec, taken)
     if (step === null)
       return reject(
         event,
@@ -60,6 +82,7 @@ export class ElectionValidator {
       step.rules.slice(1),
     )
     this.spec = { value: step.value, context: step.context }
+    this.deadlines?.turn(event, taken, step)
     const rule = step.rules.at(-1) ?? defaultRule
     const found = { state: event.after, ...event.vars }
     const { vote, round } = step.context

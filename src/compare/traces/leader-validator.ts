@@ -7,6 +7,7 @@ import { type LeaderEvent, learnerOf, type Learner, put } from '../../../spec/br
 import { gainsVote } from '../../../spec/broadcast/members.js'
 import { makeZxid, type Sid, follows, type Zxid, formatZxid } from '../../../spec/broadcast/zxid.js'
 import type { TraceEvent } from '../../server/trace/trace-event.js'
+import { LeaderDuties } from './deadlines/leader-duties.js'
 import { type EnsembleInput, hasVersions, type MemberList } from './ensemble-input.js'
 import { formatValue } from './format-event.js'
 import {
@@ -32,6 +33,7 @@ type Input = TraceEvent['input'] & {
 type Question = 'SYNC' | 'REVALIDATE'
 
 export class LeaderValidator {
+  readonly duties: LeaderDuties
   private readonly spec: SpecLeader
   /** The learners' sids by connection, because several observers may have the same sid. */
   private readonly sids = new Map<number, Sid>()
@@ -53,12 +55,14 @@ export class LeaderValidator {
   ) {
     this.spec = beginLeader(begins as unknown as LeaderBegins, ensemble)
     this.isVersioned = hasVersions(begins)
+    this.duties = new LeaderDuties(this.spec.state, begins.tracesWaits === true, coverage)
   }
 
   accept(event: TraceEvent): Rejection | undefined {
     this.rule = defaultRule
     try {
       this.turn(event, event.input as Input)
+      this.duties.turn(event, this.spec.state)
       return undefined
     } catch (error) {
       if (!(error instanceof Rejected)) throw error
@@ -269,13 +273,17 @@ export class LeaderValidator {
   /** Several observers may have the same sid (BROADCAST-68), so each gets its negated connection number as its sid, unless it counts. */
   private addLearner({ learner, sid, type }: LearnerInfo): void {
     const isPromoted = this.isVersioned && gainsVote(this.spec.context.ensemble, sid)
-    this.sids.set(learner, type === 'OBSERVERINFO' && !isPromoted ? -learner : sid)
+    const key = type === 'OBSERVERINFO' && !isPromoted ? -learner : sid
+    this.sids.set(learner, key)
+    this.duties.open(learner, key, nameOfSid(key))
   }
 
   private lose(connection: number): void {
     const from = this.sids.get(connection)
     this.sids.delete(connection)
-    if (from !== undefined) this.reached(this.spec.take({ type: 'CLOSED', from })?.transitions ?? [])
+    if (from === undefined) return
+    this.duties.close(connection, from)
+    this.reached(this.spec.take({ type: 'CLOSED', from })?.transitions ?? [])
   }
 
   private reached(transitions: LeaderTurn['transitions']): void {

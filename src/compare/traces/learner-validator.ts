@@ -17,6 +17,7 @@ import { formatZxid, lastCounter } from '../../../spec/broadcast/zxid.js'
 import { compilePure } from '../../core/machine/compile-pure.js'
 import { rulesOf, transitionsOf } from '../../core/machine/structure.js'
 import type { TraceEvent } from '../../server/trace/trace-event.js'
+import { LearnerDuties } from './deadlines/learner-duties.js'
 import { type MemberList, membersIn, peerAtFirst, type RoleBegins } from './ensemble-input.js'
 import { formatValue } from './format-event.js'
 import type { Rejection } from './rejection.js'
@@ -43,11 +44,14 @@ interface LearnerBegins extends RoleBegins {
   readonly leader?: number
   readonly reconfigEnabled?: boolean
   readonly configVersion?: bigint
+  readonly tracesWaits?: boolean
   readonly isObserver: boolean
   readonly startsOver: boolean
 }
 
 export class LearnerValidator {
+  /** Each BEGIN event replaces it. */
+  duties = new LearnerDuties(false)
   private value = 'left'
   private context: FollowerContext | undefined
   /** The packet that the server is still processing. */
@@ -70,6 +74,9 @@ export class LearnerValidator {
     const state = event.after ?? ''
     if (!waits.has(state) && state !== this.value)
       return this.reject(event, `${input.type} leads to state ${state}`, [this.value])
+    const waitsForDisk =
+      this.waiting?.type === 'TRUNC' || spec.can(this.value, this.context, { type: 'WRITE' })
+    this.duties.turn(event, this.context, waitsForDisk)
     const { sent = [] } = (event.vars ?? {}) as { readonly sent?: readonly unknown[] }
     if (sent.length === 0 && this.sent.length === 0) return undefined
     const found = plain(sent)
@@ -87,6 +94,7 @@ export class LearnerValidator {
     }
     this.context = followerOf({ ...peerAtFirst(begins, ensemble), startsOver }, leader)
     this.value = 'elected'
+    this.duties = new LearnerDuties(begins.tracesWaits === true)
     this.waiting = undefined
   }
 

@@ -7,6 +7,7 @@ type Fields = Readonly<Record<string, string>>
 const zxid: Fields = { zxid: 'bigint' }
 const epoch: Fields = { epoch: 'number' }
 const timeouts: Fields = { tickTime: 'number', initLimit: 'number', syncLimit: 'number' }
+const intervals: Fields = { first: 'number', longest: 'number' }
 
 const ensemble: Fields = { member: 'number', voters: 'object', observers: 'object', groups: 'object' }
 
@@ -60,6 +61,12 @@ const learner: Readonly<Record<string, Fields>> = {
   LOG_FAILED: {},
 }
 
+/** The inputs of a learner that are packets of its leader. */
+export const leaderPackets: ReadonlySet<string> = new Set([
+  ...['LEADERINFO', 'DIFF', 'TRUNC', 'SNAP', 'NEWLEADER', 'UPTODATE', 'PING', 'SYNC', 'REVALIDATE'],
+  ...['PROPOSAL', 'COMMIT', 'INFORM', 'COMMITANDACTIVATE', 'INFORMANDACTIVATE'],
+])
+
 const from: Fields = { learner: 'number' }
 const info: Fields = { ...from, sid: 'number', acceptedEpoch: 'number' }
 
@@ -104,11 +111,16 @@ export function checkMemberEvent({ subsystem, input, vars }: TraceEvent): void {
     )
   checkFields(input, input.type, needed)
   if (input.timeouts !== undefined) checkFields({ ...input.timeouts }, 'timeouts', timeouts)
+  if (input.intervals !== undefined) checkFields({ ...input.intervals }, 'intervals', intervals)
+  if (vars?.runningMs !== undefined) checkFields(vars, input.type, { runningMs: 'number' })
+  if (vars?.queued !== undefined) checkFields(vars, input.type, { queued: 'boolean' })
   if (needed === learner.BEGIN && input.configVersion !== undefined)
     checkFields(input, input.type, { configVersion: 'bigint' })
   if (needed === leader.BEGIN && input.seenVersion !== undefined)
     checkFields(input, input.type, { configVersion: 'bigint', seenVersion: 'bigint' })
-  for (const list of [input.voters, input.observers, input.groups, input.committed, vars?.sent, vars?.closed])
+  const lists = [input.voters, input.observers, input.groups, input.committed, vars?.sent, vars?.closed]
+  if (subsystem === 'leader') lists.push(vars?.progress)
+  for (const list of lists)
     if (list !== undefined && !(Array.isArray(list) && list.every((each) => each !== null)))
       throw new TraceInputError(`${input.type} needs a list, found another value`)
 }

@@ -2,6 +2,7 @@
 import type { AnyStateNode } from 'xstate'
 import { wireMachine } from '../../../spec/wire/wire-machine.js'
 import type { TraceEvent } from '../../server/trace/trace-event.js'
+import { MemberDeadlines } from './deadlines/member-deadlines.js'
 import { ElectionValidator } from './election-validator.js'
 import type { EnsembleInput } from './ensemble-input.js'
 import { leaderRejection, LeaderValidator } from './leader-validator.js'
@@ -15,6 +16,7 @@ export class MemberValidator {
   private readonly election: ElectionValidator
   private readonly learner: LearnerValidator
   private readonly reasons: StatedReasons
+  private readonly deadlines: MemberDeadlines
   /** A new one for each BEGIN event. */
   private leader: LeaderValidator | undefined
   private ensemble: EnsembleInput | undefined
@@ -24,6 +26,7 @@ export class MemberValidator {
     this.election = new ElectionValidator(coverage)
     this.learner = new LearnerValidator(coverage)
     this.reasons = new StatedReasons(coverage)
+    this.deadlines = new MemberDeadlines(coverage)
   }
 
   /** Checks an event. Throws `TraceInputError` if it is malformed. */
@@ -34,6 +37,23 @@ export class MemberValidator {
 
   /** Checks a well-formed event. Must not be called again after a rejection. */
   accept(event: TraceEvent): Rejection | undefined {
+    return this.election.checkTimers(event) ?? this.replay(event) ?? this.checkDeadlines(event)
+  }
+
+  /** Lists the duties that the end of the trace leaves open. */
+  end(): void {
+    this.deadlines.end()
+  }
+
+  private checkDeadlines(event: TraceEvent): Rejection | undefined {
+    const { subsystem, input } = event
+    if (input.type !== 'BEGIN') return this.deadlines.accept(event, this.election.peerEpoch)
+    if (subsystem === 'leader' || subsystem === 'learner')
+      this.deadlines.begin(event, this[subsystem]!.duties)
+    return undefined
+  }
+
+  private replay(event: TraceEvent): Rejection | undefined {
     const { subsystem, input } = event
     if (input.type === 'ENSEMBLE' || input.type === 'RECONFIGURED')
       this.ensemble = input as unknown as EnsembleInput

@@ -27,16 +27,19 @@ export class ServerValidator {
   /** Checks an event. Throws `TraceInputError` if it is malformed. */
   read(event: TraceEvent): Rejection | undefined {
     if (event.subsystem === 'wire') return this.traffic.read(event)
-    return event.subsystem === 'service' ? this.clients.accept(event) : this.member.read(event)
+    return event.subsystem === 'service' ? this.accept(event) : this.member.read(event)
   }
 
   /** Like `read`, for a running server's own events, so without a check of a member's fields. Stop after a rejection. */
   accept(event: TraceEvent): Rejection | undefined {
-    return event.subsystem === 'service' ? this.clients.accept(event) : this.member.accept(event)
+    const rejection = event.subsystem === 'service' ? this.clients.accept(event) : undefined
+    // A member's deadlines also pass while it serves clients.
+    return rejection ?? this.member.accept(event)
   }
 
   /** Checks at the end of the trace that no expected output is missing. */
   end(): Rejection | undefined {
+    this.member.end()
     return this.clients.end()
   }
 }

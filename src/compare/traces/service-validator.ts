@@ -12,6 +12,7 @@ import { passwordOf } from '../../../spec/session/password.js'
 import type { Connection, Service } from '../../../spec/service/service-state.js'
 import type { AbstractService } from '../../../spec/service/abstract-service.js'
 import { isSame } from './compare-outputs.js'
+import { listOverdue, listUnanswered } from './deadlines/client-delays.js'
 import type { Coverage } from './rule-coverage.js'
 import type { TraceEvent } from '../../server/trace/trace-event.js'
 import type { Txn } from '../../core/tree/txn.js'
@@ -35,6 +36,7 @@ export class ServiceValidator {
   /** On a leader: the connections whose session it has since confirmed to a learner (SESSION-54). */
   private readonly superseded = new Set<ConnectionId>()
   private isStarted = false
+  private isStopped = false
   /** Zxid of the last write that clients may have seen. */
   private lastWrite = 0n
   /** The server's role in its ensemble, if it belongs to one. */
@@ -62,7 +64,21 @@ export class ServiceValidator {
 
   /** Checks at the end of the trace that no expected output is missing. */
   end(): Rejection | undefined {
-    return this.catchRejection(undefined, () => this.replay.checkNothingMissing())
+    return this.catchRejection(undefined, () => this.stop())
+  }
+
+  private stop(): void {
+    this.replay.checkNothingMissing()
+    if (this.isStopped) return
+    this.isStopped = true
+    for (const connection of this.state.connections.values()) listUnanswered(connection, this.coverage)
+    for (const session of this.state.sessions.keys()) this.listIfOverdue(session)
+  }
+
+  /** A learner doesn't see the touches at other servers. */
+  private listIfOverdue(id: SessionId): void {
+    const { state, replay, coverage } = this
+    if (!isLearner(this.role)) listOverdue(state, state.sessions.get(id), replay.time, coverage)
   }
 
   private catchRejection(event: TraceEvent | undefined, work: () => void): Rejection | undefined {
@@ -91,6 +107,7 @@ export class ServiceValidator {
       case 'commit':
         return this.commit(input)
       case 'giveUp':
+        this.listIfOverdue(input.session)
         // The session's creation may wait for the disk or a quorum until after its timeout.
         if (!this.state.sessions.has(input.session) && (this.handshakes.size > 0 || this.role === 'leading'))
           this.expiredEarly.set(input.session, this.replay.time)
@@ -113,9 +130,10 @@ export class ServiceValidator {
         this.coverage?.recordUnchecked("why a server closed a client's connection") // SERVICE-16
         return this.disconnect(input.connection)
       case 'disconnect':
+        listUnanswered(this.state.connections.get(input.connection), this.coverage)
         return this.disconnect(input.connection)
       case 'stop':
-        return this.replay.checkNothingMissing()
+        return this.stop()
     }
   }
 
@@ -128,6 +146,7 @@ export class ServiceValidator {
     this.epoch = input.epoch ?? 0
     this.replay.start(input.settings, { ...from, epoch: this.epoch })
     this.isStarted = true
+    this.isStopped = false
     this.handshakes.clear()
     this.expiredEarly.clear()
     this.superseded.clear()

@@ -2,6 +2,7 @@
  * Drives the spec's leader machine for trace validation, and resolves its nondeterminism as a real leader does. It synchronizes a
  * learner at once if that needs no snapshot, and otherwise sends the SNAP when the transfer begins.
  */
+import type { LeaderState } from '../../../spec/broadcast/broadcast-timers.js'
 import type { LeaderPacket } from '../../../spec/broadcast/broadcast-types.js'
 import { noEffects } from '../../../spec/broadcast/effects.js'
 import { type LeaderContext, type LeaderEvent, leaderOf } from '../../../spec/broadcast/leader-context.js'
@@ -66,6 +67,10 @@ export class SpecLeader {
   private readonly startedSnapshots = new Set<Sid>()
 
   constructor(public context: LeaderContext) {}
+
+  get state(): LeaderState {
+    return { value: this.value, context: this.context }
+  }
 
   can(type: 'WRITE' | 'DISK_ERROR'): boolean {
     return spec.can(this.value, this.context, { type })

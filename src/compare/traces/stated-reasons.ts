@@ -1,12 +1,9 @@
 /** Trace validation of why a leader or learner quit: checks a claimed timeout against the timestamps, and counts unverifiable reasons. */
+import { limitOf } from '../../../spec/broadcast/broadcast-timers.js'
 import type { Timeouts, TraceEvent } from '../../server/trace/trace-event.js'
+import { leaderPackets } from './member-inputs.js'
 import type { Rejection } from './rejection.js'
 import type { Coverage } from './rule-coverage.js'
-
-const leaderPackets = new Set([
-  ...['LEADERINFO', 'DIFF', 'TRUNC', 'SNAP', 'NEWLEADER', 'UPTODATE', 'PING', 'SYNC', 'REVALIDATE'],
-  ...['PROPOSAL', 'COMMIT', 'INFORM', 'COMMITANDACTIVATE', 'INFORMANDACTIVATE'],
-])
 
 export class StatedReasons {
   private timeouts: Timeouts | undefined
@@ -33,7 +30,7 @@ export class StatedReasons {
 
   private checkTimeout(event: TraceEvent, timeouts: Timeouts): Rejection | undefined {
     const { subsystem, instance, time, before } = event
-    const limit = before === 'broadcast' ? 'syncLimit' : 'initLimit'
+    const limit = limitOf(before === 'broadcast')
     const waited = Math.ceil(time - this.waitsSince)
     // A server counts ticks, and the first one can come at once.
     if (waited >= (timeouts[limit] - 1) * timeouts.tickTime) return undefined

@@ -66,3 +66,17 @@ test('the verdict names the reasons that a trace can not confirm', async (t) => 
   const untimed = events.map((each) => ({ ...each, input: { ...each.input, timeouts: undefined } }))
   t.regex(await check(untimed), /^not checked: why a learner gave up \(2\)$/m)
 })
+
+test('SERVICE-12, SESSION-31: a missing reply and a late expiry are listed as not checked', async (t) => {
+  const events = (await recorded).filter(({ server }) => server.endsWith('3'))
+  const end = events.findIndex(({ input }) => input.type === 'request')
+  const lines = /got no reply|outlived its timeout/g
+  t.is((await check(events.slice(0, end))).match(lines), null)
+  const stop = {
+    ...events[end + 1]!,
+    subsystem: 'service',
+    input: { type: 'stop' },
+    time: events[end]!.time + 3_600_000,
+  } as const
+  t.is((await check([...events.slice(0, end + 1), stop])).match(lines)?.length, 2)
+})
