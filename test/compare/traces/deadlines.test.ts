@@ -183,6 +183,23 @@ test('BROADCAST-62: a leader that stays after its followers have disconnected is
   t.regex(check(repeat(alone, 3, [halfTick])), /^BROADCAST-62.*lack of a quorum/)
 })
 
+test('BROADCAST-62: a leader may allow for the time that NEWLEADER took', async (t) => {
+  const trace = await until('leader', 'broadcast')
+  const silentAfter = (halfTicks: number) => {
+    const previous = trace.slice(0, -1).findLastIndex(({ subsystem }) => subsystem === 'leader')
+    const waited = repeat(trace.slice(0, previous + 1), halfTicks, [halfTick])
+    const established = [
+      ...waited,
+      ...trace.slice(previous + 1).map((each) => ({ ...each, time: waited.at(-1)!.time })),
+    ]
+    const upToDate = sentIn(trace.at(-1)!).map(({ to }) => to)
+    const progress = connections.filter((each) => !upToDate.includes(each))
+    return check(repeat(established, 16, [pinging({ progress })]))
+  }
+  t.regex(silentAfter(0), /^BROADCAST-62/)
+  t.regex(silentAfter(8), /^accepted/)
+})
+
 test('BROADCAST-59: a leader that runs without half ticks must still send PING', async (t) => {
   const trace = await untilLeading()
   t.regex(check(repeat(trace, 8, answers)), /^accepted.*miss half ticks/)
