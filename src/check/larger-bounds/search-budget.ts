@@ -34,8 +34,8 @@ export function budgetFor(model: string, own: CheckResult, places: number): Sear
   return { states: Math.ceil(half / stepsPerState), walkSteps: half / (walksPerBounds * Math.max(1, places)) }
 }
 
-/** With one more request, a larger run of `service` would take more than 20 s. Up to 15,000 of these steps vary arguments, and don't multiply. */
-const maxOwnStepsOfService = 40_000
+/** With one more request, a larger run of `service` would take more than 20 s. Up to 20,000 of these steps vary arguments or continue a history, and don't multiply. */
+const maxOwnStepsOfService = 45_000
 
 /**
  * `service` gets no walks, because each would set up all test fixtures again. A partial run would only repeat states that were

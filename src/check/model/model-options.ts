@@ -42,7 +42,7 @@ export const clientSymmetry = {
 export const furtherSamples = {
   default: true,
   onlyIfGiven: true,
-  about: "a variant's clients send more kinds of requests; in traces only with this flag",
+  about: 'clients send more kinds of requests; in traces only with this flag',
 } satisfies BoundOption
 
 export interface ModelOption {

@@ -62,6 +62,9 @@ export function replay(
     }
     if (!hasSameSteps) differs ??= steps.length
     const broken = spec.violation(false)
+    // A step can violate several invariants, and the recorded one need not be the first.
+    if (broken?.kind === 'invariant')
+      return end(spec.broken().find(({ rule }) => rule === counterexample.violation.rule) ?? broken)
     if (broken !== null) return end(broken)
   }
   return end(spec.violation(counterexample.violation.kind === 'goal'))

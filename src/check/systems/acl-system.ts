@@ -2,6 +2,7 @@
  * The model of `zoospec check --model acl`: connections authenticate and set ACLs. Each access decision is checked against the
  * rules. For a variant (a user's change of the spec), it is also compared with the unchanged machine's.
  */
+import { aclInvariants } from '../../../spec/acl/acl-invariants.js'
 import { aclMachine, type AclContext, type AclEvent, type Client } from '../../../spec/acl/acl-machine.js'
 import { authenticate, digestOf, fixup } from '../../../spec/acl/acl-model.js'
 import { permissionInvariant } from '../../../spec/acl/permission-invariants.js'
@@ -22,7 +23,8 @@ import { canonical } from '../values/canonical.js'
 import { aclDifferences, decideAlike } from './acl/acl-differences.js'
 import { checkRequests } from './acl/permission-checks.js'
 import { formatAcl, formatPerms } from './format-codes.js'
-import { brokenOf, rulesOf, statement, type Broken, type Statement } from './statements.js'
+import { checkContracts } from './replaced-rules.js'
+import { brokenOf, rulesOf, statement, type Broken, type Statement, violationsOf } from './statements.js'
 
 export const aclBounds = {
   connections: { default: 2, min: 1, about: 'connections' },
@@ -114,6 +116,7 @@ const statements: readonly Statement[] = [
   listed,
   resolved,
   permissionInvariant,
+  ...aclInvariants,
 ]
 
 /** The model within bounds, with the spec's machine or a variant's. */
@@ -123,7 +126,7 @@ export function acl(
 ): Model<AclState, AclAction> {
   const size = withDefaults(aclBounds, bounds)
   const { connections, symmetry } = size
-  const hasFurther = variant !== undefined && size['further-samples']
+  const hasFurther = size['further-samples']
   const proofs = [...basicProofs, ...(hasFurther ? furtherProofs : [])]
   const coverage = new Coverage()
   const machine: PureMachine<AclContext, AclEvent> = coveredMachine(aclMachine, variant, coverage)
@@ -164,10 +167,15 @@ export function acl(
       // The machine's decision is applied even if it is wrong, because the machine is under test.
       const done =
         decision === 'given' || decision.startsWith('proved') ? granted(state, action, decision) : state
+      const [client, event] = [contextOf(state, action), eventOf(state, action)]
+      const differences = variant ? aclDifferences(client, event, own, example) : []
       const broken = [
-        ...(variant ? aclDifferences(contextOf(state, action), eventOf(state, action), own, example) : []),
+        ...differences,
+        ...checkContracts(differences, variant, () =>
+          violationsOf(aclInvariants, () => `${example()}: ${decision}`, client, event, decision),
+        ),
         ...judged(state, action, decision, done),
-        ...(action.kind === 'judge' ? checkRequests(contextOf(state, action), state.acl, action.perms) : []),
+        ...(action.kind === 'judge' ? checkRequests(client, state.acl, action.perms) : []),
       ]
       return { ...(symmetry ? sorted(done) : done), broken }
     },

@@ -1,4 +1,5 @@
 /** Filters a step's violations by `replaces`: the list of rules that a variant (a user's change of the spec) changes on purpose. */
+import type { Variant } from '../../../spec/variants/variant.js'
 import type { Coverage } from '../coverage/coverage.js'
 import { isComparison } from '../model/model.js'
 import type { Broken } from './statements.js'
@@ -12,6 +13,19 @@ function isIntended(broken: Broken, replaces: readonly string[], coverage: Cover
   return rule !== undefined
 }
 
+/**
+ * Checks a step's contracts: the invariants that state the outcome of the spec's own requests and handshakes. A step in which a
+ * variant differs on purpose has none, since one replaced rule can change the whole outcome.
+ */
+export function checkContracts(
+  differences: readonly Broken[],
+  variant: Variant | undefined,
+  check: () => readonly Broken[],
+): readonly Broken[] {
+  if (differences.some((each) => isIntended(each, variant?.replaces ?? [], undefined))) return []
+  return check().map((each) => ({ ...each, isContract: true }))
+}
+
 /** Drops the intended violations. A remaining difference from the spec gets a hint: the rule to add to `replaces`. */
 export function unexcused(
   broken: readonly Broken[],
@@ -19,16 +33,18 @@ export function unexcused(
   coverage: Coverage | undefined,
 ): readonly Broken[] {
   const left = broken.filter((each) => !isIntended(each, replaces, coverage))
+  const hintFor = (compared: Broken): string => {
+    const { changes = [compared.rule] } = compared.difference ?? {}
+    // A rule of the spec tells a reader more than one of the variant's own.
+    return withHint(changes.find((id) => coverage?.specRules.has(id)) ?? changes[0]!, compared)
+  }
   return left.map((each) => {
     const { rule, name } = each
-    if (isComparison(each)) {
-      const { changes = [rule] } = each.difference ?? {}
-      // A rule of the spec tells a reader more than one of the variant's own.
-      const changed = changes.find((id) => coverage?.specRules.has(id)) ?? changes[0]!
-      return { rule, name, found: withHint(changed, each) }
-    }
+    if (isComparison(each)) return { rule, name, found: hintFor(each) }
     const cause = left.find(({ difference }) => difference?.changes[0] === rule)
-    return cause === undefined ? each : { rule, name, found: withHint(rule, cause) }
+    if (cause !== undefined) return { rule, name, found: withHint(rule, cause) }
+    const compared = each.isContract && left.find(isComparison)
+    return compared ? { rule, name, found: hintFor(compared) } : each
   })
 }
 

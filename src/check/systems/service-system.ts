@@ -1,6 +1,6 @@
 /**
  * The model of `zoospec check --model service`: clients of one abstract, unreplicated ZooKeeper. `queue-runs.ts` interleaves a
- * few requests with lost connections and expiries. A variant (a user's change of the spec) also gets `scenes/`: many kinds of
+ * few requests with lost connections and expiries. `scenes/` adds many kinds of
  * requests, each served atomically. A step that violates a rule records it in the state, which then has no successors.
  */
 import type { Service } from '../../../spec/service/service-state.js'
@@ -27,7 +27,7 @@ export const serviceBounds = {
   scenes: {
     default: true,
     onlyIfGiven: true,
-    about: "a variant's clients also send many kinds of requests, from prepared states",
+    about: 'clients also send many kinds of requests, from prepared states',
   },
   symmetry: clientSymmetry,
 } satisfies BoundOptions
@@ -56,8 +56,7 @@ export function service(
   const queues = queueRuns(checked, bounds)
   const limits = queueLimits(bounds, bounds.scenes ? variant : undefined)
   // A scene's runs end with their requests, so a variant's goal would be unreachable there.
-  const hasScenes =
-    bounds.scenes && variant !== undefined && !variant.goals?.some(({ model }) => model === 'service')
+  const hasScenes = bounds.scenes && !variant?.goals?.some(({ model }) => model === 'service')
   coverage.describeSent = () => [...formatQueued(limits), ...(hasScenes ? repertoire.describe() : [])]
   const setUpsIn = (state: ServiceState) => (queues.isFirst(state) ? scenes.setUps() : [])
   const serviceIn = (state: State) =>

@@ -2,6 +2,7 @@
  * The model of `zoospec check --model session`: one state machine for each session. A user's variant of it is compared with the
  * spec's. Time passes in half ticks, and stops some ticks after a session is overdue, so the number of states is finite.
  */
+import { renewalInvariants } from '../../../spec/session/renewal-invariants.js'
 import {
   type Session,
   sessionInvariants,
@@ -20,6 +21,7 @@ import { Coverage } from '../coverage/coverage.js'
 import { coveredMachine } from '../coverage/covered-steps.js'
 import { type BoundOptions, type BoundValues, withDefaults } from '../model/model-options.js'
 import type { Model } from '../model/model.js'
+import { checkContracts } from './replaced-rules.js'
 import {
   asked,
   epoch,
@@ -63,6 +65,7 @@ const statements: readonly Statement[] = [
   ...sessionInvariants,
   ...sessionStepInvariants,
   ...effectInvariants,
+  ...renewalInvariants,
   // These come last, because a violated rule is a more useful report than a difference from the spec.
   agree,
   openAlike,
@@ -92,7 +95,7 @@ export function session(
     const handshakes = connection === undefined ? [] : asked.map((each) => ({ asked: each, connection }))
     if (known === null || known === undefined)
       return handshakes.map((each) => ({ kind: 'open', session: at, ...each }))
-    // The spec refuses every handshake for an ended session. A variant may not.
+    // The model `service` sends the spec's ended sessions a handshake. Here that would only add loops to traces.
     if (isIn('ended', known) && !isChanged) return []
     const renewals = handshakes.flatMap((each) =>
       [true, false].map((isRight) => ({ kind: 'renew' as const, session: at, isRight, ...each })),
@@ -174,7 +177,11 @@ export function session(
       const rules =
         lifted.length === 0 ? [] : (stepBySpec(before, eventOf(action, now))?.transition.rules ?? [])
       const mayEnd = action.kind === 'close' || rules.some((rule) => lifted.includes(rule))
-      return validated(state, action, taken ?? before, taken?.transition.actions ?? [], differences, mayEnd)
+      const [reached, effects] = [taken ?? before, taken?.transition.actions ?? []]
+      const breaches = checkContracts(differences, variant, () =>
+        checkRenewal(state, action, reached, effects),
+      )
+      return validated(state, action, reached, effects, [...breaches, ...differences], mayEnd)
     },
     invariants: statements.map(brokenOf),
     mayEnd: ({ machines, broken }) =>
@@ -258,6 +265,24 @@ function validated(
     )
   broken.push(...violationsOf(effectInvariants, text, known, actions, after.machines[action.session]!))
   return { ...after, broken }
+}
+
+function checkRenewal(
+  { machines }: SessionState,
+  action: SessionStep,
+  { context }: PureState<SessionContext>,
+  effects: readonly string[],
+): readonly Broken[] {
+  const known = machines[action.session]!
+  // No client knows a session before its creation.
+  if (action.kind !== 'renew' || isIn('opening', known)) return []
+  const found = () => `${formatAction(action)}, when ${known.value}: ${effects.join(', ') || 'no effect'}`
+  return violationsOf(renewalInvariants, found, {
+    hasPassword: action.isRight,
+    isOpen: !isOver(known),
+    isRenewed: effects.includes('welcome') || context.connection === action.connection,
+    isRefused: effects.includes('refuse'),
+  })
 }
 
 function stateAfter(

@@ -17,6 +17,8 @@ export interface Statement {
 /** A violation of the last step. */
 export interface Broken extends Statement {
   readonly found: string
+  /** The violated invariant is a contract; see `checkContracts`. */
+  readonly isContract?: true
   /** Present if a variant's step is not the spec's; see {@link differs}. */
   readonly difference?: Difference & { readonly changes: readonly string[] }
 }

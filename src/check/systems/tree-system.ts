@@ -22,6 +22,7 @@ import { type BoundOptions, type BoundValues, furtherSamples, withDefaults } fro
 import type { Model } from '../model/model.js'
 import { evaluateByMachines, ImpossibleStep } from './varied/by-tree.js'
 import { formatError } from './format-codes.js'
+import { checkContracts } from './replaced-rules.js'
 import {
   brokenOf,
   ownStatement,
@@ -35,6 +36,7 @@ import {
 import { formatNodes, formatRequest } from './tree/format-tree.js'
 import { newRequestChecker, newRequestStatements } from './tree/new-request-checks.js'
 import { decodeTree, encodeTree, session, type TreeNode } from './tree/plain-tree.js'
+import { checkRequestContracts, requestContracts } from './tree/request-contracts.js'
 import { sameDecision, treeDifferences } from './tree/tree-differences.js'
 import { basicRequests, declaredRequests, furtherRequests, isRead } from './tree/tree-requests.js'
 
@@ -43,7 +45,7 @@ export const treeBounds = {
   'further-samples': furtherSamples,
 } satisfies BoundOptions
 
-/** For a user's variant, a second initial state also allows `furtherRequests`. They multiply states, so it has fewer writes. */
+/** A second initial state also allows `furtherRequests`. They multiply states, so it has fewer writes. */
 const maxFurtherWrites = 3
 
 interface TreeState {
@@ -137,7 +139,21 @@ export function tree(
       return checkNew(asked, after)
     }
     const example = () => `${formatServed(served)}, on ${formatNodes(nodes) || 'an empty tree'}`
-    return treeDifferences(sides, asked, after, example)
+    const differences = treeDifferences(sides, asked, after, example)
+    if (request.op === 'reap') return differences
+    const { err, result } = after
+    const answered = {
+      before,
+      request,
+      by: clientWith(identity),
+      at,
+      settings,
+      err,
+      result,
+      after: after.tree,
+    }
+    const check = () => checkRequestContracts(answered, differences.length > 0 ? sides.variant : sides.spec)
+    return [...differences, ...checkContracts(differences, variant, check)]
   }
 
   return {
@@ -146,7 +162,7 @@ export function tree(
     processes: [],
     initial() {
       const first = { nodes: [], left: size.requests, broken: [] }
-      if (variant === undefined || !size['further-samples']) return [first]
+      if (!size['further-samples']) return [first]
       return [first, { ...first, left: Math.min(size.requests, maxFurtherWrites), sendsFurther: true }]
     },
     actions({ nodes, left, sendsFurther, broken }) {
@@ -179,7 +195,7 @@ export function tree(
         ],
       }
     },
-    invariants: [...statements, ...ownInvariants.map(ownStatement)].map(brokenOf),
+    invariants: [...statements, ...ownInvariants.map(ownStatement), ...requestContracts].map(brokenOf),
     mayEnd: ({ left, broken }) => left === 0 || broken.length > 0,
     tell(before, action) {
       const served = serve(before, action)

@@ -81,7 +81,7 @@ export function watcher(
   const release = watchRelease(variant, size['two-tables'])
   const requests = [
     ...(size['two-tables'] ? watchActionsOf38 : watchActions),
-    ...(variant !== undefined && size['further-samples'] ? furtherWatchActions : []),
+    ...(size['further-samples'] ? furtherWatchActions : []),
   ]
   const effects = effectsOf(release, variedLife(variant, coverage), coverage)
   const validateChange = changeOracle(effects.added, release.expected)

@@ -23,7 +23,7 @@ import { rotate } from '../../support/skips.js'
 const submodels = standardSubmodels as Submodels<unknown>
 
 test('the names of clients make no difference to the verdict, only to the count', async (t) => {
-  const bounds = { sessions: 2, requests: 1 }
+  const bounds = { sessions: 2, requests: 1, scenes: false }
   const reduced = await explore(service({ ...bounds, symmetry: true }))
   const whole = await explore(service({ ...bounds, symmetry: false }))
   for (const { verdict, exhausted } of [reduced, whole]) {
@@ -76,7 +76,9 @@ const mistakes: readonly {
     name: 'a session can be renewed after it was given up',
     change: guard(
       'canRenew',
-      ({ sessions }, event) => event.type === 'connect' && sessions.has(event.request.sessionId),
+      ({ sessions }, event) =>
+        event.type === 'connect' &&
+        sessions.get(event.request.sessionId)?.passwd.join() === event.request.passwd.join(),
     ),
     broken: ['SERVICE-51', 'a session that is about to end is not renewed', 3],
   },
@@ -157,7 +159,7 @@ test("a change of the tree's machine changes the service", async (t) => {
 
 for (const [machine, guards, rule] of [
   ['session', { isOverdue: () => true }, 'SERVICE-56'],
-  ['session', { passwordIsRight: () => true }, 'SERVICE-47'],
+  ['session', { passwordIsRight: () => true }, 'SESSION-41'],
 ] as const) {
   test(`a change of ${Object.keys(guards).join()} in the machine ${machine} changes the service`, async (t) => {
     const { violations } = await explore(

@@ -5,7 +5,7 @@ import { recipeNames } from '../../../spec/recipes/recipe.js'
 import { subsystems } from '../../../src/check/systems/subsystems.js'
 import { explorationTests } from './explore-completely.js'
 
-explorationTests({ service: 26_065, session: 17_027 })
+explorationTests({ service: 39_909, session: 17_027 })
 
 test('every subsystem is explored in full, here, in subsystems.test.ts, lease.test.ts, resignation.test.ts or in recipes.night.test.ts', (t) => {
   const small = ['watcher', 'tree', 'acl', 'wire']

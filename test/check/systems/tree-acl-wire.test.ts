@@ -14,7 +14,7 @@ test('four writes on a tree: machine and model decide alike in every state', asy
   const result = await explore(tree({ requests: 4 }))
   t.is(result.verdict, 'holds')
   t.true(result.exhausted)
-  t.is(result.distinct, 222)
+  t.is(result.distinct, 955)
 })
 
 test('ACL-50: a delete that asks the znode, and not its parent, is found', async (t) => {
@@ -41,7 +41,7 @@ test('two connections and a list: every decision follows the rules', async (t) =
   const result = await explore(acl())
   t.is(result.verdict, 'holds')
   t.true(result.exhausted)
-  t.is(result.distinct, 550)
+  t.is(result.distinct, 694)
 })
 
 test('ACL-23: a judgement that does not look at the permission is found', async (t) => {

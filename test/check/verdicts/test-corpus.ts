@@ -5,6 +5,7 @@ import { addedStates } from './corpus/added-states.js'
 import { answered } from './corpus/answers.js'
 import { type Case, variantOf } from './corpus/case.js'
 import { clients } from './corpus/clients.js'
+import { dependentRequests } from './corpus/dependent-requests.js'
 import { elections } from './corpus/elections.js'
 import { sabotaged } from './corpus/failing-functions.js'
 import { faults } from './corpus/faults.js'
@@ -37,6 +38,7 @@ export const corpus: readonly Case[] = [
   ...ownWays,
   ...addedStates,
   ...proposals,
+  ...dependentRequests,
 ]
 
 /** Every fifth of those that take a moment: for the quick tests. */

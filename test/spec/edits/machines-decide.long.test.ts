@@ -1,14 +1,12 @@
 /** The machines of the overviews decide: an edit of one shows in every tool, and so does the same edit as a variant. */
-import { readFileSync } from 'node:fs'
 import test from 'ava'
-import { transformSync } from 'esbuild'
 import { root } from '../../../tools/checkout.js'
-import { builtFile, type Mutant } from '../../../tools/mutants/mutant.js'
 import { testsIn } from '../../../tools/mutants/suite.js'
 import { makeWorkspace } from '../../../tools/mutants/workspace.js'
 import { printedBy, runNode } from '../../support/cli.js'
 import { temporaryFile } from '../../support/folders.js'
 import { serveFor } from '../../support/server.js'
+import { compileEdit } from './compile-edit.js'
 import { type Edit, edits } from './edits.js'
 import { machineOf, observe } from './observe.js'
 
@@ -17,14 +15,6 @@ test.before(async () => {
   copy = await makeWorkspace(root)
 })
 test.after.always(() => copy.remove())
-
-/** Replaces a machine's whole module by its edited and compiled source. */
-function compile(edit: Edit): Mutant {
-  const { file } = machineOf(edit)
-  const { code } = transformSync(readFileSync(file, 'utf8').replace(...edit.source), { loader: 'ts' })
-  const mutant = { id: edit.machine, file, rules: [], offset: 0, find: '', replace: code }
-  return { ...mutant, find: readFileSync(builtFile(mutant), 'utf8') }
-}
 
 async function observeCopy(edit: Edit, server: string) {
   const inCopy = { cwd: copy.folder, env: { ...process.env, ZOOSPEC_BUILT: '1', FORCE_COLOR: '0' } }
@@ -46,7 +36,9 @@ for (const [title, edit] of Object.entries(edits))
     t.timeout(600_000)
     const server = `127.0.0.1:${(await serveFor(t)).port}`
     const usual = await observe(edit, server)
-    const edited = await copy.withMutant(compile(edit), () => observeCopy(edit, server))
+    const edited = await copy.withMutant(compileEdit(machineOf(edit).file, ...edit.source), () =>
+      observeCopy(edit, server),
+    )
     const variant = await observe(edit, server, temporaryFile(t, 'edit.mjs', formatVariant(edit)))
 
     for (const part of ['diagram', 'answers'] as const) {

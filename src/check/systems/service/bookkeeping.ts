@@ -1,4 +1,4 @@
-/** Postconditions of a write in the checker's models: a request that a user adds or changes must update versions, counts and quotas. */
+/** Postconditions of a write in the checker's models: every request must update versions, counts and quotas. */
 import { parentOf } from '../../../../spec/tree/paths.js'
 import { counting, countName, exceedsQuota, quotaFor } from '../../../../spec/tree/quota.js'
 import type { Change, Settings, Tree } from '../../../../spec/tree/tree-types.js'

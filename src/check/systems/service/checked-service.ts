@@ -1,11 +1,12 @@
 /**
  * The step function of the checker's model `service` (one abstract ZooKeeper), with its oracles. It checks each step against the
- * guarantees. For a variant (a user's change of the spec), it also compares the step with the unchanged spec's.
+ * guarantees and contracts. For a variant (a user's change of the spec), it also compares the step with the unchanged spec's.
  */
 import type { ServiceEvent } from '../../../../spec/service/service-events.js'
 import type { Service } from '../../../../spec/service/service-state.js'
 import type { Submodels } from '../../../../spec/service/submodels.js'
-import type { Settings } from '../../../../spec/tree/tree-types.js'
+import { evaluate } from '../../../../spec/tree/tree-model.js'
+import type { Settings, ZnodeChange } from '../../../../spec/tree/tree-types.js'
 import { isNewRequest } from '../../../../spec/variants/new-requests.js'
 import { type Variant, varied } from '../../../../spec/variants/variant.js'
 import { ErrorCode } from '../../../../spec/vocabulary/index.js'
@@ -19,13 +20,13 @@ import { accessByMachines } from '../varied/varied-machines.js'
 import { ImpossibleStep } from '../varied/by-tree.js'
 import { comparisons, variedService } from '../varied/varied-service.js'
 import { effectStatements } from '../watcher/effect-checks.js'
-import { unexcused } from '../replaced-rules.js'
+import { checkContracts, unexcused } from '../replaced-rules.js'
 import { type Broken, ownStatement, ownViolations, type Statement, takesEffect } from '../statements.js'
 import { bookkeepingStatements, checkBookkeeping } from './bookkeeping.js'
 import { brokenGuarantees, statements as guarantees } from './guarantees.js'
-import { checkNotifications, findDropped, watchStatements } from './notifications.js'
+import { checkNotifications, checkWithoutChanges, findDropped, watchStatements } from './notifications.js'
 import { ownStepInvariants } from './own-steps.js'
-import { checkPermissions, findReads, findWrites, permissionStatements } from './permissions.js'
+import { type Access, checkPermissions, findReads, findWrites, permissionStatements } from './permissions.js'
 import {
   decidingRules,
   refusedStep,
@@ -33,8 +34,9 @@ import {
   serviceDifferences,
   type Sides,
 } from './service-differences.js'
+import { checkServiceContracts, serviceContracts } from './service-contracts.js'
 import { checkSessions, sessionStatements } from './sessions.js'
-import { replyIn, servedIn, type Taken } from './taken.js'
+import { replyIn, type Served, servedIn, type Taken } from './taken.js'
 import { findChanges } from './tree-changes.js'
 
 export interface CheckedStep extends Taken {
@@ -91,6 +93,7 @@ export class CheckedService {
       ...permissionStatements,
       ...bookkeepingStatements,
       ...this.own.map(ownStatement),
+      ...serviceContracts,
       ...comparisons,
       sameStep,
       ...effectStatements,
@@ -113,8 +116,15 @@ export class CheckedService {
     }
   }
 
-  /** The differences of an event that {@link step} has just refused. The service may omit a step that only takes a zxid. */
+  /** The violations and differences of an event that {@link step} has just refused. */
   checkRefusal(before: Service, event: ServiceEvent): readonly Broken[] {
+    const differences = this.compareRefusal(before, event)
+    const check = () => checkServiceContracts({ before, event, after: { ...before, outputs: [] } }, evaluate)
+    return [...checkContracts([...this.differences, ...differences], this.variant, check), ...differences]
+  }
+
+  /** The service may omit a step that only takes a zxid. */
+  private compareRefusal(before: Service, event: ServiceEvent): readonly Broken[] {
     if (!this.isChanged(event)) return this.differences
     const after = this.isNew({ before, event }) ? null : this.sides.spec(before, event)
     if (after === null || (event.type === 'reap' && after.tree === before.tree)) return []
@@ -131,16 +141,24 @@ export class CheckedService {
     const differences = this.isChanged(taken.event) ? this.compare(taken, isNew) : this.differences
     if (this.options.onlyCompares) return differences
     if (isNew) this.recordNew(taken)
-    // The spec is no oracle for a request that the variant adds (`isNew`), or for an intended difference. These get more checks.
+    const changes = findChanges(taken.before.tree, taken.after.tree)
+    const isKept = ({ rule }: Broken) => !this.replaces(restated[rule])
+    // A new request and an intended difference have no contracts, but nothing excuses their effects.
     const isOwn = isNew || (differences.length > 0 && !this.isViolated(differences))
-    const violations = this.violations(taken, isNew, isOwn).filter(
-      ({ rule }) => !this.replaces(restated[rule]),
-    )
-    const broken = [...violations, ...ownViolations(this.own, taken)]
+    const effects = this.checkEffects(taken, changes, isNew, differences.length > 0)
+    const violations = [...this.violations(taken, changes, isNew), ...(isOwn ? effects : [])]
+    const broken = [...violations.filter(isKept), ...ownViolations(this.own, taken)]
     // A violated rule says more than the difference of a whole step.
-    return this.isViolated(broken)
-      ? [...broken, ...differences.filter(({ name }) => name !== sameStep.name)]
-      : [...broken, ...differences]
+    if (this.isViolated(broken))
+      return [...broken, ...differences.filter(({ name }) => name !== sameStep.name)]
+    if (isOwn) return [...broken, ...differences]
+    const breaches = checkContracts(differences, this.variant, () => [
+      // A multi that does what the spec's does is right, even if the variant changes its parts outside of multis.
+      ...checkServiceContracts(taken, differences.length > 0 ? this.submodels.evaluate : evaluate),
+      ...(changes.length === 0 ? checkWithoutChanges(taken, this.submodels) : []),
+      ...effects,
+    ])
+    return [...broken, ...breaches.filter(isKept), ...differences]
   }
 
   private compare(taken: Taken, isNew: boolean): readonly Broken[] {
@@ -151,27 +169,46 @@ export class CheckedService {
     return [...this.differences, ...serviceDifferences(taken, expected, this.sides)]
   }
 
-  private violations(taken: Taken, isNew: boolean, isOwn: boolean): readonly Broken[] {
-    const { tree: before, settings } = taken.before
-    const { tree: after, zxid } = taken.after
-    const changes = findChanges(before, after)
-    const broken = [
+  private violations(taken: Taken, changes: readonly ZnodeChange[], isNew: boolean): readonly Broken[] {
+    return [
       ...brokenGuarantees(taken),
       ...checkSessions(taken).filter(({ rule }) => !lifting[rule]?.some((each) => this.replaces(each))),
       ...checkNotifications(taken, changes, this.submodels, !isNew),
       ...(!isNew && this.isChanged(taken.event) ? findDropped(taken, changes, this.submodels) : []),
-      ...(isOwn ? checkBookkeeping({ before, after, changes, zxid, settings }) : []),
+      ...this.checkAccesses(taken, isNew, (served) => findWrites(taken, served, changes)),
     ]
+  }
+
+  /** Checks the bookkeeping of any write, and searches any reply for unreadable content. */
+  private checkEffects(
+    taken: Taken,
+    changes: readonly ZnodeChange[],
+    isNew: boolean,
+    differs: boolean,
+  ): readonly Broken[] {
+    // The spec's own run covers its steps. Here, a sample path such as /a/data would be mistaken for the field of a reply.
+    if (this.variant !== undefined && !isNew && !differs) return []
+    const { tree: before, settings } = taken.before
+    const { tree: after, zxid } = taken.after
+    const isRead = ({ request }: Served) => this.variant?.requests?.[request.op]?.kind === 'read'
+    return [
+      ...checkBookkeeping({ before, after, changes, zxid, settings }),
+      ...this.checkAccesses(taken, isNew, (served) =>
+        findReads(taken, served, replyIn(taken.after), isRead(served)),
+      ),
+    ]
+  }
+
+  private checkAccesses(
+    taken: Taken,
+    isNew: boolean,
+    find: (served: Served) => readonly Access[],
+  ): readonly Broken[] {
     const served = servedIn(taken)
     // A variant with other permissions states them for the spec's requests, and the comparison checks those.
     if (served === undefined || this.replaces('ACL-50') || (!isNew && this.variant?.machines['permission']))
-      return broken
-    const isRead = this.variant?.requests?.[served.request.op]?.kind === 'read'
-    const accesses = [
-      ...findWrites(taken, served, changes),
-      ...(isOwn ? findReads(taken, served, replyIn(taken.after), isRead) : []),
-    ]
-    return [...broken, ...checkPermissions(taken, served, accesses, this.withAcl(settings))]
+      return []
+    return checkPermissions(taken, served, find(served), this.withAcl(taken.before.settings))
   }
 
   /** Counts a new request that succeeds. Throws a {@link MachineFailure} if its evaluation is not a function of its arguments. */

@@ -46,19 +46,19 @@ export const isSameNotification = (a: Fired, b: Fired): boolean =>
   a.connection === b.connection && a.event.type === b.event.type && a.event.path === b.event.path
 
 /**
- * Reports notifications that are missing, forbidden by an ACL, or surplus, and wrongly kept or consumed watches. `isCompared`:
- * the step is also compared with the spec's, which already finds notifications without a change.
+ * Reports notifications that are missing, forbidden by an ACL, or surplus, and wrongly kept or consumed watches. `hasContracts`:
+ * a step without a change is left to {@link checkWithoutChanges}.
  */
 export function checkNotifications(
   taken: Taken,
   changes: readonly ZnodeChange[],
   watching: Watching,
-  isCompared: boolean,
+  hasContracts: boolean,
 ): readonly Broken[] {
   const sent = notificationsIn(taken.after)
-  if (changes.length + sent.length === 0 && isCompared) return []
+  if (changes.length + sent.length === 0 && hasContracts) return []
   const disclosed = findDisclosed(taken, sent, watching)
-  if (changes.length === 0 && isCompared) return disclosed
+  if (changes.length === 0 && hasContracts) return disclosed
   const lost = findLost(taken, changes, sent, watching)
   // The parts of a multi can undo or repeat each other, so the trees don't show all its changes.
   if (servedIn(taken)?.request.op === 'multi') return [...lost, ...disclosed]
@@ -67,6 +67,15 @@ export function checkNotifications(
     ...disclosed,
     ...findSurplus(taken, changes, sent, watching),
     ...findWrongWatches(taken, changes, watching),
+  ]
+}
+
+/** A step that changes no znode drops no watch, and notifies only of the changes that a client has missed. */
+export function checkWithoutChanges(taken: Taken, watching: Watching): readonly Broken[] {
+  const isMissed = servedIn(taken)?.request.op.startsWith('setWatches') === true
+  return [
+    ...(isMissed ? [] : findSurplus(taken, [], notificationsIn(taken.after), watching)),
+    ...findDropped(taken, [], watching),
   ]
 }
 

@@ -35,7 +35,7 @@ interface TreeStep {
 }
 
 /** What a request does to a znode, and the znode whose ACL must permit that. */
-type Access = readonly [does: keyof typeof needs, path: string, guardedBy: string]
+export type Access = readonly [does: keyof typeof needs, path: string, guardedBy: string]
 
 /** Reports each access that the ACLs don't allow to the client `by`. @param settings may select a variant's permission check */
 export function checkPermissions(
@@ -115,9 +115,10 @@ export function findReads(
       accesses.push(['reveals', `a copy of the data of ${path}`, path])
     if (data?.length && isRevealed(decode(data)) && hasUniqueData(before.tree, path))
       accesses.push(['reveals', `the data of ${path}`, path])
-    // TREE-77: a client may list its own ephemerals.
+    // TREE-77: a client may list its own ephemerals, whose paths name their ancestors.
     if (
       path !== '/' &&
+      !(request.op === 'getEphemerals' && ownsBelow(before.tree, path, by.sessionId)) &&
       ephemeralOwner !== by.sessionId &&
       isRevealed(nameOf(path)) &&
       hasUniqueName(before.tree, path)
@@ -126,6 +127,9 @@ export function findReads(
   }
   return accesses
 }
+
+const ownsBelow = (tree: Tree, path: string, session: SessionId): boolean =>
+  [...tree].some(([other, { ephemeralOwner }]) => ephemeralOwner === session && other.startsWith(`${path}/`))
 
 /** The new data of the znodes that the client may read. */
 const readableWrites = ({ before, after }: TreeStep, { identities }: Served['by']) =>

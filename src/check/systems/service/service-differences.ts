@@ -2,6 +2,7 @@
  * Differential check of a user's variant of the machine `service`: compares a step with the spec's from the same state. Each
  * difference is attributed to its own rules, so that a rule that the variant replaces on purpose excuses no other difference.
  */
+import { findReapingRule } from '../../../../spec/service/lifetime-invariants.js'
 import { type Service, put } from '../../../../spec/service/service-state.js'
 import type { Evaluate } from '../../../../spec/tree/tree-types.js'
 import { ErrorCode, EventType, type Request } from '../../../../spec/vocabulary/index.js'
@@ -23,6 +24,8 @@ export const decidingRules = [
   'SERVICE-13',
   'SESSION-94',
   'TREE-85',
+  'TREE-86',
+  'TREE-87',
   'WATCHER-20',
   'WATCHER-26',
   'WATCHER-37',
@@ -44,7 +47,8 @@ export interface Sides {
 /** @param expected the spec's state after the event; null if the spec doesn't allow it */
 export function serviceDifferences(taken: Taken, expected: Service | null, sides: Sides): readonly Broken[] {
   const { after } = taken
-  if (expected === null) return [differ(taken, 'a step', 'no step', after.rules.slice(0, 1))]
+  if (expected === null)
+    return [differ(taken, 'a step', 'no step', [...rulesOfReaping(taken), ...after.rules.slice(0, 1)])]
   const differences = [...inAnswer(taken, expected, sides)]
   const compare = (part: string, of: (service: Service) => unknown, rules: readonly string[]) => {
     if (!isSameValue(of(after), of(expected)))
@@ -65,7 +69,11 @@ export function serviceDifferences(taken: Taken, expected: Service | null, sides
 }
 
 /** The variant takes no step where the spec takes this one. */
-export const refusedStep = (bySpec: Taken): Broken => differ(bySpec, 'no step', 'a step', bySpec.after.rules)
+export const refusedStep = (bySpec: Taken): Broken =>
+  differ(bySpec, 'no step', 'a step', [...rulesOfReaping(bySpec), ...bySpec.after.rules])
+
+const rulesOfReaping = ({ before, event }: Taken): readonly string[] =>
+  event.type === 'reap' ? [findReapingRule(before, event.path)] : []
 
 /** @param refusing the rules by which the variant refuses a request that the spec serves */
 function differ(

@@ -67,7 +67,7 @@ const { READ, WRITE, CREATE, DELETE, ADMIN, ALL } = Perms
 const nullId = [{ perms: ALL, id: { scheme: 'digest', id: null } }]
 const someData = Uint8Array.of(1)
 
-/** Extra requests for a user's variant of the spec: they cover every operation, and ACLs that lack just one permission. */
+/** The further samples: they cover every operation, and ACLs that lack just one permission. */
 export const furtherRequests: readonly Request[] = [
   ...[READ, WRITE, CREATE, DELETE, ADMIN, READ | ADMIN].map((missing) =>
     create('/a', CreateMode.persistent, [{ perms: ALL - missing, id: anyone }]),

@@ -1,8 +1,7 @@
 /** The test requests that clients send in the checker's model `service`, from each fixture of `scenes.ts`. See `spec/variants/README.md`. */
 import { digestOf } from '../../../../../spec/acl/identities.js'
 import type { Asked } from '../../../../../spec/service/service-events.js'
-import { type NewRequests, sampleRequests, type Samples } from '../../../../../spec/variants/new-requests.js'
-import type { Variant } from '../../../../../spec/variants/variant.js'
+import type { Samples } from '../../../../../spec/variants/new-requests.js'
 import {
   type Acl,
   AddWatchMode,
@@ -11,10 +10,17 @@ import {
   type Id,
   type MultiOp,
   OpCode,
+  operationOf,
   Perms,
   type Request,
   WatcherType,
 } from '../../../../../spec/vocabulary/index.js'
+
+/** Samples of the operations that this file doesn't name. `parts` are those that a multi can have. */
+export interface Added {
+  readonly requests: readonly Request[]
+  readonly parts: readonly MultiOp[]
+}
 
 export const bytes = (text: string): Uint8Array => new TextEncoder().encode(text)
 
@@ -46,15 +52,22 @@ export const watch = (op: 'exists' | 'getData' | 'getChildren' | 'getChildren2',
   watch: true,
 })
 export const addWatch = (path: string, mode: number): Request => ({ op: 'addWatch', path, mode })
-const remove = (path: string, version = -1) => ({ op: 'delete', path, version }) as const
-const check = (path: string, version: number) => ({ op: 'check', path, version }) as const
-const multi = (...ops: readonly MultiOp[]): Request => ({ op: 'multi', ops })
-const auth = (scheme: string, proof: Uint8Array): Request => ({
+export const remove = (path: string, version = -1) => ({ op: 'delete', path, version }) as const
+export const check = (path: string, version: number) => ({ op: 'check', path, version }) as const
+export const multi = (...ops: readonly MultiOp[]): Request => ({ op: 'multi', ops })
+export const auth = (scheme: string, proof: Uint8Array): Request => ({
   op: 'auth',
   authType: 0,
   scheme,
   auth: proof,
 })
+
+const quota = '/zookeeper/quota/a'
+export const setQuota = (limits: string): readonly Request[] => [
+  create(quota),
+  { ...create(`${quota}/zookeeper_limits`), data: bytes(limits) },
+  create(`${quota}/zookeeper_stats`),
+]
 
 /** The znodes of `scenes.ts`, and a missing one. */
 export const usualPaths = ['/a', '/a/b', '/a/b/c', '/a/d', '/a/e', '/a/x']
@@ -187,11 +200,18 @@ export const specSamples: readonly Request[] = [
   { op: 'removeWatches', path: '/a/b', type: WatcherType.any },
 ]
 
+/** The operations that need no generated sample. A reconnection sends the last two. */
+export const handwrittenOps: ReadonlySet<string> = new Set([
+  ...[...specSamples, ...otherWrites, ...aboutSessions, ...rareRequests].map(({ op }) => op),
+  'setWatches',
+  'setWatches2',
+])
+
 /** The requests of the first client. */
-export function buildCatalogue({ requests = {}, samples = {} }: Partial<Variant> = {}): readonly Request[] {
+export function buildCatalogue(added: Added, samples: Samples = {}): readonly Request[] {
   const paths = [...usualPaths, ...(samples.paths ?? [])]
   return [
-    ...addedRequests(requests, paths),
+    ...addedRequests(added, paths),
     ...withSamples(samples),
     ...paths.flatMap(onPath),
     ...otherWrites,
@@ -202,8 +222,8 @@ export function buildCatalogue({ requests = {}, samples = {} }: Partial<Variant>
 }
 
 /** The requests of every other client. */
-export const buildShortCatalogue = (variant: Variant | undefined): readonly Request[] => [
-  ...sampleRequests(variant?.requests),
+export const buildShortCatalogue = (added: Added): readonly Request[] => [
+  ...added.requests,
   create('/a/s-', CreateMode.ephemeralSequential),
   setData('/a/b'),
   watch('getData', '/a/b'),
@@ -211,14 +231,14 @@ export const buildShortCatalogue = (variant: Variant | undefined): readonly Requ
 ]
 
 /** Each sample, also on every other path. A write is also sent in a multi that succeeds, and in one that fails after it. */
-function addedRequests(requests: NewRequests, paths: readonly string[]): readonly Request[] {
-  return sampleRequests(requests).flatMap((sample) => {
-    const { kind, evaluate } = requests[sample.op]!
+function addedRequests({ requests, parts }: Added, paths: readonly string[]): readonly Request[] {
+  return requests.flatMap((sample) => {
     const moved = 'path' in sample ? [...paths, '/', '/zookeeper'].map((path) => ({ ...sample, path })) : []
     const part = sample as MultiOp
-    const multis =
-      kind === 'write' && evaluate ? [multi(create('/a/b/y'), part), multi(part, check('/', 9))] : []
-    return [sample, ...moved, ...multis]
+    const multis = parts.includes(part) ? [multi(create('/a/b/y'), part), multi(part, check('/', 9))] : []
+    const reads =
+      operationOf(sample.op)?.partOf === 'multiRead' ? [{ op: 'multiRead', ops: [sample] } as Request] : []
+    return [sample, ...moved, ...multis, ...reads]
   })
 }
 

@@ -15,6 +15,9 @@ const phrases = {
   reconnect: 'reconnects',
   longerTimeout: 'reconnects with a longer timeout',
   wrongPassword: 'reconnects with a wrong password',
+  emptyPassword: 'reconnects with an empty password',
+  similarPassword: 'reconnects with one wrong bit in its password',
+  otherPassword: "reconnects with another session's password",
   ahead: 'reconnects with a later zxid',
   pause: 'is silent for exactly its timeout',
   silence: 'is silent beyond its timeout',
@@ -24,7 +27,8 @@ const phrases = {
 export type Move =
   | { readonly kind: 'request'; readonly client: number; readonly request: Asked }
   | { readonly kind: keyof typeof phrases; readonly client: number }
-  | { readonly kind: 'reap'; readonly path: string }
+  /** With `age`, the service waits until that many milliseconds have passed since the znode's mtime. */
+  | { readonly kind: 'reap'; readonly path: string; readonly age?: number }
 
 export interface Client {
   readonly identities: readonly Id[]
@@ -56,6 +60,11 @@ export const rareMoves: readonly Move[] = [
   ...['/q', '/a/b/c', '/a/d', '/a/x', '/zookeeper'].map((path) => ({ kind: 'reap' as const, path })),
 ]
 
+/** The unusual handshakes of the first client. */
+export const handshakes: readonly Move[] = (
+  ['longerTimeout', 'wrongPassword', 'emptyPassword', 'similarPassword', 'otherPassword', 'ahead'] as const
+).map((kind) => ({ kind, client: 0 }))
+
 /** The moves that complete earlier ones: a reconnection, an expiry, a reaping. */
 export function followUps({ service, clients }: World): readonly Move[] {
   const ofClients = clients.flatMap(({ connection }, client): Move[] => {
@@ -71,7 +80,8 @@ export const isPossible = ({ service, clients }: World, move: Move): boolean =>
   (move.kind !== 'request' && move.kind !== 'disconnect') || isOpen(service, clients[move.client]!.connection)
 
 export function formatMove(move: Move): string {
-  if (move.kind === 'reap') return `the service reaps ${move.path}`
+  if (move.kind === 'reap')
+    return `the service reaps ${move.path}${move.age === undefined ? '' : `, ${move.age} ms after its mtime`}`
   return `client ${move.client + 1} ${move.kind === 'request' ? `asks: ${formatRequest(move.request as Operation)}` : phrases[move.kind]}`
 }
 
@@ -79,7 +89,10 @@ export function formatMove(move: Move): string {
 export function eventsOf(world: World, move: Move): readonly ServiceEvent[] {
   const { service, clients } = world
   const now = service.now + interval
-  if (move.kind === 'reap') return [{ type: 'reap', path: move.path, now }]
+  if (move.kind === 'reap') {
+    const { path, age = 0 } = move
+    return [{ type: 'reap', path, now: Math.max(now, (service.tree.get(path)?.mtime ?? 0) + age) }]
+  }
   const client = clients[move.client]!
   const session = sessionOf(move.client)
   const giveUpAfter = (delay: number): readonly ServiceEvent[] => {
@@ -109,6 +122,14 @@ export function eventsOf(world: World, move: Move): readonly ServiceEvent[] {
       return connect(world, move.client, now, { timeOut: 2 * service.settings.maxSessionTimeout })
     case 'wrongPassword':
       return connect(world, move.client, now, { passwd: new Uint8Array(16) })
+    case 'emptyPassword':
+      return connect(world, move.client, now, { passwd: new Uint8Array() })
+    case 'similarPassword':
+      return connect(world, move.client, now, {
+        passwd: passwdOf(session).with(-1, passwdOf(session).at(-1)! ^ 1),
+      })
+    case 'otherPassword':
+      return connect(world, move.client, now, { passwd: passwdOf(session + 1n) })
     case 'ahead':
       return connect(world, move.client, now, { lastZxidSeen: service.zxid + 1n })
   }

@@ -1,11 +1,11 @@
 /**
- * The test plan of `scene-runs.ts` for a variant (a user's change of the spec): which moves (requests and faults) follow which,
+ * The test plan of `scene-runs.ts` for the spec or a variant (a user's change of it): which moves (requests and faults) follow which,
  * in each scene (test fixture). All sequences would be too many, so longer ones use the moves that `choice.ts` selects.
  */
-import { sampleRequests } from '../../../../../spec/variants/new-requests.js'
 import type { Request } from '../../../../../spec/vocabulary/index.js'
 import type { Variant } from '../../../../../spec/variants/variant.js'
 import { isSameValue } from '../../../../core/machine/same-value.js'
+import { findAdded } from './added-operations.js'
 import { buildValues, varyEach, varyPairs } from './arguments.js'
 import { buildCatalogue, buildShortCatalogue, rareRequests, specSamples } from './catalogue.js'
 import { choose, Probe, type Reaching } from './choice.js'
@@ -50,9 +50,11 @@ export class Repertoire {
   /** The standard requests and faults. `withRare` adds the rare ones, and `all` also the variations. */
   private readonly usual: Moves
   private readonly withRare: Moves
-  /** The variations of the variant's samples, and of the spec's. */
+  /** The variations of the added operations and the variant's samples, and those of the other operations. */
   private readonly own: readonly Variations[]
   private readonly ofSpec: readonly Variations[]
+  /** The descriptions of each scene's own moves. */
+  private readonly ownMoves: ReadonlyMap<Scene, readonly (readonly string[])[] | undefined>
   /** Undefined until a search needs the choice. */
   private choice: Choice | undefined
 
@@ -60,15 +62,19 @@ export class Repertoire {
     sessions: number,
     private readonly variant: Variant | undefined,
   ) {
+    const added = findAdded(variant?.requests)
     const moves = Array.from({ length: sessions }, (_, client) => [
-      ...sends(client, ...(client === 0 ? buildCatalogue(variant) : buildShortCatalogue(variant))),
+      ...sends(
+        client,
+        ...(client === 0 ? buildCatalogue(added, variant?.samples) : buildShortCatalogue(added)),
+      ),
       ...faultsOf(client),
     ]).flat()
     this.scenes = buildScenes(sessions, variant)
     this.usual = byDescription(moves)
     this.withRare = byDescription([...moves, ...sends(0, ...rareRequests), ...rareMoves])
     const all = new Map(this.withRare)
-    const { requests, samples = {}, machines = {} } = variant ?? {}
+    const { samples = {}, machines = {} } = variant ?? {}
     const values = buildValues(sessions, samples.paths)
     const add = (varied: readonly Request[]) =>
       sends(0, ...varied)
@@ -79,9 +85,18 @@ export class Repertoire {
       singles: add([sample, ...varyEach(sample, values)]),
       pairs: add(varyPairs(sample, values)),
     })
-    this.own = [...sampleRequests(requests), ...(samples.requests ?? [])].map(vary)
+    this.own = [...added.requests, ...(samples.requests ?? [])].map(vary)
     // The machine `session` sees no arguments.
-    this.ofSpec = Object.keys(machines).some((id) => id !== 'session') ? specSamples.map(vary) : []
+    this.ofSpec =
+      variant === undefined || Object.keys(machines).some((id) => id !== 'session')
+        ? specSamples.map(vary)
+        : []
+    this.ownMoves = new Map(
+      this.scenes.map((scene) => [
+        scene,
+        scene.ownMoves?.map((each) => each.map((move) => register(all, move))),
+      ]),
+    )
     this.all = all
   }
 
@@ -91,6 +106,8 @@ export class Repertoire {
    * A run with a variation ends after two moves.
    */
   movesAfter(scene: Scene, earlier: readonly string[]): readonly string[] {
+    const ownMoves = this.ownMoves.get(scene)
+    if (ownMoves !== undefined) return ownMoves[earlier.length] ?? []
     if (earlier.length === 0) return [...this.movesOf(scene).keys(), ...this.variationsIn(scene)]
     this.choice ??= this.findChoice()
     const chosen = this.choice.chosen.filter((each) => each.scene === scene).map(({ move }) => move)
@@ -109,9 +126,13 @@ export class Repertoire {
     const ops = new Set(
       [...this.all.values()].flatMap((move) => (move.kind === 'request' ? move.request.op : [])),
     )
+    const sent = new Set([
+      ...this.withRare.keys(),
+      ...[...this.ownMoves.values()].flatMap((each) => each?.flat() ?? []),
+    ])
     const chosen = new Set(this.choice?.chosen.map(({ move }) => move.replace('client 1 asks: ', '')))
     return [
-      `${this.withRare.size} requests and faults in ${this.scenes.length} scenes (see "What clients send" in the reference of variants): ${[...ops].join(', ')}`,
+      `${sent.size} requests and faults in ${this.scenes.length} scenes (see "What clients send" in the reference of variants): ${[...ops].join(', ')}`,
       ...(chosen.size === 0
         ? []
         : [`chosen for longer runs, since they reach the change: ${[...chosen].join('; ')}`]),
@@ -135,8 +156,17 @@ export class Repertoire {
   }
 
   private findChoice(): Choice {
+    // Any move may reach an edit of the spec.
+    if (this.variant === undefined)
+      return {
+        chosen: [],
+        reaching: [...this.usual.keys()],
+        changedOps: new Set(),
+      }
     const probe = new Probe(this.variant)
-    const found = this.scenes.flatMap((scene) => probe.findReaching(scene, this.movesOf(scene)))
+    const found = this.scenes
+      .filter(({ catalogue }) => catalogue !== 'none')
+      .flatMap((scene) => probe.findReaching(scene, this.movesOf(scene)))
     // A change that no single move reaches may need two.
     const reaching = [...this.usual.keys()].filter(
       (move) => found.length === 0 || found.some((each) => each.isDirect && each.move === move),

@@ -2,7 +2,7 @@
 import { digestOf } from '../../../../../spec/acl/identities.js'
 import { apacheSettings, defaultSettings } from '../../../../../spec/tree/default-settings.js'
 import type { Settings } from '../../../../../spec/tree/tree-types.js'
-import { sampleRequests, type Samples } from '../../../../../spec/variants/new-requests.js'
+import type { Samples } from '../../../../../spec/variants/new-requests.js'
 import type { Variant } from '../../../../../spec/variants/variant.js'
 import {
   type Acl,
@@ -14,10 +14,10 @@ import {
 } from '../../../../../spec/vocabulary/index.js'
 import { withAncestors } from '../../../../../spec/watcher/watch-tables.js'
 import { formatAcl } from '../../format-codes.js'
+import { findAdded } from './added-operations.js'
 import {
   addWatch,
   alice,
-  bytes,
   create,
   forAnyone,
   isAbsolute,
@@ -25,11 +25,13 @@ import {
   permissions,
   setAcl,
   setData,
+  setQuota,
   superPassword,
   usualPaths,
   watch,
 } from './catalogue.js'
 import { type Move, sends } from './moves.js'
+import { buildSequels } from './sequels.js'
 
 export interface Scene {
   readonly name: string
@@ -41,6 +43,8 @@ export interface Scene {
   readonly catalogue?: 'all' | 'usual' | 'none'
   /** Whether to try pairs of requests: any request, followed by one that reaches the user's change of the spec. */
   readonly hasPairs?: boolean
+  /** Moves instead of the catalogue: the first ones of a run, then the second ones. */
+  readonly ownMoves?: readonly (readonly Move[])[]
 }
 
 /** A scene by what it adds to the usual tree and settings. */
@@ -76,7 +80,8 @@ export function buildScenes(
     ...sends(last, create('/a/e', CreateMode.ephemeral)),
     ...sends(0, ...persistent.slice(branch.length).map((path) => create(path))),
   ]
-  const named = sampleRequests(requests).flatMap((request) => Object.values(request).filter(isAbsolute))
+  const added = findAdded(requests)
+  const named = added.requests.flatMap((request) => Object.values(request).filter(isAbsolute))
   const watched = [...new Set([...usualPaths, '/q', ...sampled, ...named])]
   // The machine `watcher` describes Apache 3.8.
   const release = 'watcher' in machines && { keepsWatchesByMode: false }
@@ -91,11 +96,12 @@ export function buildScenes(
     { name: 'no watches', catalogue: 'all', hasPairs: true },
     ...withAcls(persistent, samples, last),
     ...withOtherSettings,
-    ...(requests ? [{ name: '/a has a soft quota', setup: setQuota('count=9') }] : []),
+    { name: '/a has a soft quota', setup: sends(0, ...setQuota('count=9')) },
   ]
   const scenes = [
     ...additions.map((each) => complete(tree, each)),
     complete([], { name: 'an empty tree', hasPairs: true }),
+    ...buildSequels(last, added).map((each) => complete([], { ...each, catalogue: 'none' })),
   ]
   // A sample can repeat a value of the model.
   return [...new Map(scenes.map((scene) => [scene.name, scene])).values()]
@@ -164,15 +170,6 @@ function withAcls(
   ]
 }
 
-const quota = '/zookeeper/quota/a'
-const setQuota = (limits: string) =>
-  sends(
-    0,
-    create(quota),
-    { ...create(`${quota}/zookeeper_limits`), data: bytes(limits) },
-    create(`${quota}/zookeeper_stats`),
-  )
-
 const withOtherSettings: readonly Addition[] = [
   {
     name: "the default settings of zoospec's server",
@@ -184,7 +181,7 @@ const withOtherSettings: readonly Addition[] = [
   {
     name: '/a has used up its hard quota',
     settings: { enforceQuota: true },
-    setup: setQuota('countHardLimit=5,byteHardLimit=10'),
+    setup: sends(0, ...setQuota('countHardLimit=5,byteHardLimit=10')),
   },
   { name: 'enforced authentication', settings: { enforcedSchemes: ['digest'] }, identities: [alice] },
 ]
