@@ -7,6 +7,7 @@ import {
   ErrorCode,
   operations,
   operationsWith,
+  extensions,
   type Request,
 } from '../vocabulary/index.js'
 import { createdPath, hasTtlMode } from './creation-modes.js'
@@ -43,14 +44,15 @@ const is =
 
 const nodeOf = (asked: Asked): Znode | undefined => at(asked.tree, fields(asked).path)
 const parentNode = (asked: Asked): Znode | undefined => at(asked.tree, parentOf(fields(asked).path)!)
-/** Builds an ACL check (ACL-50) for the operations `ops`. If a variant uses it for another one, that is treated as `ops[0]`. */
+/** Builds an ACL check (ACL-50) for the operations `ops` and the extensions. If a variant uses it for another one, that is treated as `ops[0]`. */
 const may =
   (exists: Check, ...ops: readonly Asked['request']['op'][]): Check =>
   (asked) => {
     const { request, isPermitted = specAccess.isPermitted } = asked
-    const own = ops.includes(request.op)
-      ? asked
-      : { ...asked, request: { ...request, op: ops[0] } as Request }
+    const own =
+      ops.includes(request.op) || extensions.some((op) => op === request.op)
+        ? asked
+        : { ...asked, request: { ...request, op: ops[0] } as Request }
     return exists(asked) && isPermitted(own)
   }
 const matches = (version: number, current: number | undefined): boolean =>

@@ -26,6 +26,7 @@ import { Preparer, type WriteRequest } from '../../src/core/tree/prepare.js'
 import type { Transaction } from '../../src/core/tree/txn.js'
 import { WatchTable } from '../../src/core/watcher/watchers-by-path.js'
 import { initialClient, initialRequests, walk } from '../support/tree-walks.js'
+import { sampleRequest } from '../../src/compare/scenario/sample-request.js'
 import { sortResult } from '../../src/compare/traces/compare-outputs.js'
 import { JuteReader, JuteWriter, readTransaction, writeTransaction } from '../../src/core/wire/index.js'
 
@@ -105,10 +106,26 @@ function sameTrees(spec: Tree, tree: DataTree, rules: Settings): void {
   }
 }
 
+const writes = operationsWith({ on: 'tree', kind: 'write' })
+const [someRules] = fc.sample(walk, 1)[0]!
+
+/** Each write behind each pending one on the same znode, which random walks seldom draw. */
+const pendingPairs = writes.flatMap((first) =>
+  writes.map((second): typeof walk extends fc.Arbitrary<infer Walk> ? Walk : never => [
+    { ...someRules, extendedTypes: true, enforceQuota: false },
+    (['create', first, second] as const).map((op) => [initialClient, sampleRequest(op, '/pending')]),
+  ]),
+)
+
 test('TREE-12 to TREE-95: the implementation’s tree equals the spec’s, also with pending writes', (t) => {
   const lags = fc.infiniteStream(fc.integer({ min: 0, max: 5 }))
   const closings = fc.array(fc.nat(30), { maxLength: 3 })
   const succeeded = new Set<string>()
+  const examples = pendingPairs.map((pair): [(typeof pendingPairs)[number], fc.Stream<number>, number[]] => [
+    pair,
+    fc.sample(fc.infiniteStream(fc.constant(1)), 1)[0]!,
+    [],
+  ])
   fc.assert(
     fc.property(walk, lags, closings, ([rules, requests], lag, closed) => {
       const { tree, state, preparer, changes, apply } = implementation(rules)
@@ -175,7 +192,7 @@ test('TREE-12 to TREE-95: the implementation’s tree equals the spec’s, also 
           `reapable at ${now}`,
         )
     }),
-    { numRuns: 800 },
+    { numRuns: 800 + examples.length, examples },
   )
   const others = operationsWith({ on: 'tree' }).filter((op) => !succeeded.has(op))
   t.deepEqual(

@@ -22,6 +22,12 @@ import { parseRequest } from '../../src/compare/scenario/scenario-command.js'
 import { formatRequest } from '../../src/compare/traces/format-request.js'
 import { request as randomRequest } from '../../src/conform/suite/random-programs.js'
 import { features } from '../../src/conform/suite/target/target.js'
+import { outcomeOfMalformed } from '../../spec/service/malformed.js'
+import { Access } from '../../src/core/acl/access.js'
+import { DataTree } from '../../src/core/tree/data-tree.js'
+import { Preparer, tooLongTxn, type WriteRequest } from '../../src/core/tree/prepare.js'
+import { auditedRequest } from '../../src/server/audit/audit-log.js'
+import { malformedOutcome } from '../../src/server/requests/outcome.js'
 import { Kind, kindOf } from '../../src/server/requests/request-kinds.js'
 
 const onTree = operationsWith({ on: 'tree' })
@@ -93,6 +99,44 @@ testEach(
   'spec/service/README.md lists each write',
   except(operationsWith({ kind: 'write' }), 'closeSession'),
   (op) => mentions(readRule('SERVICE-20'), op),
+)
+
+testEach(
+  'spec/service/malformed.ts and src/server/requests/outcome.ts answer a null path alike',
+  operationNames,
+  (op) =>
+    outcomeOfMalformed({ op: 'malformed', opcode: OpCode[op], isPathNull: true }).err ===
+    malformedOutcome(OpCode[op], true).err,
+)
+
+const treeWrites = operationsWith({ on: 'tree', kind: 'write' })
+
+testEach('spec/files/README.md has the transaction of each write', treeWrites, (op) =>
+  [op, String(OpCode[op])].every((word) => mentions(readRule('FILES-21'), word)),
+)
+
+testEach(
+  'src/server/audit/audit-log.ts has a record for each write',
+  except(treeWrites, 'check', 'deleteContainer', 'multi'),
+  (op) => auditedRequest(sampleRequest(op, '/a'), { err: ErrorCode.Ok }).length > 0,
+)
+
+// The transactions of the exceptions are no longer than their requests.
+testEach(
+  'TREE-89: src/core/tree/operations.ts calls checkSize for each write',
+  except(treeWrites, 'check', 'delete', 'deleteContainer'),
+  (op) => {
+    const tree = new DataTree({ extendedTypes: true })
+    const access = new Access({ skipAcl: false, x509: false, existsNeedsRead: false })
+    const prepare = (name: OperationName, path: string, transactionBytes: number) =>
+      new Preparer(tree, access, { enforceQuota: false, transactionBytes }).prepare(
+        sampleRequest(name, path) as WriteRequest,
+        { sessionId: 1n, identities: [], sessionErr: ErrorCode.Ok },
+        { cxid: 0, zxid: tree.lastProcessedZxid + 1n, now: 0 },
+      )
+    tree.apply(prepare('create', '/a', Infinity), () => {})
+    return ['/a', '/b'].some((path) => prepare(op, path, 0).txn === tooLongTxn)
+  },
 )
 
 for (const folder of ['scenarios', 'cases']) {

@@ -60,7 +60,7 @@ export class AuditLog {
 type Audited = Pick<AuditRecord, 'operation' | 'znode' | 'znode_type' | 'acl' | 'result'>
 
 /** The audit records of a client's write: which operations have one is Apache's choice. */
-function auditedRequest(request: Request, { err, result }: Outcome): readonly Audited[] {
+export function auditedRequest(request: Request, { err, result }: Outcome): readonly Audited[] {
   const ends = err === ErrorCode.Ok ? 'success' : 'failure'
   switch (request.op) {
     case 'create':
