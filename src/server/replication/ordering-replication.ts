@@ -100,9 +100,12 @@ export abstract class OrderingReplication {
   private guardReaping(path: string, order: () => number): () => number {
     const { tree, preparer } = this.parts.state
     const validated = tree.get(path)?.mzxid
+    const chosenAt = this.parts.wall()
     this.reaping.add(path)
     return () => {
       this.reaping.delete(path)
+      // If the clock was set back, the znode may not be due at its transaction's time. The next check decides.
+      if (this.parts.wall() < chosenAt) return 0
       const expected = preparer.outstanding.expected(path)
       return expected === undefined || expected.mzxid === validated ? order() : 0
     }
