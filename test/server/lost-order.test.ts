@@ -153,7 +153,7 @@ test('SERVICE-70: a log that counts what came during a sync reports nothing as d
   log.append(transaction(1n))
   log.append(transaction(2n))
   t.throws(() => endSync(), { message: /^only what was written is durable/ })
-  log.abandon()
+  void log.abandon()
 })
 
 test('BROADCAST-79: no epoch is promised or begun that contradicts an earlier promise', async (t) => {

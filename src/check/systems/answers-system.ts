@@ -41,14 +41,7 @@ export type AnswersBounds = Readonly<typeof defaultAnswersBounds>
 /** The environment's state, with counters of the faults and requests that are still allowed. */
 type Known = Budgeted<AnswersWorld, Cost | 'requests'>
 type Notes = Seen | ToClients
-export type AnswersNetwork<Event = AnsweringEvent> = Network<
-  AnsweringServer,
-  Event,
-  Packet,
-  Known,
-  Notes,
-  View
->
+type AnswersNetwork<Event = AnsweringEvent> = Network<AnsweringServer, Event, Packet, Known, Notes, View>
 
 export function answers(
   given: Partial<AnswersBounds> = {},

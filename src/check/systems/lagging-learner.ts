@@ -4,15 +4,23 @@
  */
 import type { AnsweringEvent, AnsweringServer } from '../../../spec/answers/answering-server.js'
 import type { Kind } from '../../../spec/answers/answers-machine.js'
-import type { AskAction } from '../../../spec/answers/answers-world.js'
+import type { AnswersWorld, AskAction } from '../../../spec/answers/answers-world.js'
 import type { Packet } from '../../../spec/broadcast/broadcast-types.js'
-import type { NetworkState, WorldStep } from '../model/network.js'
+import type { Network, NetworkState, WorldStep } from '../model/network.js'
 import { networkModel } from '../spaces/network-model.js'
 import { canonical } from '../values/canonical.js'
-import type { AnswersNetwork } from './answers-system.js'
 
-type World = ReturnType<AnswersNetwork['initial']>['world']
-type State = NetworkState<AnsweringServer, Packet, World>
+/** The environment, with the number of requests that are still allowed. */
+type CountingWorld = AnswersWorld & { readonly left: { readonly requests: number } }
+type State<World> = NetworkState<AnsweringServer, Packet, World>
+type Answers<World, Note, View, Event = AnsweringEvent> = Network<
+  AnsweringServer,
+  Event,
+  Packet,
+  World,
+  Note,
+  View
+>
 
 /** Gives a server its starting state, and sends its packets that are under way. */
 export interface LagEvent {
@@ -25,7 +33,9 @@ export interface LagEvent {
 const maxSteps = 200
 const rules = ['ANSWERS-10']
 
-export function withLaggingLearner(network: AnswersNetwork): AnswersNetwork<AnsweringEvent | LagEvent> {
+export function withLaggingLearner<World extends CountingWorld, Note, View>(
+  network: Answers<World, Note, View>,
+): Answers<World, Note, View, AnsweringEvent | LagEvent> {
   const learner = network.processes.length
   const leader = network.initial().locals.findIndex(({ server }) => server.life === 'leading') + 1
   const describe = (kind: Kind | null): string =>
@@ -59,13 +69,13 @@ export function withLaggingLearner(network: AnswersNetwork): AnswersNetwork<Answ
 }
 
 /** Sends each request from a new client, and lets the servers come to rest. Undefined if one of them can't be sent. */
-function runRequests(
-  network: AnswersNetwork,
+function runRequests<World extends CountingWorld, Note, View>(
+  network: Answers<World, Note, View>,
   requests: readonly Pick<AskAction, 'server' | 'kind'>[],
-): State | undefined {
+): State<World> | undefined {
   const model = networkModel(network)
   const learner = network.processes.length - 1
-  let state: State = [...model.initial()][0]!
+  let state = [...model.initial()][0]!
   const { left } = state.world
   state = { ...state, world: { ...state.world, left: { ...left, requests: requests.length } } }
   for (const [at, request] of requests.entries()) {
@@ -84,7 +94,11 @@ function runRequests(
   return state.channels.flat(3).includes(null) ? undefined : { ...state, world: { ...state.world, left } }
 }
 
-function stepTo({ locals, channels, world }: State): Omit<WorldStep<LagEvent, World>, 'action' | 'text'> {
+function stepTo<World>({
+  locals,
+  channels,
+  world,
+}: State<World>): Omit<WorldStep<LagEvent, World>, 'action' | 'text'> {
   const events = locals.map((local, process) => {
     const sends = channels[0]![process]!.flatMap((packets, to) =>
       packets.map((message) => ({ to, lane: 0 as const, message: message! })),
