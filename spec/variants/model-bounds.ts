@@ -56,6 +56,7 @@ export const modelBounds = {
     pending: 'boolean',
   },
   answers: {
+    lagging: 'boolean',
     servers: 'number',
     observers: 'number',
     clients: 'number',

@@ -59,6 +59,7 @@ async function byMember(backupEpoch: number, waits: readonly Serves[]): Promise<
     epochs,
     tree,
     directory: { place: { disk: { list: () => files }, folder: '' } },
+    busy() {},
     endEpoch() {},
     async restore({ lastProcessedZxid }: DataTree) {
       files.push(`snapshot.${lastProcessedZxid.toString(16)}`)

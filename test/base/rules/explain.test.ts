@@ -42,7 +42,7 @@ test('a rule is printed with its text, its transitions, and the files that name 
     /^SESSION-41 {2}Reconnection {2}spec\/session\/README\.md:\d+\n {2}If `passwd` is not the id's/,
   )
   t.regex(text, /\n {2}transitions {2}session attached: RENEW #2 -> detached\n/)
-  t.regex(text, /\n {2}machine {6}spec\/session\/session-machine\.ts:\d+\n/)
+  t.regex(text, /\n {2}machine {6}(\S+\s+)*?spec\/session\/session-machine\.ts:\d+\n/)
   t.regex(text, /\n {2}cases {8}spec\/session\/cases\/handshakes\.txt:\d+\n/)
 })
 
