@@ -57,12 +57,13 @@ export const corners: Readonly<Record<string, readonly Corner[]>> = {
     large({ servers: 2, rounds: 1, transactions: 5, crashes: 0 }),
   ],
   answers: [
-    small({ servers: 3, clients: 3, requests: 1, crashes: 0, lagging: true }),
-    small({ servers: 1, clients: 2, requests: 2, crashes: 0, observers: 1, lagging: true }),
     small({ servers: 3, clients: 2, requests: 2, crashes: 0 }),
     large({ servers: 5, clients: 2, requests: 2, crashes: 0 }),
     large({ servers: 2, clients: 2, requests: 6, crashes: 0 }),
     deep({ servers: 3, clients: 2, requests: 3, crashes: 1, epochs: 1 }),
+    // These come last, because their counterexamples don't show the first requests step by step.
+    small({ servers: 3, clients: 3, requests: 1, crashes: 0, lagging: true }),
+    small({ servers: 1, clients: 2, requests: 2, crashes: 0, observers: 1, lagging: true }),
   ],
   reconfiguration: [
     ...[3, 4, 5].map((servers) => large({ servers, epochs: 1, transactions: 1, crashes: 0 })),
