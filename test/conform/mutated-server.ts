@@ -16,8 +16,8 @@ export async function mutatedServer(t: ExecutionContext, mutant: Mutant, snapsho
   if (snapshotTime > 0) {
     let text = readFileSync(file, 'utf8')
     const delays = [
-      [/isWhole\d* = !isCancelled\d*\(\)/, `${sleep(snapshotTime)}; $&`],
-      [/for \(const file\d* of gone\d*\)/, `$& ${sleep(snapshotTime / 10)},`],
+      [/await fsynced\d*\(file\d*\);\s*isWhole/, `${sleep(snapshotTime)}; $&`],
+      [/for \(const file\d* of gone\d*\)\s*if \(/, `$& ${sleep(snapshotTime / 10)},`],
     ] as const
     for (const [place, delayed] of delays) {
       t.true(place.test(text), `the server's code has no ${place.source}`)
