@@ -3,7 +3,7 @@ import { rules } from '../../base/io/read-rules.js'
 import { type Clause, type ConformanceClass, parseRule } from '../../base/rules/rule-clauses.js'
 import { ErrorCode, extensions, operations } from '../../../spec/vocabulary/index.js'
 import { hasOddInput } from './case-order.js'
-import type { Case } from './case.js'
+import type { Case, Step } from './case.js'
 import type { Suite } from './result.js'
 import { featuresOf } from './target/features-of.js'
 import type { Feature } from './target/target.js'
@@ -60,9 +60,16 @@ export const exactTitles: Readonly<Record<string, RegExp>> = {
 export const exactClauseOf = ({ name }: Case): string | undefined =>
   Object.keys(exactTitles).find((id) => exactTitles[id]!.test(name))
 
+export const hasEmptyAcl = ({ commands }: Step): boolean =>
+  commands.some((each) => each.type === 'request' && 'acl' in each.request && each.request.acl?.length === 0)
+
 /** Whether a case tests what no application relies on: odd input, a feature of the class Exact, or malformed bytes. */
 export function isBeyondEssential(each: Case): boolean {
-  if (each.steps.some(hasOddInput) || rulesOfExactFeatures(each).length > 0) return true
+  if (
+    each.steps.some((step) => hasOddInput(step) || hasEmptyAcl(step)) ||
+    rulesOfExactFeatures(each).length > 0
+  )
+    return true
   const { closes = false, replies = [] } = each.exchange?.('') ?? {}
   return (closes && replies.length === 0) || replies.some(({ err }) => err === ErrorCode.MarshallingError)
 }

@@ -9,6 +9,7 @@ import {
 import {
   clausesOf,
   exactClauseOf,
+  hasEmptyAcl,
   isBeyondEssential,
   mainClause,
   rulesOfExactFeatures,
@@ -58,8 +59,12 @@ export const testedClauses: Readonly<Record<string, IsViolated>> = {
   'WIRE-56b': byCode('WIRE-56', 'wrong-zxid-steps'),
   'TREE-14': ({ isOfLaterCheck }) => isOfLaterCheck === true,
   'TREE-20b': hasCode(/^(wrong-field stat pzxid|pzxid-not-updated)/),
-  'TREE-22': hasCode(/^wrong-field stat cversion/),
-  'TREE-59b': hasCode(/^wrong-field \S+ \S*data (null ""|"" null)$/),
+  'TREE-22a': ({ isStalled }) => isStalled === true,
+  'TREE-22b': hasCode(/^wrong-field stat cversion/),
+  'TREE-59b': hasCode(/^wrong-field \S+ \S*data "" null$/),
+  'TREE-73b': hasCode(/^wrong-field \S+ \S*data null ""$/),
+  'SESSION-42b': hasCode(/^wrong-field refused passwd/),
+  'WATCHER-35b': ({ code = '', isDetail }) => isDetail === true && code.startsWith('notification-unexpected'),
   'SERVICE-20b': byCode('SERVICE-20', 'wrong-zxid-steps'),
   'WATCHER-37b': hasCode(/^wrong-field notification zxid/),
 }
@@ -89,6 +94,7 @@ function findExactClause({ case: of }: Result, { rule, line = 0 }: Deviation): C
   const step = of.steps.findLast((each) => each.line <= line)
   // In a step with several requests, the failed one is unknown, so the step is ignored.
   const failed = { ...of, steps: step?.commands.length === 1 ? [step] : [] }
+  if (failed.steps.some(hasEmptyAcl)) return findClause('ACL-40a')
   const isOfBytes = of.exchange !== undefined && mainClause(of.rules[0]!)?.class === 'Exact'
   if (!isOfBytes && !isBeyondEssential(failed)) return undefined
   return [...of.rules, ...rulesOfExactFeatures(failed), rule]

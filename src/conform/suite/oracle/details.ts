@@ -1,5 +1,5 @@
 /** Soft assertions for a conformance case. A "detail" is a mismatch that can't affect later requests, such as a Stat field, so the case continues. */
-import { type Deviation, type DeviationError, wayOf, withSymptoms } from './deviation.js'
+import { type Deviation, type DeviationError, statFieldOf, wayOf, withSymptoms } from './deviation.js'
 
 export interface Detail {
   readonly deviation: Deviation
@@ -26,6 +26,15 @@ export class Details {
     if (this.found.some(({ deviation }) => wayOf(deviation) === wayOf(error))) return
     const deviation = { ...withSymptoms([error, ...symptoms], this.line), isDetail: true }
     this.found.push({ deviation, lines: this.transcript.length })
+  }
+
+  /** Makes the wrong cversion a graver one. It keeps its code and its step, by which baselines know it. */
+  noteStall(why: string): void {
+    const at = this.found.findIndex(({ deviation }) => statFieldOf(deviation) === 'cversion')
+    const first = this.found[at]?.deviation
+    if (first === undefined || first.isStalled === true) return
+    const deviation = { ...first, why, allowed: ['a greater cversion'], isStalled: true }
+    this.found[at] = { deviation, lines: this.transcript.length }
   }
 
   /** Forgets those of the current step, because a graver deviation may have caused them. */

@@ -21,6 +21,8 @@ export interface Deviation {
   readonly symptoms?: readonly Deviation[]
   /** The wrong error is that of another check which the request also fails (TREE-14). */
   readonly isOfLaterCheck?: boolean
+  /** @internal The wrong cversion has also failed to grow when a child was created or deleted (TREE-22a). */
+  readonly isStalled?: boolean
   /** The case has continued after it. */
   readonly isDetail?: boolean
 }

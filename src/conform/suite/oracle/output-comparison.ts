@@ -1,8 +1,10 @@
 /** The test oracle's main check, for `run-case.ts` and `run-crashes.ts`: compares each client's replies and notifications with the spec's, in order. */
 import { ErrorCode, Xid } from '../../../../spec/vocabulary/index.js'
-import type { ServiceOutput } from '../../../../spec/service/service-events.js'
+import type { Asked, ServiceOutput } from '../../../../spec/service/service-events.js'
+import { isSameOutput } from '../../../compare/traces/compare-outputs.js'
 import { formatOutput } from '../../../compare/traces/format-event.js'
 import type { CaseClient } from '../case-client.js'
+import { Cversions } from './cversions.js'
 import type { DeviationError } from './deviation.js'
 import { isSameEvent, unexpectedOutput, missingOutput } from './validate-output.js'
 import type { ParallelSpec } from './parallel-spec.js'
@@ -11,6 +13,8 @@ import { findWrongDetails } from './wrong-details.js'
 import { wrongTimes } from './unknown-times.js'
 
 export class OutputComparison {
+  private readonly cversions = new Cversions()
+
   /**
    * @param transcript gets a line for each received message
    * @param isEnsemble whether servers may lag behind each other
@@ -67,21 +71,41 @@ export class OutputComparison {
   private compareInOrder(from: CaseClient, outputs: readonly ServiceOutput[]): void {
     const early: ServiceOutput[] = []
     const waiting = [...outputs]
+    const hasOvertaking = outputs.some(mayOvertake)
+    let previous: ServiceOutput | undefined
     for (let output = waiting.shift(); output !== undefined; output = waiting.shift()) {
-      const later = [...waiting]
       // The position of these requests between other clients' writes is unknown, so notifications may come before their replies.
-      const at = later.findIndex((each) => mayOvertake(each) && this.isDue(each))
+      const at = hasOvertaking ? waiting.findIndex((each) => mayOvertake(each) && this.isDue(each)) : -1
       if (output.type === 'notification' && at !== -1) {
-        waiting.splice(at, 1)
+        const [reply] = waiting.splice(at, 1)
         waiting.unshift(output)
-        this.compareOne(from, later[at]!, waiting)
+        this.compareOne(from, reply!, waiting)
         continue
       }
       if (mayOvertake(output) && !this.isDue(output)) early.push(output)
-      else this.compareOne(from, output, later)
-      while (early.length > 0 && this.isDue(early[0]!)) this.compareOne(from, early.shift()!, later)
+      else if (!this.acceptRepetition(from, output, previous)) this.compareOne(from, output, waiting)
+      while (early.length > 0 && this.isDue(early[0]!)) this.compareOne(from, early.shift()!, waiting)
+      previous = output
     }
     for (const output of early) this.compareOne(from, output, [])
+  }
+
+  /** WATCHER-35b: it is a detail if a client that has set several watches is notified of one event again. */
+  private acceptRepetition(
+    from: CaseClient,
+    output: ServiceOutput,
+    previous: ServiceOutput | undefined,
+  ): boolean {
+    const { expected, details } = this.spec
+    if (output.type !== 'notification' || previous === undefined || !isSameOutput(output, previous))
+      return false
+    const head = expected.first(from.id)
+    if (head?.output.type === 'closed' || expected.awaited(from.id).some((each) => isSameEvent(output, each)))
+      return false
+    if ([...from.requests.values()].reduce((sum, each) => sum + countWatches(each), 0) < 2) return false
+    this.write(from, output)
+    details.note(unexpectedOutput(this.spec, from, output, head, []))
+    return true
   }
 
   /** Whether an output is the reply that the spec expects next. */
@@ -103,6 +127,13 @@ export class OutputComparison {
     if (wrong !== undefined) this.spec.details.note(wrongTimes(wrong.why))
     if (!expected.remove(output) && !this.acceptDetails(from, output))
       throw unexpectedOutput(this.spec, from, output, head, later)
+    if (output.type !== 'reply' || head?.output.type !== 'reply') return
+    const stall = this.cversions.findStall(
+      from.requests.get(output.reply.xid),
+      output.reply,
+      head.output.reply,
+    )
+    if (stall !== undefined) this.spec.details.noteStall(stall)
   }
 
   /**
@@ -146,6 +177,11 @@ const isRefusalBehindClosing = (output: ServiceOutput): boolean =>
 /** WATCHER-92: a notification of 3.8 has no zxid. */
 const isAfterClose = ({ client }: CaseClient, zxid: bigint): boolean =>
   zxid === -1n || client.heard('reply').some(({ op, reply }) => op === 'closeSession' && reply.zxid < zxid)
+
+function countWatches(request: Asked): number {
+  if ('dataWatches' in request) return Object.values(request).filter(Array.isArray).flat().length
+  return Number(request.op === 'addWatch' || ('watch' in request && request.watch))
+}
 
 function mayOvertake(output: ServiceOutput): boolean {
   if (output.type !== 'reply') return false
