@@ -16,9 +16,17 @@ export function differingFields(found: ServiceOutput, due: ServiceOutput): reado
   return differences(recordOf(inOrder(found)), recordOf(inOrder(due)), '')
 }
 
+/** One missing name shifts thousands of others in a list of children. */
+const maxFormatted = 20
+
 /** `stat.version is 2, not 1`. */
-export const formatFields = (fields: readonly DifferingField[]): string =>
-  fields.map(({ path, found, due }) => `${path} is ${found}, not ${due}`).join(', ')
+export function formatFields(fields: readonly DifferingField[]): string {
+  const first = fields.slice(0, maxFormatted).map(({ path, found, due }) => `${path} is ${found}, not ${due}`)
+  return [
+    ...first,
+    ...(fields.length > maxFormatted ? [`and ${fields.length - maxFormatted} more`] : []),
+  ].join(', ')
+}
 
 /** The content of an output, without the fields around it. */
 function recordOf(output: ServiceOutput): unknown {

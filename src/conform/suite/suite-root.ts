@@ -21,6 +21,8 @@ import type { Znode } from '../../../spec/tree/tree-types.js'
 import type { Client } from '../../client/recording-client.js'
 import { formatError } from '../../compare/traces/format-event.js'
 import { UnusableTarget } from '../io/unusable-target.js'
+import { maxPendingRequests } from './generated/sizes.js'
+import { severalAtOnce } from './scripted-cases.js'
 import { askWithin, missingOperation, noAnswerOf } from './ask-within.js'
 import { quotas } from './case-paths.js'
 import type { InitialState } from './oracle/parallel-spec.js'
@@ -208,7 +210,7 @@ export class SuiteRoot {
 
   private async remove(path: string, hasOpenedAcl = false): Promise<boolean> {
     const names = await this.childrenOf(path)
-    await Promise.all(names.map((name) => this.removeChild(path, name)))
+    await severalAtOnce(names, maxPendingRequests, (name) => this.removeChild(path, name))
     const { err } = await this.ask({ op: 'delete', path, version: -1 })
     if (err === ErrorCode.Ok || err === ErrorCode.NoNode) return this.made.delete(path) || true
     // An ACL may have kept the children from being deleted (NotEmpty). In a protocol variant, it may protect the znode itself.

@@ -1,16 +1,20 @@
-/** The randomly generated cases that `read-cases.ts` adds to every run. Their seeds are fixed, so that results can be compared between runs. */
+/** The generated cases that `read-cases.ts` adds to every run. Their seeds are fixed, so that results can be compared between runs. */
 import fc from 'fast-check'
 import type { Case } from '../case.js'
 import { parseCases } from '../case-file.js'
 import { pendingWrites } from './pending-writes.js'
 import { acrossRestarts, restarts } from './restarts.js'
+import { sizeCases } from './sizes.js'
 
 /** The combinations have no quotas, and no long bursts of writes. */
 const pendingSeeds = [2, 4, 6, 8, 10, 12]
 
+const parseLines = (heading: string, file: string, lines: readonly string[]): readonly Case[] =>
+  parseCases([`# ${heading}`, ...lines].join('\n'), `src/conform/suite/generated/${file}`)
+
 function caseOf(heading: string, file: string, program: fc.Arbitrary<readonly string[]>, seed: number): Case {
   const [lines] = fc.sample(program, { seed, numRuns: 1, unbiased: true })
-  const [parsed] = parseCases([`# ${heading}`, ...lines!].join('\n'), `src/conform/suite/generated/${file}`)
+  const [parsed] = parseLines(heading, file, lines!)
   return { ...parsed!, isGenerated: true }
 }
 
@@ -23,7 +27,13 @@ function pendingCase(nth: number): Case {
   )
 }
 
+/** They have 20,000 requests, so they are parsed only once. */
+let parsedSizes: readonly Case[] | undefined
+
 export const generatedCases = (): readonly Case[] => [
+  ...(parsedSizes ??= Object.entries(sizeCases).flatMap(([heading, lines]) =>
+    parseLines(heading, 'sizes.ts', lines),
+  )),
   ...pendingSeeds.map(pendingCase),
   ...Object.entries(restarts).map(([from, restart], at) =>
     caseOf(

@@ -6,7 +6,7 @@ import type { Case } from '../case.js'
 import { titlesOf } from '../earlier-titles.js'
 
 /** JSON reports record it. Raise it when you add cases to any suite, and list them in {@link addedTitles}. */
-export const currentEdition = 5
+export const currentEdition = 6
 
 /** The titles of the cases that each edition has added. */
 const addedTitles: ReadonlyMap<number, readonly string[]> = new Map([
@@ -52,6 +52,39 @@ const addedTitles: ReadonlyMap<number, readonly string[]> = new Map([
       "setWatches reports no missed change of a znode that the client can't read",
       'a watch whose missed change is withheld is not set again',
       "the parent's ACL hides no missed change of a child",
+    ],
+  ],
+  [
+    6,
+    [
+      'the cversion grows when a child is created, replaced or deleted',
+      'the cversion grows with a multi, and with a container',
+      'data can shrink, become empty and grow, and keeps every byte',
+      'names may differ only in case, or have letters beyond ASCII',
+      'getData needs an existing znode and a permission',
+      'getChildren needs an existing znode and a permission',
+      'getChildren2 needs an existing znode and a permission',
+      'getACL needs an existing znode and a permission',
+      'a multi fails as a whole if its setData has no znode or a wrong version',
+      'a multi fails as a whole if its delete has no znode or a wrong version',
+      'a multi fails as a whole if its check has no znode or a wrong version',
+      "a session can't create its own ephemeral again, nor can another one",
+      "a container or a parent of ephemerals can't be deleted with its children",
+      'a lock survives a reconnection, and passes on when its session is closed',
+      "an expiry fires the watches of a lock's waiter and of a cache",
+      'setWatches reports deleted, replaced and abandoned znodes',
+      'setWatches2 reports deleted, replaced and abandoned znodes',
+      'several setWatches add up, and their persistent watches fire repeatedly',
+      'watches stay when another watcher of their znode leaves',
+      'a container stays while it has a child, unlike an emptied one',
+      'a lock, its owner and its ACL survive a crash of all servers',
+      'a znode lists 5,000 sequential children',
+      'a closed session loses 2,500 ephemerals, and each fires its watch',
+      'an expired session loses 2,500 ephemerals',
+      'setWatches restores 2,500 watches of each kind, or reports what they missed',
+      'a multi has 500 parts',
+      'a znode has 1,000 versions, and data of nearly the longest frame',
+      'a path has 40 names and 1,000 characters',
     ],
   ],
 ])
