@@ -1,7 +1,7 @@
 /** `zoospec conform client`: reports which rules a client library violates. */
 import { fileURLToPath } from 'node:url'
 import { allClientCases } from '../../conform/client/cases/index.js'
-import { selectByName } from '../conform/only-argument.js'
+import { describeUnselected, selectByName } from '../conform/only-argument.js'
 import { AdapterFault } from '../../conform/client/io/adapter.js'
 import { runClientPrograms } from '../../conform/client/random/run-programs.js'
 import { runClientSuite } from '../../conform/client/run-client-suite.js'
@@ -92,8 +92,21 @@ export async function conformClientWith(args: readonly string[], output: Output)
     })
     progress(output, '')
     const seconds = (performance.now() - began) / 1000
+    const unselected = describeUnselected(
+      Array<'Client'>(allClientCases.length - cases.length).fill('Client'),
+      flags,
+    )
     return printReport(
-      { subject: launch, target: { command: launch }, suite: 'client', results, waivers, baseline, seconds },
+      {
+        subject: launch,
+        target: { command: launch },
+        suite: 'client',
+        results,
+        unselected,
+        waivers,
+        baseline,
+        seconds,
+      },
       flags,
       output,
     )

@@ -4,7 +4,7 @@ import type { PartFinding } from '../../base/shards/part-report.js'
 import { formatShard, ownOf } from '../../base/shards/shard.js'
 import { digestOfFiles, digestOfFolders } from '../../check/io/source-digest.js'
 import { UnusableTarget } from '../../conform/io/unusable-target.js'
-import { selectByName } from '../conform/only-argument.js'
+import { describeUnselected, selectByName } from '../conform/only-argument.js'
 import { allPeerCases, casesOfLevel } from '../../conform/peer/cases/index.js'
 import type { PeerCase } from '../../conform/peer/peer-case.js'
 import { runPeerSuite } from '../../conform/peer/run-peer-suite.js'
@@ -92,8 +92,9 @@ async function runScripted(flags: PeerFlags, output: Output): Promise<number> {
     if (planned === 0) return 0
   }
   const seconds = (performance.now() - began) / 1000
+  const unselected = describeUnselected(Array<'Peer'>(allPeerCases.length - cases.length).fill('Peer'), flags)
   return printReport(
-    { subject: command, target: { command, tickTime }, results, seconds, ...validating },
+    { subject: command, target: { command, tickTime }, results, unselected, seconds, ...validating },
     flags,
     output,
   )

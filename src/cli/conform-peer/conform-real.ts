@@ -6,6 +6,7 @@ import { locateRequest, readCounterexampleFile } from '../../check/io/counterexa
 import { spaceOf } from '../../check/io/requested-space.js'
 import type { Counterexample } from '../../check/model/counterexample.js'
 import { onOtherPorts } from '../../conform/io/retried-process.js'
+import { allPeerCases } from '../../conform/peer/cases/index.js'
 import { type Outcome, runScenario } from '../../conform/real/io/run-scenario.js'
 import { scenarioResult } from '../../conform/real/io/scenario-result.js'
 import { currentEdition } from '../../conform/suite/report/editions.js'
@@ -70,6 +71,7 @@ export async function conformReal(servers: number, flags: PeerFlags, output: Out
     subject: launch,
     target: { command: launch },
     results,
+    unselected: { classes: allPeerCases.map(() => 'Peer'), remedy: 'use conform peer without --real' },
     seconds,
     ...validating,
   })

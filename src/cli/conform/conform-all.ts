@@ -3,12 +3,13 @@ import { basename } from 'node:path'
 import { UnusableTarget } from '../../conform/io/unusable-target.js'
 import { allPeerCases } from '../../conform/peer/cases/index.js'
 import { runPeerSuite } from '../../conform/peer/run-peer-suite.js'
+import { classOfCase } from '../../conform/suite/case-class.js'
 import { type Case, serverActionsOf, serversOf } from '../../conform/suite/case.js'
 import { readCases } from '../../conform/suite/io/read-cases.js'
 import { severalAtOnce } from '../../conform/suite/scripted-cases.js'
 import type { Baseline } from '../../conform/suite/report/baseline.js'
 import type { Behaviours } from '../../conform/suite/report/behaviours.js'
-import type { SuiteOutage } from '../../conform/suite/report/report.js'
+import type { SuiteOutage, Unselected } from '../../conform/suite/report/report.js'
 import type { Result, Suite } from '../../conform/suite/result.js'
 import type { Outage } from '../../conform/suite/target/outages.js'
 import type { SpareTarget } from '../../conform/suite/target/target.js'
@@ -18,7 +19,8 @@ import { runUntilBroken, shippedScenarios } from '../conform-peer/conform-real.j
 import { type Output, progress } from '../terminal/output.js'
 import { withProgressLines } from '../terminal/progress-lines.js'
 import { baselineOf } from './baseline-argument.js'
-import { combinationsFor, type ConformArguments, selected } from './conform-arguments.js'
+import { combinationsFor, type ConformArguments, selectByClass, selected } from './conform-arguments.js'
+import { describeUnselected } from './only-argument.js'
 import { failurePrinter, runOnTarget, withLaunched } from './run-on-target.js'
 import { printReport } from './write-report.js'
 
@@ -45,7 +47,7 @@ export async function conformAll(parsed: ConformArguments, command: string, outp
   const { flags, waivers, options } = parsed
   const unusable = new AbortController()
   const signal = AbortSignal.any([unusable.signal, ...(options.signal === undefined ? [] : [options.signal])])
-  const planned = planSuites({ ...parsed, options: { ...options, signal } }, command, signal)
+  const { planned, unselected } = planSuites({ ...parsed, options: { ...options, signal } }, command, signal)
   const suites = [...new Set(planned.map(({ suite }) => suite))]
   const baseline = baselineOf(flags.baseline, suites)
   const found = new Map<Planned, readonly Result[]>(planned.map((group) => [group, []]))
@@ -89,11 +91,16 @@ export async function conformAll(parsed: ConformArguments, command: string, outp
   if (isPartial) output.aside.write('the run ended early: the report covers the cases played so far\n')
   const seconds = (performance.now() - began) / 1000
   const run = { subject: command, target: { command, suites }, results, waivers, baseline, seconds }
-  return printReport({ ...run, args: parsed.args, behaviours, outages, isPartial }, flags, output)
+  const selection = { args: parsed.args, unselected, without: flags.without }
+  return printReport({ ...run, ...selection, behaviours, outages, isPartial }, flags, output)
 }
 
-/** Plans the four suites, and drops those in which `--only` and `--except` select no case. */
-function planSuites(parsed: ConformArguments, command: string, signal: AbortSignal): readonly Planned[] {
+/** Plans the four suites, and drops those in which `--class`, `--only` and `--except` select no case. */
+function planSuites(
+  parsed: ConformArguments,
+  command: string,
+  signal: AbortSignal,
+): { planned: readonly Planned[]; unselected: Unselected } {
   const scenarios = shippedScenarios(ensembleSize).map((each) => ({
     ...each,
     name: basename(each.file),
@@ -101,9 +108,13 @@ function planSuites(parsed: ConformArguments, command: string, signal: AbortSign
   }))
   const cases = readCases()
   const [alone, inEnsemble] = [combinationsFor(parsed.flags, 1), combinationsFor(parsed.flags, ensembleSize)]
-  const chosen = new Set(
-    selected([...cases, ...alone, ...inEnsemble, ...allPeerCases, ...scenarios], parsed.flags),
-  )
+  const ofClients = [...cases, ...alone, ...inEnsemble]
+  const ofPeers = [...allPeerCases, ...scenarios]
+  const ofClass = [
+    ...selectByClass(ofClients, parsed.flags),
+    ...(parsed.flags.class === undefined ? ofPeers : []),
+  ]
+  const chosen = new Set(selected(ofClass, parsed.flags))
   const isChosen = (each: Case | (typeof allPeerCases | typeof scenarios)[number]) => chosen.has(each)
   const stopIfAborted = (): void => {
     if (signal.aborted) throw new Interrupted('interrupted', [])
@@ -152,5 +163,12 @@ function planSuites(parsed: ConformArguments, command: string, signal: AbortSign
     { suite: 'peer', size: peerCases.length, run: runPeer },
     { suite: 'real', size: scenarios.filter(isChosen).length, run: runReal },
   ]
-  return all.filter(({ size }) => size > 0)
+  const omitted = [
+    ...ofClients.filter((each) => !isChosen(each)).map((each) => classOfCase(each)),
+    ...ofPeers.filter((each) => !isChosen(each)).map(() => 'Peer' as const),
+  ]
+  return {
+    planned: all.filter(({ size }) => size > 0),
+    unselected: describeUnselected(omitted, parsed.flags),
+  }
 }

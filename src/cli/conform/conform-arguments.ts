@@ -112,7 +112,7 @@ Exit code 0: conformant; 1: a MUST is violated, or a case is worse than in the b
       needs: 'launch',
       message: "--all needs --launch 'COMMAND', because it starts servers and ensembles",
     },
-    { flag: 'all', excludes: ['servers', 'case', 'level', 'class', ...execFlags] },
+    { flag: 'all', excludes: ['servers', 'case', 'level', ...execFlags] },
     { flag: 'variant', excludes: ['all', 'compare'] },
     { flag: 'compare', excludes: ['baseline'] },
     {
@@ -143,6 +143,8 @@ export interface ConformArguments {
   readonly servers: number
   /** Empty with `--all`, which selects among the cases of all suites. */
   readonly cases: readonly Case[]
+  /** The suite's other cases. Combinations are among them only if the flags can select one. */
+  readonly unselected: readonly Case[]
   readonly options: SuiteOptions
   readonly waivers: Waivers
   /** Duration of random programs; 0 runs none. */
@@ -164,7 +166,9 @@ export function conformArguments(args: readonly string[]): ConformArguments {
     addresses,
     lines,
     servers: flags.servers,
-    cases: flags.all ? [] : chosenCases(flags, Math.max(addresses.length, flags.servers)),
+    ...(flags.all
+      ? { cases: [], unselected: [] }
+      : chooseCases(flags, Math.max(addresses.length, flags.servers))),
     options: {
       without: flags.without ?? [],
       configured,
@@ -209,12 +213,16 @@ function readFeatures(given: string): readonly Feature[] {
 }
 
 /** The cases that `--case`, `--level`, `--only` and `--except` select. Throws `UsageError`. */
-function chosenCases(flags: Flags, servers: number): readonly Case[] {
+function chooseCases(flags: Flags, servers: number): Pick<ConformArguments, 'cases' | 'unselected'> {
   const { case: file, level } = flags
-  const all = file === undefined ? [...readCases(), ...combinationsFor(flags, servers)] : ownCases(file)
-  const ofClass = flags.class === undefined ? all : all.filter((each) => classOfCase(each) === 'Essential')
-  return selected(level === undefined ? ofClass : ofClass.filter(isCore), flags)
+  const builtIn = [...readCases(), ...(file === undefined ? combinationsFor(flags, servers) : [])]
+  const ofClass = selectByClass(file === undefined ? builtIn : ownCases(file), flags)
+  const cases = selected(level === undefined ? ofClass : ofClass.filter(isCore), flags)
+  return { cases, unselected: builtIn.filter((each) => !cases.includes(each)) }
 }
+
+export const selectByClass = (all: readonly Case[], flags: Flags): readonly Case[] =>
+  flags.class === undefined ? all : all.filter((each) => classOfCase(each) === 'Essential')
 
 export const targetKind = ({ launch }: Flags, servers: number): TargetKind => ({
   isEnsemble: servers > 1,

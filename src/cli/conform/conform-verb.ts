@@ -1,6 +1,7 @@
 /** `zoospec conform`: reports which rules a server violates. */
 import { Console } from 'node:console'
 import { UnusableTarget } from '../../conform/io/unusable-target.js'
+import { classOfCase } from '../../conform/suite/case-class.js'
 import { compareRuns, describeResult } from '../../conform/suite/compare-targets.js'
 import type { Baseline } from '../../conform/suite/report/baseline.js'
 import { summarizeVariant } from '../../conform/suite/report/variant-summary.js'
@@ -13,6 +14,7 @@ import { type Output, progress, terminal } from '../terminal/output.js'
 import { withProgressLines } from '../terminal/progress-lines.js'
 import { baselineOf } from './baseline-argument.js'
 import { conformArguments, type ConformArguments } from './conform-arguments.js'
+import { describeUnselected } from './only-argument.js'
 import { failurePrinter, type Listeners, runOnTarget, withLaunched } from './run-on-target.js'
 import { printReport } from './write-report.js'
 
@@ -92,6 +94,11 @@ async function report(
     {
       ...common,
       args: parsed.args,
+      unselected: describeUnselected(
+        parsed.unselected.map((each) => classOfCase(each)),
+        flags,
+      ),
+      without: flags.without,
       suite,
       outages: outages.map((each) => ({ ...each, suite })),
       variant,

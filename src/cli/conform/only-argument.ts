@@ -1,4 +1,6 @@
-/** `--only TEXT`, which may be repeated. */
+/** `--only TEXT`, which may be repeated, and the cases that such flags leave out. */
+import type { ConformanceClass } from '../../base/rules/rule-clauses.js'
+import type { Unselected } from '../../conform/suite/report/report.js'
 import { isSelected } from '../../conform/suite/earlier-titles.js'
 import { UsageError } from '../usage.js'
 
@@ -11,4 +13,15 @@ export function selectByName<Each extends { readonly name: string }>(
   const unknown = only.find((text) => !all.some(({ name }) => isSelected(name, [text])))
   if (unknown !== undefined) throw new UsageError(`no case${where} has "${unknown}" in its name`)
   return all.filter(({ name }) => isSelected(name, only))
+}
+
+const selectingFlags = ['case', 'class', 'level', 'only', 'except', 'shard', 'walk'] as const
+
+/** @param classes the class of each case that the flags leave out */
+export function describeUnselected(
+  classes: readonly ConformanceClass[],
+  flags: Partial<Record<(typeof selectingFlags)[number], unknown>>,
+): Unselected {
+  const given = selectingFlags.filter((name) => [flags[name] ?? []].flat().length > 0)
+  return { classes, remedy: `omit ${given.map((name) => `--${name}`).join(' and ')}` }
 }

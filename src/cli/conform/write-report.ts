@@ -1,7 +1,7 @@
 /** Validates a run's results, and writes its report to the terminal and to the files that the flags name. */
 import type { Baseline } from '../../conform/suite/report/baseline.js'
 import { findStatuses } from '../../conform/suite/report/case-counts.js'
-import { scoreClasses } from '../../conform/suite/report/scorecard.js'
+import { scoreClasses } from '../../conform/suite/report/class-scores.js'
 import { htmlReport } from '../../conform/suite/report/html-report.js'
 import { jsonReport } from '../../conform/suite/report/json-report.js'
 import { junitReport } from '../../conform/suite/report/junit-report.js'
@@ -48,6 +48,8 @@ export interface Run extends Pick<
   | 'variant'
   | 'behaviours'
   | 'results'
+  | 'unselected'
+  | 'without'
   | 'waivers'
   | 'seconds'
   | 'isPartial'
@@ -78,6 +80,8 @@ export function validateRun(run: Run): Report {
   const report: Report = {
     subject,
     args: run.args,
+    unselected: run.unselected,
+    without: run.without,
     target,
     variant,
     behaviours,

@@ -79,6 +79,10 @@ export const interrupted = 'the run was interrupted'
 /** Begins the reason of a case that needs a missing feature. */
 export const notOffered = 'the server does not offer'
 
+/** The missing features for which a case was skipped. */
+export const lackedFeatures = ({ why }: Pick<Result, 'why'>): readonly string[] =>
+  why?.startsWith(notOffered) === true ? why.slice(notOffered.length + 1).split(', ') : []
+
 /** Why destructive cases are skipped. */
 export const mayHarm = 'the server may be harmed (use --destructive)'
 

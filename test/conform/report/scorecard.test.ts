@@ -27,13 +27,13 @@ const immortal = fails('SERVICE-56: an end', 'x', expiry)
 const prevented = isSkipped('TREE-85: later', 'not reached: no expiry')
 
 test('a class has its own verdict, which needs its cases to be judged, and Exact presumes Essential', (t) => {
-  const verdicts = (one: Result) => run([...passed, one]).text.match(/\w+( \w+)?(?= +\d+ of \d+$)/gm)!
+  const verdicts = (one: Result) => run([...passed, one]).text.match(/(?<=^E\w+ +)[a-z]+( [a-z]+)?/gm)!
   t.deepEqual(verdicts(pzxid(true)), ['conformant', 'not conformant'])
   t.deepEqual(verdicts(pzxid(false)), ['incomplete', 'not conformant'])
   t.deepEqual(verdicts(immortal), ['not conformant', 'not conformant'])
   t.deepEqual(verdicts(isSkipped('TREE-80: x', 'the server does not offer multi')), [
     'incomplete',
-    'conformant',
+    'incomplete',
   ])
 })
 
@@ -45,6 +45,12 @@ test('an Essential problem comes first with its consequence, and a report quotes
     /\nEssential +SERVICE-56 +no expiry: dead clients keep their locks\nExact +TREE-20b +wrong pzxid\n/,
   )
   t.regex(text, /rule +TREE-20: \(b\) Its pzxid/)
+})
+
+test('a problem without a known consequence states none', (t) => {
+  const race = [fails('ACL-61: a race', 'x', { code: 'other', cause: 'an old ACL' })]
+  t.regex(run(race).text, /\nEssential +ACL-61 +an old ACL\n/)
+  t.like(JSON.parse(run(race, '--json').text), { problems: [{ consequence: '' }] })
 })
 
 test('all formats have the same counts', (t) => {

@@ -13,7 +13,13 @@ import { levelOf, quoteClause } from '../oracle/clauses.js'
 import type { Result } from '../result.js'
 import { failsRun } from '../verdict.js'
 import { findStatuses, formatCounts, statusNames } from './case-counts.js'
-import { buildProblemRow, buildTables, formatKnown, openProblems } from './scorecard.js'
+import {
+  buildClassTable,
+  buildProblemTable,
+  buildSubsystemTable,
+  formatKnown,
+  type Row,
+} from './scorecard.js'
 import { escapeMarkup as text } from './escape-markup.js'
 import {
   countFailures,
@@ -42,7 +48,7 @@ pre{background:var(--soft);padding:.75rem;border-radius:6px;white-space:pre-wrap
 dl{display:grid;grid-template-columns:max-content 1fr;gap:.25rem 1rem;margin:.75rem 0}dt{font-weight:600}dd{margin:0;white-space:pre-line}
 figure{margin:1rem 0;overflow-x:auto}figure img{background:#fff;border-radius:6px}
 .scores{display:flex;flex-wrap:wrap;gap:1rem 3rem;align-items:start;margin:1rem 0}main>table td:nth-child(2){white-space:nowrap}
-th{text-align:left}td,th{padding:.15rem .75rem .15rem 0;vertical-align:top}td:first-child{white-space:nowrap}
+.scores{overflow-x:auto}.scores :is(th,td:not([colspan])){overflow-wrap:normal}th{text-align:left}td,th{padding:.15rem .75rem .15rem 0;vertical-align:top}td:first-child{white-space:nowrap}
 `.trim()
 
 /** A longer transcript is folded, except for its end. */
@@ -105,27 +111,32 @@ function formatHeader(report: Report, name: string, problems: readonly Problem[]
     ...formatVariant(variant),
     ...formatKnown(problems, report),
   ]
-  const rows = openProblems(problems).map((each) => {
-    const [name, clause, found] = buildProblemRow(each, report).map(text)
-    const place = failing.indexOf(each) + 1
-    return [name!, place === 0 ? clause! : `<a href="#problem-${place}">${clause!}</a>`, found!]
-  })
-  const tables = buildTables(report).map((table) => formatTable(table.map((row) => row.map(text))))
+  const rows = buildProblemTable(problems, report)
+  const tables = [buildClassTable(report), buildSubsystemTable(report)].map((each) => formatTable(each))
   return [
     headings[exitCodeOf(report)],
     `<p><code>${text(name)}</code> ${formatSuites(results)}</p>`,
     `<p>${formatCounts(report)}, in ${duration(seconds)}.</p>`,
     ...notes.map((line) => `<p>${text(line)}</p>`),
     `<div class="scores">${tables.join('')}</div>`,
-    ...(rows.length === 0 ? [] : [formatTable([['class', 'clause', 'problem'], ...rows])]),
+    ...(rows.length === 0 ? [] : [formatTable(rows, failing)]),
     ...fold(countOutages(outages), formatList(outages.map(formatOutage)), 'warn'),
   ]
 }
 
-/** @param rows markup, the header first */
-function formatTable(rows: readonly (readonly string[])[]): string {
-  const formatRow = (cells: readonly string[], at: number) =>
-    `<tr>${cells.map((cell) => (at === 0 ? `<th>${cell}</th>` : `<td>${cell}</td>`)).join('')}</tr>`
+/** @param linked the problems with a card, to which their clause links */
+function formatTable(rows: readonly Row[], linked: readonly Problem[] = []): string {
+  const formatRow = ({ cells, notes = [], problem }: Row, at: number) => {
+    const place = linked.findIndex((each) => each === problem) + 1
+    const own = cells.map(text)
+    if (place > 0) own[1] = `<a href="#problem-${place}">${own[1]!}</a>`
+    return [
+      own.map((cell) => (at === 0 ? `<th>${cell}</th>` : `<td>${cell}</td>`)).join(''),
+      ...notes.map((note) => `<td></td><td class="warn" colspan="${cells.length - 1}">${text(note)}</td>`),
+    ]
+      .map((row) => `<tr>${row}</tr>`)
+      .join('')
+  }
   return `<table>${rows.map(formatRow).join('')}</table>`
 }
 

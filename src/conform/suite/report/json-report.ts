@@ -5,10 +5,12 @@ import { choicesOf, findingsOf } from '../result.js'
 import { unmatchedWaivers, unusedWaivers, waiverOf } from '../verdict.js'
 import { failureOf } from './baseline.js'
 import { countStatuses, findStatuses } from './case-counts.js'
+import { scoreClasses } from './class-scores.js'
 import { findConsequence } from './consequences.js'
 import { currentEdition } from './editions.js'
-import { countBySubsystem, findKnownIn, scoreClasses } from './scorecard.js'
-import { findProblems } from './problems.js'
+import { countBySubsystem, findKnownIn } from './scorecard.js'
+import { findMissingFeatures } from './missing-features.js'
+import { findProblems, suitesOf } from './problems.js'
 import type { Report } from './report.js'
 
 export function jsonReport(run: Report): string {
@@ -39,18 +41,7 @@ export function jsonReport(run: Report): string {
     counts: countStatuses(statuses),
     classes: scoreClasses(run),
     subsystems: countBySubsystem(run),
-    problems: findProblems(results, waivers).map(({ standing, main, related, suites, results: own }) => ({
-      standing,
-      cause: main.text,
-      rule: main.rule,
-      clause: clauseOf(main.example)?.id,
-      class: classOf(main.example),
-      consequence: classOf(main.example) === 'Essential' ? findConsequence(main.example) : undefined,
-      knownIn: findKnownIn({ results: own }, run),
-      suites,
-      cases: own.length,
-      related: related.map(({ text, rule }) => ({ cause: text, rule })),
-    })),
+    problems: listProblems(run),
     outages: outages.map(({ suite, text, isPermanent, cases }) => ({
       suite,
       why: `the server ${text}`,
@@ -108,6 +99,36 @@ export function jsonReport(run: Report): string {
     }),
   }
   return `${JSON.stringify(report, undefined, 2)}\n`
+}
+
+function listProblems(run: Report): readonly object[] {
+  const failures = findProblems(run.results, run.waivers).map(
+    ({ standing, main, related, suites, results }) => ({
+      standing,
+      cause: main.text,
+      rule: main.rule,
+      clause: clauseOf(main.example)?.id,
+      class: classOf(main.example),
+      // Readers expect a string in each Essential problem.
+      consequence: findConsequence(main.example) ?? (classOf(main.example) === 'Essential' ? '' : undefined),
+      knownIn: findKnownIn({ results }, run),
+      suites,
+      cases: results.length,
+      related: related.map(({ text, rule }) => ({ cause: text, rule })),
+    }),
+  )
+  const features = findMissingFeatures(run.results).map(({ feature, text, rule, results }) => ({
+    standing: 'tolerated',
+    cause: text,
+    feature,
+    rule,
+    class: 'Essential',
+    consequence: '',
+    suites: suitesOf(results),
+    cases: results.length,
+    related: [],
+  }))
+  return [...failures, ...features]
 }
 
 const round = (seconds: number): number => Math.round(seconds * 1000) / 1000

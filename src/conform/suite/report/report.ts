@@ -21,6 +21,9 @@ export interface Report {
   /** Present if the expected answers are a variant's. */
   readonly variant?: VariantSummary | undefined
   readonly results: readonly Result[]
+  readonly unselected?: Unselected | undefined
+  /** The features of `--without`. */
+  readonly without?: readonly string[] | undefined
   /** `worse than the baseline`: no MUST is newly violated, but a case or a choice has changed for the worse. */
   readonly verdict: Verdict | 'worse than the baseline'
   readonly waivers: Waivers
@@ -43,10 +46,35 @@ export type Status = 'passed' | 'failed' | 'notReached' | 'skipped'
 
 export interface ClassScore {
   readonly class: ConformanceClass
+  readonly description: string
   readonly verdict: Verdict | 'not tested'
+  /** Its selected cases. */
   readonly cases: number
   /** Its cases that ran to their end, or to a failure that counts for this class. */
   readonly judged: number
+  /** Its judged cases without such a failure. */
+  readonly passed: number
+  /** Its other judged cases, and the cases of other classes that violate this one. */
+  readonly failed: number
+  /** Its cases that were not selected, or not judged. */
+  readonly notRun: number
+  /** Empty if the verdict covers the whole class. */
+  readonly missing: readonly Gap[]
+}
+
+/** A part of a class that a run has not judged. */
+export interface Gap {
+  readonly what: string
+  readonly cases?: number
+  /** The change of the command line that adds it, if there is one. */
+  readonly remedy?: string
+}
+
+/** The cases that flags such as `--only` have left out. */
+export interface Unselected {
+  /** The class of each case. */
+  readonly classes: readonly ConformanceClass[]
+  readonly remedy: string
 }
 
 export interface SuiteOutage extends Outage {

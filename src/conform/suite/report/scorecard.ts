@@ -1,58 +1,24 @@
 /** The summary of a conformance report: a verdict for each conformance class, counts by subsystem, and a line for each problem. */
 import { groupBy } from '../../../base/collections/group-by.js'
-import type { ConformanceClass } from '../../../base/rules/rule-clauses.js'
 import { numbered } from '../../../base/text/format-numbers.js'
 import { cutTo } from '../../../base/text/wrap-lines.js'
-import { classOfCase } from '../case-class.js'
-import { classOf, clauseOf, levelOf, rankOfClass } from '../oracle/clauses.js'
-import { findingsOf, interrupted, notOffered, ranToEnd, type Result, titleOf } from '../result.js'
-import { excuseOf, isUnaccepted, violatedRules, ownWaiverOf } from '../verdict.js'
+import { clauseOf, levelOf, rankOfClass } from '../oracle/clauses.js'
+import { titleOf } from '../result.js'
+import { violatedRules, ownWaiverOf } from '../verdict.js'
 import { type Counts, countStatuses, findStatuses, statusNames } from './case-counts.js'
 import { findConsequence, rankByHarm } from './consequences.js'
+import { scoreClasses } from './class-scores.js'
+import { formatGaps } from './gaps.js'
+import { findMissingFeatures } from './missing-features.js'
 import type { Problem } from './problems.js'
-import type { ClassScore, Report } from './report.js'
+import type { Report } from './report.js'
 
-const ofServers = ['Essential', 'Exact', 'Peer', 'Files', 'Hardening'] as const
-
-export function scoreClasses(report: Report): readonly ClassScore[] {
-  if (report.classes !== undefined) return report.classes
-  const { results, waivers } = report
-  const statuses = findStatuses(report)
-  const unreached = new Set(results.filter((_, at) => statuses[at] === 'notReached'))
-  const cases = groupBy(results, (each) => classOfCase(each.case, each.suite))
-  const failures = groupBy(
-    results.flatMap(findingsOf).filter(({ deviation }) => deviation),
-    classOf,
-  )
-  const names = new Set([...(cases.has('Client') ? [] : ofServers), ...cases.keys(), ...failures.keys()])
-  return [...names].map((name) => {
-    const own = cases.get(name) ?? []
-    // The classes whose failures count here: Exact and Peer presuppose Essential.
-    const binding: readonly ConformanceClass[] =
-      name === 'Exact' || name === 'Peer' ? [name, 'Essential'] : [name]
-    const found = binding.flatMap((each) => failures.get(each) ?? [])
-    // A case is "judged" if it ran to its end or violated such a class. It is "owed" if it should have been judged and wasn't.
-    const isJudged = (each: Result) =>
-      ranToEnd(each) ||
-      (each.deviation !== undefined && findingsOf(each).some((one) => binding.includes(classOf(one))))
-    const isOwed = (each: Result) =>
-      each.outcome === 'broken'
-        ? !isJudged(each) && excuseOf(each, waivers) === undefined
-        : unreached.has(each) ||
-          each.why === interrupted ||
-          (name === 'Essential' && each.why?.startsWith(notOffered))
-    const judged = own.filter(isJudged).length
-    const decide = (): ClassScore['verdict'] => {
-      if (judged === 0 && !failures.has(name)) return 'not tested'
-      if (found.some((each) => isUnaccepted(each, waivers))) return 'not conformant'
-      if (report.isPartial === true || own.some(isOwed)) return 'incomplete'
-      if (found.length === 0) return 'conformant'
-      return own.some(({ outcome }) => outcome === 'kept')
-        ? 'conformant with deviations'
-        : 'only accepted failures'
-    }
-    return { class: name, verdict: decide(), cases: own.length, judged }
-  })
+/** A row of a table. The first row is the header. */
+export interface Row {
+  readonly cells: readonly string[]
+  /** Lines below the cells, as wide as the table. */
+  readonly notes?: readonly string[]
+  readonly problem?: Problem
 }
 
 /** A case counts for the subsystem of its first rule. */
@@ -68,25 +34,29 @@ export function countBySubsystem(report: Report): Readonly<Record<string, Counts
   )
 }
 
-/** The tables of classes and of subsystems, each with its header. */
-export function buildTables(report: Report): readonly (readonly (readonly string[])[])[] {
-  const { true: tested = [], false: others = [] } = Object.fromEntries(
-    groupBy(scoreClasses(report), ({ verdict }) => String(verdict !== 'not tested')),
-  )
-  return [
-    [
-      ['class', 'verdict', 'judged'],
-      ...tested.map((each) => [each.class, each.verdict, `${each.judged} of ${each.cases}`]),
-      ...(others.length === 0 ? [] : [[others.map((each) => each.class).join(', '), 'not tested', '']]),
-    ],
-    [
-      ['subsystem', ...Object.values(statusNames)],
-      ...Object.entries(countBySubsystem(report)).map(([name, counts]) => [
-        name,
-        ...Object.values(counts).map(String),
-      ]),
-    ],
+export const buildClassTable = (report: Report): readonly Row[] => [
+  { cells: ['class', 'verdict', 'passed', 'failed', 'not run', 'covers'] },
+  ...scoreClasses(report).map((each) => {
+    const counts = [each.passed, each.failed, each.notRun]
+    const shown = counts.some((count) => count > 0) ? counts.map(String) : ['0', '0', 'all']
+    return { cells: [each.class, each.verdict, ...shown, each.description], notes: formatGaps(each.missing) }
+  }),
+]
+
+export const buildSubsystemTable = (report: Report): readonly Row[] => [
+  { cells: ['subsystem', ...Object.values(statusNames)] },
+  ...Object.entries(countBySubsystem(report)).map(([name, counts]) => ({
+    cells: [name, ...Object.values(counts).map(String)],
+  })),
+]
+
+/** The missing Essential features and the open problems; empty if there are none. */
+export function buildProblemTable(problems: readonly Problem[], report: Report): readonly Row[] {
+  const rows = [
+    ...findMissingFeatures(report.results).map(({ text }) => ({ cells: ['Essential', '-', text] })),
+    ...openProblems(problems).map((problem) => ({ cells: buildProblemRow(problem, report), problem })),
   ]
+  return rows.length === 0 ? [] : [{ cells: ['class', 'clause', 'problem'] }, ...rows]
 }
 
 /** The release of Apache whose shipped waivers cover a problem, the newest first. */
@@ -97,7 +67,7 @@ export function findKnownIn({ results }: Pick<Problem, 'results'>, { findings }:
 }
 
 /** The problems that are neither waived nor in the baseline, sorted by class. Essential ones come first, sorted by harm. */
-export const openProblems = (problems: readonly Problem[]): readonly Problem[] =>
+const openProblems = (problems: readonly Problem[]): readonly Problem[] =>
   problems
     .filter(({ main }) => !main.isExcused)
     .sort(
@@ -109,12 +79,13 @@ export const openProblems = (problems: readonly Problem[]): readonly Problem[] =
 const maxCauseLength = 80
 
 /** The class, the clause, and what is wrong. */
-export function buildProblemRow(problem: Problem, report: Report): readonly string[] {
+function buildProblemRow(problem: Problem, report: Report): readonly string[] {
   const { example, rule, text } = problem.main
+  const consequence = findConsequence(example)
   const marks = [
     levelOf(example) === 'should' ? ' (SHOULD)' : '',
     findKnownIn(problem, report) === undefined ? '' : ' (known)',
-    problem.class === 'Essential' ? `: ${findConsequence(example)}` : '',
+    consequence === undefined ? '' : `: ${consequence}`,
   ]
   // A finding without a text of its own, such as a packet, means little without its case.
   const found = example.deviation!.cause === undefined ? `fails "${titleOf(example.case.name)}"` : text

@@ -10,10 +10,10 @@ import { alignColumns, cutTo } from '../../../base/text/wrap-lines.js'
 import { groupBy } from '../../../base/collections/group-by.js'
 import { type Cause, causesOf } from '../causes.js'
 import { levelOf, quoteClause } from '../oracle/clauses.js'
-import { choicesOf, notOffered, type Result } from '../result.js'
+import { choicesOf, lackedFeatures, notOffered, type Result } from '../result.js'
 import { isWorse, unmatchedWaivers, unusedWaivers } from '../verdict.js'
 import { findStatuses, formatCounts } from './case-counts.js'
-import { buildProblemRow, buildTables, formatKnown, openProblems } from './scorecard.js'
+import { buildClassTable, buildProblemTable, buildSubsystemTable, formatKnown } from './scorecard.js'
 import { adviseNextRun, casesInFlight } from './lost-server.js'
 import type { NotTested } from './not-tested.js'
 import { countOutages, formatOutage, formatReason, shortenSubject } from './phrases.js'
@@ -91,14 +91,14 @@ export function formatSummary(report: Report, { paint, width }: Look): string {
  */
 function scorecardLines(report: Report, problems: readonly Problem[], paint: Paint): readonly string[] {
   if (!report.results.some(({ suite }) => suite === 'server' || suite === 'ensemble')) return []
-  const rows = openProblems(problems).map((each) => buildProblemRow(each, report))
-  const tables = [
-    ...(rows.length === 0 ? [] : [[['class', 'clause', 'problem'], ...rows]]),
-    ...buildTables(report).toReversed(),
-  ]
-  const lines = tables.flatMap((table) => {
-    const [header, ...rest] = alignColumns(table, (column) => /^\d+$/.test(table[1]![column]!))
-    return [paint.strong(header!), ...rest.map((line) => line.trimEnd()), '']
+  const tables = [buildProblemTable(problems, report), buildSubsystemTable(report), buildClassTable(report)]
+  const lines = tables.flatMap((rows) => {
+    if (rows.length === 0) return []
+    const table = rows.map(({ cells }) => cells)
+    const [header, ...rest] = alignColumns(table, (column) => /^\d+$/.test(table[1]![column]!)).flatMap(
+      (line, at) => [line.trimEnd(), ...(rows[at]!.notes ?? []).map((note) => `  ${note}`)],
+    )
+    return [paint.strong(header!), ...rest, '']
   })
   return ['', ...lines]
 }
@@ -107,9 +107,7 @@ function scorecardLines(report: Report, problems: readonly Problem[], paint: Pai
 function skippedLines(report: Report): readonly string[] {
   const statuses = findStatuses(report)
   const reasons = report.results.flatMap(({ why }, at) => (statuses[at] === 'skipped' ? why! : []))
-  const lacking = reasons.flatMap((why) =>
-    why.startsWith(notOffered) ? why.slice(notOffered.length + 1).split(', ') : [],
-  )
+  const lacking = reasons.flatMap((why) => lackedFeatures({ why }))
   const ofFeatures = `${notOffered} ${[...new Set(lacking)].join(', ')}`
   const groups = [...groupBy(reasons, (why) => (why.startsWith(notOffered) ? ofFeatures : why))].sort(
     ([, a], [, b]) => b.length - a.length,
