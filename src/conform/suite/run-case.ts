@@ -23,6 +23,7 @@ import { interleaved } from './interleaved.js'
 import { DeviationError, type Deviation, withSymptoms } from './oracle/deviation.js'
 import { earlyExpiry, expiryInPause, haveSurvived } from './oracle/ended-sessions.js'
 import { awaitExpiry, type ExpiryOptions } from './oracle/expiry.js'
+import { blameLeftEphemeral } from './oracle/left-ephemerals.js'
 import { OutputComparison } from './oracle/output-comparison.js'
 import { refill, untilReaped } from './oracle/reaping.js'
 import type { ServerAction } from './target/target.js'
@@ -119,6 +120,7 @@ export class CaseRun {
       line = undefined
       if (this.isSpread) await this.comparison.compare(this.clients.all, false)
       const hasDetails = this.spec.details.found.length > 0
+      if (hasDetails) await this.blameLeftEphemeral()
       const isLate = hasDetails && !(await haveSurvived(this.clients.lateClients, this.options))
       return { deviation: undefined, isLate, transcript: this.transcript }
     } catch (error) {
@@ -130,7 +132,8 @@ export class CaseRun {
       const unpinged = this.clients.all.filter((each) => each.wasLate && !this.endedEarlier.has(each))
       const errors = await this.explain(error)
       if (errors[0] !== error) this.spec.details.dropStep()
-      const deviation = withSymptoms(errors, line)
+      const left = await this.blameLeftEphemeral()
+      const deviation = withSymptoms(left === undefined ? errors : [left, ...errors], line)
       const isUnclear = isCutShort || !(await haveSurvived(unpinged, this.options))
       const isLate = !(await haveSurvived(this.clients.lateClients, this.options))
       return { deviation, isUnclear, isLate, transcript: this.transcript }
@@ -161,6 +164,12 @@ export class CaseRun {
       if (found !== undefined) return found
     }
     return undefined
+  }
+
+  /** If the server can't be read, the case keeps its own deviation. */
+  private async blameLeftEphemeral(): Promise<DeviationError | undefined> {
+    if (!this.isRunning || !this.options.areServing()) return undefined
+    return blameLeftEphemeral(this.spec, this.options).catch(() => undefined)
   }
 
   /** Returns the cause of a deviation, followed by its symptoms. */

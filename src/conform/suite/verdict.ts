@@ -31,8 +31,10 @@ function scopesOf({ case: of, suite }: Result, rules: readonly string[]): readon
 function keysOf(result: Result, rules: readonly string[]): readonly string[] {
   const found = result.withheld ?? result.deviation
   if (found === undefined) return scopesOf(result, rules)
-  // A minor mismatch (a "detail"), such as a Stat field, can also be waived by the code of one of its symptoms.
-  const names = found.isDetail === true || statFieldOf(found) ? [found, ...(found.symptoms ?? [])] : [found]
+  // A minor mismatch (a "detail"), such as a Stat field, can also be waived by the code of a symptom. So can a left-over ephemeral.
+  const hasAliases =
+    found.isDetail === true || statFieldOf(found) !== undefined || found.code === 'ephemeral-left'
+  const names = hasAliases ? [found, ...(found.symptoms ?? [])] : [found]
   return [...names.flatMap((each) => keysWithCode(result, each)), ...scopesOf(result, rules)]
 }
 
@@ -53,8 +55,8 @@ const withoutCode = (key: string): string => key.replace(/ as ".*"$/, '')
 export function violatedRules(result: Result): readonly string[] {
   const found = result.withheld ?? result.deviation
   if (found === undefined) return []
-  const rules = [found, ...(found.symptoms ?? [])].map(({ rule }) => rule)
-  return [...rules, generalRuleOf(found), ...earlierRulesOf(result)]
+  const all = [found, ...(found.symptoms ?? [])]
+  return [...all.map(({ rule }) => rule), ...all.map(generalRuleOf), ...earlierRulesOf(result)]
 }
 
 const rulesOf = (result: Result): readonly string[] => [...violatedRules(result), ...result.case.rules]

@@ -1,5 +1,12 @@
 /** Soft assertions for a conformance case. A "detail" is a mismatch that can't affect later requests, such as a Stat field, so the case continues. */
-import { type Deviation, type DeviationError, wayOf, withSymptoms } from './deviation.js'
+import {
+  type Deviation,
+  type DeviationError,
+  deviationOf,
+  statFieldOf,
+  wayOf,
+  withSymptoms,
+} from './deviation.js'
 
 export interface Detail {
   readonly deviation: Deviation
@@ -26,6 +33,18 @@ export class Details {
     if (this.found.some(({ deviation }) => wayOf(deviation) === wayOf(error))) return
     const deviation = { ...withSymptoms([error, ...symptoms], this.line), isDetail: true }
     this.found.push({ deviation, lines: this.transcript.length })
+  }
+
+  /** Makes wrong Stat fields that depend on a znode's children into symptoms of the error. @param first the earliest detail it can explain */
+  blameStatsOfChildren(error: DeviationError, first: number): void {
+    for (const [at, { deviation, lines }] of this.found.entries()) {
+      if (at < first || !['numChildren', 'cversion', 'pzxid'].includes(statFieldOf(deviation) ?? '')) continue
+      const symptoms = [deviation, ...(deviation.symptoms ?? [])]
+      this.found[at] = {
+        deviation: { ...deviationOf(error, deviation.line), symptoms, isDetail: true },
+        lines,
+      }
+    }
   }
 
   /** Forgets those of the current step, because a graver deviation may have caused them. */

@@ -5,6 +5,15 @@ import { DeviationError } from './deviation.js'
 import type { OverdueOptions } from './overdue.js'
 import { withLimit } from '../with-limit.js'
 
+export const leftEphemeral = (why: string): DeviationError =>
+  new DeviationError(
+    'SESSION-33',
+    'ephemeral-left',
+    why,
+    ['the ephemerals are deleted with the session'],
+    'ephemerals outlive their session',
+  )
+
 /** SESSION-33, SERVICE-56: an ephemeral znode is there though its client was silent for longer than its timeout. */
 export async function lateExpiry(
   of: CaseClient,
@@ -13,13 +22,7 @@ export async function lateExpiry(
 ): Promise<DeviationError> {
   const silence = `${Math.round(of.silence)} ms after the last request of ${of.name}`
   if (path !== undefined && (await isExpired(of, options)))
-    return new DeviationError(
-      'SESSION-33',
-      'ephemeral-left',
-      `the session of ${of.name} has ended, but its ephemeral ${path} exists ${silence}`,
-      ['the ephemerals are deleted with the session'],
-      'ephemerals outlive their session',
-    )
+    return leftEphemeral(`the session of ${of.name} has ended, but its ephemeral ${path} exists ${silence}`)
   return new DeviationError(
     'SERVICE-56',
     'never-expires',

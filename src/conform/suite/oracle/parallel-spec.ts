@@ -51,6 +51,16 @@ export interface Served extends Pick<Service, 'outputs' | 'rules'> {
   readonly connection: ConnectionId
 }
 
+/** The end of a session, which the target has confirmed. */
+interface SessionEnd {
+  readonly session: bigint
+  readonly how: 'was closed' | 'has expired'
+  /** The tree before it. */
+  readonly tree: Tree
+  /** The number of wrong details before it. */
+  readonly earlierDetails: number
+}
+
 export class ParallelSpec {
   readonly times: UnknownTimes
   readonly expected = new ExpectedOutputs((output) => this.times.inTargetsTime(output))
@@ -61,6 +71,7 @@ export class ParallelSpec {
   readonly served: Served[] = []
   /** The failed requests of the whole case. */
   readonly refused: Served[] = []
+  readonly sessionEnds: SessionEnd[] = []
   private readonly driver: ServiceDriver
   /** The last zxid that each session's client has been shown, or has named in its handshake. */
   private readonly seen = new Map<bigint, Zxid>()
@@ -149,6 +160,8 @@ export class ParallelSpec {
       return this.serveLagging(connection, request, zxid)
     this.hasFailedWrite ||= isWrite && reply !== undefined && hasFailed(reply)
     if (zxid > 0n) this.adoptZxid(request, isWrite, reply!)
+    if (request.op === 'closeSession' && (reply?.err === ErrorCode.Ok || this.isSilent))
+      this.noteEnd(session, 'was closed')
     const before = this.zxid
     this.driver.step({ type: 'serve', connection, now: this.now() })
     if (zxid <= 0n && this.zxid > before) this.unknownZxids.add(formatHex(this.zxid))
@@ -181,6 +194,7 @@ export class ParallelSpec {
   /** Expires the session of a silent client, with the zxid of that write if it is known. */
   expire(session: bigint, zxid: Zxid | undefined): void {
     if (zxid !== undefined) this.adoptDeletion(zxid, 'TREE-85', 'with the session of its owner')
+    this.noteEnd(session, 'has expired')
     this.driver.giveUp(session)
     this.driver.step({ type: 'expire', session, now: this.now() })
   }
@@ -222,6 +236,10 @@ export class ParallelSpec {
     return [...this.state.tree].find(([, { ephemeralOwner }]) => ephemeralOwner === session)?.[0]
   }
 
+  ownerOf(path: string): bigint | undefined {
+    return this.state.tree.get(path)?.ephemeralOwner
+  }
+
   /** A znode and all below it. */
   subtree(root: string): Subtree {
     return subtreeOf(this.state.tree, root, this.state.settings)
@@ -238,6 +256,10 @@ export class ParallelSpec {
 
   isOpen(connection: ConnectionId): boolean {
     return this.driver.isOpen(connection)
+  }
+
+  private noteEnd(session: bigint, how: SessionEnd['how']): void {
+    this.sessionEnds.push({ session, how, tree: this.state.tree, earlierDetails: this.details.found.length })
   }
 
   /** SERVICE-20, SERVICE-24, SERVICE-30: a reply contains the zxid of the last write; the reply to a write, its own. */
