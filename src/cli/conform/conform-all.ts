@@ -164,7 +164,7 @@ function planSuites(
     { suite: 'real', size: scenarios.filter(isChosen).length, run: runReal },
   ]
   const omitted = [
-    ...ofClients.filter((each) => !isChosen(each)).map((each) => classOfCase(each)),
+    ...cases.filter((each) => !isChosen(each)).map((each) => classOfCase(each)),
     ...ofPeers.filter((each) => !isChosen(each)).map(() => 'Peer' as const),
   ]
   return {

@@ -143,7 +143,7 @@ export interface ConformArguments {
   readonly servers: number
   /** Empty with `--all`, which selects among the cases of all suites. */
   readonly cases: readonly Case[]
-  /** The suite's other cases. Combinations are among them only if the flags can select one. */
+  /** The suite's other cases, without combinations: no class needs them, and they take seconds to write. */
   readonly unselected: readonly Case[]
   readonly options: SuiteOptions
   readonly waivers: Waivers
@@ -215,8 +215,9 @@ function readFeatures(given: string): readonly Feature[] {
 /** The cases that `--case`, `--level`, `--only` and `--except` select. Throws `UsageError`. */
 function chooseCases(flags: Flags, servers: number): Pick<ConformArguments, 'cases' | 'unselected'> {
   const { case: file, level } = flags
-  const builtIn = [...readCases(), ...(file === undefined ? combinationsFor(flags, servers) : [])]
-  const ofClass = selectByClass(file === undefined ? builtIn : ownCases(file), flags)
+  const builtIn = readCases()
+  const all = file === undefined ? [...builtIn, ...combinationsFor(flags, servers)] : ownCases(file)
+  const ofClass = selectByClass(all, flags)
   const cases = selected(level === undefined ? ofClass : ofClass.filter(isCore), flags)
   return { cases, unselected: builtIn.filter((each) => !cases.includes(each)) }
 }
