@@ -91,7 +91,12 @@ export async function conformAll(parsed: ConformArguments, command: string, outp
   if (isPartial) output.aside.write('the run ended early: the report covers the cases played so far\n')
   const seconds = (performance.now() - began) / 1000
   const run = { subject: command, target: { command, suites }, results, waivers, baseline, seconds }
-  const selection = { args: parsed.args, unselected, without: flags.without }
+  const selection = {
+    args: parsed.args,
+    unselected,
+    without: flags.without,
+    isOfEssential: flags.class !== undefined,
+  }
   return printReport({ ...run, ...selection, behaviours, outages, isPartial }, flags, output)
 }
 

@@ -99,6 +99,7 @@ async function report(
         flags,
       ),
       without: flags.without,
+      isOfEssential: flags.class !== undefined,
       suite,
       outages: outages.map((each) => ({ ...each, suite })),
       variant,

@@ -5,6 +5,7 @@ import { scoreClasses } from '../../conform/suite/report/class-scores.js'
 import { htmlReport } from '../../conform/suite/report/html-report.js'
 import { jsonReport } from '../../conform/suite/report/json-report.js'
 import { junitReport } from '../../conform/suite/report/junit-report.js'
+import { findMissingFeatures } from '../../conform/suite/report/missing-features.js'
 import { findNotTested } from '../../conform/suite/report/not-tested.js'
 import { exitCodeOf, type Report } from '../../conform/suite/report/report.js'
 import { countPairs } from '../../conform/suite/report/pair-coverage.js'
@@ -58,6 +59,16 @@ export interface Run extends Pick<
   /** The suite of all results; undefined if each names its own. */
   readonly suite?: Suite
   readonly baseline?: Baseline | undefined
+  /** Whether the user asks if the server is Essential. It isn't without its features. */
+  readonly isOfEssential?: boolean
+}
+
+/** `--without` and a baseline each accept a missing feature. */
+function findRequiredFeatures({ isOfEssential, baseline, without = [], results }: Run): readonly string[] {
+  if (isOfEssential !== true || baseline !== undefined) return []
+  return findMissingFeatures(results)
+    .map(({ feature }) => feature)
+    .filter((each) => !without.includes(each))
 }
 
 /** The results with their suite, and their standing against the baseline. */
@@ -73,7 +84,9 @@ export function validateRun(run: Run): Report {
   const cases = compared(run)
   const results = [...cases, ...(baseline?.compareBehaviours(behaviours ?? {}, waivers) ?? [])]
   const isIncomplete = isPartial || (variant !== undefined && isUnexercised(variant))
-  let verdict: Report['verdict'] = verdictOf(results, waivers)
+  const requiredFeatures = findRequiredFeatures(run)
+  let verdict: Report['verdict'] =
+    requiredFeatures.length > 0 ? 'not conformant' : verdictOf(results, waivers)
   if (verdict !== 'not conformant' && results.some(isWorse)) verdict = 'worse than the baseline'
   // The cases that were not run might have failed.
   else if (verdict !== 'not conformant' && isIncomplete) verdict = 'incomplete'
@@ -82,6 +95,7 @@ export function validateRun(run: Run): Report {
     args: run.args,
     unselected: run.unselected,
     without: run.without,
+    requiredFeatures,
     target,
     variant,
     behaviours,

@@ -15,7 +15,7 @@ import { temporaryFile, temporaryFolder } from '../../support/folders.js'
 import { kept } from '../../support/output.js'
 import { onPosix } from '../../support/skips.js'
 import { runConform } from '../suite/run-conform.js'
-import { fails, isSkipped, passes, report, waive } from './runs.js'
+import { baseline, fails, isSkipped, passes, report, waive } from './runs.js'
 
 const server = { suite: 'server' } as const
 const passed = passes('TREE-41: essential')
@@ -75,7 +75,7 @@ test('any unjudged case limits its class, except a generated one and one that ne
   t.is(verdictWith(isSkipped('combination 0001 x', 'no observer')), 'conformant')
 })
 
-test('a missing Essential feature is a problem that fails no run', (t) => {
+test('a missing Essential feature is a problem that fails no default run', (t) => {
   const results = [
     passed,
     isSkipped('TREE-86: x', 'the server does not offer containers'),
@@ -90,4 +90,13 @@ test('a missing Essential feature is a problem that fails no run', (t) => {
   t.like(JSON.parse(report(results, ['--json'], server).text), {
     problems: [{ feature: 'containers', class: 'Essential', rule: 'TREE-86', standing: 'tolerated' }],
   })
+})
+
+test('--class essential fails for a missing feature, unless --without or a baseline accepts that', (t) => {
+  const results = [passed, isSkipped('TREE-86: x', 'the server does not offer containers')]
+  const run = { ...server, isOfEssential: true }
+  t.is(report(results, [], run).code, 1)
+  t.like(JSON.parse(report(results, ['--json'], run).text), { problems: [{ standing: 'failing' }] })
+  t.is(report(results, [], { ...run, without: ['containers'] }).code, 0)
+  t.is(report(results, baseline(t, results, server), run).code, 0)
 })

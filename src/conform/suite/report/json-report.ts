@@ -118,7 +118,7 @@ function listProblems(run: Report): readonly object[] {
     }),
   )
   const features = findMissingFeatures(run.results).map(({ feature, text, rule, results }) => ({
-    standing: 'tolerated',
+    standing: run.requiredFeatures?.includes(feature) === true ? 'failing' : 'tolerated',
     cause: text,
     feature,
     rule,

@@ -1,4 +1,4 @@
-/** Finds the Essential features that a server lacks. Their cases are skipped and fail no run, but reports list them among the problems. */
+/** Finds the Essential features that a server lacks. Their cases are skipped and reports list them among the problems. */
 import { groupBy } from '../../../base/collections/group-by.js'
 import { classOfCase } from '../case-class.js'
 import { lackedFeatures, notOffered, type Result } from '../result.js'

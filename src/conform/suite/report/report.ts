@@ -26,6 +26,8 @@ export interface Report {
   readonly without?: readonly string[] | undefined
   /** `worse than the baseline`: no MUST is newly violated, but a case or a choice has changed for the worse. */
   readonly verdict: Verdict | 'worse than the baseline'
+  /** The missing features that fail the run. */
+  readonly requiredFeatures?: readonly string[]
   readonly waivers: Waivers
   /** The shipped waivers of Apache's releases, by their names for `--waive`. They only label problems. */
   readonly findings?: ReadonlyMap<string, Waivers>
