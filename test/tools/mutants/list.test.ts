@@ -7,6 +7,7 @@ import { transformSync } from 'esbuild'
 import { mutants } from '../../../tools/mutants/list/index.js'
 import { peerMutants } from '../../../tools/mutants/list/peers.js'
 import { applyMutant, builtFile } from '../../../tools/mutants/mutant.js'
+import { exactMutants } from '../../../tools/mutants/list/exact.js'
 import { keeperDifferences } from '../../../tools/mutants/list/keeper.js'
 
 const checkout = join(import.meta.dirname, '..', '..', '..', '..')
@@ -17,15 +18,17 @@ test('there are at least forty, each with an id of its own', (t) => {
 })
 
 test('each patch fits the built file once, and leaves a program behind', (t) => {
-  const problems = [...mutants, ...peerMutants, ...keeperDifferences].flatMap((mutant) => {
-    try {
-      const text = applyMutant(mutant, readFileSync(join(checkout, builtFile(mutant)), 'utf8'))
-      transformSync(text, { logLevel: 'silent' })
-      return []
-    } catch (error) {
-      return [(error as Error).message]
-    }
-  })
+  const problems = [...mutants, ...peerMutants, ...keeperDifferences, ...exactMutants.flat()].flatMap(
+    (mutant) => {
+      try {
+        const text = applyMutant(mutant, readFileSync(join(checkout, builtFile(mutant)), 'utf8'))
+        transformSync(text, { logLevel: 'silent' })
+        return []
+      } catch (error) {
+        return [(error as Error).message]
+      }
+    },
+  )
   t.deepEqual(problems, [])
 })
 test('each says which rules it breaks', (t) => {
