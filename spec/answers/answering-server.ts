@@ -225,7 +225,7 @@ function followedBy(
   }
 }
 
-interface Told {
+interface ServerReaction {
   readonly local: AnsweringServer
   readonly answers: readonly Answer[]
   readonly sends: readonly Send[]
@@ -233,8 +233,8 @@ interface Told {
 }
 
 /** The machine `answers` after some events. It ignores those that none of its transitions takes. */
-function tell({ machines }: Parts, local: AnsweringServer, events: readonly AnswersEvent[]): Told {
-  return events.reduce<Told>(
+function tell({ machines }: Parts, local: AnsweringServer, events: readonly AnswersEvent[]): ServerReaction {
+  return events.reduce<ServerReaction>(
     (told, event) => {
       const { answering, clients } = told.local
       const taken = machines.answers.step(answering, clients, withRole(local.server, event))

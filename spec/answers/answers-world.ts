@@ -12,14 +12,14 @@ export interface Client {
   /** 0 before its first request, and {@link lost} after its connection has ended. */
   readonly server: Sid
   /** Requests without an answer, oldest first. */
-  readonly waiting: readonly Unanswered[]
+  readonly waiting: readonly OpenRequest[]
   /** The newest write that it knows of. */
   readonly seen: Zxid
   /** A write that was committed before the client sent a `sync`, and that its server lacked when it answered. */
   readonly missed?: Zxid
 }
 
-interface Unanswered {
+interface OpenRequest {
   readonly request: number
   readonly kind: Kind
   /** For a `sync`: the newest write that was committed when it was sent. */
@@ -81,7 +81,7 @@ function askFor(world: AnswersWorld, action: AskAction, epoch: number, ensemble:
   const committed = world.committed.findLast(({ zxid }) => epochOf(zxid) <= epoch)?.zxid ?? 0
   const newer = world.committed.at(-1)?.zxid ?? 0
   const mayMiss = world.recordsMissed === true && kind === 'sync' && newer > committed
-  const sent: Unanswered = {
+  const sent: OpenRequest = {
     request,
     kind,
     committed: kind === 'sync' ? committed : 0,
@@ -105,7 +105,7 @@ function askFor(world: AnswersWorld, action: AskAction, epoch: number, ensemble:
   }
 }
 
-export const nameOf = ({ kind, request }: Pick<Unanswered, 'kind' | 'request'>): string =>
+export const nameOf = ({ kind, request }: Pick<OpenRequest, 'kind' | 'request'>): string =>
   `${kind} ${request}`
 
 const changed = (

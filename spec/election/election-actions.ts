@@ -21,7 +21,7 @@ import {
 import { firstVote, isBetter, nobody, serverOf, type VoteOrder } from './vote.js'
 
 type Change = Partial<ElectionContext>
-type Notified = On<'NOTIFICATION'>
+type NotificationEvent = On<'NOTIFICATION'>
 
 /** Clears the fields that only a looking server needs. */
 const looksNoMore = { last: null, received: [], established: [] } as const
@@ -58,13 +58,13 @@ export function nominate({ server, vote }: ElectionContext): Change {
 }
 
 /** Adopts a better vote of this round, and notifies everyone (ELECTION-40). */
-export function adopt(context: ElectionContext, notification: Notified): Change {
+export function adopt(context: ElectionContext, notification: NotificationEvent): Change {
   const adopted = { ...context, vote: notification.vote }
   return { ...record(context, notification), vote: adopted.vote, ...tellAll(adopted) }
 }
 
 /** Keeps a vote of this round (ELECTION-41). */
-export function record({ received }: ElectionContext, notification: Notified): Change {
+export function record({ received }: ElectionContext, notification: NotificationEvent): Change {
   return { received: put(received, heardFrom(notification)) }
 }
 
@@ -72,7 +72,11 @@ export function record({ received }: ElectionContext, notification: Notified): C
  * Joins a later round, and proposes the better of the notification's vote and its own first one (ELECTION-34). It drops the old
  * round's votes, because their senders may have changed them since.
  */
-export function joinRound(context: ElectionContext, notification: Notified, order?: VoteOrder): Change {
+export function joinRound(
+  context: ElectionContext,
+  notification: NotificationEvent,
+  order?: VoteOrder,
+): Change {
   const { server, own } = context
   const first = firstVote(server, own)
   const vote = isBetter(server, notification.vote, first, order) ? notification.vote : first
@@ -81,12 +85,12 @@ export function joinRound(context: ElectionContext, notification: Notified, orde
 }
 
 /** Answers a server in an earlier round with this round (ELECTION-33). */
-export function answerLagging(context: ElectionContext, { from }: Notified): Change {
+export function answerLagging(context: ElectionContext, { from }: NotificationEvent): Change {
   return { outbox: [{ to: from, notification: proposal(context) }] }
 }
 
 /** Answers a looking server with the settled vote (ELECTION-36). */
-export function answer({ server, vote, round }: ElectionContext, { from }: Notified): Change {
+export function answer({ server, vote, round }: ElectionContext, { from }: NotificationEvent): Change {
   if (vote === null) return {}
   const state: ServerState =
     vote.leader === server.sid ? 'leading' : server.isVoter ? 'following' : 'observing'
@@ -94,13 +98,16 @@ export function answer({ server, vote, round }: ElectionContext, { from }: Notif
 }
 
 /** While looking, answers an observer with the vote on which it settled before this round (ELECTION-62). */
-export function answerNonVoter({ server, own, last, round }: ElectionContext, { from }: Notified): Change {
+export function answerNonVoter(
+  { server, own, last, round }: ElectionContext,
+  { from }: NotificationEvent,
+): Change {
   const vote = last ?? firstVote(server, own)
   return { outbox: [{ to: from, notification: { state: 'looking', vote, round } }] }
 }
 
 /** Stores the vote of a server that leads or follows. If it has this round, it counts in the round too (ELECTION-51, ELECTION-55). */
-export function remember(context: ElectionContext, notification: Notified): Change {
+export function remember(context: ElectionContext, notification: NotificationEvent): Change {
   const { round, established } = context
   const isOfRound = notification.round === round
   return {
@@ -121,13 +128,13 @@ export function voteForNamed({ vote, own }: ElectionContext, { leader }: On<'NAM
 }
 
 /** Settles on a leader of this round on which others have settled already (ELECTION-52, ELECTION-56). */
-export function followRound(context: ElectionContext, notification: Notified): Change {
+export function followRound(context: ElectionContext, notification: NotificationEvent): Change {
   const supporters = supportersInRound(context, heardFrom(notification))
   return { ...looksNoMore, vote: notification.vote, supporters }
 }
 
 /** Joins an established ensemble, and adopts its round (ELECTION-54, ELECTION-56). */
-export function followEstablished(context: ElectionContext, notification: Notified): Change {
+export function followEstablished(context: ElectionContext, notification: NotificationEvent): Change {
   const supporters = supportersOutside(context, heardFrom(notification))
   return { ...looksNoMore, vote: notification.vote, round: notification.round, supporters }
 }
@@ -159,7 +166,7 @@ function proposal({ vote, round, server, own }: ElectionContext): Notification {
   return { state: 'looking', vote: vote ?? firstVote(server, own), round }
 }
 
-function heardFrom({ from, state, vote, round }: Notified): Heard {
+function heardFrom({ from, state, vote, round }: NotificationEvent): Heard {
   const { leader, zxid, peerEpoch }: Vote = vote
   return { from, state, vote: { leader, zxid, peerEpoch }, round }
 }

@@ -16,20 +16,20 @@ import {
 import type { ElectionContext, Notification, On } from './election-types.js'
 import { isActive, isBetter, isJoining, nobody, unknownZxid, type VoteOrder } from './vote.js'
 
-type Notified = On<'NOTIFICATION'>
+type NotificationEvent = On<'NOTIFICATION'>
 
 /** Whether the sender is an observer, or doesn't belong to the ensemble (ELECTION-62, ELECTION-63). */
-export function isFromNonVoter({ server }: ElectionContext, { from }: Notified): boolean {
+export function isFromNonVoter({ server }: ElectionContext, { from }: NotificationEvent): boolean {
   return !server.voters.includes(from)
 }
 
 /** ELECTION-36: a looking sender needs an answer, or it would never learn of an existing leader. */
-export function isFromLooking(_: ElectionContext, { state }: Notified): boolean {
+export function isFromLooking(_: ElectionContext, { state }: NotificationEvent): boolean {
   return state === 'looking'
 }
 
 /** ELECTION-33: the sender looks in an earlier round. Its vote may be stale, so it doesn't count. */
-export function isLagging(context: ElectionContext, notification: Notified): boolean {
+export function isLagging(context: ElectionContext, notification: NotificationEvent): boolean {
   return notification.state === 'looking' && notification.round < context.round && !joinsAnyRound(context)
 }
 
@@ -44,7 +44,7 @@ const joinsAnyRound = ({ server, vote }: ElectionContext): boolean =>
  * ELECTION-32: ignores observing senders, and votes for non-voters. A server that may have lost its data (`unknownZxid`) takes
  * no part in a round: it could help to elect a leader that lacks a write which it once acknowledged.
  */
-export function isIgnored(context: ElectionContext, notification: Notified): boolean {
+export function isIgnored(context: ElectionContext, notification: NotificationEvent): boolean {
   const { server, own } = context
   const { state, vote } = notification
   if (state === 'observing') return true
@@ -56,7 +56,7 @@ export function isIgnored(context: ElectionContext, notification: Notified): boo
  * ELECTION-28: whether this is the first vote of a later round, from an observer that doesn't know of its pending promotion. Its
  * vote may be needed, and it adopts no proposal of an earlier round.
  */
-const isFromObserverAhead = ({ server, round }: ElectionContext, heard: Notified): boolean =>
+const isFromObserverAhead = ({ server, round }: ElectionContext, heard: NotificationEvent): boolean =>
   heard.state === 'looking' &&
   heard.vote.zxid === nobody &&
   heard.round > round &&
@@ -66,7 +66,7 @@ const isFromObserverAhead = ({ server, round }: ElectionContext, heard: Notified
  * ELECTION-34: whether the server must switch to the sender's round. Despite the name, that round is an earlier one in the
  * case of `joinsAnyRound`.
  */
-export function isOfLaterRound(context: ElectionContext, notification: Notified): boolean {
+export function isOfLaterRound(context: ElectionContext, notification: NotificationEvent): boolean {
   const { state, round } = notification
   return state === 'looking' && (round > context.round || (round < context.round && joinsAnyRound(context)))
 }
@@ -74,7 +74,7 @@ export function isOfLaterRound(context: ElectionContext, notification: Notified)
 /** ELECTION-40: whether a looking sender's vote beats this server's proposal. Earlier guards have handled other rounds. */
 export function isBetterProposal(
   context: ElectionContext,
-  notification: Notified,
+  notification: NotificationEvent,
   order?: VoteOrder,
 ): boolean {
   return notification.state === 'looking' && isBetterThanMine(context, notification, order)
@@ -86,7 +86,7 @@ export function isBetterProposal(
  */
 export function isNothingBetter(
   context: ElectionContext,
-  notification: Notified,
+  notification: NotificationEvent,
   order?: VoteOrder,
 ): boolean {
   return (
@@ -102,7 +102,7 @@ export function hasQuorum(context: ElectionContext): boolean {
 }
 
 /** ELECTION-52: a quorum of this round supports the sender's leader, and that leader is known to lead. */
-export function isDecidedInRound(context: ElectionContext, notification: Notified): boolean {
+export function isDecidedInRound(context: ElectionContext, notification: NotificationEvent): boolean {
   return (
     leadsOrFollows(notification) &&
     notification.round === context.round &&
@@ -115,7 +115,7 @@ export function isDecidedInRound(context: ElectionContext, notification: Notifie
  * ELECTION-54, RECONFIGURATION-44: a quorum already follows the sender's leader, in whichever round (Apache's `outofelection`).
  * The leader must confirm it, because its followers may not have noticed its crash yet.
  */
-export function isDecidedOutside(context: ElectionContext, notification: Notified): boolean {
+export function isDecidedOutside(context: ElectionContext, notification: NotificationEvent): boolean {
   return (
     leadsOrFollows(notification) &&
     isEnoughToJoin(context, supportersOutside(context, notification)) &&
@@ -124,7 +124,7 @@ export function isDecidedOutside(context: ElectionContext, notification: Notifie
 }
 
 /** ELECTION-50: the sender has finished its election. */
-export function isFromDecided(_: ElectionContext, notification: Notified): boolean {
+export function isFromDecided(_: ElectionContext, notification: NotificationEvent): boolean {
   return leadsOrFollows(notification)
 }
 

@@ -18,7 +18,7 @@ export const endedOf = (server: Server): readonly Sid[] => ('ended' in server &&
 /** A packet that opens a connection (BROADCAST-20). */
 const opens = ({ type }: Packet | Event): boolean => type === 'FOLLOWERINFO' || type === 'OBSERVERINFO'
 
-interface Made extends Effects {
+interface ServerEffects extends Effects {
   readonly server: Server
 }
 
@@ -26,7 +26,7 @@ interface Made extends Effects {
  * A step's effects in their visible order, and the server with its ended connections. The step's writes are on disk by then
  * (ENSEMBLE-50).
  */
-export function overConnections<Step extends Made>(before: Server, event: Event, step: Step): Step {
+export function overConnections<Step extends ServerEffects>(before: Server, event: Event, step: Step): Step {
   // ENSEMBLE-54: a crash ends the connections, and the server sends nothing.
   if (event.type === 'CRASH') return { ...step, sends: [], closes: [] }
   const remembered = endedOf(before)

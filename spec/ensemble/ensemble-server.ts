@@ -22,7 +22,7 @@ export interface ServerStep extends Effects {
   readonly did: string
 }
 
-interface Taken<Context> {
+interface MachineStep<Context> {
   readonly value: string
   readonly context: Context
   readonly transition: {
@@ -34,7 +34,7 @@ interface Taken<Context> {
 
 /** A machine as a pure step; null if no transition accepts the event. */
 export interface Stepper<Context, Event> {
-  step(state: string, context: Context, event: Event): Taken<Context> | null
+  step(state: string, context: Context, event: Event): MachineStep<Context> | null
   can(state: string, context: Context, event: Event): boolean
   /** Its initial state: `elected` unless a variant changes it. */
   initial?(context: Context): { readonly value: string; readonly context: Context }
@@ -105,7 +105,7 @@ const isLeftToServer = (
   machines: Machines,
   { life, state, peer }: Extract<Server, { readonly state: string }>,
   event: Event,
-  { value, transition }: Taken<unknown>,
+  { value, transition }: MachineStep<unknown>,
 ): boolean =>
   transition.eventType === '*' &&
   transition.actions.length === 0 &&
@@ -198,7 +198,7 @@ function atOnce(
 function afterRole(
   machines: Machines,
   server: Extract<Server, { readonly state: string }>,
-  { value, context, transition }: Taken<FollowerContext | LeaderContext>,
+  { value, context, transition }: MachineStep<FollowerContext | LeaderContext>,
 ): ServerStep | null {
   const { sends, closes, notes } = context
   const did = `${server.life === 'leading' ? 'leader' : 'follower'}: ${transition.actions.join(', ')}`

@@ -6,7 +6,7 @@
 import { Epoch, type Formula, some, type AnyTerm, Zxid } from './logic.js'
 import type { Protocol } from './protocol.js'
 
-type Quantified = Extract<Formula, { readonly is: 'all' | 'some' }>
+type Quantification = Extract<Formula, { readonly is: 'all' | 'some' }>
 
 /** PROOF-61: the reason to refuse an axiom, if there is one. */
 export function refusedAxiom({ axioms }: Protocol): string | undefined {
@@ -38,9 +38,10 @@ export function refusedStep({ steps }: Protocol): string | undefined {
 const isOrdered = ({ sort }: AnyTerm): boolean => sort === Epoch || sort === Zxid
 
 /** Variables are compared by identity, so they need no names. */
-const variablesOf = ({ sorts }: Quantified): readonly AnyTerm[] => sorts.map((sort) => ({ sort, name: '' }))
+const variablesOf = ({ sorts }: Quantification): readonly AnyTerm[] =>
+  sorts.map((sort) => ({ sort, name: '' }))
 
-function hasQuantifier(formula: Formula, test: (quantified: Quantified) => boolean): boolean {
+function hasQuantifier(formula: Formula, test: (quantified: Quantification) => boolean): boolean {
   if ('parts' in formula) return formula.parts.some((part) => hasQuantifier(part, test))
   return 'body' in formula && (test(formula) || hasQuantifier(formula.body(...variablesOf(formula)), test))
 }
@@ -50,7 +51,7 @@ function hasQuantifier(formula: Formula, test: (quantified: Quantified) => boole
  * @param outer the variables around it that may have unused values
  */
 function open(
-  formula: Quantified,
+  formula: Quantification,
   outer: readonly AnyTerm[],
 ): { body: Formula; unlimited: readonly AnyTerm[] } {
   const variables = variablesOf(formula)

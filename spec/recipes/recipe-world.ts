@@ -134,18 +134,18 @@ export function stepsOfCounter(
 const isOwnedBy = ({ isEphemeral, client, isFormer }: Znode, at: number): boolean =>
   isEphemeral && client === at && !isFormer
 
-type Read = Extract<
+type ReadRequest = Extract<
   Request,
   { readonly getData: string } | { readonly getChildren: string } | { readonly sync: string }
 >
 
-const isRead = (request: Request): request is Read =>
+const isRead = (request: Request): request is ReadRequest =>
   typeof request === 'object' && ('getData' in request || 'getChildren' in request || 'sync' in request)
 
 const listOf = (request: Request | null): readonly Change[] =>
   Array.isArray(request) ? (request as readonly Change[]) : [request as Change]
 
-interface Served<Context> {
+interface RequestOutcome<Context> {
   readonly world: RecipeWorld<Context>
   /** What the client hears; null if it hears nothing. */
   readonly answer: Answer | null
@@ -156,7 +156,7 @@ export function serve<Context>(
   world: RecipeWorld<Context>,
   step: Exclude<RecipeStep, { readonly kind: 'call' }>,
   asked: Request | null,
-): Served<Context> {
+): RequestOutcome<Context> {
   const { znodes } = world
   const [now = []] = znodes
   if (step.kind === 'expire abandoned')
@@ -201,7 +201,7 @@ export function serve<Context>(
         answer: null,
       }
     case 'read': {
-      const request = asked as Read
+      const request = asked as ReadRequest
       const { answer, short } = answerTo(znodes[step.lag]!, request, at)
       const read = 'sync' in request ? null : { request, answer: short }
       return {
@@ -249,7 +249,7 @@ function answerTo(
   request: Request,
   reader: number,
 ): { readonly answer: Answer; readonly short: string } {
-  const read = request as Read
+  const read = request as ReadRequest
   if ('sync' in read) return { answer: { type: 'DONE' }, short: '' }
   if ('getChildren' in read) {
     const children = childrenOf(znodes, read.getChildren, reader)

@@ -1,18 +1,18 @@
 /** Shared states of the queue and topic machines: a writer rolls back its znode if sequence numbers have run out (QUEUE-12, TOPIC-12). */
 import { type Answer, asks, isUnordered } from './request.js'
 
-type Heard = { readonly event: Answer | { readonly type: string } }
+type AnswerInput = { readonly event: Answer | { readonly type: string } }
 
 /** The next znode to delete: one with the counter's last, non-unique number, or the client's marker for lost replies. */
-export const findLeftover = ({ event }: Heard): string | null =>
+export const findLeftover = ({ event }: AnswerInput): string | null =>
   'children' in event
     ? (event.children.find((path) => isUnordered(path) || path.endsWith('/{me}')) ?? null)
     : null
 
 export const withdrawalGuards = {
-  hasNumbers: ({ event }: Heard) => !('isExhausted' in event),
-  isExhausted: ({ event }: Heard) => 'isExhausted' in event,
-  hasLeftover: (heard: Heard) => findLeftover(heard) !== null,
+  hasNumbers: ({ event }: AnswerInput) => !('isExhausted' in event),
+  isExhausted: ({ event }: AnswerInput) => 'isExhausted' in event,
+  hasLeftover: (heard: AnswerInput) => findLeftover(heard) !== null,
 }
 
 interface Withdrawal<Context, Action> {

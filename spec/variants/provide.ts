@@ -4,7 +4,7 @@ import type { Taking } from '../notation/named.js'
 import type { Take } from './state-patch.js'
 import { type Change, VariantError } from './variant.js'
 
-type Given<Machine extends AnyStateMachine> = Parameters<Machine['provide']>[0]
+type Implementations<Machine extends AnyStateMachine> = Parameters<Machine['provide']>[0]
 
 /** A replacement for a function. It must accept the same events. */
 type InPlaceOf<Function extends Take> = (
@@ -25,8 +25,8 @@ type InPlacesOf<Functions> = string extends keyof Functions
 
 /** Replacements for guards and actions. With a machine's type, names, arguments and events are checked. */
 export interface Overrides<Machine extends AnyStateMachine> {
-  readonly guards?: InPlacesOf<NonNullable<Given<Machine>['guards']>>
-  readonly actions?: InPlacesOf<NonNullable<Given<Machine>['actions']>>
+  readonly guards?: InPlacesOf<NonNullable<Implementations<Machine>['guards']>>
+  readonly actions?: InPlacesOf<NonNullable<Implementations<Machine>['actions']>>
 }
 
 /**

@@ -89,9 +89,9 @@ type NamesFor<
   Machine extends AnyStateMachine,
   Kind extends 'guards' | 'actions',
   On extends string,
-> = NamesTaking<NonNullable<Parameters<Machine['provide']>[0][Kind]>, On>
+> = NamesForEvent<NonNullable<Parameters<Machine['provide']>[0][Kind]>, On>
 
-type NamesTaking<Functions, On extends string> = {
+type NamesForEvent<Functions, On extends string> = {
   [Name in keyof Functions]-?: Extract<Functions[Name], Take> extends (
     args: never,
     params: infer Params,
@@ -124,9 +124,9 @@ export type MachineAddition<
   Brought extends string,
   Sent extends string,
 > = NodeAddition<
-  { readonly [On in EventFrom<Machine>['type']]?: Added<Machine, On, Brought> } & {
+  { readonly [On in EventFrom<Machine>['type']]?: AddedTransitions<Machine, On, Brought> } & {
     // A new packet type may use only the guards and actions that accept every event.
-    readonly [On in Sent]?: Added<Machine, EventFrom<Machine>['type'], Brought>
+    readonly [On in Sent]?: AddedTransitions<Machine, EventFrom<Machine>['type'], Brought>
   }
 >
 
@@ -135,12 +135,13 @@ type NodeAddition<Transitions> = Omit<StateAddition, 'states' | 'on'> & {
   readonly states?: Readonly<Record<string, NodeAddition<Transitions>>>
 }
 
-type Added<Machine extends AnyStateMachine, On extends string, Brought extends string> =
-  | OneAdded<Machine, On, Brought>
-  | readonly OneAdded<Machine, On, Brought>[]
+type AddedTransitions<Machine extends AnyStateMachine, On extends string, Brought extends string> =
+  | AddedTransition<Machine, On, Brought>
+  | readonly AddedTransition<Machine, On, Brought>[]
   | string
 
-type OneAdded<Machine extends AnyStateMachine, On extends string, Brought extends string> = NewTransition<
-  NamesFor<Machine, 'guards', On> | Brought,
-  NamesFor<Machine, 'actions', On> | Brought
->
+type AddedTransition<
+  Machine extends AnyStateMachine,
+  On extends string,
+  Brought extends string,
+> = NewTransition<NamesFor<Machine, 'guards', On> | Brought, NamesFor<Machine, 'actions', On> | Brought>

@@ -12,15 +12,15 @@ import { bring, provide } from './provide.js'
 import { chain, defineVariant } from './variant.js'
 
 /** `flushing`: removed from the queue and written, but not synced. */
-type Flushing = FollowerContext & { readonly flushing?: readonly Txn[] }
-const { does, when } = named<Flushing, FollowerEvent>()
+type FlushContext = FollowerContext & { readonly flushing?: readonly Txn[] }
+const { does, when } = named<FlushContext, FollowerEvent>()
 
-const takeAll = (follower: Flushing): Flushing => ({
+const takeAll = (follower: FlushContext): FlushContext => ({
   ...follower,
   flushing: [...(follower.flushing ?? []), ...follower.toLog],
   toLog: [],
 })
-const sync = (follower: Flushing): Flushing => ({
+const sync = (follower: FlushContext): FlushContext => ({
   ...append(follower, follower.flushing ?? []),
   flushing: [],
 })
@@ -40,8 +40,8 @@ export const variant = defineVariant({
       queueOnNewLeader(['logOldest']),
       bring({
         guards: {
-          isFlushing: when(({ flushing }: Flushing) => (flushing ?? []).length > 0),
-          isQueueEmpty: when(({ toLog }: Flushing) => toLog.length === 0),
+          isFlushing: when(({ flushing }: FlushContext) => (flushing ?? []).length > 0),
+          isQueueEmpty: when(({ toLog }: FlushContext) => toLog.length === 0),
         },
         actions: { takeAll: does(takeAll), sync: does(sync) },
       }),

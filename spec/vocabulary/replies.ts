@@ -9,23 +9,23 @@ export interface ResultValues extends PlainResults {
 }
 
 /** One object type for operations with the same result. */
-type Answered<Op extends OperationName, Kinds = (typeof operations)[Op]['result']> = {
+type ResultRecord<Op extends OperationName, Kinds = (typeof operations)[Op]['result']> = {
   readonly [Name in 'op' | keyof Kinds]: Name extends keyof Kinds
     ? ResultValues[Kinds[Name] & ResultKind]
     : Op
 }
 
 /** The results of these operations, with one case for each. */
-export type ResultOf<Op extends OperationName> = { [Each in Op]: Answered<Each> }[Op]
+export type ResultOf<Op extends OperationName> = { [Each in Op]: ResultRecord<Each> }[Op]
 
 // The operations of each group share a case of the union, so that a generic function can build any of them.
-type Created = Answered<'create2' | 'createContainer' | 'createTTL'>
-type GroupedParts = Created | Answered<'delete' | 'check'>
-type Grouped =
-  | Created
-  | Answered<'exists' | 'setData' | 'setACL'>
-  | Answered<'multi' | 'multiRead'>
-  | Answered<OperationWith<{ result: Record<string, never> }>>
+type CreationResult = ResultRecord<'create2' | 'createContainer' | 'createTTL'>
+type GroupedParts = CreationResult | ResultRecord<'delete' | 'check'>
+type SharedResult =
+  | CreationResult
+  | ResultRecord<'exists' | 'setData' | 'setACL'>
+  | ResultRecord<'multi' | 'multiRead'>
+  | ResultRecord<OperationWith<{ result: Record<string, never> }>>
 
 /** The outcome of one part of a `multi` or `multiRead`. */
 export type MultiResult =
@@ -34,7 +34,7 @@ export type MultiResult =
   | { readonly op: 'error'; readonly err: number }
 
 /** The record of a successful reply, named by the request's operation. That of `reconfig` is named `getData`. */
-export type Result = Grouped | ResultOf<Exclude<OperationName, Grouped['op'] | 'reconfig'>>
+export type Result = SharedResult | ResultOf<Exclude<OperationName, SharedResult['op'] | 'reconfig'>>
 
 /** A reply: header, and the record if `err` is 0. A failed `multi` has a record too. */
 export interface Reply {

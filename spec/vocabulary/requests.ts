@@ -13,30 +13,32 @@ export interface ArgumentValues extends PlainArguments {
 }
 
 /** One object type for operations with the same arguments. */
-type Requested<Op extends OperationName, Kinds = (typeof operations)[Op]['request']> = {
+type RequestRecord<Op extends OperationName, Kinds = (typeof operations)[Op]['request']> = {
   readonly [Name in 'op' | keyof Kinds]: Name extends keyof Kinds
     ? ArgumentValues[Kinds[Name] & ArgumentKind]
     : Op
 }
 
 /** The requests of these operations, with one case for each. */
-export type RequestOf<Op extends OperationName = OperationName> = { [Each in Op]: Requested<Each> }[Op]
+export type RequestOf<Op extends OperationName = OperationName> = { [Each in Op]: RequestRecord<Each> }[Op]
 
 // The operations of each group share a case of `Request`, so that a generic function can build any of them.
-type Creating = 'create' | 'create2' | 'createContainer'
-type Watching = 'exists' | 'getData' | 'getChildren' | 'getChildren2'
-type Grouped =
-  | Requested<Creating>
-  | Requested<Watching>
-  | Requested<'getACL' | 'sync' | 'getAllChildrenNumber'>
-  | Requested<'checkWatches' | 'removeWatches'>
-  | Requested<'whoAmI' | 'ping' | 'closeSession'>
+type CreationName = 'create' | 'create2' | 'createContainer'
+type WatchingReadName = 'exists' | 'getData' | 'getChildren' | 'getChildren2'
+type SharedRequest =
+  | RequestRecord<CreationName>
+  | RequestRecord<WatchingReadName>
+  | RequestRecord<'getACL' | 'sync' | 'getAllChildrenNumber'>
+  | RequestRecord<'checkWatches' | 'removeWatches'>
+  | RequestRecord<'whoAmI' | 'ping' | 'closeSession'>
 
 /** A request: `op` names its operation, and {@link operations} lists its other fields. */
-export type Request = Grouped | RequestOf<Exclude<OperationName, Grouped['op']>>
+export type Request = SharedRequest | RequestOf<Exclude<OperationName, SharedRequest['op']>>
 
 /** The operations that can be parts of a `multi`. */
-export type MultiOp = Requested<Creating> | RequestOf<Exclude<OperationWith<{ partOf: 'multi' }>, Creating>>
+export type MultiOp =
+  | RequestRecord<CreationName>
+  | RequestOf<Exclude<OperationWith<{ partOf: 'multi' }>, CreationName>>
 
 /** The operations that can be parts of a `multiRead`. */
 export type MultiReadOp = RequestOf<OperationWith<{ partOf: 'multiRead' }>>

@@ -41,7 +41,7 @@ export type WatchLifeEvent =
   | { readonly type: 'REMOVE_WATCHES' | 'CLOSE' | 'CONNECTION_LOST' | 'EXPIRED' }
 
 type Change = Extract<WatchLifeEvent, { type: 'CHANGE' }>
-type Reconnected = Extract<WatchLifeEvent, { type: 'RECONNECTED' }>
+type ReconnectionEvent = Extract<WatchLifeEvent, { type: 'RECONNECTED' }>
 
 /** The changes that trigger each kind of watch (WATCHER-30 to WATCHER-34). */
 export const reaching: Readonly<Record<WatchKind, readonly Change['change'][]>> = {
@@ -55,7 +55,7 @@ const reaches = ({ kind }: WatchLifeContext, { change, at }: Change): boolean =>
   reaching[kind!].includes(change) && (at === 'here' || kind === 'recursive')
 
 /** Whether an existing znode shows a change that the watch waited for (WATCHER-61 to WATCHER-63). */
-function hasMissed({ kind }: WatchLifeContext, { node, relativeZxid }: Reconnected): boolean {
+function hasMissed({ kind }: WatchLifeContext, { node, relativeZxid }: ReconnectionEvent): boolean {
   if (node === undefined) return false
   return kind === 'exist' || (kind === 'data' ? node.mzxid : node.pzxid) > relativeZxid
 }

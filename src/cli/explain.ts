@@ -45,12 +45,13 @@ export function explainFrom(index: SpecIndex, args: readonly string[], { write, 
   const { positional, flags } = parseArguments(syntax, rest)
   const asked = [...args.filter(isNumber), ...positional].join(' ')
   if (asked === '') throw new UsageError('explain needs a rule, an error, an operation or a message')
-  const found = findRules(index, asked)
-  const isFound = found.rows.length + found.rules.length > 0
-  if (flags.json) write(`${JSON.stringify(found)}\n`)
+  const matches = findRules(index, asked)
+  const isFound = matches.rows.length + matches.rules.length > 0
+  if (flags.json) write(`${JSON.stringify(matches)}\n`)
   else if (isFound) {
-    if (found.only !== undefined) write(`No rule contains all of "${asked}". Rules with ${found.only}:\n\n`)
-    write(formatFound(found, asked.trim(), look))
+    if (matches.only !== undefined)
+      write(`No rule contains all of "${asked}". Rules with ${matches.only}:\n\n`)
+    write(formatFound(matches, asked.trim(), look))
   } else {
     const meant = suggestionFor(index, asked)
     write(`The spec has nothing about ${asked}${meant === undefined ? '' : `; did you mean ${meant}?`}\n`)

@@ -11,10 +11,10 @@ import { hasCode, ZooKeeperError } from './zookeeper-error.js'
 const maxRequests = 100
 
 /** A znode to delete, with the number of its listed children that still exist. */
-interface Doomed {
+interface DeletionTarget {
   readonly path: string
   /** The znode that can be deleted when its last child is gone. */
-  readonly parent?: Doomed
+  readonly parent?: DeletionTarget
   children: number
 }
 
@@ -23,11 +23,11 @@ export async function deleteTree(ask: Ask, path: string, asked: string): Promise
   /** The root's czxid, which tells it from a later znode with the same path. */
   const found = (await freshStat(ask, path))?.czxid
   if (found === undefined) throw new ZooKeeperError('NoNode', 'delete', { path: asked })
-  const root: Doomed = { path, children: 0 }
+  const root: DeletionTarget = { path, children: 0 }
   let isChanged = false
 
   /** @returns whether the znode is gone */
-  const remove = async (znode: Doomed): Promise<boolean> => {
+  const remove = async (znode: DeletionTarget): Promise<boolean> => {
     try {
       await ask({ op: 'delete', path: znode.path, version: -1 })
     } catch (error) {

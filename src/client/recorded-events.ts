@@ -18,11 +18,10 @@ export type ClientEvent =
 /** The kind of a {@link ClientEvent}. */
 export type ClientEventType = ClientEvent['type']
 
-/** An event without its number. */
-export type Unnumbered<E = ClientEvent> = E extends ClientEvent ? Omit<E, 'sequence'> : never
+export type UnnumberedEvent<E = ClientEvent> = E extends ClientEvent ? Omit<E, 'sequence'> : never
 
 /** A request or a handshake that the connection's end left without an answer. */
-export class ConnectionClosed extends Error {
+export class ConnectionClosedError extends Error {
   override readonly name = 'ConnectionClosed'
 
   constructor(waiting: string, cause?: Error) {

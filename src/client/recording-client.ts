@@ -19,8 +19,8 @@ import {
 import {
   type ClientEvent,
   type ClientEventType,
-  ConnectionClosed,
-  type Unnumbered,
+  ConnectionClosedError,
+  type UnnumberedEvent,
   UnreadableAnswer,
 } from './recorded-events.js'
 
@@ -45,8 +45,7 @@ interface Waiter {
   readonly resolve: () => void
 }
 
-/** A request that waits for its answer. */
-interface Pending {
+interface PendingRequest {
   readonly xid: number
   readonly op: Request['op']
   readonly resolve: (reply: Reply) => void
@@ -70,7 +69,7 @@ export class Client {
   private readonly splitter = new FrameSplitter(maxReplyLength)
   private readonly reader = new JuteReader(Buffer.alloc(0))
   private readonly writer = new JuteWriter()
-  private readonly pending: Pending[] = []
+  private readonly pending: PendingRequest[] = []
   private waiters: Waiter[] = []
   private greeting:
     | { resolve: (response: ConnectResponse) => void; reject: (error: Error) => void }
@@ -102,7 +101,7 @@ export class Client {
 
   /**
    * The handshake. Resolves with the server's answer, a refusal (`timeOut` 0) included; rejects with
-   * {@link ConnectionClosed} when the connection ends without one.
+   * {@link ConnectionClosedError} when the connection ends without one.
    */
   greet(hello: Hello = {}): Promise<ConnectResponse> {
     const answer = new Promise<ConnectResponse>((resolve, reject) => (this.greeting = { resolve, reject }))
@@ -116,14 +115,14 @@ export class Client {
       readOnly: false,
       ...hello,
     })
-    if (this.isOver) this.greeting?.reject(new ConnectionClosed('the handshake'))
+    if (this.isOver) this.greeting?.reject(new ConnectionClosedError('the handshake'))
     else this.link.send(this.writer.take())
     return answer
   }
 
   /**
    * Sends a request without waiting for those before it. Resolves with its reply, an error's too; rejects with
-   * {@link ConnectionClosed} when the connection ends without one.
+   * {@link ConnectionClosedError} when the connection ends without one.
    */
   request(request: Request, xid = this.xidOf(request)): Promise<Reply> {
     const answer = new Promise<Reply>((resolve, reject) =>
@@ -132,7 +131,7 @@ export class Client {
     answer.catch(() => {})
     writeRequest(this.writer, xid, request)
     const bytes = this.writer.take()
-    if (this.isOver) this.pending.pop()!.reject(new ConnectionClosed(request.op))
+    if (this.isOver) this.pending.pop()!.reject(new ConnectionClosedError(request.op))
     else this.link.send(bytes)
     return answer
   }
@@ -184,7 +183,7 @@ export class Client {
     if (!enough() && !this.isOver) {
       await new Promise<void>((resolve) => this.waiters.push({ enough, resolve }))
     }
-    if (!enough()) throw new ConnectionClosed(`${count} of ${type}`)
+    if (!enough()) throw new ConnectionClosedError(`${count} of ${type}`)
     return this.heard(type)
   }
 
@@ -209,8 +208,8 @@ export class Client {
     if (this.isOver) return
     this.isOver = true
     this.note(error === undefined ? { type: 'closed' } : { type: 'closed', error })
-    this.greeting?.reject(new ConnectionClosed('the handshake', error))
-    for (const { op, reject } of this.pending.splice(0)) reject(new ConnectionClosed(op, error))
+    this.greeting?.reject(new ConnectionClosedError('the handshake', error))
+    for (const { op, reject } of this.pending.splice(0)) reject(new ConnectionClosedError(op, error))
     this.settleClosed()
   }
 
@@ -247,7 +246,7 @@ export class Client {
     asked.resolve(reply)
   }
 
-  private note(event: Unnumbered): void {
+  private note(event: UnnumberedEvent): void {
     this.events.push({ sequence: this.events.length, ...event } as ClientEvent)
     this.waiters = this.waiters.filter((waiter) => {
       const done = this.isOver || waiter.enough()

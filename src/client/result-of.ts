@@ -2,14 +2,14 @@
 import { errorName, type Reply, type Request, type Result } from '../../spec/vocabulary/index.js'
 import { withJson } from './json.js'
 import { onAbort } from './or-aborted.js'
-import type { Asked } from './session/request-queue.js'
+import type { QueuedRequest } from './session/request-queue.js'
 import type { SessionConnection } from './session/session-connection.js'
 import { hasCode, ZooKeeperError } from './zookeeper-error.js'
 
 /** Rejects with the signal's reason when it aborts; a request that was sent may take effect all the same. */
 export async function resultOf(
   connection: SessionConnection,
-  question: Omit<Asked, 'done'>,
+  question: Omit<QueuedRequest, 'done'>,
   signal?: AbortSignal,
 ): Promise<Result> {
   signal?.throwIfAborted()
@@ -22,7 +22,7 @@ export async function resultOf(
 
 function replyTo(
   connection: SessionConnection,
-  { operation, path, request, isMarked }: Omit<Asked, 'done'>,
+  { operation, path, request, isMarked }: Omit<QueuedRequest, 'done'>,
   signal: AbortSignal | undefined,
 ): Promise<Reply> {
   return new Promise((resolve, reject) => {
@@ -32,13 +32,13 @@ function replyTo(
       if (outcome instanceof ZooKeeperError) reject(outcome)
       else resolve(outcome)
     }
-    const asked: Asked = { operation, path, request, isMarked, done }
+    const queuedRequest: QueuedRequest = { operation, path, request, isMarked, done }
     if (signal !== undefined)
       ended = onAbort(signal, () => {
-        connection.cancel(asked)
+        connection.cancel(queuedRequest)
         reject(signal.reason as Error)
       })
-    connection.ask(asked)
+    connection.ask(queuedRequest)
   })
 }
 

@@ -1,17 +1,17 @@
 /** The state that all `Client` objects of one session share. `Client.at` creates further ones, which differ only in their chroot. */
 import type { ClientState } from './client-types.js'
-import type { Latest } from './watches/latest.js'
+import type { ChangeSignal } from './watches/latest.js'
 import type { OwnEphemerals } from './session/own-ephemerals.js'
 import type { SharedFolders } from './recipes/shared-folders.js'
 import type { SessionConnection } from './session/session-connection.js'
 import type { WatchedPaths } from './watches/watched-paths.js'
 
 /** What clients of one session share, whatever their root is. */
-export interface Shared {
+export interface SharedSession {
   readonly connection: SessionConnection
   readonly watched: WatchedPaths
   /** The dirty flags of running async iterators. Each is set when the client connects, disconnects or closes. */
-  readonly states: Set<Latest>
+  readonly states: Set<ChangeSignal>
   readonly ephemerals: OwnEphemerals
   /** For each chroot, the state that its counters, queues and topics share. */
   readonly folders: Map<string, SharedFolders>
@@ -35,7 +35,7 @@ export interface TracedCall {
   readonly path: string | undefined
 }
 
-export function stateOf({ connection }: Shared): ClientState {
+export function stateOf({ connection }: SharedSession): ClientState {
   if (connection.isClosed) return 'closed'
   if (connection.isReadOnly) return 'readOnly'
   return connection.isConnected ? 'connected' : 'connecting'

@@ -1,6 +1,6 @@
 /** Assembles a `Client` on real or simulated sockets and timers, and waits until its session is open. `connect` and the simulation call it. */
 import type { ConnectOptions } from './client-types.js'
-import type { Latest } from './watches/latest.js'
+import type { ChangeSignal } from './watches/latest.js'
 import { orAborted } from './or-aborted.js'
 import { resultOf } from './result-of.js'
 import type { Authentication, ClientHost } from './client-host.js'
@@ -8,11 +8,11 @@ import { SessionConnection } from './session/session-connection.js'
 import { WatchedPaths } from './watches/watched-paths.js'
 import { Client } from './recipes/client.js'
 import { OwnEphemerals } from './session/own-ephemerals.js'
-import type { Shared } from './shared-session.js'
+import type { SharedSession } from './shared-session.js'
 import { ZooKeeperError } from './zookeeper-error.js'
 
 /** The platform of a `Client`: `SocketHost`, or a simulated one. */
-export interface Runtime extends ClientHost, Pick<Shared, 'newId' | 'holding' | 'traced'> {
+export interface Runtime extends ClientHost, Pick<SharedSession, 'newId' | 'holding' | 'traced'> {
   /** Reports to the people who run the application. */
   warn(message: string): void
   /** Receives the host's socket events. `startClient` sets it before the first connection. */
@@ -52,8 +52,8 @@ export async function startClient(
     refuse = () => resolve('refused')
   })
   const closed = new Promise<void>((resolve) => (close = resolve))
-  const states = new Set<Latest>()
-  const changed = (): void => states.forEach((latest) => latest.changed())
+  const states = new Set<ChangeSignal>()
+  const changed = (): void => states.forEach((signal) => signal.changed())
   const connection: SessionConnection = new SessionConnection(
     host,
     {
@@ -66,13 +66,13 @@ export async function startClient(
       disconnected: changed,
       expired() {
         if (session !== undefined && !hasConnected) refuse()
-        const { ending } = shared
+        const { ending } = sharedSession
         ephemerals.clear()
-        shared.ending = new AbortController()
+        sharedSession.ending = new AbortController()
         ending.abort(new ZooKeeperError('SessionExpired', 'the session has ended'))
       },
       closed() {
-        shared.ending.abort(new ZooKeeperError('SessionExpired', 'the client is closed'))
+        sharedSession.ending.abort(new ZooKeeperError('SessionExpired', 'the client is closed'))
         changed()
         close()
       },
@@ -112,7 +112,7 @@ export async function startClient(
     },
     maxBuffer,
   )
-  const shared: Shared = {
+  const sharedSession: SharedSession = {
     connection,
     watched,
     states,
@@ -126,7 +126,7 @@ export async function startClient(
       host.holding(new Promise((resolve) => void host.after(host.random() * longest, resolve))),
     ...(host.traced === undefined ? {} : { traced: host.traced }),
   }
-  const client = new Client(shared, chroot)
+  const client = new Client(sharedSession, chroot)
   if (keepProcessAlive) void host.holding(closed)
   connection.start()
   let failure: ZooKeeperError

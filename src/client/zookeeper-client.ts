@@ -44,7 +44,7 @@ import type { Hold } from './session/quorum-lease.js'
 import { partOf, absolute, aclOf, bytesOf, creationOf, relative } from './requests-of-api.js'
 import { failureOf, orNull, resultOf } from './result-of.js'
 import { retry } from './retry.js'
-import { type Shared, stateOf } from './shared-session.js'
+import { type SharedSession, stateOf } from './shared-session.js'
 import { ZooKeeperError } from './zookeeper-error.js'
 
 /** The record of an operation: some share one. */
@@ -60,7 +60,7 @@ export class ZooKeeperClient implements RecipeClient {
   /** @param chroot the znode below which all paths are; empty for the root */
   constructor(
     /** @hidden */
-    protected readonly shared: Shared,
+    protected readonly shared: SharedSession,
     /** @hidden */
     readonly chroot: string,
   ) {
@@ -116,7 +116,7 @@ export class ZooKeeperClient implements RecipeClient {
    * ```
    */
   at(path: string): this {
-    const Same = this.constructor as new (shared: Shared, chroot: string) => this
+    const Same = this.constructor as new (session: SharedSession, chroot: string) => this
     return new Same(this.shared, absolute(path, this.chroot, 'at').replace(/^\/$/, ''))
   }
 

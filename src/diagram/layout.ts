@@ -54,7 +54,7 @@ interface Layout {
   readonly level: Level
 }
 /** The content of each of ELK's nodes. */
-type Shown = Map<string, Omit<PlacedState, keyof Box>>
+type NodeContents = Map<string, Omit<PlacedState, keyof Box>>
 
 const spacing: ElkOptions = {
   'elk.algorithm': 'layered',
@@ -124,7 +124,7 @@ function cost({ width, height }: Drawing): number {
 async function placeOnce(view: View, layout: Layout): Promise<Drawing> {
   const { way, widths, level } = layout
   const placed: PlacedState[] = []
-  const shown: Shown = new Map()
+  const contents: NodeContents = new Map()
   const root: ElkNode = {
     id: 'page',
     layoutOptions: {
@@ -137,8 +137,8 @@ async function placeOnce(view: View, layout: Layout): Promise<Drawing> {
     children: [],
     edges: [],
   }
-  const frame = nodeOf(view.focus, view, layout, shown)
-  const outside = outsideNodes(view, shown)
+  const frame = nodeOf(view.focus, view, layout, contents)
+  const outside = outsideNodes(view, contents)
   root.children = [frame]
   // A whole machine has nothing around it.
   if (view.focus.path === '') frame.children?.push(...outside)
@@ -147,7 +147,7 @@ async function placeOnce(view: View, layout: Layout): Promise<Drawing> {
   const result = await newElk().layout(root)
 
   const visit = (node: ElkNode): void => {
-    const what = shown.get(node.id)
+    const what = contents.get(node.id)
     if (what !== undefined) placed.push({ ...what, ...boxOf(node) })
     node.children?.forEach(visit)
   }
@@ -162,14 +162,14 @@ async function placeOnce(view: View, layout: Layout): Promise<Drawing> {
   }
 }
 
-function nodeOf(state: ChartState, view: View, layout: Layout, shown: Shown): ElkNode {
+function nodeOf(state: ChartState, view: View, layout: Layout, contents: NodeContents): ElkNode {
   const { way, widths, level } = layout
   const id = idOf({ kind: 'state', path: state.path })
   const isClosed = view.closed.has(state.path)
   const { title, lines } = level.stateOf(state, view, widths)
   const kind =
     state.kind === 'final' ? 'final' : isClosed ? 'closed' : state.states.length > 0 ? 'compound' : 'atomic'
-  shown.set(id, { kind, title, lines })
+  contents.set(id, { kind, title, lines })
 
   const text = sizeOf([[{ text: title, style: 'title' }], ...lines])
   const width = Math.max(70, text.width + 28)
@@ -181,7 +181,7 @@ function nodeOf(state: ChartState, view: View, layout: Layout, shown: Shown): El
     .map((end): ElkNode => {
       const inner = idOf({ kind: end, path: state.path })
       const exceptions = end === 'any' ? (level.exceptionsOf?.(state) ?? []) : []
-      shown.set(inner, { kind: end, title: end === 'any' ? 'any state' : '', lines: exceptions })
+      contents.set(inner, { kind: end, title: end === 'any' ? 'any state' : '', lines: exceptions })
       return end === 'any'
         ? {
             id: inner,
@@ -206,7 +206,7 @@ function nodeOf(state: ChartState, view: View, layout: Layout, shown: Shown): El
       'elk.nodeSize.constraints': 'MINIMUM_SIZE',
       'elk.nodeSize.minimum': `(${width},${header + 20})`,
     },
-    children: [...starts, ...state.states.map((inner) => nodeOf(inner, view, layout, shown))],
+    children: [...starts, ...state.states.map((inner) => nodeOf(inner, view, layout, contents))],
   }
 }
 
@@ -223,11 +223,11 @@ function isOfRegions(state: ChartState, view: View): boolean {
   )
 }
 
-function outsideNodes(view: View, shown: Shown): ElkNode[] {
+function outsideNodes(view: View, contents: NodeContents): ElkNode[] {
   const ends = view.links.flatMap(({ from, to }) => [from, to]).filter(({ kind }) => kind === 'outside')
   return [...new Map(ends.map((end) => [idOf(end), end.path]))].map(([id, path]) => {
     const title = path === '' ? view.chart.id : path
-    shown.set(id, { kind: 'outside', title, lines: [] })
+    contents.set(id, { kind: 'outside', title, lines: [] })
     return { id, width: sizeOf([[{ text: title, style: 'title' }]]).width + 28, height: 30 }
   })
 }

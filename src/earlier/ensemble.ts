@@ -16,7 +16,7 @@ import { worldSteps as worldParts } from '../../spec/ensemble/world-steps.js'
 import { inParts, type Part } from '../check/model/in-parts.js'
 import type { Invariant } from '../check/model/model.js'
 import { composedWithin } from '../check/systems/composed-system.js'
-import { type Budgeted, type Budget as BudgetOf, withinBudget } from '../check/systems/budget.js'
+import { type BudgetedState, type Budget as BudgetOf, withinBudget } from '../check/systems/budget.js'
 import { type Cost, costOf } from '../check/systems/ensemble-bounds.js'
 import { symmetryOf } from '../check/systems/ensemble-symmetry.js'
 import { ensembleOf } from '../check/systems/ensemble-system.js'
@@ -59,7 +59,7 @@ export const ofAll: readonly Invariant<All>[] = ofViews({} as Ensemble).map(({ r
 // In the old API, the environment's state (the world) has the counters of the remaining requests and faults, in `left`.
 
 export type Budget = BudgetOf<Cost>
-type Counted = Budgeted<World, Cost>
+type Counted = BudgetedState<World, Cost>
 
 export function newWorld(past: readonly Txn[]): World
 export function newWorld(left: Budget, past: readonly Txn[]): Counted

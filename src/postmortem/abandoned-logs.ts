@@ -8,14 +8,14 @@ import { isDigested } from '../core/tree/digest/znode-digest.js'
 import { counterOf } from '../core/tree/zxid.js'
 import { type Segment, whole } from './files/read-transactions.js'
 import { writesIn } from './files/read-writes.js'
-import type { Run, Scanned } from './files/scan-server.js'
+import type { Run, ServerScan } from './files/scan-server.js'
 import { endsWithin } from './log-traces.js'
 import { contains, type Range } from './ranges.js'
 import type { ReplayPlan } from './replay.js'
 
 /** The tail of a server's old logs, from the first write that the tree lacks. The known history can't tell whether it was committed. */
-export interface Unshown {
-  readonly server: Scanned
+export interface AbandonedTail {
+  readonly server: ServerScan
   /** Undefined if no persistent znode or data has changed. */
   readonly path: string | undefined
   readonly range: Range
@@ -23,9 +23,9 @@ export interface Unshown {
 
 export function findUnshown(
   tree: DataTree,
-  server: Scanned,
+  server: ServerScan,
   { history, runs, reading }: ReplayPlan,
-): Unshown[] {
+): AbandonedTail[] {
   const isUnknown = ({ last }: Range) => history.knownBetween(last - 1n, last).length === 0
   // A former dataLogDir may have another history under known zxids, unless a current log confirms it.
   const unused = server.dropped.filter(({ file }) =>
@@ -51,7 +51,7 @@ export function findUnshown(
 }
 
 /** The runs before the last SNAP, which Apache keeps. A SNAP shows as a snapshot whose zxid lies in a gap of the logs. */
-function runsBeforeSnap({ runs, snapshotFiles }: Scanned): Run[] {
+function runsBeforeSnap({ runs, snapshotFiles }: ServerScan): Run[] {
   const beforeSnap = runs.findLastIndex(({ last }, at) => {
     const next = runs[at + 1]?.first
     return snapshotFiles.some(
@@ -62,7 +62,7 @@ function runsBeforeSnap({ runs, snapshotFiles }: Scanned): Run[] {
 }
 
 /** At a SNAP, zoospec's server sets its last epoch's files aside (`dropped`). Their writes up to a snapshot were committed. */
-function droppedCommits({ dropped, droppedSnapshots }: Scanned): Segment[] {
+function droppedCommits({ dropped, droppedSnapshots }: ServerScan): Segment[] {
   return dropped.flatMap((run) => {
     const snapshot = droppedSnapshots.findLast(({ zxid }) => contains(run, zxid))
     return snapshot === undefined ? [] : [{ run, first: run.first, last: snapshot.zxid }]

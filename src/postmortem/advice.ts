@@ -5,9 +5,9 @@ import { fileName } from '../server/storage/names.js'
 import { knownBugs } from './causes/known-bugs.js'
 import { newestCandidate } from './electorate.js'
 import { pathsChangedBy } from './files/read-writes.js'
-import { hasFiles, type Scanned } from './files/scan-server.js'
+import { hasFiles, type ServerScan } from './files/scan-server.js'
 import { move } from './findings/kinds.js'
-import type { Diagnosed, Keeping } from './kept-tree.js'
+import type { DiagnosedEvidence, TreeChoice } from './kept-tree.js'
 import { type Report, type Step, step } from './report.js'
 import { named, namesOf, those } from './server-names.js'
 
@@ -21,7 +21,9 @@ export interface Advice {
  * `source` has the tree to keep, at `zxid`. The `sound` servers have that tree or an earlier state of it. `isForked`: that tree
  * is built without the others' logs. `sides` are the parts of a split brain, and `savedTo` is the folder of `--recover`.
  */
-type Situation = Diagnosed & Keeping & Pick<Report, 'absent' | 'sides'> & { savedTo: string | undefined }
+type Situation = DiagnosedEvidence &
+  TreeChoice &
+  Pick<Report, 'absent' | 'sides'> & { savedTo: string | undefined }
 
 const comparing = step('If the servers run, compare them directly: zoospec postmortem HOST:PORT,HOST:PORT.')
 const confirming = step('No fault is certain. Continue only if a server fails, or a new copy shows the same.')
@@ -50,7 +52,7 @@ export function adviceFor(found: Situation): Advice {
   return { gist: data?.gist ?? `keep all data, and ${action}`, steps }
 }
 
-function pathsOf(server: Scanned): string[] {
+function pathsOf(server: ServerScan): string[] {
   const { snapshots, logs, unusedLogs = [], defects, epochFiles } = server
   if (!hasFiles(server) && (epochFiles.current ?? epochFiles.accepted) === undefined) return []
   const newLogs = defects.filter(({ kind }) => kind === 'logs in dataDir').map(({ file }) => file)
@@ -106,7 +108,7 @@ function dataSteps(found: Situation): Advice | undefined {
   // A copy that lacks only sessions is as good as the newest.
   const hasAllWrites = (end: bigint) =>
     end >= loggedAfter && pathsChangedBy({ first: end + 1n, last: zxid }, servers, reading).length === 0
-  const isCurrent = ({ last }: Scanned) => (isForked ? last >= zxid : hasAllWrites(history.upTo(last)))
+  const isCurrent = ({ last }: ServerScan) => (isForked ? last >= zxid : hasAllWrites(history.upTo(last)))
   const first = sound.find((server) => electorate.mayLead(server.name) && isCurrent(server))
   // A server whose weight is a quorum would elect itself while it is empty.
   const decisive = others.find(({ name }) => electorate.isQuorum([name]))
@@ -124,18 +126,18 @@ function dataSteps(found: Situation): Advice | undefined {
   return { gist: `keep the tree of ${named(kept)}, and empty ${named(namesOf(others))}`, steps }
 }
 
-function moveAway(servers: readonly Scanned[], mayRun: boolean): Step {
+function moveAway(servers: readonly ServerScan[], mayRun: boolean): Step {
   const who = named(namesOf(servers))
   const stop = mayRun ? who : 'all servers. If one has served since your copy, copy again and start over'
   const commands = servers.flatMap(pathsOf).map((path) => move(path, `${path}.wrong`))
   return step(`Stop ${stop}. Move the data of ${who} away. These folders were read:`, ...commands)
 }
 
-const refill = (servers: readonly Scanned[]): Step =>
+const refill = (servers: readonly ServerScan[]): Step =>
   step(`Then start ${named(namesOf(servers))}${servers.length > 1 ? `, ${oneAtATime}` : '.'} `)
 
 /** Empties all servers, and seeds one with the recovered snapshot. @param decisive a server that is a quorum by itself */
-function restore(decisive: Scanned | undefined, found: Situation): Advice {
+function restore(decisive: ServerScan | undefined, found: Situation): Advice {
   const { servers, electorate, zxid, savedTo = 'DIR' } = found
   const voters = servers.filter(({ name }) => electorate.mayLead(name))
   const first = decisive ?? voters.find((each) => each.snapshotFiles.length > 0) ?? voters[0] ?? servers[0]!

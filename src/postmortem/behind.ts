@@ -9,7 +9,7 @@ import { isDigested } from '../core/tree/digest/znode-digest.js'
 import type { Znode } from '../core/tree/znode.js'
 import { later } from './ranges.js'
 
-export interface Behind {
+export interface LagComparison {
   /** Znodes on which the trees contradict each other. */
   readonly differing: readonly string[]
   /** Znodes with a change that the older tree lacks, although its last zxid is later. */
@@ -25,7 +25,7 @@ const isSameCreation = (one: Znode, other: Znode): boolean =>
 const isSameData = (one: Znode, other: Znode): boolean =>
   one.mzxid === other.mzxid && one.version === other.version && one.content === other.content
 
-export function compareBehind(older: DataTree, newer: DataTree): Behind {
+export function compareBehind(older: DataTree, newer: DataTree): LagComparison {
   const shared = lastShared(older, newer)
   const ephemerals = new Set([...older.ephemerals.values()].flatMap((paths) => [...paths]))
   const [differing, skipped, deleted]: [string[], string[], string[]] = [[], [], []]

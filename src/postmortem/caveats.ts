@@ -2,10 +2,15 @@
 import { amount } from '../base/text/format-numbers.js'
 import { maxRecordSize } from './files/scan-server.js'
 import { logsOfStart } from './findings/failing-starts.js'
-import type { Diagnosed } from './kept-tree.js'
+import type { DiagnosedEvidence } from './kept-tree.js'
 import { findFatalLines } from './server-logs/fatal-lines.js'
 
-export function* findCaveats({ servers, events, findings, maxDataLength }: Diagnosed): Generator<string> {
+export function* findCaveats({
+  servers,
+  events,
+  findings,
+  maxDataLength,
+}: DiagnosedEvidence): Generator<string> {
   // The largest item that a start must read: a znode's data, or an unusual record (`notables`) in the logs that it replays.
   let size = maxDataLength
   for (const server of servers) {

@@ -3,8 +3,8 @@ import type { Zxid } from '../../spec/vocabulary/index.js'
 import type { Transaction } from '../core/tree/txn.js'
 import { counterOf, epochOf, formatHex } from '../core/tree/zxid.js'
 import { segmentsOf, transactionsOf } from './files/read-transactions.js'
-import { allRuns, type Scanned } from './files/scan-server.js'
-import type { Reading } from './files/server-files.js'
+import { allRuns, type ServerScan } from './files/scan-server.js'
+import type { ReadOptions } from './files/server-files.js'
 import { settingIn } from './members.js'
 import { contains, type Range } from './ranges.js'
 import type { ServerEvent } from './server-logs/server-log.js'
@@ -14,8 +14,8 @@ export const skew = 2000
 /** Milliseconds, as in Apache's sample of zoo.cfg. */
 const usualSyncLimit = 10_000
 
-function* transactionsIn(range: Range, holders: readonly Scanned[], reading: Reading) {
-  for (const segment of segmentsOf(range, holders.flatMap(allRuns))) yield* transactionsOf(segment, reading)
+function* transactionsIn(range: Range, holders: readonly ServerScan[], options: ReadOptions) {
+  for (const segment of segmentsOf(range, holders.flatMap(allRuns))) yield* transactionsOf(segment, options)
 }
 
 /**
@@ -24,9 +24,9 @@ function* transactionsIn(range: Range, holders: readonly Scanned[], reading: Rea
  */
 export function signOfCommit(
   range: Range,
-  holders: readonly Scanned[],
+  holders: readonly ServerScan[],
   isAlsoLacking: (zxid: Zxid) => boolean,
-  reading: Reading,
+  options: ReadOptions,
 ): string | undefined {
   for (const server of holders) {
     const snapshots = [...server.snapshotFiles, ...server.droppedSnapshots].map(({ zxid }) => zxid)
@@ -47,17 +47,17 @@ export function signOfCommit(
     if (isContinued && next.first > range.last && isAlsoLacking(next.first))
       return `server ${server.name} continued from them in epoch ${epochOf(next.first)}`
   }
-  return usedSession(range, holders, reading)
+  return usedSession(range, holders, options)
 }
 
 /**
  * Whether proposals continued for more than `syncLimit` after the range's first. That implies a commit: a leader drops followers
  * that don't acknowledge within that time, and would have lost its quorum.
  */
-export function outlastsSyncLimit(range: Range, holder: Scanned, reading: Reading): boolean {
+export function outlastsSyncLimit(range: Range, holder: ServerScan, options: ReadOptions): boolean {
   const setting = (key: string) => Number(settingIn(holder.configuration, key))
   const limit = setting('syncLimit') * setting('tickTime') || usualSyncLimit
-  const first = timeOf(range, [holder], reading) ?? Infinity
+  const first = timeOf(range, [holder], options) ?? Infinity
   return holder.runs.some((run) => contains(range, run.last) && run.lastTime > first + limit)
 }
 
@@ -65,10 +65,10 @@ export function outlastsSyncLimit(range: Range, holder: Scanned, reading: Readin
  * A session that was used proves that its creation was committed, because its client waits for that. The exception is a local
  * session that is upgraded to a global one (SESSION-96).
  */
-function usedSession(range: Range, holders: readonly Scanned[], reading: Reading): string | undefined {
+function usedSession(range: Range, holders: readonly ServerScan[], options: ReadOptions): string | undefined {
   const created = new Set<bigint>()
   let next = range.first
-  for (const { header, txn } of transactionsIn(range, holders, reading)) {
+  for (const { header, txn } of transactionsIn(range, holders, options)) {
     // An unreadable record may be the request that made a session global.
     if (header.zxid !== next) created.clear()
     next = header.zxid + 1n
@@ -122,8 +122,12 @@ export function provenWithout(zxid: Zxid, time: number, events: readonly ServerE
 }
 
 /** The time of the first transaction of a range; undefined if no log has it. */
-export function timeOf(range: Range, holders: readonly Scanned[], reading: Reading): number | undefined {
-  for (const { header } of transactionsIn(range, holders, reading)) return header.time
+export function timeOf(
+  range: Range,
+  holders: readonly ServerScan[],
+  options: ReadOptions,
+): number | undefined {
+  for (const { header } of transactionsIn(range, holders, options)) return header.time
   return undefined
 }
 

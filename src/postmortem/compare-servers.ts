@@ -7,9 +7,9 @@ import type { Znode } from '../core/tree/znode.js'
 import { compareBehind } from './behind.js'
 import { maxZnodes } from './files/read-writes.js'
 import { findUnshown } from './abandoned-logs.js'
-import { findLoggedAfter, findUnserved, type Unserved } from './ledger.js'
-import type { Scanned } from './files/scan-server.js'
-import { replay, type Replayed, type ReplayPlan } from './replay.js'
+import { findLoggedAfter, findUnserved, type UnservedChange } from './ledger.js'
+import type { ServerScan } from './files/scan-server.js'
+import { replay, type ReplayResult, type ReplayPlan } from './replay.js'
 import { groupBy } from './group-by.js'
 import { inOrder } from './server-names.js'
 
@@ -28,8 +28,8 @@ export interface ZnodeState {
 /** By the name of the server; null where it has no such znode. */
 export type States = ReadonlyMap<string, ZnodeState | null>
 
-export interface Compared extends Omit<Replayed, 'tree' | 'sessions'> {
-  readonly server: Scanned
+export interface ComparedServer extends Omit<ReplayResult, 'tree' | 'sessions'> {
+  readonly server: ServerScan
   /** Set if a server is behind and the logs are purged: a znode whose change the others may never have had. */
   readonly unconfirmed: string | undefined
   /** Ephemeral znodes whose session has ended. */
@@ -43,16 +43,16 @@ export interface Compared extends Omit<Replayed, 'tree' | 'sessions'> {
  * @param wanted a znode whose state on each server is returned as `asked`
  */
 export function compareServers(
-  servers: readonly Scanned[],
+  servers: readonly ServerScan[],
   plan: ReplayPlan,
   apart: ReadonlySet<string>,
   wanted = '/',
 ) {
-  const compared: Compared[] = []
+  const compared: ComparedServer[] = []
   const uncompared: { server: string; why: string }[] = []
   const differing = new Map<string, Map<string, ZnodeState | null>>()
   const asked = new Map<string, ZnodeState | null>()
-  let unserved = new Map<string, Unserved>()
+  let unserved = new Map<string, UnservedChange>()
   let reference: DataTree | undefined
   let isCut = false
   for (const server of servers) {

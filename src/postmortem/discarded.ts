@@ -6,7 +6,14 @@ import { epochOf, makeZxid } from '../core/tree/zxid.js'
 import { provenWithout, signOfCommit, timeOf, winningVote } from './commit-evidence.js'
 import { transactionAt } from './files/read-transactions.js'
 import type { Evidence } from './evidence.js'
-import { allRuns, droppedEnds, keptEnds, reconfigsOf, type Run, type Scanned } from './files/scan-server.js'
+import {
+  allRuns,
+  droppedEnds,
+  keptEnds,
+  reconfigsOf,
+  type Run,
+  type ServerScan,
+} from './files/scan-server.js'
 import { differentLists, isMajority, votersIn } from './members.js'
 import { ranStandalone } from './causes/acts.js'
 import { byZxid, contains, earlier, later, merged, type Range } from './ranges.js'
@@ -14,7 +21,7 @@ import { groupBy } from './group-by.js'
 import { inOrder, namesOf } from './server-names.js'
 import type { ServerEvent } from './server-logs/server-log.js'
 
-export interface Discarded extends Range {
+export interface DiscardedRange extends Range {
   /** The servers that had them in their logs. */
   readonly servers: readonly string[]
   /** The epoch that went on without them. */
@@ -26,13 +33,14 @@ export interface Discarded extends Range {
   readonly isDead?: boolean
 }
 
-export const wasCommitted = ({ isOnQuorum, sign }: Discarded): boolean => isOnQuorum || sign !== undefined
+export const wasCommitted = ({ isOnQuorum, sign }: DiscardedRange): boolean =>
+  isOnQuorum || sign !== undefined
 
 /**
  * Splits the discarded zxids into ranges with the same holders. If an epoch ends at 5, server A has up to 7 and server B up to 9,
  * then 6–7 belong to A and B, and 8–9 to B alone.
  */
-export function discardedOf(evidence: Evidence): Discarded[] {
+export function discardedOf(evidence: Evidence): DiscardedRange[] {
   const { history } = evidence
   // A server that has a transaction has had all before it (PROOF-36).
   const held = holdings(evidence)
@@ -42,7 +50,7 @@ export function discardedOf(evidence: Evidence): Discarded[] {
   // The set of holders changes at each of these zxids.
   const ends = [...new Set(parts.map(({ last }) => last))].sort(byZxid)
   const lists = differentLists(evidence.servers)
-  const found: Discarded[] = []
+  const found: DiscardedRange[] = []
   for (const range of merged(held)) {
     let first = range.first
     for (const last of ends.filter((end) => contains(range, end))) {
@@ -74,7 +82,7 @@ export function discardedOf(evidence: Evidence): Discarded[] {
 /**
  * Ranges in zoospec's folders `dropped.FIRST-LAST` that the history can't judge, because the logs of that epoch's end are purged.
  */
-function droppedBefore(evidence: Evidence): Discarded[] {
+function droppedBefore(evidence: Evidence): DiscardedRange[] {
   const { servers, history, members } = evidence
   return servers.flatMap((server) =>
     server.dropped
@@ -106,7 +114,7 @@ function afterHistory({ first, last }: Range, events: readonly ServerEvent[]): R
 /** PROOF-30: a write is dead if each quorum has a server that never acknowledged it. */
 function isDead(
   range: Range,
-  holders: readonly Scanned[],
+  holders: readonly ServerScan[],
   voters: readonly string[] | undefined,
   { events, reading }: Evidence,
 ): boolean {
@@ -145,7 +153,7 @@ function signInLogs({ last }: Range, { events }: Evidence): string | undefined {
 }
 
 /** The last zxid of each of a server's runs and snapshots. */
-export const endsOf = (server: Scanned): Zxid[] => [...keptEnds(server), ...droppedEnds(server)]
+export const endsOf = (server: ServerScan): Zxid[] => [...keptEnds(server), ...droppedEnds(server)]
 
 /**
  * The sets of voters that had to acknowledge a transaction (RECONFIGURATION-21): the active one, and those of reconfigurations
@@ -153,7 +161,7 @@ export const endsOf = (server: Scanned): Zxid[] => [...keptEnds(server), ...drop
  */
 function configurationsAt(zxid: Zxid, holders: readonly string[], evidence: Evidence) {
   const { servers, history, members, reading } = evidence
-  const changesOf = (some: readonly Scanned[]) => [...new Set(some.flatMap(reconfigsOf))].sort(byZxid)
+  const changesOf = (some: readonly ServerScan[]) => [...new Set(some.flatMap(reconfigsOf))].sort(byZxid)
   const version = BigInt(`0x${/^version=([\da-f]+)/m.exec(members ?? '')?.[1] ?? 0}`)
   const own = changesOf(servers.filter(({ name }) => holders.includes(name))).filter((at) => at <= zxid)
   const pending = own.filter((at) => history.excludes(at) && epochOf(at) === epochOf(zxid))

@@ -2,7 +2,7 @@
 import type { Zxid } from '../../spec/vocabulary/index.js'
 import type { DataTree } from '../core/tree/data-tree.js'
 import { isDigested } from '../core/tree/digest/znode-digest.js'
-import type { Scanned } from './files/scan-server.js'
+import type { ServerScan } from './files/scan-server.js'
 import { fileName } from '../server/storage/names.js'
 import { replay, type ReplayPlan } from './replay.js'
 import { groupBy } from './group-by.js'
@@ -33,7 +33,11 @@ export const folderName = (kind: string, names: readonly string[]): string =>
  * Replays each server's own files, one tree at a time, and groups the servers by their tree's size and digest.
  * @param former servers with only the files that they had at an earlier time
  */
-export function distinctTrees(servers: readonly Scanned[], former: readonly Scanned[], plan: ReplayPlan) {
+export function distinctTrees(
+  servers: readonly ServerScan[],
+  former: readonly ServerScan[],
+  plan: ReplayPlan,
+) {
   const all = [...servers, ...former].flatMap((server) => {
     const state = replay(server, plan, true)
     if (typeof state === 'string') return []

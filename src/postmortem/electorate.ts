@@ -1,6 +1,6 @@
 /** Derives the voters and quorums from an ensemble's configuration, so that the post-mortem can predict which server would be elected. */
 import { QuorumVerifier } from '../core/quorum/quorum-verifier.js'
-import type { Scanned } from './files/scan-server.js'
+import type { ServerScan } from './files/scan-server.js'
 import type { History } from './history.js'
 import { isMajority, observersIn, sidsIn } from './members.js'
 import { namesOf } from './server-names.js'
@@ -16,7 +16,7 @@ export interface Electorate {
 const isSid = (name: string): boolean => /^\d+$/.test(name)
 
 /** @param members the text of the newest configuration. Without it, or without ids, each folder has a vote */
-export function electorateOf(members: string | undefined, servers: readonly Scanned[]): Electorate {
+export function electorateOf(members: string | undefined, servers: readonly ServerScan[]): Electorate {
   const observers = observersIn(members)
   const names = namesOf(servers)
   if (members === undefined || !names.every(isSid)) {
@@ -48,10 +48,10 @@ export function electorateOf(members: string | undefined, servers: readonly Scan
 
 /** An electable server with the newest writes; undefined if only observers or servers of weight 0 have them. */
 export function newestCandidate(
-  servers: readonly Scanned[],
+  servers: readonly ServerScan[],
   history: History,
   { mayLead }: Electorate,
-): Scanned | undefined {
+): ServerScan | undefined {
   return [history.newest, ...servers.toSorted((a, b) => b.currentEpoch - a.currentEpoch)].find(
     (server) =>
       mayLead(server.name) && (server === history.newest || history.upTo(server.last) >= history.head),

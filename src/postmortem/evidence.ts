@@ -4,8 +4,8 @@ import { compareServers } from './compare-servers.js'
 import { electorateOf } from './electorate.js'
 import { transactionAt } from './files/read-transactions.js'
 import { visitSnapshot } from './files/read-writes.js'
-import { type Scanned, scanServer } from './files/scan-server.js'
-import type { Reading, ServerFiles } from './files/server-files.js'
+import { type ServerScan, scanServer } from './files/scan-server.js'
+import type { ReadOptions, ServerFiles } from './files/server-files.js'
 import { History } from './history.js'
 import { holesOf, repetitionsOf, sidesOf } from './log-traces.js'
 import { currentMembers } from './members.js'
@@ -16,13 +16,17 @@ import { eventsOf } from './server-logs/merge-events.js'
 
 export type Evidence = Readonly<ReturnType<typeof gatherEvidence>>
 
-export function gatherEvidence(files: readonly ServerFiles[], reading: Reading, path: string | undefined) {
-  const servers = files.map((each) => scanServer(each, reading))
+export function gatherEvidence(
+  files: readonly ServerFiles[],
+  options: ReadOptions,
+  path: string | undefined,
+) {
+  const servers = files.map((each) => scanServer(each, options))
   // A `conflict` is a zxid with different transactions on different servers. With one, there is no common history to have holes
   // in.
   const { conflict, overwritten } = setAsideOverwritten(servers)
   const apart = new Set(conflict && sidesOf(conflict).flat())
-  const { plan, comparison } = settleHistory(servers, apart, reading, path)
+  const { plan, comparison } = settleHistory(servers, apart, options, path)
   const members = currentMembers(plan.history.newest, servers, comparison.storedMembers)
   const holes = conflict === undefined ? servers.flatMap((server) => holesOf(server, plan.history)) : []
   const traces = { conflict, overwritten, holes, repetitions: servers.flatMap(repetitionsOf) }
@@ -34,14 +38,19 @@ export function gatherEvidence(files: readonly ServerFiles[], reading: Reading, 
  * Finds the history and the zxid at which most servers can be compared, and compares them there.
  * @param apart servers with a history of their own @param wanted a znode whose states are asked for
  */
-function settleHistory(servers: readonly Scanned[], apart: Set<string>, reading: Reading, wanted?: string) {
+function settleHistory(
+  servers: readonly ServerScan[],
+  apart: Set<string>,
+  reading: ReadOptions,
+  wanted?: string,
+) {
   const attempt = (history: History, target: Zxid) => {
     const ordered = [history.newest, ...servers.filter((server) => server !== history.newest)]
     const plan: ReplayPlan = { history, target, runs: ordered.flatMap(({ runs }) => runs), reading }
     return { plan, comparison: compareServers(ordered, plan, apart, wanted) }
   }
   // Whether `next` directly followed `last`, with no SNAP in between: a TRUNC to `last` or equal digests show that.
-  const isUnbroken = (server: Scanned, last: Zxid, next: Zxid): boolean => {
+  const isUnbroken = (server: ServerScan, last: Zxid, next: Zxid): boolean => {
     if (server.log?.lines.some((line) => line.kind === 'sync' && line.by === 'TRUNC' && line.to === last))
       return true
     // An epoch often begins with a session's transaction, which leaves the tree's digest as it is.
@@ -49,7 +58,7 @@ function settleHistory(servers: readonly Scanned[], apart: Set<string>, reading:
     return before !== undefined && before.low === after?.low && before.high === after.high
   }
   // Whether the server's next snapshot has a write from this range.
-  const hasChange = (server: Scanned, range: Range): boolean => {
+  const hasChange = (server: ServerScan, range: Range): boolean => {
     const file = server.snapshotFiles.find(({ zxid }) => zxid > range.last)
     let isFound = false
     if (file !== undefined)
@@ -72,7 +81,7 @@ function settleHistory(servers: readonly Scanned[], apart: Set<string>, reading:
     .filter(({ agreesWithLeader }) => agreesWithLeader === true)
     .map(({ server }) => server)
   if (best.comparison.differing.size === 0) return best
-  const isRefuted = (server: Scanned, epoch: number) =>
+  const isRefuted = (server: ServerScan, epoch: number) =>
     best.comparison.compared.some((each) => each.server === server && each.refuted.has(epoch))
   const byLeader = new History(servers, { trusted: likeLeader, isRefuted, isUnbroken, hasChange })
   const ends = ({ segments }: History) => segments.map(({ last }) => last).join()

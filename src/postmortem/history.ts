@@ -7,7 +7,7 @@
  */
 import type { Zxid } from '../../spec/vocabulary/index.js'
 import { counterOf, epochOf, makeZxid } from '../core/tree/zxid.js'
-import { keptEnds, type Scanned } from './files/scan-server.js'
+import { keptEnds, type ServerScan } from './files/scan-server.js'
 import { byZxid, later, overlap, type Range } from './ranges.js'
 
 /** The transactions of one epoch. `last` is before `first` if it has none. */
@@ -19,39 +19,39 @@ interface Segment extends Range {
 
 /** Evidence on which servers to believe where their logs differ. Without it, the majority decides. */
 export interface Witnesses {
-  readonly trusted?: readonly Scanned[]
+  readonly trusted?: readonly ServerScan[]
   /** Whether a server had another tree than the leader when an epoch began. */
-  readonly isRefuted?: (server: Scanned, epoch: number) => boolean
+  readonly isRefuted?: (server: ServerScan, epoch: number) => boolean
   /** Whether nothing came between two transactions that a server logged in a row. */
-  readonly isUnbroken?: (server: Scanned, last: Zxid, next: Zxid) => boolean
+  readonly isUnbroken?: (server: ServerScan, last: Zxid, next: Zxid) => boolean
   /** Whether a server's later tree has a change within a range. */
-  readonly hasChange?: (server: Scanned, range: Range) => boolean
+  readonly hasChange?: (server: ServerScan, range: Range) => boolean
 }
 
 export class History {
   /** Oldest first. */
   readonly segments: readonly Segment[]
   /** The server that would win an election (ELECTION-13). */
-  readonly newest: Scanned
+  readonly newest: ServerScan
   /** The last zxid of the history. */
   readonly head: Zxid
   /** The latest epoch that was surely established. */
   private readonly epoch: number
 
   constructor(
-    servers: readonly Scanned[],
+    servers: readonly ServerScan[],
     { trusted = [], isRefuted, isUnbroken, hasChange }: Witnesses = {},
   ) {
-    const epochAt = (server: Scanned) => establishedEpoch(server, servers)
+    const epochAt = (server: ServerScan) => establishedEpoch(server, servers)
     this.newest = servers.toSorted((a, b) => epochAt(b) - epochAt(a) || byZxid(b.last, a.last))[0]!
     this.epoch = epochAt(this.newest)
     this.head = this.newest.last
     const segments: Segment[] = []
     for (let last: Zxid | undefined = this.head; last !== undefined;) {
       const epoch: number = epochOf(last)
-      const isCredible = (server: Scanned) => isRefuted?.(server, epoch) !== true
+      const isCredible = (server: ServerScan) => isRefuted?.(server, epoch) !== true
       // A snapshot marks the previous epoch's end only if no later write is known. Otherwise the logs after it are merely gone.
-      const isUncut = (server: Scanned) => {
+      const isUncut = (server: ServerScan) => {
         const found = before(server, makeZxid(epoch, 1))
         return (
           found?.kind === 'snapshot' &&
@@ -114,13 +114,17 @@ export class History {
  * A server's epoch without a transaction counts only if most servers have it. One alone doesn't show where the epoch before ended: it may
  * be an observer, or its log may have been copied earlier.
  */
-function establishedEpoch({ currentEpoch, last }: Scanned, servers: readonly Scanned[]): number {
+function establishedEpoch({ currentEpoch, last }: ServerScan, servers: readonly ServerScan[]): number {
   const joined = servers.filter((other) => other.currentEpoch >= currentEpoch)
   return 2 * joined.length > servers.length ? currentEpoch : epochOf(last)
 }
 
 /** The zxid that most servers have right before an epoch's first transaction. The later one wins a tie. */
-function endBefore(epoch: number, servers: readonly Scanned[], kind: 'log' | 'snapshot'): Zxid | undefined {
+function endBefore(
+  epoch: number,
+  servers: readonly ServerScan[],
+  kind: 'log' | 'snapshot',
+): Zxid | undefined {
   const votes = new Map<Zxid, number>()
   for (const server of servers) {
     const found = before(server, makeZxid(epoch, 1))
@@ -132,7 +136,11 @@ function endBefore(epoch: number, servers: readonly Scanned[], kind: 'log' | 'sn
 /**
  * Apache keeps a snapshot whose transactions TRUNC has cut, which then looks like a SNAP. This trusts the log if `isUnbroken`.
  */
-function endDespiteSnapshot(epoch: number, servers: readonly Scanned[], isUnbroken: Witnesses['isUnbroken']) {
+function endDespiteSnapshot(
+  epoch: number,
+  servers: readonly ServerScan[],
+  isUnbroken: Witnesses['isUnbroken'],
+) {
   const next = makeZxid(epoch, 1)
   for (const server of servers) {
     const last = server.runs.find((_, at) => server.runs[at + 1]?.first === next)?.last
@@ -144,7 +152,7 @@ function endDespiteSnapshot(epoch: number, servers: readonly Scanned[], isUnbrok
 
 /** The zxid that a server had right before it logged `first`, and the kind of file that shows it; undefined if unknown. */
 function before(
-  { runs, snapshotFiles }: Scanned,
+  { runs, snapshotFiles }: ServerScan,
   first: Zxid,
 ): { zxid: Zxid; kind: 'log' | 'snapshot' } | undefined {
   const at = runs.findIndex((run) => run.first === first)
@@ -156,7 +164,7 @@ function before(
   return epochOf(snapshot) < epochOf(first) ? { zxid: snapshot, kind: 'snapshot' } : undefined
 }
 
-function latestBefore(epoch: number, servers: readonly Scanned[]): Zxid | undefined {
+function latestBefore(epoch: number, servers: readonly ServerScan[]): Zxid | undefined {
   const ends = servers.flatMap(keptEnds).sort(byZxid)
   return ends.findLast((zxid) => epochOf(zxid) < epoch)
 }

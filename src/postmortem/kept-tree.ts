@@ -18,39 +18,39 @@ import { distinctTrees, type TreeSummary } from './distinct-trees.js'
 import type { Evidence } from './evidence.js'
 import { whole } from './files/read-transactions.js'
 import { writesIn } from './files/read-writes.js'
-import { keptEnds, type Scanned } from './files/scan-server.js'
-import type { Explained } from './findings/differences.js'
+import { keptEnds, type ServerScan } from './files/scan-server.js'
+import type { DifferenceDescription } from './findings/differences.js'
 import { baseSnapshot } from './ledger.js'
 import { endsWithin, firstConflict } from './log-traces.js'
 import { replay } from './replay.js'
 
-export interface Diagnosed extends Evidence {
+export interface DiagnosedEvidence extends Evidence {
   readonly findings: readonly Diagnosis[]
   /** The znodes that differ between servers. Each has its `states`, and the servers that the logs show to be `wrong`. */
-  readonly explained: readonly Explained[]
+  readonly explained: readonly DifferenceDescription[]
   /** Servers with the files that they had before they lost writes. */
-  readonly former: readonly Scanned[]
+  readonly former: readonly ServerScan[]
 }
 
-export interface Keeping {
+export interface TreeChoice {
   /** The files of the tree to keep; undefined if no tree contains all others. */
-  readonly source: Scanned | undefined
+  readonly source: ServerScan | undefined
   /** Whether those files count alone, without the transactions in the others' logs. */
   readonly isForked: boolean
   readonly zxid: bigint
   /** The servers that keep their data. They have that tree or an earlier state of it, so normal synchronization completes them. */
-  readonly sound: readonly Scanned[]
+  readonly sound: readonly ServerScan[]
   readonly trees: readonly TreeSummary[]
 }
 
-export function findKeeping(found: Diagnosed): Keeping {
+export function findKeeping(found: DiagnosedEvidence): TreeChoice {
   const { servers, findings, explained, history, compared, target } = found
   const damaged = new Set(findings.flatMap((each) => (each.data === 'damaged' ? each.servers : [])))
   for (const name of explained.flatMap(({ wrong }) => wrong)) damaged.add(name)
   const sound = servers.filter(({ name }) => !damaged.has(name))
   // Whether a server may have writes outside of the history: its snapshots were not compared, or it is damaged and has changes
   // that the history doesn't show. The argument for one history doesn't cover such a server.
-  const mayHaveMore = (server: Scanned) => {
+  const mayHaveMore = (server: ServerScan) => {
     if (!compared.some((each) => each.server === server)) return server.snapshotFiles.length > 0
     if (sound.includes(server)) return false
     const isUnshown = forks.some((each) => each.kind === 'unshown' && each.servers.includes(server.name))
@@ -68,8 +68,8 @@ export function findKeeping(found: Diagnosed): Keeping {
 }
 
 /** The server whose tree, brought up to date, lacks the fewest writes. */
-export function bestServer({ compared, explained, findings }: Diagnosed): Scanned | undefined {
-  const faults = ({ name }: Scanned) =>
+export function bestServer({ compared, explained, findings }: DiagnosedEvidence): ServerScan | undefined {
+  const faults = ({ name }: ServerScan) =>
     2 * explained.filter(({ wrong }) => wrong.includes(name)).length +
     Number(findings.some(({ data, servers }) => data === 'damaged' && servers.includes(name)))
   const current = compared.filter(({ behind }) => behind === undefined).map(({ server }) => server)
@@ -80,7 +80,7 @@ export function bestServer({ compared, explained, findings }: Diagnosed): Scanne
  * The source within one history: the best server, if none of its znodes is wrong. Otherwise an old snapshot with the logs after
  * it.
  */
-function findCompleteSource(found: Diagnosed): Scanned | undefined {
+function findCompleteSource(found: DiagnosedEvidence): ServerScan | undefined {
   const best = bestServer(found)
   const lacking = found.explained.filter(({ wrong }) => best && wrong.includes(best.name))
   if (best === undefined || lacking.length === 0) return best
@@ -98,13 +98,13 @@ function findCompleteSource(found: Diagnosed): Scanned | undefined {
  * A server's tree; undefined if its files don't yield a complete one.
  * @param isAlone false adds the transactions that a leader would send
  */
-function treeOf(server: Scanned, found: Diagnosed, isAlone = true): DataTree | undefined {
+function treeOf(server: ServerScan, found: DiagnosedEvidence, isAlone = true): DataTree | undefined {
   const state = replay(server, found, isAlone)
   return typeof state === 'string' || state.behind !== undefined ? undefined : state.tree
 }
 
 /** Finds a tree that contains all others. The server that would win an election is tried first. */
-function chooseAmongForks(undamaged: readonly Scanned[], found: Diagnosed): Keeping {
+function chooseAmongForks(undamaged: readonly ServerScan[], found: DiagnosedEvidence): TreeChoice {
   const { servers, former, history, explained } = found
   const unreplayable = servers.filter(({ name }) => found.uncompared.some(({ server }) => server === name))
   const all = distinctTrees(servers, former, found)
@@ -116,7 +116,7 @@ function chooseAmongForks(undamaged: readonly Scanned[], found: Diagnosed): Keep
         states.some((each) => [name, source.name].every((one) => each.servers.includes(one))),
       )
     // Forks can use the same zxid for different writes. So the logs (`runs`) must not conflict, and the znodes must agree too.
-    const isPrefix = ({ name, runs, last }: Scanned) =>
+    const isPrefix = ({ name, runs, last }: ServerScan) =>
       runs.at(-1)?.last === last &&
       endsWithin(runs.at(-1)!, source.runs) &&
       firstConflict([...runs, ...source.runs]) === undefined &&
@@ -131,7 +131,7 @@ function chooseAmongForks(undamaged: readonly Scanned[], found: Diagnosed): Keep
     if (tree === undefined || unreplayable.some(({ last }) => last > tree.lastProcessedZxid)) continue
     if (!others.every((other) => covers(tree, source, other, found))) continue
     // Older files with another history would be reported again.
-    const hasNoOtherHistory = ({ name, last }: Scanned) =>
+    const hasNoOtherHistory = ({ name, last }: ServerScan) =>
       former.every((each) => each.name !== name || each.last === last)
     const sound = matching.filter((server) => undamaged.includes(server) && hasNoOtherHistory(server))
     return { ...keeping, source, zxid: tree.lastProcessedZxid, sound }
@@ -145,16 +145,16 @@ function chooseAmongForks(undamaged: readonly Scanned[], found: Diagnosed): Keep
  * A znode that only the other server has needs a deletion in the source's logs: otherwise the source may never have had it. A
  * znode that the other server has deleted must be gone, or keeping the source would bring it back.
  */
-function covers(tree: DataTree, source: Scanned, other: Scanned, found: Diagnosed): boolean {
+function covers(tree: DataTree, source: ServerScan, other: ServerScan, found: DiagnosedEvidence): boolean {
   const theirs = treeOf(other, found)!
   const { differing, unconfirmed, deleted } = compareBehind(theirs, tree)
-  const isWrong = ({ name }: Scanned) => found.explained.some(({ wrong }) => wrong.includes(name))
+  const isWrong = ({ name }: ServerScan) => found.explained.some(({ wrong }) => wrong.includes(name))
   const isWorse = isWrong(other) && !isWrong(source)
   // The other server can't have deleted the znode, or it alone is known to have missed writes.
   const isMissed = (path: string) =>
     theirs.get(path) === undefined && (hasSkipped(theirs, path, tree.get(path)!.czxid) || isWorse)
   if (!differing.every(isMissed) || unconfirmed !== undefined) return false
-  const writesOf = (server: Scanned) => writesIn(server.runs.map(whole), found.reading)
+  const writesOf = (server: ServerScan) => writesIn(server.runs.map(whole), found.reading)
   const unproven = new Set(deleted)
   for (const { op, path } of writesOf(source)) if (op === 'delete') unproven.delete(path)
   for (const { op, path, zxid } of writesOf(other))

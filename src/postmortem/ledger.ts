@@ -12,13 +12,13 @@ import { epochOf } from '../core/tree/zxid.js'
 import { hasSkipped, lastChildChange, parentOf } from './behind.js'
 import { segmentsOf } from './files/read-transactions.js'
 import { snapshotsOf, visitSnapshot, writesIn } from './files/read-writes.js'
-import type { Scanned } from './files/scan-server.js'
+import type { ServerScan } from './files/scan-server.js'
 import { contains, earlier, later, merged, overlap, type Range } from './ranges.js'
 import type { ReplayPlan } from './replay.js'
 import type { Change } from './znode-stories.js'
 
 /** `unnamed`: how many children a missing znode had by its cversion, beyond those in the logs. Some may have been deleted. */
-export type Unserved = Pick<Change, 'op' | 'zxid'> & { readonly unnamed?: number }
+export type UnservedChange = Pick<Change, 'op' | 'zxid'> & { readonly unnamed?: number }
 
 /** The zxid after which the logs of all servers together have each transaction of the history. */
 export function findLoggedAfter({ history, runs, target }: ReplayPlan): Zxid {
@@ -33,14 +33,14 @@ export function findLoggedAfter({ history, runs, target }: ReplayPlan): Zxid {
 }
 
 /** The oldest snapshot from which the logs lead to the target. */
-export function baseSnapshot(servers: readonly Scanned[], plan: ReplayPlan) {
+export function baseSnapshot(servers: readonly ServerScan[], plan: ReplayPlan) {
   const range = { first: findLoggedAfter(plan), last: plan.target }
   const files = snapshotsOf(servers.map((server) => ({ ...server, droppedSnapshots: [] })))
   return files.find(({ zxid }) => contains(range, zxid) && !plan.history.excludes(zxid))
 }
 
 /** The first missing write of each znode. Ephemerals are left out, because not every log records their end. */
-export function findUnserved(tree: DataTree, servers: readonly Scanned[], plan: ReplayPlan) {
+export function findUnserved(tree: DataTree, servers: readonly ServerScan[], plan: ReplayPlan) {
   const { runs, reading } = plan
   const committed = committedRanges(tree, plan)
   const loggedAfter = findLoggedAfter(plan)
@@ -98,8 +98,8 @@ function committedRanges(tree: DataTree, { history, target }: ReplayPlan): Range
 }
 
 /** The znodes of the base snapshot that the tree lacks, or has in an older version. The caller drops those deleted since. */
-function unservedOfSnapshot(tree: DataTree, servers: readonly Scanned[], plan: ReplayPlan) {
-  const found: [string, Unserved][] = []
+function unservedOfSnapshot(tree: DataTree, servers: readonly ServerScan[], plan: ReplayPlan) {
+  const found: [string, UnservedChange][] = []
   const base = baseSnapshot(servers, plan)
   if (base === undefined) return found
   const isIntact = visitSnapshot(base, plan.reading, (path, { czxid, mzxid, ephemeralOwner }) => {

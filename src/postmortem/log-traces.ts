@@ -6,7 +6,7 @@
  */
 import type { Zxid } from '../../spec/vocabulary/index.js'
 import { epochOf, makeZxid } from '../core/tree/zxid.js'
-import type { Run, Scanned } from './files/scan-server.js'
+import type { Run, ServerScan } from './files/scan-server.js'
 import type { History } from './history.js'
 import { contains, later, overlap, type Range } from './ranges.js'
 import { groupBy } from './group-by.js'
@@ -14,7 +14,7 @@ import { inOrder } from './server-names.js'
 
 /** Transactions of the history that a log passes over. */
 export interface Hole extends Range {
-  readonly server: Scanned
+  readonly server: ServerScan
   /** `snapshot`: the server got them by SNAP, which is regular. */
   readonly cause: 'snapshot' | 'damage' | 'unknown'
   /** Whether whole files can be missing there. */
@@ -25,14 +25,14 @@ export interface Hole extends Range {
 
 /** Transactions that a server logged again, after later ones. */
 export interface Repetition extends Range {
-  readonly server: Scanned
+  readonly server: ServerScan
   readonly file: string
   /** The newest zxid that it had logged before. */
   readonly after: Zxid
 }
 
 /** Example: with runs 1–5 and 12–20 and a snapshot at 8, the hole 6–8 has the cause `snapshot`, and 9–11 is `unknown`. */
-export function holesOf(server: Scanned, history: History): Hole[] {
+export function holesOf(server: ServerScan, history: History): Hole[] {
   const snapshots = server.snapshotFiles.map(({ zxid }) => zxid)
   const holes: Hole[] = []
   let isBetweenFiles = true
@@ -59,7 +59,7 @@ export function holesOf(server: Scanned, history: History): Hole[] {
 }
 
 /** A server's runs after the first possible gap, where a run continues neither a snapshot nor the previous run. */
-export function unfoundedRuns({ runs, snapshotFiles }: Scanned): Run[] {
+export function unfoundedRuns({ runs, snapshotFiles }: ServerScan): Run[] {
   let reached = snapshotFiles[0]?.zxid ?? -1n
   for (const [at, { first, last, isAfterDamage }] of runs.entries()) {
     reached = later(reached, snapshotFiles.findLast(({ zxid }) => zxid < first)?.zxid ?? -1n)
@@ -71,7 +71,7 @@ export function unfoundedRuns({ runs, snapshotFiles }: Scanned): Run[] {
   return []
 }
 
-export function repetitionsOf(server: Scanned): Repetition[] {
+export function repetitionsOf(server: ServerScan): Repetition[] {
   const found: Repetition[] = []
   let logged = -1n
   for (const { first, last, file } of server.runs) {

@@ -1,5 +1,5 @@
 /** Parses the ensemble's membership from the servers' configurations for the post-mortem, and finds conflicting lists and absent members. */
-import type { Scanned } from './files/scan-server.js'
+import type { ServerScan } from './files/scan-server.js'
 import { groupBy } from './group-by.js'
 import { namesOf } from './server-names.js'
 
@@ -29,11 +29,11 @@ export const observersIn = (text: string | undefined): string[] =>
 export const isMajority = (servers: readonly string[], voters: readonly string[]): boolean =>
   2 * voters.filter((sid) => servers.includes(sid)).length > voters.length
 
-export const isStandalone = ({ configuration: text }: Scanned): boolean =>
+export const isStandalone = ({ configuration: text }: ServerScan): boolean =>
   text !== undefined && lines(text).length === 0 && !text.includes('dynamicConfigFile')
 
 /** A list that an operator has written. One with a version was written by `reconfig`. */
-const staticList = ({ configuration }: Scanned): string | undefined =>
+const staticList = ({ configuration }: ServerScan): string | undefined =>
   lines(configuration).length > 0 &&
   !/^\s*(version=(?!0\s*$)|reconfigEnabled\s*=\s*true)/m.test(configuration!)
     ? configuration
@@ -43,22 +43,22 @@ const staticList = ({ configuration }: Scanned): string | undefined =>
  * The text of the newest configuration. Without `reconfig`, zoo.cfg counts: `/zookeeper/config` in a snapshot may be older.
  * @param stored the text of that znode
  */
-export function currentMembers(newest: Scanned, servers: readonly Scanned[], stored: string) {
+export function currentMembers(newest: ServerScan, servers: readonly ServerScan[], stored: string) {
   const written = [newest, ...servers].map(({ configuration }) => configuration)
   return [staticList(newest), stored, ...written].find((text) => lines(text).length > 0)
 }
 
 /** The servers by their lists of voters, if those differ (RECONFIGURATION-50). */
-export function differentLists(servers: readonly Scanned[]) {
+export function differentLists(servers: readonly ServerScan[]) {
   // With `reconfig`, a server that is behind has an older list.
   if (servers.some(({ notables }) => notables.some(({ kind }) => kind === 'reconfig'))) return []
-  const votersOf = (server: Scanned) => votersIn(staticList(server))?.toSorted()
+  const votersOf = (server: ServerScan) => votersIn(staticList(server))?.toSorted()
   const lists = groupBy(servers.filter(votersOf), (server) => String(votersOf(server)))
   return lists.length < 2 ? [] : lists.map((all) => ({ voters: votersOf(all[0])!, servers: namesOf(all) }))
 }
 
 /** Members that have no folder here. Without ids, the folders can only be counted. */
-export function absentMembers(servers: readonly Scanned[], members: string | undefined): string[] {
+export function absentMembers(servers: readonly ServerScan[], members: string | undefined): string[] {
   const absent = sidsIn(members).filter((sid) => !servers.some(({ name }) => name === sid))
   const unknown = servers.filter(({ name }) => !/^\d+$/.test(name)).length
   return unknown >= absent.length ? [] : absent.sort((a, b) => Number(a) - Number(b))

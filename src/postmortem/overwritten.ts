@@ -7,20 +7,20 @@
  */
 import type { Zxid } from '../../spec/vocabulary/index.js'
 import { counterOf, epochOf, makeZxid } from '../core/tree/zxid.js'
-import { allRuns, droppedEnds, keptEnds, type Run, type Scanned } from './files/scan-server.js'
+import { allRuns, droppedEnds, keptEnds, type Run, type ServerScan } from './files/scan-server.js'
 import { type Conflict, firstConflict } from './log-traces.js'
 import { byZxid, contains, later } from './ranges.js'
 
 /** A history that only older files have. */
-export interface Overwritten {
+export interface OverwrittenHistory {
   readonly conflict: Conflict
   /** Its servers with the files that they had then, the newest first. */
-  readonly former: readonly Scanned[]
+  readonly former: readonly ServerScan[]
 }
 
 /** Runs of one server that follow each other without a SNAP in between. */
 interface Chain {
-  readonly server: Scanned
+  readonly server: ServerScan
   readonly runs: readonly Run[]
   readonly last: Zxid
   /** Whether the server still has this history. */
@@ -28,8 +28,8 @@ interface Chain {
 }
 
 /** Removes overwritten forks from the servers' lists of files, in place. `conflict` is the first that remains unresolved. */
-export function setAsideOverwritten(servers: readonly Scanned[]) {
-  const overwritten: Overwritten[] = []
+export function setAsideOverwritten(servers: readonly ServerScan[]) {
+  const overwritten: OverwrittenHistory[] = []
   for (;;) {
     const conflict = firstConflict(servers.flatMap(allRuns))
     const [, ...others] = conflict?.sides.map((runs) => runs.map(chainOf)).sort(likeliestFirst) ?? []
@@ -70,7 +70,7 @@ function chainOf(run: Run): Chain {
 }
 
 /** Removes the chain's files from `parted` on. Returns the server as it was at the chain's end. */
-function setAside({ server, runs, last }: Chain, parted: Zxid): Scanned {
+function setAside({ server, runs, last }: Chain, parted: Zxid): ServerScan {
   const earlier = server.runs.filter((run) => !runs.includes(run) && run.last < runs[0]!.first)
   const snapshotFiles = snapshotsUpTo(server, last, server.dropped.includes(runs[0]!))
   const isKept = (run: Run) => run.last < parted || !runs.includes(run)
@@ -88,7 +88,7 @@ function setAside({ server, runs, last }: Chain, parted: Zxid): Scanned {
  * The snapshots of a history that ends at `last`. A server drops snapshots together with their transactions, so a current
  * snapshot within a dropped range belongs to a later history, and is left out.
  */
-function snapshotsUpTo(server: Scanned, last: Zxid, isDropped: boolean) {
+function snapshotsUpTo(server: ServerScan, last: Zxid, isDropped: boolean) {
   const { snapshotFiles, dropped, droppedSnapshots } = server
   let kept = last
   if (isDropped)
@@ -101,7 +101,7 @@ function snapshotsUpTo(server: Scanned, last: Zxid, isDropped: boolean) {
 }
 
 /** A server with the files that it had when `last` was its newest transaction, also those that it has dropped since. */
-export function formerState(server: Scanned, last: Zxid): Scanned {
+export function formerState(server: ServerScan, last: Zxid): ServerScan {
   const runs = allRuns(server).filter(({ first }) => first <= last)
   return {
     ...server,
@@ -112,7 +112,7 @@ export function formerState(server: Scanned, last: Zxid): Scanned {
 }
 
 /** A server's former states that its logs don't continue: before each SNAP, and at the end of each dropped range. */
-export function statesBeforeSnaps(server: Scanned): Scanned[] {
+export function statesBeforeSnaps(server: ServerScan): ServerScan[] {
   const { runs, dropped, snapshotFiles } = server
   const ends = keptEnds(server).sort(byZxid)
   const beforeSnaps = snapshotFiles

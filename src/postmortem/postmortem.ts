@@ -4,14 +4,14 @@ import { diagnose, formatCause, isAfterReconfig } from './causes/explain.js'
 import { discardedOf, endsOf, wasCommitted } from './discarded.js'
 import { type Evidence, gatherEvidence } from './evidence.js'
 import { pathsChangedBy } from './files/read-writes.js'
-import type { Reading, ServerFiles } from './files/server-files.js'
+import type { ReadOptions, ServerFiles } from './files/server-files.js'
 import { brokenHistory, wrongDigests } from './findings/broken-history.js'
 import { explainDifferences } from './findings/differences.js'
 import { failingStarts } from './findings/failing-starts.js'
 import { fault, finding } from './findings/finding.js'
 import { goneWrites } from './findings/gone-writes.js'
 import { gravestFirst } from './findings/kinds.js'
-import { type Diagnosed, findKeeping } from './kept-tree.js'
+import { type DiagnosedEvidence, findKeeping } from './kept-tree.js'
 import { sidesOf } from './log-traces.js'
 import { absentMembers, differentLists } from './members.js'
 import { formerState, statesBeforeSnaps } from './overwritten.js'
@@ -29,25 +29,30 @@ export type Postmortem = ReturnType<typeof postmortem>
 const listedPaths = 5
 
 /** @param path a znode whose story is wanted @param savedTo the folder of `--recover` */
-export function postmortem(files: readonly ServerFiles[], reading: Reading, path?: string, savedTo?: string) {
-  const evidence = gatherEvidence(files, reading, path)
+export function postmortem(
+  files: readonly ServerFiles[],
+  options: ReadOptions,
+  path?: string,
+  savedTo?: string,
+) {
+  const evidence = gatherEvidence(files, options, path)
   const { servers, overwritten, uncompared, holes, repetitions } = evidence
   // Ranges of logged transactions that a later epoch omits. `isDead` ones provably never reached a quorum.
-  const discarded = evidence.conflict === undefined ? discardedOf(evidence) : []
+  const ranges = evidence.conflict === undefined ? discardedOf(evidence) : []
   // The servers' own logs name the ends of an overwritten history too, which has a finding of its own.
   const replaced = overwritten.flatMap(({ former }) => endsOf(former[0]!))
-  const lacking = discarded
+  const lacking = ranges
     .filter(({ isDead, last }) => isDead !== true && !replaced.includes(last))
-    .map((each) => ({ ...each, paths: pathsChangedBy(each, servers, reading).slice(0, listedPaths) }))
+    .map((each) => ({ ...each, paths: pathsChangedBy(each, servers, options).slice(0, listedPaths) }))
   const lost = lacking.filter(wasCommitted)
   // The files don't show whether these were committed.
   const open = lacking.filter((each) => !wasCommitted(each) && each.paths.length > 0)
   const { all, explained, orphans } = findAll(lost, open, evidence)
   const findings = all.map((each) => diagnose(each, evidence))
   const found = { ...evidence, findings, explained, former: formerStates([...lost, ...open], evidence) }
-  const keeping = findKeeping(found)
+  const choice = findKeeping(found)
   const [absent, sides] = [absentMembers(servers, evidence.members), findSides(found)]
-  const { gist, steps } = adviceFor({ ...found, ...keeping, absent, sides, savedTo })
+  const { gist, steps } = adviceFor({ ...found, ...choice, absent, sides, savedTo })
   const causes = findings.map(formatCause)
   const report: Report = {
     format: reportFormat,
@@ -71,17 +76,17 @@ export function postmortem(files: readonly ServerFiles[], reading: Reading, path
     orphans,
     absent,
     sides,
-    trees: keeping.trees,
+    trees: choice.trees,
     irregular: [
       ...holes.flatMap((hole) => (hole.cause === 'snapshot' ? [] : { ...hole, kind: 'hole' as const })),
       ...repetitions.map((each) => ({ ...each, kind: 'repetition' as const })),
     ].map(({ kind, first, last, server }) => ({ kind, first, last, server: server.name })),
-    epochs: epochsOf(evidence, discarded, causes),
+    epochs: epochsOf(evidence, ranges, causes),
     advice: steps,
     ...(path === undefined ? {} : { story: tellStory(path, evidence) }),
     problems: servers.flatMap(({ problems }) => problems),
   }
-  return { ...found, ...keeping, report }
+  return { ...found, ...choice, report }
 }
 
 function findAll(lost: Report['lost'], open: Report['lost'], evidence: Evidence) {
@@ -105,7 +110,7 @@ function findAll(lost: Report['lost'], open: Report['lost'], evidence: Evidence)
 }
 
 /** Servers that have lost writes to another list of members may still serve as an ensemble of their own. */
-function findSides({ conflict, findings, servers }: Diagnosed): Report['sides'] {
+function findSides({ conflict, findings, servers }: DiagnosedEvidence): Report['sides'] {
   if (conflict !== undefined) return sidesOf(conflict)
   const hasLists = differentLists(servers).length > 0
   const apart = findings.find((each) => each.kind === 'lost' && (hasLists || isAfterReconfig(each)))?.servers

@@ -13,12 +13,12 @@ import { crc32Of } from '../core/tree/digest/crc32.js'
 import { digestVersion } from '../core/tree/digest/znode-digest.js'
 import { counterOf, epochOf, formatHex } from '../core/tree/zxid.js'
 import { type Segment, segmentsOf, transactionsOf } from './files/read-transactions.js'
-import { noteBadSnapshot, type Run, type Scanned } from './files/scan-server.js'
-import type { Reading } from './files/server-files.js'
+import { noteBadSnapshot, type Run, type ServerScan } from './files/scan-server.js'
+import type { ReadOptions } from './files/server-files.js'
 import type { History } from './history.js'
 import { earlier, later, totalSize } from './ranges.js'
 
-export interface Replayed {
+export interface ReplayResult {
   readonly tree: DataTree
   readonly sessions: Map<SessionId, number>
   /** The zxid of the snapshot that it began with. */
@@ -42,14 +42,14 @@ export interface ReplayPlan {
   readonly target: Zxid
   /** The runs of all servers that agree with the history. */
   readonly runs: readonly Run[]
-  readonly reading: Reading
+  readonly reading: ReadOptions
 }
 
 /**
  * @param alone use only the server's own files, as its start would
  * @returns a string with the reason if the files yield no tree
  */
-export function replay(server: Scanned, plan: ReplayPlan, alone = false): Replayed | string {
+export function replay(server: ServerScan, plan: ReplayPlan, alone = false): ReplayResult | string {
   const { history, target, runs, reading } = plan
   const begun = load(server, plan, alone)
   if (typeof begun === 'string') return begun
@@ -73,12 +73,12 @@ export function replay(server: Scanned, plan: ReplayPlan, alone = false): Replay
 }
 
 /** Whether a server has joined the epoch that excludes a transaction. */
-function hasPassed(server: Scanned, zxid: Zxid, history: History): boolean {
+function hasPassed(server: ServerScan, zxid: Zxid, history: History): boolean {
   return server.currentEpoch >= (history.excludedBy(zxid) ?? Infinity)
 }
 
 /** From the first record after the snapshot on, Apache applies every record, also earlier ones that were logged again. */
-function ownSegments({ runs }: Scanned, snapshot: Zxid, end: Zxid): Segment[] {
+function ownSegments({ runs }: ServerScan, snapshot: Zxid, end: Zxid): Segment[] {
   const start = runs.findIndex(({ last }) => last > snapshot)
   // No server reads on after damaged records.
   const damaged = runs.findIndex((run, at) => at >= start && run.isAfterDamage && run.first > snapshot + 1n)
@@ -91,10 +91,10 @@ function ownSegments({ runs }: Scanned, snapshot: Zxid, end: Zxid): Segment[] {
     .filter(({ first, last }) => first <= last)
 }
 
-function apply(state: Replayed, segment: Segment, reading: Reading): void {
+function apply(state: ReplayResult, segment: Segment, options: ReadOptions): void {
   const { tree, sessions } = state
   const digest = tree.digest!
-  for (const transaction of transactionsOf(segment, reading)) {
+  for (const transaction of transactionsOf(segment, options)) {
     const { header, txn } = transaction
     tree.apply(transaction, ignore)
     if (txn.op === 'createSession') sessions.set(header.clientId, txn.timeOut)
@@ -116,10 +116,10 @@ const ignore = (): void => {}
 
 /** Loads the newest intact snapshot that isn't beyond the target. `isNewest` is false if a later one had to be passed over. */
 function load(
-  server: Scanned,
+  server: ServerScan,
   plan: ReplayPlan,
   alone: boolean,
-): { state: Replayed; isNewest: boolean } | string {
+): { state: ReplayResult; isNewest: boolean } | string {
   const { history, target, reading } = plan
   const digests = { crc32: crc32Of(reading.compression), mismatches: 0, mismatch: ignore }
   const options: TreeOptions = { extendedTypes: true, digests }
@@ -149,15 +149,15 @@ function load(
 }
 
 function read(
-  server: Scanned,
+  server: ServerScan,
   { name, zxid }: NamedFile,
   options: TreeOptions,
-  reading: Reading,
-): Replayed | undefined {
+  readOptions: ReadOptions,
+): ReplayResult | undefined {
   const path = inFolder(server.snapshots, name)
   function* segments(): Generator<Buffer> {
-    for (const segment of snapshotChunks(server.disk, path, reading.compression)) {
-      reading.progress(`server ${server.name}: ${name}`, segment.length)
+    for (const segment of snapshotChunks(server.disk, path, readOptions.compression)) {
+      readOptions.progress(`server ${server.name}: ${name}`, segment.length)
       yield segment
     }
   }

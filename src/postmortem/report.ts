@@ -1,7 +1,7 @@
 /** The result of a post-mortem. `--json` prints it, with zxids and sessions in hexadecimal. */
 import type { SessionId, Zxid } from '../../spec/vocabulary/index.js'
 import type { ZnodeState } from './compare-servers.js'
-import type { Discarded } from './discarded.js'
+import type { DiscardedRange } from './discarded.js'
 import type { TreeSummary } from './distinct-trees.js'
 import type { KnownBug } from './causes/known-bugs.js'
 import type { Range } from './ranges.js'
@@ -125,7 +125,7 @@ export interface Report {
   /** Whether more znodes differ than are listed. */
   readonly isCut: boolean
   /** Committed transactions that the history lacks, with the first znodes that they changed. */
-  readonly lost: readonly (Discarded & { readonly paths: readonly string[] })[]
+  readonly lost: readonly (DiscardedRange & { readonly paths: readonly string[] })[]
   /** The same for writes of which the files don't show whether they were committed. */
   readonly open?: Report['lost']
   /** The different trees, if servers have writes that the others lack. */

@@ -6,8 +6,8 @@ import { formatHex } from '../core/tree/zxid.js'
 import { groupsOf } from './compare-servers.js'
 import type { Evidence } from './evidence.js'
 import { segmentsOf, transactionsOf } from './files/read-transactions.js'
-import { allRuns, type Scanned } from './files/scan-server.js'
-import type { Reading } from './files/server-files.js'
+import { allRuns, type ServerScan } from './files/scan-server.js'
+import type { ReadOptions } from './files/server-files.js'
 import { sidesOf } from './log-traces.js'
 import { byZxid, contains, earlier, merged } from './ranges.js'
 import type { Step, StoryLine, ZnodeStory } from './report.js'
@@ -101,11 +101,11 @@ const maxPause = 60_000
  * Finds where a recursive deletion began, and counts the znodes `below`. `deleteall` deletes the znode itself last, so this looks
  * for the same session's unbroken series of deletions in its subtree.
  */
-function beginningOf(deletion: Change, path: string, { runs }: Scanned, reading: Reading) {
+function beginningOf(deletion: Change, path: string, { runs }: ServerScan, options: ReadOptions) {
   let series: { first: Zxid; below: number; time: number } | undefined
   for (const range of merged(runs))
     for (const segment of segmentsOf({ first: range.first, last: earlier(range.last, deletion.zxid) }, runs))
-      for (const { header, txn } of transactionsOf(segment, reading)) {
+      for (const { header, txn } of transactionsOf(segment, options)) {
         if (header.clientId !== deletion.session) continue
         if (series !== undefined && header.time - series.time > maxPause) series = undefined
         for (const part of partsOf(txn)) {

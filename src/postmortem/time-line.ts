@@ -4,7 +4,7 @@ import { numbered } from '../base/text/format-numbers.js'
 import { epochOf, formatHex } from '../core/tree/zxid.js'
 import { winningVote } from './commit-evidence.js'
 import type { Evidence } from './evidence.js'
-import { type Discarded, wasCommitted } from './discarded.js'
+import { type DiscardedRange, wasCommitted } from './discarded.js'
 import { formatRange, sizeOf } from './ranges.js'
 import type { Cause, Moment } from './report.js'
 import type { ServerEvent } from './server-logs/server-log.js'
@@ -14,12 +14,12 @@ import { inOrder, named } from './server-names.js'
 const prelude = 5000
 
 /** The epochs in order, each with its lines ("moments"). A run is a stretch of consecutive zxids in one transaction log. */
-export function epochsOf(evidence: Evidence, discarded: readonly Discarded[], causes: readonly Cause[]) {
+export function epochsOf(evidence: Evidence, ranges: readonly DiscardedRange[], causes: readonly Cause[]) {
   const { servers, history, events } = evidence
   const leaders = new Map(
     events.flatMap((event) => (event.kind === 'leads' ? [[event.epoch, event] as const] : [])),
   )
-  const notes = [...notesOf(evidence, discarded, causes)]
+  const notes = [...notesOf(evidence, ranges, causes)]
   const runs = servers.flatMap((server) => server.runs)
   const numbers = new Set([
     ...runs.map(({ first }) => epochOf(first)),
@@ -77,7 +77,7 @@ function withoutRepeats(moments: readonly Moment[]): Moment[] {
   return moments.filter(({ server, text }) => last.get(server) !== text && last.set(server, text))
 }
 
-function* notesOf({ holes }: Evidence, discarded: readonly Discarded[], causes: readonly Cause[]) {
+function* notesOf({ holes }: Evidence, ranges: readonly DiscardedRange[], causes: readonly Cause[]) {
   const note = (zxid: Zxid, kind: Moment['kind'], server: string | null, text: string) => ({
     epoch: epochOf(zxid),
     moment: { time: null, kind, server, text },
@@ -86,7 +86,7 @@ function* notesOf({ holes }: Evidence, discarded: readonly Discarded[], causes: 
     const { name } = hole.server
     yield note(hole.first, 'note', name, `server ${name} got ${formatRange(hole)} in a snapshot`)
   }
-  for (const each of discarded.filter((range) => !wasCommitted(range)))
+  for (const each of ranges.filter((range) => !wasCommitted(range)))
     yield note(each.first, 'note', null, `${formatRange(each)} of ${named(each.servers)} was discarded`)
   for (const { zxid, servers, trace, doubt } of causes)
     yield note(zxid, doubt === undefined ? 'fault' : 'note', servers[0] ?? null, trace)

@@ -7,7 +7,7 @@ import { formatCause } from './causes/explain.js'
 import { findCaveats } from './caveats.js'
 import { maxZnodes, pathsChangedBy } from './files/read-writes.js'
 import { lastTimeOf } from './files/scan-server.js'
-import type { Diagnosed } from './kept-tree.js'
+import type { DiagnosedEvidence } from './kept-tree.js'
 import { earlier } from './ranges.js'
 import { groupBy } from './group-by.js'
 import { doing, named, namesOf, those } from './server-names.js'
@@ -20,7 +20,7 @@ const leadingSubtrees = 3
  * @param absent the members whose folders weren't given
  * @param gist the advice in one sentence; undefined without findings
  */
-export function verdictOf(found: Diagnosed, absent: readonly string[], gist: string | undefined) {
+export function verdictOf(found: DiagnosedEvidence, absent: readonly string[], gist: string | undefined) {
   const { findings, uncompared } = found
   const { subtrees, leading } = countBySubtree(found)
   const caveats = [...findCaveats(found)]
@@ -37,7 +37,7 @@ export function verdictOf(found: Diagnosed, absent: readonly string[], gist: str
  * Groups the affected znodes by top-level znode and state, into lines such as `/app, 12 znodes: missing on server 3`. Certain
  * groups come first, then larger ones. `leading` are the lines for the summary. `isCut` marks a truncated list.
  */
-function countBySubtree({ findings, explained, servers, reading, unserved, isCut }: Diagnosed) {
+function countBySubtree({ findings, explained, servers, reading, unserved, isCut }: DiagnosedEvidence) {
   const znodes = new Map(explained.map(({ path, state }) => [path, { path, state, isCut, isCertain: true }]))
   const anew = begunLater(servers)
   for (const finding of findings) {
@@ -75,7 +75,7 @@ function countBySubtree({ findings, explained, servers, reading, unserved, isCut
   return { subtrees, leading }
 }
 
-function* withFindings({ findings, uncompared }: Diagnosed, shown: readonly string[], gist: string) {
+function* withFindings({ findings, uncompared }: DiagnosedEvidence, shown: readonly string[], gist: string) {
   const { isCertain, data, kind, acts } = findings[0]!
   const { trace, act, candidates, bugs, isLikely, doubt } = formatCause(findings[0]!)
   const mayDiffer =
@@ -93,7 +93,10 @@ function* withFindings({ findings, uncompared }: Diagnosed, shown: readonly stri
   if (doubt !== undefined) yield `But ${doubt}`
 }
 
-function withoutFindings({ servers, compared, uncompared, history }: Diagnosed, absent: readonly string[]) {
+function withoutFindings(
+  { servers, compared, uncompared, history }: DiagnosedEvidence,
+  absent: readonly string[],
+) {
   const who = named(compared.map(({ server }) => server.name))
   const agree = compared.length > 1 ? `${who} agree` : `no fault in the files of ${who} alone`
   const open = uncompared.map(({ server, why }) => `Server ${server} can't be compared: ${why}`)
@@ -112,7 +115,7 @@ function withoutFindings({ servers, compared, uncompared, history }: Diagnosed, 
   ]
 }
 
-function* unknownsOf({ servers, compared, events }: Diagnosed, absent: readonly string[]) {
+function* unknownsOf({ servers, compared, events }: DiagnosedEvidence, absent: readonly string[]) {
   if (absent.length > 0) yield `${doing(absent, 'is a member', 'are members')} too, with no folder here`
   const silent = namesOf(servers.filter(({ log }) => (log?.lines.length ?? 0) === 0))
   if (silent.length > 0 && servers.length + absent.length > 1)

@@ -3,7 +3,7 @@ import type { SessionId, Zxid } from '../../spec/vocabulary/index.js'
 import type { MultiTxnPart, Transaction, Txn } from '../core/tree/txn.js'
 import { segmentsOf, transactionsOf } from './files/read-transactions.js'
 import type { Run } from './files/scan-server.js'
-import type { Reading } from './files/server-files.js'
+import type { ReadOptions } from './files/server-files.js'
 import { merged } from './ranges.js'
 
 export interface Change {
@@ -29,7 +29,7 @@ export function storiesOf(
   paths: Iterable<string>,
   runs: readonly Run[],
   { max, wanted }: { readonly max: number; readonly wanted: ReadonlySet<Zxid> },
-  reading: Reading,
+  options: ReadOptions,
 ): ReadonlyMap<string, Story> {
   const stories = new Map([...paths].map((path): [string, Story] => [path, { changes: [], omitted: 0 }]))
   if (stories.size === 0) return stories
@@ -44,7 +44,7 @@ export function storiesOf(
     if (story.changes.length > 2 * max) shorten(story, max, wanted)
   }
   for (const segment of merged(runs).flatMap((range) => segmentsOf(range, runs)))
-    for (const transaction of transactionsOf(segment, reading)) {
+    for (const transaction of transactionsOf(segment, options)) {
       const { header, txn } = transaction
       if (txn.op !== 'closeSession') {
         for (const part of partsOf(txn)) {

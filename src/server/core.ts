@@ -25,10 +25,10 @@ import { FlowControl } from './flow/flow-control.js'
 import { TimeSlicer } from './flow/time-slicer.js'
 import { WordAnswers } from './four-letter/word-answers.js'
 import { Notifications } from './requests/notifications.js'
-import type { Client, Pending, SessionOrder } from './pipeline/session-order.js'
+import type { Client, PendingRequest, SessionOrder } from './pipeline/session-order.js'
 import { Replies } from './requests/replies.js'
-import type { Committed, Decision } from './replication/replication.js'
-import type { Secured } from './outside.js'
+import type { CommittedTransaction, Decision } from './replication/replication.js'
+import type { TlsProtection } from './outside.js'
 import { ServerContext, type ServerParts } from './server-context.js'
 import type { Database } from './database.js'
 import { WriteMeter } from './metrics/write-meter.js'
@@ -82,7 +82,7 @@ export class ServerCore {
   // --- inputs ---
 
   /** A client has connected. */
-  connectionOpened(id: ConnectionNumber, ip: string, port: number, secured?: Secured): void {
+  connectionOpened(id: ConnectionNumber, ip: string, port: number, protection?: TlsProtection): void {
     this.context.beginInput()
     const refusal = this.findRefusal(ip)
     if (refusal !== undefined) {
@@ -101,9 +101,9 @@ export class ServerCore {
       this.context.now(),
     )
     // TLS-30, TLS-31
-    connection.isSecure = secured !== undefined
-    if (secured !== undefined && secured.identities.length > 0)
-      connection.credentials.take(secured.identities)
+    connection.isSecure = protection !== undefined
+    if (protection !== undefined && protection.identities.length > 0)
+      connection.credentials.take(protection.identities)
     this.context.trace?.follow(connection)
     this.connections.set(id, connection)
   }
@@ -253,7 +253,7 @@ export class ServerCore {
    * SERVICE-41, WATCHER-42: applies a committed transaction, which notifies watchers, and then replies. In the other order, a
    * client could see a change before its notification.
    */
-  private committed({ transaction, origin }: Committed): void {
+  private committed({ transaction, origin }: CommittedTransaction): void {
     const { context, clientSessions, writes } = this
     const { sessions, state } = this.parts
     const { txn } = transaction
@@ -288,7 +288,7 @@ export class ServerCore {
    * Answers a request whose replication is over. If its session has nothing else in progress (`isClear`), the waiting
    * requests are retried. They may be on a newer connection of that session.
    */
-  private answerFinal(pending: Pending, outcome?: Outcome): void {
+  private answerFinal(pending: PendingRequest, outcome?: Outcome): void {
     this.replies.answerFinal(pending, outcome)
     if (!pending.order.isClear) return
     const { connection: sender, sessionId } = pending

@@ -22,9 +22,9 @@ import { type Location, ServerInspection } from './inspect.js'
 import type { ServerMetrics } from './metrics/server-metrics.js'
 
 /** The parts that are passed on to the core unchanged. */
-type Given = 'config' | 'logger' | 'tracer' | 'isReadOnly' | 'epochZxid'
+type PassedOnPart = 'config' | 'logger' | 'tracer' | 'isReadOnly' | 'epochZxid'
 
-interface CoreParts extends Pick<ServerParts, Given> {
+interface CoreParts extends Pick<ServerParts, PassedOnPart> {
   readonly outside: Outside
   /** This server's number. */
   readonly sid: bigint

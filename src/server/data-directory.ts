@@ -13,7 +13,7 @@ import { FolderClaim } from './storage/folder-claim.js'
 import { type Folders, foldersOf, makeFolders } from './storage/folders.js'
 import { startSessionIds } from './storage/session-ids-file.js'
 import { LogWriter } from './storage/log/log-writer.js'
-import type { Recovered } from './storage/recovery.js'
+import type { RecoveryResult } from './storage/recovery.js'
 import { saveSnapshot, type SnapshotPlace } from './storage/snapshot/snapshot-file.js'
 import type { SessionEntry } from './storage/snapshot/snapshot-format.js'
 import { Housekeeping } from './storage/housekeeping.js'
@@ -40,8 +40,7 @@ export interface DataDirectoryOptions {
   readonly onFailure: (error: StorageError) => void
 }
 
-/** The data of a directory. */
-interface Found extends Recovered {
+interface DirectoryData extends RecoveryResult {
   /** ELECTION-22: the directory is empty, and no operator has declared the server to be new. */
   readonly mayBeLost: boolean
 }
@@ -117,10 +116,10 @@ export class DataDirectory {
   }
 
   /** Loads the newest snapshot, and the later transactions of the log. It also deletes log files that have no header. */
-  recover(onApplied?: (transaction: Transaction) => void): Found {
+  recover(onApplied?: (transaction: Transaction) => void): DirectoryData {
     const { outside, config, logger, metrics } = this.options
     const { disk, clock, compression } = outside
-    const recovered = measuredRecovery(metrics, clock, {
+    const result = measuredRecovery(metrics, clock, {
       disk,
       compression,
       folders: this.folders,
@@ -132,12 +131,12 @@ export class DataDirectory {
     })
     this.hasRecovered = true
     // FILES-30: Apache can't start beside such a file, and a log of a later epoch wouldn't replace it.
-    for (const file of recovered.headlessLogs) {
+    for (const file of result.headlessLogs) {
       logger.warn({ file }, 'the log has no header and no transaction, as after a crash: removed')
       disk.remove(file)
     }
-    const mayBeLost = recovered.isFresh && !config.dbAutocreate && !isDeclaredNew(disk, config)
-    return { ...recovered, mayBeLost }
+    const mayBeLost = result.isFresh && !config.dbAutocreate && !isDeclaredNew(disk, config)
+    return { ...result, mayBeLost }
   }
 
   /** Saves a snapshot before the first log if need be, so that a restart knows that the log is complete. */

@@ -31,7 +31,7 @@ export type Authenticator = (
 ) => readonly Id[] | undefined
 
 /** Called for each change that a reconnected client has missed. */
-type Deliver = (connection: ConnectionNumber, event: WatcherEvent) => void
+type MissedEventListener = (connection: ConnectionNumber, event: WatcherEvent) => void
 
 interface StateParts {
   readonly tree: DataTree
@@ -68,7 +68,7 @@ export class Database {
   }
 
   /** Answers a request that changes nothing but the watches of its connection. */
-  read(request: RequestOf, by: Asker, connection: ConnectionNumber, deliver: Deliver): Outcome {
+  read(request: RequestOf, by: Asker, connection: ConnectionNumber, deliver: MissedEventListener): Outcome {
     switch (request.op) {
       case 'exists':
       case 'getData':

@@ -8,7 +8,7 @@ import type { Summary } from './metrics/summary.js'
 
 const hour = 3_600_000
 
-interface Maintained {
+interface MaintenanceParts {
   readonly clock: Clock
   readonly config: ServerConfig
   readonly logger: Logger
@@ -20,7 +20,7 @@ interface Maintained {
 
 export function startMaintenance(
   timers: ServerTimers,
-  { clock, config, logger, metrics, reap, purge }: Maintained,
+  { clock, config, logger, metrics, reap, purge }: MaintenanceParts,
 ): void {
   const stalls = new StallNotice(clock, logger)
   timers.every(1000, () => stalls.tick())

@@ -11,16 +11,15 @@ import type { Hash } from './requests/authenticate.js'
 import type { ConnectionNumber, Transport } from './effects.js'
 import type { Scale } from './limits.js'
 
-/** A connection's protection by TLS. */
-export interface Secured {
+export interface TlsProtection {
   /** What the client's certificate proves. */
   readonly identities: readonly Id[]
 }
 
 /** The receiver of socket events, usually a `ServerCore`. */
 export interface Inbound {
-  /** @param secured only for connections by TLS */
-  connectionOpened(id: ConnectionNumber, address: string, port: number, secured?: Secured): void
+  /** @param protection only for connections by TLS */
+  connectionOpened(id: ConnectionNumber, address: string, port: number, protection?: TlsProtection): void
   bytesReceived(id: ConnectionNumber, bytes: Uint8Array): void
   connectionClosed(id: ConnectionNumber): void
   /** The client has read the waiting output. */

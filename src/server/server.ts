@@ -172,15 +172,15 @@ export class Server implements RunningServer, LifeContext {
     const { config, logger } = this
     this.step({ type: 'RECOVER' })
     this.ids = await this.directory.open(standaloneSid)
-    const found = this.directory.recover()
-    if (found.mayBeLost) throw mayBeLost(config.dataDir)
-    const { tree, sessions, isFresh } = found
-    await this.directory.begin(found.needsSnapshot, tree, [...sessions])
+    const data = this.directory.recover()
+    if (data.mayBeLost) throw mayBeLost(config.dataDir)
+    const { tree, sessions, isFresh } = data
+    await this.directory.begin(data.needsSnapshot, tree, [...sessions])
     logger.info(
       {
         znodes: tree.size,
         sessions: sessions.size,
-        replayed: found.transactions,
+        replayed: data.transactions,
         zxid: formatHex(tree.lastProcessedZxid),
       },
       isFresh ? 'the data directory is new' : 'data recovered',

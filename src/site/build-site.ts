@@ -15,7 +15,7 @@ import {
 import { chapters } from './film/chapters/index.js'
 import { homePage } from './home-page.js'
 import { legibleWidth } from './inline-diagram.js'
-import { type Framed, forwardingPage, pageFrame } from './page-frame.js'
+import { type PageContent, forwardingPage, pageFrame } from './page-frame.js'
 import { plainText, type Rendering, renderMarkdown } from './render-markdown.js'
 import { openedScenarios, scenarioSection, scenarioLinks } from './scenario-links.js'
 import { searchRows } from './search/search-rows.js'
@@ -208,7 +208,7 @@ function figure(file: string, { read }: SiteSources, links: SiteLinks, title?: s
 }
 
 /** The drawings with all transitions of a subsystem's machines; undefined if it has no machine. */
-function machineFigures(subsystem: string, sources: SiteSources, links: SiteLinks): Framed['aside'] {
+function machineFigures(subsystem: string, sources: SiteSources, links: SiteLinks): PageContent['aside'] {
   const files = specMachinesOf(subsystem).flatMap((each) => drawingsOf(each, sources.diagrams))
   if (files.length === 0) return undefined
   const figures = files.map((file) =>

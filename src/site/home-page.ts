@@ -2,7 +2,7 @@
 import { escape } from '../diagram/svg.js'
 import type { SpecIndex } from '../base/rules/spec-index.js'
 import { mainSubsystems } from './drawn-machines.js'
-import type { Framed } from './page-frame.js'
+import type { PageContent } from './page-frame.js'
 import { programPages, sitePages } from './site-pages.js'
 
 /** The ways in, each for a kind of reader. The second one starts the film on the page itself. */
@@ -48,7 +48,7 @@ export function homePage(
   abstracts: ReadonlyMap<string, string>,
   diagrams: readonly string[],
   poster: string,
-): Framed {
+): PageContent {
   const machines = mainSubsystems.map((subsystem): Card => {
     const { name, title } = sitePages.find((page) => page.subsystem === subsystem)!
     return [title, name, abstracts.get(name)!]

@@ -4,7 +4,7 @@ import { slug } from './render-markdown.js'
 import { sidebar } from './sidebar.js'
 import type { ForwardedGuide } from './site-pages.js'
 
-export interface Framed {
+export interface PageContent {
   readonly title: string
   /** The page's own file name, marked in the navigation. */
   readonly name: string
@@ -21,7 +21,7 @@ const narrowestText = 730
 
 /** @param address the published site's address, with a slash at its end; undefined if it isn't known */
 export function pageFrame(
-  { title, name, about, main, aside, scripts = [] }: Framed,
+  { title, name, about, main, aside, scripts = [] }: PageContent,
   address: string | undefined,
 ): string {
   return `<!doctype html>

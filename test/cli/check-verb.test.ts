@@ -12,7 +12,7 @@ import { UsageError } from '../../src/cli/usage.js'
 import { runCli } from '../support/cli.js'
 import { temporaryFile, temporaryFolder } from '../support/folders.js'
 import { kept } from '../support/output.js'
-import { smallEngine, smallModels, type Asked } from '../support/small-engine.js'
+import { smallEngine, smallModels, type EngineRequests } from '../support/small-engine.js'
 import { inGate } from '../support/skips.js'
 
 const never = new AbortController().signal
@@ -26,10 +26,10 @@ export const variant = defineVariant({ id: 'change', title: 'a change', forbidde
   )
 }
 
-async function ask(...args: string[]): Promise<Asked> {
-  const asked: Asked = []
-  await checkWith(smallEngine(asked), args, kept(), never)
-  return asked
+async function ask(...args: string[]): Promise<EngineRequests> {
+  const requests: EngineRequests = []
+  await checkWith(smallEngine(requests), args, kept(), never)
+  return requests
 }
 
 test('without arguments every model is checked at its default bounds', async (t) => {
@@ -282,8 +282,8 @@ test('a broken variant is said in one message, with 2', (t) => {
 test('models that run the changed machines too check a variant within small bounds, or are named', async (t) => {
   const lamp = { about: '', machines: ['session'], onlyByName: true } as const
   const servers = { default: 3, about: '' }
-  const asked: Asked = []
-  const small = smallEngine(asked)
+  const requests: EngineRequests = []
+  const small = smallEngine(requests)
   const models = [
     ...smallModels,
     { ...lamp, name: 'lamp', bounds: { servers }, small: { servers: 1 } },
@@ -293,7 +293,7 @@ test('models that run the changed machines too check a variant within small boun
   const file = variantFile(t, '{}')
   await checkWith({ ...small, models }, ['--variant', file], output, never)
   // A search of larger bounds has a limit.
-  const atOwnBounds = asked.filter(({ options }) => options.states === undefined)
+  const atOwnBounds = requests.filter(({ options }) => options.states === undefined)
   t.deepEqual(
     atOwnBounds.map(({ request: { model, bounds } }) => [model, bounds['servers']]),
     [

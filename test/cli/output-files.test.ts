@@ -15,7 +15,7 @@ import { UsageError } from '../../src/cli/usage.js'
 import { runCli } from '../support/cli.js'
 import { temporaryFile, temporaryFolder } from '../support/folders.js'
 import { kept } from '../support/output.js'
-import { type Asked, smallEngine } from '../support/small-engine.js'
+import { type EngineRequests, smallEngine } from '../support/small-engine.js'
 import { onPosix, skipUnless } from '../support/skips.js'
 
 const never = new AbortController().signal
@@ -45,17 +45,17 @@ onPosix(test)('a file that can’t be written is refused before the run', async 
 
 test('a file where a folder is to be is refused before the run', async (t) => {
   const file = temporaryFile(t, 'file', 'mine')
-  const asked: Asked = []
+  const requests: EngineRequests = []
   for (const run of [
-    () => checkWith(smallEngine(asked), ['--out', file], kept(), never),
-    () => checkWith(smallEngine(asked), ['--out', join(file, 'below')], kept(), never),
-    () => checkWith(smallEngine(asked), ['--checkpoint', file], kept(), never),
-    () => diffWith(smallEngine(asked), ['spec', 'spec', '--out', file], kept(), never),
+    () => checkWith(smallEngine(requests), ['--out', file], kept(), never),
+    () => checkWith(smallEngine(requests), ['--out', join(file, 'below')], kept(), never),
+    () => checkWith(smallEngine(requests), ['--checkpoint', file], kept(), never),
+    () => diffWith(smallEngine(requests), ['spec', 'spec', '--out', file], kept(), never),
     () => traces(['--model', 'session', '--format', 'itf', '--out', file], kept()),
     () => diagrams(['--out', file]),
   ])
     await t.throwsAsync(run, { instanceOf: UsageError, message: /file is a file; expected a folder/ })
-  t.deepEqual(asked, [])
+  t.deepEqual(requests, [])
 })
 
 test.serial('diagrams writes a poster', (t) => {

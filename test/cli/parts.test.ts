@@ -16,7 +16,7 @@ import { search } from '../../src/simulate/ensemble/search.js'
 import { engine } from '../../src/check/io/engine.js'
 import { spaceOf } from '../../src/check/io/requested-space.js'
 import { walk } from '../../src/check/io/walk-space.js'
-import type { Merged } from '../../src/base/shards/merge-parts.js'
+import type { MergedReport } from '../../src/base/shards/merge-parts.js'
 import type { PartReport } from '../../src/base/shards/part-report.js'
 import { cliPath } from '../support/cli.js'
 import { temporaryFolder } from '../support/folders.js'
@@ -91,9 +91,9 @@ test('random walks continue from merged ones, and their parts count once', async
     for (const shard of ['1/2', '2/2'])
       await run(checkVerb, '--walk', ...bounds, '--shard', shard, '--report', join(folder, name), ...more)
     await run(merge as Verb, join(folder, name))
-    return JSON.parse(readFileSync(join(folder, name, 'merged.json'), 'utf8')) as Merged
+    return JSON.parse(readFileSync(join(folder, name, 'merged.json'), 'utf8')) as MergedReport
   }
-  const taken = ({ walked }: Merged) =>
+  const taken = ({ walked }: MergedReport) =>
     Object.values(walked!['election']!).reduce((sum, { taken }) => sum + taken, 0)
   const first = await walks('first')
   const second = await walks('second', '--after', join(folder, 'first/merged.json'))

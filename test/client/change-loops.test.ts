@@ -7,7 +7,7 @@ import { EventType, type Request } from '../../spec/vocabulary/index.js'
 import { ChangeLoops } from '../../src/client/watches/change-loops.js'
 import type { Call, Znode } from '../../src/client/client-types.js'
 import { orAborted } from '../../src/client/or-aborted.js'
-import type { Shared } from '../../src/client/shared-session.js'
+import type { SharedSession } from '../../src/client/shared-session.js'
 import { WatchedPaths } from '../../src/client/watches/watched-paths.js'
 import { ZooKeeperError } from '../../src/client/zookeeper-error.js'
 
@@ -20,7 +20,7 @@ function world(read?: (path: string, call: Call) => Promise<Znode>) {
   const watched = new WatchedPaths(async (_, { op }) => void sent.push(op))
   const connection = { isClosed: false }
   const holding = { count: 0 }
-  const shared = {
+  const session = {
     connection,
     watched,
     states: new Set(),
@@ -28,7 +28,7 @@ function world(read?: (path: string, call: Call) => Promise<Znode>) {
       holding.count++
       return promise.finally(() => holding.count--)
     },
-  } as unknown as Shared
+  } as unknown as SharedSession
   const server = { mzxid: 1n, reads: 0 }
   const getData = async (): Promise<Znode> => {
     server.reads++
@@ -37,7 +37,7 @@ function world(read?: (path: string, call: Call) => Promise<Znode>) {
     return { data: Buffer.from(String(mzxid)), stat: { czxid: 1n, mzxid } as Znode['stat'] }
   }
   const reader = { getData: read ?? getData, getChildren: () => Promise.reject(new Error('not used')) }
-  return { loops: new ChangeLoops(shared, '', reader), watched, server, sent, connection, holding }
+  return { loops: new ChangeLoops(session, '', reader), watched, server, sent, connection, holding }
 }
 
 test.serial('a loop that waits takes about a kilobyte', async (t) => {

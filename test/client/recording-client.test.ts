@@ -1,7 +1,7 @@
 /** The client sends the given requests, and records all events in order. */
 import test from 'ava'
 import { Client, type Link } from '../../src/client/recording-client.js'
-import { ConnectionClosed } from '../../src/client/recorded-events.js'
+import { ConnectionClosedError } from '../../src/client/recorded-events.js'
 import { connectClient, openClient } from '../../src/client/io/client-socket.js'
 import {
   JuteReader,
@@ -91,9 +91,9 @@ test('pending and later requests are rejected when the connection ends', async (
   const waiting = client.request({ op: 'sync', path: '/' })
   const heard = client.until('notification')
   client.ended()
-  await t.throwsAsync(waiting, { instanceOf: ConnectionClosed })
-  await t.throwsAsync(heard, { instanceOf: ConnectionClosed })
-  await t.throwsAsync(client.ping(), { instanceOf: ConnectionClosed })
+  await t.throwsAsync(waiting, { instanceOf: ConnectionClosedError })
+  await t.throwsAsync(heard, { instanceOf: ConnectionClosedError })
+  await t.throwsAsync(client.ping(), { instanceOf: ConnectionClosedError })
   await client.close()
   t.is(client.events.at(-1)?.type, 'closed')
 })

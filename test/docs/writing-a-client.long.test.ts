@@ -3,7 +3,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import test, { type ExecutionContext } from 'ava'
 import { startServer } from '../../src/server/io/server.js'
-import { loadPageClient, type PageClient, type PageReply as Reply, type PageTold as Told } from '../conform/client/page-client.js'
+import { loadPageClient, type PageClient, type PageReply as Reply, type PageEvent } from '../conform/client/page-client.js'
 import { isApacheInstalled, startApache } from '../interop/apache.js'
 import { newFolder, removeFolder, temporaryFolder } from '../support/folders.js'
 import { skipMissing } from '../support/skips.js'
@@ -12,8 +12,8 @@ import { waitFor } from '../support/until.js'
 const { Client, op, int, buffer } = await loadPageClient()
 
 /** A client of the page on a server, and what it was told. */
-function open(t: ExecutionContext, port: number, timeout = 6000): { client: PageClient; told: Told[] } {
-  const told: Told[] = []
+function open(t: ExecutionContext, port: number, timeout = 6000): { client: PageClient; told: PageEvent[] } {
+  const told: PageEvent[] = []
   const client = new Client([{ host: '127.0.0.1', port }], { timeout, told: (each) => told.push(each) })
   t.teardown(() => (client.state === 'connected' ? client.close() : undefined))
   return { client, told }
@@ -25,7 +25,7 @@ const create = (client: PageClient, path: string, flags = 0, acl = worldAll): Pr
   client.request(op.create, Buffer.concat([buffer(path), buffer('v1'), acl, int(flags)]))
 const setData = (client: PageClient, path: string): Promise<Reply> =>
   client.request(op.setData, Buffer.concat([buffer(path), buffer('v2'), int(-1)]))
-const events = (told: readonly Told[]): string[] =>
+const events = (told: readonly PageEvent[]): string[] =>
   told.flatMap(({ event }) => (event === undefined ? [] : [`${event.type} ${event.path}`]))
 
 

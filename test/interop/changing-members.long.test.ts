@@ -7,7 +7,7 @@ import { ValidatedWriters } from './validated-writers.js'
 import type { Kind } from './mixed-ensemble.js'
 import { ifInstalled, rotate } from '../support/skips.js'
 
-interface Running {
+interface RunningEnsemble {
   readonly ensemble: ChangingEnsemble
   /** The members now. Clients write on them. */
   members: readonly number[]
@@ -15,16 +15,16 @@ interface Running {
 
 /** Starts servers, adds them as voters, and removes and stops others. */
 async function change(
-  running: Running,
+  runningEnsemble: RunningEnsemble,
   { join = [], leave = [] }: { join?: readonly number[]; leave?: readonly number[] },
 ): Promise<void> {
-  const { ensemble, members } = running
+  const { ensemble, members } = runningEnsemble
   for (const sid of join) ensemble.start(sid, [...members, sid])
   const stay = members.filter((sid) => !leave.includes(sid))
   await ensemble.reconfig((stay[0] ?? members[0])!, { vote: join, leave })
-  running.members = [...stay, ...join]
+  runningEnsemble.members = [...stay, ...join]
   await ensemble.kill(...leave)
-  await ensemble.untilServing(...running.members)
+  await ensemble.untilServing(...runningEnsemble.members)
 }
 
 interface Procedure {
@@ -32,47 +32,47 @@ interface Procedure {
   readonly from: readonly number[]
   /** Not for servers of one implementation alone. */
   readonly needsBoth?: true
-  run(running: Running): Promise<void>
+  run(ensemble: RunningEnsemble): Promise<void>
 }
 
 const procedures: Readonly<Record<string, Procedure>> = {
   'one server grows to three, then five, and shrinks to one': {
     from: [1],
-    async run(running) {
-      await change(running, { join: [2] })
-      await change(running, { join: [3] })
-      await change(running, { join: [4, 5] })
-      await change(running, { leave: [1, 5] })
-      await change(running, { leave: [2] })
-      await change(running, { leave: [3] })
+    async run(ensemble) {
+      await change(ensemble, { join: [2] })
+      await change(ensemble, { join: [3] })
+      await change(ensemble, { join: [4, 5] })
+      await change(ensemble, { leave: [1, 5] })
+      await change(ensemble, { leave: [2] })
+      await change(ensemble, { leave: [3] })
     },
   },
   'each server is replaced by another': {
     from: [1, 2, 3],
-    async run(running) {
+    async run(ensemble) {
       for (const [old, next] of [
         [1, 4],
         [2, 5],
         [3, 6],
       ] as const)
-        await change(running, { join: [next], leave: [old] })
+        await change(ensemble, { join: [next], leave: [old] })
     },
   },
   'the leader is removed, and returns': {
     from: [1, 2, 3],
-    async run(running) {
-      const { ensemble, members } = running
+    async run(runningEnsemble) {
+      const { ensemble, members } = runningEnsemble
       for (let turn = 0; turn < 2; turn++) {
         const leader = await ensemble.untilServing(...members)
-        await change(running, { leave: [leader] })
-        await change(running, { join: [leader] })
+        await change(runningEnsemble, { leave: [leader] })
+        await change(runningEnsemble, { join: [leader] })
       }
     },
   },
   'each server moves to other ports': {
     from: [1, 2, 3],
-    async run(running) {
-      const { ensemble } = running
+    async run(runningEnsemble) {
+      const { ensemble } = runningEnsemble
       for (const sid of [1, 2, 3]) {
         await ensemble.move(sid, 'client', 'quorum', 'election')
         await ensemble.reconfig(sid === 1 ? 2 : 1, { vote: [sid] })
@@ -83,40 +83,40 @@ const procedures: Readonly<Record<string, Procedure>> = {
   'the other implementation takes over the files of each server': {
     from: [1],
     needsBoth: true,
-    async run(running) {
-      await change(running, { join: [2, 3] })
-      const { ensemble } = running
+    async run(runningEnsemble) {
+      await change(runningEnsemble, { join: [2, 3] })
+      const { ensemble } = runningEnsemble
       for (let turn = 0; turn < 2; turn++) {
-        for (const sid of running.members) {
+        for (const sid of runningEnsemble.members) {
           await ensemble.kill(sid)
           ensemble.handOver(sid)
           ensemble.start(sid)
-          await ensemble.untilServing(...running.members)
+          await ensemble.untilServing(...runningEnsemble.members)
         }
-        await change(running, turn === 0 ? { leave: [1] } : { join: [4] })
+        await change(runningEnsemble, turn === 0 ? { leave: [1] } : { join: [4] })
       }
     },
   },
   'an observer becomes a voter, and the leader an observer': {
     from: [1, 2, 3],
-    async run(running) {
-      const { ensemble } = running
+    async run(runningEnsemble) {
+      const { ensemble } = runningEnsemble
       ensemble.start(4, [1, 2, 3, 4])
       await ensemble.reconfig(1, { observe: [4] })
-      running.members = [1, 2, 3, 4]
-      await ensemble.untilServing(...running.members)
+      runningEnsemble.members = [1, 2, 3, 4]
+      await ensemble.untilServing(...runningEnsemble.members)
       // An observer doesn't count as up to date, so it leaves before it returns as a voter.
       await ensemble.reconfig(1, { vote: [4] })
-      await ensemble.untilServing(...running.members)
-      const leader = await ensemble.untilServing(...running.members)
+      await ensemble.untilServing(...runningEnsemble.members)
+      const leader = await ensemble.untilServing(...runningEnsemble.members)
       await ensemble.reconfig(leader, { observe: [leader] })
-      await ensemble.untilServing(...running.members)
+      await ensemble.untilServing(...runningEnsemble.members)
     },
   },
   'a running server is removed in each role, and added again as a voter that is needed': {
     from: [1],
-    async run(running) {
-      const { ensemble } = running
+    async run(runningEnsemble) {
+      const { ensemble } = runningEnsemble
       ensemble.start(2, [1, 2])
       await ensemble.reconfig(1, { observe: [2] })
       await ensemble.untilServing(1, 2)
@@ -126,7 +126,7 @@ const procedures: Readonly<Record<string, Procedure>> = {
         await ensemble.reconfig(1, { vote: [2] })
         await ensemble.untilServing(1, 2)
       }
-      running.members = [1, 2]
+      runningEnsemble.members = [1, 2]
     },
   },
 }

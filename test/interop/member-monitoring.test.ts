@@ -43,7 +43,7 @@ const without = (
   return [...new Set([...lines.keys()].map(metricOf))].filter((metric) => !known.has(metric))
 }
 
-interface Told {
+interface MonitoringData {
   readonly metrics: ReadonlyMap<string, string>
   readonly labels: readonly string[]
   readonly configuration: readonly string[]
@@ -51,7 +51,7 @@ interface Told {
 }
 
 /** The metrics of the leader, server 1, and the observer, server 2, after a session and a creation. */
-async function tell(kind: Kind): Promise<readonly Told[]> {
+async function tell(kind: Kind): Promise<readonly MonitoringData[]> {
   // Without that setting, Apache's server refuses an ensemble with a single voter.
   const ensemble = await MixedEnsemble.of([kind, kind], ['standaloneEnabled=false'], [2])
   try {
@@ -62,9 +62,9 @@ async function tell(kind: Kind): Promise<readonly Told[]> {
     // The observer learns of the creation later.
     while (new Set(await Promise.all(ensemble.sids.map((sid) => zxidOf(ensemble.clientPort(sid))))).size > 1)
       await setTimeout(20)
-    const told = await Promise.all(ensemble.sids.map((sid) => toldBy(ensemble.clientPort(sid))))
+    const datas = await Promise.all(ensemble.sids.map((sid) => toldBy(ensemble.clientPort(sid))))
     await client.close()
-    return told
+    return datas
   } finally {
     await ensemble.stop()
   }
@@ -72,7 +72,7 @@ async function tell(kind: Kind): Promise<readonly Told[]> {
 
 const zxidOf = async (port: number) => /^Zxid: .*$/m.exec(await ask(port, 'srvr'))?.[0]
 
-async function toldBy(port: number): Promise<Told> {
+async function toldBy(port: number): Promise<MonitoringData> {
   const lines = async (word: string) => (await ask(port, word)).split('\n')
   const summary = await lines('srvr')
   const [, sizes = ''] = /^Proposal.*: (.*)$/.exec(summary.at(-2) ?? '') ?? []

@@ -14,7 +14,7 @@ import { atNight, ifInstalled, rotate } from '../support/skips.js'
 const apache = apacheCommand()
 const waivers = `docs/waivers/apache-${apacheRelease}.txt`
 
-interface Told {
+interface JsonReport {
   readonly results: readonly {
     readonly name: string
     readonly outcome: string
@@ -42,7 +42,7 @@ for (const [declare, [only, rules]] of rotate(withApache, Object.entries(known))
     t.timeout(180_000)
     const { code, text } = await conformPeer(apache, '--only', only, '--waive', waivers, '--json')
     t.is(code, 0, text)
-    const broken = (JSON.parse(text) as Told).results.filter(({ outcome }) => outcome === 'broken')
+    const broken = (JSON.parse(text) as JsonReport).results.filter(({ outcome }) => outcome === 'broken')
     t.deepEqual(broken.map(({ rule }) => rule).toSorted(), rules)
     for (const { waived } of broken) t.regex(waived ?? '', /docs\/findings\.md#/)
   })
@@ -67,7 +67,7 @@ atNight(ifInstalled(canRun('3.8.0'), 'zookeeper', test.serial))(
     ]
     const { code, text } = await conformPeer(releaseCommand('3.8.0'), ...flags)
     t.is(code, 0, text)
-    const { results } = JSON.parse(text) as Told
+    const { results } = JSON.parse(text) as JsonReport
     const broken = new Set(results.filter(({ outcome }) => outcome === 'broken').map(({ rule }) => rule))
     // On a busy machine, a schedule may diverge and miss the deviation.
     const found = ['BROADCAST-38', 'BROADCAST-46', 'BROADCAST-61', 'BROADCAST-67'].filter((rule) =>

@@ -36,12 +36,12 @@ async function work(servers: string, name: string): Promise<void> {
 
   const takeTurns = async (recipe: string): Promise<void> => {
     const note = (fact: Fact): void => say({ recipe, type: 'fact', fact })
-    const keep: Worker['keep'] = async (held, during) => {
+    const keep: Worker['keep'] = async (lock, during) => {
       const from = microseconds()
-      let to = held.isHeld ? from : undefined
+      let to = lock.isHeld ? from : undefined
       const poll = (): void => {
         const now = microseconds()
-        if (held.isHeld) to = now
+        if (lock.isHeld) to = now
       }
       const timer = setInterval(poll, 1)
       try {
@@ -50,7 +50,7 @@ async function work(servers: string, name: string): Promise<void> {
         clearInterval(timer)
         poll()
         if (to !== undefined) note({ type: 'held', from, to })
-        await held.release()
+        await lock.release()
       }
     }
     while (!ending.aborted)

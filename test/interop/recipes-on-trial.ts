@@ -5,7 +5,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Client, Lock } from '../../src/client/io/connect.js'
 
-export type Held = Pick<Lock, 'isHeld' | 'release'>
+export type HeldLock = Pick<Lock, 'isHeld' | 'release'>
 
 export const names = ['a', 'b', 'c']
 export const sessionTimeout = 4000
@@ -21,7 +21,7 @@ export interface Worker {
   /** Sends the oracle a fact. */
   note(fact: Fact): void
   /** Keeps something for a moment and notes for how long the process could rely on it. */
-  keep(held: Held, during?: () => Promise<void>): Promise<void>
+  keep(lock: HeldLock, during?: () => Promise<void>): Promise<void>
 }
 
 export type Fact =

@@ -5,7 +5,7 @@ import test, { type ExecutionContext } from 'ava'
 import { ErrorCode } from '../../spec/vocabulary/index.js'
 import { connectClient } from '../../src/client/io/client-socket.js'
 import { freeMembers } from '../../src/base/io/ensemble-processes.js'
-import { type Asked, reconfigOf, requests, requestsToOne } from '../support/reconfig-requests.js'
+import { type ReconfigCase, reconfigOf, requests, requestsToOne } from '../support/reconfig-requests.js'
 import { isApacheInstalled } from './apache.js'
 import { type Kind, MixedEnsemble } from './mixed-ensemble.js'
 import { ifInstalled, skipUnless } from '../support/skips.js'
@@ -19,7 +19,7 @@ async function runs(
   t: ExecutionContext,
   kinds: readonly Kind[],
   settings: readonly string[],
-  all: readonly Asked[],
+  all: readonly ReconfigCase[],
 ): Promise<void> {
   const ensemble = await MixedEnsemble.of(kinds, ['reconfigEnabled=true', ...settings])
   t.teardown(() => ensemble.stop())

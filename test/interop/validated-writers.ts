@@ -5,7 +5,7 @@ import { connectClient, openClient } from '../../src/client/io/client-socket.js'
 import { create } from '../support/requests.js'
 import { catchUp } from './apache.js'
 
-interface Acknowledged {
+interface AcknowledgedWrite {
   readonly path: string
   readonly sent: number
   readonly answered: number
@@ -16,7 +16,7 @@ const folder = '/written'
 const replyTimeout = 5000
 
 export class ValidatedWriters {
-  readonly acknowledged: Acknowledged[] = []
+  readonly acknowledged: AcknowledgedWrite[] = []
   /** The longest time without an answer to any client, in milliseconds. */
   maxPause = 0
   /** Sessions that ended, though their clients reconnected in time. */
@@ -133,7 +133,10 @@ async function readCreated(port: number): Promise<ReadonlyMap<string, bigint>> {
 }
 
 /** A write that was sent after another's answer must have a later zxid. */
-function outOfOrder(all: readonly Acknowledged[], zxids: ReadonlyMap<string, bigint>): string | undefined {
+function outOfOrder(
+  all: readonly AcknowledgedWrite[],
+  zxids: ReadonlyMap<string, bigint>,
+): string | undefined {
   const answered = all.toSorted((one, other) => one.answered - other.answered)
   let newest = -1n
   let next = 0

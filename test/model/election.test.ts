@@ -30,7 +30,7 @@ import { compareDelays, compareDiskLife, diskLife, lostRoles } from './election/
 import { portProgram } from './election/port-commands.js'
 import { compareSilences, silences } from './election/silent-voters.js'
 import { findPaths } from './election/spec-paths.js'
-import { Reached } from './election/spec-server.js'
+import { ProgramCoverage } from './election/spec-server.js'
 import { TransitionCoverage } from './support/transition-coverage.js'
 
 /** All others vote for the last of them. Chance rarely lets a server hear from four others before it decides. */
@@ -61,17 +61,17 @@ test.serial('each transition of the server cites the rule of its counterpart in 
 test.serial(
   'ELECTION-35, ELECTION-44, ELECTION-48, ELECTION-49, ELECTION-77: quorums, deadlines and desertions are the spec’s',
   (t) => {
-    const reached = new Reached()
+    const coverage = new ProgramCoverage()
     const alone = { quorums: [majority([1])], observers: [] }
     fc.assert(
-      fc.property(aimedProgram, (program) => compareVotes(program, reached)),
+      fc.property(aimedProgram, (program) => compareVotes(program, coverage)),
       {
         numRuns: runs(7500),
         examples: [unanimous(alone, []), unanimous(three, [2, 3]), unanimous(five, [2, 3, 4, 5])],
       },
     )
-    t.true(reached.early.has(0) && reached.early.has(2) && reached.early.has(4), 'ELECTION-49')
-    t.true(reached.desertions > 0, 'ELECTION-48')
+    t.true(coverage.early.has(0) && coverage.early.has(2) && coverage.early.has(4), 'ELECTION-49')
+    t.true(coverage.desertions > 0, 'ELECTION-48')
   },
 )
 
@@ -87,17 +87,17 @@ test.serial(
   'ELECTION-23 to ELECTION-62: paths through the spec take every transition of both machines',
   async (t) => {
     const coverage = new TransitionCoverage()
-    const reached = new Reached()
+    const programCoverage = new ProgramCoverage()
     // A voter and an observer.
     for (const { paths, steps } of [2, 4].map(findPaths)) {
-      await coverage.during(() => steps.forEach((program) => compareVotes(program, reached)))
+      await coverage.during(() => steps.forEach((program) => compareVotes(program, programCoverage)))
       // The other comparisons compile the spec's machine. Here xstate itself runs it.
-      for (const program of paths) compareVotes(program, reached, stepElection)
+      for (const program of paths) compareVotes(program, programCoverage, stepElection)
     }
     t.deepEqual(coverage.missed(electionMachine), [])
     t.deepEqual(coverage.missed(specMachine), [])
     const expected = [23, 24, 25, 32, 33, 34, 35, 36, 37, 40, 41, 42, 44, 46, 47, 52, 54, 55, 58, 61, 62]
-    for (const rule of expected) t.true(reached.rules.has(`ELECTION-${rule}`), `ELECTION-${rule}`)
+    for (const rule of expected) t.true(programCoverage.rules.has(`ELECTION-${rule}`), `ELECTION-${rule}`)
   },
 )
 
@@ -125,7 +125,9 @@ test.serial(
 test.serial(
   'ELECTION-38, ELECTION-63: a member sends what the spec sends, and repeats it only where that helps',
   async (t) => {
-    const compared = fc.asyncProperty(memberProgram, (program) => compareMember(program, new Reached()))
+    const compared = fc.asyncProperty(memberProgram, (program) =>
+      compareMember(program, new ProgramCoverage()),
+    )
     await t.notThrowsAsync(fc.assert(compared, { numRuns: runs(750) }))
   },
 )
@@ -133,7 +135,7 @@ test.serial(
 test.serial(
   'ELECTION-20 to ELECTION-62: state, vote, round and messages are the spec’s after every event',
   (t) => {
-    const compared = fc.property(anyProgram, (program) => compareVotes(program, new Reached()))
+    const compared = fc.property(anyProgram, (program) => compareVotes(program, new ProgramCoverage()))
     t.notThrows(() => fc.assert(compared, { numRuns: Number(process.env['COMPARE_RUNS'] ?? runs(5000)) }))
   },
 )

@@ -6,7 +6,7 @@ import test, { type ExecutionContext } from 'ava'
 import type { Txn } from '../../src/core/tree/txn.js'
 import type { Report } from '../../src/postmortem/report.js'
 import { temporaryFolder } from '../support/folders.js'
-import { at, create, type Made, makeFolders, versionOf, writes } from './made-files.js'
+import { at, create, type FileContents, makeFolders, versionOf, writes } from './made-files.js'
 import { reportOf, run } from './run-postmortem.js'
 
 function emptiesNothing(t: ExecutionContext, { advice }: Report): void {
@@ -17,7 +17,7 @@ function emptiesNothing(t: ExecutionContext, { advice }: Report): void {
 }
 
 const agreed = [...writes(1, 1, 4), ...writes(2, 1, 3)]
-const odd: Readonly<Record<string, Made>> = {
+const odd: Readonly<Record<string, FileContents>> = {
   'its snapshot has writes that the next epoch lacks': { snapshot: writes(1, 1, 6), log: writes(2, 1, 3) },
   'its log has writes that the next epoch lacks': { log: [...writes(1, 1, 6), ...writes(2, 1, 3)] },
 }

@@ -4,11 +4,15 @@ import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import type { Report } from '../../src/postmortem/report.js'
 import { temporaryFolder } from '../support/folders.js'
-import { type Made, makeFolders, writes } from './made-files.js'
+import { type FileContents, makeFolders, writes } from './made-files.js'
 import { reportOf } from './run-postmortem.js'
 
 /** Three voters and an observer. */
-function reportOn(t: ExecutionContext, observer: number, ...servers: readonly Made[]): Promise<Report> {
+function reportOn(
+  t: ExecutionContext,
+  observer: number,
+  ...servers: readonly FileContents[]
+): Promise<Report> {
   const folder = makeFolders(temporaryFolder(t), ...servers)
   const sids = [1, 2, 3, 4]
   const list = sids.map((sid) => `server.${sid}=zk${sid}:2888:3888${sid === observer ? ':observer' : ''}\n`)
@@ -47,7 +51,7 @@ test('emptied servers meet a voter with the right data', async (t) => {
 function reportWith(
   t: ExecutionContext,
   weights: readonly number[],
-  ...servers: readonly Made[]
+  ...servers: readonly FileContents[]
 ): Promise<Report> {
   const folder = makeFolders(temporaryFolder(t), ...servers)
   const lines = weights.map((weight, at) => `server.${at + 1}=zk:2888:3888\nweight.${at + 1}=${weight}\n`)

@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import { temporaryFolder } from '../support/folders.js'
-import { at, type Made, makeFolders, writes } from './made-files.js'
+import { at, type FileContents, makeFolders, writes } from './made-files.js'
 import { reportOf } from './run-postmortem.js'
 
 const log = writes(1, 1, 8)
@@ -49,8 +49,8 @@ test('a clock that is seconds behind the leader’s hides no fatal error', async
 test('a record above the default jute.maxbuffer is a warning, in a log or in a snapshot', async (t) => {
   const setData = (version: number, size: number) =>
     at(1, 8 + version, { op: 'setData', path: '/1-1', data: Buffer.alloc(size), version })
-  const warns = async (made: Made) =>
-    /Warning: .*jute\.maxbuffer/.test((await reportOf(makeFolders(temporaryFolder(t), made))).sentence)
+  const warns = async (contents: FileContents) =>
+    /Warning: .*jute\.maxbuffer/.test((await reportOf(makeFolders(temporaryFolder(t), contents))).sentence)
   t.true(await warns({ log: [...log, setData(1, 2_100_000), setData(2, 1)] }))
   t.true(await warns({ snapshot: [...log, setData(1, 2_100_000)], log: writes(1, 10, 10) }))
   t.false(await warns({ log: [...log, setData(1, 2_000_000)] }))

@@ -7,7 +7,7 @@ import { knownBugs, possibleIn } from '../../src/postmortem/causes/known-bugs.js
 import { readLine } from '../../src/postmortem/server-logs/read-line.js'
 import { emptyLog } from '../../src/postmortem/server-logs/server-log.js'
 import { temporaryFolder } from '../support/folders.js'
-import { type Made, makeFolders, writes } from './made-files.js'
+import { type FileContents, makeFolders, writes } from './made-files.js'
 import { reportOf } from './run-postmortem.js'
 
 const history = [...writes(1, 1, 5), ...writes(2, 1, 5)]
@@ -16,7 +16,7 @@ const history = [...writes(1, 1, 5), ...writes(2, 1, 5)]
 function reportWith(
   t: ExecutionContext,
   logs: Record<string, readonly string[]>,
-  first: Made = { log: history },
+  first: FileContents = { log: history },
 ) {
   const folder = makeFolders(temporaryFolder(t), first, { log: history }, { log: history })
   for (const [name, lines] of Object.entries(logs)) writeFileSync(join(folder, 'zk1', name), lines.join('\n'))

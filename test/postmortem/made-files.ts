@@ -48,7 +48,7 @@ export function withDigests(transactions: readonly Transaction[], version = dige
   })
 }
 
-export interface Made {
+export interface FileContents {
   readonly log: readonly Transaction[]
   /** The transactions of its only snapshot. */
   readonly snapshot?: readonly Transaction[]
@@ -58,9 +58,9 @@ export interface Made {
 export const versionOf = (folder: string, sid: number): string => join(folder, `zk${sid}/data/version-2`)
 
 /** Servers 1, 2, ... */
-export function makeFolders(folder: string, ...servers: readonly Made[]): string {
-  servers.forEach((made, place) => {
-    const { log, snapshot = [], currentEpoch = epochOf(log.at(-1)?.header.zxid ?? 0n) } = made
+export function makeFolders(folder: string, ...servers: readonly FileContents[]): string {
+  servers.forEach((contents, place) => {
+    const { log, snapshot = [], currentEpoch = epochOf(log.at(-1)?.header.zxid ?? 0n) } = contents
     const version = versionOf(folder, place + 1)
     mkdirSync(version, { recursive: true })
     writeFileSync(join(version, '../myid'), `\uFEFF${place + 1}\r\n`)

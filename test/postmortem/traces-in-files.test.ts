@@ -15,19 +15,19 @@ import type { Report } from '../../src/postmortem/report.js'
 import { FileDisk } from '../../src/server/io/disk/file-disk.js'
 import { leaveFiles } from '../../src/server/storage/left-files.js'
 import { temporaryFolder } from '../support/folders.js'
-import { at, create, type Made, makeFolders, versionOf, writes } from './made-files.js'
+import { at, create, type FileContents, makeFolders, versionOf, writes } from './made-files.js'
 import { reportOf, run } from './run-postmortem.js'
 
 const all = [...writes(1, 1, 4), ...writes(2, 1, 3)]
-const whole: Made = { log: all }
-const purged: Made = { snapshot: all.slice(0, 5), log: all.slice(5) }
+const whole: FileContents = { log: all }
+const purged: FileContents = { snapshot: all.slice(0, 5), log: all.slice(5) }
 const setData = (text: string, version: number) =>
   ({ op: 'setData', path: '/1-1', data: Buffer.from(text), version }) as const
 const changed = [...writes(1, 1, 1), at(1, 2, setData('old', 1)), at(1, 3, setData('new', 2))]
 const ephemeral = [at(1, 1, create('/held', true))]
 
 const cases: Readonly<
-  Record<string, readonly [servers: readonly Made[], verdict: Report['verdict'], sentence: RegExp]>
+  Record<string, readonly [servers: readonly FileContents[], verdict: Report['verdict'], sentence: RegExp]>
 > = {
   'a server is behind': [[whole, whole, { log: writes(1, 1, 2) }], 'clean', /^no difference/],
   'a stopped leader has proposals that nobody got': [

@@ -10,13 +10,13 @@ import { isApacheInstalled, startApache } from '../interop/apache.js'
 import { temporaryFolder } from '../support/folders.js'
 import { ifInstalled } from '../support/skips.js'
 import { filesIn } from './find-writes.js'
-import { at, create, type Made, makeFolders, withDigests, writes } from './made-files.js'
+import { at, create, type FileContents, makeFolders, withDigests, writes } from './made-files.js'
 import { reportOf, run } from './run-postmortem.js'
 
 const history = [...writes(1, 1, 4), at(1, 5, create('/1-2/child'))]
 const logged = withDigests(history)
 const [whole, lacking] = [history.slice(0, 3), [history[0]!, history[2]!]]
-const onAll = (folder: string, made: Made) => makeFolders(folder, made, made, made)
+const onAll = (folder: string, contents: FileContents) => makeFolders(folder, contents, contents, contents)
 
 test('right digests leave the verdict clean', async (t) => {
   const { verdict, unknowns } = await reportOf(onAll(temporaryFolder(t), { snapshot: whole, log: logged }))

@@ -73,12 +73,12 @@ test('SERVICE-73: a restored tree replaces all, sessions end, and later writes s
   await client.request(createWithData('/later'))
   await client.request({ op: 'setData', path: '/kept', data: null, version: -1 })
   const { sessionId } = client
-  const restored = await server.backup.restore(bytesOf(backup.subarray(0, 50), backup.subarray(50)))
-  t.true(restored.zxid > zxid)
+  const tree = await server.backup.restore(bytesOf(backup.subarray(0, 50), backup.subarray(50)))
+  t.true(tree.zxid > zxid)
   // SERVICE-74: its session has ended, whether or not the snapshot had it.
   const again = await connectClient({ port: server.port, sessionId, passwd: client.passwd })
   t.is(again.sessionId, 0n)
-  const other = await connectClient({ port: server.port, lastZxidSeen: restored.zxid - 1n })
+  const other = await connectClient({ port: server.port, lastZxidSeen: tree.zxid - 1n })
   t.is(await errOf(other, exists('/kept')), ErrorCode.Ok)
   t.is(await errOf(other, exists('/later')), ErrorCode.NoNode)
   t.is(await errOf(other, exists('/ephemeral')), ErrorCode.NoNode)
@@ -86,7 +86,7 @@ test('SERVICE-73: a restored tree replaces all, sessions end, and later writes s
   await other.close()
   await server.stop()
   // SERVICE-73: nothing of the earlier history is read again, and it is kept.
-  t.true(readdirSync(join(dataDir, 'version-2')).includes(`replaced.${restored.zxid.toString(16)}`))
+  t.true(readdirSync(join(dataDir, 'version-2')).includes(`replaced.${tree.zxid.toString(16)}`))
   server = await start(dataDir)
   t.deepEqual(server.core.state.tree.childNames(server.core.state.tree.get('/')!).sort(), [
     'after',
@@ -97,13 +97,10 @@ test('SERVICE-73: a restored tree replaces all, sessions end, and later writes s
   t.is(server.core.state.tree.digest?.mismatches, 0)
   const next = await server.backup.snapshot()
   const lines: string[] = []
-  await snapshotDiff(
-    [file.replace('version-2', `version-2/replaced.${restored.zxid.toString(16)}`), next.file],
-    {
-      line: (line) => void lines.push(line),
-      flush: async () => {},
-    },
-  )
+  await snapshotDiff([file.replace('version-2', `version-2/replaced.${tree.zxid.toString(16)}`), next.file], {
+    line: (line) => void lines.push(line),
+    flush: async () => {},
+  })
   t.deepEqual(lines.slice(1), [
     '+ /after  6 bytes',
     '- /ephemeral  10 bytes',

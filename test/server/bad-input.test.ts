@@ -5,7 +5,7 @@
 import test from 'ava'
 import fc from 'fast-check'
 import { ErrorCode, openAcl } from '../../spec/vocabulary/index.js'
-import { ConnectionClosed } from '../../src/client/recorded-events.js'
+import { ConnectionClosedError } from '../../src/client/recorded-events.js'
 import { connectClient, openClient } from '../../src/client/io/client-socket.js'
 import { JuteWriter, writeConnectRequest, writeRequest } from '../../src/core/wire/index.js'
 import { request as anyRequest } from '../support/arbitraries.js'
@@ -145,7 +145,7 @@ test('SESSION-42: a wrong password is rejected like an unknown session, with one
 test('SESSION-47: a client that has seen a later zxid is turned away without a word', async (t) => {
   await withAnotherClient(t, async (scene) => {
     await t.throwsAsync(connectClient({ port: scene.port, lastZxidSeen: 1n << 40n }), {
-      instanceOf: ConnectionClosed,
+      instanceOf: ConnectionClosedError,
     })
     onlyLogLine(t, scene, /later zxid/)
   })

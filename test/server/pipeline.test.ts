@@ -3,7 +3,7 @@
 import test from 'ava'
 import { OpCode, openAcl, type Request } from '../../spec/vocabulary/index.js'
 import { JuteWriter, writeRequest } from '../../src/core/wire/index.js'
-import type { Pending } from '../../src/server/pipeline/session-order.js'
+import type { PendingRequest } from '../../src/server/pipeline/session-order.js'
 import { LocalReplication } from '../../src/server/replication/local-replication.js'
 import type { Decision } from '../../src/server/replication/replication.js'
 import { Bench } from '../support/bench.js'
@@ -213,14 +213,14 @@ test('maxClientCnxns bounds the connections from one address, maxCnxns those fro
 /** A server whose `sync` is answered by another one. */
 class HeldSyncs extends LocalReplication {
   static last: HeldSyncs
-  private readonly held: Pending[] = []
+  private readonly held: PendingRequest[] = []
 
   constructor(...parts: ConstructorParameters<typeof LocalReplication>) {
     super(...parts)
     HeldSyncs.last = this
   }
 
-  override sync(...pending: Pending[]): boolean {
+  override sync(...pending: PendingRequest[]): boolean {
     this.held.push(...pending)
     return false
   }

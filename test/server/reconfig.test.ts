@@ -9,7 +9,13 @@ import { LocalReplication } from '../../src/server/replication/local-replication
 import type { Reconfiguration } from '../../src/server/replication/reconfiguration.js'
 import { JuteReader, readReplyHeader, readResult, readWatcherEvent } from '../../src/core/wire/index.js'
 import { Bench } from '../support/bench.js'
-import { type Asked, type Places, reconfigOf, requests, requestsToOne } from '../support/reconfig-requests.js'
+import {
+  type ReconfigCase,
+  type Places,
+  reconfigOf,
+  requests,
+  requestsToOne,
+} from '../support/reconfig-requests.js'
 
 const places: Places = {
   at: (sid, host = '127.0.0.1') => `${host}:${2880 + sid}:${3880 + sid}`,
@@ -24,7 +30,7 @@ const path = '/zookeeper/config'
 const superDigest = `super:${createHash('sha1').update('super:test').digest('base64')}`
 
 /** A leader that is in sync with all servers of its configuration, and a client. */
-class Led {
+class LeaderFixture {
   isPending = false
   readonly proposed: EnsembleConfig[] = []
   readonly bench: Bench
@@ -70,49 +76,50 @@ function reply(bench: Bench, asked: Parameters<typeof reconfigOf>[0]) {
   return err === ErrorCode.Ok ? { err, zxid, result: readResult('reconfig', reader) } : { err, zxid }
 }
 
-function answers(led: Led, all: readonly Asked[]) {
+function answers(fixture: LeaderFixture, all: readonly ReconfigCase[]) {
   const names = new Map(Object.entries(ErrorCode).map(([name, code]) => [code as number, name]))
-  return all.map(({ title, ask }) => [title, names.get(reply(led.bench, ask(places)).err)])
+  return all.map(({ title, ask }) => [title, names.get(reply(fixture.bench, ask(places)).err)])
 }
 
 test('RECONFIGURATION-10 to RECONFIGURATION-15: good and bad requests', (t) => {
-  const expected = (all: readonly Asked[]) => all.map(({ title, apache, ours = apache }) => [title, ours])
-  const two = new Led([1, 2])
+  const expected = (all: readonly ReconfigCase[]) =>
+    all.map(({ title, apache, ours = apache }) => [title, ours])
+  const two = new LeaderFixture([1, 2])
   t.deepEqual(answers(two, requests), expected(requests))
-  t.deepEqual(answers(new Led([1], false), requestsToOne), expected(requestsToOne))
+  t.deepEqual(answers(new LeaderFixture([1], false), requestsToOne), expected(requestsToOne))
   t.deepEqual(two.proposed, [])
 })
 
 test('RECONFIGURATION-14: if there are groups, only a whole list changes the members', (t) => {
-  const { bench } = new Led([1, 2], true, 'group.1=1:2\n')
+  const { bench } = new LeaderFixture([1, 2], true, 'group.1=1:2\n')
   t.is(reply(bench, { leavingServers: '7' }).err, ErrorCode.BadArguments)
   const newMembers = textOf(0n, 1, 2)
   t.is(reply(bench, { newMembers }).err, ErrorCode.NoAuth)
 })
 
 test('RECONFIGURATION-11: nothing else is looked at while a change is pending, and a moved session comes first', (t) => {
-  const led = new Led([1, 2])
-  led.isPending = true
-  t.is(reply(led.bench, { curConfigId: 5n }).err, ErrorCode.ReconfigInProgress)
-  led.bench.core.context.parts.sessions.claim(led.bench.sessionOf(1), 2n)
-  led.bench.send(1, 8, reconfigOf({}))
-  t.deepEqual(led.bench.logged.at(-1)!.txn, { op: 'error', err: ErrorCode.SessionMoved })
+  const fixture = new LeaderFixture([1, 2])
+  fixture.isPending = true
+  t.is(reply(fixture.bench, { curConfigId: 5n }).err, ErrorCode.ReconfigInProgress)
+  fixture.bench.core.context.parts.sessions.claim(fixture.bench.sessionOf(1), 2n)
+  fixture.bench.send(1, 8, reconfigOf({}))
+  t.deepEqual(fixture.bench.logged.at(-1)!.txn, { op: 'error', err: ErrorCode.SessionMoved })
 })
 
 test('RECONFIGURATION-20, RECONFIGURATION-60 to RECONFIGURATION-63: a change is proposed with its zxid as version, and clients see it', (t) => {
-  const led = new Led([1, 2])
-  const { bench } = led
+  const fixture = new LeaderFixture([1, 2])
+  const { bench } = fixture
   const refused = reply(bench, {})
   t.is(refused.err, ErrorCode.NoAuth)
-  led.becomeSuper()
+  fixture.becomeSuper()
   bench.connect(2)
   bench.send(2, 1, { op: 'addWatch', path, mode: 0 })
   bench.sent.delete(2)
   const joiningServers = `server.3=${places.at(3)}:participant;5003`
   const { zxid, result } = reply(bench, { joiningServers })
 
-  const [next] = led.proposed
-  t.is(led.proposed.length, 1)
+  const [next] = fixture.proposed
+  t.is(fixture.proposed.length, 1)
   t.is(next!.version, zxid)
   t.deepEqual([...next!.members.keys()], [1n, 2n, 3n])
   const text = textOf(zxid, 1, 2, 3).replace('\nversion', ';0.0.0.0:5003\nversion')

@@ -1,6 +1,6 @@
 /** The log tells who was refused or disconnected, of which session, and why; not more often than somebody can read. */
 import test, { type ExecutionContext } from 'ava'
-import { ConnectionClosed } from '../../src/client/recorded-events.js'
+import { ConnectionClosedError } from '../../src/client/recorded-events.js'
 import { connectClient } from '../../src/client/io/client-socket.js'
 import { passwordOf } from '../../src/core/session/password.js'
 import { formatHex } from '../../src/core/tree/zxid.js'
@@ -73,7 +73,7 @@ test('a throttled handshake is counted once, and logged', async (t) => {
     'connection_throttle_tokens=1',
     'connection_throttle_fill_time=9999999',
   ])
-  await t.throwsAsync(connectClient({ port: server.port }), { instanceOf: ConnectionClosed })
+  await t.throwsAsync(connectClient({ port: server.port }), { instanceOf: ConnectionClosedError })
   t.is(server.core.context.metrics.rejected.value, 1)
   await fieldsOf(t, lines, /too many sessions are opened at once/)
 })

@@ -2,7 +2,7 @@
 // runner: computes
 import test, { type ExecutionContext } from 'ava'
 import { ErrorCode, EventType, KeeperState, type Request } from '../../spec/vocabulary/index.js'
-import { ClientHistory, type Shared } from '../../src/simulate/ensemble/oracle/client-history.js'
+import { ClientHistory, type SharedHistory } from '../../src/simulate/ensemble/oracle/client-history.js'
 import { validateHandshake } from '../../src/simulate/ensemble/oracle/handshake.js'
 import { SpecOrder } from '../../src/simulate/ensemble/oracle/spec-order.js'
 import { Violation } from '../../src/simulate/ensemble/oracle/violation.js'
@@ -32,7 +32,7 @@ function client(request = set, localSessions = false) {
   if (localSessions) order.openLocal(session, 4000)
   const header = { clientId: session, cxid: 0, zxid: 1n, time: 1, type: -10 }
   order.take({ header, txn: { op: 'createSession', timeOut: 4000 } })
-  const shared: Shared = {
+  const shared: SharedHistory = {
     order,
     acknowledged: 0n,
     unvalidated: 0,

@@ -1,10 +1,10 @@
 /** Servers that serve again once an operator has copied configuration files to them. */
 // runner: computes, large
 import test from 'ava'
-import type { Timed } from '../../src/simulate/ensemble/fault.js'
+import type { TimedFault } from '../../src/simulate/ensemble/fault.js'
 import { runSchedule } from '../../src/simulate/ensemble/run-schedule.js'
 
-const run = (faults: readonly Timed[]) =>
+const run = (faults: readonly TimedFault[]) =>
   runSchedule({ seed: 1, servers: 3, observers: 0, clients: 1, duration: 12_000, faults })
 
 test.serial('RECONFIGURATION-86: a server finds voters that moved while it was down', async (t) => {
@@ -35,7 +35,7 @@ test.serial(
 test.serial(
   'RECONFIGURATION-48: a joiner that is ahead, and one that knows of no change, need no file either',
   async (t) => {
-    const faults: readonly Timed[] = [
+    const faults: readonly TimedFault[] = [
       { at: 4000, fault: { type: 'reconfigure', voters: [5], observers: [], moved: [] } },
       { at: 8000, fault: { type: 'cut', from: 5, to: 1, for: 2500 } },
       { at: 8000, fault: { type: 'slowDisk', sid: 5, factor: 1000, for: 1500 } },

@@ -14,12 +14,12 @@ const seeds = Number(process.env['SIMULATED_ENSEMBLES'] ?? 5)
 /** Milliseconds of simulated time: with few seeds, quick ones. */
 const duration = process.env['SIMULATED_ENSEMBLES'] === undefined ? 15_000 : 40_000
 
-interface Searched extends Size {
+interface SearchSize extends Size {
   /** The kinds of faults; all by default. */
   readonly only?: readonly Fault['type'][]
 }
 
-const searches: readonly Searched[] = [
+const searches: readonly SearchSize[] = [
   { servers: 3, observers: 1, clients: 4, duration },
   { servers: 5, observers: 0, clients: 4, duration },
   { servers: 3, observers: 0, clients: 3, duration },

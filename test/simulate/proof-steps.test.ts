@@ -2,7 +2,7 @@
 // runner: computes, large
 import test from 'ava'
 import { drawSchedule } from '../../src/simulate/ensemble/draw-schedule.js'
-import type { Fault, Schedule, Timed } from '../../src/simulate/ensemble/fault.js'
+import type { Fault, Schedule, TimedFault } from '../../src/simulate/ensemble/fault.js'
 import { runSchedule } from '../../src/simulate/ensemble/run-schedule.js'
 import { scheduleText } from '../../src/simulate/ensemble/schedule-file.js'
 import { SimulatedEnsemble } from '../../src/simulate/ensemble/simulated-ensemble.js'
@@ -18,14 +18,14 @@ const only: readonly Fault['type'][] = [
 ]
 
 /** The likely leaders are muted in turn. They log forwarded writes, which the next leader lacks. */
-function mutings(servers: number, count: number): Timed[] {
+function mutings(servers: number, count: number): TimedFault[] {
   const sids = Array.from({ length: servers }, (_, at) => servers - at)
   return sids
     .slice(0, count)
     .flatMap((from, at) =>
       sids
         .filter((to) => to !== from)
-        .map((to): Timed => ({ at: 2000 + at * 4000, fault: { type: 'cut', from, to, for: 4000 } })),
+        .map((to): TimedFault => ({ at: 2000 + at * 4000, fault: { type: 'cut', from, to, for: 4000 } })),
     )
 }
 
@@ -40,7 +40,7 @@ function stormy(seed: number, servers: number): Schedule {
   return { seed, ...size, faults: [...mutings(servers, 2), ...faults] }
 }
 
-const three = (faults: readonly Timed[], observers = 0): Schedule => ({
+const three = (faults: readonly TimedFault[], observers = 0): Schedule => ({
   seed: 1,
   servers: 3,
   observers,

@@ -10,7 +10,7 @@ import type { Client } from '../../src/client/recipes/client.js'
 import { drawSchedule } from '../../src/simulate/ensemble/draw-schedule.js'
 import { runSchedule } from '../../src/simulate/ensemble/run-schedule.js'
 import { LockWorkload } from '../../src/simulate/recipes/lock-workload.js'
-import type { Committed } from '../../src/simulate/recipes/recipe-workload.js'
+import type { CommittedState } from '../../src/simulate/recipes/recipe-workload.js'
 import { workloads } from '../../src/simulate/recipes/workloads.js'
 import { recipesKeepRules, size } from '../support/simulation/simulated-recipes.js'
 import { firstSeed } from '../support/runs.js'
@@ -80,7 +80,7 @@ async function careless(client: Client, folder: string, { signal }: Call) {
 
 test('LOCK-13, LOCK-41: a client that takes the lock without looking again is detected', async (t) => {
   const schedule = { seed: 1, ...size, clients: 8, recipes: ['lock'], faults: [] }
-  const recipes = { lock: (committed: Committed) => new LockWorkload(committed, careless) }
+  const recipes = { lock: (state: CommittedState) => new LockWorkload(state, careless) }
   const { violation, story } = await runSchedule(schedule, { recipes })
   t.is(violation?.rule, 'LOCK-41')
   t.regex(story.at(-1)!, /has the lock with token 0x/)

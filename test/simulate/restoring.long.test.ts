@@ -2,13 +2,13 @@
 // runner: computes
 import test from 'ava'
 import { Random } from '../../src/base/random/random.js'
-import type { Fault, Timed } from '../../src/simulate/ensemble/fault.js'
+import type { Fault, TimedFault } from '../../src/simulate/ensemble/fault.js'
 import { demandSound, restoreWith } from '../support/simulation/restored-ensemble.js'
 
 const seeds = 60
 
 /** Up to three faults, most of them of the leader, in the moments in which the data are replaced and taken over. */
-function drawFaults(random: Random, leader: number): readonly Timed[] {
+function drawFaults(random: Random, leader: number): readonly TimedFault[] {
   return Array.from({ length: 1 + random.below(3) }, () => {
     const sid = random.below(3) === 0 ? 1 + random.below(3) : leader
     const duration = 100 + random.below(6000)

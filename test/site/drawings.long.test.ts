@@ -27,7 +27,7 @@ const measure = `(() => {
   }
 })()`
 
-interface Measured {
+interface DrawingMeasures {
   readonly texts: number
   readonly smallest: number
   readonly cut: readonly string[]
@@ -42,7 +42,7 @@ test('a screen shows all of a drawing with text of 11 pixels or more, and a phon
     await go(`${name}.html`)
     for (const width of [1440, 390]) {
       await page.setViewportSize({ width, height: 850 })
-      const { texts, smallest, cut, overflow } = await page.evaluate<Measured>(measure)
+      const { texts, smallest, cut, overflow } = await page.evaluate<DrawingMeasures>(measure)
       t.true(texts > 0 && smallest >= 10.99, `${name} at ${width}: ${smallest} px`)
       t.is(overflow, 0, `${name} at ${width}`)
       t.deepEqual(

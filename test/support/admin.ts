@@ -13,7 +13,7 @@ interface Answer {
   readonly text: string
 }
 
-interface Asked {
+interface HttpOptions {
   readonly method?: string
   readonly headers?: Readonly<Record<string, string>>
   readonly body?: string | Buffer
@@ -38,7 +38,7 @@ export async function adminFor(
 export function ask(
   port: number,
   path: string,
-  { method = 'GET', headers, body, tls }: Asked = {},
+  { method = 'GET', headers, body, tls }: HttpOptions = {},
 ): Promise<Answer> {
   return new Promise((resolve, reject) => {
     const to = { port, host: '127.0.0.1', path, method, agent: false, ...(headers && { headers }) } as const

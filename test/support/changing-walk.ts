@@ -9,7 +9,7 @@ import { create } from './requests.js'
 
 const max = 6
 
-interface Walked {
+interface WalkResult {
   readonly members: ChangingMembers
   /** How often each kind of step was taken, and each answer to a `reconfig`. */
   readonly counts: Readonly<Record<string, number>>
@@ -17,13 +17,17 @@ interface Walked {
 }
 
 /** To look into a walk that fails. */
-interface Watching {
+interface WalkHooks {
   readonly logger?: (sid: number) => Logger
   readonly made?: (members: ChangingMembers) => void
 }
 
 /** Throws if the ensemble doesn't recover, or has lost an acknowledged write. */
-export async function walk(seed: number, steps: number, { logger, made }: Watching = {}): Promise<Walked> {
+export async function walk(
+  seed: number,
+  steps: number,
+  { logger, made }: WalkHooks = {},
+): Promise<WalkResult> {
   const random = new Random(seed, 7)
   const members = new ChangingMembers(seed, {}, logger)
   made?.(members)

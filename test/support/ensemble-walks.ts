@@ -30,15 +30,15 @@ export function watched<Context, Event>(
     state: string,
     context: Context,
     event: Event,
-    taken: ReturnType<Stepper<Context, Event>['step']>,
+    step: ReturnType<Stepper<Context, Event>['step']>,
   ) => void,
 ): Stepper<Context, Event> {
   return {
     can: (state, context, event) => stepper.can(state, context, event),
     step(state, context, event) {
-      const taken = stepper.step(state, context, event)
-      tell(state, context, event, taken)
-      return taken
+      const machineStep = stepper.step(state, context, event)
+      tell(state, context, event, machineStep)
+      return machineStep
     },
   }
 }

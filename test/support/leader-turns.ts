@@ -16,7 +16,7 @@ export const commit = (zxid: bigint): LeaderMessage => ({ type: 'COMMIT', zxid }
 const newLeader: LeaderMessage = { type: 'NEWLEADER', epoch: 2, config: null }
 export const uptodate: LeaderMessage = { type: 'UPTODATE', zxid: -1n }
 
-type Said = { readonly type: LeaderEvent['type'] } & Readonly<Record<string, unknown>>
+type LeaderInput = { readonly type: LeaderEvent['type'] } & Readonly<Record<string, unknown>>
 
 export class LeaderTurns {
   private state = 'elected'
@@ -34,7 +34,7 @@ export class LeaderTurns {
   }
 
   /** A message from a follower. */
-  heard(from: number, message: Said, ...then: [number, LeaderMessage][]) {
+  heard(from: number, message: LeaderInput, ...then: [number, LeaderMessage][]) {
     this.turn(said(from, message), this.state, ...then)
   }
 
@@ -69,6 +69,6 @@ export class LeaderTurns {
   }
 }
 
-function said(from: number, message: Said) {
+function said(from: number, message: LeaderInput) {
   return { type: message.type, learner: { id: from }, message }
 }

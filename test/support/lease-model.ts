@@ -2,7 +2,7 @@
  * A small system with a bug, for tests of counterexamples: two clients and a lock with a lease. With `lease: true` the lease
  * can end while the holder still works.
  */
-import type { Model, Told } from '../../src/check/model/model.js'
+import type { Model, StepDescription } from '../../src/check/model/model.js'
 
 export interface Lease {
   readonly clients: readonly ('idle' | 'waits' | 'works' | 'down')[]
@@ -46,7 +46,7 @@ function next(state: Lease, action: LeaseAction): Lease {
   }
 }
 
-function tell(before: Lease, action: LeaseAction): Told {
+function tell(before: Lease, action: LeaseAction): StepDescription {
   const rules = ['LEASE-1']
   switch (action.kind) {
     case 'ask': {

@@ -9,7 +9,7 @@ export interface Places {
   readonly outside: string
 }
 
-export interface Asked {
+export interface ReconfigCase {
   readonly title: string
   readonly ask: (places: Places) => Partial<ReconfigRequest>
   /** NoAuth for a valid request: the client may not change the configuration. */
@@ -28,13 +28,13 @@ export const reconfigOf = (asked: Partial<ReconfigRequest>): ReconfigRequest => 
 })
 
 const whole =
-  (...lines: readonly string[]): Asked['ask'] =>
+  (...lines: readonly string[]): ReconfigCase['ask'] =>
   (places) => ({ newMembers: filled(lines, places) })
 const joining =
-  (...lines: readonly string[]): Asked['ask'] =>
+  (...lines: readonly string[]): ReconfigCase['ask'] =>
   (places) => ({ joiningServers: filled(lines, places) })
 const leaving =
-  (leavingServers: string): Asked['ask'] =>
+  (leavingServers: string): ReconfigCase['ask'] =>
   () => ({ leavingServers })
 
 /** `@3` is the address of server 3, `@3o` the one that is no loopback address, `OUT` that address alone. */
@@ -47,7 +47,12 @@ function filled(lines: readonly string[], { at, outside }: Places): string {
     .replaceAll('OUT', outside)
 }
 
-const rows: readonly (readonly [title: string, ask: Asked['ask'], apache: ErrorName, ours?: ErrorName])[] = [
+const rows: readonly (readonly [
+  title: string,
+  ask: ReconfigCase['ask'],
+  apache: ErrorName,
+  ours?: ErrorName,
+])[] = [
   ['a whole list', whole('server.1=@1;5001', 'server.2=@2;5002'), 'NoAuth'],
   ['a whole list in lines', whole('server.1=@1;5001\nserver.2=@2;5002'), 'NoAuth'],
   ['a whole list without client ports', whole('server.1=@1', 'server.2=@2'), 'NoAuth'],
@@ -170,7 +175,7 @@ const rows: readonly (readonly [title: string, ask: Asked['ask'], apache: ErrorN
   ],
 ]
 
-export const requests: readonly Asked[] = rows.map(([title, ask, apache, ours]) => ({
+export const requests: readonly ReconfigCase[] = rows.map(([title, ask, apache, ours]) => ({
   title,
   ask,
   apache,
@@ -178,7 +183,7 @@ export const requests: readonly Asked[] = rows.map(([title, ask, apache, ours]) 
 }))
 
 /** The answers of an ensemble of server 1 alone, with `standaloneEnabled=false`. */
-export const requestsToOne: readonly Asked[] = [
+export const requestsToOne: readonly ReconfigCase[] = [
   { title: 'one voter', ask: whole('server.1=@1'), apache: 'NoAuth' },
   { title: 'an empty list', ask: whole(''), apache: 'MarshallingError', ours: 'BadArguments' },
   { title: 'an observer joins', ask: joining('server.3=@3:observer;5003'), apache: 'NoAuth' },

@@ -28,9 +28,9 @@ export const smallModels: readonly ModelOption[] = [
 ]
 
 /** Every request to the engine, with its options. */
-export type Asked = { readonly request: ModelRequest; readonly options: CheckOptions }[]
+export type EngineRequests = { readonly request: ModelRequest; readonly options: CheckOptions }[]
 
-export function smallEngine(asked: Asked = []): Engine {
+export function smallEngine(requests: EngineRequests = []): Engine {
   return {
     models: smallModels,
     mutated: ['lamp'],
@@ -39,7 +39,7 @@ export function smallEngine(asked: Asked = []): Engine {
     async *walkEach() {},
     replayable: async ({ bounds }) => new ModelWalk(model(bounds)),
     async runCheck(request, options, onProgress, signal) {
-      asked.push({ request, options })
+      requests.push({ request, options })
       const result = explore(model(request.bounds), request, signal)
       const { generated, distinct, depth } = result
       onProgress({

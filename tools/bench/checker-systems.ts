@@ -6,7 +6,7 @@ import { links, type LinksBounds } from './links.js'
 import { smallElection } from './small-election.js'
 
 /** A system and its module for a run's threads. */
-export interface Measured {
+export interface MeasuredSystem {
   readonly name: string
   readonly source: SpaceSource
 }
@@ -17,7 +17,7 @@ export const comparedWithSpin = { name: 'small election, 4 servers', servers: 4 
 const threeProcesses: LinksBounds = { processes: 3, messages: 1, crashes: 1, cuts: 1, opens: 2 }
 
 /** The measured systems. */
-export const measured: readonly Measured[] = [
+export const measured: readonly MeasuredSystem[] = [
   { name: '3 processes', source: linksSource(threeProcesses, false) },
   { name: '3 processes, symmetry', source: linksSource(threeProcesses, true) },
   { name: '5 processes', source: linksSource({ ...threeProcesses, processes: 5 }, false) },

@@ -12,7 +12,7 @@ export interface Figures {
   readonly cpuPerRequest: number
 }
 
-export interface Measured extends Figures {
+export interface RoundFigures extends Figures {
   /** The share of the servers' CPU time that a JVM's compilers used. */
   readonly compilerShare: number
   /** CPU share of the busiest generator process; near 1, the generator is the limit. */
@@ -26,7 +26,7 @@ export interface WarmUp {
 }
 
 /** A measurement, with the warm-up that preceded it. */
-export interface Round extends Measured {
+export interface Round extends RoundFigures {
   readonly warmUp: WarmUp
 }
 
@@ -39,7 +39,7 @@ export interface Summary extends Figures {
 export function cpuFigures(
   { totalMs, compilerMs }: CpuTime,
   requests: number,
-): Pick<Measured, 'cpuPerRequest' | 'compilerShare'> {
+): Pick<RoundFigures, 'cpuPerRequest' | 'compilerShare'> {
   return { cpuPerRequest: (1000 * totalMs) / requests, compilerShare: totalMs > 0 ? compilerMs / totalMs : 0 }
 }
 
@@ -66,7 +66,13 @@ export const formatSpread = (share = Number.NaN): string =>
 export const formatWarmUp = ({ ms, isSteady }: WarmUp): string =>
   `${ms / 1000} s${isSteady ? '' : ' (NOT WARM)'}`
 
-export function formatFigures({ throughput, p50, p99, cpuPerRequest, generatorCpu = 0 }: Measured): string {
+export function formatFigures({
+  throughput,
+  p50,
+  p99,
+  cpuPerRequest,
+  generatorCpu = 0,
+}: RoundFigures): string {
   const limit = generatorCpu > 0.95 ? ' (the generator is the limit)' : ''
   return `${perSecond(throughput)}${limit}, p50 ${p50.toFixed(2)} ms, p99 ${p99.toFixed(2)} ms, CPU ${microseconds(cpuPerRequest)}`
 }

@@ -19,7 +19,7 @@ import { target } from './traffic.js'
 const snapCount = 200
 const data = Buffer.alloc(dataSize, 'x')
 
-interface Measured {
+interface RoundFigures {
   readonly start: number
   readonly memory: number
   readonly pause: number
@@ -28,7 +28,7 @@ interface Measured {
 export async function benchLarge(plan: BenchOptions): Promise<Row[]> {
   const znodes = Math.round(large.znodes * plan.scale)
   const folder = mkdtempSync(join(tmpdir(), 'zoospec-bench-'))
-  const rounds = new Map<ContenderName, Measured[]>(plan.contenders.map((name) => [name, []]))
+  const rounds = new Map<ContenderName, RoundFigures[]>(plan.contenders.map((name) => [name, []]))
   const warmUps: Partial<Record<ContenderName, WarmUp>> = {}
   try {
     const size = writeData(join(folder, 'written'), znodes)
@@ -47,7 +47,7 @@ export async function benchLarge(plan: BenchOptions): Promise<Row[]> {
   } finally {
     rmSync(folder, { recursive: true, force: true })
   }
-  const line = (name: string, key: keyof Measured): Row => {
+  const line = (name: string, key: keyof RoundFigures): Row => {
     const of = (contender: ContenderName) => rounds.get(contender)?.map((each) => each[key])
     const title = `${name}, ${znodes.toLocaleString('en-US')} znodes`
     return row(title, key === 'memory' ? 'bytes' : 'ms', of('apache'), of('zoospec'), large[key])
@@ -84,7 +84,7 @@ async function measure(
   folder: string,
   { znodes, size }: Readonly<Record<'znodes' | 'size', number>>,
   plan: BenchOptions,
-): Promise<Measured & { readonly warmUp: WarmUp }> {
+): Promise<RoundFigures & { readonly warmUp: WarmUp }> {
   const contender = await startContender(name, folder, [`snapCount=${snapCount}`])
   try {
     const memory = await contender.memory()

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { digestOf } from '../../spec/acl/identities.js'
 import { connectClient } from '../../src/client/io/client-socket.js'
 import { type Contender, type ContenderName, type Servers, startContender, startEcho } from './contenders.js'
-import { type Measured, megabytes, perSecond, type Round } from './figures.js'
+import { type RoundFigures, megabytes, perSecond, type Round } from './figures.js'
 import { Generators, sendWrites, whileIdle } from './run-generators.js'
 import { dataSize, type Load, root, startup } from './loads.js'
 import { credentials, protectedTarget, target } from './traffic.js'
@@ -31,7 +31,7 @@ export interface Results {
   /** Milliseconds. */
   readonly startup: Map<ContenderName, number[]>
   /** The generator's own limit by load, measured with the echo server. */
-  readonly ceiling: Map<string, Measured>
+  readonly ceiling: Map<string, RoundFigures>
 }
 
 const open = [{ perms: 31, id: { scheme: 'world', id: 'anyone' } }]
@@ -66,13 +66,13 @@ async function ceilings(plan: BenchOptions, results: Results): Promise<void> {
   try {
     const shapes = new Map(plan.loads.map((load) => [`${load.connections}x${load.outstanding}`, load]))
     for (const [shape, load] of shapes) {
-      const measured = await Generators.during(processesFor(plan, load), (generators) =>
+      const figures = await Generators.during(processesFor(plan, load), (generators) =>
         generators
           .trial('echo', { ports: [echo.port], pids: [] }, { ...load, request: 'exists' }, 500)
           .measure(plan.measureMs),
       )
-      results.ceiling.set(shape, measured)
-      plan.progress(`generator against an echo, ${shape}: ${perSecond(measured.throughput)}`)
+      results.ceiling.set(shape, figures)
+      plan.progress(`generator against an echo, ${shape}: ${perSecond(figures.throughput)}`)
     }
   } finally {
     await echo.stop()

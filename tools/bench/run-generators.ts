@@ -3,7 +3,7 @@ import { type ChildProcess, fork } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import type { Contender, Servers } from './contenders.js'
 import { type CpuTime, startCpuMeter } from './cpu-time.js'
-import { cpuFigures, type Measured, type WarmUp } from './figures.js'
+import { cpuFigures, type RoundFigures, type WarmUp } from './figures.js'
 import { Histogram } from './histogram.js'
 import { idle, type Load } from './loads.js'
 import type { Order, Report } from './messages.js'
@@ -85,7 +85,7 @@ export class Generators {
     return { title, measure: (measureMs) => this.run(servers, load, { name: 'timed', leadInMs, measureMs }) }
   }
 
-  async run({ ports, pids }: Servers, load: LoadShape, extent: Extent): Promise<Measured> {
+  async run({ ports, pids }: Servers, load: LoadShape, extent: Extent): Promise<RoundFigures> {
     const generators = this.generators.slice(0, load.connections)
     const share = (total: number, at: number): number => Math.floor((total + at) / generators.length)
     const askAll = (order: (at: number) => Order): Promise<Report[]> =>
@@ -108,7 +108,7 @@ export class Generators {
   }
 }
 
-function addUp(results: readonly Report[], cpu: CpuTime): Measured {
+function addUp(results: readonly Report[], cpu: CpuTime): RoundFigures {
   const latencies = new Histogram()
   let [throughput, replies, generatorCpu] = [0, 0, 0]
   for (const result of results) {

@@ -1,5 +1,12 @@
 /** The method of the throughput and latency benchmarks: warm each server up, then measure the same processes in alternating rounds. */
-import { formatFigures, formatWarmUp, type Measured, perSecond, type Round, type WarmUp } from './figures.js'
+import {
+  formatFigures,
+  formatWarmUp,
+  type RoundFigures,
+  perSecond,
+  type Round,
+  type WarmUp,
+} from './figures.js'
 import { median } from './histogram.js'
 
 export interface Schedule {
@@ -12,7 +19,7 @@ export interface Schedule {
 /** One load on one server or ensemble. */
 export interface Trial {
   readonly title: string
-  measure(ms: number): Promise<Measured>
+  measure(ms: number): Promise<RoundFigures>
 }
 
 const windowMs = 1000
@@ -30,7 +37,7 @@ export async function measureWarm(trials: readonly Trial[], schedule: Schedule):
 
 /** Runs a load until its rate has stopped rising, or until the schedule's limit. */
 export async function warmUp(trial: Trial, { maxWarmUpMs, progress }: Schedule): Promise<WarmUp> {
-  const windows: Measured[] = []
+  const windows: RoundFigures[] = []
   const ms = Math.min(windowMs, maxWarmUpMs)
   const say = (text: string): void =>
     progress(
@@ -57,15 +64,15 @@ export async function alternate(
   const order = [...trials.entries()]
   for (let round = 1; round <= rounds; round++, order.reverse())
     for (const [at, trial] of order) {
-      const measured = await trial.measure(measureMs)
-      results[at]!.push({ ...measured, warmUp: warmUps[at]! })
-      progress(`round ${round}/${rounds}  ${trial.title}: ${formatFigures(measured)}`)
+      const figures = await trial.measure(measureMs)
+      results[at]!.push({ ...figures, warmUp: warmUps[at]! })
+      progress(`round ${round}/${rounds}  ${trial.title}: ${formatFigures(figures)}`)
     }
   return results
 }
 
 /** Compares the last third of the windows with the third before it, so that a slow rise is seen over a long span. */
-function isSteady(windows: readonly Measured[]): boolean {
+function isSteady(windows: readonly RoundFigures[]): boolean {
   if (windows.length < minWindows) return false
   const span = Math.max(minWindows / 2, Math.floor(windows.length / 3))
   const rates = windows.map(({ throughput }) => throughput)

@@ -12,7 +12,7 @@ export interface ClientReport {
 }
 
 /** One library's run. It has passed the cases that are not named. */
-export interface Tested {
+export interface LibraryRun {
   readonly name: string
   readonly version: string
   /** The violated rule of each failed case. */
@@ -23,7 +23,7 @@ export interface Tested {
 
 export interface ClientResults {
   readonly cases: readonly string[]
-  readonly libraries: readonly Tested[]
+  readonly libraries: readonly LibraryRun[]
 }
 
 /** The page's data, from which a library that isn't installed keeps its results. */
@@ -35,7 +35,7 @@ export function summarize(
   version: string,
   { results, choices }: ClientReport,
   cases: readonly string[],
-): Tested {
+): LibraryRun {
   const broken = results.filter(({ outcome }) => outcome === 'broken')
   return {
     name,
@@ -53,13 +53,13 @@ export function carryOver(
   earlier: ClientResults,
   name: string,
   cases: readonly string[],
-): Tested | undefined {
-  const tested = earlier.libraries.find((each) => each.name === name)
-  if (tested === undefined) return undefined
+): LibraryRun | undefined {
+  const run = earlier.libraries.find((each) => each.name === name)
+  if (run === undefined) return undefined
   return {
-    ...tested,
-    failed: Object.fromEntries(Object.entries(tested.failed).filter(([each]) => cases.includes(each))),
-    skipped: cases.filter((each) => tested.skipped.includes(each) || !earlier.cases.includes(each)),
+    ...run,
+    failed: Object.fromEntries(Object.entries(run.failed).filter(([each]) => cases.includes(each))),
+    skipped: cases.filter((each) => run.skipped.includes(each) || !earlier.cases.includes(each)),
   }
 }
 
@@ -96,12 +96,12 @@ ${table(['choice', 'libraries'], chosen)}
 
 type Row = readonly (string | number)[]
 
-function failureRow({ name, failed }: Tested): readonly Row[] {
+function failureRow({ name, failed }: LibraryRun): readonly Row[] {
   const rules = [...new Set(Object.values(failed))].toSorted()
   return rules.length === 0 ? [] : [[name, rules.join(', ')]]
 }
 
-const listNames = (libraries: readonly Tested[]): string => libraries.map(({ name }) => name).join(', ')
+const listNames = (libraries: readonly LibraryRun[]): string => libraries.map(({ name }) => name).join(', ')
 
 const table = (head: Row, rows: readonly Row[]): string =>
   [head, head.map(() => '---'), ...rows].map((cells) => `| ${cells.join(' | ')} |`).join('\n')

@@ -8,7 +8,7 @@ import {
   clientsPage,
   resultsFile,
   summarize,
-  type Tested,
+  type LibraryRun,
 } from '../clients/clients-page.js'
 import { validateLibrary } from '../clients/validate-library.js'
 import { libraries } from '../clients/libraries.js'
@@ -16,7 +16,7 @@ import { libraries } from '../clients/libraries.js'
 const { path: folder } = new ScratchFolder('clients')
 const earlier = JSON.parse(readFileSync(resultsFile, 'utf8')) as ClientResults
 const cases = allClientCases.filter(({ rules }) => rules.length > 0).map(({ name }) => name)
-const tested: Tested[] = []
+const tested: LibraryRun[] = []
 for (const library of libraries) {
   const { name } = library
   const why = await library.prepare(folder)

@@ -20,7 +20,7 @@ export interface AvaRun {
   readonly signal?: AbortSignal
 }
 
-export interface AvaEnding {
+export interface AvaResult {
   /** ava's exit code; null after a signal. */
   readonly code: number | null
   readonly times: readonly FileTime[]
@@ -35,7 +35,7 @@ process.once('SIGINT', () => process.exit(130)).once('SIGTERM', () => process.ex
 export async function runAva(
   { files, sharesProcesses, args, env, signal }: AvaRun,
   onResult: (result: TestResult) => void,
-): Promise<AvaEnding> {
+): Promise<AvaResult> {
   // ava runs only modules inside the project.
   const folder = mkdtempSync('dist/run-')
   const times = resolve(folder, 'times')

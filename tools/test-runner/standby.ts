@@ -1,13 +1,13 @@
 /** ava takes longer to start than many a test file to run. So `npm run watch` starts it early, and names the file after a save. */
 import { once } from 'node:events'
 import { type AddressInfo, createServer, type Socket } from 'node:net'
-import { type AvaEnding, runAva } from './run-ava.js'
+import { type AvaResult, runAva } from './run-ava.js'
 import type { TestResult } from './ava-output.js'
 import { compiledPath } from './test-files.js'
 
 export interface Standby {
   /** Runs one file, once. */
-  run(path: string, onResult: (result: TestResult) => void): Promise<AvaEnding>
+  run(path: string, onResult: (result: TestResult) => void): Promise<AvaResult>
   stop(): void
 }
 

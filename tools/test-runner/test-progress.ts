@@ -62,7 +62,7 @@ export class TestProgress {
   }
 }
 
-interface Ending {
+interface RunEnd {
   /** ava's exit code; null after a signal. */
   readonly code: number | null
   readonly seed: number
@@ -72,7 +72,7 @@ interface Ending {
 /** The last lines of a run, and its verdict. A run in which no test passed is not green. */
 export function summarize(
   { passed, failed, skipped }: Pick<TestProgress, 'passed' | 'failed' | 'skipped'>,
-  { code, seed, needsAllPackages }: Ending,
+  { code, seed, needsAllPackages }: RunEnd,
 ): { readonly text: string; readonly isGreen: boolean } {
   const reasons = [...countReasons(skipped)]
   const isRefused = (reason: string): boolean => needsAllPackages && failsGate(reason)

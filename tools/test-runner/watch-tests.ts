@@ -11,7 +11,7 @@ import { changedPaths, type Digests, digestSources, listFolders } from '../build
 import { root } from '../checkout.js'
 import { chooseSeed } from './choose-seed.js'
 import { parseImports, relatedTests } from './related-tests.js'
-import { type AvaEnding, runAva } from './run-ava.js'
+import { type AvaResult, runAva } from './run-ava.js'
 import { outdatesStandby, type Standby, startStandby } from './standby.js'
 import type { TestResult } from './ava-output.js'
 import { buildForTests, listTests, readTestFile, selectTests, setOf } from './test-files.js'
@@ -42,7 +42,7 @@ function runFiles(
   paths: readonly string[],
   signal: AbortSignal,
   onResult: (result: TestResult) => void,
-): Promise<AvaEnding> {
+): Promise<AvaResult> {
   const isQuick = paths.every((path) => setOf(path) === 'quick')
   const ready = isQuick && paths.length === 1 && given.length <= 1 ? standby : undefined
   if (ready !== undefined) {

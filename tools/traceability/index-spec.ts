@@ -4,7 +4,13 @@ import { machines } from '../../src/diagram/machines.js'
 import { readSpecPage, type TableRow } from '../../src/base/rules/spec-page.js'
 import { subsystemOf } from '../../src/diagram/machines.js'
 import type { IndexedRule, IndexedTransition, Place, SpecIndex } from '../../src/base/rules/spec-index.js'
-import { type Explained, forms, inPageOrder, type SourceFile, type Traceability } from './rule-forms.js'
+import {
+  type MissingFormReason,
+  forms,
+  inPageOrder,
+  type SourceFile,
+  type Traceability,
+} from './rule-forms.js'
 
 /** Known deviations of a server: lines `RULE: deviation` or `RULE in "case" as "code": deviation` in a file of waivers. */
 const waivers = /^docs\/waivers\/(.*?)(-timing)?\.txt$/
@@ -12,7 +18,7 @@ const waivers = /^docs\/waivers\/(.*?)(-timing)?\.txt$/
 export function indexSpec(
   files: readonly SourceFile[],
   { rules }: Traceability,
-  explained: readonly Explained[],
+  reasons: readonly MissingFormReason[],
 ): SpecIndex {
   const pages = files
     .filter(({ path }) => /^spec\/.*README\.md$/.test(path))
@@ -46,7 +52,7 @@ export function indexSpec(
         places: Object.fromEntries(
           forms.map((form) => [form, placesOf(id, named[form])]),
         ) as unknown as IndexedRule['places'],
-        without: explained
+        without: reasons
           .filter(({ rule }) => rule === id)
           .map(({ form, because }) => ({ kind: form, because })),
         otherwise: otherwise.filter(({ rule }) => rule === id).map(({ server, does }) => ({ server, does })),

@@ -7,12 +7,12 @@ import { ofClients } from './reasons/clients.js'
 import type { Reason } from './reasons/reason.js'
 import { ofService } from './reasons/service.js'
 import { withoutCase } from './reasons/without-case.js'
-import type { Explained } from './rule-forms.js'
+import type { MissingFormReason } from './rule-forms.js'
 
 export const reasons: readonly Reason[] = [...ofService, ...betweenServers, ...ofClients, ...withoutCase]
 
 /** One entry for each rule and form. */
-export function explained(all: readonly Reason[] = reasons): Explained[] {
+export function explained(all: readonly Reason[] = reasons): MissingFormReason[] {
   return all.flatMap(({ rules, forms, because }) =>
     rules.flatMap((rule) => forms.map((form) => ({ rule, form, because }))),
   )

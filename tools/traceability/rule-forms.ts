@@ -108,22 +108,24 @@ export function traceRules(files: readonly SourceFile[]): Traceability {
   return { rules: [...rules].sort(inReadingOrder), undefinedIds, twice }
 }
 
-/** The reason why a rule lacks a form. */
-export interface Explained {
+export interface MissingFormReason {
   readonly rule: string
   readonly form: Form
   readonly because: string
 }
 
 /** The forms that a rule lacks without a reason. */
-export function holesOf(rule: Rule, explained: readonly Explained[] = []): readonly Form[] {
-  return lacksOf(rule).filter((form) => !explained.some((one) => one.rule === rule.id && one.form === form))
+export function holesOf(rule: Rule, reasons: readonly MissingFormReason[] = []): readonly Form[] {
+  return lacksOf(rule).filter((form) => !reasons.some((one) => one.rule === rule.id && one.form === form))
 }
 
 /** Reasons that no longer apply: the form exists, or the rule doesn't. */
-export function staleReasons({ rules }: Traceability, explained: readonly Explained[]): readonly Explained[] {
+export function staleReasons(
+  { rules }: Traceability,
+  reasons: readonly MissingFormReason[],
+): readonly MissingFormReason[] {
   const byId = new Map(rules.map((rule) => [rule.id, rule]))
-  return explained.filter(({ rule, form }) => {
+  return reasons.filter(({ rule, form }) => {
     const found = byId.get(rule)
     return found === undefined || !lacksOf(found).includes(form)
   })

@@ -5,7 +5,7 @@ import {
   firstWords,
   forms,
   holesOf,
-  type Explained,
+  type MissingFormReason,
   type Form,
   type Rule,
   type Traceability,
@@ -20,11 +20,11 @@ const titles: Readonly<Record<Form, string>> = {
 }
 
 /** The page. */
-export function traceabilityPage({ rules }: Traceability, explained: readonly Explained[]): string {
+export function traceabilityPage({ rules }: Traceability, reasons: readonly MissingFormReason[]): string {
   const byFamily = new Map<string, Rule[]>()
   for (const rule of rules)
     byFamily.set(familyOf(rule.id), [...(byFamily.get(familyOf(rule.id)) ?? []), rule])
-  const withHoles = rules.filter((rule) => holesOf(rule, explained).length > 0)
+  const withHoles = rules.filter((rule) => holesOf(rule, reasons).length > 0)
   return [
     '# Traceability',
     'For each rule, this page counts the files that name its id: machines, models and invariants of the spec, code of the server, tests, scenarios, and the cases of `zoospec conform`. ' +
@@ -35,7 +35,7 @@ export function traceabilityPage({ rules }: Traceability, explained: readonly Ex
         family,
         String(some.length),
         ...forms.map((form) => String(some.filter(({ files }) => files[form].length > 0).length)),
-        String(some.filter((rule) => holesOf(rule, explained).length > 0).length),
+        String(some.filter((rule) => holesOf(rule, reasons).length > 0).length),
       ]),
     ),
     '## Checklist',
@@ -60,7 +60,7 @@ export function traceabilityPage({ rules }: Traceability, explained: readonly Ex
       : [
           table(
             ['rule', 'lacks', 'text'],
-            withHoles.map((rule) => [rule.id, holesOf(rule, explained).join(', '), cell(rule.text)]),
+            withHoles.map((rule) => [rule.id, holesOf(rule, reasons).join(', '), cell(rule.text)]),
           ),
         ]),
     '## Exceptions',
@@ -68,7 +68,7 @@ export function traceabilityPage({ rules }: Traceability, explained: readonly Ex
     table(
       ['rule', 'lacks', 'reason'],
       rules.flatMap((rule) => {
-        const own = explained.filter((one) => one.rule === rule.id)
+        const own = reasons.filter((one) => one.rule === rule.id)
         return own.length === 0
           ? []
           : [[rule.id, own.map(({ form }) => form).join(', '), cell(own[0]!.because)]]

@@ -27,8 +27,7 @@ export interface MemberConnection {
   readonly outputs: Output[]
 }
 
-/** A request without an answer. */
-interface Unanswered {
+interface UnansweredRequest {
   readonly connection: MemberConnection
   readonly xid: number
   /** A write waits for its transaction. A read waits only for the session's earlier requests. */
@@ -54,7 +53,7 @@ export class EnsembleMember {
    */
   inbox: (() => void)[] | undefined
   /** Each session's unanswered requests, oldest first. */
-  private readonly queues = new Map<SessionId, Unanswered[]>()
+  private readonly queues = new Map<SessionId, UnansweredRequest[]>()
   /** The last session id that this server has issued since its start. */
   private lastIdSinceStart: SessionId | undefined
   /** The last session id that it has issued, across restarts. */
@@ -126,7 +125,7 @@ export class EnsembleMember {
   }
 
   /** SERVICE-11: queues a request. The requests of a session are answered in order, also across its connections. */
-  take(request: Unanswered): void {
+  take(request: UnansweredRequest): void {
     const { session } = request.connection
     this.queues.set(session, [...(this.queues.get(session) ?? []), request])
     this.answerReads(session)
@@ -156,7 +155,7 @@ export class EnsembleMember {
     while (queue[0]?.isWrite === false) this.reply(queue.shift()!)
   }
 
-  private reply({ connection, xid, err = ErrorCode.Ok, afterwards }: Unanswered): void {
+  private reply({ connection, xid, err = ErrorCode.Ok, afterwards }: UnansweredRequest): void {
     if (connection.state !== 'closed') connection.outputs.push({ xid, err })
     afterwards?.()
   }

@@ -37,7 +37,7 @@ export interface LeaseInput {
 
 /** The type of a member that programs may omit, and may also read without a check. Only `any` allows both. */
 // oxlint-disable-next-line typescript/no-explicit-any
-type Defaulted = any
+type DefaultArgument = any
 
 export interface LeaseContext extends LeaseInput {
   /** The time until the lease ends. */
@@ -50,11 +50,11 @@ export interface LeaseContext extends LeaseInput {
   /** The time since the last handshake, ping or sync. */
   readonly quiet: number
   /** The time since R was sent: the newest handshake or request whose answer the client has waited for. Default: `quiet`. */
-  readonly age?: Defaulted
+  readonly age?: DefaultArgument
   /** The time until the leader has certainly asked for a report of R. It starts with R's answer. Default: 0. */
-  readonly reportIn?: Defaulted
+  readonly reportIn?: DefaultArgument
   /** Whether the application holds a lock, or waits for its lease. Default: true. */
-  readonly isHeld?: Defaulted
+  readonly isHeld?: DefaultArgument
 }
 
 export interface LeaseEvent {

@@ -2,7 +2,7 @@
 import type { Link, LinkListener, PeerAddress, PeerNetwork } from './peer-network.js'
 
 /** None of a server's addresses can be reached. */
-export class Unreachable extends Error {
+export class UnreachableError extends Error {
   override readonly name = 'Unreachable'
 }
 
@@ -31,7 +31,7 @@ export async function connectFirst(
     return await Promise.any(attempts)
   } catch (error) {
     const { errors } = error as AggregateError
-    throw new Unreachable(
+    throw new UnreachableError(
       addresses.map((address, at) => `${addressText(address)} (${reasonOf(errors[at])})`).join(', '),
     )
   }

@@ -3,7 +3,7 @@ import { nearest } from '../text/nearest-name.js'
 import type { IndexedRow, IndexedRule, SpecIndex } from './spec-index.js'
 import { isPlainWord, singular, wordPattern } from './word-patterns.js'
 
-export interface Found {
+export interface RuleMatches {
   /** Rows of tables about it. */
   readonly rows: readonly IndexedRow[]
   /** In reading order. */
@@ -13,7 +13,7 @@ export interface Found {
 }
 
 /** @param asked an id, a name, a number of an error, or words that a rule must have, all of them */
-export function findRules({ rules, rows }: SpecIndex, asked: string): Found {
+export function findRules({ rules, rows }: SpecIndex, asked: string): RuleMatches {
   const word = asked.trim().replace(/^KeeperException\./, '')
   const rule = rules.find((each) =>
     [each, ...each.clauses].some(({ id }) => id.toUpperCase() === word.toUpperCase()),
@@ -38,7 +38,7 @@ export function findRules({ rules, rows }: SpecIndex, asked: string): Found {
 }
 
 /** The rules that have all words; if none has, those with the word that fewest have. */
-function withWords(rules: readonly IndexedRule[], words: readonly string[]): Omit<Found, 'rows'> {
+function withWords(rules: readonly IndexedRule[], words: readonly string[]): Omit<RuleMatches, 'rows'> {
   const having = (word: RegExp) => rules.filter(({ text, heading }) => word.test(`${heading} ${text}`))
   const [first = [], ...more] = words.map((word) => having(wordPattern(word)))
   const all = first.filter((rule) => more.every((each) => each.includes(rule)))

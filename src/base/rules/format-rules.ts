@@ -2,7 +2,7 @@
 import { markdownLines } from '../text/markdown-lines.js'
 import type { Look } from '../text/colors.js'
 import { cutTo, padTo, wrapWords } from '../text/wrap-lines.js'
-import type { Found } from './find-rules.js'
+import type { RuleMatches } from './find-rules.js'
 import { classes, formatLabel } from './rule-clauses.js'
 import type { IndexedRow, IndexedRule, IndexedTransition, Place, PlaceKind } from './spec-index.js'
 import { isPlainWord, singular, wordPattern } from './word-patterns.js'
@@ -22,7 +22,7 @@ const kinds: Readonly<Record<PlaceKind, string>> = {
  * Formats the matches of a query: rules, and `rows` of the spec's tables. A single rule is shown in full, several with one line
  * each. Rows come first. But for a topic (a plain word or a subsystem) only definitions do, and other rows follow the rules.
  */
-export function formatFound({ rows, rules }: Found, query: string, look: Look): string {
+export function formatFound({ rows, rules }: RuleMatches, query: string, look: Look): string {
   const { paint } = look
   const isTopic = isPlainWord(query) || rules.some(({ subsystem }) => subsystem === query.toLowerCase())
   const rowsAfterRules = isTopic ? rows.filter((row) => !isDefinition(row)) : []

@@ -3,13 +3,13 @@
  * at the next rule or heading.
  */
 
-interface Placed {
+interface PageLine {
   /** From 1. */
   readonly line: number
   readonly heading: string
 }
 
-export interface RuleText extends Placed {
+export interface RuleText extends PageLine {
   readonly id: string
   /** Markdown without the id: every paragraph, list, table and code block, each paragraph on one line. */
   readonly text: string
@@ -17,7 +17,7 @@ export interface RuleText extends Placed {
   readonly defaultClass?: string
 }
 
-export interface TableRow extends Placed {
+export interface TableRow extends PageLine {
   readonly cells: Readonly<Record<string, string>>
 }
 

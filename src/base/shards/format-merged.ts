@@ -2,12 +2,12 @@
 import { amount, duration } from '../text/format-numbers.js'
 import type { Look } from '../text/colors.js'
 import { formatShard } from './shard.js'
-import type { Merged } from './merge-parts.js'
+import type { MergedReport } from './merge-parts.js'
 
 /** More names than this are counted only. */
 const maxNames = 20
 
-export function formatMerged(merged: Merged, { paint }: Look): string {
+export function formatMerged(report: MergedReport, { paint }: Look): string {
   const {
     verdict,
     parts,
@@ -19,7 +19,7 @@ export function formatMerged(merged: Merged, { paint }: Look): string {
     reached,
     unreached,
     seconds,
-  } = merged
+  } = report
   const reporting = parts - missing.length
   const lines = [
     ...findings.flatMap(({ text, again, parts }) => [
@@ -38,7 +38,7 @@ export function formatMerged(merged: Merged, { paint }: Look): string {
   return `${lines.filter((line) => line !== '').join('\n')}\n`
 }
 
-const sentences: Readonly<Record<Merged['verdict'], string>> = {
+const sentences: Readonly<Record<MergedReport['verdict'], string>> = {
   found: 'something is wrong',
   'found nothing': 'found nothing',
   incomplete: 'incomplete; nothing was found by what ran',

@@ -9,7 +9,7 @@ export interface MergedFinding extends PartFinding {
   readonly parts: readonly number[]
 }
 
-export interface Merged {
+export interface MergedReport {
   readonly format: typeof mergedFormat
   readonly run: SharedRun
   /** `incomplete`: nothing was found by what ran, and something didn't run. */
@@ -40,7 +40,7 @@ export function differenceOf(reports: readonly PartReport[]): string | undefined
 }
 
 /** @param reports at least one, all of the same run. If a part was run again, the report with the most slices counts */
-export function mergeParts(reports: readonly PartReport[]): Merged {
+export function mergeParts(reports: readonly PartReport[]): MergedReport {
   const parts = new Map<number, PartReport>()
   for (const report of reports) {
     const other = parts.get(report.part.number)
@@ -97,7 +97,7 @@ function mergeFindings(reports: readonly PartReport[]): MergedFinding[] {
   }))
 }
 
-function mergeWalked(reports: readonly PartReport[]): Pick<Merged, 'walked'> {
+function mergeWalked(reports: readonly PartReport[]): Pick<MergedReport, 'walked'> {
   const all = reports.flatMap(({ walked = {} }) => Object.entries(walked))
   if (all.length === 0) return {}
   const of = (model: string) => addWalked(all.flatMap(([name, steps]) => (name === model ? [steps] : [])))

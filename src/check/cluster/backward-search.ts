@@ -13,12 +13,12 @@ import type { ClusterPart } from './cluster-part.js'
 export type Ints = readonly [to: number, ints: Int32Array]
 
 /** A state that can't reach the goal. */
-export interface Lost extends Fingerprint {
+export interface DeadEnd extends Fingerprint {
   readonly depth: number
 }
 
 /** The state with the smaller depth. The fingerprint breaks ties, so the result is deterministic. */
-export function shallowerOf(one: Lost | null, other: Lost | null): Lost | null {
+export function shallowerOf(one: DeadEnd | null, other: DeadEnd | null): DeadEnd | null {
   if (one === null || other === null) return one ?? other
   const order = one.depth - other.depth || one.high - other.high || one.low - other.low
   return order <= 0 ? one : other
@@ -29,7 +29,7 @@ const questionWidth = 3
 const questionsInMessage = 1 << 14
 
 /** Another process's subscriptions. Each pair is a state's index in our table, and the subscriber's number for that state. */
-interface Waiting {
+interface Subscriptions {
   readonly process: number
   readonly pairs: Int32Array
   length: number
@@ -40,7 +40,7 @@ export class BackwardSearch {
   readonly isDone: boolean
   private readonly marked: Uint8Array
   private readonly markedElsewhere: Uint8Array
-  private readonly waiting: Waiting[] = []
+  private readonly waiting: Subscriptions[] = []
 
   constructor(private readonly part: ClusterPart) {
     const { explorer, visited, elsewhere } = part
@@ -79,9 +79,9 @@ export class BackwardSearch {
   /** Spreads marks as far as this process can. @returns the marked states that others wait for, by their numbers there */
   spread(aim: Exclude<Aim, 'standstill'>): readonly Ints[] {
     while (this.part.explorer.edges.reach(this.marked, aim, this.markedElsewhere) > 0);
-    return this.waiting.flatMap((waiting): Ints[] => {
-      const numbers = this.answer(waiting)
-      return numbers.length === 0 ? [] : [[waiting.process, numbers]]
+    return this.waiting.flatMap((subscriptions): Ints[] => {
+      const numbers = this.answer(subscriptions)
+      return numbers.length === 0 ? [] : [[subscriptions.process, numbers]]
     })
   }
 
@@ -91,12 +91,12 @@ export class BackwardSearch {
   }
 
   /** The shallowest state without a way to the goal, and the shallowest of those without a next step. */
-  lost(): { readonly first: Lost | null; readonly standstill: Lost | null } {
+  lost(): { readonly first: DeadEnd | null; readonly standstill: DeadEnd | null } {
     const { marked, part } = this
     const { visited } = part
     part.explorer.edges.reach(marked, 'standstill', this.markedElsewhere)
-    let first: Lost | null = null
-    let standstill: Lost | null = null
+    let first: DeadEnd | null = null
+    let standstill: DeadEnd | null = null
     for (let index = 0; index < marked.length; index++) {
       if (!visited.isOccupied(index) || marked[index] === reachesGoal) continue
       const parent = visited.parent(index)
@@ -111,8 +111,8 @@ export class BackwardSearch {
   }
 
   /** Ends the subscriptions whose states are marked. @returns the subscriber's numbers for those states */
-  private answer(waiting: Waiting): Int32Array {
-    const { pairs, length } = waiting
+  private answer(subscriptions: Subscriptions): Int32Array {
+    const { pairs, length } = subscriptions
     const numbers: number[] = []
     let kept = 0
     for (let at = 0; at < length; at += 2) {
@@ -123,7 +123,7 @@ export class BackwardSearch {
       pairs[kept++] = pairs[at]!
       pairs[kept++] = pairs[at + 1]!
     }
-    waiting.length = kept
+    subscriptions.length = kept
     return Int32Array.from(numbers)
   }
 }

@@ -1,11 +1,11 @@
 /** The protocol of distributed model checking (`check --cluster`): the coordinator's tasks, the processes' results, and the transport. */
-import type { Covered } from '../coverage/coverage.js'
+import type { CoverageSummary } from '../coverage/coverage.js'
 import type { ClusterEffort } from '../engine/check-result.js'
 import type { Identity } from '../engine/checkpoint-format.js'
 import type { Aim } from '../engine/edge-log.js'
 import type { Fingerprint } from '../engine/explorer.js'
 import type { Finding } from '../model/findings.js'
-import type { Lost } from './backward-search.js'
+import type { DeadEnd } from './backward-search.js'
 import type { Trail } from './cluster-part.js'
 import type { Parcel } from './parcel.js'
 
@@ -36,9 +36,13 @@ export interface TaskResult {
   readonly sample?: Fingerprint
   /** Why the process can't continue. */
   readonly failure?: string
-  readonly covered?: Covered
+  readonly covered?: CoverageSummary
   readonly effort?: Omit<ClusterEffort, 'processes'>
-  readonly lost?: { readonly first: Lost | null; readonly standstill: Lost | null; readonly isDone: boolean }
+  readonly lost?: {
+    readonly first: DeadEnd | null
+    readonly standstill: DeadEnd | null
+    readonly isDone: boolean
+  }
   readonly trail?: Trail | null
 }
 

@@ -2,7 +2,7 @@
  * One partition of the distributed breadth-first search (`check --cluster`). It stores and expands the states that it owns, and
  * batches other successors into "parcels" for their owners. It does no I/O: `io/cluster/part-tasks.ts` drives it.
  */
-import type { Covered } from '../coverage/coverage.js'
+import type { CoverageSummary } from '../coverage/coverage.js'
 import {
   Explorer,
   type RemoteStates,
@@ -19,10 +19,10 @@ import {
   total,
 } from '../engine/shared-counters.js'
 import { BatchUnpacker, BatchPacker } from '../engine/state-batch.js'
-import { noParent, Visited } from '../engine/visited.js'
+import { noParent, VisitedSet } from '../engine/visited.js'
 import type { Space } from '../model/space.js'
 import { IntLog } from '../values/int-log.js'
-import type { Identity, Saved, RunTotals } from '../engine/checkpoint-format.js'
+import type { Identity, SavedRun, RunTotals } from '../engine/checkpoint-format.js'
 import { labelWidth, Outbox, ownerOf, type Parcel } from './parcel.js'
 
 export interface PartOptions {
@@ -37,8 +37,7 @@ export interface PartOptions {
   mayTake(bytes: number): boolean
 }
 
-/** A parcel, and the process that it is for. */
-interface Addressed {
+interface AddressedParcel {
   readonly to: number
   readonly parcel: Parcel
 }
@@ -56,7 +55,7 @@ const maxCapacity = 2 ** 30
 
 export class ClusterPart implements RemoteStates {
   readonly explorer: Explorer
-  visited: Visited
+  visited: VisitedSet
   /** Parents that other processes own, as `low, high, depth`. `visited` refers to record r as parent `noParent - 1 - r`. */
   readonly parents = new IntLog()
   readonly elsewhere = new StatesElsewhere()
@@ -65,19 +64,19 @@ export class ClusterPart implements RemoteStates {
   private readonly shared: SharedCounters = makeSharedCounters(1)
   private readonly outboxes: readonly Outbox[]
   private readonly unpackers: readonly BatchUnpacker[]
-  private readonly full: Addressed[] = []
+  private readonly full: AddressedParcel[] = []
 
   constructor(
     readonly space: Space,
     readonly options: PartOptions,
-    visited = Visited.make(initialCapacity, false),
+    visitedSet = VisitedSet.make(initialCapacity, false),
   ) {
     const { of, thread, maxViolations } = options
-    this.visited = visited
+    this.visited = visitedSet
     this.outboxes = Array.from({ length: of }, () => new Outbox(space))
     this.unpackers = Array.from({ length: of }, () => new BatchUnpacker(space))
     const settings = { fingerprintBits: 32, maxStates: Infinity, maxViolations }
-    this.explorer = new Explorer(space, visited, settings, this.shared, 0, thread, this)
+    this.explorer = new Explorer(space, visitedSet, settings, this.shared, 0, thread, this)
   }
 
   get generated(): number {
@@ -117,7 +116,7 @@ export class ClusterPart implements RemoteStates {
     return this.explorer.advance()
   }
 
-  covered(): Covered {
+  covered(): CoverageSummary {
     return this.space.coverage()
   }
 
@@ -138,11 +137,11 @@ export class ClusterPart implements RemoteStates {
   }
 
   /** The parcels that are full; at the end of a level, all others too. */
-  parcels(isEnd = false): readonly Addressed[] {
+  parcels(isEnd = false): readonly AddressedParcel[] {
     const ready = this.full.splice(0)
     if (!isEnd) return ready
     const rest = this.outboxes.map((outbox, to) => ({ to, parcel: outbox.take() }))
-    return [...ready, ...rest.filter((each): each is Addressed => each.parcel !== null)]
+    return [...ready, ...rest.filter((each): each is AddressedParcel => each.parcel !== null)]
   }
 
   /** Adds a parcel's states to the next level. @param depth the depth of their parents @returns false if out of memory */
@@ -254,7 +253,7 @@ const bucketHash = (low: number, high: number): number => low ^ (high << 5)
 
 // A process's part of a run as a checkpoint, between two levels.
 
-export function savedPart(part: ClusterPart, identity: Identity, standing: RunTotals): Saved {
+export function savedPart(part: ClusterPart, identity: Identity, standing: RunTotals): SavedRun {
   const { explorer, space, visited, parents, elsewhere } = part
   return {
     identity,
@@ -267,8 +266,8 @@ export function savedPart(part: ClusterPart, identity: Identity, standing: RunTo
   }
 }
 
-export function restoredPart(space: Space, options: PartOptions, saved: Saved): ClusterPart {
-  const { visited, found, edges, others, standing } = saved
+export function restoredPart(space: Space, options: PartOptions, run: SavedRun): ClusterPart {
+  const { visited, found, edges, others, standing } = run
   const part = new ClusterPart(space, options, visited)
   for (const batch of found) part.explorer.receive(new BatchUnpacker(space).unpack(batch), 'found')
   for (const chunk of edges) part.explorer.edges.append(chunk)

@@ -6,7 +6,7 @@ import { loopFrom } from '../engine/loop-from.js'
 import { type RebuiltPath, pathThrough } from '../engine/path-to-state.js'
 import type { Counterexample, ModelRequest } from '../model/counterexample.js'
 import type { Space } from '../model/space.js'
-import { type Lost, shallowerOf } from './backward-search.js'
+import { type DeadEnd, shallowerOf } from './backward-search.js'
 import type { Task, TaskResult } from './cluster-messages.js'
 import type { Trail } from './cluster-part.js'
 
@@ -71,7 +71,7 @@ export class ClusterPaths {
 
 /** The initial state that comes first in the order of {@link shallowerOf}. */
 function firstState(space: Space): Fingerprint {
-  let first: Lost | null = null
+  let first: DeadEnd | null = null
   space.initial(() => {
     // The table of visited states stores a half that is 0 as 1.
     first = shallowerOf(first, { low: space.low || 1, high: space.high || 1, depth: 0 })

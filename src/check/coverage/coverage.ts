@@ -25,7 +25,7 @@ export interface TransitionCount extends Omit<DefinedTransition, 'definition' | 
   readonly differs?: true
 }
 
-export interface Covered {
+export interface CoverageSummary {
   readonly transitions: readonly TransitionCount[]
   /** Whether any step of a variant's machines differed from the spec's; absent without a variant. */
   readonly exercised?: boolean
@@ -37,12 +37,12 @@ export interface Covered {
   readonly succeeded?: Readonly<Record<string, boolean>>
 }
 
-type Counted = { -readonly [Field in keyof TransitionCount]: TransitionCount[Field] }
+type MutableCount = { -readonly [Field in keyof TransitionCount]: TransitionCount[Field] }
 
 /** Transitions that one step took, by their numbers. */
-export type Taken = readonly number[]
+export type TransitionNumbers = readonly number[]
 
-/** In {@link Taken}, it follows transitions whose outcome differs from the spec's. */
+/** In {@link TransitionNumbers}, it follows transitions whose outcome differs from the spec's. */
 export const differenceMark = -1
 
 /** Counts for all machines of a model, in one thread. */
@@ -52,7 +52,7 @@ export class Coverage {
   readonly specRules = new Set<string>()
   /** Set by a model that chooses its requests while it runs. */
   describeSent = (): readonly string[] => []
-  private readonly counts: Counted[] = []
+  private readonly counts: MutableCount[] = []
   private readonly definitions: Transition[] = []
   private readonly numbers = new Map<Transition, number>()
   /** The spec's transitions whose position (state, event, index) holds an unrelated transition in the variant. */
@@ -118,7 +118,7 @@ export class Coverage {
   }
 
   /** Runs a step whose outcome is cached from now on. {@link use} counts its transitions. */
-  keep<Outcome>(step: () => Outcome): { readonly outcome: Outcome; readonly taken: Taken } {
+  keep<Outcome>(step: () => Outcome): { readonly outcome: Outcome; readonly taken: TransitionNumbers } {
     const taken: number[] = []
     this.keeping = taken
     try {
@@ -136,12 +136,12 @@ export class Coverage {
     return numbers.map((number) => ({ count: this.counts[number]!, definition: this.definitions[number]! }))
   }
 
-  use(taken: Taken, times: number): void {
-    for (const number of taken) if (number !== differenceMark) this.counts[number]!.taken += times
+  use(numbers: TransitionNumbers, times: number): void {
+    for (const number of numbers) if (number !== differenceMark) this.counts[number]!.taken += times
   }
 
   /** The counts so far. */
-  covered(): Covered {
+  covered(): CoverageSummary {
     const transitions = this.counts.map((each) => ({ ...each }))
     return buildCovered(transitions, this.exercised, this.excused.list(), this.succeeded, this.describeSent())
   }
@@ -157,8 +157,8 @@ export class Coverage {
 }
 
 /** Adds up the counts of several threads or runs. */
-export function coveredByAll(parts: readonly Covered[]): Covered {
-  const sums = new Map<string, Counted>()
+export function coveredByAll(parts: readonly CoverageSummary[]): CoverageSummary {
+  const sums = new Map<string, MutableCount>()
   for (const each of parts.flatMap(({ transitions }) => transitions)) {
     const key = `${each.machine} ${placeOf(each)}`
     const sum = sums.get(key)
@@ -189,7 +189,7 @@ const buildCovered = (
   excused: readonly ExcusedDifference[],
   succeeded: ReadonlyMap<string, boolean>,
   sent: readonly string[],
-): Covered => ({
+): CoverageSummary => ({
   transitions,
   ...(exercised !== undefined && { exercised }),
   ...(excused.length > 0 && { excused }),

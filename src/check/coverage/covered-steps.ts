@@ -5,7 +5,7 @@
 import type { AnyStateMachine, ContextFrom } from 'xstate'
 import { varied, type Variant } from '../../../spec/variants/variant.js'
 import { compilePure, firstContext, type PureState } from '../../core/machine/compile-pure.js'
-import { type Steady, steadyByXstate, stepOf, withOneState } from '../../core/machine/compile-steady.js'
+import { type SteadyStep, steadyByXstate, stepOf, withOneState } from '../../core/machine/compile-steady.js'
 import { isSameValue } from '../../core/machine/same-value.js'
 import type { Transition } from '../../core/machine/structure.js'
 import type { Coverage } from './coverage.js'
@@ -14,7 +14,7 @@ import { failingIn, impure, isSameOutcome, MachineFailure, type Pure, PureSteps 
 import { transitionsOf } from './transitions-of.js'
 import { XstateSample } from './xstate-sample.js'
 
-type Covered<Machine extends AnyStateMachine> = Omit<Pure<Machine>, 'initial'> & {
+type CoveredMachine<Machine extends AnyStateMachine> = Omit<Pure<Machine>, 'initial'> & {
   /** The first state for the machine's input, with the context that the machine makes of it. */
   initial(input?: unknown): PureState<ContextFrom<Machine>>
 }
@@ -24,7 +24,7 @@ export function coveredMachine<Machine extends AnyStateMachine>(
   machine: Machine,
   variant: Variant | undefined,
   coverage: Coverage,
-): Covered<Machine> {
+): CoveredMachine<Machine> {
   expectDifference(machine, variant, coverage)
   return covered(machine, varied(machine, variant), coverage)
 }
@@ -33,7 +33,7 @@ export function coveredMachine<Machine extends AnyStateMachine>(
 export function uncountedMachine<Machine extends AnyStateMachine>(
   machine: Machine,
   variant: Variant | undefined,
-): Covered<Machine> {
+): CoveredMachine<Machine> {
   const made = varied(machine, variant)
   const compiled = compilePure(made)
   return {
@@ -51,7 +51,7 @@ export function coveredSteady<Machine extends AnyStateMachine>(
   machine: Machine,
   variant: Variant | undefined,
   coverage: Coverage,
-): Steady<Machine> {
+): SteadyStep<Machine> {
   const made = varied(machine, variant)
   const usual = withOneState(machine)
   const one = made === machine ? usual : withOneState(made)
@@ -76,7 +76,7 @@ function covered<Machine extends AnyStateMachine>(
   machine: Machine,
   made: Machine,
   coverage: Coverage,
-): Covered<Machine> {
+): CoveredMachine<Machine> {
   coverage.add(machine, made)
   // The plain actions of a recipe are its application's work. Those of a variant may assert something.
   const compiled = compilePure(made, (taken) => coverage.take(taken), made === machine ? 'named' : 'called')
@@ -90,7 +90,7 @@ function comparedWithSpec<Machine extends AnyStateMachine>(
   made: Machine,
   compiled: Pure<Machine>,
   coverage: Coverage,
-): Covered<Machine> {
+): CoveredMachine<Machine> {
   const pure = new PureSteps(made)
   const sample = new XstateSample(made)
   /** The transitions of the last step of `variant` or `spec`. */

@@ -1,5 +1,5 @@
 /** Vacuity check: lists the parts of a variant (a user's change of the spec) that a run never exercised, each with the reason. */
-import type { Covered, TransitionCount } from './coverage.js'
+import type { CoverageSummary, TransitionCount } from './coverage.js'
 import { formatTransition } from './format-transition.js'
 
 /**
@@ -8,20 +8,20 @@ import { formatTransition } from './format-transition.js'
 const clientFacing = ['acl', 'permission', 'service', 'session', 'tree', 'watcher', 'watches', 'watchLife']
 
 /** Whether a variant differs from the spec, and no part of it is untested. True without a variant. */
-export const isExercised = (covered: Covered): boolean =>
-  covered.exercised !== false && findUntested(covered).length === 0
+export const isExercised = (summary: CoverageSummary): boolean =>
+  summary.exercised !== false && findUntested(summary).length === 0
 
 /** A line for each untested part. */
-export const findUntested = (covered: Covered): readonly string[] => [
-  ...inRequests(covered),
-  ...inMachines(covered),
+export const findUntested = (summary: CoverageSummary): readonly string[] => [
+  ...inRequests(summary),
+  ...inMachines(summary),
 ]
 
 /** Why runs with this coverage have not exercised a variant. */
-export function explainUnexercised(covered: Covered): string {
-  const [untested] = findUntested(covered)
+export function explainUnexercised(summary: CoverageSummary): string {
+  const [untested] = findUntested(summary)
   if (untested !== undefined) return untested
-  const { transitions } = covered
+  const { transitions } = summary
   const differing = transitions.filter(({ differs }) => differs).map(({ machine }) => machine)
   const changed = transitions.filter(
     ({ change, machine }) => change !== undefined && !differing.includes(machine),
@@ -38,12 +38,12 @@ export function explainUnexercised(covered: Covered): string {
     : `${formatTransition(changed[0])} is removed, but no step needs it`
 }
 
-const inRequests = ({ succeeded = {} }: Covered): readonly string[] =>
+const inRequests = ({ succeeded = {} }: CoverageSummary): readonly string[] =>
   Object.keys(succeeded)
     .filter((op) => !succeeded[op])
     .map((op) => `${op}: none of its samples ever succeeds`)
 
-function inMachines({ transitions, exercised }: Covered): readonly string[] {
+function inMachines({ transitions, exercised }: CoverageSummary): readonly string[] {
   return clientFacing.flatMap((id) => {
     const own = transitions.filter(({ machine }) => machine === id)
     const untaken = own.filter(({ isOriginal, taken }) => isOriginal && taken === 0)

@@ -1,7 +1,7 @@
 /** Diffs the guards and actions of two versions of a state machine, with their source and uses, for `zoospec diff`. */
 import type { AnyStateMachine } from 'xstate'
 import { allStates, allTransitions, chartOf } from '../../diagram/chart.js'
-import { type Captured, sameSource, sourceOf, sourceWith } from './function-source.js'
+import { type CapturedVariable, sameSource, sourceOf, sourceWith } from './function-source.js'
 
 /** A place of the machine that names a function. */
 export interface FunctionUse {
@@ -29,7 +29,7 @@ export function compareFunctions(
   before: AnyStateMachine,
   after: AnyStateMachine,
   isOneCheckout: boolean,
-  capturedBy: (made: unknown) => readonly Captured[] = () => [],
+  capturedBy: (made: unknown) => readonly CapturedVariable[] = () => [],
 ): readonly ReplacedFunction[] {
   return (['guards', 'actions'] as const).flatMap((of) => {
     const kind = of === 'guards' ? 'guard' : 'action'

@@ -3,7 +3,7 @@ import type { AnyStateMachine, AnyStateNode } from 'xstate'
 import { nothing } from '../../base/text/changed-part.js'
 import { chartOf, type ChartState, type ChartTransition } from '../../diagram/chart.js'
 import { compareFunctions, type ReplacedFunction } from './compare-functions.js'
-import type { Captured } from './function-source.js'
+import type { CapturedVariable } from './function-source.js'
 import { sameSource, sourceOf } from './function-source.js'
 
 /** A changed field: `guard`, `target`, `actions`, ... */
@@ -47,7 +47,7 @@ export function compareMachines(
   before: readonly AnyStateMachine[],
   after: readonly AnyStateMachine[],
   isOneCheckout = true,
-  capturedBy?: (made: unknown) => readonly Captured[],
+  capturedBy?: (made: unknown) => readonly CapturedVariable[],
 ): readonly MachineDiff[] {
   const ids = [...new Set([...before, ...after].map(({ id }) => id))]
   return ids.map((id) => {
@@ -66,7 +66,7 @@ export function compareMachines(
 }
 
 /** A state, with the source text of each transition's inline (unnamed) guard and actions. */
-interface Found {
+interface StateSource {
   readonly state: ChartState
   readonly unnamed: readonly string[]
 }
@@ -94,8 +94,8 @@ function compareStates(a: AnyStateMachine | undefined, b: AnyStateMachine | unde
   })
 }
 
-function statesOf(machine: AnyStateMachine | undefined): ReadonlyMap<string, Found> {
-  const found = new Map<string, Found>()
+function statesOf(machine: AnyStateMachine | undefined): ReadonlyMap<string, StateSource> {
+  const found = new Map<string, StateSource>()
   const visit = (state: ChartState, node: AnyStateNode): void => {
     // In the order in which a chart reads them.
     const unnamed = [...node.transitions.values(), node.always ?? []].flat().map((transition) =>
@@ -131,11 +131,11 @@ interface SourcedTransition {
   readonly unnamed: string
 }
 
-function compareTransitions(from: Found | undefined, to: Found | undefined): TransitionDiff[] {
-  const turns = (found: Found | undefined): SourcedTransition[] =>
-    (found?.state.transitions ?? []).map((transition, at) => ({
+function compareTransitions(from: StateSource | undefined, to: StateSource | undefined): TransitionDiff[] {
+  const turns = (source: StateSource | undefined): SourcedTransition[] =>
+    (source?.state.transitions ?? []).map((transition, at) => ({
       transition,
-      unnamed: found?.unnamed[at] ?? '',
+      unnamed: source?.unnamed[at] ?? '',
     }))
   const [before, after] = [turns(from), turns(to)]
   const events = [...new Set([...before, ...after].map(({ transition }) => transition.event))]

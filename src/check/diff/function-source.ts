@@ -1,13 +1,16 @@
 /** Extracts and normalizes the source text of an xstate guard or action, so that `zoospec diff` can compare and print it. */
 
 /** A variable of a function's closure, with the source text of its value. */
-export interface Captured {
+export interface CapturedVariable {
   readonly name: string
   readonly text: string
 }
 
 /** The source, with the captured variables below it. */
-export function sourceWith(value: unknown, capturedBy: (made: unknown) => readonly Captured[]): string {
+export function sourceWith(
+  value: unknown,
+  capturedBy: (made: unknown) => readonly CapturedVariable[],
+): string {
   const made = typeof value === 'function' && 'of' in value ? value.of : value
   const text = sourceOf(value)
   const others = capturedBy(made).filter((each) => !sameSource(each.text, text))

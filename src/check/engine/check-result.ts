@@ -5,7 +5,7 @@
  * A fingerprint is a state's 64-bit hash, which is all that the search remembers of it. A cluster is a run that is
  * distributed over several processes.
  */
-import type { Covered } from '../coverage/coverage.js'
+import type { CoverageSummary } from '../coverage/coverage.js'
 import type { Counterexample, ModelRequest } from '../model/counterexample.js'
 import type { SpaceSource } from '../model/space.js'
 import type { Verdict } from './verdict.js'
@@ -97,7 +97,7 @@ export interface CheckResult {
   /** Violations that the unchanged spec has too, by the same steps: a variant isn't blamed for them. */
   readonly inSpec?: readonly Counterexample[]
   /** The coverage of the machines' transitions. */
-  readonly covered: Covered
+  readonly covered: CoverageSummary
   readonly cluster?: ClusterEffort
 }
 

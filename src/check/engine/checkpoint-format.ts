@@ -3,13 +3,13 @@
  * files: the table of visited states, the edges and the queues. A word is a 32-bit integer. Each save has a new generation
  * number in its file names, so an interrupted save leaves the previous one intact. `src/check/io` reads and writes the files.
  */
-import type { Covered } from '../coverage/coverage.js'
+import type { CoverageSummary } from '../coverage/coverage.js'
 import type { ModelRequest } from '../model/counterexample.js'
 import type { Finding } from '../model/findings.js'
 import { InputError } from '../model/input-error.js'
 import { canonical } from '../values/canonical.js'
 import type { StateBatch } from './state-batch.js'
-import type { Visited } from './visited.js'
+import type { VisitedSet } from './visited.js'
 
 /** By path: the digest of a file's text; `missing` where there is none. */
 export type Digests = Readonly<Record<string, string>>
@@ -32,15 +32,15 @@ export interface RunTotals {
   readonly seconds: number
   readonly levels: readonly number[]
   readonly findings: readonly Finding[]
-  readonly covered: Covered
+  readonly covered: CoverageSummary
 }
 
 /** The state of a run between two levels or pauses. */
-export interface Saved {
+export interface SavedRun {
   readonly identity: Identity
   /** The run's totals so far. */
   readonly standing: RunTotals
-  readonly visited: Visited
+  readonly visited: VisitedSet
   /** The unexpanded states of the current depth. `found` has those of the next. */
   readonly waiting: readonly StateBatch[]
   readonly found: readonly StateBatch[]
@@ -55,7 +55,7 @@ export class CheckpointError extends InputError {
   override readonly name = 'CheckpointError'
 }
 
-/** Describes a {@link Saved}. `waiting` and `found` are numbers of batches, and each `…Words` lists the lengths of chunks. */
+/** Describes a {@link SavedRun}. `waiting` and `found` are numbers of batches, and each `…Words` lists the lengths of chunks. */
 export interface Manifest {
   readonly format: typeof format
   readonly generation: number
@@ -79,7 +79,7 @@ const beginAnew = 'begin anew: without --resume, or with another folder'
 export const manifestName = 'checkpoint.json'
 
 export function manifestOf(
-  { identity, standing, visited, waiting, found, edges, others }: Saved,
+  { identity, standing, visited, waiting, found, edges, others }: SavedRun,
   generation: number,
 ): Manifest {
   const lengths = (chunks: readonly Int32Array[]) => chunks.map(({ length }) => length)

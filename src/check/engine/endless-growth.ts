@@ -8,7 +8,7 @@
 import type { Counterexample, ModelRequest, Violation } from '../model/counterexample.js'
 import type { AnyModel, Space, Path } from '../model/space.js'
 import { confirmed } from '../replay/confirmed.js'
-import type { Explored } from './explain-findings.js'
+import type { SearchData } from './explain-findings.js'
 import { depthOf, pathTo } from './path-to-state.js'
 
 /** A state that recurs this often with larger variables counts as unbounded growth. */
@@ -18,7 +18,12 @@ const minRecurrences = 10
 const samples = 500
 
 /** Samples the visited states, and examines the path to the deepest. Returns a counterexample if a variable keeps growing there. */
-export function endlessGrowth({ space, visited, fingerprintMask, request }: Explored): Counterexample | null {
+export function endlessGrowth({
+  space,
+  visited,
+  fingerprintMask,
+  request,
+}: SearchData): Counterexample | null {
   let [farthest, depth] = [-1, 0]
   const stride = Math.max(1, Math.floor(visited.capacity / samples))
   for (let index = 0; index < visited.capacity; index += stride) {
@@ -43,8 +48,7 @@ export function growthOnPath(
   return growth && confirmed(plain, request, states[0], actions.slice(0, growth.steps), growth.violation)
 }
 
-/** A value that grew, and its path within the state. */
-interface Grown {
+interface GrownValue {
   readonly path: string
   readonly value: unknown
 }
@@ -81,15 +85,18 @@ function growthAlong(model: AnyModel, states: readonly unknown[]): Growth | null
  * example, if states 2, 5 and 8 differ only in `pings` being 1, 2 and 3, the result is `pings` = 2 at 5, and 3 at 8. If
  * several variables grow together, the first stands for all.
  */
-function growthUpTo(states: readonly unknown[], end: number): readonly (Grown & { readonly at: number })[] {
+function growthUpTo(
+  states: readonly unknown[],
+  end: number,
+): readonly (GrownValue & { readonly at: number })[] {
   let later = end
   let growingVariables: string | null = null
-  const recurrences: (Grown & { readonly at: number })[] = []
+  const recurrences: (GrownValue & { readonly at: number })[] = []
   for (let at = end - 1; at >= 0; at--) {
-    const grown = grownBetween(states[at], states[later], '') ?? []
-    const [first] = grown
+    const values = grownBetween(states[at], states[later], '') ?? []
+    const [first] = values
     if (first === undefined) continue
-    const named = grown.map(({ path }) => path).join()
+    const named = values.map(({ path }) => path).join()
     if (growingVariables !== null && named !== growingVariables) continue
     growingVariables = named
     recurrences.unshift({ ...first, at: later })
@@ -99,7 +106,7 @@ function growthUpTo(states: readonly unknown[], end: number): readonly (Grown & 
 }
 
 /** The values that are larger in the later state; null if the states differ in any other way. */
-function grownBetween(before: unknown, after: unknown, path: string): readonly Grown[] | null {
+function grownBetween(before: unknown, after: unknown, path: string): readonly GrownValue[] | null {
   if (before === after) return []
   if (typeof before === 'number' && typeof after === 'number')
     return after > before ? [{ path, value: after }] : null
@@ -109,13 +116,13 @@ function grownBetween(before: unknown, after: unknown, path: string): readonly G
     return after.length > before.length ? [{ path, value: after }] : null
   const names = Object.keys(after)
   if (names.length !== Object.keys(before).length) return null
-  const grown: Grown[] = []
+  const values: GrownValue[] = []
   for (const name of names) {
     const inner = grownBetween(before[name as never], after[name as never], `${path}.${name}`)
     if (inner === null) return null
-    grown.push(...inner)
+    values.push(...inner)
   }
-  return grown
+  return values
 }
 
 /**

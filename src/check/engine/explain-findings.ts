@@ -13,21 +13,21 @@ import { loopFrom } from './loop-from.js'
 import { type RebuiltPath, pathTo } from './path-to-state.js'
 import { confirmed, notReplayed } from '../replay/confirmed.js'
 import type { Space } from '../model/space.js'
-import type { Visited } from './visited.js'
+import type { VisitedSet } from './visited.js'
 import type { PoolWorker } from './worker.js'
 
 /** The data of a search from which paths are rebuilt. */
-export interface Explored {
+export interface SearchData {
   readonly space: Space
-  readonly visited: Visited
+  readonly visited: VisitedSet
   readonly fingerprintMask: number
   readonly request: ModelRequest
 }
 
 /** The counterexample of a finding. */
-export function explain(explored: Explored, { low, high, violation }: Finding): Counterexample {
-  const index = explored.visited.find(low, high)
-  return counterexampleTo(explored, index, () => violation)
+export function explain(data: SearchData, { low, high, violation }: Finding): Counterexample {
+  const index = data.visited.find(low, high)
+  return counterexampleTo(data, index, () => violation)
 }
 
 /**
@@ -35,18 +35,17 @@ export function explain(explored: Explored, { low, high, violation }: Finding): 
  * requests (if the model defines `goal.isDone`). Returns a counterexample, or null. The workers must have explored every state.
  */
 export async function findUnreachableGoal(
-  explored: Explored,
+  data: SearchData,
   workers: readonly Pick<PoolWorker, 'reach' | 'hasServedAllRequests'>[],
 ): Promise<Counterexample | null> {
-  const { space, visited } = explored
+  const { space, visited } = data
   const isServed =
     space.plain.goal?.isDone === undefined ||
     (await Promise.all(workers.map((worker) => worker.hasServedAllRequests()))).includes(true)
   // A dead end is a useful example only if the model can say what is missing there (`lacks`).
   const looksForDeadEnd = space.plain.goal?.lacks !== undefined
   const stuck = await unreachableStates(visited, workers, looksForDeadEnd)
-  const reportUnserved = () =>
-    counterexampleTo(explored, initialIndex(visited), () => neverServed(space.plain))
+  const reportUnserved = () => counterexampleTo(data, initialIndex(visited), () => neverServed(space.plain))
 
   // Every state can reach the goal, so only the requests can fail the check.
   if (stuck === null) return isServed ? null : reportUnserved()
@@ -58,13 +57,13 @@ export async function findUnreachableGoal(
   const violationOf = (end: Int32Array) => goalViolation(space.plain, space.decode(end))
   // The protocol halts: show the path to a state that only a fault can leave.
   const hasDeadEnd = shallowestDeadEnd !== -1
-  if (hasDeadEnd) return counterexampleTo(explored, shallowestDeadEnd, violationOf)
+  if (hasDeadEnd) return counterexampleTo(data, shallowestDeadEnd, violationOf)
   // Otherwise show where the goal becomes unreachable, and a cycle from there if there is one.
-  return counterexampleTo(explored, shallowestStuck, violationOf, loopFrom)
+  return counterexampleTo(data, shallowestStuck, violationOf, loopFrom)
 }
 
 function counterexampleTo(
-  { space, visited, fingerprintMask, request }: Explored,
+  { space, visited, fingerprintMask, request }: SearchData,
   index: number,
   violationOf: (end: Int32Array) => Violation,
   findLoop?: typeof loopFrom,

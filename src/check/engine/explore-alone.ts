@@ -13,7 +13,7 @@ import { explain, findUnreachableGoal } from './explain-findings.js'
 import { Explorer, maskOfBits } from './explorer.js'
 import { distinctStates, generatedStates, makeSharedCounters, total } from './shared-counters.js'
 import { type Verdict, verdictOf } from './verdict.js'
-import { Visited } from './visited.js'
+import { VisitedSet } from './visited.js'
 import type { PoolWorker } from './worker.js'
 
 interface AloneOptions {
@@ -52,7 +52,7 @@ export async function exploreAlone(
   { request, maxStates, now, onProgress }: AloneOptions,
 ): Promise<AloneResult> {
   const counters = makeSharedCounters(threadCount)
-  let visited = Visited.make(initialStates, /* shared */ false)
+  let visited = VisitedSet.make(initialStates, /* shared */ false)
   const options = { fingerprintBits, maxStates, maxViolations: 1 }
   // A browser has no portable measure of its heap, so only `maxStates` limits the memory.
   const thread = { heapIsFull: () => false, now }
@@ -64,9 +64,9 @@ export async function exploreAlone(
     depth,
   })
   const growTable = () => {
-    const grown = visited.grow()
-    visited = grown.visited
-    explorer.regrow(visited, grown.moved)
+    const table = visited.grow()
+    visited = table.visited
+    explorer.regrow(visited, table.moved)
   }
   const explored = () => ({ space, visited, fingerprintMask: maskOfBits(fingerprintBits), request })
   const end = (found: Counterexample | null, { isExhausted }: { isExhausted: boolean }): AloneResult => {

@@ -24,7 +24,7 @@ import {
   total,
 } from './shared-counters.js'
 import type { Space } from '../model/space.js'
-import { noParent, type Visited } from './visited.js'
+import { noParent, type VisitedSet } from './visited.js'
 
 /** What all threads of a run agree on. */
 export interface ExplorerOptions {
@@ -103,7 +103,7 @@ export class Explorer {
 
   constructor(
     readonly space: Space,
-    private visited: Visited,
+    private visited: VisitedSet,
     private readonly options: ExplorerOptions,
     private readonly shared: SharedCounters,
     threadNumber: number,
@@ -160,8 +160,8 @@ export class Explorer {
   }
 
   /** Replaces the table by a larger one. */
-  regrow(visited: Visited, moved: Int32Array): void {
-    this.visited = visited
+  regrow(visitedSet: VisitedSet, moved: Int32Array): void {
+    this.visited = visitedSet
     this.edges.move(moved)
     this.insert = this.inserter()
   }

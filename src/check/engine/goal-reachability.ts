@@ -13,7 +13,7 @@ import { type Aim, atStandstill, reachesGoal } from './edge-log.js'
 import { depthOf } from './path-to-state.js'
 import { sharedMemory } from './shared-counters.js'
 import type { AnyModel } from '../model/space.js'
-import { noParent, type Visited } from './visited.js'
+import { noParent, type VisitedSet } from './visited.js'
 import type { PoolWorker } from './worker.js'
 
 /**
@@ -24,7 +24,7 @@ import type { PoolWorker } from './worker.js'
 const aims: readonly Aim[] = ['goal', 'last try']
 
 /** States that can't reach the goal without faults. */
-interface Unreachable {
+interface DeadEnds {
   /** The index of the one with the fewest steps from an initial state. */
   readonly first: number
   /** The index of the shallowest one without a next step; -1 if there is none, or if it was not requested. */
@@ -33,52 +33,52 @@ interface Unreachable {
 
 /** Returns null if every state can reach the goal. The workers must have explored every state. */
 export async function unreachableStates(
-  visited: Visited,
+  visitedSet: VisitedSet,
   workers: readonly Pick<PoolWorker, 'reach'>[],
   withStandstill = false,
-): Promise<Unreachable | null> {
-  const marks = new Uint8Array(sharedMemory(visited.capacity))
+): Promise<DeadEnds | null> {
+  const marks = new Uint8Array(sharedMemory(visitedSet.capacity))
   for (const aim of aims)
     for (let found = 1; found > 0;) {
       const marked = await Promise.all(workers.map((worker) => worker.reach(marks, aim)))
       found = marked.reduce((sum, each) => sum + each, 0)
     }
-  const first = findShallowestUnmarked(visited, marks)
+  const first = findShallowestUnmarked(visitedSet, marks)
   if (first === -1) return null
   if (!withStandstill) return { first, standstill: -1 }
   await Promise.all(workers.map((worker) => worker.reach(marks, 'standstill')))
-  return { first, standstill: findShallowest(visited, (index) => marks[index] === atStandstill) }
+  return { first, standstill: findShallowest(visitedSet, (index) => marks[index] === atStandstill) }
 }
 
 /** The shallowest state that is not marked; of several, always the same. */
-function findShallowestUnmarked(visited: Visited, marks: Uint8Array): number {
-  return findShallowest(visited, (index) => {
+function findShallowestUnmarked(visitedSet: VisitedSet, marks: Uint8Array): number {
+  return findShallowest(visitedSet, (index) => {
     if (marks[index] === reachesGoal) return false
-    const parent = visited.parent(index)
+    const parent = visitedSet.parent(index)
     // An unmarked parent would be shallower.
     return parent === noParent || marks[parent] === reachesGoal
   })
 }
 
-function findShallowest(visited: Visited, matches: (index: number) => boolean): number {
+function findShallowest(visitedSet: VisitedSet, matches: (index: number) => boolean): number {
   let [best, bestDepth] = [-1, Infinity]
-  for (let index = 0; index < visited.capacity; index++) {
-    if (!visited.isOccupied(index) || !matches(index)) continue
-    const depth = depthOf(visited, index)
-    if (depth < bestDepth || (depth === bestDepth && isBefore(visited, index, best)))
+  for (let index = 0; index < visitedSet.capacity; index++) {
+    if (!visitedSet.isOccupied(index) || !matches(index)) continue
+    const depth = depthOf(visitedSet, index)
+    if (depth < bestDepth || (depth === bestDepth && isBefore(visitedSet, index, best)))
       [best, bestDepth] = [index, depth]
   }
   return best
 }
 
 /** Breaks ties by fingerprint. Indexes depend on the table's size, so runs would report different states. */
-const isBefore = (visited: Visited, index: number, other: number): boolean =>
-  visited.high(index) < visited.high(other) ||
-  (visited.high(index) === visited.high(other) && visited.low(index) < visited.low(other))
+const isBefore = (visitedSet: VisitedSet, index: number, other: number): boolean =>
+  visitedSet.high(index) < visitedSet.high(other) ||
+  (visitedSet.high(index) === visitedSet.high(other) && visitedSet.low(index) < visitedSet.low(other))
 
 /** The index of an initial state. With nothing marked, the shallowest unmarked state is an initial one. */
-export const initialIndex = (visited: Visited): number =>
-  findShallowestUnmarked(visited, new Uint8Array(visited.capacity))
+export const initialIndex = (visitedSet: VisitedSet): number =>
+  findShallowestUnmarked(visitedSet, new Uint8Array(visitedSet.capacity))
 
 /** The violation for a model that never serves all requests. */
 export function neverServed({ goal }: AnyModel): Violation {

@@ -16,15 +16,15 @@ interface Loop {
 /** The search gives up after this many states. */
 const maxStates = 3000
 
-interface Reached {
+interface SearchNode {
   readonly state: unknown
-  readonly parent: Reached | null
+  readonly parent: SearchNode | null
   readonly action: unknown
 }
 
 /** The loop that is found first, breadth first, by steps that are no faults; null where there is none nearby. */
 export function loopFrom(model: AnyModel, start: unknown): Loop | null {
-  const first: Reached = { state: start, parent: null, action: undefined }
+  const first: SearchNode = { state: start, parent: null, action: undefined }
   const seen = new Map([[canonical(start), first]])
   // The map is also the queue, because its iterator visits entries that are added meanwhile.
   for (const from of seen.values()) {
@@ -42,13 +42,13 @@ export function loopFrom(model: AnyModel, start: unknown): Loop | null {
   return null
 }
 
-function isAncestor(old: Reached, young: Reached): boolean {
-  for (let at: Reached | null = young; at !== null; at = at.parent) if (at === old) return true
+function isAncestor(old: SearchNode, young: SearchNode): boolean {
+  for (let at: SearchNode | null = young; at !== null; at = at.parent) if (at === old) return true
   return false
 }
 
 /** The actions from the ancestor `from` to `end`. Null stands for the start of the search. */
-function actionsTo(end: Reached, from: Reached | null): readonly unknown[] {
+function actionsTo(end: SearchNode, from: SearchNode | null): readonly unknown[] {
   const actions: unknown[] = []
   for (let at = end; at !== from && at.parent !== null; at = at.parent) actions.unshift(at.action)
   return actions

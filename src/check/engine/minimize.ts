@@ -10,7 +10,7 @@
 import type { Violation } from '../model/counterexample.js'
 import { brokenIn, deadlock, keyOf, thrown, type BrokenPath } from '../model/findings.js'
 import type { Space } from '../model/space.js'
-import { noParent, Visited } from './visited.js'
+import { noParent, VisitedSet } from './visited.js'
 
 /** The budget for dropping steps, which takes about a second. */
 const maxExpandedStates = 500_000
@@ -132,9 +132,9 @@ class Trial {
 const maxKeptStates = 50_000
 
 /** A state that was found: the one it was found from, and by which step. */
-interface Reached {
+interface SearchNode {
   readonly row: Int32Array
-  readonly from: Reached | null
+  readonly from: SearchNode | null
   readonly code: number
 }
 
@@ -149,15 +149,15 @@ function shortest(
   breaks: (codes: readonly number[]) => boolean,
 ): readonly number[] | null {
   const allowed = new Set(codes)
-  const visited = Visited.make(maxKeptStates, /* shared between threads */ false)
-  const reached: Reached[] = [{ row: start, from: null, code: -1 }]
+  const visitedSet = VisitedSet.make(maxKeptStates, /* shared between threads */ false)
+  const nodes: SearchNode[] = [{ row: start, from: null, code: -1 }]
   space.load(start, 0)
   // The table reserves 0 for empty entries, hence `|| 1`. `insert` returns a negative number for a new state.
-  visited.insert(space.low || 1, space.high || 1, noParent)
-  for (const from of reached) {
+  visitedSet.insert(space.low || 1, space.high || 1, noParent)
+  for (const from of nodes) {
     const path = pathTo(from)
     if (path.length + 1 >= codes.length) return null
-    const found = expand(space, reached, from, allowed, visited)
+    const found = expand(space, nodes, from, allowed, visitedSet)
       .map((continuation) => [...path, ...continuation])
       .find((suspect) => suspect.length < codes.length && breaks(suspect))
     if (found !== undefined) return found
@@ -171,10 +171,10 @@ function shortest(
  */
 function expand(
   space: Space,
-  reached: Reached[],
-  from: Reached,
+  reached: SearchNode[],
+  from: SearchNode,
   allowed: ReadonlySet<number>,
-  visited: Visited,
+  visitedSet: VisitedSet,
 ): (readonly number[])[] {
   const suspects: (readonly number[])[] = []
   let successors = 0
@@ -185,7 +185,10 @@ function expand(
       const code = space.code()
       if (!allowed.has(code)) return
       if (space.broken()) suspects.push([code])
-      if (reached.length >= maxKeptStates || visited.insert(space.low || 1, space.high || 1, noParent) >= 0)
+      if (
+        reached.length >= maxKeptStates ||
+        visitedSet.insert(space.low || 1, space.high || 1, noParent) >= 0
+      )
         return
       reached.push({ row: space.next.slice(), from, code })
     })
@@ -196,7 +199,7 @@ function expand(
   return suspects
 }
 
-function pathTo(end: Reached): number[] {
+function pathTo(end: SearchNode): number[] {
   const path: number[] = []
   for (let step = end; step.from !== null; step = step.from) path.push(step.code)
   return path.reverse()

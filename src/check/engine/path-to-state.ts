@@ -13,7 +13,7 @@
  */
 import { type Fingerprint, fingerprintOf } from './explorer.js'
 import type { Space, Path } from '../model/space.js'
-import { noParent, type Visited } from './visited.js'
+import { noParent, type VisitedSet } from './visited.js'
 
 /** A path has the row of an initial state (`start`), and the `codes` of its steps. */
 export interface RebuiltPath extends Path {
@@ -25,10 +25,15 @@ export interface RebuiltPath extends Path {
  * A shortest path to the state at an index. It ends early if no step leads to the next state: fingerprints collided, or
  * a step has different outcomes.
  */
-export function pathTo(space: Space, visited: Visited, index: number, fingerprintMask: number): RebuiltPath {
-  const fingerprints = indexesFromStart(visited, index).map((at) => ({
-    low: visited.low(at),
-    high: visited.high(at),
+export function pathTo(
+  space: Space,
+  visitedSet: VisitedSet,
+  index: number,
+  fingerprintMask: number,
+): RebuiltPath {
+  const fingerprints = indexesFromStart(visitedSet, index).map((at) => ({
+    low: visitedSet.low(at),
+    high: visitedSet.high(at),
   }))
   return pathThrough(space, fingerprints, fingerprintMask)
 }
@@ -46,24 +51,24 @@ export function pathThrough(
   const codes: number[] = []
   let row = start
   for (const next of others) {
-    const found = findStepTo(space, row, next, fingerprintMask)
-    if (found === null) return { start, end: null, codes }
-    row = found.row
-    codes.push(found.code)
+    const predecessor = findStepTo(space, row, next, fingerprintMask)
+    if (predecessor === null) return { start, end: null, codes }
+    row = predecessor.row
+    codes.push(predecessor.code)
   }
   return { start, end: row, codes }
 }
 
 /** Steps from an initial state to the state at an index. */
-export function depthOf(visited: Visited, index: number): number {
+export function depthOf(visitedSet: VisitedSet, index: number): number {
   let depth = 0
-  for (let at = visited.parent(index); at !== noParent; at = visited.parent(at)) depth++
+  for (let at = visitedSet.parent(index); at !== noParent; at = visitedSet.parent(at)) depth++
   return depth
 }
 
-function indexesFromStart(visited: Visited, index: number): number[] {
+function indexesFromStart(visitedSet: VisitedSet, index: number): number[] {
   const indexes = []
-  for (let at = index; at !== noParent; at = visited.parent(at)) indexes.push(at)
+  for (let at = index; at !== noParent; at = visitedSet.parent(at)) indexes.push(at)
   return indexes.reverse()
 }
 
@@ -84,7 +89,7 @@ function firstInitialRow(space: Space): Int32Array {
 /** A deterministic model needs one try. A user's guard may be random, and the report of that mistake needs a path too. */
 const maxTries = 50
 
-interface Found {
+interface Predecessor {
   readonly row: Int32Array
   readonly code: number
 }
@@ -95,22 +100,22 @@ function findStepTo(
   row: Int32Array,
   wanted: Fingerprint,
   fingerprintMask: number,
-): Found | null {
-  let found: Found | null = null
+): Predecessor | null {
+  let predecessor: Predecessor | null = null
   space.load(row, 0)
   const onSuccessor = () => {
-    if (found === null && cursorHasFingerprint(space, wanted, fingerprintMask))
-      found = { row: space.next.slice(), code: space.code() }
+    if (predecessor === null && cursorHasFingerprint(space, wanted, fingerprintMask))
+      predecessor = { row: space.next.slice(), code: space.code() }
   }
   // The model may throw for another successor. That matters only if the last try hasn't found the wanted one.
-  for (let tries = 0; found === null && tries < maxTries; tries++) {
+  for (let tries = 0; predecessor === null && tries < maxTries; tries++) {
     try {
       space.expand(onSuccessor)
     } catch (error) {
-      if (found === null && tries === maxTries - 1) throw error
+      if (predecessor === null && tries === maxTries - 1) throw error
     }
   }
-  return found
+  return predecessor
 }
 
 function cursorHasFingerprint(space: Space, wanted: Fingerprint, fingerprintMask: number): boolean {

@@ -20,7 +20,7 @@ export interface StateBatch {
 
 /** Packs rows for one reader. */
 export class BatchPacker {
-  private readonly sent: ByKind<Sent>
+  private readonly sent: ByKind<SentComponents>
 
   constructor(space: Space) {
     this.sent = byKind(space, (components) => ({ components, numbers: new Column(), count: 0, texts: [] }))
@@ -39,7 +39,7 @@ export class BatchPacker {
  * The components of one kind that a reader was sent. `numbers` maps local ids to the reader's numbers; `texts` go into the next
  * batch.
  */
-interface Sent {
+interface SentComponents {
   readonly components: Components
   readonly numbers: Column
   count: number
@@ -50,7 +50,7 @@ interface Sent {
  * The reader's number for an id. `numbers.get` returns -1 for an id that was never sent. Such an id gets the next number,
  * and its text is queued for the batch.
  */
-function assignNumber(sent: Sent, id: number): number {
+function assignNumber(sent: SentComponents, id: number): number {
   const known = sent.numbers.get(id)
   if (known !== -1) return known
   sent.texts.push(sent.components.text(id))

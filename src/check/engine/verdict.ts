@@ -2,10 +2,10 @@
  * Decides the verdict of a run of the model checker, and the exit code for several runs. A variant is a user's change of the
  * spec's machines, and is checked in each model that uses them.
  *
- * `Covered` is a run's coverage. Its flag `exercised` says that the variant differed from the spec at least once.
+ * The coverage's flag `exercised` says that the variant differed from the spec at least once.
  * `isExercised` is stricter: every part of the variant must have run, too.
  */
-import { type Covered, coveredByAll } from '../coverage/coverage.js'
+import { type CoverageSummary, coveredByAll } from '../coverage/coverage.js'
 import { isExercised } from '../coverage/untested-parts.js'
 import type { Counterexample } from '../model/counterexample.js'
 
@@ -23,16 +23,16 @@ export type Verdict = 'holds' | 'not exercised' | 'found nothing' | 'violated' |
 export function verdictOf(
   violations: readonly Counterexample[],
   isExhausted: boolean,
-  covered: Covered = { transitions: [] },
+  summary: CoverageSummary = { transitions: [] },
 ): Exclude<Verdict, 'found nothing'> {
   if (violations.length > 0) return ofViolations(violations)
   if (!isExhausted) return 'unfinished'
-  return isExercised(covered) ? 'holds' : 'not exercised'
+  return isExercised(summary) ? 'holds' : 'not exercised'
 }
 
 /** The verdicts of several models on one variant. A part that one of them leaves untested may be tested by another. */
 export function jointVerdicts(
-  results: readonly { readonly verdict: Verdict; readonly covered: Covered }[],
+  results: readonly { readonly verdict: Verdict; readonly covered: CoverageSummary }[],
 ): readonly Verdict[] {
   const isTested = isExercised(coveredByAll(results.map(({ covered }) => covered)))
   return results.map(({ verdict, covered }) =>

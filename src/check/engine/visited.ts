@@ -13,18 +13,18 @@ export const noParent = -1
 const maxLoadFactor = 0.75
 
 /** A larger table. `moved` maps each index of the old table to the new one. */
-interface Grown {
-  readonly visited: Visited
+interface GrownTable {
+  readonly visited: VisitedSet
   readonly moved: Int32Array
 }
 
 /** A state is identified by the index of its entry, which changes when the table grows. */
-export class Visited {
+export class VisitedSet {
   readonly words: Int32Array
   readonly capacity: number
   private readonly mask: number
 
-  /** Wraps a buffer that {@link Visited.make} made, here or in another thread. */
+  /** Wraps a buffer that {@link VisitedSet.make} made, here or in another thread. */
   constructor(readonly buffer: ArrayBufferLike) {
     this.words = new Int32Array(buffer)
     this.capacity = this.words.length / wordsPerEntry
@@ -32,10 +32,10 @@ export class Visited {
   }
 
   /** An empty table for at least this many states. Throws a RangeError without memory. */
-  static make(states: number, shared: boolean): Visited {
+  static make(states: number, shared: boolean): VisitedSet {
     const capacity = 2 ** Math.ceil(Math.log2(Math.max(16, states / maxLoadFactor)))
     const bytes = capacity * wordsPerEntry * 4
-    return new Visited(shared ? new SharedArrayBuffer(bytes) : new ArrayBuffer(bytes))
+    return new VisitedSet(shared ? new SharedArrayBuffer(bytes) : new ArrayBuffer(bytes))
   }
 
   /** Bytes of a table twice as large. */
@@ -129,9 +129,9 @@ export class Visited {
    * A table twice as large with the same states. No thread may insert meanwhile. Throws a RangeError without memory.
    * Parents are set in a second pass, when all new indexes are known.
    */
-  grow(): Grown {
+  grow(): GrownTable {
     const shared = isShared(this.buffer)
-    const visited = Visited.make(this.capacity * 2 * maxLoadFactor, shared)
+    const visited = VisitedSet.make(this.capacity * 2 * maxLoadFactor, shared)
     const moved = shared
       ? new Int32Array(new SharedArrayBuffer(this.capacity * 4))
       : new Int32Array(this.capacity)

@@ -6,13 +6,13 @@
  * liveness check: every state must have a path to the model's goal, such as an established leader. It uses `reach` and
  * `hasServedAllRequests`.
  */
-import type { Covered } from '../coverage/coverage.js'
+import type { CoverageSummary } from '../coverage/coverage.js'
 import type { Aim } from './edge-log.js'
 import { Explorer, type ExplorerOptions, type Queue, type Report, type Thread } from './explorer.js'
 import { BatchPacker, type StateBatch, BatchUnpacker } from './state-batch.js'
 import type { SharedCounters } from './shared-counters.js'
 import type { Space } from '../model/space.js'
-import { Visited } from './visited.js'
+import { VisitedSet } from './visited.js'
 
 /** An asynchronous proxy for an {@link ExplorerWorker}, which may run in another thread. */
 export type PoolWorker = {
@@ -40,7 +40,7 @@ export class ExplorerWorker {
     threadNumber: number,
     thread: Thread,
   ) {
-    this.explorer = new Explorer(space, new Visited(table), options, shared, threadNumber, thread)
+    this.explorer = new Explorer(space, new VisitedSet(table), options, shared, threadNumber, thread)
   }
 
   /** Finds the initial states. */
@@ -60,7 +60,7 @@ export class ExplorerWorker {
 
   /** Switches to a larger table of visited states. `moved` maps old indexes to new ones. */
   regrow(table: ArrayBufferLike, moved: Int32Array): void {
-    this.explorer.regrow(new Visited(table), moved)
+    this.explorer.regrow(new VisitedSet(table), moved)
   }
 
   /** Removes waiting states, for another worker. */
@@ -88,7 +88,7 @@ export class ExplorerWorker {
   }
 
   /** The transitions taken. */
-  covered(): Covered {
+  covered(): CoverageSummary {
     return this.space.coverage()
   }
 

@@ -1,12 +1,12 @@
 /** Reads a closure's captured variables through V8's inspector. `zoospec diff` needs them, because the source text doesn't show them. */
 import { Session, type Runtime } from 'node:inspector'
-import type { Captured } from '../diff/function-source.js'
+import type { CapturedVariable } from '../diff/function-source.js'
 
 /** The global variable through which the inspector finds the function. */
 const globalName = 'zoospecFunction'
 
 /** The variables of enclosing functions that its source mentions. Module variables are left out. */
-export function capturedBy(closure: unknown): readonly Captured[] {
+export function capturedBy(closure: unknown): readonly CapturedVariable[] {
   if (typeof closure !== 'function') return []
   const session = new Session()
   session.connect()

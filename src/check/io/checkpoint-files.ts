@@ -15,19 +15,19 @@ import {
   manifestOf,
   readManifest,
   requireSameRun,
-  type Saved,
+  type SavedRun,
 } from '../engine/checkpoint-format.js'
 import type { StateBatch } from '../engine/state-batch.js'
-import { Visited } from '../engine/visited.js'
+import { VisitedSet } from '../engine/visited.js'
 
 const chunkBytes = 1 << 26
 
 /** Atomically replaces the previous checkpoint. */
-export function writeCheckpoint(directory: string, saved: Saved): void {
+export function writeCheckpoint(directory: string, run: SavedRun): void {
   fs.mkdirSync(directory, { recursive: true })
   const generation = (manifestIn(directory)?.generation ?? 0) + 1
   const file = (name: string) => join(directory, `${name}.${generation}`)
-  const { visited, waiting, found, edges, others } = saved
+  const { visited, waiting, found, edges, others } = run
   writeFile(file('table'), [bytesOf(visited.words)])
   writeFile(file('edges'), edges.map(bytesOf))
   if (others !== undefined) {
@@ -36,7 +36,7 @@ export function writeCheckpoint(directory: string, saved: Saved): void {
   }
   waiting.forEach((batch, at) => writeBatch(file(`waiting-${at}`), batch))
   found.forEach((batch, at) => writeBatch(file(`found-${at}`), batch))
-  writeFile(file(manifestName), [Buffer.from(JSON.stringify(manifestOf(saved, generation)))])
+  writeFile(file(manifestName), [Buffer.from(JSON.stringify(manifestOf(run, generation)))])
   fs.renameSync(file(manifestName), join(directory, manifestName))
   removeOthers(directory, generation)
 }
@@ -45,7 +45,7 @@ export function writeCheckpoint(directory: string, saved: Saved): void {
  * Reads a checkpoint, its table into memory that threads may share. Throws a {@link CheckpointError} when there is none, when
  * it is damaged, and when it is of another model, other bounds or other settings than `identity`.
  */
-export function readCheckpoint(directory: string, identity: Identity, shared: boolean): Saved {
+export function readCheckpoint(directory: string, identity: Identity, shared: boolean): SavedRun {
   const manifest = manifestIn(directory)
   if (manifest === null) throw new CheckpointError(`${directory} holds no checkpoint`)
   requireSameRun(directory, manifest.identity, identity)
@@ -68,7 +68,7 @@ export function readCheckpoint(directory: string, identity: Identity, shared: bo
   return {
     identity,
     standing: manifest.standing,
-    visited: new Visited(table.buffer),
+    visited: new VisitedSet(table.buffer),
     waiting: batches('waiting', manifest.waiting),
     found: batches('found', manifest.found),
     edges: chunks('edges', edgeWords),

@@ -15,8 +15,7 @@ import { itfOf } from '../traces/itf-trace.js'
 import type { TracedState } from '../traces/spec-trace.js'
 import { decodeText } from '../../base/text/decode-text.js'
 
-/** How to write a counterexample. */
-interface Keeping {
+interface SaveOptions {
   /** The target folder. Paths in the files are relative to it. */
   readonly folder: string
   /** Distinguishes counterexamples of the same rule (default: 1). */
@@ -28,7 +27,7 @@ interface Keeping {
 /** JSON, scenario, SVG, a page with the Mermaid diagram, and an ITF trace. */
 export function counterexampleFiles(
   counterexample: Counterexample,
-  { folder, number = 1, trace = [] }: Keeping,
+  { folder, number = 1, trace = [] }: SaveOptions,
 ): NamedFile[] {
   const { request, violation } = counterexample
   const name = counterexampleName(counterexample, number)

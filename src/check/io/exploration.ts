@@ -3,13 +3,13 @@
  * (the frontier) at a time. This class grows the table of visited states, writes checkpoints, and collects the result.
  */
 import { balanceWorkers } from '../engine/balance-workers.js'
-import { type Covered, coveredByAll } from '../coverage/coverage.js'
+import { type CoverageSummary, coveredByAll } from '../coverage/coverage.js'
 import type { PoolWorker } from '../engine/worker.js'
 import type { Counterexample } from '../model/counterexample.js'
 import { writeCheckpoint } from './checkpoint-files.js'
-import type { Identity, Saved } from '../engine/checkpoint-format.js'
+import type { Identity, SavedRun } from '../engine/checkpoint-format.js'
 import { type ExplorerOptions, type Report, maskOfBits } from '../engine/explorer.js'
-import { explain, type Explored, findUnreachableGoal } from '../engine/explain-findings.js'
+import { explain, type SearchData, findUnreachableGoal } from '../engine/explain-findings.js'
 import { type Finding, isOutOfMemory, keyOf } from '../model/findings.js'
 import type { LateWorkers } from './late-workers.js'
 import { endlessGrowth } from '../engine/endless-growth.js'
@@ -33,7 +33,7 @@ import {
 } from '../engine/shared-counters.js'
 import { verdictOf } from '../engine/verdict.js'
 import type { Space } from '../model/space.js'
-import type { Visited } from '../engine/visited.js'
+import type { VisitedSet } from '../engine/visited.js'
 
 const outOfMemory = 'the memory is full'
 const interrupted = 'interrupted'
@@ -54,7 +54,7 @@ export class Exploration {
   private waiting = 0
   private readonly reachedLimits: string[] = []
   private stopped: string | null = null
-  private coveredBefore: Covered = { transitions: [] }
+  private coveredBefore: CoverageSummary = { transitions: [] }
   private readonly rate = rateMeter()
   /** The most memory that the process used. */
   private maxMemory = 0
@@ -64,7 +64,7 @@ export class Exploration {
     /** The active workers; others join later. */
     private readonly workers: PoolWorker[],
     private readonly others: LateWorkers,
-    private visited: Visited,
+    private visited: VisitedSet,
     private readonly shared: SharedCounters,
     private readonly settings: ExplorerOptions,
     private readonly options: ExploreOptions,
@@ -75,7 +75,7 @@ export class Exploration {
    * Runs until every state is explored, or until a limit, a violation or an abort. Continues from a checkpoint if there
    * is one.
    */
-  async run(saved: Saved | null): Promise<CheckResult> {
+  async run(savedRun: SavedRun | null): Promise<CheckResult> {
     const { signal, progress, progressEvery = 1 } = this.options
     const abort = () => this.stop(interrupted)
     if (signal?.aborted) abort()
@@ -88,13 +88,13 @@ export class Exploration {
       this.options.callTimeout,
     )
     try {
-      await (saved === null ? this.begin() : this.resumeFrom(saved))
+      await (savedRun === null ? this.begin() : this.resumeFrom(savedRun))
       while (this.waiting > 0 && !this.isOver()) await this.level()
       if (this.endless !== null) return this.result([this.endless], this.coveredBefore)
       if (this.stopped === null || this.stopped === interrupted) await this.save()
-      const covered = await this.covered()
+      const summary = await this.covered()
       const violations = [...this.findings.values()].map((finding) => explain(this.explored(), finding))
-      return this.result([...violations, ...(await this.checkGoal())], covered)
+      return this.result([...violations, ...(await this.checkGoal())], summary)
     } finally {
       endWatch()
       clearInterval(timer)
@@ -119,7 +119,7 @@ export class Exploration {
     await this.nextLevel()
   }
 
-  private async resumeFrom({ standing, waiting, found, edges }: Saved): Promise<void> {
+  private async resumeFrom({ standing, waiting, found, edges }: SavedRun): Promise<void> {
     const { workers, shared } = this
     this.started -= standing.seconds * 1000
     this.levels.push(...standing.levels)
@@ -137,7 +137,7 @@ export class Exploration {
   }
 
   /** The transitions taken by this run and those that it continues. */
-  private async covered(): Promise<Covered> {
+  private async covered(): Promise<CoverageSummary> {
     return coveredByAll([
       this.coveredBefore,
       ...(await Promise.all(this.workers.map((worker) => worker.covered()))),
@@ -317,7 +317,7 @@ export class Exploration {
     this.maxMemory = Math.max(this.maxMemory, memoryTaken())
   }
 
-  private result(violations: readonly Counterexample[], covered: Covered): CheckResult {
+  private result(violations: readonly Counterexample[], covered: CoverageSummary): CheckResult {
     this.lookAtMemory()
     const [generated, distinct] = [this.count(generatedStates), this.count(distinctStates)]
     const exhausted = this.isExhausted()
@@ -339,7 +339,7 @@ export class Exploration {
     }
   }
 
-  private explored(): Explored {
+  private explored(): SearchData {
     const { space, visited, settings, options } = this
     return { space, visited, fingerprintMask: maskOfBits(settings.fingerprintBits), request: options.request }
   }

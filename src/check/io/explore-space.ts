@@ -13,7 +13,7 @@ import { makeSharedCounters } from '../engine/shared-counters.js'
 import type { Space, SpaceSource } from '../model/space.js'
 import { digestsOf } from './source-digest.js'
 import { ExplorerWorker } from '../engine/worker.js'
-import { Visited } from '../engine/visited.js'
+import { VisitedSet } from '../engine/visited.js'
 
 /** The default size of the first table. */
 const initialCapacity = 100_000
@@ -34,17 +34,17 @@ export async function check(given: Space | SpaceSource, options: ExploreOptions)
   const usesCheckpoint = options.checkpoint !== undefined || options.resume !== undefined
   const identity = identityOf(space, settings, options.request, usesCheckpoint)
   const isShared = source !== undefined
-  const saved = options.resume === undefined ? null : readCheckpoint(options.resume, identity, isShared)
-  const visited = saved?.visited ?? Visited.make(options.capacity ?? initialCapacity, isShared)
-  const thread = ({ buffer: table }: Visited, number: number) =>
+  const run = options.resume === undefined ? null : readCheckpoint(options.resume, identity, isShared)
+  const visitedSet = run?.visited ?? VisitedSet.make(options.capacity ?? initialCapacity, isShared)
+  const thread = ({ buffer: table }: VisitedSet, number: number) =>
     threadWorker({ source: source!, table, options: settings, shared, number })
   const first = exploresInThisThread
-    ? localWorker(new ExplorerWorker(space, visited.buffer, settings, shared, 0, thisThread))
-    : thread(visited, 0)
-  const others = (table: Visited) => Array.from({ length: workers - 1 }, (_, at) => thread(table, at + 1))
-  const pool = [first, ...(aloneUntil === 0 ? others(visited) : [])]
+    ? localWorker(new ExplorerWorker(space, visitedSet.buffer, settings, shared, 0, thisThread))
+    : thread(visitedSet, 0)
+  const others = (table: VisitedSet) => Array.from({ length: workers - 1 }, (_, at) => thread(table, at + 1))
+  const pool = [first, ...(aloneUntil === 0 ? others(visitedSet) : [])]
   const late = new LateWorkers(aloneUntil, aloneUntil === 0 ? () => [] : others)
-  return new Exploration(space, pool, late, visited, shared, settings, options, identity).run(saved)
+  return new Exploration(space, pool, late, visitedSet, shared, settings, options, identity).run(run)
 }
 
 /** A request for a space without a name, for tests. */

@@ -1,26 +1,26 @@
 /** Starts the model checker's extra worker threads lazily, after a number of states. A short run would end before they are ready. */
-import type { Visited } from '../engine/visited.js'
+import type { VisitedSet } from '../engine/visited.js'
 import type { PoolWorker } from '../engine/worker.js'
 
-interface Started {
+interface StartedWorker {
   readonly worker: PoolWorker
   /** The table of visited states when the worker started. It may have been resized since. */
-  readonly table: Visited
+  readonly table: VisitedSet
 }
 
 export class LateWorkers {
-  private started: readonly Started[] | null = null
-  private readonly ready: Started[] = []
+  private started: readonly StartedWorker[] | null = null
+  private readonly ready: StartedWorker[] = []
   private failure: unknown
 
   /** @param after distinct states of the run at which the workers start @param start starts them with a table */
   constructor(
     private readonly after: number,
-    private readonly start: (table: Visited) => readonly PoolWorker[],
+    private readonly start: (table: VisitedSet) => readonly PoolWorker[],
   ) {}
 
   /** The workers that are ready to join. Throws the error of one that failed. */
-  async joining(distinct: number, table: Visited): Promise<readonly PoolWorker[]> {
+  async joining(distinct: number, table: VisitedSet): Promise<readonly PoolWorker[]> {
     if (this.failure !== undefined) throw this.failure
     if (this.started === null) {
       if (distinct < this.after) return []

@@ -3,7 +3,7 @@
  * change of the spec) at other bounds, such as more servers. If it finds a violation, the prober shrinks the bounds to the fewest
  * flags that reproduce it. Limits count states or random walks, not time, so results are deterministic.
  */
-import type { Covered } from '../coverage/coverage.js'
+import type { CoverageSummary } from '../coverage/coverage.js'
 import { isExercised } from '../coverage/untested-parts.js'
 import type { CheckResult } from '../engine/check-result.js'
 import { type Bounds, flagsBeyond, isIncluded } from '../larger-bounds/raise-bounds.js'
@@ -25,7 +25,7 @@ export interface Probe {
   /** Whether the budget has ended the walks early. */
   readonly isCut?: boolean
   readonly complete: boolean
-  readonly covered: Covered
+  readonly covered: CoverageSummary
   readonly broken: Counterexample | null
 }
 

@@ -7,7 +7,7 @@ import { variantSteps } from '../replay/variant-steps.js'
 import { tracePath, type TracedState } from '../traces/spec-trace.js'
 import type { Engine } from './engine.js'
 
-export interface Retraced {
+export interface RetracedPath {
   readonly counterexample: Counterexample
   /** The states of the path, for other tools. */
   readonly trace: readonly TracedState[]
@@ -16,7 +16,10 @@ export interface Retraced {
 }
 
 /** Adds the opening to a counterexample. It ends before the first step of a variant that differs from the spec. */
-export async function retrace(on: Pick<Engine, 'replayable'>, recorded: Counterexample): Promise<Retraced> {
+export async function retrace(
+  on: Pick<Engine, 'replayable'>,
+  recorded: Counterexample,
+): Promise<RetracedPath> {
   const { request, steps } = recorded
   const walk = await on.replayable(request)
   walk.start(recorded.start)

@@ -29,11 +29,11 @@ export const load: LoadHook = async (url, context, next) => stripped(url) ?? nex
 interface Context {
   readonly parentURL?: string | undefined
 }
-type Next<Result> = (specifier: string, context: Context) => Result
+type NextHook<Result> = (specifier: string, context: Context) => Result
 
 /** The same for `registerHooks`, which is synchronous. */
 export const hooksAtOnce = {
-  resolve<Result>(specifier: string, context: Context, next: Next<Result>): Result {
+  resolve<Result>(specifier: string, context: Context, next: NextHook<Result>): Result {
     const built = builtOf(specifier, context.parentURL)
     if (built !== undefined) return next(built, context)
     try {
@@ -43,7 +43,7 @@ export const hooksAtOnce = {
       return next(instead.specifier, { ...context, ...instead.context })
     }
   },
-  load<Result>(url: string, context: Context, next: Next<Result>): Result {
+  load<Result>(url: string, context: Context, next: NextHook<Result>): Result {
     return (stripped(url) as Result | undefined) ?? next(url, context)
   },
 }

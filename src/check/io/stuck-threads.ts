@@ -3,7 +3,7 @@
  * If they stop, it repeats the worker's step with a time limit, to name the function.
  */
 import { Script } from 'node:vm'
-import type { Explored } from '../engine/explain-findings.js'
+import type { SearchData } from '../engine/explain-findings.js'
 import { pathTo } from '../engine/path-to-state.js'
 import { idle, type SharedCounters } from '../engine/shared-counters.js'
 import type { Counterexample } from '../model/counterexample.js'
@@ -22,7 +22,7 @@ const maxWait = 16
  */
 export function watchThreads(
   { expanding, counts }: SharedCounters,
-  explored: () => Explored,
+  explored: () => SearchData,
   onStuck: (found: Counterexample) => void,
   callTimeout = 5000,
 ): () => void {
@@ -51,7 +51,7 @@ export function watchThreads(
  * @param mayBlock whether one counts that has used no processor meanwhile
  */
 function neverReturning(
-  { space, visited, fingerprintMask, request }: Explored,
+  { space, visited, fingerprintMask, request }: SearchData,
   index: number,
   callTimeout: number,
   mayBlock: boolean,

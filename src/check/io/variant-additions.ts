@@ -3,8 +3,7 @@ import { isPath } from '../../../spec/tree/paths.js'
 import { OpCode } from '../../../spec/vocabulary/index.js'
 import { isFields } from '../values/canonical.js'
 
-/** Throws the error for a field. */
-export type Wrong = (field: string, expected: string, found: unknown) => never
+export type FieldErrorThrower = (field: string, expected: string, found: unknown) => never
 
 type Shape = readonly [expected: string, fits: (value: unknown) => boolean]
 
@@ -48,7 +47,7 @@ const sampleFields = (ops: readonly string[]): Readonly<Record<string, Shape>> =
 
 export function checkAdditions(
   { requests = {}, samples = {}, machines }: Readonly<Record<string, unknown>>,
-  wrong: Wrong,
+  wrong: FieldErrorThrower,
 ): void {
   if (!isFields(requests)) return wrong('requests', 'an object of new requests by their op', requests)
   for (const [op, request] of Object.entries(requests)) {
@@ -68,7 +67,12 @@ export function checkAdditions(
   checkFields(samples, 'samples', sampleFields([...Object.keys(OpCode), ...Object.keys(requests)]), wrong)
 }
 
-function checkFields(value: unknown, at: string, shapes: Readonly<Record<string, Shape>>, wrong: Wrong) {
+function checkFields(
+  value: unknown,
+  at: string,
+  shapes: Readonly<Record<string, Shape>>,
+  wrong: FieldErrorThrower,
+) {
   const names = Object.keys(shapes).join(', ')
   if (!isFields(value)) return wrong(at, `an object with ${names}`, value)
   for (const name of Object.keys(value))

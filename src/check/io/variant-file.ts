@@ -10,7 +10,7 @@ import { isFields } from '../values/canonical.js'
 import { rules } from '../../base/io/read-rules.js'
 import { decodeText } from '../../base/text/decode-text.js'
 import { didYouMean, InputError } from '../model/input-error.js'
-import { checkAdditions, type Wrong } from './variant-additions.js'
+import { checkAdditions, type FieldErrorThrower } from './variant-additions.js'
 import { importFile } from './source-file.js'
 import { refusalOf } from '../variants/refused-changes.js'
 import { specMachines } from '../variants/spec-machines.js'
@@ -136,7 +136,12 @@ function readVariant(value: unknown, path: string): Variant {
 
 const quorumRules = ['epoch', 'write', 'mayLead']
 
-function checkInvariant(invariant: unknown, at: string, wrong: Wrong, models?: readonly string[]): void {
+function checkInvariant(
+  invariant: unknown,
+  at: string,
+  wrong: FieldErrorThrower,
+  models?: readonly string[],
+): void {
   if (!isFields(invariant)) return wrong(at, 'an object with model, rule, name and broken', invariant)
   checkName(invariant, at, wrong, models)
   if (typeof invariant['broken'] !== 'function')
@@ -147,7 +152,7 @@ function checkInvariant(invariant: unknown, at: string, wrong: Wrong, models?: r
     )
 }
 
-function checkGoal(goal: unknown, at: string, wrong: Wrong): void {
+function checkGoal(goal: unknown, at: string, wrong: FieldErrorThrower): void {
   if (!isFields(goal)) return wrong(at, 'an object with model, rule, name and holds', goal)
   checkName(goal, at, wrong)
   const { holds, from, repairs } = goal
@@ -160,7 +165,7 @@ function checkGoal(goal: unknown, at: string, wrong: Wrong): void {
 function checkName(
   { model, rule, name }: Record<string, unknown>,
   at: string,
-  wrong: Wrong,
+  wrong: FieldErrorThrower,
   models: readonly string[] = modelsWithInvariants,
 ): void {
   if (!models.some((each) => each === model)) wrong(`${at}.model`, `one of ${models.join(', ')}`, model)

@@ -14,7 +14,7 @@
  *
  * The order follows the costs at which the corpus's unsafe changes are found (`test/check/verdicts/corpus`).
  */
-import { type Covered, coveredByAll } from '../coverage/coverage.js'
+import { type CoverageSummary, coveredByAll } from '../coverage/coverage.js'
 import { isExercised } from '../coverage/untested-parts.js'
 import { type Corner, cornersAround } from '../larger-bounds/corners.js'
 import {
@@ -32,7 +32,7 @@ import {
   keyOfBounds,
   raiseToDefaults,
 } from '../larger-bounds/raise-bounds.js'
-import type { Ahead, Difference, ExploredCorner } from '../larger-bounds/reached-bounds.js'
+import type { LargerBoundsResult, Difference, ExploredCorner } from '../larger-bounds/reached-bounds.js'
 import { budgetFor, type SearchBudget } from '../larger-bounds/search-budget.js'
 import type { Engine } from './engine.js'
 import { firstWalks, maxServers, oneThread, type Probe, probeOf, Prober } from './prober.js'
@@ -51,7 +51,7 @@ export interface SearchOptions {
   /** Also explores the corners without a difference: the spec's own steps may violate an added invariant, or leave a proof. */
   readonly isThorough?: boolean
   /** What the other models' runs have exercised. */
-  readonly elsewhere?: readonly Covered[]
+  readonly elsewhere?: readonly CoverageSummary[]
   /** Called with what is searched now, and how much is left. */
   readonly onProbe?: (doing: string) => void
 }
@@ -150,7 +150,7 @@ export class VariantSearch {
    * Builds the report. `ahead` has what was searched, and any violation at the smallest bounds found. If the variant behaved like
    * the spec in its own run, `exercise` has the nearest bounds at which it differs, or null if the search found none.
    */
-  async finish(): Promise<{ readonly ahead: Ahead } & Partial<Difference>> {
+  async finish(): Promise<{ readonly ahead: LargerBoundsResult } & Partial<Difference>> {
     const { prober, probes } = this
     const found = probes.find(isBroken)
     if (found)
@@ -159,7 +159,7 @@ export class VariantSearch {
     const searched = probes.filter(
       (each) => each.walks === 0 && !this.isCorner(each.bounds) && !isBroken(each),
     )
-    const ahead: Ahead = {
+    const ahead: LargerBoundsResult = {
       tried:
         this.budget.walkSteps === 0
           ? []
@@ -195,7 +195,7 @@ export class VariantSearch {
     return (method === 'states' ? this.budget.states : this.budget.walkSteps) > 0
   }
 
-  private findOverBudget(): NonNullable<Ahead['overBudget']> {
+  private findOverBudget(): NonNullable<LargerBoundsResult['overBudget']> {
     const open = this.next.filter((bounds) => !this.probesAt(bounds).some(({ complete }) => complete))
     return { states: open, walks: open.filter((bounds) => this.probesAt(bounds).some(({ isCut }) => isCut)) }
   }
@@ -356,7 +356,7 @@ export class VariantSearch {
   }
 
   /** A full search relies on no other model: the same transition may differ there for another reason. */
-  private get reliedOn(): readonly Covered[] {
+  private get reliedOn(): readonly CoverageSummary[] {
     return this.options.isBrief ? (this.options.elsewhere ?? []) : []
   }
 

@@ -7,7 +7,7 @@ import { makeSpace } from './make-space.js'
 import { minimize } from '../engine/minimize.js'
 import { confirmed } from '../replay/confirmed.js'
 import { type Verdict, verdictOfWalks } from '../engine/verdict.js'
-import { type Covered, coveredByAll } from '../coverage/coverage.js'
+import { type CoverageSummary, coveredByAll } from '../coverage/coverage.js'
 import {
   counterAt,
   generatedStates,
@@ -68,7 +68,7 @@ interface WalkResult {
   readonly generated: number
   readonly seconds: number
   readonly violations: readonly MetByWalk[]
-  readonly covered: Covered
+  readonly covered: CoverageSummary
   /** Empty if steps were not counted. */
   readonly walked: WalkedSteps
 }
@@ -78,7 +78,7 @@ export interface ThreadWalks {
   readonly met: readonly MetByWalk[]
   /** Whether the thread stopped at `maxSteps`. */
   readonly isCut?: boolean
-  readonly covered: Covered
+  readonly covered: CoverageSummary
   readonly walked: WalkedSteps
 }
 

@@ -92,7 +92,7 @@ export function startThread(
   })
 }
 
-interface Waiting {
+interface PendingCall {
   resolve(value: unknown): void
   reject(error: Error): void
 }
@@ -102,7 +102,7 @@ const endedError = (): Error => new Error('a thread of the run ended')
 /** A thread that answers in the order in which it is asked; when it dies, what waits is rejected. */
 class ExplorerThread {
   private readonly thread = startThread({ task: 'explore' })
-  private readonly waiting: Waiting[] = []
+  private readonly waiting: PendingCall[] = []
   private dead: Error | null = null
   /** After an error or a full heap it takes no other run. */
   private isSpent = false

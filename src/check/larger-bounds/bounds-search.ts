@@ -3,16 +3,14 @@ import type { ModelOption } from '../model/model-options.js'
 import { growthOf } from './state-growth.js'
 import { type Bounds, isWithin, keyOfBounds, type RaisedBounds, boundsAbove } from './raise-bounds.js'
 
-/** Explored bounds, and the cost. */
-export interface Explored {
+export interface ExploredBounds {
   readonly bounds: Bounds
   /** Distinct states. */
   readonly states: number
   readonly seconds: number
 }
 
-/** Larger bounds, and their estimated cost. */
-export interface Estimated extends RaisedBounds {
+export interface EstimatedBounds extends RaisedBounds {
   readonly states: number
   readonly seconds: number
 }
@@ -23,7 +21,7 @@ const defaultMinRate = 30_000
 const minRateOfService = 1000
 
 export class BoundsSearch {
-  private readonly explored: Explored[] = []
+  private readonly explored: ExploredBounds[] = []
   /** The keys of the bounds that were explored, or returned by `next`. */
   private readonly given = new Set<string>()
 
@@ -34,7 +32,7 @@ export class BoundsSearch {
   ) {}
 
   /** Records completely explored bounds. */
-  reached(explored: Explored): void {
+  reached(explored: ExploredBounds): void {
     this.given.add(keyOfBounds(explored.bounds))
     this.explored.push(explored)
   }
@@ -43,7 +41,7 @@ export class BoundsSearch {
    * The next larger bounds, each returned once; null if none would finish in time. Without a ranking, bounds are raised
    * in turn: none twice before all others once. A bound that added no states is not raised again.
    */
-  next(secondsLeft = Infinity): Estimated | null {
+  next(secondsLeft = Infinity): EstimatedBounds | null {
     const [min] = this.explored
       .flatMap((from) =>
         boundsAbove(from.bounds, this.model)
@@ -80,13 +78,13 @@ export class BoundsSearch {
   }
 
   /** The largest explored bounds: those that no others include. */
-  largest(): readonly Explored[] {
+  largest(): readonly ExploredBounds[] {
     return this.explored.filter(
       (each) => !this.explored.some((other) => other !== each && isWithin(each.bounds, other.bounds)),
     )
   }
 
-  private estimate(from: Explored, larger: RaisedBounds): Estimated {
+  private estimate(from: ExploredBounds, larger: RaisedBounds): EstimatedBounds {
     const states = from.states * (this.growthSeen(larger.raised) ?? growthOf(this.model.name, larger.raised))
     const minRate = this.model.name === 'service' ? minRateOfService : defaultMinRate
     return { ...larger, states, seconds: states / Math.max(minRate, from.states / from.seconds) }

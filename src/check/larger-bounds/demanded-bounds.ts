@@ -1,5 +1,5 @@
 /** Ranks larger bounds by their relevance to a variant (a user's change of the spec): if it handles disk errors, add those first. */
-import type { Covered, TransitionCount } from '../coverage/coverage.js'
+import type { CoverageSummary, TransitionCount } from '../coverage/coverage.js'
 import { placeOf } from '../coverage/transitions-of.js'
 import type { ModelOption } from '../model/model-options.js'
 import { corners } from './corners.js'
@@ -14,7 +14,7 @@ type Model = Pick<ModelOption, 'bounds'>
 export function byDemand(
   raised: readonly RaisedBounds[],
   { bounds }: Model,
-  { transitions }: Covered,
+  { transitions }: CoverageSummary,
 ): readonly RaisedBounds[] {
   const handled = new Set(
     transitions
@@ -31,7 +31,7 @@ export function byDemand(
 /**
  * The share of steps that take a transition that the variant has edited (`change`), and that behaved unlike the spec (`differs`).
  */
-export function shareOfChange({ transitions }: Covered): number {
+export function shareOfChange({ transitions }: CoverageSummary): number {
   const sum = (counts: readonly { readonly taken: number }[]) =>
     counts.reduce((all, { taken }) => all + taken, 0)
   return (
@@ -44,7 +44,7 @@ export function shareOfChange({ transitions }: Covered): number {
  * Whether a part of a change is untested in every model: a changed transition was never taken, or a changed machine never differed.
  * @param elsewhere the runs of the other models
  */
-export function hasUnexercisedPart(own: Covered, elsewhere: readonly Covered[]): boolean {
+export function hasUnexercisedPart(own: CoverageSummary, elsewhere: readonly CoverageSummary[]): boolean {
   const changed = own.transitions.filter(({ change }) => change !== undefined)
   if (changed.length === 0) return own.exercised === false
   const all = [own, ...elsewhere].flatMap(({ transitions }) => transitions)
@@ -56,7 +56,7 @@ export function hasUnexercisedPart(own: Covered, elsewhere: readonly Covered[]):
 }
 
 /** Whether a run has a changed machine that the others lack, or shows a difference in a transition where they show none. */
-export function testsMoreThan({ transitions }: Covered, others: readonly Covered[]): boolean {
+export function testsMoreThan({ transitions }: CoverageSummary, others: readonly CoverageSummary[]): boolean {
   const known = others.flatMap((other) => other.transitions)
   return transitions.some(
     (each) =>
@@ -69,9 +69,9 @@ const isSameTransition = (a: TransitionCount, b: TransitionCount): boolean =>
   a.machine === b.machine && placeOf(a) === placeOf(b)
 
 /** Bounds for random walks: each bound raised alone, in the order above; all raised once, and all raised twice. */
-export function boundsToWalk(bounds: Bounds, model: Model, covered: Covered): readonly Bounds[] {
+export function boundsToWalk(bounds: Bounds, model: Model, summary: CoverageSummary): readonly Bounds[] {
   const once = allRaised(bounds, bounds, model)
-  const alone = byDemand(usefulBounds(bounds, model), model, covered).map((larger) => larger.bounds)
+  const alone = byDemand(usefulBounds(bounds, model), model, summary).map((larger) => larger.bounds)
   return alone.length < 2 ? alone : [...alone, once, allRaised(once, bounds, model)]
 }
 

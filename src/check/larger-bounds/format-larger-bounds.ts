@@ -4,9 +4,9 @@ import { amount, duration } from '../../base/text/format-numbers.js'
 import type { Look } from '../../base/text/colors.js'
 import type { ModelRequest } from '../model/counterexample.js'
 import { corners } from './corners.js'
-import type { Estimated, Explored } from './bounds-search.js'
+import type { EstimatedBounds, ExploredBounds } from './bounds-search.js'
 import { type Bounds, flagsBeyond } from './raise-bounds.js'
-import type { Ahead, Beyond, Difference, ExploredCorner } from './reached-bounds.js'
+import type { LargerBoundsResult, BoundsAdvice, Difference, ExploredCorner } from './reached-bounds.js'
 
 type Rows = readonly (readonly [name: string, value: string])[]
 
@@ -19,19 +19,19 @@ const hintFrom =
     flagsBeyond(bounds, from)
 
 /** The rows `excluded` (bounds that were 0 or off) and `next` (bounds to try). `from` has the finished run's bounds. */
-export function formatBeyond({ leftOut, next }: Beyond, from: Bounds, hint = hintFrom(from)): Rows {
+export function formatBeyond({ leftOut, next }: BoundsAdvice, from: Bounds, hint = hintFrom(from)): Rows {
   return [
     ...(leftOut.length === 0 ? [] : [['excluded', leftOut.join(', ')] as const]),
     ...(next === null ? [] : [['next', `${hint(next.bounds)}: ${formatEstimate(next)}`] as const]),
   ]
 }
 
-const formatEstimate = ({ states, seconds }: Estimated): string =>
+const formatEstimate = ({ states, seconds }: EstimatedBounds): string =>
   `about ${amount(Number(states.toPrecision(1)))} states, ${duration(seconds)}`
 
 /** The rows `beyond` (larger bounds without a violation) and `budget` (what the search had to skip). */
 export function formatAhead(
-  { tried, explored, begun, broken, overBudget }: Ahead,
+  { tried, explored, begun, broken, overBudget }: LargerBoundsResult,
   from: Bounds,
   hint = hintFrom(from),
 ): Rows {
@@ -112,7 +112,7 @@ export function formatRaisedBounds(
 }
 
 /** The largest bounds that were explored. */
-export function formatLargest(largest: readonly Explored[], from: Bounds): string {
+export function formatLargest(largest: readonly ExploredBounds[], from: Bounds): string {
   const all = largest.map(({ bounds }) => flagsBeyond(bounds, from) || 'those above')
   return `  largest bounds explored completely: ${all.join('; ')}\n`
 }

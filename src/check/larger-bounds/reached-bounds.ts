@@ -3,15 +3,15 @@
  * fields. Bounds are size limits, such as 3 servers and 1 crash. A variant is a user's change of the spec.
  */
 import type { Counterexample } from '../model/counterexample.js'
-import type { Estimated } from './bounds-search.js'
+import type { EstimatedBounds } from './bounds-search.js'
 import type { Bounds } from './raise-bounds.js'
 
 /** Advice after an exhaustive run: the behaviour that its bounds excluded, and the bounds to try next. */
-export interface Beyond {
+export interface BoundsAdvice {
   /** Bounds that are 0 or off: what they allow was not explored. */
   readonly leftOut: readonly string[]
   /** Larger bounds to explore: those that test a variant most, or else the cheapest. */
-  readonly next: Estimated | null
+  readonly next: EstimatedBounds | null
 }
 
 /** The result in a corner: bounds that are large in one dimension and tiny in the others, so that they are cheap. */
@@ -31,7 +31,7 @@ export interface ExploredCorner {
 }
 
 /** The result of searching larger bounds for a violation (`broken`), after the variant has passed at its own. */
-export interface Ahead {
+export interface LargerBoundsResult {
   /** The bounds that were sampled by random walks. */
   readonly tried: readonly Bounds[]
   /** The candidates, each with one limit raised. Those that test the variant most come first. */
@@ -61,8 +61,8 @@ export interface Difference {
 
 /** All of the results above, as a run's summary includes them. */
 export interface LargerBounds extends Partial<Difference> {
-  readonly beyond?: Beyond
-  readonly ahead?: Ahead
+  readonly beyond?: BoundsAdvice
+  readonly ahead?: LargerBoundsResult
   /** Bounds that the search didn't change, and why. */
   readonly fixed?: string
   /** The time of the walks and searches at larger bounds. */

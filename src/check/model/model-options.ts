@@ -28,9 +28,9 @@ export type BoundOptions = Readonly<Record<string, BoundOption>>
 
 /** A value for each bound: a number, or true or false. */
 export type BoundValues<Options extends BoundOptions = BoundOptions> = {
-  readonly [Name in keyof Options]: Widened<Options[Name]['default']>
+  readonly [Name in keyof Options]: WidenedValue<Options[Name]['default']>
 }
-type Widened<Value> = Value extends boolean ? boolean : number
+type WidenedValue<Value> = Value extends boolean ? boolean : number
 
 /** The reduction of models whose clients are interchangeable. */
 export const clientSymmetry = {
@@ -159,7 +159,7 @@ export function changedMachines({ machines, quorums, requests = {} }: VariantPar
 }
 
 /** The parts of a variant that a model doesn't check. */
-export interface Elsewhere {
+export interface UncheckedParts {
   /** Machines that it changes. */
   readonly machines: readonly string[]
   /** Rules of its own invariants. */
@@ -173,7 +173,7 @@ export function elsewhere(
   variant: VariantParts,
   model: ModelOption,
   models: readonly ModelOption[],
-): Elsewhere | null {
+): UncheckedParts | null {
   const leftBy = (each: ModelOption) => ({
     machines: Object.keys(variant.machines).filter((id) => !runs(each, id)),
     rules: ownChecks(variant)

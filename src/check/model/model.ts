@@ -6,8 +6,11 @@ import type { Coverage } from '../coverage/coverage.js'
 import type { RecipePicture } from './recipe-picture.js'
 import type { ShownState } from './shown.js'
 
-/** The description of a step. */
-export interface Told {
+/** @deprecated Use {@link StepDescription}. */
+export type Told = StepDescription
+
+/** The result of {@link Model.tell}. */
+export interface StepDescription {
   /** One line, in the spec's words. */
   readonly text: string
   /** The rules that allow the step. */
@@ -103,7 +106,7 @@ export interface Model<State, Action> {
   /** A state that must stay reachable from every state, by steps that are not faults. */
   readonly goal?: Goal<State, Action>
   /** Describes a step, for counterexamples and traces. */
-  tell(before: State, action: Action, after: State): Told
+  tell(before: State, action: Action, after: State): StepDescription
   /**
    * A state for the reader: an entry for each variable or process, with a text, a list, or named fields. Differences
    * between two of these are the changes of a step.

@@ -5,7 +5,7 @@
  */
 import type { Part } from './in-parts.js'
 import type { Coverage } from '../coverage/coverage.js'
-import type { Excuse, Invariant, Stage, Told } from './model.js'
+import type { Excuse, Invariant, Stage, StepDescription } from './model.js'
 import type { ShownPart, ShownState } from './shown.js'
 
 /**
@@ -123,7 +123,7 @@ export interface Network<Local, Event, Message, World, Note, View> {
     message(message: Message, to: readonly number[]): Message
     world(world: World, to: readonly number[]): World
   }
-  tell(process: number, before: Local, event: Event, step: Step<Local, Message, Note>): Told
+  tell(process: number, before: Local, event: Event, step: Step<Local, Message, Note>): StepDescription
   tellMessage(message: Message): string
   show(process: number, local: Local): ShownPart
   /** The variables of the world, by name. */

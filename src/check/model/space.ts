@@ -3,7 +3,7 @@
  * of an interned component: a process, a channel, the environment or a field. A state's fingerprint is the XOR of its slots'
  * hashes (Zobrist hashing), so a step updates it incrementally. `spaces/` has the implementations.
  */
-import type { Covered, Taken } from '../coverage/coverage.js'
+import type { CoverageSummary, TransitionNumbers } from '../coverage/coverage.js'
 import { type Hashes, SlotHashes } from '../values/fingerprint.js'
 import type { Excuse, Model } from './model.js'
 
@@ -39,20 +39,20 @@ export interface Path {
 }
 
 /** Called when `next` holds a successor; it must leave `next` as it is, and not keep it. */
-export type Emit = () => void
+export type SuccessorCallback = () => void
 
 /** A cursor over the states: `load` selects one, and `expand` emits its successors in a reused buffer. */
 export abstract class Space {
   /** The state that is expanded. */
   readonly current: Int32Array
-  /** The successor, valid inside {@link Emit}. */
+  /** The successor, valid inside {@link SuccessorCallback}. */
   readonly next: Int32Array
-  /** The fingerprint of `next`; the same in every thread. Valid inside {@link Emit}. */
+  /** The fingerprint of `next`; the same in every thread. Valid inside {@link SuccessorCallback}. */
   low = 0
   high = 0
   /**
    * Whether the step is a fault or a repair that the goal may not need, and the number of its kind (see {@link kinds}).
-   * Valid inside {@link Emit}.
+   * Valid inside {@link SuccessorCallback}.
    */
   fault = false
   kind = 0
@@ -80,17 +80,17 @@ export abstract class Space {
   }
 
   /** Emits each initial state. */
-  abstract initial(emit: Emit): void
+  abstract initial(emit: SuccessorCallback): void
   /** Emits each successor of `current`. */
-  abstract expand(emit: Emit): void
-  /** Whether an invariant may be violated in `next`, if `current` was checked before. Valid inside {@link Emit}. */
+  abstract expand(emit: SuccessorCallback): void
+  /** Whether an invariant may be violated in `next`, if `current` was checked before. Valid inside {@link SuccessorCallback}. */
   abstract broken(): boolean
-  /** A number for the step, the same for the same step of whatever state. Inside {@link Emit}. */
+  /** A number for the step, the same for the same step of whatever state. Inside {@link SuccessorCallback}. */
   abstract code(): number
   /** The step's plain data, as the plain model takes it. */
   abstract action(code: number): unknown
   /** The transition coverage so far. */
-  abstract coverage(): Covered
+  abstract coverage(): CoverageSummary
   /** The plain model's state. */
   abstract decode(row: Int32Array): unknown
   /** Whether the goal holds in `current`; false without a goal. */
@@ -102,12 +102,12 @@ export abstract class Space {
   /** Whether `current` may be without a successor. */
   abstract mayEnd(): boolean
 
-  /** The step's transitions, as {@link coverage} numbers them; none if the space doesn't know them. Inside {@link Emit}. */
-  taken(): Taken {
+  /** The step's transitions, as {@link coverage} numbers them; none if the space doesn't know them. Inside {@link SuccessorCallback}. */
+  taken(): TransitionNumbers {
     return []
   }
 
-  /** The partition key of `next` in a distributed run, the same in every thread. Inside {@link Emit}. */
+  /** The partition key of `next` in a distributed run, the same in every thread. Inside {@link SuccessorCallback}. */
   region(): number {
     return this.low ^ this.high
   }

@@ -72,35 +72,35 @@ export const usualBounds: Readonly<Record<string, readonly Bounds[]>> = {
 }
 
 /** The model and size for a mutant that survives `usualBounds`. This size is checked first, and exhaustively. */
-interface Far {
+interface MutantBounds {
   readonly system: string
   readonly bounds: Bounds
 }
 
-const whileSynchronized: Far = {
+const whileSynchronized: MutantBounds = {
   system: 'ensemble',
   bounds: { history: 1, epochs: 2, transactions: 2, crashes: 2 },
 }
-const cutWhileSynchronized: Far = {
+const cutWhileSynchronized: MutantBounds = {
   system: 'ensemble',
   bounds: { epochs: 2, transactions: 2, crashes: 0, partitions: 2 },
 }
-const fromADirtyPast: Far = {
+const fromADirtyPast: MutantBounds = {
   system: 'broadcast',
   bounds: { observers: 1, committed: 0, uncommitted: 1, transactions: 0 },
 }
-const cutFromAnother: Far = {
+const cutFromAnother: MutantBounds = {
   system: 'composed',
   bounds: { servers: 3, rounds: 1, transactions: 0, crashes: 0, partitions: 1 },
 }
-const aDiskFails: Far = {
+const aDiskFails: MutantBounds = {
   system: 'ensemble',
   bounds: { epochs: 2, transactions: 2, crashes: 0, errors: 1 },
 }
-const laterRound: Far = { system: 'election', bounds: { servers: 3, rounds: 2, epochs: 1 } }
+const laterRound: MutantBounds = { system: 'election', bounds: { servers: 3, rounds: 2, epochs: 1 } }
 
 /** Keys are mutant ids (`machine/state.EVENT/mutation`). A trailing `*` matches any rest. */
-const far: Readonly<Record<string, Far>> = {
+const far: Readonly<Record<string, MutantBounds>> = {
   'server/following.CLOSED/remove': cutFromAnother,
   'follower/synchronization.CLOSED/drop-action-forgetSynchronization': whileSynchronized,
   'follower/synchronization.GIVE_UP/drop-action-forgetSynchronization': cutWhileSynchronized,
@@ -113,7 +113,7 @@ const far: Readonly<Record<string, Far>> = {
 }
 
 /** The larger bounds for a mutant; undefined if the usual ones are enough. */
-export function farBounds(mutant: string): Far | undefined {
+export function farBounds(mutant: string): MutantBounds | undefined {
   const key = Object.keys(far).find(
     (id) => id === mutant || (id.endsWith('*') && mutant.startsWith(id.slice(0, -1))),
   )

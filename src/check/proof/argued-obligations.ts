@@ -16,7 +16,7 @@ import {
 import type { Statement, Step } from '../../../spec/proof/protocol.js'
 import { affects, nothingHolds, type Obligation } from './obligations.js'
 
-type Known = Readonly<Record<string, Statement>>
+type StatementsByName = Readonly<Record<string, Statement>>
 type Question = Pick<Obligation<AnySort>, 'premises' | 'goal' | 'constants'>
 
 /** It keeps the names apart from those of the proof for fixed members. */
@@ -66,7 +66,7 @@ function ofStart({
 function ofClaims(
   prefix: string,
   claims: Claims,
-  known: Known,
+  statements: StatementsByName,
   step?: Step<AnySort>,
 ): readonly Obligation<AnySort>[] {
   return Object.entries(claims).map(([name, claim], at, entries) => {
@@ -74,7 +74,7 @@ function ofClaims(
       premises,
       goal,
       constants = [],
-    } = ask(claim, { ...known, ...Object.fromEntries(entries.slice(0, at)) })
+    } = ask(claim, { ...statements, ...Object.fromEntries(entries.slice(0, at)) })
     return {
       name: `${prefix}-${name}`,
       kind: 'claim',
@@ -92,7 +92,7 @@ function ofClaims(
 function ofStep(
   { steps, lemmas, claims, records }: Argument,
   stepName: string,
-  always: Known,
+  always: StatementsByName,
 ): readonly Obligation<AnySort>[] {
   const [step, own = {}] = [steps[stepName]!, claims[stepName]]
   const known = { ...always, ...own }
@@ -116,29 +116,29 @@ const guardsOf = (step?: Step<AnySort>): readonly Formula[] =>
   Object.values(step?.guards ?? {}).map(({ holds }) => holds)
 
 /** The goal's outermost variables become arbitrary constants, so that instances can name them. */
-function ask(claim: Claim, known: Known, quantifier: 'all' | 'some' = 'all'): Question {
+function ask(claim: Claim, statements: StatementsByName, quantifier: 'all' | 'some' = 'all'): Question {
   const { rule, says, holds, by } = claim
   const outer = 'body' in holds && holds.is === quantifier ? holds : undefined
   const constants = outer?.sorts.map((sort, at) => ({ sort, name: `any${at}` })) ?? []
   const instances = claim.at?.(...constants) ?? []
   return {
     premises: [
-      ...by.map((name) => lookUp(name, known)),
-      ...instances.map((each) => instantiate(each, known)),
+      ...by.map((name) => lookUp(name, statements)),
+      ...instances.map((each) => instantiate(each, statements)),
     ],
     goal: { rule, says, holds: outer?.body(...constants) ?? holds },
     constants,
   }
 }
 
-function lookUp(name: string, known: Known): Formula {
-  if (!Object.hasOwn(known, name)) throw new Error(`proof: ${name} is no axiom, lemma or earlier claim`)
-  return known[name]!.holds
+function lookUp(name: string, statements: StatementsByName): Formula {
+  if (!Object.hasOwn(statements, name)) throw new Error(`proof: ${name} is no axiom, lemma or earlier claim`)
+  return statements[name]!.holds
 }
 
 /** PROOF-121: the instance is made from the proved formula, so an argument can't state one of its own. */
-function instantiate([name, value]: Instance, known: Known): Formula {
-  const formula = lookUp(name, known)
+function instantiate([name, value]: Instance, statements: StatementsByName): Formula {
+  const formula = lookUp(name, statements)
   if (formula.is !== 'all' || formula.sorts.join() !== value.sort)
     throw new Error(
       `proof: ${name} has no instance, since it is not about all values of the sort ${value.sort}`,

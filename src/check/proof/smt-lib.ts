@@ -37,7 +37,7 @@ export interface Solver {
 
 export type Sizes = Readonly<Record<Sort, number>>
 
-interface Printing {
+interface PrintOptions {
   /** Relations and fields that are read after the step. */
   readonly primed: ReadonlySet<string>
   readonly sizes: Sizes | undefined
@@ -112,41 +112,41 @@ export const elements = (size: number): readonly number[] => Array.from({ length
 /**
  * Defines a relation's value after the step, `NAMEAfter`: `holds` where its leading arguments equal `first`, otherwise unchanged.
  */
-function define({ relation, first, sort, each, holds }: Assignment, printing: Printing): string {
+function define({ relation, first, sort, each, holds }: Assignment, options: PrintOptions): string {
   const last = { sort, name: 'last' }
   const others = first.map((term, at) => ({ sort: term.sort, name: `first${at}` }))
   const free = each && { sort: each, name: 'each' }
   const terms = [...others, ...(free ? [free] : []), last]
-  const isAssigned = print(and(...others.map((other, at) => same(other, first[at]!))), printing)
-  const unchanged = print({ is: 'fact', relation, terms }, printing)
-  return `(define-fun ${relation}After (${declared(terms)}) Bool (ite ${isAssigned} ${print(holds(last, free), printing)} ${unchanged}))`
+  const isAssigned = print(and(...others.map((other, at) => same(other, first[at]!))), options)
+  const unchanged = print({ is: 'fact', relation, terms }, options)
+  return `(define-fun ${relation}After (${declared(terms)}) Bool (ite ${isAssigned} ${print(holds(last, free), options)} ${unchanged}))`
 }
 
-function defineField({ field, owner, value, when }: Update, printing: Printing): string {
-  const isSet = print(and(same({ sort: owner.sort, name: 'owner' }, owner), when), printing)
-  return `(define-fun ${field}After ((owner ${owner.sort})) ${value.sort} (ite ${isSet} ${printTerm(value, printing)} (${field} owner)))`
+function defineField({ field, owner, value, when }: Update, options: PrintOptions): string {
+  const isSet = print(and(same({ sort: owner.sort, name: 'owner' }, owner), when), options)
+  return `(define-fun ${field}After ((owner ${owner.sort})) ${value.sort} (ite ${isSet} ${printTerm(value, options)} (${field} owner)))`
 }
 
 const declared = (variables: readonly AnyTerm[]): string =>
   variables.map(({ name, sort }) => `(${name} ${sort})`).join(' ')
 
-const symbolOf = (id: string, { primed }: Printing): string => (primed.has(id) ? `${id}After` : id)
+const symbolOf = (id: string, { primed }: PrintOptions): string => (primed.has(id) ? `${id}After` : id)
 
-function printTerm(term: AnyTerm, printing: Printing): string {
-  if (term.epochOf !== undefined) return `(epochOf ${printTerm(term.epochOf, printing)})`
+function printTerm(term: AnyTerm, options: PrintOptions): string {
+  if (term.epochOf !== undefined) return `(epochOf ${printTerm(term.epochOf, options)})`
   return term.owner === undefined
     ? term.name
-    : `(${symbolOf(term.name, printing)} ${printTerm(term.owner, printing)})`
+    : `(${symbolOf(term.name, options)} ${printTerm(term.owner, options)})`
 }
 
 /** @param depth how many variables are bound around the formula: each gets a name of its own */
-function print(formula: Formula, printing: Printing, depth = 0): string {
-  const { sizes } = printing
+function print(formula: Formula, options: PrintOptions, depth = 0): string {
+  const { sizes } = options
   const call = (name: string, terms: readonly AnyTerm[]) =>
-    `(${name} ${terms.map((term) => printTerm(term, printing)).join(' ')})`
+    `(${name} ${terms.map((term) => printTerm(term, options)).join(' ')})`
   switch (formula.is) {
     case 'fact':
-      return call(symbolOf(formula.relation, printing), formula.terms)
+      return call(symbolOf(formula.relation, options), formula.terms)
     case 'same':
       return call('=', formula.terms)
     case 'upTo':
@@ -156,7 +156,7 @@ function print(formula: Formula, printing: Printing, depth = 0): string {
     case 'not':
     case 'and':
     case 'or': {
-      const parts = formula.parts.map((part) => print(part, printing, depth))
+      const parts = formula.parts.map((part) => print(part, options, depth))
       if (parts.length > 1 || formula.is === 'not') return `(${formula.is} ${parts.join(' ')})`
       return parts[0] ?? String(formula.is === 'and')
     }
@@ -166,13 +166,13 @@ function print(formula: Formula, printing: Printing, depth = 0): string {
         const cases = tuplesOf(formula.sorts as readonly Sort[], sizes).map((tuple) =>
           formula.body(...tuple.map((value, at) => ({ sort: formula.sorts[at]!, name: String(value) }))),
         )
-        return print({ is: formula.is === 'all' ? 'and' : 'or', parts: cases }, printing)
+        return print({ is: formula.is === 'all' ? 'and' : 'or', parts: cases }, options)
       }
       const variables = formula.sorts.map((sort, at) => ({
         sort,
         name: `${sort[0]!.toLowerCase()}${depth + at}`,
       }))
-      const body = print(formula.body(...variables), printing, depth + variables.length)
+      const body = print(formula.body(...variables), options, depth + variables.length)
       return `(${formula.is === 'all' ? 'forall' : 'exists'} (${declared(variables)}) ${body})`
     }
   }

@@ -23,7 +23,7 @@ export interface Refusal {
 export const isRefusal = (taken: PathStep | Refusal): taken is Refusal => 'refused' in taken
 
 /** The steps taken, and the refusal of the next action, if any. */
-interface Taken {
+interface WalkResult {
   readonly steps: readonly PathStep[]
   readonly refusal: Refusal | null
 }
@@ -86,7 +86,7 @@ export class ModelWalk<State = unknown, Action = unknown> {
   }
 
   /** Takes actions until one is refused. */
-  take(actions: readonly unknown[]): Taken {
+  take(actions: readonly unknown[]): WalkResult {
     const steps: PathStep[] = []
     for (const action of actions) {
       const taken = this.step(action)

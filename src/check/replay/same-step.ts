@@ -5,19 +5,23 @@ import type { ShownState } from '../model/shown.js'
 import { oneLine, stepLines } from '../model/step-lines.js'
 
 /** Converts replayed text to the wording of the earlier version that recorded the file. `String` leaves it unchanged. */
-type Reword = (text: string) => string
+type TextConverter = (text: string) => string
 
 export function isSameStep(
   replayed: PathStep,
   recorded: PathStep,
   processes: readonly string[],
-  reword: Reword = String,
+  reword: TextConverter = String,
 ): boolean {
   const textOf = (step: PathStep) => [oneLine(step.text), ...stepLines(step, processes)].join('\n')
   return reword(textOf(replayed)) === textOf(recorded)
 }
 
-export function isSameState(replayed: ShownState, recorded: ShownState, reword: Reword = String): boolean {
+export function isSameState(
+  replayed: ShownState,
+  recorded: ShownState,
+  reword: TextConverter = String,
+): boolean {
   const textOf = (of: ShownState) =>
     Object.entries(of)
       .map(([name, part]) => oneLine(`${name}: ${formatPart(part)}`))

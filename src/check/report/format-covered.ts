@@ -1,5 +1,5 @@
 /** Formats transition coverage for the model checker's summary: the transitions that a user has changed, or those never taken. */
-import type { Covered, TransitionCount } from '../coverage/coverage.js'
+import type { CoverageSummary, TransitionCount } from '../coverage/coverage.js'
 import { formatTransition } from '../coverage/format-transition.js'
 import { amount } from '../../base/text/format-numbers.js'
 
@@ -7,7 +7,7 @@ import { amount } from '../../base/text/format-numbers.js'
 const maxNamed = 5
 
 /** Undefined if the model has no machines. */
-export function formatCovered({ transitions, exercised }: Covered): readonly string[] | undefined {
+export function formatCovered({ transitions, exercised }: CoverageSummary): readonly string[] | undefined {
   if (transitions.length === 0) return undefined
   const changed = transitions.filter(({ change }) => change !== undefined)
   // `exercised` is set only for a variant, a user's change of the spec.
@@ -29,7 +29,7 @@ const serverMachines = ['server', 'leader', 'follower', 'answers']
 const neverSent = ['PING', 'REVALIDATE']
 
 /** Names the events that a variant may have waited for in vain, because no model causes them. */
-export function formatMissingEvents({ transitions }: Covered): string | undefined {
+export function formatMissingEvents({ transitions }: CoverageSummary): string | undefined {
   const ofServers = transitions.filter(
     ({ machine, event }) => serverMachines.includes(machine) && /^\w/.test(event),
   )

@@ -17,14 +17,14 @@ import type { LargerBounds } from '../larger-bounds/reached-bounds.js'
 import { alignColumns, wrapWords } from '../../base/text/wrap-lines.js'
 import { amount, bytes, formatProbability, duration } from '../../base/text/format-numbers.js'
 import { formatWithinProof, type WithinProof } from '../proof/within-proof.js'
-import type { Elsewhere } from '../model/model-options.js'
+import type { UncheckedParts } from '../model/model-options.js'
 import type { Look } from '../../base/text/colors.js'
 import { flagsBeyond } from '../larger-bounds/raise-bounds.js'
 
 /** Additions to a result. The field names are those of `--json`. */
-export interface Beside extends LargerBounds {
+export interface ResultAdditions extends LargerBounds {
   /** The parts of a variant that the model doesn't check. */
-  readonly elsewhere?: Elsewhere
+  readonly elsewhere?: UncheckedParts
   /** The run without faults, which comes first for a model of one's own. */
   readonly withoutFaults?: Pick<CheckResult, 'verdict' | 'distinct'>
   readonly proof?: WithinProof
@@ -54,13 +54,13 @@ export function formatResult(
   request: ModelRequest,
   result: CheckResult,
   { width, paint }: Look,
-  beside: Beside = {},
+  additions: ResultAdditions = {},
 ): string {
   const dye = paintVerdict(result.verdict, paint)
-  const repeat = beside.ahead?.repeat
-  const isOutside = beside.proof?.verdict === 'leaves' && result.violations.length === 0
+  const repeat = additions.ahead?.repeat
+  const isOutside = additions.proof?.verdict === 'leaves' && result.violations.length === 0
   const head = repeat === undefined ? formatRequest(request) : `${request.model} with ${repeat}`
-  const rows = summaryRows(request, result, beside)
+  const rows = summaryRows(request, result, additions)
   const lines = [
     // Programs match the beginning of this line, so the proof comes last.
     `${dye(`${result.verdict}:`)} ${paint.strong(head)}${isOutside ? paint.old('; it leaves the proof') : ''}`,
@@ -93,7 +93,7 @@ export function summaryRows(
     runnable,
     byName,
     untested = [],
-  }: Beside = {},
+  }: ResultAdditions = {},
 ): readonly SummaryRow[] {
   const {
     generated,
@@ -157,7 +157,7 @@ export function summaryRows(
   return rows.filter((row): row is SummaryRow => typeof row[1] === 'string')
 }
 
-function formatWithoutFaults({ verdict, distinct }: NonNullable<Beside['withoutFaults']>): string {
+function formatWithoutFaults({ verdict, distinct }: NonNullable<ResultAdditions['withoutFaults']>): string {
   return verdict === 'violated' || verdict === 'failed'
     ? 'not explored yet: this happens without any'
     : `explored first without: ${verdict}, ${amount(distinct)} states; then with them`
@@ -191,7 +191,7 @@ function formatExercised({ covered, exhausted }: CheckResult): string {
 }
 
 /** Warns that a variant changes the quorums of only some decisions, so the verdict is about a mixture. */
-function formatHalfQuorums({ own, usual }: NonNullable<Beside['halfQuorums']>): string {
+function formatHalfQuorums({ own, usual }: NonNullable<ResultAdditions['halfQuorums']>): string {
   const list = (parts: readonly string[]): string =>
     [parts.slice(0, -1).join(', '), ...parts.slice(-1)].filter(Boolean).join(' and ')
   return `partly changed: the variant has its own quorums for ${list(own)}; majorities still decide ${list(usual)}. The field quorums changes all of them`
@@ -201,7 +201,7 @@ const formatNotRun = (models: readonly string[], runnable: string | undefined): 
   `${models.join(', ')}, which ${models.length === 1 ? 'runs' : 'run'} the changed machines too${runnable ? `: --model ${runnable}` : ''}`
 
 /** What the verdict does not cover. */
-function formatElsewhere({ machines, rules, whole }: Elsewhere): string {
+function formatElsewhere({ machines, rules, whole }: UncheckedParts): string {
   const left = [
     ...(machines.length === 0 ? [] : [`the change of ${machines.join(', ')}`]),
     ...(rules.length === 0 ? [] : [`the variant's ${rules.join(', ')}`]),
@@ -225,6 +225,10 @@ function formatCoverage({ verdict, exhausted, violations, bounds, stopped }: Che
 }
 
 /** The same as one JSON object, `zoospec-check/1`. */
-export function summaryJson(request: ModelRequest, result: CheckResult, beside: Beside = {}): string {
-  return JSON.stringify({ format: 'zoospec-check/1', request, ...result, ...beside })
+export function summaryJson(
+  request: ModelRequest,
+  result: CheckResult,
+  additions: ResultAdditions = {},
+): string {
+  return JSON.stringify({ format: 'zoospec-check/1', request, ...result, ...additions })
 }

@@ -268,7 +268,7 @@ class Run {
       })
     const text =
       cause === undefined
-        ? `${named(process)} ${tellNotified(event as Own, (sid) => named(this.processOf(sid)))}`
+        ? `${named(process)} ${tellNotified(event as SpontaneousEvent, (sid) => named(this.processOf(sid)))}`
         : formatAction(cause, this.processes)
     return { action: event, text, process, messages, changes: [] }
   }
@@ -285,7 +285,7 @@ class Run {
 }
 
 /** The events that have no `cause` in the environment. */
-type Own = On<'NOTIFICATION' | 'RESEND' | 'SETTLE'>
+type SpontaneousEvent = On<'NOTIFICATION' | 'RESEND' | 'SETTLE'>
 
 /** Converts a step to the action format of the checker's ensemble models. */
 function actionOf(

@@ -1,9 +1,9 @@
 /** Adapts a `Model` over ordinary objects to the checker's `Space` of integer rows, by interning each top-level field of a state. */
 import { canonical, kindOf, type Fields, isFields } from '../values/canonical.js'
 import { Interner, KindNumbers } from '../values/interner.js'
-import type { Covered } from '../coverage/coverage.js'
+import type { CoverageSummary } from '../coverage/coverage.js'
 import type { Model } from '../model/model.js'
-import { type AnyModel, type Components, type Emit, type Space } from '../model/space.js'
+import { type AnyModel, type Components, type SuccessorCallback, type Space } from '../model/space.js'
 import { PlainSpace } from './plain-space.js'
 
 /** How states are split into slots. `{ a, b }` becomes the row `[id of a, id of b, id of any other fields]`. */
@@ -41,7 +41,7 @@ class ModelSpace extends PlainSpace {
     this.components = this.parts
   }
 
-  initial(emit: Emit): void {
+  initial(emit: SuccessorCallback): void {
     this.beforeParts = []
     for (const state of this.plain.initial()) {
       this.fill(this.current, state)
@@ -57,7 +57,7 @@ class ModelSpace extends PlainSpace {
     this.beforeParts = this.layout.split(this.before)
   }
 
-  expand(emit: Emit): void {
+  expand(emit: SuccessorCallback): void {
     const { plain } = this
     for (const action of plain.actions(this.before)) {
       this.step = action
@@ -82,7 +82,7 @@ class ModelSpace extends PlainSpace {
     return this.actions.value(code)
   }
 
-  coverage(): Covered {
+  coverage(): CoverageSummary {
     return this.plain.coverage?.covered() ?? { transitions: [] }
   }
 

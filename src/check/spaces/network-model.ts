@@ -3,7 +3,7 @@
  * The checker replays and describes counterexamples with it. Tests compare the fast `network-space.ts` with it.
  */
 import { canonical, deedOf, kindOf } from '../values/canonical.js'
-import type { Invariant, Model, Told, ToldMessage, TracedEvent } from '../model/model.js'
+import type { Invariant, Model, StepDescription, ToldMessage, TracedEvent } from '../model/model.js'
 import { channelName, formatPart } from '../model/changes.js'
 import type { ShownPart, ShownState } from '../model/shown.js'
 import type { Network, NetworkAction, NetworkState, Step, WorldStep } from '../model/network.js'
@@ -11,7 +11,7 @@ import { NetworkStepper } from './network-stepper.js'
 
 interface Outcome<Local, Message, World> {
   readonly state: NetworkState<Local, Message, World>
-  readonly description: Told
+  readonly description: StepDescription
 }
 
 /** The plain model of a network. Its `next` throws a RangeError for an action that the state doesn't allow. */
@@ -80,7 +80,7 @@ export function networkModel<Local, Event, Message, World, Note, View>(
     event: Event,
     step: Step<Local, Message, Note>,
     messages: readonly ToldMessage[],
-  ): Told {
+  ): StepDescription {
     const description = network.tell(process, before, event, step)
     return { process, ...description, messages: [...messages, ...(description.messages ?? [])] }
   }

@@ -3,10 +3,10 @@
  * channel, and the environment (the world). Steps come from the memo tables of `network-tables.ts`. Tests compare it with the
  * reference, `network-model.ts`.
  */
-import type { Covered, Taken } from '../coverage/coverage.js'
+import type { CoverageSummary, TransitionNumbers } from '../coverage/coverage.js'
 import type { Network, NetworkAction } from '../model/network.js'
 import type { Excuse } from '../model/model.js'
-import type { AnyModel, Components, Emit, Space } from '../model/space.js'
+import type { AnyModel, Components, SuccessorCallback, Space } from '../model/space.js'
 import { type Hashes, mixLow } from '../values/fingerprint.js'
 import { Column } from '../values/int-tables.js'
 import { empty } from './channels.js'
@@ -74,7 +74,7 @@ export class NetworkSpace extends NetworkRow {
     return networkModel(network)
   }
 
-  initial(emit: Emit): void {
+  initial(emit: SuccessorCallback): void {
     const { locals, world } = this.network.initial()
     this.current.fill(empty)
     locals.forEach((local, process) => (this.current[process] = this.tables.locals.intern(local)))
@@ -85,7 +85,7 @@ export class NetworkSpace extends NetworkRow {
     this.send(emit)
   }
 
-  expand(emit: Emit): void {
+  expand(emit: SuccessorCallback): void {
     this.refused = false
     this.started = true
     this.restore()
@@ -111,11 +111,11 @@ export class NetworkSpace extends NetworkRow {
     return actionOf(this.tables, code)
   }
 
-  coverage(): Covered {
+  coverage(): CoverageSummary {
     return this.tables.coverage()
   }
 
-  override taken(): Taken {
+  override taken(): TransitionNumbers {
     return this.tables.transitionsOf(this.processSteps.slice(0, this.stepCount))
   }
 
@@ -150,7 +150,7 @@ export class NetworkSpace extends NetworkRow {
   }
 
   /** Emits the steps that a process takes by itself. Their memo entry is a count, then `event, step, kind` for each. */
-  private ownSteps(process: number, emit: Emit): void {
+  private ownSteps(process: number, emit: SuccessorCallback): void {
     const { tables, n } = this
     const key = this.current[process]! * n + process
     let at = tables.ownStepsOf(key)
@@ -166,7 +166,7 @@ export class NetworkSpace extends NetworkRow {
   }
 
   /** Emits the delivery of a channel's first message. Tables are keyed by `state id * n + process`. */
-  private delivery(slot: number, emit: Emit): void {
+  private delivery(slot: number, emit: SuccessorCallback): void {
     const { tables, ends } = this
     const to = ends[slot * 3 + 2]!
     const lane = ends[slot * 3]!
@@ -191,7 +191,7 @@ export class NetworkSpace extends NetworkRow {
   }
 
   /** The packets before the end of a connection are lost. */
-  private loss(slot: number, content: number, emit: Emit): void {
+  private loss(slot: number, content: number, emit: SuccessorCallback): void {
     this.stepClass = 0
     this.stepNumber = this.slots + slot
     this.kind = this.tables.kinds.of('loss')
@@ -212,7 +212,7 @@ export class NetworkSpace extends NetworkRow {
   }
 
   /** Emits the environment's steps, such as crashes. Their memo entry is `flags, count, step, step, …`. */
-  private worldSteps(emit: Emit): void {
+  private worldSteps(emit: SuccessorCallback): void {
     const { world } = this.tables
     const at = this.firstWorldStep() + 1
     const endures = (world.entries.words[at - 1]! & enduresFlag) !== 0
@@ -221,7 +221,7 @@ export class NetworkSpace extends NetworkRow {
       this.worldStep(world.steps[world.entries.words[step]!]!, endures, emit)
   }
 
-  private worldStep(step: NumberedWorldStep, endures: boolean, emit: Emit): void {
+  private worldStep(step: NumberedWorldStep, endures: boolean, emit: SuccessorCallback): void {
     this.stepClass = 2
     this.stepNumber = step.code
     this.kind = step.kind
@@ -258,7 +258,7 @@ export class NetworkSpace extends NetworkRow {
   }
 
   /** Passes the successor in `next` to the caller, and resets `next` to `current`. */
-  protected send(emit: Emit): void {
+  protected send(emit: SuccessorCallback): void {
     this.canonize()
     emit()
     this.restore()

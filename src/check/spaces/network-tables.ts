@@ -2,7 +2,7 @@
  * Memoizes the functions of a message-passing model (`Network`), so that `NetworkSpace` takes steps by table look-ups. All
  * arguments and results are interned ids. A `token` is a message in a channel, and the world is the model's environment.
  */
-import type { Covered, Taken } from '../coverage/coverage.js'
+import type { CoverageSummary, TransitionNumbers } from '../coverage/coverage.js'
 import { kindOf } from '../values/canonical.js'
 import { mark } from './channels.js'
 import type { Step } from '../model/network.js'
@@ -21,7 +21,7 @@ export class NetworkTables extends NetworkValues {
   readonly effectsAt: number[] = [0]
   /** For each step: how often it was taken, and the transitions that it takes. */
   readonly uses: number[] = [0]
-  private readonly transitions: Taken[] = [[]]
+  private readonly transitions: TransitionNumbers[] = [[]]
   /**
    * For each step: closes (count, peers; a peer plus `n` is followed by the count and tokens of its last packets),
    * sends (count, then lane, to, token), notes (count, note keys).
@@ -49,7 +49,7 @@ export class NetworkTables extends NetworkValues {
   }
 
   /** The transitions taken so far. */
-  coverage(): Covered {
+  coverage(): CoverageSummary {
     const { coverage } = this.network
     if (coverage === undefined) return { transitions: [] }
     this.transitions.forEach((taken, step) => coverage.use(taken, this.uses[step]!))
@@ -58,7 +58,7 @@ export class NetworkTables extends NetworkValues {
   }
 
   /** The transitions of some steps, as {@link coverage} numbers them. */
-  transitionsOf(steps: readonly number[]): Taken {
+  transitionsOf(steps: readonly number[]): TransitionNumbers {
     return steps.length === 1
       ? this.transitions[steps[0]!]!
       : steps.flatMap((step) => this.transitions[step]!)

@@ -24,7 +24,14 @@ import { aclDifferences, decideAlike } from './acl/acl-differences.js'
 import { checkRequests } from './acl/permission-checks.js'
 import { formatAcl, formatPerms } from './format-codes.js'
 import { checkContracts } from './replaced-rules.js'
-import { brokenOf, rulesOf, statement, type Broken, type Statement, violationsOf } from './statements.js'
+import {
+  brokenOf,
+  rulesOf,
+  statement,
+  type StepViolation,
+  type Statement,
+  violationsOf,
+} from './statements.js'
 
 export const aclBounds = {
   connections: { default: 2, min: 1, about: 'connections' },
@@ -38,7 +45,7 @@ interface AclState {
   readonly identities: readonly (readonly Id[])[]
   /** The znode's ACL. */
   readonly acl: readonly Acl[]
-  readonly broken: readonly Broken[]
+  readonly broken: readonly StepViolation[]
 }
 
 /** `prove` authenticates, `give` sets the znode's ACL to `lists[list]`, and `judge` asks for a permission. */
@@ -217,8 +224,13 @@ export function acl(
 }
 
 /** Checks the machine's decision against the written rules. */
-function judged(before: AclState, action: AclAction, decision: string, after: AclState): readonly Broken[] {
-  const broken: Broken[] = []
+function judged(
+  before: AclState,
+  action: AclAction,
+  decision: string,
+  after: AclState,
+): readonly StepViolation[] {
+  const violations: StepViolation[] = []
   const text = () => formatAction(action)
   if (decision === 'permitted' && action.kind === 'judge') {
     const ids = before.identities[action.connection]!
@@ -228,18 +240,18 @@ function judged(before: AclState, action: AclAction, decision: string, after: Ac
         (id.scheme === 'world' || ids.some((own) => own.scheme === id.scheme && isOf(own.id, id.id))),
     )
     if (!before.skipAcl && !isMeant && !ids.some(({ scheme }) => scheme === 'super'))
-      broken.push({ ...deserved, found: `${text()}, by ${formatAcl(before.acl)}` })
+      violations.push({ ...deserved, found: `${text()}, by ${formatAcl(before.acl)}` })
   }
   const lost = before.identities.some((ids, at) =>
     ids.some(
       ({ scheme, id }) => !after.identities[at]!.some((own) => own.scheme === scheme && own.id === id),
     ),
   )
-  if (lost) broken.push({ ...growing, found: text() })
-  if (after.acl.length === 0) broken.push({ ...listed, found: text() })
+  if (lost) violations.push({ ...growing, found: text() })
+  if (after.acl.length === 0) violations.push({ ...listed, found: text() })
   if (after.acl.some(({ id }) => !['world', 'digest', 'ip'].includes(id.scheme)))
-    broken.push({ ...resolved, found: `${text()}: ${formatAcl(after.acl)}` })
-  return broken
+    violations.push({ ...resolved, found: `${text()}: ${formatAcl(after.acl)}` })
+  return violations
 }
 
 /** Whether an identity matches an entry's id. The only valid address blocks in `lists` are /8, so one byte decides. */

@@ -16,7 +16,7 @@ import { Coverage } from '../coverage/coverage.js'
 import { coveredMachine } from '../coverage/covered-steps.js'
 import { transitionsOf } from '../coverage/transitions-of.js'
 import type { Network } from '../model/network.js'
-import { type Budgeted, withinBudget } from './budget.js'
+import { type BudgetedState, withinBudget } from './budget.js'
 import { type Cost, costOf, excuseWithoutElections, budgetOf } from './ensemble-bounds.js'
 import { ensembleStages } from './ensemble-stages.js'
 import { machinesOf } from './ensemble-system.js'
@@ -38,10 +38,16 @@ export const defaultAnswersBounds = {
 }
 export type AnswersBounds = Readonly<typeof defaultAnswersBounds>
 
-/** The environment's state, with counters of the faults and requests that are still allowed. */
-type Known = Budgeted<AnswersWorld, Cost | 'requests'>
+type WorldWithBudget = BudgetedState<AnswersWorld, Cost | 'requests'>
 type Notes = Seen | ToClients
-type AnswersNetwork<Event = AnsweringEvent> = Network<AnsweringServer, Event, Packet, Known, Notes, View>
+type AnswersNetwork<Event = AnsweringEvent> = Network<
+  AnsweringServer,
+  Event,
+  Packet,
+  WorldWithBudget,
+  Notes,
+  View
+>
 
 export function answers(
   given: Partial<AnswersBounds> = {},
@@ -99,7 +105,7 @@ function addedEvents(machine: AnyStateMachine, variant: Variant | undefined): re
 /** Whether all requests that the bounds allow were answered, a write among them. */
 const isDone =
   (requests: number) =>
-  (world: Known): boolean =>
+  (world: WorldWithBudget): boolean =>
     world.left.requests === 0 &&
     areAnswered(world) &&
     world.clients.every(({ server }) => server >= 0) &&

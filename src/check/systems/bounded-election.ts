@@ -9,7 +9,7 @@ import {
 } from '../../../spec/election/election-network.js'
 import type { StepElection } from '../../../spec/election/step-election.js'
 import type { Steps } from '../model/in-parts.js'
-import { type Budgeted, withinBudget } from './budget.js'
+import { type BudgetedState, withinBudget } from './budget.js'
 
 /** The bounds, which make the number of states finite. */
 export interface ElectionBounds extends ElectionSetup {
@@ -25,7 +25,7 @@ export interface ElectionBounds extends ElectionSetup {
 /** The steps with a budget. */
 type Cost = 'crashes' | 'lapses' | 'epochs'
 
-export type BoundedElectionWorld = Budgeted<ElectionWorld, Cost>
+export type BoundedElectionWorld = BudgetedState<ElectionWorld, Cost>
 
 const costs: Partial<Record<ElectionWorldStep['action']['type'], Cost>> = {
   crash: 'crashes',

@@ -9,10 +9,10 @@ import { inParts, type Steps } from '../model/in-parts.js'
 export type Budget<Kind extends string> = Readonly<Record<Kind, number>>
 
 /** A world with its remaining budget. */
-export type Budgeted<World, Kind extends string> = World & { readonly left: Budget<Kind> }
+export type BudgetedState<World, Kind extends string> = World & { readonly left: Budget<Kind> }
 
 /** The functions of a network that read the world. */
-interface Unbounded<Local, World, View, Note, Step extends { readonly world: World }> {
+interface WorldFunctions<Local, World, View, Note, Step extends { readonly world: World }> {
   initial(): { readonly locals: readonly Local[]; readonly world: World }
   readonly worldSteps: readonly Steps<World, View, Step>[]
   learn(world: World, process: number, note: Note): World
@@ -27,11 +27,11 @@ export function withinBudget<
   Step extends { readonly world: World },
   Kind extends string,
 >(
-  network: Unbounded<Local, World, View, Note, Step>,
+  network: WorldFunctions<Local, World, View, Note, Step>,
   budget: Budget<Kind>,
   costOf: (step: Step, views: readonly View[]) => Kind | null,
 ) {
-  type Known = Budgeted<World, Kind>
+  type Known = BudgetedState<World, Kind>
   type KnownStep = Step & { readonly world: Known }
 
   function affordable(step: Step, world: Known, views: readonly View[]): KnownStep | null {
@@ -62,7 +62,7 @@ export function withinBudget<
 /** A world with the budget of an earlier one. The same object if nothing changed, which is interned faster. */
 function withLeft<World extends object, Kind extends string>(
   world: World,
-  before: Budgeted<World, Kind>,
-): Budgeted<World, Kind> {
+  before: BudgetedState<World, Kind>,
+): BudgetedState<World, Kind> {
   return world === before ? before : { ...world, left: before.left }
 }

@@ -2,7 +2,7 @@
 import type { ComposedSetup } from '../../../spec/ensemble/composed-network.js'
 import type { EnsembleSetup } from '../../../spec/ensemble/ensemble-network.js'
 import type { View, World, WorldAction, WorldStep } from '../../../spec/ensemble/ensemble-world.js'
-import type { Budget, Budgeted } from './budget.js'
+import type { Budget, BudgetedState } from './budget.js'
 
 /** How often each event may happen. */
 export interface Counts {
@@ -84,7 +84,7 @@ export type Cost =
   | 'snapshots'
   | 'diskErrors'
 
-export type BudgetedWorld = Budgeted<World, Cost>
+export type BudgetedWorld = BudgetedState<World, Cost>
 export type BudgetedStep = WorldStep & { readonly world: BudgetedWorld }
 
 /** The budget of some bounds. Elections that go message by message are free. */

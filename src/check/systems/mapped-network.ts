@@ -11,7 +11,7 @@ import type { Network } from '../model/network.js'
 import { refinementRule } from '../proof/within-proof.js'
 
 /** After a departure, the abstract state is replaced by its description. */
-export type Refined<World> = World & { readonly abstract: State | string }
+export type RefinedWorld<World> = World & { readonly abstract: State | string }
 export type MappedNote<Sight> = Seen | { readonly type: 'observed'; readonly seen: Sight }
 
 type Steps<World, Note> = Pick<
@@ -28,7 +28,7 @@ interface Mapping<Sight> extends Refinement<Sight>, Pick<Protocol, 'lemmas'> {
 export function withMapping<World, Sight>(
   network: Steps<World, Seen>,
   mapping: Mapping<Sight>,
-): Steps<Refined<World>, MappedNote<Sight>> {
+): Steps<RefinedWorld<World>, MappedNote<Sight>> {
   const kept = (next: State | Departure) =>
     next instanceof Departure ? describe(next, mapping) : mapping.reduce(next)
   return {

@@ -17,12 +17,12 @@ import { refinementName } from '../proof/within-proof.js'
 import { type Bounds, type BudgetedWorld, defaultBounds } from './ensemble-bounds.js'
 import { renamedSid } from './ensemble-symmetry.js'
 import { ensemble } from './ensemble-system.js'
-import { type MappedNote, observe, onlyDepartures, type Refined, withMapping } from './mapped-network.js'
+import { type MappedNote, observe, onlyDepartures, type RefinedWorld, withMapping } from './mapped-network.js'
 
 export function refinement(
   bounds: Partial<Bounds>,
   variant?: Variant,
-): Network<Server, Event, Packet, Refined<BudgetedWorld>, MappedNote<Observed>, View> {
+): Network<Server, Event, Packet, RefinedWorld<BudgetedWorld>, MappedNote<Observed>, View> {
   const { servers, observers } = { ...defaultBounds, ...bounds }
   // oxlint-disable-next-line no-unused-vars -- the proof says nothing of goals
   const { goal, symmetry, ...network } = ensemble(bounds, variant)
@@ -43,11 +43,11 @@ export function refinement(
     ...onlyDepartures(network, variant),
     name: refinementName,
     // The cast is safe: the environment's steps copy unknown fields, so they keep `abstract`.
-    worldSteps: network.worldSteps as unknown as WorldSteps<Event, Refined<BudgetedWorld>, View>,
+    worldSteps: network.worldSteps as unknown as WorldSteps<Event, RefinedWorld<BudgetedWorld>, View>,
     ...(symmetry && {
       symmetry: {
         ...symmetry,
-        world: (world: Refined<BudgetedWorld>, to: readonly number[]): Refined<BudgetedWorld> => ({
+        world: (world: RefinedWorld<BudgetedWorld>, to: readonly number[]): RefinedWorld<BudgetedWorld> => ({
           ...symmetry.world(world, to),
           abstract: typeof world.abstract === 'string' ? world.abstract : renamed(world.abstract, to),
         }),

@@ -2,12 +2,16 @@
 import type { Variant } from '../../../spec/variants/variant.js'
 import type { Coverage } from '../coverage/coverage.js'
 import { isComparison } from '../model/model.js'
-import type { Broken } from './statements.js'
+import type { StepViolation } from './statements.js'
 
 /** Whether a violation or a difference belongs to the change that the variant declares. Excused differences are recorded. */
-function isIntended(broken: Broken, replaces: readonly string[], coverage: Coverage | undefined): boolean {
-  if (broken.difference === undefined) return !broken.isOwn && replaces.includes(broken.rule)
-  const { changes, ...difference } = broken.difference
+function isIntended(
+  violation: StepViolation,
+  replaces: readonly string[],
+  coverage: Coverage | undefined,
+): boolean {
+  if (violation.difference === undefined) return !violation.isOwn && replaces.includes(violation.rule)
+  const { changes, ...difference } = violation.difference
   const rule = changes.find((each) => replaces.includes(each))
   if (rule !== undefined) coverage?.excused.add({ rule, ...difference })
   return rule !== undefined
@@ -18,22 +22,22 @@ function isIntended(broken: Broken, replaces: readonly string[], coverage: Cover
  * variant differs on purpose has none, since one replaced rule can change the whole outcome.
  */
 export function checkContracts(
-  differences: readonly Broken[],
+  differences: readonly StepViolation[],
   variant: Variant | undefined,
-  check: () => readonly Broken[],
-): readonly Broken[] {
+  check: () => readonly StepViolation[],
+): readonly StepViolation[] {
   if (differences.some((each) => isIntended(each, variant?.replaces ?? [], undefined))) return []
   return check().map((each) => ({ ...each, isContract: true }))
 }
 
 /** Drops the intended violations. A remaining difference from the spec gets a hint: the rule to add to `replaces`. */
 export function unexcused(
-  broken: readonly Broken[],
+  violations: readonly StepViolation[],
   replaces: readonly string[],
   coverage: Coverage | undefined,
-): readonly Broken[] {
-  const left = broken.filter((each) => !isIntended(each, replaces, coverage))
-  const hintFor = (compared: Broken): string => {
+): readonly StepViolation[] {
+  const left = violations.filter((each) => !isIntended(each, replaces, coverage))
+  const hintFor = (compared: StepViolation): string => {
     const { changes = [compared.rule] } = compared.difference ?? {}
     // A rule of the spec tells a reader more than one of the variant's own.
     return withHint(changes.find((id) => coverage?.specRules.has(id)) ?? changes[0]!, compared)
@@ -51,5 +55,5 @@ export function unexcused(
 /** The rule that a hint names. A saved counterexample has only its text. */
 export const hintedRule = (found: string): string | undefined => /^(\S+) is changed: /.exec(found)?.[1]
 
-const withHint = (rule: string, { found }: Broken): string =>
+const withHint = (rule: string, { found }: StepViolation): string =>
   `${rule} is changed: ${found}. If that is meant, add replaces: ['${rule}'] to the variant`

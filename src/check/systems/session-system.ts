@@ -44,7 +44,7 @@ import {
   stepBySpec,
 } from './session/session-differences.js'
 import { effectInvariants, isIn, isOver, type PlainSession } from './session/session-effects.js'
-import { brokenOf, type Broken, type Statement, violationsOf } from './statements.js'
+import { brokenOf, type StepViolation, type Statement, violationsOf } from './statements.js'
 
 export const sessionBounds = {
   sessions: { default: 2, min: 1, about: 'client sessions' },
@@ -58,7 +58,7 @@ export interface SessionState {
   readonly machines: readonly (PlainSession | null)[]
   /** The half ticks for which each client has been silent. It stops growing when `overdueIn` reaches its minimum. */
   readonly silent: readonly number[]
-  readonly broken: readonly Broken[]
+  readonly broken: readonly StepViolation[]
 }
 
 const statements: readonly Statement[] = [
@@ -237,7 +237,7 @@ function validated(
   action: Move,
   reached: PureState<SessionContext>,
   actions: readonly string[],
-  differences: readonly Broken[],
+  differences: readonly StepViolation[],
   mayEnd = false,
 ): SessionState {
   const after = stateAfter(state, action, reached, actions)
@@ -272,7 +272,7 @@ function checkRenewal(
   action: SessionStep,
   { context }: PureState<SessionContext>,
   effects: readonly string[],
-): readonly Broken[] {
+): readonly StepViolation[] {
   const known = machines[action.session]!
   // No client knows a session before its creation.
   if (action.kind !== 'renew' || isIn('opening', known)) return []

@@ -14,8 +14,7 @@ export interface Statement {
   readonly isOwn?: true
 }
 
-/** A violation of the last step. */
-export interface Broken extends Statement {
+export interface StepViolation extends Statement {
   readonly found: string
   /** The violated invariant is a contract; see `checkContracts`. */
   readonly isContract?: true
@@ -44,7 +43,7 @@ export const differs = (
   { rule, name }: Statement,
   difference: Difference,
   changes = difference.spec.rules,
-): Broken => ({
+): StepViolation => ({
   rule,
   name,
   found: `${difference.example}: ${formatDecisions(difference)}`,
@@ -56,7 +55,7 @@ export function brokenOf({
   rule,
   name,
   isOwn,
-}: Statement): Invariant<{ readonly broken: readonly Broken[] }> {
+}: Statement): Invariant<{ readonly broken: readonly StepViolation[] }> {
   return {
     rule,
     name,
@@ -66,7 +65,7 @@ export function brokenOf({
 }
 
 /** The variant's own invariants that are violated. Throws a TypeError for a result that is neither a description nor null. */
-export function ownViolations<Seen>(invariants: readonly Invariant<Seen>[], seen: Seen): Broken[] {
+export function ownViolations<Seen>(invariants: readonly Invariant<Seen>[], seen: Seen): StepViolation[] {
   return invariants.flatMap((invariant) => {
     const found: unknown = invariant.broken(seen)
     if (found === null) return []
@@ -82,7 +81,7 @@ export function violationsOf<Seen extends readonly unknown[]>(
   invariants: readonly SpecInvariant<Seen>[],
   found: () => string,
   ...seen: Seen
-): Broken[] {
+): StepViolation[] {
   const violated = invariants.filter(({ broken }) => broken(...seen) !== null)
   return violated.map(({ rule, name }) => ({ rule, name, found: found() }))
 }

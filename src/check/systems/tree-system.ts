@@ -29,7 +29,7 @@ import {
   ownViolations,
   statement,
   takesEffect,
-  type Broken,
+  type StepViolation,
   type Statement,
   violationsOf,
 } from './statements.js'
@@ -54,7 +54,7 @@ interface TreeState {
   readonly left: number
   /** The client sends the further samples too. */
   readonly sendsFurther?: true
-  readonly broken: readonly Broken[]
+  readonly broken: readonly StepViolation[]
 }
 
 type TreeAction =
@@ -64,7 +64,7 @@ type TreeAction =
   | { readonly kind: 'reap'; readonly path: string }
 
 /** An action with its evaluation. The end of the session has no request. */
-interface Served {
+interface EvaluatedAction {
   readonly before: Tree
   readonly request: Request | Reaping | undefined
   readonly identity: Id | undefined
@@ -102,9 +102,10 @@ export function tree(
   const senders = [{}, ...(variant?.samples?.identities ?? []).map((identity) => ({ identity }))]
   const ownInvariants = (variant?.stepInvariants ?? []).filter((each) => each.model === 'tree')
   const checkNew = newRequestChecker(variant)
-  const isNew = ({ request }: Served) => request !== undefined && isNewRequest(request, variant?.requests)
+  const isNew = ({ request }: EvaluatedAction) =>
+    request !== undefined && isNewRequest(request, variant?.requests)
 
-  function serve({ nodes }: TreeState, action: TreeAction): Served {
+  function serve({ nodes }: TreeState, action: TreeAction): EvaluatedAction {
     const before = decodeTree(nodes)
     if (action.kind === 'close')
       return {
@@ -130,15 +131,15 @@ export function tree(
     }
   }
 
-  function checkRequest({ nodes }: TreeState, served: Served): readonly Broken[] {
-    const { before, request, identity, after } = served
+  function checkRequest({ nodes }: TreeState, action: EvaluatedAction): readonly StepViolation[] {
+    const { before, request, identity, after } = action
     if (request === undefined) return []
     const asked: Parameters<Evaluate> = [before, request, clientWith(identity), at, settings]
-    if (isNew(served)) {
+    if (isNew(action)) {
       coverage.serveNew(request.op, after.err === ErrorCode.Ok)
       return checkNew(asked, after)
     }
-    const example = () => `${formatServed(served)}, on ${formatNodes(nodes) || 'an empty tree'}`
+    const example = () => `${formatServed(action)}, on ${formatNodes(nodes) || 'an empty tree'}`
     const differences = treeDifferences(sides, asked, after, example)
     if (request.op === 'reap') return differences
     const { err, result } = after
@@ -179,34 +180,38 @@ export function tree(
       ]
     },
     next(state, action) {
-      const served = serve(state, action)
-      if (served.impossible !== undefined)
-        return { ...state, broken: [{ ...takesEffect, found: served.impossible }] }
+      const evaluatedAction = serve(state, action)
+      if (evaluatedAction.impossible !== undefined)
+        return { ...state, broken: [{ ...takesEffect, found: evaluatedAction.impossible }] }
       const isFree =
         action.kind === 'request' ? isRead(letters[action.letter]!, variant) : action.kind === 'close'
       return {
         ...state,
-        nodes: served.after.tree === served.before ? state.nodes : encodeTree(served.after.tree),
+        nodes:
+          evaluatedAction.after.tree === evaluatedAction.before
+            ? state.nodes
+            : encodeTree(evaluatedAction.after.tree),
         left: isFree ? state.left : state.left - 1,
         broken: [
-          ...checkRequest(state, served),
-          ...violations(served),
-          ...ownViolations(ownInvariants, stepSeen(served)),
+          ...checkRequest(state, evaluatedAction),
+          ...violations(evaluatedAction),
+          ...ownViolations(ownInvariants, stepSeen(evaluatedAction)),
         ],
       }
     },
     invariants: [...statements, ...ownInvariants.map(ownStatement), ...requestContracts].map(brokenOf),
     mayEnd: ({ left, broken }) => left === 0 || broken.length > 0,
     tell(before, action) {
-      const served = serve(before, action)
-      const { request = { op: 'closeSession' }, identity, after } = served
+      const evaluatedAction = serve(before, action)
+      const { request = { op: 'closeSession' }, identity, after } = evaluatedAction
       const { op: name, ...asked } = request
-      const answer = served.impossible === undefined ? `comes to ${formatError(after.err)}` : 'has no answer'
+      const answer =
+        evaluatedAction.impossible === undefined ? `comes to ${formatError(after.err)}` : 'has no answer'
       return {
-        text: `${formatServed(served)} ${answer}`,
-        tracedText: `${formatServed(served, true)} ${answer}`,
+        text: `${formatServed(evaluatedAction)} ${answer}`,
+        tracedText: `${formatServed(evaluatedAction, true)} ${answer}`,
         rules: [after.rule],
-        outputs: isNew(served) && after.result ? [after.err, after.result] : [after.err],
+        outputs: isNew(evaluatedAction) && after.result ? [after.err, after.result] : [after.err],
         event: { name, ...asked, ...(identity && { identity }) },
       }
     },
@@ -228,16 +233,16 @@ const clientWith = (identity: Id | undefined): Requester => ({
 })
 
 /** A step as a variant's invariants see it. The client has no watches. */
-function stepSeen({ before, request, identity, after }: Served): Step<Tree> {
+function stepSeen({ before, request, identity, after }: EvaluatedAction): Step<Tree> {
   const step = { before, notifications: [], after: after.tree }
   if (request === undefined || request.op === 'reap') return step
   const reply = { err: after.err, result: after.result as Operation | undefined }
   return { ...step, request: request as Operation, by: clientWith(identity), reply }
 }
 
-function violations(served: Served): readonly Broken[] {
-  const { before, request, after } = served
-  const found = () => formatServed(served)
+function violations(action: EvaluatedAction): readonly StepViolation[] {
+  const { before, request, after } = action
+  const found = () => formatServed(action)
   const left = request
     ? undefined
     : [...after.tree].find(([, { ephemeralOwner }]) => ephemeralOwner === session)
@@ -248,7 +253,7 @@ function violations(served: Served): readonly Broken[] {
   ]
 }
 
-function formatServed({ request, identity }: Served, isBrief = false): string {
+function formatServed({ request, identity }: EvaluatedAction, isBrief = false): string {
   if (request === undefined) return 'the session ends'
   const text = formatRequest(request as Operation, isBrief)
   return identity ? `${text} as ${identity.scheme}:${identity.id}` : text

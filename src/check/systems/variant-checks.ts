@@ -6,7 +6,7 @@ import { isComparison, type Invariant, type Model, type Unreduced } from '../mod
 import { didYouMean, InputError } from '../model/input-error.js'
 import type { Network } from '../model/network.js'
 import { unexcused } from './replaced-rules.js'
-import type { Broken, Statement } from './statements.js'
+import type { StepViolation, Statement } from './statements.js'
 
 /** A world can record the first violation of a step. */
 interface RecordedViolation {
@@ -19,7 +19,7 @@ type Renaming<Local, World> = Pick<Symmetry<Local, World>, 'permutations' | 'loc
 type Goal<Local, World, View> = NonNullable<Network<Local, never, never, World, never, View>['goal']>
 
 /** The part of a network's state that invariants read. */
-interface All<Local, World> {
+interface InvariantInput<Local, World> {
   readonly locals: readonly Local[]
   readonly world: World
 }
@@ -80,7 +80,7 @@ export function networkWithChecks<Local, Event, Message, World extends object, N
   network: Network<Local, Event, Message, World, Note, View>,
   variant: Variant | undefined,
   of: {
-    readonly [Name in keyof ModelStates]?: (state: All<Local, World>) => ModelStates[Name]
+    readonly [Name in keyof ModelStates]?: (state: InvariantInput<Local, World>) => ModelStates[Name]
   },
 ): Network<Local, Event, Message, World, Note, View> {
   if (variant === undefined) return network
@@ -126,14 +126,18 @@ export function networkWithChecks<Local, Event, Message, World extends object, N
 /** The variant's goal for a network, with the spec's excuses. */
 function goalOf<Local, World extends object, View, Seen extends readonly unknown[]>(
   { rule, name, holds, from, repairs = true }: NetworkGoal<Seen>,
-  of: (state: All<Local, World>) => Seen,
+  of: (state: InvariantInput<Local, World>) => Seen,
   symmetry: Renaming<Local, World> | undefined,
   excuse: Goal<Local, World, View>['excuse'],
 ): Goal<Local, World, View> {
   const forAllNames = (ask: (...seen: Seen) => boolean) => {
-    const invariant = { rule, name, broken: (state: All<Local, World>) => (ask(...of(state)) ? name : null) }
+    const invariant = {
+      rule,
+      name,
+      broken: (state: InvariantInput<Local, World>) => (ask(...of(state)) ? name : null),
+    }
     const { broken } = forAnyNames(invariant, symmetry)
-    return (state: All<Local, World>) => broken(state) !== null
+    return (state: InvariantInput<Local, World>) => broken(state) !== null
   }
   return {
     rule,
@@ -166,14 +170,17 @@ const recorded = (checked: readonly { readonly rule: string }[]): Invariant<obje
 
 /** With symmetry, an invariant must have the same result for all renamings of a state. Throws an Error if it doesn't. */
 function forAnyNames<Local, World>(
-  invariant: Invariant<All<Local, World>>,
+  invariant: Invariant<InvariantInput<Local, World>>,
   symmetry: Renaming<Local, World> | undefined,
-): Invariant<All<Local, World>> {
+): Invariant<InvariantInput<Local, World>> {
   if (symmetry === undefined) return invariant
   const exchanges = symmetry
     .permutations()
     .filter((to) => to.filter((after, at) => after !== at).length === 2)
-  const renamed = ({ locals, world }: All<Local, World>, to: readonly number[]): All<Local, World> => ({
+  const renamed = (
+    { locals, world }: InvariantInput<Local, World>,
+    to: readonly number[],
+  ): InvariantInput<Local, World> => ({
     locals: locals.map((_, at) => symmetry.local(locals[to[at]!]!, to)),
     world: symmetry.world(world, to),
   })
@@ -225,7 +232,7 @@ export function modelWithChecks<Name extends keyof ModelStates, State extends ob
     // A state with a violation has no successors.
     next(state, action) {
       const after = model.next(state, action)
-      const { broken = [] } = after as { readonly broken?: readonly Broken[] }
+      const { broken = [] } = after as { readonly broken?: readonly StepViolation[] }
       if (broken.length === 0) return after
       return { ...after, broken: unexcused(broken, variant.replaces ?? [], model.coverage) }
     },

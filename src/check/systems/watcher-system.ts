@@ -17,7 +17,7 @@ import {
 import { canonical, byKey } from '../values/canonical.js'
 import { Coverage } from '../coverage/coverage.js'
 import type { Model } from '../model/model.js'
-import { brokenOf, rulesOf, type Broken, type Statement, violationsOf } from './statements.js'
+import { brokenOf, rulesOf, type StepViolation, type Statement, violationsOf } from './statements.js'
 import { awaitedAfter, isAway, missedBy, setAgain } from './watcher/away-client.js'
 import { effectStatements } from './watcher/effect-checks.js'
 import { variedLife } from './watcher/varied-life.js'
@@ -57,7 +57,7 @@ export const watcherBounds = {
 /** Watches by connection, then by path. With symmetry, connections are sorted. */
 interface WatcherState {
   readonly watches: readonly (readonly PlainWatch[])[]
-  readonly broken: readonly Broken[]
+  readonly broken: readonly StepViolation[]
 }
 
 interface Outcome {
@@ -65,7 +65,7 @@ interface Outcome {
   readonly watches: readonly (readonly PlainWatch[])[]
   readonly told: readonly Fired[]
   readonly rules: readonly string[]
-  readonly different: readonly Broken[]
+  readonly different: readonly StepViolation[]
 }
 
 const statements: readonly Statement[] = [sameWatches, sameTold, ...watcherInvariants, ...effectStatements]
@@ -90,7 +90,7 @@ export function watcher(
   /** The outcome of an action, before connections are sorted. */
   function outcomeOf(state: WatcherState, action: WatcherAction, effectOf = effects.preview): Outcome {
     const rules = new Set<string>()
-    const different: Broken[] = []
+    const different: StepViolation[] = []
     const effect: EffectOf = (modes, event) => {
       const found = effectOf(modes, event)
       found.rules.forEach((rule) => rules.add(rule))
@@ -220,20 +220,20 @@ function validated(
   action: WatcherAction,
   { tables, watches, told }: Outcome,
   validateChange: ReturnType<typeof changeOracle>,
-): readonly Broken[] {
+): readonly StepViolation[] {
   const found = () => formatAction(action)
   const alive = new Set(watches.flatMap((own, connection) => (isAway(own) ? [] : [connection])))
   if (action.kind === 'lost') alive.delete(action.connection)
-  const broken = violationsOf(watcherInvariants, found, tables, alive)
+  const violations = violationsOf(watcherInvariants, found, tables, alive)
   if (action.kind === 'change') {
     const change = { type: action.type, path: paths[action.path]! }
-    return [...broken, ...validateChange(found, state.watches, change, watches, told)]
+    return [...violations, ...validateChange(found, state.watches, change, watches, told)]
   }
-  if (action.kind !== 'back') return broken
+  if (action.kind !== 'back') return violations
   const missed = missedBy(state.watches[action.connection]!)
   const untold = missed.map(({ type, path }) => `${path}: ${type}`).join(', ')
   return [
-    ...broken,
+    ...violations,
     ...violationsOf(returnInvariants, () => `${found()}, and is not told of ${untold}`, missed, told),
   ]
 }

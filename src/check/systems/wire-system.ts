@@ -13,7 +13,7 @@ import {
   comparison,
   differs,
   statement,
-  type Broken,
+  type StepViolation,
   type Statement,
   violationsOf,
 } from './statements.js'
@@ -31,7 +31,7 @@ interface WireState {
   readonly owed: number
   /** The client has asked to close its session. */
   readonly isLeaving: boolean
-  readonly broken: readonly Broken[]
+  readonly broken: readonly StepViolation[]
 }
 
 const sessions = [
@@ -158,10 +158,10 @@ export function wire(
       const isOver = value === 'closed' || actions.includes('dropOutstanding')
       const after = { value, ...context, owed: isOver ? 0 : owed, isLeaving: isLeaving(state, event) }
       const said = event.type === 'HANDSHAKE' && value !== 'closed' ? unanswered[event.session] : undefined
-      const broken = validated(state, actions, { ...after, broken: [] })
+      const violations = validated(state, actions, { ...after, broken: [] })
       return {
         ...after,
-        broken: said === undefined ? broken : [...broken, { ...said, found: `it is ${value}` }],
+        broken: said === undefined ? violations : [...violations, { ...said, found: `it is ${value}` }],
       }
     },
     invariants: statements.map(brokenOf),
@@ -190,8 +190,12 @@ export function wire(
 const isLeaving = (state: WireState, event: WireEvents): boolean =>
   state.isLeaving || (event.type === 'REQUEST' && event.frame === 'close')
 
-function validated(before: WireState, actions: readonly string[], after: WireState): readonly Broken[] {
-  const broken = violationsOf(
+function validated(
+  before: WireState,
+  actions: readonly string[],
+  after: WireState,
+): readonly StepViolation[] {
+  const violations = violationsOf(
     wireInvariants,
     () => `${after.value} with ${after.outstanding}`,
     after.value,
@@ -200,17 +204,18 @@ function validated(before: WireState, actions: readonly string[], after: WireSta
   const sent = actions.filter((name) => sends.has(name))
   const isAnswer = sent.every((name) => answers.has(name))
   if (sent.length > 0 && !before.answered && !isAnswer)
-    broken.push({ ...early, found: `${sent.join()} before the handshake was answered` })
+    violations.push({ ...early, found: `${sent.join()} before the handshake was answered` })
   if (sent.length > 0 && (isWithin(before.value, 'closing') || before.value === 'closed'))
-    broken.push({ ...early, found: `${sent.join()} when ${before.value}` })
-  if (before.answered && sent.some((name) => answers.has(name))) broken.push({ ...once, found: sent.join() })
+    violations.push({ ...early, found: `${sent.join()} when ${before.value}` })
+  if (before.answered && sent.some((name) => answers.has(name)))
+    violations.push({ ...once, found: sent.join() })
   if (after.outstanding !== after.owed && after.value !== 'closed')
-    broken.push({ ...counted, found: `${after.outstanding} outstanding, ${after.owed} owed` })
+    violations.push({ ...counted, found: `${after.outstanding} outstanding, ${after.owed} owed` })
   if (isWithin(after.value, 'closing') && after.owed > 0)
-    broken.push({ ...notLost, found: `${after.owed} replies` })
+    violations.push({ ...notLost, found: `${after.owed} replies` })
   if (before.isLeaving && actions.includes('take'))
-    broken.push({ ...leaving, found: `taken when ${before.value}` })
-  return broken
+    violations.push({ ...leaving, found: `taken when ${before.value}` })
+  return violations
 }
 
 function formatEvent(event: WireEvents): string {

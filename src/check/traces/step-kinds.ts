@@ -1,5 +1,5 @@
 /** Computes a transition cover for `zoospec traces`: a breadth-first search finds each kind of step, and a shortest path to it. */
-import { noParent, Visited } from '../engine/visited.js'
+import { noParent, VisitedSet } from '../engine/visited.js'
 import type { Space, Path } from '../model/space.js'
 
 interface StepKinds {
@@ -12,10 +12,10 @@ interface StepKinds {
 }
 
 /** A state that was found, and the step that it was first reached by. */
-interface Reached {
+interface SearchNode {
   readonly row: Int32Array
   /** Null for an initial state. */
-  readonly from: Reached | null
+  readonly from: SearchNode | null
   readonly code: number
   readonly stepKind: string
 }
@@ -29,10 +29,10 @@ export function findStepKinds(space: Space, states: number): StepKinds {
 
 class KindSearch {
   /** The first step of each kind: its state and its code. */
-  readonly firsts = new Map<string, { readonly from: Reached; readonly code: number }>()
+  readonly firsts = new Map<string, { readonly from: SearchNode; readonly code: number }>()
   isWhole = true
-  private readonly reached: Reached[] = []
-  private readonly visited: Visited
+  private readonly reached: SearchNode[] = []
+  private readonly visited: VisitedSet
   /** Memoizes `stepKind`. The key is the step's number (`code`), and the slots of the encoded state that it changes. */
   private readonly known = new Map<string, string>()
 
@@ -40,7 +40,7 @@ class KindSearch {
     private readonly space: Space,
     private readonly states: number,
   ) {
-    this.visited = Visited.make(states + 1, false)
+    this.visited = VisitedSet.make(states + 1, false)
   }
 
   run(): void {
@@ -74,7 +74,7 @@ class KindSearch {
     return ways
   }
 
-  private reach(from: Reached | null, code: number, stepKind: string): void {
+  private reach(from: SearchNode | null, code: number, stepKind: string): void {
     const { space, reached, visited } = this
     if (reached.length >= this.states) {
       this.isWhole = false

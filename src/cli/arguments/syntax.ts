@@ -31,12 +31,12 @@ type Constraint<Name> = { readonly flag: AnyOf<Name>; readonly message?: string 
 )
 
 /** The flags of a command line as text, in its order; `true` for a flag without a value. */
-export type Given = ReadonlyMap<string, string | true>
+export type RawFlags = ReadonlyMap<string, string | true>
 
 /** The value of each flag of a table. */
 export type Values<Table extends FlagTable> = {
   readonly [Name in keyof Table]: ReturnType<Table[Name]['read']>
-} & { readonly given: Given }
+} & { readonly given: RawFlags }
 
 export interface Arguments<Table extends FlagTable, Min extends 0 | 1 | 2 = 0> {
   readonly positional: readonly [...{ 0: []; 1: [string]; 2: [string, string] }[Min], ...string[]]
@@ -81,7 +81,7 @@ export function formatHelp(syntax: Syntax): string {
 function splitArguments(
   flags: FlagTable,
   args: readonly string[],
-): { positional: readonly string[]; given: Given } {
+): { positional: readonly string[]; given: RawFlags } {
   const positional: string[] = []
   const given = new Map<string, string | true>()
   for (let at = 0; at < args.length; at++) {
@@ -111,8 +111,8 @@ function splitArguments(
   return { positional, given }
 }
 
-function enforce(constraint: Constraint<string>, given: Given): void {
-  const firstGiven = (names: AnyOf<string>) => [names].flat().find((name) => given.has(name))
+function enforce(constraint: Constraint<string>, flags: RawFlags): void {
+  const firstGiven = (names: AnyOf<string>) => [names].flat().find((name) => flags.has(name))
   const flag = firstGiven(constraint.flag)
   if (flag === undefined) return
   if ('needs' in constraint) {
@@ -122,7 +122,7 @@ function enforce(constraint: Constraint<string>, given: Given): void {
   const other =
     'excludes' in constraint
       ? firstGiven(constraint.excludes)
-      : [...given.keys()].find((name) => name !== flag && !constraint.allowsOnly.includes(name))
+      : [...flags.keys()].find((name) => name !== flag && !constraint.allowsOnly.includes(name))
   const { message = `{other} can't be combined with --${flag}` } = constraint
   if (other !== undefined) throw new UsageError(message.replace('{other}', `--${other}`))
 }

@@ -15,7 +15,7 @@ import { verifySnapshot } from '../snapshot/verify-snapshot.js'
 import { type Output, terminal } from '../terminal/output.js'
 import { type BackupTarget, backupTarget, targetFlags } from './backup-target.js'
 import { shownTransfer } from './shown-transfer.js'
-import { type Before, buildTreeBefore, readBefore } from './tree-before.js'
+import { type Cutoff, buildTreeBefore, readBefore } from './tree-before.js'
 
 export const syntax = defineSyntax({
   usage: 'backup [SERVER|DIR] [--out FILE]',
@@ -72,7 +72,7 @@ export async function main(
 async function save(
   target: BackupTarget,
   folder: string,
-  { hasNoLogDir, before }: { readonly hasNoLogDir: boolean; readonly before: Before | undefined },
+  { hasNoLogDir, before }: { readonly hasNoLogDir: boolean; readonly before: Cutoff | undefined },
   output: Pick<Output, 'aside'>,
 ): Promise<string> {
   if (target.kind === 'stopped') {

@@ -53,9 +53,9 @@ export async function main(
   try {
     if (target.kind === 'stopped') {
       const options = { isNew: flags.new, zxid: flags.zxid }
-      const restored = await restoreStopped(target.data, chunksOf(file), options)
-      const zxid = formatHex(restored.zxid)
-      output.write(`restored ${numbered(restored.znodes, 'znode')}; the server starts at zxid ${zxid}\n`)
+      const tree = await restoreStopped(target.data, chunksOf(file), options)
+      const zxid = formatHex(tree.zxid)
+      output.write(`restored ${numbered(tree.znodes, 'znode')}; the server starts at zxid ${zxid}\n`)
       return 0
     }
     await refuseApache(target.address)

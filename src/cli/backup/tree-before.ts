@@ -10,11 +10,11 @@ import type { DataTree } from '../../core/tree/data-tree.js'
 import type { Transaction } from '../../core/tree/txn.js'
 import { counterOf, epochOf, formatHex } from '../../core/tree/zxid.js'
 import { segmentsOf, transactionsOf } from '../../postmortem/files/read-transactions.js'
-import { type Scanned, scanServer } from '../../postmortem/files/scan-server.js'
-import type { Reading } from '../../postmortem/files/server-files.js'
+import { type ServerScan, scanServer } from '../../postmortem/files/scan-server.js'
+import type { ReadOptions } from '../../postmortem/files/server-files.js'
 import { History } from '../../postmortem/history.js'
 import { contains, later, merged } from '../../postmortem/ranges.js'
-import { replay, type Replayed } from '../../postmortem/replay.js'
+import { replay, type ReplayResult } from '../../postmortem/replay.js'
 import { partsOf } from '../../postmortem/znode-stories.js'
 import { FileDisk } from '../../server/io/disk/file-disk.js'
 import { nodeCompression } from '../../server/io/disk/node-compression.js'
@@ -24,11 +24,11 @@ import { readId } from '../arguments/stored-values.js'
 import { unexpected } from '../usage.js'
 
 /** A zxid, or milliseconds since 1970. */
-export type Before = Zxid | number
+export type Cutoff = Zxid | number
 
-const reading: Reading = { compression: nodeCompression, progress() {} }
+const reading: ReadOptions = { compression: nodeCompression, progress() {} }
 
-export function readBefore(text: string, name: string): Before {
+export function readBefore(text: string, name: string): Cutoff {
   if (/^(0x[\da-f]+|\d+)$/i.test(text)) return readId(text, name)
   const [, day, clock, zone = 'Z'] =
     /^(\d{4}-\d\d-\d\d)[ T](\d\d:\d\d(?::\d\d(?:\.\d{1,3})?)?)(Z|[+-]\d\d:\d\d)?$/.exec(text) ?? []
@@ -39,17 +39,17 @@ export function readBefore(text: string, name: string): Before {
 }
 
 /** Throws an {@link InputError} or a StorageError if the files don't have that tree. */
-export function buildTreeBefore(data: StoppedData, isAll: boolean, before: Before): Replayed {
+export function buildTreeBefore(data: StoppedData, isAll: boolean, cutoff: Cutoff): ReplayResult {
   const disk = new FileDisk()
   const server = scanServer({ name: data.dataDir, disk, ...foldersToBackUp(disk, data, isAll) }, reading)
   const refusal = (why: string) =>
     new InputError(
-      `${data.dataDir}: no tree before ${typeof before === 'number' ? `${utcTime(before)} UTC` : formatHex(before)}: ${why}`,
+      `${data.dataDir}: no tree before ${typeof cutoff === 'number' ? `${utcTime(cutoff)} UTC` : formatHex(cutoff)}: ${why}`,
     )
   const elsewhere = 'Try the folder of another server, or an older copy'
   const [oldest, newest] = [server.runs[0], server.runs.at(-1)]
   if (oldest === undefined || newest === undefined) throw refusal(`it has no transaction logs. ${elsewhere}`)
-  const cut = typeof before === 'number' ? firstSince(before, server) : before
+  const cut = typeof cutoff === 'number' ? firstSince(cutoff, server) : cutoff
   if (cut === undefined || !server.runs.some((run) => contains(run, cut)))
     throw refusal(
       `its logs don't have that moment. They run from ${formatHex(oldest.first)} (${utcTime(oldest.firstTime)}) to ${formatHex(newest.last)} (${utcTime(newest.lastTime)})`,
@@ -76,14 +76,14 @@ export function buildTreeBefore(data: StoppedData, isAll: boolean, before: Befor
   )
 }
 
-function* transactionsFrom(first: Zxid, { runs }: Scanned): Generator<Transaction> {
+function* transactionsFrom(first: Zxid, { runs }: ServerScan): Generator<Transaction> {
   for (const range of merged(runs))
     for (const segment of segmentsOf({ first: later(range.first, first), last: range.last }, runs))
       yield* transactionsOf(segment, reading)
 }
 
 /** The first transaction at a time or later; undefined if there is none, or if the logs may lack it. */
-function firstSince(time: number, server: Scanned): Zxid | undefined {
+function firstSince(time: number, server: ServerScan): Zxid | undefined {
   const at = server.runs.findIndex(({ lastTime }) => lastTime >= time)
   const [previous, run] = [server.runs[at - 1], server.runs[at]]
   if (run === undefined) return undefined
@@ -94,7 +94,7 @@ function firstSince(time: number, server: Scanned): Zxid | undefined {
 }
 
 /** Whether the logs have each transaction between two zxids, once. */
-function reaches({ runs, snapshotFiles }: Scanned, after: Zxid, cut: Zxid): boolean {
+function reaches({ runs, snapshotFiles }: ServerScan, after: Zxid, cut: Zxid): boolean {
   let reached = after
   for (const [at, run] of runs.slice(runs.findIndex(({ last }) => last > after)).entries()) {
     // The zxid may jump to the start of a new epoch, unless a snapshot lies in between: that may be a SNAP in place of
@@ -115,7 +115,7 @@ function reaches({ runs, snapshotFiles }: Scanned, after: Zxid, cut: Zxid): bool
  * Whether the tree has a write from `cut` on. Apache's snapshots are fuzzy: they may contain writes after the zxid in their name.
  * A deletion or a new ACL may leave no zxid in the tree, so those are looked up in the log.
  */
-function hasLaterWrites(tree: DataTree, cut: Zxid, server: Scanned): boolean {
+function hasLaterWrites(tree: DataTree, cut: Zxid, server: ServerScan): boolean {
   for (const [path, { czxid, mzxid, pzxid }] of tree.entries())
     if (!path.startsWith('/zookeeper/') && later(czxid, later(mzxid, pzxid)) >= cut) return true
   const created = new Set<string>()

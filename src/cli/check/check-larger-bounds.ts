@@ -11,7 +11,11 @@ import type { ModelRequest } from '../../check/model/counterexample.js'
 import { formatLargest, formatRaisedBounds } from '../../check/larger-bounds/format-larger-bounds.js'
 import { testsMoreThan } from '../../check/larger-bounds/demanded-bounds.js'
 import { type Bounds, flagsBeyond, isIncluded, leftOut } from '../../check/larger-bounds/raise-bounds.js'
-import type { Ahead, Beyond, LargerBounds } from '../../check/larger-bounds/reached-bounds.js'
+import type {
+  LargerBoundsResult,
+  BoundsAdvice,
+  LargerBounds,
+} from '../../check/larger-bounds/reached-bounds.js'
 import { type CompleteRun, exploreLargerBounds, searchAbove } from '../../check/io/search-larger-bounds.js'
 import type { Engine } from '../../check/io/engine.js'
 import { passes, VariantSearch } from '../../check/io/variant-search.js'
@@ -21,7 +25,11 @@ import type { CheckPlan } from './check-plan.js'
 import type { Output } from '../terminal/output.js'
 
 /** What a complete run didn't cover, and the next bounds that can tell more. */
-export function beyondOf(run: CompleteRun, plan: CheckPlan, { ahead, exercise }: LargerBounds = {}): Beyond {
+export function beyondOf(
+  run: CompleteRun,
+  plan: CheckPlan,
+  { ahead, exercise }: LargerBounds = {},
+): BoundsAdvice {
   const canHelp = (bounds: Bounds): boolean =>
     run.result.verdict === 'not exercised'
       ? Boolean(exercise && isIncluded(exercise.bounds, bounds))
@@ -95,16 +103,16 @@ export async function searchModels(
 }
 
 /** Adds `--model` to the flags that repeat a violation. Other models may lack those bounds, or never finish at them. */
-function withModelNamed(ahead: Ahead, run: CompleteRun, plan: CheckPlan): Ahead {
+function withModelNamed(result: LargerBoundsResult, run: CompleteRun, plan: CheckPlan): LargerBoundsResult {
   const { request, model } = run
   const isAlone = plan.requests.every((other) => other.model === request.model)
-  if (ahead.broken === null || isAlone || !runsAllOf(model, plan.variant!)) return ahead
+  if (result.broken === null || isAlone || !runsAllOf(model, plan.variant!)) return result
   // With `--model`, a further model would get the variant's bounds, so its small ones have to be spelled out.
-  const unchanged = Object.entries(ahead.broken.request.bounds).filter(
+  const unchanged = Object.entries(result.broken.request.bounds).filter(
     ([name, value]) => isFurtherModel(run, plan) && name in model.bounds && value === request.bounds[name],
   )
   const small = flagsBeyond(Object.fromEntries(unchanged), unflaggedBounds(model, plan.variant))
-  return { ...ahead, repeat: [`--model ${request.model}`, small, ahead.repeat].filter(Boolean).join(' ') }
+  return { ...result, repeat: [`--model ${request.model}`, small, result.repeat].filter(Boolean).join(' ') }
 }
 
 export function withFixedServers(run: CompleteRun): CompleteRun {

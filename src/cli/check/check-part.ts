@@ -17,7 +17,7 @@ import type { CheckPlan } from './check-plan.js'
 import type { CheckFlags } from './check-syntax.js'
 
 /** The result for a model, and the scenarios of its counterexamples. */
-export interface Checked {
+export interface CheckedModel {
   readonly request: ModelRequest
   readonly result: CheckResult
   readonly kept: readonly string[]
@@ -29,7 +29,7 @@ export interface Checked {
 }
 
 export interface CheckedPlan {
-  readonly checked: readonly Checked[]
+  readonly checked: readonly CheckedModel[]
   readonly code: number
 }
 
@@ -99,7 +99,7 @@ function slicesOf(plan: CheckPlan): readonly CheckPlan[] {
   return plan.requests.map((request) => ({ ...plan, requests: [request] }))
 }
 
-function findingsOf({ request, result, kept }: Checked, folder: string): PartFinding[] {
+function findingsOf({ request, result, kept }: CheckedModel, folder: string): PartFinding[] {
   const subject = request.variant ?? request.model
   const untested = { key: `${subject} ${result.verdict}`, text: `${subject}: ${result.verdict}` }
   if (result.verdict === 'not exercised') return [untested]

@@ -18,13 +18,13 @@ import { hasComparedModel, refinements, type WithinProof } from '../../check/pro
 import { proveWithProgress } from '../prove/prove-verb.js'
 import type { Output } from '../terminal/output.js'
 import { withFixedServers } from './check-larger-bounds.js'
-import type { Checked } from './check-part.js'
+import type { CheckedModel } from './check-part.js'
 import type { CheckPlan } from './check-plan.js'
 
 /** The machines whose states are mapped to the abstract protocol. */
 const mapped = ['server', 'leader', 'follower']
 
-interface Comparing {
+interface ComparisonOptions {
   readonly on: Engine
   readonly plan: CheckPlan
   readonly output: Output
@@ -33,9 +33,12 @@ interface Comparing {
 }
 
 /** Undefined for a run that says nothing about the proof. @param run with the verdict of its larger bounds */
-export async function proofOf(run: CompleteRun, comparing: Comparing): Promise<WithinProof | undefined> {
-  const found = await compareWithProof(run, comparing)
-  const changes = listChanges(zab, changedProtocol(zab, ownProofOf(run, comparing.plan)))
+export async function proofOf(
+  run: CompleteRun,
+  options: ComparisonOptions,
+): Promise<WithinProof | undefined> {
+  const found = await compareWithProof(run, options)
+  const changes = listChanges(zab, changedProtocol(zab, ownProofOf(run, options.plan)))
   return found && changes.length > 0 ? { ...found, changes } : found
 }
 
@@ -43,8 +46,11 @@ export async function proofOf(run: CompleteRun, comparing: Comparing): Promise<W
 const ownProofOf = ({ request }: CompleteRun, { variant }: CheckPlan) =>
   request.model === 'reconfiguration' ? undefined : variant?.proof
 
-async function compareWithProof(run: CompleteRun, comparing: Comparing): Promise<WithinProof | undefined> {
-  const { on, plan, output, signal, onProgress } = comparing
+async function compareWithProof(
+  run: CompleteRun,
+  comparisonOptions: ComparisonOptions,
+): Promise<WithinProof | undefined> {
+  const { on, plan, output, signal, onProgress } = comparisonOptions
   const { request, result } = run
   const { variant, proof: isThorough, beyond, options } = plan
   const ownProof = ownProofOf(run, plan)
@@ -99,12 +105,12 @@ async function compareWithProof(run: CompleteRun, comparing: Comparing): Promise
 /** The exit code of `--proof`: 0 if the machines stay within the proof and a variant's change was exercised, otherwise 3. */
 export function proofCodeOf(
   { proof, variant, json }: CheckPlan,
-  checked: readonly Checked[],
+  models: readonly CheckedModel[],
   output: Output,
 ): number {
   if (!proof) return 0
-  const isTested = variant === undefined || checked.some(({ result }) => result.covered.exercised === true)
+  const isTested = variant === undefined || models.some(({ result }) => result.covered.exercised === true)
   if (!isTested && !json) output.write('--proof: the variant differs from the spec in no explored state\n')
-  const verdicts = checked.flatMap((each) => each.proof?.verdict ?? [])
+  const verdicts = models.flatMap((each) => each.proof?.verdict ?? [])
   return isTested && verdicts.length > 0 && verdicts.every((each) => each === 'within') ? 0 : 3
 }

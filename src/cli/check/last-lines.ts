@@ -12,7 +12,7 @@ import { isComparison } from '../../check/model/model.js'
 import { paintVerdict } from '../../check/report/format-result.js'
 import { hintedRule } from '../../check/systems/replaced-rules.js'
 import type { Output } from '../terminal/output.js'
-import type { Checked, CheckedPlan } from './check-part.js'
+import type { CheckedModel, CheckedPlan } from './check-part.js'
 import type { CheckPlan } from './check-plan.js'
 import { unflaggedBounds } from './model-requests.js'
 
@@ -65,9 +65,9 @@ export function formatVerdict(
   return `${head}, ${cause}\n  npx zoospec ${command.map(shellWord).join(' ')}\n`
 }
 
-function formatReason(checked: readonly Checked[]): string {
-  const near = checked.find(({ differsAt }) => differsAt !== undefined)
-  const reason = explainUnexercised(coveredByAll(checked.map(({ result }) => result.covered)))
+function formatReason(models: readonly CheckedModel[]): string {
+  const near = models.find(({ differsAt }) => differsAt !== undefined)
+  const reason = explainUnexercised(coveredByAll(models.map(({ result }) => result.covered)))
   const advice =
     near === undefined
       ? 'it may need larger bounds, or features that no model combines: see "Limits" in spec/variants/README.md'
@@ -80,7 +80,7 @@ function formatReason(checked: readonly Checked[]): string {
  * saved counterexample files, and `repeat` the flags of the search that found the violation.
  */
 function shortestCommand(
-  { result, kept, repeat = '' }: Checked,
+  { result, kept, repeat = '' }: CheckedModel,
   { variant, options }: CheckPlan,
   models: readonly ModelOption[],
 ): readonly string[] | undefined {

@@ -23,14 +23,14 @@ import {
   type ModelOption,
   runsAllOf,
 } from '../../check/model/model-options.js'
-import type { Beside } from '../../check/report/format-result.js'
+import type { ResultAdditions } from '../../check/report/format-result.js'
 import { type ProgressLine, progressLine } from '../../check/report/progress-line.js'
 import { neverTests } from '../../check/variants/changed-events.js'
 import { halfQuorums } from '../../check/variants/half-quorums.js'
 import { refinements } from '../../check/proof/within-proof.js'
 import type { Output } from '../terminal/output.js'
 import { beyondOf, checkLargerBounds, isFurtherModel, searchModels } from './check-larger-bounds.js'
-import type { Checked } from './check-part.js'
+import type { CheckedModel } from './check-part.js'
 import type { CheckPlan } from './check-plan.js'
 import { proofOf } from './check-proof.js'
 import { unflaggedBounds } from './model-requests.js'
@@ -41,7 +41,7 @@ interface OwnRun extends Omit<CompleteRun, 'model'> {
   /** Undefined if only a file knows the bounds. */
   readonly model: ModelOption | undefined
   /** The result of the preliminary run without faults, if there was one. */
-  readonly before: Pick<Beside, 'withoutFaults'>
+  readonly before: Pick<ResultAdditions, 'withoutFaults'>
 }
 
 const isComplete = (run: OwnRun): run is OwnRun & CompleteRun =>
@@ -50,7 +50,7 @@ const isComplete = (run: OwnRun): run is OwnRun & CompleteRun =>
 export class ModelChecks {
   /** The engine `given`, wrapped so that it compares a variant's violations with the unchanged spec. */
   private readonly on: Engine
-  private readonly checked: Checked[] = []
+  private readonly checked: CheckedModel[] = []
   /** Larger bounds can't change the verdict of a variant that is violated. */
   private isViolated = false
   private readonly line: ProgressLine
@@ -68,7 +68,7 @@ export class ModelChecks {
     this.line = progressLine(output.aside, () => performance.now())
   }
 
-  async checkAll(): Promise<readonly Checked[]> {
+  async checkAll(): Promise<readonly CheckedModel[]> {
     const { plan, signal } = this
     const searches = plan.variant !== undefined && plan.beyond && plan.minutes === undefined
     /** The runs whose verdict waits for the search, and those behind them. */
@@ -178,7 +178,7 @@ export class ModelChecks {
   }
 
   /** What a run's verdict doesn't cover. */
-  private limitsOf(run: OwnRun): Beside {
+  private limitsOf(run: OwnRun): ResultAdditions {
     const { plan, on } = this
     const { variant } = plan
     const { model, before } = run

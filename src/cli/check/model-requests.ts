@@ -29,7 +29,7 @@ import {
 import { procedures } from '../../check/systems/lists/procedure-space.js'
 import { ownRecipes } from '../../check/systems/recipes/own-recipe.js'
 import { neverTests, faultsFor } from '../../check/variants/changed-events.js'
-import type { Given } from '../arguments/syntax.js'
+import type { RawFlags } from '../arguments/syntax.js'
 import { UsageError } from '../usage.js'
 
 type Bound = number | boolean | string
@@ -40,7 +40,7 @@ interface ModelFlags {
   readonly model?: string | undefined
   readonly variant: string | undefined
   readonly bounds?: string | undefined
-  readonly given: Given
+  readonly given: RawFlags
 }
 
 /** Throws a {@link UsageError}. @param variant what `--variant` names */

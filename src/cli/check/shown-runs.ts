@@ -4,13 +4,18 @@ import { basename, join } from 'node:path'
 import { type CheckResult, violationsIn } from '../../check/engine/check-result.js'
 import { counterexampleFiles, counterexampleName } from '../../check/io/counterexample-files.js'
 import type { Engine } from '../../check/io/engine.js'
-import { retrace, type Retraced } from '../../check/io/retrace.js'
+import { retrace, type RetracedPath } from '../../check/io/retrace.js'
 import { cornerTable } from '../../check/larger-bounds/format-larger-bounds.js'
 import type { Counterexample, ModelRequest } from '../../check/model/counterexample.js'
 import { keyOf } from '../../check/model/findings.js'
 import { withEveryStep } from '../../check/replay/opening.js'
 import { formatCounterexample, formatHead } from '../../check/report/format-counterexample.js'
-import { type Beside, formatResult, summaryJson, summaryRows } from '../../check/report/format-result.js'
+import {
+  type ResultAdditions,
+  formatResult,
+  summaryJson,
+  summaryRows,
+} from '../../check/report/format-result.js'
 import type { ReportedRun, ReportedViolation } from '../../check/report/report-page.js'
 import { formatSequence } from '../../diagram/sequence/sequence-text.js'
 import { sequenceOf } from '../../diagram/sequence/sequence.js'
@@ -30,21 +35,25 @@ export class ShownRuns {
 
   /**
    * Prints the result of a run with its counterexamples, and writes their files.
-   * @param beside further results for the model, such as those at larger bounds (`ahead`) and the comparison with the proof
+   * @param additions further results for the model, such as those at larger bounds (`ahead`) and the comparison with the proof
    * @returns the paths of the scenario files
    */
-  async show(request: ModelRequest, result: CheckResult, beside: Beside): Promise<readonly string[]> {
+  async show(
+    request: ModelRequest,
+    result: CheckResult,
+    additions: ResultAdditions,
+  ): Promise<readonly string[]> {
     const { output } = this
-    const departure = beside.proof?.departure
+    const departure = additions.proof?.departure
     const counterexamples = [...violationsIn(result), ...(departure ? [departure] : [])]
     const saved = await saveViolations(this.on, counterexamples, this.plan, this.written)
     if (this.plan.json) {
       // Programs expect one line for each of the variant's own models, so another model gets one only if it objects.
       const isRemaining = this.plan.remaining?.some(({ model }) => model === request.model)
       const passes = result.verdict === 'holds' || result.verdict === 'not exercised'
-      if (!isRemaining || !passes) output.write(`${summaryJson(request, result, beside)}\n`)
+      if (!isRemaining || !passes) output.write(`${summaryJson(request, result, additions)}\n`)
     } else {
-      output.write(`${formatResult(request, result, output.look, beside)}\n`)
+      output.write(`${formatResult(request, result, output.look, additions)}\n`)
       printViolations(saved, this.violations, output)
     }
     // The violations of the unchanged spec come after the variant's, and a departure from the proof comes last.
@@ -52,7 +61,7 @@ export class ShownRuns {
       ...each,
       isInSpec: at >= result.violations.length && at < violationsIn(result).length,
     }))
-    this.add(request, result, beside, violations)
+    this.add(request, result, additions, violations)
     return saved.kept
   }
 
@@ -60,15 +69,15 @@ export class ShownRuns {
   add(
     request: ModelRequest,
     result: CheckResult,
-    beside: Beside = {},
+    additions: ResultAdditions = {},
     violations: readonly ReportedViolation[] = [],
   ): void {
     this.runs.push({
-      request: beside.ahead?.broken?.request ?? request,
-      corners: cornerTable(beside.ahead?.corners ?? [], request),
+      request: additions.ahead?.broken?.request ?? request,
+      corners: cornerTable(additions.ahead?.corners ?? [], request),
       verdict: result.verdict,
-      leavesProof: beside.proof?.verdict === 'leaves',
-      rows: summaryRows(request, result, beside),
+      leavesProof: additions.proof?.verdict === 'leaves',
+      rows: summaryRows(request, result, additions),
       violations,
     })
   }
@@ -138,7 +147,7 @@ function write(counterexample: Counterexample, output: Output): void {
 }
 
 /** Writes the files, with the first number that is free. @returns the scenario's name */
-function keep({ counterexample, trace }: Retraced, folder: string, written: Set<string>): string {
+function keep({ counterexample, trace }: RetracedPath, folder: string, written: Set<string>): string {
   mkdirSync(folder, { recursive: true })
   for (let number = 1; ; number++) {
     const path = join(folder, counterexampleName(counterexample, number))

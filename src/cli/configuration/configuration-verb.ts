@@ -41,14 +41,14 @@ export async function main(
   return error === undefined ? 0 : 1
 }
 
-interface Checked {
+interface ConfigProblems {
   readonly warnings: readonly string[]
   /** Why a server would not start; undefined if it would. */
   readonly error: string | undefined
 }
 
 /** Reads everything that a server reads of its settings, and reports what its log would. */
-async function checkSettings(file: string, environment: Environment): Promise<Checked> {
+async function checkSettings(file: string, environment: Environment): Promise<ConfigProblems> {
   const warnings: string[] = []
   const warn = (_: object, message: string): void => void warnings.push(message)
   const logger = { debug() {}, info() {}, warn, error: warn }

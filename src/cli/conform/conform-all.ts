@@ -30,7 +30,7 @@ const suitesAtOnce = 2
 const spareTargets = { server: 1, ensemble: 2 }
 
 /** A group of cases with servers of its own. A suite may have several. */
-interface Planned {
+interface CaseGroup {
   readonly suite: Suite
   readonly size: number
   /** Rejects with `Interrupted` if the signal ends it early. */
@@ -50,13 +50,13 @@ export async function conformAll(parsed: ConformArguments, command: string, outp
   const { planned, unselected } = planSuites({ ...parsed, options: { ...options, signal } }, command, signal)
   const suites = [...new Set(planned.map(({ suite }) => suite))]
   const baseline = baselineOf(flags.baseline, suites)
-  const found = new Map<Planned, readonly Result[]>(planned.map((group) => [group, []]))
+  const found = new Map<CaseGroup, readonly Result[]>(planned.map((group) => [group, []]))
   const count = () => [...found].map(([{ suite, size }, own]) => `${suite} ${own.length}/${size}`).join(', ')
   const behaviours: Partial<Record<Suite, Behaviours>> = {}
   const outages: SuiteOutage[] = []
   let isPartial = false
 
-  const runPlanned = async (group: Planned): Promise<void> => {
+  const runPlanned = async (group: CaseGroup): Promise<void> => {
     const { suite, run: runCase } = group
     if (signal.aborted) return
     const printFailure = failurePrinter(output, flags, { suite, waivers, baseline })
@@ -105,7 +105,7 @@ function planSuites(
   parsed: ConformArguments,
   command: string,
   signal: AbortSignal,
-): { planned: readonly Planned[]; unselected: Unselected } {
+): { planned: readonly CaseGroup[]; unselected: Unselected } {
   const scenarios = shippedScenarios(ensembleSize).map((each) => ({
     ...each,
     name: basename(each.file),
@@ -125,7 +125,7 @@ function planSuites(
     if (signal.aborted) throw new Interrupted('interrupted', [])
   }
 
-  const onServers = (suite: keyof typeof spareTargets, servers: number, own: readonly Case[]): Planned => {
+  const onServers = (suite: keyof typeof spareTargets, servers: number, own: readonly Case[]): CaseGroup => {
     const launch = <T>(work: (launched: ConformArguments) => Promise<T>) =>
       withLaunched({ ...parsed, servers, cases: own }, command, undefined, work)
     const spare: SpareTarget = (work) => launch(({ addresses, options }) => work(addresses, options.control!))
@@ -137,7 +137,7 @@ function planSuites(
     }
   }
   const peerCases = allPeerCases.filter(isChosen)
-  const runPeer: Planned['run'] = async (ended) => ({
+  const runPeer: CaseGroup['run'] = async (ended) => ({
     results: await runPeerSuite(peerCases, {
       command,
       tickTime: peer.flags['tick-time'].default!,
@@ -149,7 +149,7 @@ function planSuites(
       },
     }),
   })
-  const runReal: Planned['run'] = async (ended) => {
+  const runReal: CaseGroup['run'] = async (ended) => {
     const results: Result[] = []
     for (const each of scenarios.filter(isChosen)) {
       const { result } = await runUntilBroken(each, 1, { launch: command, taken: stopIfAborted })
@@ -162,7 +162,7 @@ function planSuites(
 
   const ofServer = cases.filter((each) => isChosen(each) && serversOf(each) === 1)
   const ofEnsemble = cases.filter((each) => isChosen(each) && !serverActionsOf(each).includes('pause'))
-  const all: readonly Planned[] = [
+  const all: readonly CaseGroup[] = [
     onServers('server', 1, [...ofServer, ...alone.filter(isChosen)]),
     onServers('ensemble', ensembleSize, [...ofEnsemble, ...inEnsemble.filter(isChosen)]),
     { suite: 'peer', size: peerCases.length, run: runPeer },

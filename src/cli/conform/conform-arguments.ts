@@ -12,7 +12,7 @@ import type { Case } from '../../conform/suite/case.js'
 import { isCore } from '../../conform/suite/core-cases.js'
 import { readCases } from '../../conform/suite/io/read-cases.js'
 import type { SuiteOptions } from '../../conform/suite/run-suite.js'
-import { type Configured, configuredKeys } from '../../conform/suite/target/configured.js'
+import { type StatedSettings, configuredKeys } from '../../conform/suite/target/configured.js'
 import { releases } from '../../conform/suite/target/releases.js'
 import { type Address, type Feature, features, serverActions } from '../../conform/suite/target/target.js'
 import type { Waivers } from '../../conform/suite/verdict.js'
@@ -238,10 +238,13 @@ export function combinationsFor(flags: Flags, servers: number): readonly Case[] 
   return isWanted ? pairCases(targetKind(flags, servers)) : []
 }
 
-type Named = Pick<Case, 'name' | 'rules'>
+type CaseHeading = Pick<Case, 'name' | 'rules'>
 
 /** Applies `--only` and `--except`. Throws `UsageError`. */
-export function selected<Each extends Named>(all: readonly Each[], { only, except }: Flags): readonly Each[] {
+export function selected<Each extends CaseHeading>(
+  all: readonly Each[],
+  { only, except }: Flags,
+): readonly Each[] {
   const named = selectByName(all, only)
   if (except === undefined) return named
   const remaining = named.filter((each) => !isNamed(each, except))
@@ -251,7 +254,7 @@ export function selected<Each extends Named>(all: readonly Each[], { only, excep
 }
 
 /** A rule's id has to match completely, other text only a part of the name. */
-function isNamed({ name, rules }: Named, text: string): boolean {
+function isNamed({ name, rules }: CaseHeading, text: string): boolean {
   return /^[A-Z]+-\d+$/.test(text) ? rules.includes(text) : nameIncludes(name, text)
 }
 
@@ -267,7 +270,7 @@ function ownCases(file: string): readonly Case[] {
 }
 
 interface ConfiguredArgument {
-  readonly configured: Configured
+  readonly configured: StatedSettings
   /** Lines of zoo.cfg with the same content. */
   readonly lines: readonly string[]
 }
@@ -289,7 +292,7 @@ function readConfigured(given: string): ConfiguredArgument {
   return { configured, lines }
 }
 
-function valueOf(name: keyof Configured, text: string): string | number | boolean | undefined {
+function valueOf(name: keyof StatedSettings, text: string): string | number | boolean | undefined {
   if (name === 'enforceQuota') return ['true', 'false'].includes(text) ? text === 'true' : undefined
   if (name === 'ensembleAuthName') return text === '' ? undefined : text
   if (name === 'superDigest') return text.includes(':') ? text : undefined
@@ -297,7 +300,7 @@ function valueOf(name: keyof Configured, text: string): string | number | boolea
 }
 
 /** Numbers that may be 0 or hexadecimal. */
-const numbers: Partial<Record<keyof Configured, RegExp>> = {
+const numbers: Partial<Record<keyof StatedSettings, RegExp>> = {
   maxClientCnxns: /^\d{1,9}$/,
   maxBuffer: /^([1-9]\d{1,8}|0x[\da-f]{2,7})$/i,
 }

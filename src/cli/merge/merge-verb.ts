@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs'
 import { join, dirname } from 'node:path'
 import { formatMerged } from '../../base/shards/format-merged.js'
-import { type Merged, mergeParts, differenceOf } from '../../base/shards/merge-parts.js'
+import { type MergedReport, mergeParts, differenceOf } from '../../base/shards/merge-parts.js'
 import {
   isNamedLikePart,
   isPartReport,
@@ -30,16 +30,20 @@ Exit codes: 0: every part ran and found nothing; 1: a part found a failure; 2: t
   },
 })
 
-const exitCodes: Readonly<Record<Merged['verdict'], number>> = { 'found nothing': 0, found: 1, incomplete: 3 }
+const exitCodes: Readonly<Record<MergedReport['verdict'], number>> = {
+  'found nothing': 0,
+  found: 1,
+  incomplete: 3,
+}
 
 export async function main(args: readonly string[], output: Output = terminal()): Promise<number> {
   const { positional, flags } = parseArguments(syntax, args)
   const [folder] = positional
-  const merged = mergeParts(readParts(folder))
-  const text = `${JSON.stringify(merged, null, 1)}\n`
+  const report = mergeParts(readParts(folder))
+  const text = `${JSON.stringify(report, null, 1)}\n`
   writeOrReport(flags.out ?? join(folder, 'merged.json'), text, output)
-  output.write(flags.json ? text : formatMerged(merged, output.look))
-  return exitCodes[merged.verdict]
+  output.write(flags.json ? text : formatMerged(report, output.look))
+  return exitCodes[report.verdict]
 }
 
 /**

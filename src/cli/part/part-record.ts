@@ -9,7 +9,7 @@ import {
   type PartResults,
   type SharedRun,
 } from '../../base/shards/part-report.js'
-import type { Given } from '../arguments/syntax.js'
+import type { RawFlags } from '../arguments/syntax.js'
 import type { Part } from './part-flags.js'
 
 /** Milliseconds between two reports of progress. */
@@ -21,7 +21,7 @@ const ignoredFlags = ['shard', 'report', 'out', 'json', 'workers', 'at-once', 'a
 /** Identifies a run, so that `zoospec merge` can reject shards of another. @param files digests of the input files */
 export function sharedRun(
   verb: string,
-  flags: Given,
+  flags: RawFlags,
   files: Readonly<Record<string, string>>,
   more: Readonly<Record<string, string>> = {},
 ): SharedRun {
@@ -29,13 +29,13 @@ export function sharedRun(
   return { verb, flags: { ...Object.fromEntries(own.sort(([a], [b]) => (a < b ? -1 : 1))), ...more }, files }
 }
 
-type Covered = Pick<PartResults, 'reached' | 'reachable' | 'schedules' | 'walked'>
+type PartCoverage = Pick<PartResults, 'reached' | 'reachable' | 'schedules' | 'walked'>
 
 export class PartRecord {
   private readonly began = performance.now()
   private savedAt = -Infinity
   private results: PartResults = { ran: 0, findings: [], reached: [] }
-  private covered: () => Partial<Covered> = () => ({})
+  private covered: () => Partial<PartCoverage> = () => ({})
 
   /** @param planned how many slices of work the part has @param pieces what they are called */
   constructor(
@@ -48,7 +48,7 @@ export class PartRecord {
   }
 
   /** Registers the function that supplies the coverage for each save. */
-  covers(covered: () => Covered): void {
+  covers(covered: () => PartCoverage): void {
     this.covered = covered
   }
 

@@ -6,17 +6,16 @@ import { configPath } from '../../core/tree/paths.js'
 import { epochOf, formatHex } from '../../core/tree/zxid.js'
 import { groupBy } from '../../postmortem/group-by.js'
 import { sidsIn, votersIn } from '../../postmortem/members.js'
-import { type Address, RunningTree, type Seen } from './running-tree.js'
+import { type Address, RunningTree, type ZnodeSighting } from './running-tree.js'
 
-interface Asked {
+interface EnsembleFindings {
   /** A line each. */
   readonly findings: readonly string[]
   /** What was compared, and what was not. */
   readonly summary: string
 }
 
-/** The result of one comparison. */
-interface Compared {
+interface ComparisonResult {
   readonly findings?: readonly string[]
   /** Parts of the summary. */
   readonly done?: readonly string[]
@@ -27,12 +26,12 @@ interface Compared {
 const maxFindings = 10
 
 /** @param reads the maximum number of znodes to read on each server */
-export async function askEnsemble(addresses: readonly Address[], reads: number): Promise<Asked> {
+export async function askEnsemble(addresses: readonly Address[], reads: number): Promise<EnsembleFindings> {
   let roles = await rolesOf(addresses)
   // An election in progress is no fault, so ask again after a second.
   if (roles.findings.length > 0) roles = await sleep(1000).then(() => rolesOf(addresses))
   const { serving, leader } = roles
-  const results: Compared[] = [roles]
+  const results: ComparisonResult[] = [roles]
   const opened = await Promise.all(
     serving.map((address) => RunningTree.open(address).catch(() => address.name)),
   )
@@ -50,7 +49,7 @@ export async function askEnsemble(addresses: readonly Address[], reads: number):
     await Promise.all(trees.map((tree) => tree.close()))
   }
   results.push(await compareDigests(serving))
-  const all = (part: keyof Compared) => results.flatMap((each) => each[part] ?? [])
+  const all = (part: keyof ComparisonResult) => results.flatMap((each) => each[part] ?? [])
   const led = leader === undefined ? '' : `, ${leader.name} leads`
   const skipped = all('skipped').length === 0 ? '' : `; not compared: ${all('skipped').join(', ')}`
   return {
@@ -93,7 +92,7 @@ function disagreement(answers: readonly (readonly [name: string, answer: string]
 }
 
 /** Servers keep the digest of the whole tree after every 128th transaction. It is 0 where digests are off. */
-async function compareDigests(servers: readonly Address[]): Promise<Compared> {
+async function compareDigests(servers: readonly Address[]): Promise<ComparisonResult> {
   const all = await Promise.all(
     servers.map(async ({ name, port, host }) => {
       const lines = [...(await ask(port, 'hash', host)).matchAll(/^([\da-f]+): (-?[1-9]\d*)$/gm)]
@@ -120,7 +119,7 @@ async function compareDigests(servers: readonly Address[]): Promise<Compared> {
 const countAttempts = 20
 
 /** `srvr` may count a transaction that its zxid doesn't have yet, so a difference must show twice in a row. */
-async function compareCounts(trees: readonly RunningTree[]): Promise<Compared> {
+async function compareCounts(trees: readonly RunningTree[]): Promise<ComparisonResult> {
   let before: string | undefined
   for (let attempt = 0; attempt < countAttempts && trees.length > 0; attempt++) {
     await Promise.all(trees.map((tree) => tree.sync()))
@@ -148,7 +147,10 @@ async function membersOf(tree: RunningTree): Promise<string> {
   return /^version=0*[1-9a-f]/m.test(stored) ? stored : ''
 }
 
-async function compareMembers(trees: readonly RunningTree[], asked: readonly Address[]): Promise<Compared> {
+async function compareMembers(
+  trees: readonly RunningTree[],
+  asked: readonly Address[],
+): Promise<ComparisonResult> {
   const look = async () => {
     const texts = await Promise.all(trees.map(membersOf))
     // Without reconfig, each server may name the others' hosts in its own way.
@@ -180,7 +182,7 @@ async function compareMembers(trees: readonly RunningTree[], asked: readonly Add
   }
 }
 
-const stateOf = (stat: Seen): string =>
+const stateOf = (stat: ZnodeSighting): string =>
   typeof stat === 'string'
     ? stat
     : `version ${stat.version} by ${formatHex(stat.mzxid)}, ACL version ${stat.aversion}`
@@ -194,7 +196,7 @@ async function compareTrees(trees: readonly RunningTree[], reads: number) {
   const owned = new Map<string, bigint>()
   const queue = trees.length === 0 ? [] : ['/']
   // An ACL hides a znode's Stat, but not its existence. So `hidden` conflicts only with `missing`.
-  const compare = (stats: readonly Seen[]) =>
+  const compare = (stats: readonly ZnodeSighting[]) =>
     disagreement(
       trees.flatMap(({ name }, at) =>
         stats[at] === 'hidden' && !stats.includes('missing') ? [] : [[name, stateOf(stats[at]!)] as const],
@@ -242,7 +244,7 @@ async function orphansOf(
   leader: Address,
   trees: readonly RunningTree[],
   owned: ReadonlyMap<string, bigint>,
-): Promise<Compared> {
+): Promise<ComparisonResult> {
   if (owned.size === 0) return {}
   const sessions = async () => {
     const [list, rest] = (await ask(leader.port, 'dump', leader.host)).split('ephemeral nodes dump:')

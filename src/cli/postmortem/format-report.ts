@@ -9,7 +9,7 @@ import { amount, numbered } from '../../base/text/format-numbers.js'
 import { utcTime } from '../../base/text/utc-time.js'
 import { formatHex } from '../../core/tree/zxid.js'
 
-interface Showing {
+interface FormatOptions {
   readonly paint: Paint
   /** `--all`: lists are not truncated. */
   readonly isWhole: boolean
@@ -19,14 +19,14 @@ interface Showing {
 export const printable = (line: string): string =>
   line.replace(/[\p{Cc}\p{Cf}]/gu, (sign) => `\\u{${sign.codePointAt(0)!.toString(16)}}`)
 
-export function formatReport(report: Report, showing: Showing): string {
-  const { paint } = showing
+export function formatReport(report: Report, options: FormatOptions): string {
+  const { paint } = options
   const { verdict, sentence, summary = [sentence], story, problems } = report
   const sections = {
     ...(story
-      ? { [`The story of ${story.path}`]: storyLines(story, report, showing) }
-      : answers(report, showing)),
-    'Damaged files': some(problems, 8, showing, (each) => [each]),
+      ? { [`The story of ${story.path}`]: storyLines(story, report, options) }
+      : answers(report, options)),
+    'Damaged files': some(problems, 8, options, (each) => [each]),
   }
   const dye = { clean: paint.good, fault: paint.bad, unknown: paint.old }[verdict]
   const shown = Object.entries(sections)
@@ -38,19 +38,19 @@ export function formatReport(report: Report, showing: Showing): string {
   return `${[head, ...shown].join('\n\n')}\n`
 }
 
-const answers = (report: Report, showing: Showing) => ({
-  'What is missing or differs': lostLines(report, showing),
+const answers = (report: Report, options: FormatOptions) => ({
+  'What is missing or differs': lostLines(report, options),
   'The trees': (report.trees ?? []).map(treeLine),
   'What to do': report.advice.flatMap(({ text, commands }, at) => [
     `${at + 1}. ${text}`,
     ...commands.map((each) => `     ${each}`),
   ]),
-  Why: some(report.causes, 4, showing, causeLines),
+  Why: some(report.causes, 4, options, causeLines),
   'The servers': serverLines(report),
-  'Irregular logs': some(report.irregular, 6, showing, (each) => [
+  'Irregular logs': some(report.irregular, 6, options, (each) => [
     `the log of server ${each.server} ${each.kind === 'hole' ? 'lacks' : 'repeats'} ${formatRange(each)}`,
   ]),
-  'Time line': timeLines(report, showing),
+  'Time line': timeLines(report, options),
   'Not known': report.unknowns,
 })
 
@@ -58,7 +58,7 @@ const answers = (report: Report, showing: Showing) => ({
 function some<Item>(
   items: readonly Item[],
   max: number,
-  { isWhole }: Showing,
+  { isWhole }: FormatOptions,
   linesOf: (item: Item) => readonly string[],
 ): string[] {
   const shown = isWhole ? items : items.slice(0, max)
@@ -95,31 +95,31 @@ function treeLine(tree: TreeSummary): string {
   return `${isFormer ? 'older files of ' : ''}${named(servers)}: ${numbered(znodes, 'znode')}${upper} at ${formatHex(zxid)}, ${written}; --recover saves it as ${file}`
 }
 
-function lostLines({ subtrees = [], differences, lost, open = [], orphans }: Report, showing: Showing) {
+function lostLines({ subtrees = [], differences, lost, open = [], orphans }: Report, options: FormatOptions) {
   return [
-    ...some(subtrees, 8, showing, (each) => [each]),
-    ...some([...lost, ...open], 6, showing, (each) => [
+    ...some(subtrees, 8, options, (each) => [each]),
+    ...some([...lost, ...open], 6, options, (each) => [
       `${formatRange(each)}: ${numbered(sizeOf(each), 'transaction')} of ${named(each.servers)}; ${each.isOnQuorum ? 'a quorum had them' : (each.sign ?? 'no file shows a commit')}`,
     ]),
-    ...some(differences, 3, showing, differenceLines),
-    ...some(orphans, 4, showing, ({ path, session, servers }) => [
+    ...some(differences, 3, options, differenceLines),
+    ...some(orphans, 4, options, ({ path, session, servers }) => [
       `${doing(servers, 'has', 'have')} ${path}, whose session ${formatHex(session)} has ended`,
     ]),
   ]
 }
 
 /** The timeline of the first epoch with a fault and the one after it. Without a fault, that of the last epoch. */
-function timeLines({ epochs }: Report, showing: Showing): string[] {
+function timeLines({ epochs }: Report, options: FormatOptions): string[] {
   const faulty = epochs.findIndex(({ moments }) => moments.some(({ kind }) => kind === 'fault'))
-  const shown = showing.isWhole ? epochs : faulty === -1 ? epochs.slice(-1) : epochs.slice(faulty, faulty + 2)
+  const shown = options.isWhole ? epochs : faulty === -1 ? epochs.slice(-1) : epochs.slice(faulty, faulty + 2)
   const left = epochs.length - shown.length
   return [
-    ...shown.flatMap((epoch) => epochLines(epoch, showing)),
+    ...shown.flatMap((epoch) => epochLines(epoch, options)),
     ...(left > 0 ? [`and ${numbered(left, 'other epoch')} (--all)`] : []),
   ]
 }
 
-function epochLines({ epoch, leader, moments }: Epoch, { isWhole }: Showing): string[] {
+function epochLines({ epoch, leader, moments }: Epoch, { isWhole }: FormatOptions): string[] {
   const telling = moments.filter(({ kind }) => kind !== 'looking' && kind !== 'follows')
   const shown = isWhole ? moments : telling.filter(({ kind }, at) => at < 10 || kind === 'fault')
   return [
@@ -150,7 +150,7 @@ function causeLines({ trace, rule, bugs, isLikely, doubt, wanted, act, candidate
 function storyLines(
   { changes, omitted, logsBegin, states, path, undo }: ZnodeStory,
   { lost, servers, zxid, sides }: Report,
-  { isWhole }: Showing,
+  { isWhole }: FormatOptions,
 ): string[] {
   const shown = isWhole ? changes : changes.slice(-12)
   const left = omitted + changes.length - shown.length

@@ -7,7 +7,7 @@ import { sorted, versionFolder } from '../../server/storage/names.js'
 import { type DataFolder, isFolder } from './data-folders.js'
 
 /** The folders of one server. */
-export interface Paired {
+export interface FolderPair {
   readonly snapshots: string
   sid: string | undefined
   myidFile: string | undefined
@@ -47,9 +47,9 @@ function nearness(snapshots: string, logs: string): number {
 }
 
 /** Throws {@link InputError} if a folder of logs fits several servers. */
-export function pairFolders(folders: readonly DataFolder[]): Paired[] {
+export function pairFolders(folders: readonly DataFolder[]): FolderPair[] {
   const isDataDir = (folder: DataFolder) => folder.hasSnapshots && !hasStraySnapshots(folder, folders)
-  const withSnapshots = folders.filter(isDataDir).map(({ path, hasLogs, sid, myidFile }): Paired => ({
+  const withSnapshots = folders.filter(isDataDir).map(({ path, hasLogs, sid, myidFile }): FolderPair => ({
     snapshots: path,
     sid,
     myidFile,
@@ -57,12 +57,12 @@ export function pairFolders(folders: readonly DataFolder[]): Paired[] {
   }))
   const best = ({ path }: DataFolder) =>
     Math.max(0, ...withSnapshots.map(({ snapshots }) => nearness(snapshots, path)))
-  const withoutSnapshots: Paired[] = []
+  const withoutSnapshots: FolderPair[] = []
   // The clearest matches come first, so that they narrow the choice for the others.
   for (const { path, sid, myidFile } of folders
     .filter((each) => !isDataDir(each))
     .sort((a, b) => best(b) - best(a))) {
-    const lacksBoth = (each: Paired) =>
+    const lacksBoth = (each: FolderPair) =>
       each.sid === undefined && each.logFolders.length === 0 && haveOneOwner(each.snapshots, path)
     const server = serverOf(
       path,
@@ -89,8 +89,8 @@ const hasStraySnapshots = (
   folders.some((other) => other.hasSnapshots && !other.hasLogs && haveOneOwner(other.path, path))
 
 /** The server of a folder of logs: a clear best match, or else the nearest server that has no logs yet. */
-function serverOf(logs: string, servers: readonly Paired[]): Paired | undefined {
-  const near = ({ snapshots }: Paired) => nearness(snapshots, logs)
+function serverOf(logs: string, servers: readonly FolderPair[]): FolderPair | undefined {
+  const near = ({ snapshots }: FolderPair) => nearness(snapshots, logs)
   const ranked = servers.toSorted((a, b) => near(b) - near(a))
   const [closest, second] = ranked
   if (closest === undefined) return undefined
@@ -107,7 +107,7 @@ function serverOf(logs: string, servers: readonly Paired[]): Paired | undefined 
 }
 
 /** The folder of logs that a start reads: the one that zoo.cfg names, even if it is empty, or else the newest. */
-export function logsInUse({ snapshots, logFolders, isSwapped }: Paired, configuration: string) {
+export function logsInUse({ snapshots, logFolders, isSwapped }: FolderPair, configuration: string) {
   if (isSwapped === true) return { logs: logFolders[0]!, unusedLogs: [] }
   const name = /^\s*dataLogDir\s*=.*?([^\s/\\=]+)[/\\]?\s*$/m.exec(configuration)?.[1]
   const beside =

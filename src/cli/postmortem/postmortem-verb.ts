@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs'
 import { bytes } from '../../base/text/format-numbers.js'
 import { InputError } from '../../check/model/input-error.js'
 import { formatHex } from '../../core/tree/zxid.js'
-import type { Reading } from '../../postmortem/files/server-files.js'
+import type { ReadOptions } from '../../postmortem/files/server-files.js'
 import { postmortem } from '../../postmortem/postmortem.js'
 import { nodeCompression } from '../../server/io/disk/node-compression.js'
 import { addressOf } from '../arguments/address-argument.js'
@@ -87,10 +87,10 @@ async function ofFiles(positional: readonly string[], flags: Flags, output: Outp
   // Replaces the temporary paths of unpacked files by their paths in the archive.
   const shown = (text: string) => unpacker.shown(text)
   try {
-    const reading = readingWith(output)
+    const options = readingWith(output)
     const warn = (problem: string) => void output.aside.write(`${shown(problem)}\n`)
     const servers = findServers(unpacker.folders(positional), search)
-    const found = postmortem(await withServerLogs(servers, logs, reading, warn), reading, path, recover)
+    const found = postmortem(await withServerLogs(servers, logs, options, warn), options, path, recover)
     const saved = recover === undefined ? [] : saveLost(found, recover)
     progress(output, '')
     const advice = [...found.report.advice]
@@ -124,7 +124,7 @@ async function ofFiles(positional: readonly string[], flags: Flags, output: Outp
 /**
  * Reports progress from the readers' callback, at limited intervals. The analysis is synchronous, so a timer would never fire.
  */
-function readingWith(output: Output): Reading {
+function readingWith(output: Output): ReadOptions {
   const interval = output.aside.isTTY === true ? 200 : 15_000
   let [read, shownAt] = [0, performance.now()]
   return {

@@ -3,7 +3,7 @@ import { createReadStream, statSync } from 'node:fs'
 import { pipeline } from 'node:stream'
 import { createGunzip } from 'node:zlib'
 import { InputError } from '../../check/model/input-error.js'
-import type { Reading, ServerFiles } from '../../postmortem/files/server-files.js'
+import type { ReadOptions, ServerFiles } from '../../postmortem/files/server-files.js'
 import { joinLogs } from '../../postmortem/server-logs/line-times.js'
 import { readLine } from '../../postmortem/server-logs/read-line.js'
 import { emptyLog, type ServerLog } from '../../postmortem/server-logs/server-log.js'
@@ -14,7 +14,7 @@ import type { FoundServer } from './find-servers.js'
 export async function withServerLogs(
   servers: readonly FoundServer[],
   given: readonly string[],
-  { progress }: Reading,
+  { progress }: ReadOptions,
   warn: (problem: string) => void,
 ): Promise<ServerFiles[]> {
   const logs = new Map(servers.map(({ name }) => [name, [] as ServerLog[]]))
@@ -52,7 +52,7 @@ export async function withServerLogs(
   return servers.map((server) => ({ ...server, log: joinLogs(logs.get(server.name)!) }))
 }
 
-async function readInto(log: ServerLog, file: string, progress: Reading['progress']): Promise<void> {
+async function readInto(log: ServerLog, file: string, progress: ReadOptions['progress']): Promise<void> {
   const stored = createReadStream(file, { highWaterMark: 1 << 20 })
   const chunks: AsyncIterable<Buffer> = file.endsWith('.gz')
     ? pipeline(stored, createGunzip(), () => {})

@@ -6,7 +6,7 @@ import { inTime, withLimit } from '../../conform/suite/with-limit.js'
 import type { AddressArgument } from '../arguments/address-argument.js'
 
 /** `hidden`: the server refuses to tell, as Apache does from 3.8.4 on where an ACL forbids reading (TREE-72). */
-export type Seen = Stat | 'missing' | 'hidden'
+export type ZnodeSighting = Stat | 'missing' | 'hidden'
 
 export interface Address extends AddressArgument {
   /** As it was given. */
@@ -39,14 +39,14 @@ export class RunningTree {
     await this.ask({ op: 'sync', path: '/' })
   }
 
-  async stat(path: string): Promise<Seen> {
+  async stat(path: string): Promise<ZnodeSighting> {
     const { err, result } = await this.ask({ op: 'exists', path, watch: false })
     if (result?.op === 'exists') return result.stat
     return err === ErrorCode.NoNode ? 'missing' : 'hidden'
   }
 
   /** `children` is undefined if an ACL hides them, or if they are too many. */
-  async read(path: string): Promise<{ readonly stat: Seen; readonly children?: readonly string[] }> {
+  async read(path: string): Promise<{ readonly stat: ZnodeSighting; readonly children?: readonly string[] }> {
     const stat = await this.stat(path)
     if (stat === 'missing' || (stat !== 'hidden' && stat.numChildren === 0)) return { stat, children: [] }
     if (stat === 'hidden' || stat.numChildren > maxChildren) return { stat }

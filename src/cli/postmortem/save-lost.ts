@@ -13,7 +13,7 @@ import { formatHex } from '../../core/tree/zxid.js'
 import { distinctTrees, folderName } from '../../postmortem/distinct-trees.js'
 import { type Segment, segmentsOf, transactionsOf, whole } from '../../postmortem/files/read-transactions.js'
 import { visitLostZnodes } from '../../postmortem/files/read-writes.js'
-import { allRuns, type Run, type Scanned } from '../../postmortem/files/scan-server.js'
+import { allRuns, type Run, type ServerScan } from '../../postmortem/files/scan-server.js'
 import { bestServer } from '../../postmortem/kept-tree.js'
 import { endsWithin, unfoundedRuns } from '../../postmortem/log-traces.js'
 import type { Postmortem } from '../../postmortem/postmortem.js'
@@ -56,12 +56,12 @@ function* saveAll(found: Postmortem, folder: string): Generator<string> {
     yield* saveTransactions(found, looseRuns(server, found).map(whole), ownFolder(folder, server))
 }
 
-const ownFolder = (folder: string, { name }: Scanned): string => join(folder, folderName('server', [name]))
+const ownFolder = (folder: string, { name }: ServerScan): string => join(folder, folderName('server', [name]))
 
 /**
  * The runs that may be in no saved tree: those that a server has set aside, and those that it can't replay on a complete tree.
  */
-function looseRuns(server: Scanned, { report: { sides }, compared, unshown }: Postmortem): Run[] {
+function looseRuns(server: ServerScan, { report: { sides }, compared, unshown }: Postmortem): Run[] {
   // Only the first conflict is known, so a server on neither side may have a third history.
   const isApart = sides.length > 0 && !sides.flat().includes(server.name)
   // After a wrong digest, a log may change znodes that no tree has.
@@ -72,8 +72,8 @@ function looseRuns(server: Scanned, { report: { sides }, compared, unshown }: Po
 }
 
 /** The transactions of some servers since they parted from the others, and the tree of the first. */
-function* saveHistory(found: Postmortem, servers: readonly Scanned[], parted: bigint, folder: string) {
-  const since = (server: Scanned): Segment[] => {
+function* saveHistory(found: Postmortem, servers: readonly ServerScan[], parted: bigint, folder: string) {
+  const since = (server: ServerScan): Segment[] => {
     // They may have parted before their first known conflict, and no tree shows a log without its snapshot.
     const unfounded = unfoundedRuns(server)
     const runs = server.runs.filter((run) => run.last >= parted && !unfounded.includes(run))
@@ -141,7 +141,7 @@ function* saveZnodes(found: Postmortem, folder: string): Generator<string> {
   if (count > 0) yield `${file}: ${numbered(count, 'version')} of znodes that differ or are lost`
 }
 
-function saveTree(found: Postmortem, server: Scanned, folder: string, isAlone = true): string {
+function saveTree(found: Postmortem, server: ServerScan, folder: string, isAlone = true): string {
   const whose = `${found.servers.includes(server) ? '' : 'older files of '}server ${server.name}`
   const state = replay(server, found, isAlone)
   if (typeof state === 'string') return `no backup of ${whose}: ${state}`

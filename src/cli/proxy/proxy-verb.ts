@@ -5,7 +5,7 @@ import { ConnectionReader } from '../../compare/traffic/connection-reader.js'
 import { formatMessage, type ProxiedMessage } from '../../compare/traffic/proxied-message.js'
 import { TrafficChecker } from '../../compare/traffic/traffic-checker.js'
 import { withoutSecrets } from '../../compare/traffic/without-secrets.js'
-import { startTcpProxy, type Onlooker } from '../../conform/io/tcp-proxy.js'
+import { startTcpProxy, type ProxyObserver } from '../../conform/io/tcp-proxy.js'
 import { openTrace, type TraceFile } from '../../server/io/trace-file.js'
 import { addressOf } from '../arguments/address-argument.js'
 import * as flag from '../arguments/flag.js'
@@ -63,7 +63,7 @@ export async function proxyWith(
   return broken === 0 ? 0 : 1
 }
 
-class ProxyListener implements Onlooker {
+class ProxyListener implements ProxyObserver {
   broken = 0
   private readonly oracle = new TrafficChecker()
   private readonly readers = new Map<number, ConnectionReader>()

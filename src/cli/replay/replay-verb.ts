@@ -142,13 +142,11 @@ async function replayOnServers(
 ): Promise<number> {
   const { plain } = await spaceOf(counterexample.request)
   const logger = flags.log ? logLines(output) : undefined
-  const followed = await followCounterexample(counterexample, plain, logger)
+  const outcome = await followCounterexample(counterexample, plain, logger)
   output.write(
-    flags.json
-      ? followedJson(counterexample, followed)
-      : formatFollowed(counterexample, followed, output.look),
+    flags.json ? followedJson(counterexample, outcome) : formatFollowed(counterexample, outcome, output.look),
   )
-  return followed.broken === null ? 0 : 1
+  return outcome.broken === null ? 0 : 1
 }
 
 /** A variant's own rule means nothing to the unchanged spec, so `--variant none` validates the path by the spec's rules alone. */

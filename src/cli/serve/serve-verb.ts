@@ -81,7 +81,7 @@ async function run(args: ServeArguments, logger: Logger, places: Map<string, str
   let signal: Promise<NodeJS.Signals> | undefined
   const onServing = (): void => void (signal = nextSignal())
   try {
-    const server = await startAudited<Stoppable>(config, logger, () =>
+    const server = await startAudited<StoppableServer>(config, logger, () =>
       member === undefined
         ? startServer({ ...common, dataDir, onServing })
         : startMember({ ...common, ...member, configFile: file }),
@@ -93,14 +93,14 @@ async function run(args: ServeArguments, logger: Logger, places: Map<string, str
   }
 }
 
-type Stoppable = OwnServer & { stop(): Promise<void>; readonly stopped: Promise<void> }
+type StoppableServer = OwnServer & { stop(): Promise<void>; readonly stopped: Promise<void> }
 
 const nextSignal = (): Promise<NodeJS.Signals> =>
   new Promise((resolve) => process.once('SIGTERM', resolve).once('SIGINT', resolve))
 
 /** Runs a server and its admin server until a signal or a failure stops them. @param file its `zoo.cfg`, if it has one */
 async function untilStopped(
-  server: Stoppable,
+  server: StoppableServer,
   signalled: Promise<NodeJS.Signals>,
   config: ServerConfig,
   logger: Logger,

@@ -53,7 +53,7 @@ export function openClient({
 
 /**
  * Opens a connection and shakes hands. The answer is `client.response`, a refusal (`timeOut` 0) too; rejects with
- * `ConnectionClosed` when the server ends the connection without one.
+ * `ConnectionClosedError` when the server ends the connection without one.
  */
 export async function connectClient(options: ConnectOptions): Promise<Client> {
   const client = await openClient(options)

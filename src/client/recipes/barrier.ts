@@ -33,12 +33,12 @@ export async function enterBarrier(
   return contend(client, folder, contender, call, async (own, signal) => {
     await own.create(signal)
     for (;;) {
-      const seen = await whenReady(client, folder, size, own, signal)
-      const name = seen.own
+      const view = await whenReady(client, folder, size, own, signal)
+      const name = view.own
       if (name === undefined) await own.create(signal)
       else {
-        const gate = seen.open ?? `gate-${endOf(seen.group.at(-1)!)}`
-        if (seen.open !== undefined || (await tryOpen(client, folder, gate, seen.group, signal)))
+        const gate = view.open ?? `gate-${endOf(view.group.at(-1)!)}`
+        if (view.open !== undefined || (await tryOpen(client, folder, gate, view.group, signal)))
           return new Held(client, childOf(folder, name), () => leave(client, folder, own, name, gate))
       }
     }
@@ -48,7 +48,7 @@ export async function enterBarrier(
 const isGate = (name: string): boolean => name.startsWith('gate-')
 const endOf = (member: string): string => member.slice(member.lastIndexOf('-member-') + '-member-'.length)
 
-interface Seen {
+interface BarrierView {
   /** The name of this client's member znode; undefined if it is gone. */
   readonly own: string | undefined
   /** The gate that is open for the client. */
@@ -57,7 +57,7 @@ interface Seen {
   readonly group: readonly string[]
 }
 
-function lookAt(children: readonly string[], size: number, znode: OwnZnode): Seen {
+function lookAt(children: readonly string[], size: number, znode: OwnZnode): BarrierView {
   const gates = children.filter(isGate)
   const members = children.filter((name) => name.includes('-member-')).sort(bySequence)
   const own = members.find((name) => znode.isAt(name))
@@ -77,11 +77,11 @@ async function whenReady(
   size: number,
   own: OwnZnode,
   signal: AbortSignal,
-): Promise<Seen> {
+): Promise<BarrierView> {
   for await (const children of client.watchChildren(folder, { signal })) {
-    const seen = lookAt(children ?? [], size, own)
-    if (seen.own !== undefined) own.requireOrder(seen.own) // BARRIER-15
-    if (seen.own === undefined || seen.open !== undefined || seen.group.length > 0) return seen
+    const view = lookAt(children ?? [], size, own)
+    if (view.own !== undefined) own.requireOrder(view.own) // BARRIER-15
+    if (view.own === undefined || view.open !== undefined || view.group.length > 0) return view
   }
   throw new ZooKeeperError('SessionExpired', 'barrier', { path: folder })
 }

@@ -2,10 +2,10 @@
 import { parentOf } from '../../core/tree/paths.js'
 import { callOptions, checkOptions } from '../check-options.js'
 import type { Call, Znode } from '../client-types.js'
-import { Latest } from '../watches/latest.js'
+import { ChangeSignal } from '../watches/latest.js'
 import { onAbort, orAborted } from '../or-aborted.js'
 import { absolute, relative } from '../requests-of-api.js'
-import type { Shared } from '../shared-session.js'
+import type { SharedSession } from '../shared-session.js'
 import type { Listener } from '../watches/watched-paths.js'
 import { ZooKeeperError } from '../zookeeper-error.js'
 import { childOf } from './contenders.js'
@@ -17,7 +17,7 @@ const maxReads = 200
 /** A loop over changes, and the paths that it has yet to show. */
 interface Loop {
   changed: Set<string>
-  readonly latest: Latest
+  readonly latest: ChangeSignal
 }
 
 /** A cache of the znodes at and below a path. {@link Client.tree} returns one, and has an example. */
@@ -38,7 +38,7 @@ export class Tree {
   /** @param depth how many levels below the path belong to it */
   constructor(
     private readonly client: RecipeClient,
-    private readonly shared: Pick<Shared, 'watched' | 'states' | 'holding'>,
+    private readonly shared: Pick<SharedSession, 'watched' | 'states' | 'holding'>,
     readonly path: string,
     private readonly depth = Infinity,
   ) {}
@@ -101,7 +101,7 @@ export class Tree {
   async *changes(call: Call = {}): AsyncGenerator<ReadonlyMap<string, Znode | null>, void> {
     checkOptions('changes', this.path, call, callOptions)
     const { signal } = call
-    const loop: Loop = { changed: new Set(this.znodes.keys()), latest: new Latest() }
+    const loop: Loop = { changed: new Set(this.znodes.keys()), latest: new ChangeSignal() }
     this.loops.add(loop)
     this.shared.states.add(loop.latest) // so that the loop ends with the client
     try {

@@ -10,7 +10,7 @@ import type { Lease } from '../client-types.js'
 import { orAborted } from '../or-aborted.js'
 import { ZooKeeperError } from '../zookeeper-error.js'
 import { maxLatency, pingInterval, Renewals } from './renewals.js'
-import type { Asked } from './request-queue.js'
+import type { QueuedRequest } from './request-queue.js'
 import { type LeaseClock, maxWait, SessionLease } from './session-lease.js'
 
 /** A lease that is renewed until each of its holders has released it. */
@@ -28,7 +28,7 @@ interface Waiter {
 }
 
 interface LeaseConnection {
-  ask(asked: Asked): void
+  ask(request: QueuedRequest): void
   ping(): void
   /** When the last request was sent. */
   sentAt(): number
@@ -228,7 +228,7 @@ export class QuorumLease {
   private renew(renewals: Renewals, now: number): void {
     const renewal = renewals.begin(now)
     const request = (sent: Request, next: () => void): void => {
-      const done: Asked['done'] = (outcome) => {
+      const done: QueuedRequest['done'] = (outcome) => {
         if (renewals !== this.renewals) return
         const err = errorOf(outcome)
         if (sent === sync ? err === ErrorCode.Ok : committed.includes(err)) return next()

@@ -5,7 +5,7 @@ import { lostBy } from './lost-writes.js'
 import { ZooKeeperError } from '../zookeeper-error.js'
 
 /** A request, and the function that takes its outcome. */
-export interface Asked {
+export interface QueuedRequest {
   /** The application's name for it, for errors. */
   readonly operation: string
   /** As the application gave it, without the chroot. */
@@ -16,8 +16,8 @@ export interface Asked {
   readonly done: (outcome: Reply | ZooKeeperError) => void
 }
 
-interface Sent {
-  readonly asked: Asked
+interface SentRequest {
+  readonly asked: QueuedRequest
   readonly xid: number
   readonly sentAt: number
   /** In bytes. */
@@ -38,27 +38,28 @@ const reads: ReadonlySet<Request['op']> = new Set([
 
 const maxXid = 0x7fff_ffff
 
-const isRead = ({ request }: Asked): boolean => reads.has(request.op)
+const isRead = ({ request }: QueuedRequest): boolean => reads.has(request.op)
 
-const isRepeatable = (asked: Asked): boolean => isRead(asked) || asked.isMarked === true
+const isRepeatable = (asked: QueuedRequest): boolean => isRead(asked) || asked.isMarked === true
 
 /** CLIENT-72: whether a read-only server answers it, too. */
-export const isForEveryServer = (asked: Asked): boolean => isRead(asked) && asked.request.op !== 'sync'
+export const isForEveryServer = (asked: QueuedRequest): boolean =>
+  isRead(asked) && asked.request.op !== 'sync'
 
 export class RequestQueue {
-  private readonly waiting = new Set<Asked>()
-  private readonly sent = new Fifo<Sent>()
+  private readonly waiting = new Set<QueuedRequest>()
+  private readonly sent = new Fifo<SentRequest>()
   /** Marked writes that may have taken effect on an earlier connection, with the newest zxid before their first copy. */
-  private readonly repeated = new WeakMap<Asked, bigint>()
+  private readonly repeated = new WeakMap<QueuedRequest, bigint>()
   /** CLIENT-37: the last xid. It keeps counting across connections. */
   private xid = 0
 
-  add(asked: Asked): void {
+  add(asked: QueuedRequest): void {
     this.waiting.add(asked)
   }
 
   /** CLIENT-31: a request that was not sent yet is forgotten. @returns whether it was one */
-  remove(asked: Asked): boolean {
+  remove(asked: QueuedRequest): boolean {
     return this.waiting.delete(asked)
   }
 
@@ -71,7 +72,7 @@ export class RequestQueue {
   send(
     now: number,
     seen: bigint,
-    isDue: (asked: Asked) => boolean,
+    isDue: (asked: QueuedRequest) => boolean,
     holdsMarked: () => boolean,
     write: (xid: number, request: Request) => number | string,
   ): boolean {
@@ -89,7 +90,7 @@ export class RequestQueue {
   }
 
   /** The oldest request in flight. The next reply must have its xid (CLIENT-35). */
-  get oldest(): Sent | undefined {
+  get oldest(): SentRequest | undefined {
     return this.sent.peek()
   }
 
@@ -129,7 +130,7 @@ export class RequestQueue {
   /** CLIENT-18, CLIENT-50: the client is closed. @param refusal why the server refuses its identity */
   failAll(code: 'SessionExpired' | 'AuthFailed', refusal?: string): void {
     const [sent, waiting] = [this.takeSent(), this.takeWaiting()]
-    const fail = (asked: Asked, isUnknown: boolean, hint: string | undefined): void =>
+    const fail = (asked: QueuedRequest, isUnknown: boolean, hint: string | undefined): void =>
       asked.done(
         isUnknown || this.repeated.has(asked)
           ? failure('ConnectionLoss', asked, 'unknown')
@@ -141,25 +142,25 @@ export class RequestQueue {
       fail(asked, false, code === 'SessionExpired' ? 'the client is closed' : refusal)
   }
 
-  private takeSent(): readonly Sent[] {
-    const sent: Sent[] = []
-    while (this.sent.length > 0) sent.push(this.sent.shift()!)
-    return sent
+  private takeSent(): readonly SentRequest[] {
+    const requests: SentRequest[] = []
+    while (this.sent.length > 0) requests.push(this.sent.shift()!)
+    return requests
   }
 
-  private takeWaiting(): readonly Asked[] {
+  private takeWaiting(): readonly QueuedRequest[] {
     const waiting = [...this.waiting]
     this.waiting.clear()
     return waiting
   }
 }
 
-const unanswered = (asked: Asked, seen: bigint): ZooKeeperError =>
+const unanswered = (asked: QueuedRequest, seen: bigint): ZooKeeperError =>
   lostBy(failure('ConnectionLoss', asked, 'unknown'), { request: asked.request, seen })
 
 function failure(
   code: ZooKeeperError['code'],
-  { operation, path }: Asked,
+  { operation, path }: QueuedRequest,
   effect: 'none' | 'unknown',
   hint?: string,
 ): ZooKeeperError {

@@ -17,7 +17,7 @@ import type { Cancel } from '../../base/platform/clock.js'
 import { clientConnectionMachine, type SessionContext, type SessionEvent } from './connection-machine.js'
 import { KeepAlive } from './keep-alive.js'
 import { checkInterval, QuorumLease } from './quorum-lease.js'
-import { type Asked, isForEveryServer, RequestQueue } from './request-queue.js'
+import { type QueuedRequest, isForEveryServer, RequestQueue } from './request-queue.js'
 import { RequestWriter } from './request-writer.js'
 import { type LoginHost, saslXid, ServerLogin } from './server-login.js'
 import { SessionHandshake } from './session-handshake.js'
@@ -79,7 +79,7 @@ export class SessionConnection implements SessionContext, LoginHost {
     this.lease.end('ConnectionLoss', 'there is no session yet')
     if (options.quorumLease)
       this.quorumLease = new QuorumLease(host, {
-        ask: (asked) => this.ask(asked),
+        ask: (request) => this.ask(request),
         ping: () => void (this.isConnected && this.ping()),
         sentAt: () => this.traffic.sentAt,
         timer: this.timer,
@@ -136,16 +136,16 @@ export class SessionConnection implements SessionContext, LoginHost {
     this.step({ type: 'ATTEMPT' })
   }
 
-  ask(asked: Asked): void {
-    this.requests.add(asked)
+  ask(request: QueuedRequest): void {
+    this.requests.add(request)
     if (this.isConnected) this.sendWaiting()
     else if (this.isReadOnly) this.sendReads()
     else if (this.isClosed) this.requests.failAll(this.endedBy, this.failure)
   }
 
   /** @returns whether the request was not sent yet, and never will be */
-  cancel(asked: Asked): boolean {
-    return this.requests.remove(asked)
+  cancel(request: QueuedRequest): boolean {
+    return this.requests.remove(request)
   }
 
   close(): void {
@@ -254,7 +254,7 @@ export class SessionConnection implements SessionContext, LoginHost {
     this.sendSome(isForEveryServer)
   }
 
-  private sendSome(isDue: (asked: Asked) => boolean): void {
+  private sendSome(isDue: (request: QueuedRequest) => boolean): void {
     if (this.login.isPending) return
     const now = this.host.now()
     const isHeld = this.requests.send(now, this.lastZxid, isDue, this.hasNoLease, (xid, request) =>
@@ -300,7 +300,7 @@ export class SessionConnection implements SessionContext, LoginHost {
   closeSession(): void {
     this.quorumLease?.disconnected()
     this.endLeases('the client is closed')
-    const done: Asked['done'] = (outcome) => {
+    const done: QueuedRequest['done'] = (outcome) => {
       if (!(outcome instanceof ZooKeeperError)) this.step({ type: 'ENDED' })
     }
     this.requests.add({ operation: 'close', request: { op: 'closeSession' }, done })

@@ -5,18 +5,18 @@ import type { Call, ClientState, WatchEvent, Znode } from '../client-types.js'
 import { onAbort } from '../or-aborted.js'
 import { absolute, relative } from '../requests-of-api.js'
 import { orNull, resultOf } from '../result-of.js'
-import { type Shared, stateOf } from '../shared-session.js'
+import { type SharedSession, stateOf } from '../shared-session.js'
 import { Waits } from '../waits.js'
-import { Latest } from './latest.js'
+import { ChangeSignal } from './latest.js'
 import { type LoopHost, type Reader, type Children, WatchLoop } from './watch-loop.js'
-import type { Heard, WatchedPaths, Waiting } from './watched-paths.js'
+import type { WatchSignal, WatchedPaths, PendingWatch } from './watched-paths.js'
 
 export class ChangeLoops implements LoopHost {
   readonly waits: Waits
 
   /** @param chroot the znode below which all paths are */
   constructor(
-    private readonly shared: Shared,
+    private readonly shared: SharedSession,
     readonly chroot: string,
     readonly reader: Reader,
   ) {
@@ -27,15 +27,15 @@ export class ChangeLoops implements LoopHost {
   async *states(call: Call): AsyncGenerator<ClientState, void> {
     checkOptions('states', undefined, call, waitOptions)
     const { signal } = call
-    const latest = new Latest()
-    this.shared.states.add(latest)
+    const changeSignal = new ChangeSignal()
+    this.shared.states.add(changeSignal)
     try {
       for (
         let last: ClientState | undefined;
         last !== 'closed';
-        await this.shared.holding(latest.next(signal))
+        await this.shared.holding(changeSignal.next(signal))
       ) {
-        latest.seen()
+        changeSignal.seen()
         const state = stateOf(this.shared)
         if (state === last) continue
         last = state
@@ -43,7 +43,7 @@ export class ChangeLoops implements LoopHost {
         if (last === 'closed') return
       }
     } finally {
-      this.shared.states.delete(latest)
+      this.shared.states.delete(changeSignal)
     }
   }
 
@@ -83,7 +83,7 @@ export class ChangeLoops implements LoopHost {
       if (found === null || ('stat' in found && found.stat.ephemeralOwner !== connection.session.id))
         deleted()
     }
-    const heard = (event: Heard): void => {
+    const heard = (event: WatchSignal): void => {
       if (event === null) look().catch(() => {})
       else if (event.type === EventType.NodeDeleted) deleted()
     }
@@ -116,7 +116,7 @@ class EventLoop extends WatchLoop<WatchEvent> {
   /** The events that the application has yet to see; undefined for none. */
   private events: WatchEvent[] | undefined = undefined
 
-  heard(event: Heard): void {
+  heard(event: WatchSignal): void {
     if (event !== null || !this.client.isClosed) this.add(event)
     if (this.stage !== 'waiting') return
     this.wake()
@@ -149,7 +149,7 @@ class EventLoop extends WatchLoop<WatchEvent> {
     if (this.canContinue()) this.resume()
   }
 
-  private add(event: Heard): void {
+  private add(event: WatchSignal): void {
     const type = event === null ? undefined : eventNames.get(event.type)
     if (type === undefined || this.events?.length === maxEvents) this.events = [{ type: 'missed' }]
     else (this.events ??= []).push({ type, path: relative(event!.path, this.client.chroot) })
@@ -180,7 +180,7 @@ const childrenSource: Source<Children, readonly string[]> = {
 
 class ValueLoop<Value extends { readonly stat: Stat }, Shown>
   extends WatchLoop<Shown | null>
-  implements Waiting
+  implements PendingWatch
 {
   private hasChanged = false
   /** The zxids of the newest value's creation and last change, in one number; null if there was no znode. */

@@ -2,7 +2,7 @@
 import { orAborted } from '../or-aborted.js'
 
 /** Lets a loop wait for changes: those that happen while it is busy count as one. */
-export class Latest {
+export class ChangeSignal {
   private hasChanged = false
   private wake: (() => void) | undefined
 

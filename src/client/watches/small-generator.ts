@@ -8,7 +8,7 @@ import { ZooKeeperError } from '../zookeeper-error.js'
 
 type Answer<T> = IteratorResult<T, void>
 
-interface Later {
+interface DeferredCalls {
   readonly calls: Fifo<() => void>
   /** Whether {@link SmallGenerator.answerLater} is draining the calls. It prevents one level of recursion for each call. */
   isRunning: boolean
@@ -18,7 +18,7 @@ export abstract class SmallGenerator<T> {
   /** Resolves the promise of the call that is being answered. */
   private resolve: ((answer: Answer<T> | Promise<never>) => void) | undefined = undefined
   /** Calls of `next`, `return` or `throw` that are queued behind the current one. */
-  private later: Later | undefined = undefined
+  private later: DeferredCalls | undefined = undefined
 
   protected abstract readonly waits: Waits
   protected abstract readonly isOver: boolean
@@ -90,7 +90,7 @@ export abstract class SmallGenerator<T> {
     if (this.later?.isRunning === false) this.answerLater(this.later)
   }
 
-  private answerLater(later: Later): void {
+  private answerLater(later: DeferredCalls): void {
     later.isRunning = true
     while (this.resolve === undefined && later.calls.length > 0) later.calls.shift()!()
     later.isRunning = false

@@ -6,7 +6,7 @@ import { onAbort, orAborted } from '../or-aborted.js'
 import { absolute } from '../requests-of-api.js'
 import type { Waits } from '../waits.js'
 import { SmallGenerator } from './small-generator.js'
-import type { Heard, WatchMode, WatchedPaths } from './watched-paths.js'
+import type { WatchSignal, WatchMode, WatchedPaths } from './watched-paths.js'
 
 // What loops over changes use of their client.
 
@@ -47,7 +47,7 @@ export abstract class WatchLoop<T> extends SmallGenerator<T> {
     super()
   }
 
-  abstract heard(event: Heard): void
+  abstract heard(event: WatchSignal): void
 
   protected get waits(): Waits {
     return this.client.waits

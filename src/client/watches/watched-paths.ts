@@ -11,17 +11,17 @@ import { Fifo } from '../../base/collections/fifo.js'
 import type { WatchedLists } from './set-watches.js'
 
 /** A change; `null` after a reconnection, when some may have been missed (CLIENT-42), and when the client is closed. */
-export type Heard = Notification['event'] | null
+export type WatchSignal = Notification['event'] | null
 
 /** A callback, or an object. The latter saves a closure for each of up to 100,000 iterators. */
-export type Listener = ((event: Heard) => void) | { heard(event: Heard): void }
+export type Listener = ((event: WatchSignal) => void) | { heard(event: WatchSignal): void }
 
 export type WatchMode = 'persistent' | 'recursive'
 
 /** Sends a request for the watches themselves. */
 type Send = (path: string, request: Request) => Promise<unknown>
 
-class Watched {
+class WatchedPath {
   readonly listeners = new Map<Listener, WatchMode>()
   /** Whether the server has yet to answer the first request for the path. */
   isNew = false
@@ -37,8 +37,8 @@ class Watched {
 }
 
 export class WatchedPaths {
-  /** To save memory, a confirmed path with a single persistent listener stores that listener instead of a `Watched`. */
-  private readonly table = new Map<string, Watched | Listener>()
+  /** To save memory, a confirmed path with a single persistent listener stores that listener instead of a `WatchedPath`. */
+  private readonly table = new Map<string, WatchedPath | Listener>()
   /** Limits how many loops read at once after changes. */
   readonly turns = new Turns()
 
@@ -49,33 +49,33 @@ export class WatchedPaths {
     const lists = { persistent: [] as string[], recursive: [] as string[] }
     // The request for a new path is sent again by itself, and can fail alone if it is too long (CLIENT-28).
     for (const [path, watched] of this.table)
-      if (!(watched instanceof Watched && watched.isNew)) lists[modeOf(watched)].push(path)
+      if (!(watched instanceof WatchedPath && watched.isNew)) lists[modeOf(watched)].push(path)
     return lists
   }
 
   /** Resolves when the server watches the path. @returns ends it */
   async add(path: string, mode: WatchMode, listener: Listener): Promise<() => void> {
-    let watched = this.at(path)
-    if (watched === undefined) {
-      watched = new Watched(mode, this.ask(path, mode))
-      watched.isNew = true
-      this.table.set(path, watched)
-    } else if (mode === 'recursive' && watched.mode !== mode) {
-      watched.mode = mode
-      watched.added = this.ask(path, mode)
+    let watchedPath = this.at(path)
+    if (watchedPath === undefined) {
+      watchedPath = new WatchedPath(mode, this.ask(path, mode))
+      watchedPath.isNew = true
+      this.table.set(path, watchedPath)
+    } else if (mode === 'recursive' && watchedPath.mode !== mode) {
+      watchedPath.mode = mode
+      watchedPath.added = this.ask(path, mode)
       // A 3.9 server keeps the persistent watch beside the recursive one. Older servers replace it, and refuse this removal.
       this.drop(path, WatcherType.persistent)
     }
-    watched.listeners.set(listener, mode)
+    watchedPath.listeners.set(listener, mode)
     try {
-      await watched.added
-      watched.isNew = false
+      await watchedPath.added
+      watchedPath.isNew = false
     } catch (error) {
-      if (this.table.get(path) === watched) this.table.delete(path)
+      if (this.table.get(path) === watchedPath) this.table.delete(path)
       throw error
     }
-    const isAlone = watched.listeners.size === 1 && watched.listeners.get(listener) === 'persistent'
-    if (isAlone && watched.mode === 'persistent' && this.table.get(path) === watched)
+    const isAlone = watchedPath.listeners.size === 1 && watchedPath.listeners.get(listener) === 'persistent'
+    if (isAlone && watchedPath.mode === 'persistent' && this.table.get(path) === watchedPath)
       this.table.set(path, listener)
     return () => this.remove(path, listener)
   }
@@ -98,23 +98,23 @@ export class WatchedPaths {
   /** Something may have been missed. */
   missed(): void {
     for (const watched of this.table.values())
-      if (watched instanceof Watched)
+      if (watched instanceof WatchedPath)
         for (const listener of [...watched.listeners.keys()]) hear(listener, null)
       else hear(watched, null)
   }
 
   private tell(path: string, mode: WatchMode, event: Notification['event']): void {
     const watched = this.table.get(path)
-    if (watched instanceof Watched) {
+    if (watched instanceof WatchedPath) {
       for (const [listener, wanted] of [...watched.listeners]) if (wanted === mode) hear(listener, event)
     } else if (watched !== undefined && mode === 'persistent') hear(watched, event)
   }
 
-  /** The `Watched` of a path. A bare listener in the table is expanded into one. */
-  private at(path: string): Watched | undefined {
+  /** The `WatchedPath` of a path. A bare listener in the table is expanded into one. */
+  private at(path: string): WatchedPath | undefined {
     const watched = this.table.get(path)
-    if (watched === undefined || watched instanceof Watched) return watched
-    const whole = new Watched('persistent', Promise.resolve())
+    if (watched === undefined || watched instanceof WatchedPath) return watched
+    const whole = new WatchedPath('persistent', Promise.resolve())
     whole.listeners.set(watched, 'persistent')
     this.table.set(path, whole)
     return whole
@@ -128,7 +128,7 @@ export class WatchedPaths {
   /** Ends what `add` began. */
   remove(path: string, listener: Listener): void {
     const watched = this.table.get(path)
-    if (watched instanceof Watched) {
+    if (watched instanceof WatchedPath) {
       if (!watched.listeners.delete(listener) || watched.listeners.size > 0) return
     } else if (watched !== listener) return
     this.table.delete(path)
@@ -141,10 +141,10 @@ export class WatchedPaths {
   }
 }
 
-const modeOf = (watched: Watched | Listener): WatchMode =>
-  watched instanceof Watched ? watched.mode : 'persistent'
+const modeOf = (watched: WatchedPath | Listener): WatchMode =>
+  watched instanceof WatchedPath ? watched.mode : 'persistent'
 
-function hear(listener: Listener, event: Heard): void {
+function hear(listener: Listener, event: WatchSignal): void {
   if (typeof listener === 'function') listener(event)
   else listener.heard(event)
 }
@@ -158,7 +158,7 @@ function* ancestorsOf(path: string): Generator<string> {
 /** More don't make it faster. */
 const maxConcurrentReads = 200
 
-export interface Waiting {
+export interface PendingWatch {
   /** Its turn has come. @returns whether it still wants it */
   begin(): boolean
 }
@@ -166,10 +166,10 @@ export interface Waiting {
 /** A semaphore for the reads of iterators. All of them read after a reconnection, and each read takes some kB. */
 class Turns {
   private free = maxConcurrentReads
-  private readonly waiting = new Fifo<Waiting>()
+  private readonly waiting = new Fifo<PendingWatch>()
 
   /** @returns whether it is its turn now; otherwise `begin` is called later */
-  take(one: Waiting): boolean {
+  take(one: PendingWatch): boolean {
     if (this.free === 0) {
       this.waiting.push(one)
       return false

@@ -50,13 +50,13 @@ export function sortResult<Sorted extends Result | MultiResult>(result: Sorted):
   let sorted = result
   for (const [name, kind] of resultFieldsOf(result.op))
     if (kind in sorters)
-      sorted = { ...sorted, [name]: sorters[kind as Unordered](fieldOf<never>(result, name)) }
+      sorted = { ...sorted, [name]: sorters[kind as UnorderedKind](fieldOf<never>(result, name)) }
   return sorted
 }
 
-type Unordered = Extract<ResultKind, `unordered${string}` | 'parts'>
+type UnorderedKind = Extract<ResultKind, `unordered${string}` | 'parts'>
 
-const sorters: { readonly [Kind in Unordered]: (list: ResultValues[Kind]) => ResultValues[Kind] } = {
+const sorters: { readonly [Kind in UnorderedKind]: (list: ResultValues[Kind]) => ResultValues[Kind] } = {
   unorderedStrings: (strings) => [...strings].sort(),
   unorderedIdentities: (identities) => [...identities].sort(byIdentity), // SERVICE-38
   parts: (parts) => parts.map(sortResult),

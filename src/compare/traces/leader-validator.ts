@@ -17,7 +17,7 @@ import {
   type LeaderTurn,
   type SpecLeader,
 } from './spec-leader.js'
-import { Rejected, type Rejection } from './rejection.js'
+import { RejectionError, type Rejection } from './rejection.js'
 import type { Coverage } from './rule-coverage.js'
 
 /** The default rule of a violation. */
@@ -65,7 +65,7 @@ export class LeaderValidator {
       this.duties.turn(event, this.spec.state)
       return undefined
     } catch (error) {
-      if (!(error instanceof Rejected)) throw error
+      if (!(error instanceof RejectionError)) throw error
       return leaderRejection(event, error.message, error.rule, error.allowed)
     }
   }
@@ -83,9 +83,11 @@ export class LeaderValidator {
       readonly committedFrom?: bigint
     }
     if (this.isHandingOver && after !== 'left')
-      throw new Rejected('RECONFIGURATION-31', 'it stops committing after a reconfig, but keeps leading', [
-        'left',
-      ])
+      throw new RejectionError(
+        'RECONFIGURATION-31',
+        'it stops committing after a reconfig, but keeps leading',
+        ['left'],
+      )
     const { learner } = input
     const isFirst = input.type === 'FOLLOWERINFO' || input.type === 'OBSERVERINFO'
     for (const connection of closed) if (connection !== learner || isFirst) this.lose(connection)
@@ -324,7 +326,7 @@ export class LeaderValidator {
   }
 
   private reject(why: string, allowed: readonly string[] = []): never {
-    throw new Rejected(this.rule, why, allowed)
+    throw new RejectionError(this.rule, why, allowed)
   }
 }
 

@@ -15,7 +15,7 @@ export interface Rejection {
 }
 
 /** Thrown within the validator. */
-export class Rejected extends Error {
+export class RejectionError extends Error {
   constructor(
     readonly rule: string,
     why: string,

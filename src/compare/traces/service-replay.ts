@@ -9,7 +9,7 @@ import type { Settings } from '../../../spec/tree/tree-types.js'
 import { endsSession, ServiceDriver, type TakenStep } from '../service-driver.js'
 import { ExpectedOutputs, type Mismatch, explainUnwatched } from './expected-output.js'
 import { formatEvent, formatOutput } from './format-event.js'
-import { Rejected } from './rejection.js'
+import { RejectionError } from './rejection.js'
 import type { Coverage } from './rule-coverage.js'
 
 export class ServiceReplay extends ServiceDriver {
@@ -95,7 +95,7 @@ export class ServiceReplay extends ServiceDriver {
   }
 
   private rejectMismatch({ rule, why, due, fields }: Mismatch): never {
-    throw new Rejected(rule, why, due, fields)
+    throw new RejectionError(rule, why, due, fields)
   }
 
   private rejectUnexpected(output: ServiceOutput): never {
@@ -121,6 +121,6 @@ export class ServiceReplay extends ServiceDriver {
   }
 
   reject(rule: string, why: string, allowed: readonly string[] = this.possible()): never {
-    throw new Rejected(rule, why, allowed)
+    throw new RejectionError(rule, why, allowed)
   }
 }

@@ -19,7 +19,7 @@ import type { Txn } from '../../core/tree/txn.js'
 import { withSession, writeElsewhere } from './other-servers.js'
 import { type Commit, decided, type Input, readInput } from './trace-inputs.js'
 import { isSameTree, recovered } from './recovered-state.js'
-import { Rejected, type Rejection } from './rejection.js'
+import { RejectionError, type Rejection } from './rejection.js'
 import { epochOf, formatHex, makeZxid } from '../../core/tree/zxid.js'
 import { formatError } from './format-event.js'
 import { ServiceReplay } from './service-replay.js'
@@ -86,7 +86,7 @@ export class ServiceValidator {
       work()
       return undefined
     } catch (error) {
-      if (!(error instanceof Rejected)) throw error
+      if (!(error instanceof RejectionError)) throw error
       const { rule, message: why, allowed, fields } = error
       return { event, rule, why, allowed, fields }
     }

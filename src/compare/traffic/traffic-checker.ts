@@ -190,14 +190,14 @@ function statsOf({ result }: Reply): readonly Stat[] {
 }
 
 /** The operations in a row of the table; `any` if the row describes them in words. */
-type Possible = readonly string[] | 'any'
+type RowOperations = readonly string[] | 'any'
 
-let table: ReadonlyMap<number, Possible> | undefined
+let table: ReadonlyMap<number, RowOperations> | undefined
 
-function readTable(): ReadonlyMap<number, Possible> {
+function readTable(): ReadonlyMap<number, RowOperations> {
   const { rows } = readSpecPage(specPage('spec/wire/README.md'))
   return new Map(
-    rows.flatMap(({ cells: { err: code, 'answered to': where } }): (readonly [number, Possible])[] => {
+    rows.flatMap(({ cells: { err: code, 'answered to': where } }): (readonly [number, RowOperations])[] => {
       if (code === undefined || where === undefined) return []
       if (where.startsWith('none')) return [[Number(code), []]]
       const names = where.split(', ')
@@ -213,6 +213,6 @@ function readTable(): ReadonlyMap<number, Possible> {
  */
 function isPossible(op: Request['op'], err: number): boolean {
   table ??= readTable()
-  const possible = table.get(err) ?? []
-  return possible === 'any' || possible.includes(op)
+  const operations = table.get(err) ?? []
+  return operations === 'any' || operations.includes(op)
 }

@@ -41,7 +41,7 @@ export type Answer =
   | { readonly type: 'error'; readonly error: unknown }
 
 /** An answer or event that the adapter has printed. `at` is by `performance.now()`; `date` is by the clock of transactions. */
-export type Told = (
+export type AdapterOutput = (
   | { readonly type: 'answer'; readonly id: number; readonly answer: Answer }
   | { readonly type: 'event'; readonly event: string; readonly path: string }
   | { readonly type: 'state'; readonly state: string }

@@ -23,7 +23,7 @@ import { type Answer, type Call, create, errorOf, exists, isUnsupported } from '
 import { Adapter, type Settings } from './io/adapter.js'
 import { CaseServers, readTransactions } from './io/case-servers.js'
 import { FaultProxy } from './io/fault-proxy.js'
-import type { ProxyConnection, ProxyLog, Seen } from './io/proxy-connection.js'
+import type { ProxyConnection, ProxyLog, ObservedFrame } from './io/proxy-connection.js'
 import { changesOf } from './oracle/changes.js'
 import { History } from './oracle/history.js'
 import { findFatal } from './oracle/validate-run.js'
@@ -143,8 +143,10 @@ export class ClientStage {
   seen<T extends ProxiedMessage['type']>(
     type: T,
     connection?: ProxyConnection,
-  ): readonly (Seen & { readonly message: Extract<ProxiedMessage, { readonly type: T }> })[] {
-    const is = (each: Seen): each is Seen & { readonly message: Extract<ProxiedMessage, { type: T }> } =>
+  ): readonly (ObservedFrame & { readonly message: Extract<ProxiedMessage, { readonly type: T }> })[] {
+    const is = (
+      each: ObservedFrame,
+    ): each is ObservedFrame & { readonly message: Extract<ProxiedMessage, { type: T }> } =>
       each.message.type === type && (connection === undefined || each.connection === connection)
     return this.log.seen.filter(is)
   }

@@ -16,14 +16,14 @@ interface ProxyOptions<T> {
 }
 
 /** A server has closed a connection; `heard` are the messages that it received there, oldest first. */
-export interface Leaving<T> {
+export interface Departure<T> {
   readonly who: number
   readonly whom: number
   readonly heard: readonly T[]
 }
 
 /** Whether a message must wait. `before`: those that have passed on the same connection. */
-type Holds<T> = (what: InTransit<T>, before: readonly T[]) => boolean
+type HoldCondition<T> = (what: InTransit<T>, before: readonly T[]) => boolean
 
 /** One direction of one connection. */
 interface Flow<T> {
@@ -31,7 +31,7 @@ interface Flow<T> {
   readonly before: T[]
 }
 
-interface Held<T> {
+interface HeldMessage<T> {
   readonly what: InTransit<T>
   readonly bytes: Buffer | undefined
   readonly flow: Flow<T>
@@ -40,22 +40,22 @@ interface Held<T> {
 /** The queue of messages from one server to another, over all their connections. */
 class Channel<T> {
   readonly passed: T[] = []
-  private held: Held<T>[] = []
-  private holds: Holds<T> = () => false
+  private held: HeldMessage<T>[] = []
+  private holds: HoldCondition<T> = () => false
 
   get waiting(): readonly InTransit<T>[] {
     return this.held.map(({ what }) => what)
   }
 
-  setHolds(holds: Holds<T>): void {
+  setHolds(holds: HoldCondition<T>): void {
     this.holds = holds
     this.flush()
   }
 
-  put(held: Held<T>, keepsNewest: boolean): void {
+  put(message: HeldMessage<T>, keepsNewest: boolean): void {
     const last = this.held.at(-1)
-    if (keepsNewest && last?.flow === held.flow && last.what !== null) this.held.pop()
-    this.held.push(held)
+    if (keepsNewest && last?.flow === message.flow && last.what !== null) this.held.pop()
+    this.held.push(message)
     this.flush()
   }
 
@@ -67,7 +67,7 @@ class Channel<T> {
   }
 
   forget(flow: Flow<T>): void {
-    this.held = this.held.filter((held) => held.flow !== flow)
+    this.held = this.held.filter((message) => message.flow !== flow)
   }
 
   drop(): void {
@@ -77,16 +77,16 @@ class Channel<T> {
   /** Delivers every message that isn't held, in order on each connection. */
   private flush(): void {
     const stuck = new Set<Flow<T>>()
-    for (const held of [...this.held]) {
-      const { flow, what } = held
+    for (const message of [...this.held]) {
+      const { flow, what } = message
       if (stuck.has(flow) || this.holds(what, flow.before)) stuck.add(flow)
-      else this.send(held)
+      else this.send(message)
     }
   }
 
-  private send(held: Held<T>): void {
-    const { what, bytes, flow } = held
-    this.held.splice(this.held.indexOf(held), 1)
+  private send(message: HeldMessage<T>): void {
+    const { what, bytes, flow } = message
+    this.held.splice(this.held.indexOf(message), 1)
     if (what === null || bytes === undefined) return void flow.target.destroy()
     flow.target.write(bytes)
     flow.before.push(what)
@@ -96,7 +96,7 @@ class Channel<T> {
 
 export class PeerProxies<T> {
   /** Called for each connection that a server closes. */
-  onLeaving: (leaving: Leaving<T>) => void = () => {}
+  onLeaving: (departure: Departure<T>) => void = () => {}
   private readonly servers = new Map<string, Server>()
   private readonly channels = new Map<string, Channel<T>>()
   private readonly sockets = new Map<Socket, string>()
@@ -118,7 +118,7 @@ export class PeerProxies<T> {
   }
 
   /** Delays messages from one server to another. `holds` is called again after each change. */
-  hold(from: number, to: number, holds: Holds<T>): void {
+  hold(from: number, to: number, holds: HoldCondition<T>): void {
     this.channel(from, to).setHolds(holds)
   }
 

@@ -2,7 +2,7 @@
 import { createConnection, createServer, type AddressInfo, type Socket } from 'node:net'
 import { listen } from '../../base/io/listening.js'
 
-export interface Onlooker {
+export interface ProxyObserver {
   /** Bytes that were passed on. */
   passed(connection: number, from: 'client' | 'server', bytes: Buffer): void
   closed(connection: number): void
@@ -19,7 +19,7 @@ interface TcpProxy {
 export async function startTcpProxy(
   at: { readonly host: string; readonly port: number },
   target: { readonly host: string; readonly port: number },
-  onlooker: Onlooker,
+  observer: ProxyObserver,
 ): Promise<TcpProxy> {
   const sockets = new Set<Socket>()
   let connections = 0
@@ -27,16 +27,16 @@ export async function startTcpProxy(
   const server = createServer({ noDelay: true, allowHalfOpen: true }, (client) => {
     const connection = ++connections
     const behind = createConnection({ ...target, noDelay: true })
-    const unreached = (error: Error) => onlooker.unreached(error)
+    const unreached = (error: Error) => observer.unreached(error)
     behind.once('error', unreached)
     behind.once('connect', () => behind.off('error', unreached))
-    carry(client, behind, (bytes) => onlooker.passed(connection, 'client', bytes))
-    carry(behind, client, (bytes) => onlooker.passed(connection, 'server', bytes))
+    carry(client, behind, (bytes) => observer.passed(connection, 'client', bytes))
+    carry(behind, client, (bytes) => observer.passed(connection, 'server', bytes))
     for (const socket of [client, behind]) {
       sockets.add(socket)
       socket.on('close', () => sockets.delete(socket))
     }
-    client.on('close', () => onlooker.closed(connection))
+    client.on('close', () => observer.closed(connection))
   })
   await listen(server, at)
   return {

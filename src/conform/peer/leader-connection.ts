@@ -17,7 +17,7 @@ import { writesOf } from './transactions.js'
 const requestHeaderSize = 12
 
 /** A learner's history when it gets NEWLEADER. */
-interface Synchronized {
+interface LearnerHistory {
   /** Zxids of the committed transactions; of a snapshot, those of the suite's writes. */
   readonly has: readonly bigint[]
   /** Zxids of proposals that are outstanding. */
@@ -75,7 +75,7 @@ export class LeaderConnection extends PacketConnection<LeaderMessage, LearnerMes
    * Receives the packets before NEWLEADER and applies them to `history`.
    * @param history zxids, in order
    */
-  async synchronized(epoch: number, history: readonly bigint[]): Promise<Synchronized> {
+  async synchronized(epoch: number, history: readonly bigint[]): Promise<LearnerHistory> {
     const begin = await this.nextOf('BROADCAST-31', ['DIFF', 'TRUNC', 'SNAP'])
     const pending: bigint[] = []
     let has = [...history]

@@ -10,7 +10,7 @@ export interface PeerCase extends ScriptedCase, Setup {
 /** Cases of a file by their names, which begin with their rules. */
 export function peerCases(
   file: string,
-  runs: Readonly<Record<string, Script | Awaiting>>,
+  runs: Readonly<Record<string, Script | CaseScript>>,
   servers = 3,
   setup: Partial<Setup> = {},
 ): readonly PeerCase[] {
@@ -25,7 +25,7 @@ export function peerCases(
 }
 
 type Script = PeerCase['run']
-type Awaiting = Pick<PeerCase, 'awaited' | 'run'>
+type CaseScript = Pick<PeerCase, 'awaited' | 'run'>
 
 /** A case that waits for one of the server's limits to pass. */
-export const awaiting = (limit: Limit, run: Script): Awaiting => ({ awaited: [limit], run })
+export const awaiting = (limit: Limit, run: Script): CaseScript => ({ awaited: [limit], run })

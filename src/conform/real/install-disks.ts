@@ -11,7 +11,7 @@ import { StorageError } from '../../server/storage/errors.js'
 import { foldersOf } from '../../server/storage/folders.js'
 import { leaveFiles } from '../../server/storage/left-files.js'
 import { zxidOf } from '../../server/storage/names.js'
-import { type Recovered, recover } from '../../server/storage/recovery.js'
+import { type RecoveryResult, recover } from '../../server/storage/recovery.js'
 import type { Transaction } from '../../core/tree/txn.js'
 import { makeZxid } from '../../core/tree/zxid.js'
 import { UnusableTarget } from '../io/unusable-target.js'
@@ -77,7 +77,7 @@ export function writesOf(txns: readonly Txn[], epochsAhead: number): readonly Wr
 }
 
 /** A server's history, from its files. */
-function recoveredFrom(name: number, dataFolder: string): Recovered {
+function recoveredFrom(name: number, dataFolder: string): RecoveryResult {
   const folders = foldersOf(dataFolder, null)
   const refuse = (why: string): never => {
     throw new UnusableTarget(

@@ -23,7 +23,7 @@ interface Change {
   readonly to: readonly number[]
 }
 
-type Proposed = Change & { readonly zxid: bigint }
+type ProposedChange = Change & { readonly zxid: bigint }
 
 /** Time limit for a leader's new session, in milliseconds. */
 const commitLimitMs = 5000
@@ -59,9 +59,9 @@ export class MemberChanges {
 
   /** The first rule that the packets so far violate. */
   validatePackets(): BrokenRule | undefined {
-    const proposed = this.proposed()
-    for (const [at, change] of proposed.entries()) {
-      const earlier = proposed[at - 1]
+    const changes = this.proposed()
+    for (const [at, change] of changes.entries()) {
+      const earlier = changes[at - 1]
       if (earlier && epochOf(earlier.zxid) === epochOf(change.zxid) && !this.isCommitted(earlier)) {
         const found = `server ${change.leader} proposes the members ${format(change.to)} while ${format(earlier.to)} are pending`
         return { rule: 'RECONFIGURATION-11', code: 'second-change-pending', found }
@@ -101,14 +101,14 @@ export class MemberChanges {
       .map((sent) => (sent === null || sent === 'hello' ? undefined : versionOf(sent.config ?? '')))
   }
 
-  private proposed(): readonly Proposed[] {
+  private proposed(): readonly ProposedChange[] {
     return this.asked.flatMap((change) => {
       const zxid = this.packets.zxidOf(change.write)
       return zxid === undefined ? [] : [{ ...change, zxid }]
     })
   }
 
-  private isCommitted({ write, leader, zxid }: Proposed): boolean {
+  private isCommitted({ write, leader, zxid }: ProposedChange): boolean {
     // A leader that removes itself may close its connections before it has sent the commit.
     if (this.writers.stateOf(write) === 'acknowledged') return true
     const { names, quorum } = this.ensemble
@@ -120,7 +120,7 @@ export class MemberChanges {
     )
   }
 
-  private lackingQuorum(change: Proposed): string | undefined {
+  private lackingQuorum(change: ProposedChange): string | undefined {
     const holders = new Set([change.leader])
     for (const [leader, learner] of pairsOf(this.ensemble.names))
       if (this.hasAcknowledged(leader, learner, change.zxid)) holders.add(leader).add(learner)

@@ -3,7 +3,7 @@
  * each packet until a step delivers it. Disk writes can't be observed, only the packets that follow them. A `Match` reports whether the
  * servers did the `same` as the model, something else (`other`), or couldn't take the step (`none`).
  *
- * A server's `name` is its number in the scenario. `Expected` is a packet of the model, or null for the end of a connection.
+ * A server's `name` is its number in the scenario.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Txn } from '../../../spec/broadcast/broadcast-types.js'
@@ -11,7 +11,7 @@ import type { Notification } from '../../../spec/election/election-types.js'
 import type { ChangingStep } from '../../../spec/reconfiguration/own-elections.js'
 import type { Server } from '../../../spec/ensemble/ensemble-server.js'
 import {
-  type Expected,
+  type ExpectedPacket,
   kindOf,
   type Match,
   none,
@@ -20,7 +20,7 @@ import {
 } from '../../simulate/on-servers/follow-action.js'
 import type { BrokenRule, LedServers } from '../../simulate/on-servers/follow-path.js'
 import { isLate, type WalkedStep, type WorldDoes } from '../../simulate/on-servers/walked-path.js'
-import type { Leaving } from '../io/peer-proxies.js'
+import type { Departure } from '../io/peer-proxies.js'
 import type { ProxiedEnsemble } from '../io/proxied-ensemble.js'
 import { PacketType, type QuorumPacket } from '../../core/wire/peer/quorum-packet.js'
 import { holdsWithin } from '../suite/wait-until.js'
@@ -72,7 +72,7 @@ export class RealServers implements LedServers {
     this.packets = new HeldPackets(ensemble, past, writers)
     this.elections = new Elections(ensemble, this.packets)
     this.roles = ensemble.names.map(() => 'looking')
-    ensemble.quorum.onLeaving = (leaving) => this.validateLeaving(leaving)
+    ensemble.quorum.onLeaving = (departure) => this.validateLeaving(departure)
   }
 
   get broken(): BrokenRule | undefined {
@@ -129,8 +129,8 @@ export class RealServers implements LedServers {
     return checkLastMembers(ensemble, this.writers)
   }
 
-  async deliver(from: number, to: number, expected: Expected, step: WalkedStep): Promise<Match> {
-    const wanted = nameOf(expected, step)
+  async deliver(from: number, to: number, packet: ExpectedPacket, step: WalkedStep): Promise<Match> {
+    const wanted = nameOf(packet, step)
     // Another kind of synchronization may replace the expected one.
     const isHere = (all: readonly string[]) =>
       all.includes(wanted) || [wanted, all[0] ?? ''].every((name) => kindOf(name) === 'synchronization')
@@ -147,12 +147,12 @@ export class RealServers implements LedServers {
       for (let passed = 0; passed <= place; passed++) this.packets.pass(from, to)
     }
     const leader = [step.before, step.after].map(({ locals }) => locals[to - 1]!) as [Server, Server]
-    if (expected?.type === 'ACKEPOCH' && isLate(...leader)) this.deferredDelivery = pass
+    if (packet?.type === 'ACKEPOCH' && isLate(...leader)) this.deferredDelivery = pass
     else {
       pass()
       this.deliverDeferred()
     }
-    if (expected === null && this.roles[to - 1] === from) this.roles[to - 1] = 'looking'
+    if (packet === null && this.roles[to - 1] === from) this.roles[to - 1] = 'looking'
     const missingReply = await this.findUnanswered(step)
     if (missingReply !== undefined) return other(missingReply)
     return place === 0 ? same : other(`it receives ${names.slice(0, place).join(', ')} first`)
@@ -175,10 +175,10 @@ export class RealServers implements LedServers {
   async synchronized(
     from: number,
     to: number,
-    expected: readonly Expected[],
+    packets: readonly ExpectedPacket[],
     step: WalkedStep,
   ): Promise<Match> {
-    const wanted = expected.map((packet) => nameOf(packet, step))
+    const wanted = packets.map((packet) => nameOf(packet, step))
     this.deliverDeferred()
     const isSame = (all: readonly string[]) => all.join() === wanted.join()
     let found = await this.packets.until(from, to, (all) => all.some((name) => name.startsWith('NEWLEADER')))
@@ -289,7 +289,7 @@ export class RealServers implements LedServers {
    * BROADCAST-60, BROADCAST-82: records a learner that leaves its leader for no reason. An old epoch in LEADERINFO is one
    * (BROADCAST-26).
    */
-  private validateLeaving({ who, whom, heard }: Leaving<QuorumPacket>): void {
+  private validateLeaving({ who, whom, heard }: Departure<QuorumPacket>): void {
     const isLearner = this.roles[who - 1] === whom && this.roles[whom - 1] === whom
     const last = heard.at(-1)
     if (!isLearner || last === undefined || last.type === PacketType.LEADERINFO || endsInTruncation(heard))
@@ -331,7 +331,7 @@ function endsInTruncation(heard: readonly QuorumPacket[]): boolean {
   return cut !== -1 && heard.slice(cut + 1).every(({ type }) => type === PacketType.NEWLEADER)
 }
 
-function nameOf(packet: Expected, { before, after }: WalkedStep): string {
+function nameOf(packet: ExpectedPacket, { before, after }: WalkedStep): string {
   if (packet === null) return 'its end'
   const writes: readonly Txn[] = [...before.world.proposed, ...after.world.proposed]
   return describePacket(packet, writes)

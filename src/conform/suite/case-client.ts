@@ -17,12 +17,12 @@ import { requestNames } from '../../core/wire/index.js'
 import { explainSilence } from './ask-within.js'
 import { DeviationError } from './oracle/deviation.js'
 import { stillOpen } from './oracle/still-open.js'
-import { type Answered, wrongBytes } from './oracle/wrong-bytes.js'
+import { type AnsweredOperation, wrongBytes } from './oracle/wrong-bytes.js'
 import { inTime } from './with-limit.js'
 import { nameOfOperation } from './oracle/wrong-output.js'
 
 /** A sent request with its xid and its reply, which is undefined if the connection ended without one. */
-interface Sent {
+interface SentRequest {
   readonly xid: number
   readonly request: Asked
   readonly reply: Promise<Reply | undefined>
@@ -85,7 +85,7 @@ export class CaseClient {
     return error instanceof UnreadableAnswer ? error : undefined
   }
 
-  send(request: Asked): Sent {
+  send(request: Asked): SentRequest {
     const { client } = this
     const xid = fixedXids.get(request.op) ?? this.nextXid++
     this.requests.set(xid, request)
@@ -109,7 +109,7 @@ export class CaseClient {
   }
 
   /** A request's reply. Throws {@link DeviationError} if the target doesn't answer at all. */
-  answer({ request, reply }: Sent): Promise<Reply | undefined> {
+  answer({ request, reply }: SentRequest): Promise<Reply | undefined> {
     return inTime(reply, this.replyTimeout, () => {
       const { rule, code, message, cause } = explainSilence(this.client, request, 0, this.replyTimeout)
       return new DeviationError(rule, code, message, [], cause)
@@ -196,7 +196,7 @@ export class CaseClient {
     return this.sendAside(request, fixedXids.get(request.op) ?? firstProbeXid)
   }
 
-  private answeredBy(event: ClientEvent): Answered {
+  private answeredBy(event: ClientEvent): AnsweredOperation {
     if (event.type !== 'reply') return event.type === 'connected' ? 'connect' : undefined
     const request = this.requests.get(event.reply.xid)
     return event.op ?? (request?.op === 'malformed' ? requestNames.get(request.opcode) : undefined)

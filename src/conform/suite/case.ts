@@ -13,7 +13,7 @@ import type { Files } from './storage/files.js'
 export type CaseCommand =
   | Exclude<Command, { type: 'connect' | 'request' }>
   | ConnectTo
-  | Ask
+  | RequestCommand
   /** Waits until the session of a silent client has expired. The client may repeat one request meanwhile. */
   | { readonly type: 'expire'; readonly client: string; readonly asking?: Asked }
   /** To wait until the target has reaped a znode. */
@@ -34,7 +34,7 @@ export type CaseCommand =
   | { readonly type: 'beginningLog'; readonly hasHeader: boolean }
   | ToServer
 
-export type Ask = Extract<Command, { type: 'request' }> & {
+export type RequestCommand = Extract<Command, { type: 'request' }> & {
   /** Its data is padded until its frame is so many bytes shorter than the target's limit. */
   readonly belowLimit?: number
 }

@@ -25,9 +25,9 @@ export interface Cause {
   readonly isExcused: boolean
 }
 
-type Broken = Result & { readonly deviation: Deviation }
+type FailedResult = Result & { readonly deviation: Deviation }
 
-const isBroken = (result: Result): result is Broken => result.deviation !== undefined
+const isBroken = (result: Result): result is FailedResult => result.deviation !== undefined
 
 /** The cause with the most affected cases first, excused ones last. */
 export function causesOf(results: readonly Result[], waivers: Waivers = new Map()): readonly Cause[] {
@@ -38,7 +38,7 @@ export function causesOf(results: readonly Result[], waivers: Waivers = new Map(
   return [...groups.values()].map((own) => causeOf(own, results, waivers)).sort((a, b) => rank(b) - rank(a))
 }
 
-function causeOf(results: readonly Broken[], all: readonly Result[], waivers: Waivers): Cause {
+function causeOf(results: readonly FailedResult[], all: readonly Result[], waivers: Waivers): Cause {
   // The cases that count as tested: those about the violated rule, or else those that failed only at their last step.
   const reached = [isAbout, isAtEnd].map((is) => results.filter(is)).find((found) => found.length > 0) ?? []
   const byClass = groupBy(results, (each) => rankOfClass(classOf(each)))
@@ -60,16 +60,16 @@ function causeOf(results: readonly Broken[], all: readonly Result[], waivers: Wa
 const isAbout = ({ case: { rules }, deviation }: Result): boolean => rules.includes(deviation!.rule)
 
 /** Whether the case has failed at its last step, or after it. */
-const isAtEnd = ({ case: { steps }, deviation }: Broken): boolean =>
+const isAtEnd = ({ case: { steps }, deviation }: FailedResult): boolean =>
   deviation.line === undefined || deviation.line === steps.at(-1)?.line
 
 /** The failures with the most frequent rule. One bug may be reported under several, and that one is most likely right. */
-function ofMostFrequentRule(results: readonly Broken[]): readonly Broken[] {
+function ofMostFrequentRule(results: readonly FailedResult[]): readonly FailedResult[] {
   const byRule = groupBy(results, ({ deviation }) => deviation.rule)
   return [...byRule.values()].reduce((one, other) => (other.length > one.length ? other : one))
 }
 
-const shortest = (results: readonly Broken[]): Broken =>
+const shortest = (results: readonly FailedResult[]): FailedResult =>
   results.reduce((one, other) => (other.transcript.length < one.transcript.length ? other : one))
 
 /** The grouping key: the failure's general description, or else its rule and its message with values masked. */

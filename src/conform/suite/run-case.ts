@@ -7,7 +7,7 @@ import type { Request } from '../../../spec/vocabulary/index.js'
 import type { Asked } from '../../../spec/service/service-events.js'
 import { parentOf } from '../../../spec/tree/paths.js'
 import {
-  type Ask,
+  type RequestCommand,
   type Case,
   type CaseCommand,
   type ConnectTo,
@@ -81,7 +81,7 @@ const reportTolerance = 2000
 /** Many cases run at once, so longer frames could exhaust the server's memory. */
 const maxPadded = 4 << 20
 
-type Expire = Extract<CaseCommand, { type: 'expire' }>
+type ExpireCommand = Extract<CaseCommand, { type: 'expire' }>
 
 export class CaseRun {
   private readonly transcript: string[] = []
@@ -199,7 +199,7 @@ export class CaseRun {
         await this.disconnect(this.clients.latest(first.client))
         break
       case 'expire':
-        await this.expire(commands as readonly Expire[])
+        await this.expire(commands as readonly ExpireCommand[])
         break
       case 'reaping':
         await this.reap(placed(first.path, this.options.root))
@@ -230,7 +230,7 @@ export class CaseRun {
         await this.keep(first.requests)
         break
       case 'request':
-        await this.request(commands as readonly Ask[])
+        await this.request(commands as readonly RequestCommand[])
         break
       case 'server':
         await this.control(first)
@@ -303,7 +303,7 @@ export class CaseRun {
     this.spec.disconnect(from.id)
   }
 
-  private async expire(commands: readonly Expire[]): Promise<void> {
+  private async expire(commands: readonly ExpireCommand[]): Promise<void> {
     const sessions = commands.map(({ client, asking }) => {
       const from = this.clients.latest(client)!
       const ephemeral = this.spec.ephemeralOf(from.client.sessionId)
@@ -368,7 +368,7 @@ export class CaseRun {
     compareSubtrees(this.of.rules[0]!, path, requireEqual(found), this.spec)
   }
 
-  private async request(commands: readonly Ask[]): Promise<void> {
+  private async request(commands: readonly RequestCommand[]): Promise<void> {
     for (const { client } of commands)
       if (this.clients.latest(client) === undefined) await this.clients.connect({ ...newSession, client })
     if (this.isSpread) await this.catchUp(commands)
@@ -381,7 +381,7 @@ export class CaseRun {
   }
 
   /** Notifications are only certain if the server had applied all earlier writes before the watch was set. */
-  private async catchUp(commands: readonly Ask[]): Promise<void> {
+  private async catchUp(commands: readonly RequestCommand[]): Promise<void> {
     const watching = commands.filter(({ request }) => 'watch' in request && request.watch)
     const asking = commands.filter(({ request }) => request.op.includes('Watch'))
     for (const { client } of [...watching, ...asking])

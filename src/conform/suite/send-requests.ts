@@ -16,7 +16,7 @@ export interface SendOptions extends OverdueOptions {
   readonly closesSilently: boolean
 }
 
-interface Outgoing {
+interface OutgoingRequest {
   readonly from: CaseClient
   readonly request: Asked
   /** The length that its frame is padded to. */
@@ -24,7 +24,7 @@ interface Outgoing {
 }
 
 export async function sendRequests(
-  all: readonly Outgoing[],
+  all: readonly OutgoingRequest[],
   spec: ParallelSpec,
   options: SendOptions,
 ): Promise<void> {
@@ -43,7 +43,7 @@ const isSilent = ({ op }: Asked, { closesSilently }: SendOptions): boolean =>
   closesSilently && op === 'closeSession'
 
 async function sendTogether(
-  all: readonly Outgoing[],
+  all: readonly OutgoingRequest[],
   spec: ParallelSpec,
   options: SendOptions,
 ): Promise<void> {
@@ -54,7 +54,7 @@ async function sendTogether(
       length,
       ...from.send(length === undefined ? request : fillFrame(request, length)),
     }))
-  const answered: Answered[] = []
+  const requests: SettledRequest[] = []
   for (const { from, length, ...each } of sent) {
     if (isSilent(each.request, options)) {
       await withLimit(from.client.closed, closingTime)
@@ -64,7 +64,7 @@ async function sendTogether(
     }
     const reply = await from.answer(each)
     if (!from.isIgnored && length !== undefined && reply === undefined) throw refusedFrame(length)
-    if (!from.isIgnored) answered.push({ from, ...each, reply })
+    if (!from.isIgnored) requests.push({ from, ...each, reply })
     else if (reply !== undefined && isWriteRequest(each.request))
       throw new DeviationError(
         'SESSION-52',
@@ -73,7 +73,7 @@ async function sendTogether(
         ['the connection is closed without a reply'],
       )
   }
-  for await (const { from, xid, request, reply } of interleaved(inServedOrder(answered))) {
+  for await (const { from, xid, request, reply } of interleaved(inServedOrder(requests))) {
     if (!spec.isOpen(from.id)) continue
     if (reply === undefined && isSilent(request, options)) spec.closeSilently(from.id, xid)
     else spec.request(from.id, xid, request, reply)
@@ -90,7 +90,7 @@ const refusedFrame = (length: number): DeviationError =>
   )
 
 /** A request that has been answered, or will never be: `reply` is undefined then. */
-interface Answered {
+interface SettledRequest {
   readonly from: CaseClient
   readonly xid: number
   readonly request: Asked
@@ -100,11 +100,11 @@ interface Answered {
 /**
  * Finds the order in which concurrent requests took effect. Writes have zxids, a read saw the write with its reply's zxid (SERVICE-30), and
  * each client's requests take effect in order (SERVICE-11).
- * @param answered in the order in which they were sent
+ * @param requests in the order in which they were sent
  */
-function inServedOrder(answered: readonly Answered[]): readonly Answered[] {
+function inServedOrder(requests: readonly SettledRequest[]): readonly SettledRequest[] {
   const reached = new Map<CaseClient, bigint>()
-  const placed = answered.map((each) => {
+  const placed = requests.map((each) => {
     // Some replies have no zxid; their requests were served after the client's earlier ones.
     const earlier = reached.get(each.from) ?? 0n
     const { request, reply } = each

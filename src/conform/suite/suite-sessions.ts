@@ -10,7 +10,7 @@ import { codeOf } from './oracle/failure-code.js'
 /** A start may take this many times as long as an answer. */
 export const startLimit = 6
 
-interface Starting {
+interface StartupOptions {
   /** Whether to stop retrying. */
   readonly hasEnded?: () => boolean
   /** Time limit for answers, in milliseconds. */
@@ -28,7 +28,7 @@ export async function connectWhenReady(
     replyTimeout = defaultReplyTimeout,
     limit = startLimit * replyTimeout,
     signal,
-  }: Starting = {},
+  }: StartupOptions = {},
 ): Promise<Client> {
   const until = performance.now() + limit
   for (;;) {

@@ -2,7 +2,7 @@
 import type { Coverage } from '../../compare/traces/rule-coverage.js'
 import type { Case } from './case.js'
 import type { VariantSpec } from './oracle/variant-spec.js'
-import type { Configured } from './target/configured.js'
+import type { StatedSettings } from './target/configured.js'
 import type { Outage } from './target/outages.js'
 import type { Release } from './target/releases.js'
 import type { ServerControl, Feature, SpareTarget } from './target/target.js'
@@ -15,7 +15,7 @@ export interface VisitOptions {
   /** The Apache release whose behaviour the target follows; detected by default. */
   readonly release?: Release
   /** The target's configuration, where clients can't distinguish it from a mistake. */
-  readonly configured?: Configured
+  readonly configured?: StatedSettings
   /** Time limit for answers, in milliseconds. */
   readonly replyTimeout?: number
   /** Interrupts the run: the suite cleans up and rejects with `Interrupted`. */

@@ -19,7 +19,12 @@ import { SessionIds } from './oracle/session-ids.js'
 import { connect, disconnect } from './suite-sessions.js'
 import type { Address, Feature, Target } from './target/target.js'
 import { TargetServers } from './target/target-servers.js'
-import { causesByFeature, type Tried, tryOperations, type TryOptions } from './target/try-operations.js'
+import {
+  causesByFeature,
+  type OperationTrials,
+  tryOperations,
+  type TryOptions,
+} from './target/try-operations.js'
 import { allowsHarm, outsideFeatures, type VisitOptions } from './visit-options.js'
 import { succeeds, withLimit } from './with-limit.js'
 
@@ -83,7 +88,7 @@ class SuiteOnTarget {
   private outages: Outages | undefined
   private cases: CasesOnTarget | undefined
   private isStopped = false
-  private tried: Tried | undefined
+  private tried: OperationTrials | undefined
   private target: Target | undefined
   private readonly outagesOfProbes: Result[] = []
   private hasRoot = false

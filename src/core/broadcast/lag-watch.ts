@@ -2,7 +2,7 @@
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 
 /** The fields of a learner that show its lag. */
-interface Watched {
+interface LearnerProgress {
   readonly id: number
   readonly isVoter: boolean
   /** The half tick of its last message. */
@@ -22,7 +22,7 @@ interface LagState {
   behindAt: number | undefined
 }
 
-export class LagWatch<Learner extends Watched> {
+export class LagWatch<Learner extends LearnerProgress> {
   /** The last zxid that was proposed, at the last half ticks, oldest first. */
   private readonly proposed: Zxid[] = []
   private states = new Map<number, LagState>()

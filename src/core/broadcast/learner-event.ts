@@ -25,7 +25,7 @@ export type LearnerEvent =
 
 /** The event of a given type. */
 export type On<Type extends LearnerEvent['type']> = Extract<LearnerEvent, { readonly type: Type }>
-export type Proposed = On<'PROPOSAL' | 'INFORM' | 'INFORMANDACTIVATE'>
-export type Informed = On<'INFORM' | 'INFORMANDACTIVATE'>
+export type ProposalEvent = On<'PROPOSAL' | 'INFORM' | 'INFORMANDACTIVATE'>
+export type InformEvent = On<'INFORM' | 'INFORMANDACTIVATE'>
 export type Activation = On<'COMMITANDACTIVATE' | 'INFORMANDACTIVATE'>
-export type Committed = On<'COMMIT' | 'COMMITANDACTIVATE'>
+export type CommitEvent = On<'COMMIT' | 'COMMITANDACTIVATE'>

@@ -15,7 +15,14 @@ import { KeptProposals } from './kept-proposals.js'
 import { protocolVersion } from './learner-handler.js'
 import type { LearnerEffect } from './learner-effects.js'
 import type { LearnerOptions } from './hosted/learner-host.js'
-import type { Activation, Committed, Informed, LearnerEvent, On, Proposed } from './learner-event.js'
+import type {
+  Activation,
+  CommitEvent,
+  InformEvent,
+  LearnerEvent,
+  On,
+  ProposalEvent,
+} from './learner-event.js'
 import type { DatabaseAfter } from './leaving.js'
 import { readConfiguration } from './reconfigured.js'
 
@@ -160,33 +167,33 @@ export class LearnerRole {
     this.effects.push({ type: 'RECEIVE_SNAPSHOT', zxid })
   }
 
-  isInSnapshot(event: Proposed | Committed): boolean {
+  isInSnapshot(event: ProposalEvent | CommitEvent): boolean {
     return ('transaction' in event ? event.transaction.header.zxid : event.zxid) <= this.snapshotZxid
   }
 
   /** BROADCAST-43: after a gap in the zxids, this server would lack a transaction that its last zxid claims. */
-  isNextProposal({ transaction }: Proposed): boolean {
+  isNextProposal({ transaction }: ProposalEvent): boolean {
     return this.kept.isNext(transaction)
   }
 
-  isNextInform(event: Informed): boolean {
+  isNextInform(event: InformEvent): boolean {
     return this.isObserver && this.kept.isAllCommitted && this.isNextProposal(event)
   }
 
-  isDiffAndNextInform(event: Informed): boolean {
+  isDiffAndNextInform(event: InformEvent): boolean {
     return this.isDiff && this.isNextInform(event)
   }
 
   /** BROADCAST-44, BROADCAST-55: a COMMIT names the oldest that is not committed. */
-  isNextCommit({ zxid }: Committed): boolean {
+  isNextCommit({ zxid }: CommitEvent): boolean {
     return this.kept.nextCommit === zxid
   }
 
-  isDiffAndNextCommit(event: Committed): boolean {
+  isDiffAndNextCommit(event: CommitEvent): boolean {
     return this.isDiff && this.isNextCommit(event)
   }
 
-  keepProposal({ transaction }: Proposed): void {
+  keepProposal({ transaction }: ProposalEvent): void {
     this.kept.keep(transaction)
   }
 
@@ -336,7 +343,7 @@ export class LearnerRole {
   }
 
   /** BROADCAST-56 */
-  logInform(event: Informed): void {
+  logInform(event: InformEvent): void {
     this.keepProposal(event)
     this.log(event.transaction)
     this.commitOldest()

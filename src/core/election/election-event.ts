@@ -2,8 +2,7 @@
 import type { PeerState } from '../wire/peer/notification.js'
 import type { History, Vote } from './vote.js'
 
-/** A notification from another server. */
-export interface Heard {
+export interface PeerNotification {
   readonly from: bigint
   readonly state: PeerState
   readonly vote: Vote
@@ -14,7 +13,7 @@ export type ElectionEvent =
   | { readonly type: 'LOOK'; readonly history: History }
   /** The voters have changed during a search (ELECTION-77). */
   | { readonly type: 'RECONFIGURED'; readonly history: History }
-  | { readonly type: 'NOTIFICATION'; readonly heard: Heard }
+  | { readonly type: 'NOTIFICATION'; readonly heard: PeerNotification }
   /** Votes are to be counted (ELECTION-42). */
   | { readonly type: 'COUNT' }
   /** No notification has arrived for a while (ELECTION-35). */

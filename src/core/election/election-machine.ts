@@ -1,5 +1,5 @@
 /**
- * One server's states in fast leader election. Guards and actions are methods of `Voting`. Of several transitions for an event,
+ * One server's states in fast leader election. Guards and actions are methods of `VoterState`. Of several transitions for an event,
  * the first whose guard holds is taken.
  *
  * `counting` and `decided` are transient: `election.ts` sends COUNT and DECIDE at once. A round is Apache's `logicalclock`.
@@ -7,7 +7,7 @@
 import { setup } from 'xstate'
 import { methodsOf } from '../machine/methods-of.js'
 import type { ElectionEvent } from './election-event.js'
-import type { Voting } from './voting.js'
+import type { VoterState } from './voting.js'
 
 /** The transitions of a server that has a leader. It answers looking servers with its vote, so that they can join. */
 const settled = <const Answer extends string>(answer: Answer) =>
@@ -22,12 +22,12 @@ const settled = <const Answer extends string>(answer: Answer) =>
   }) as const
 
 export const electionMachine = setup({
-  types: { context: {} as Voting, events: {} as ElectionEvent },
+  types: { context: {} as VoterState, events: {} as ElectionEvent },
   // Each guard or action calls the context's method of the same name.
-  ...methodsOf<Voting, ElectionEvent>(),
+  ...methodsOf<VoterState, ElectionEvent>(),
 }).createMachine({
   id: 'election',
-  context: {} as Voting,
+  context: {} as VoterState,
   initial: 'stopped',
   on: {
     // In a reconfiguration, the outgoing leader has named its successor. No votes are counted.

@@ -13,7 +13,7 @@ import type { ElectionOptions } from './election-options.js'
 import type { ElectionEffect, ElectionInput } from './election-steps.js'
 import { type RepetitionIntervals, ElectionTimes, finalizeWaitMs } from './election-times.js'
 import type { Vote } from './vote.js'
-import { Voting } from './voting.js'
+import { VoterState } from './voting.js'
 
 const machine = compile(electionMachine)
 const counting = machine.stateOf('looking.counting')
@@ -25,7 +25,7 @@ const leading = machine.stateOf('leading')
 export class Election {
   private stateNumber = machine.initial
   private readonly times: ElectionTimes
-  private readonly voting: Voting
+  private readonly voting: VoterState
   /** When a connection to a server failed (ELECTION-49). */
   private readonly unreachableAt = new Map<bigint, number>()
   /** The effects of the current step. */
@@ -33,7 +33,7 @@ export class Election {
 
   constructor(options: ElectionOptions, intervals?: RepetitionIntervals) {
     this.times = new ElectionTimes(intervals)
-    this.voting = new Voting(
+    this.voting = new VoterState(
       options,
       (to, notification) => void this.effects.push({ type: 'SEND', to, notification }),
       this.times,

@@ -6,10 +6,10 @@
  * `outofelection`.
  */
 import type { PeerState } from '../wire/peer/notification.js'
-import type { Heard } from './election-event.js'
+import type { PeerNotification } from './election-event.js'
 import { isSameVote, type Vote } from './vote.js'
 
-type Votes = Map<bigint, Heard>
+type Votes = Map<bigint, PeerNotification>
 
 export class Tally {
   /** The votes of this round, by sender. */
@@ -27,13 +27,13 @@ export class Tally {
   }
 
   /** ELECTION-41 */
-  record(heard: Heard): void {
-    this.received.set(heard.from, heard)
+  record(notification: PeerNotification): void {
+    this.received.set(notification.from, notification)
   }
 
   /** ELECTION-51, ELECTION-55 */
-  recordEstablished(heard: Heard): void {
-    this.established.set(heard.from, heard)
+  recordEstablished(notification: PeerNotification): void {
+    this.established.set(notification.from, notification)
   }
 
   /** The senders of a vote in this round. */
@@ -47,14 +47,14 @@ export class Tally {
    * ELECTION-52: the servers that support a claim in its round, its sender among them. A looking server must have exactly
    * the same vote. For the others the same leader is enough, because their epochs may have changed since.
    */
-  supportersInRound(claim: Heard): Set<bigint> {
+  supportersInRound(claim: PeerNotification): Set<bigint> {
     return sendersOf(this.received, claim, ({ state, vote }) =>
       state === 'LOOKING' ? isSameVote(vote, claim.vote) : vote.leader === claim.vote.leader,
     )
   }
 
   /** ELECTION-54: the servers that support a claim in any round, its sender among them. */
-  supportersOutside(claim: Heard): Set<bigint> {
+  supportersOutside(claim: PeerNotification): Set<bigint> {
     const { leader, peerEpoch } = claim.vote
     return sendersOf(
       this.established,
@@ -67,12 +67,12 @@ export class Tally {
    * ELECTION-53: whether the leader in a claim of this round has announced that it leads. Otherwise stale votes could elect a
    * crashed leader again and again.
    */
-  hasLeaderInRound(claim: Heard): boolean {
+  hasLeaderInRound(claim: PeerNotification): boolean {
     return hasLeader(this.received, claim)
   }
 
   /** Whether the leader in a claim has announced in any round that it leads. */
-  hasLeaderOutside(claim: Heard): boolean {
+  hasLeaderOutside(claim: PeerNotification): boolean {
     return hasLeader(this.established, claim)
   }
 }
@@ -83,14 +83,18 @@ export function isSettled(state: PeerState): boolean {
 }
 
 /** The senders whose last notification counts, where the claim replaces its sender's earlier one. */
-function sendersOf(votes: Votes, claim: Heard, counts: (heard: Heard) => boolean): Set<bigint> {
+function sendersOf(
+  votes: Votes,
+  claim: PeerNotification,
+  counts: (notification: PeerNotification) => boolean,
+): Set<bigint> {
   const senders = new Set<bigint>()
   for (const [sid, heard] of votes) if (sid !== claim.from && counts(heard)) senders.add(sid)
   if (counts(claim)) senders.add(claim.from)
   return senders
 }
 
-function hasLeader(votes: Votes, claim: Heard): boolean {
+function hasLeader(votes: Votes, claim: PeerNotification): boolean {
   const { leader } = claim.vote
   const last = claim.from === leader ? claim : votes.get(leader)
   return last?.state === 'LEADING'

@@ -8,16 +8,16 @@
  * lead already (`isSettled`). Apache calls them `recvset` and `outofelection`.
  */
 import type { PeerState } from '../wire/peer/notification.js'
-import type { ElectionEvent, Heard } from './election-event.js'
+import type { ElectionEvent, PeerNotification } from './election-event.js'
 import type { ElectionOptions } from './election-options.js'
 import type { SentNotification } from './election-steps.js'
 import type { ElectionTimes } from './election-times.js'
 import { isSettled, Tally } from './tally.js'
 import { type History, isGreater, isSameVote, nobody, observersVote, unknownZxid, type Vote } from './vote.js'
 
-type Notified = Extract<ElectionEvent, { readonly type: 'NOTIFICATION' }>
+type NotificationEvent = Extract<ElectionEvent, { readonly type: 'NOTIFICATION' }>
 
-export class Voting {
+export class VoterState {
   /** The logical clock; 0 before the first round (ELECTION-16), and so again after a crash (ELECTION-25). */
   round = 0n
   /** While looking, the proposal; afterwards, the vote for the elected leader. */
@@ -41,17 +41,17 @@ export class Voting {
   // --- guards ---
 
   /** ELECTION-62 */
-  isFromNonVoter({ heard }: Notified): boolean {
+  isFromNonVoter({ heard }: NotificationEvent): boolean {
     return !this.options.voters.has(heard.from)
   }
 
   /** ELECTION-36 */
-  isFromLooking({ heard }: Notified): boolean {
+  isFromLooking({ heard }: NotificationEvent): boolean {
     return heard.state === 'LOOKING'
   }
 
   /** ELECTION-33: whether the sender is in an earlier round. Its vote is stale, so it is answered and not counted. */
-  isLagging({ heard }: Notified): boolean {
+  isLagging({ heard }: NotificationEvent): boolean {
     return heard.state === 'LOOKING' && heard.round < this.round && !this.joinsAnyRound
   }
 
@@ -59,7 +59,7 @@ export class Voting {
    * ELECTION-32: a server that may have lost its data takes no part. It could complete a quorum in which nobody has a committed
    * write.
    */
-  isIgnored({ heard }: Notified): boolean {
+  isIgnored({ heard }: NotificationEvent): boolean {
     const { state, vote } = heard
     if (state === 'OBSERVING') return true
     if (!this.options.voters.has(vote.leader) && !this.isFromObserverAhead(heard)) return true
@@ -67,22 +67,22 @@ export class Voting {
   }
 
   /** ELECTION-34: whether to switch to the sender's round. A joining server without a candidate adopts an earlier one too. */
-  isOfLaterRound({ heard: { state, round } }: Notified): boolean {
+  isOfLaterRound({ heard: { state, round } }: NotificationEvent): boolean {
     return state === 'LOOKING' && (round > this.round || (round < this.round && this.joinsAnyRound))
   }
 
   /** ELECTION-40 */
-  isBetterProposal(event: Notified): boolean {
+  isBetterProposal(event: NotificationEvent): boolean {
     return this.isFromLooking(event) && this.isBetterThanMine(event)
   }
 
   /** ELECTION-44 */
-  isLaggingVoter(event: Notified): boolean {
+  isLaggingVoter(event: NotificationEvent): boolean {
     return this.isLagging(event) && !this.isFromNonVoter(event)
   }
 
   /** ELECTION-44: a vote that isn't better, of any round and state, changes nothing during the wait. */
-  isNothingBetter(event: Notified): boolean {
+  isNothingBetter(event: NotificationEvent): boolean {
     return !this.isFromNonVoter(event) && !this.isLagging(event) && !this.isBetterThanMine(event)
   }
 
@@ -90,7 +90,7 @@ export class Voting {
    * ELECTION-52: whether a quorum of this round supports the sender's leader, which is known to lead. If that leader is
    * this server, it confirms that itself. Any other must have announced LEADING.
    */
-  isDecidedInRound({ heard }: Notified): boolean {
+  isDecidedInRound({ heard }: NotificationEvent): boolean {
     if (!isSettled(heard.state) || heard.round !== this.round) return false
     const supporters = this.tally.supportersInRound(heard)
     if (!this.options.isObserver && isSameVote(this.vote!, heard.vote)) supporters.add(this.options.sid)
@@ -101,7 +101,7 @@ export class Voting {
   }
 
   /** ELECTION-54, RECONFIGURATION-44: whether a quorum already follows the sender's leader, in whatever round. */
-  isDecidedOutside({ heard }: Notified): boolean {
+  isDecidedOutside({ heard }: NotificationEvent): boolean {
     if (!isSettled(heard.state)) return false
     const supporters = this.tally.supportersOutside(heard)
     if (!(this.options.isActiveQuorum?.(supporters) ?? this.options.isQuorum(supporters))) return false
@@ -159,19 +159,19 @@ export class Voting {
   }
 
   /** ELECTION-40 */
-  adopt(event: Notified): void {
+  adopt(event: NotificationEvent): void {
     this.record(event)
     this.vote = event.heard.vote
     this.sendToAll()
   }
 
   /** ELECTION-41 */
-  record({ heard }: Notified): void {
+  record({ heard }: NotificationEvent): void {
     this.tally.record(heard)
   }
 
   /** ELECTION-34: drops the votes of the earlier round, and takes the better of the received and its own first vote. */
-  joinRound({ heard }: Notified): void {
+  joinRound({ heard }: NotificationEvent): void {
     const first = this.initialVote(this.history)
     this.round = heard.round
     this.vote = this.isBetter(heard.vote, first) ? heard.vote : first
@@ -183,27 +183,27 @@ export class Voting {
   }
 
   /** ELECTION-33 */
-  answerLagging({ heard }: Notified): void {
+  answerLagging({ heard }: NotificationEvent): void {
     this.send(heard.from, this.notification('LOOKING', this.vote!))
   }
 
   /** ELECTION-36: the answer has the state of the server's role (ELECTION-15). */
-  answerAsLeader({ heard }: Notified): void {
+  answerAsLeader({ heard }: NotificationEvent): void {
     this.send(heard.from, this.notification('LEADING', this.vote!))
   }
 
   /** ELECTION-36: a reconfiguration can give a learner a vote, or take it away, after the election. */
-  answerAsLearner({ heard }: Notified): void {
+  answerAsLearner({ heard }: NotificationEvent): void {
     this.send(heard.from, this.notification(this.isVoter() ? 'FOLLOWING' : 'OBSERVING', this.vote!))
   }
 
   /** ELECTION-62: a looking server answers an observer with the vote for its previous leader. */
-  answerNonVoter({ heard }: Notified): void {
+  answerNonVoter({ heard }: NotificationEvent): void {
     this.send(heard.from, this.notification('LOOKING', this.previousVote ?? this.initialVote(this.history)))
   }
 
   /** ELECTION-51, ELECTION-55 */
-  recordEstablished({ heard }: Notified): void {
+  recordEstablished({ heard }: NotificationEvent): void {
     this.tally.recordEstablished(heard)
     if (heard.round === this.round) this.tally.record(heard)
   }
@@ -221,14 +221,14 @@ export class Voting {
   }
 
   /** ELECTION-52, ELECTION-56: adopts the leader that a quorum has elected in this round. */
-  followRound({ heard }: Notified): void {
+  followRound({ heard }: NotificationEvent): void {
     this.supporters.clear()
     this.vote = heard.vote
     this.endRound()
   }
 
   /** ELECTION-54, ELECTION-56: adopts the leader that a quorum follows already, and the round of its election. */
-  followEstablished({ heard }: Notified): void {
+  followEstablished({ heard }: NotificationEvent): void {
     this.supporters.clear()
     this.vote = heard.vote
     this.round = heard.round
@@ -262,7 +262,7 @@ export class Voting {
   }
 
   /** ELECTION-28: whether an observer that doesn't know of its pending promotion has begun a later round. */
-  private isFromObserverAhead({ from, state, vote, round }: Heard): boolean {
+  private isFromObserverAhead({ from, state, vote, round }: PeerNotification): boolean {
     const isFirstVote = state === 'LOOKING' && vote.zxid === observersVote.zxid
     return isFirstVote && round > this.round && !this.options.isActive(from)
   }
@@ -284,7 +284,7 @@ export class Voting {
     return isObserver ? observersVote : { leader: isJoining ? nobody : sid, zxid, peerEpoch }
   }
 
-  private isBetterThanMine({ heard }: Notified): boolean {
+  private isBetterThanMine({ heard }: NotificationEvent): boolean {
     return this.isBetter(heard.vote, this.vote!)
   }
 
@@ -301,7 +301,7 @@ export class Voting {
    * ELECTION-53: whether this server accepts that others follow it, which it does only in its own round. Undefined if the vote
    * is for another server.
    */
-  private confirmsOwnLeadership({ vote, round }: Heard): boolean | undefined {
+  private confirmsOwnLeadership({ vote, round }: PeerNotification): boolean | undefined {
     return vote.leader === this.options.sid ? round === this.round : undefined
   }
 

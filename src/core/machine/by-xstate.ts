@@ -13,7 +13,7 @@ export function stepByXstate(
 ): { readonly after: AnyMachineSnapshot; readonly called: readonly string[] } {
   const [after, actions] = transition(machine, before, event)
   const called: string[] = []
-  for (const { type, info, params, exec } of actions as readonly Executable[]) {
+  for (const { type, info, params, exec } of actions as readonly ExecutableAction[]) {
     if (type === 'xstate.log' || (type === 'xstate.raise' && params?.delay === undefined)) continue
     if (type.startsWith('xstate.'))
       throw new CompileError(
@@ -25,7 +25,7 @@ export function stepByXstate(
   return { after, called }
 }
 
-interface Executable {
+interface ExecutableAction {
   readonly type: string
   readonly info: unknown
   readonly params: { readonly delay?: number } | undefined

@@ -16,12 +16,12 @@ import { isSameValue } from './same-value.js'
 import { CompileError } from './structure.js'
 
 /** The context after an event; null when no transition takes it. */
-export type Steady<Machine extends AnyStateMachine> = (
+export type SteadyStep<Machine extends AnyStateMachine> = (
   context: ContextFrom<Machine>,
   event: EventFrom<Machine>,
 ) => ContextFrom<Machine> | null
 
-export function steady<Machine extends AnyStateMachine>(machine: Machine): Steady<Machine> {
+export function steady<Machine extends AnyStateMachine>(machine: Machine): SteadyStep<Machine> {
   const one = withOneState(machine)
   return one === null ? steadyByXstate(machine) : stepOf<Machine>(compilePure(one))
 }
@@ -30,7 +30,7 @@ export function steady<Machine extends AnyStateMachine>(machine: Machine): Stead
 export function stepOf<Machine extends AnyStateMachine>({
   step,
   values: [only],
-}: PureMachine<object, { readonly type: string }>): Steady<Machine> {
+}: PureMachine<object, { readonly type: string }>): SteadyStep<Machine> {
   return (context, event) =>
     (step(only!, context as object, event)?.context ?? null) as ContextFrom<Machine> | null
 }
@@ -47,7 +47,7 @@ export function withOneState(machine: AnyStateMachine): AnyStateMachine | null {
 }
 
 /** The same by xstate. */
-export function steadyByXstate<Machine extends AnyStateMachine>(machine: Machine): Steady<Machine> {
+export function steadyByXstate<Machine extends AnyStateMachine>(machine: Machine): SteadyStep<Machine> {
   const { value } = machine.getInitialSnapshot(undefined as never)
   return (context, event) => {
     const before = (machine as AnyStateMachine).resolveState({ value, context })

@@ -142,7 +142,7 @@ function compileTransition(
   const guard = guardOf(machine, transition, leaf)
   return {
     definition: transition,
-    check: guard && bindCall(guard.call as Given, guard.params),
+    check: guard && bindCall(guard.call as XstateFunction, guard.params),
     run: actionCalls(machine, actions, transition.source),
     target: numberOf(numbers, after),
   }
@@ -155,18 +155,18 @@ function actionCalls(machine: AnyStateMachine, actions: readonly unknown[], at: 
         `${at.id}: action ${type} is one of xstate's own; implementation actions change the context in place`,
       )
     }
-    return bindCall(call as Given, params)
+    return bindCall(call as XstateFunction, params)
   })
 }
 
 /** A guard or an action in xstate's form. `method`: the context's method that it calls (`methodsOf`). */
-interface Given {
+interface XstateFunction {
   (args: { readonly context: object; readonly event: unknown }, params: Params): unknown
   readonly method?: string
 }
 
 /** Finds a method once for each class of contexts: a lookup by name in each call would slow down every request. */
-function bindCall(given: Given, params: Params): Call {
+function bindCall(given: XstateFunction, params: Params): Call {
   const { method: name } = given
   if (name === undefined) return (context, event) => given({ context, event }, params)
   let known: unknown

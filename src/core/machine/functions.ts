@@ -10,13 +10,13 @@ export interface Args {
 export type Call = (args: Args, params: Params) => unknown
 
 /** A guard or an action: `call(args, params)` runs it. */
-export interface Resolved {
+export interface ResolvedFunction {
   readonly type: string
   readonly call: Call
   readonly params: Params
 }
 
-export interface ResolvedAction extends Resolved {
+export interface ResolvedAction extends ResolvedFunction {
   /** Whether it is an `assign`, whose call returns the fields that change. */
   readonly assigns: boolean
 }
@@ -32,7 +32,7 @@ export function guardOf(machine: AnyStateMachine, transition: Transition, leaf: 
   const at: string = transition.source.id
   const what = `${at}: a guard on ${transition.eventType || 'always'}`
 
-  function resolve(guard: unknown, aliases: readonly string[]): Resolved {
+  function resolve(guard: unknown, aliases: readonly string[]): ResolvedFunction {
     if (typeof guard === 'function')
       return { type: guard.name || 'inline', call: callOf(guard, aliases), params: undefined }
     const { type, params } = reference(guard, what)
@@ -129,7 +129,7 @@ function compileAssignment(assignment: unknown): Call {
     )
 }
 
-function withParams(type: string, call: Call, params: unknown): Resolved {
+function withParams(type: string, call: Call, params: unknown): ResolvedFunction {
   if (typeof params !== 'function') return { type, call, params: params as Params }
   const compute = params as (args: Args) => Params
   return { type, call: (args) => call(args, compute(args)), params: undefined }

@@ -11,7 +11,7 @@ import type { PosterSource } from '../poster/posters.js'
 /** The file beside the drawings that lists them. */
 export const indexName = 'drawn-from.json'
 
-interface Kept {
+interface DrawingCache {
   readonly digest: string
   readonly files: readonly Omit<DiagramFile, 'text'>[]
 }
@@ -20,10 +20,10 @@ interface Kept {
 export async function drawChanged(registered: RegisteredMachine, folder: string): Promise<DiagramFile[]> {
   const has = (name: string) => existsSync(join(folder, name))
   const read = (name: string) => readFileSync(join(folder, name), 'utf8')
-  const kept = readIndex(folder)[diagramName(registered)]
-  if (kept?.digest !== digestOf(registered) || !kept.files.every(({ name }) => has(name)))
+  const cache = readIndex(folder)[diagramName(registered)]
+  if (cache?.digest !== digestOf(registered) || !cache.files.every(({ name }) => has(name)))
     return draw(registered, 'svg')
-  return kept.files.map((file) => ({ ...file, text: read(file.name) }))
+  return cache.files.map((file) => ({ ...file, text: read(file.name) }))
 }
 
 /** A poster's SVG: that in the folder, unless its machines or the code that draws have changed. */
@@ -33,9 +33,9 @@ export async function drawChangedPoster(poster: PosterSource, folder: string): P
   return isKept ? readFileSync(file, 'utf8') : poster.draw()
 }
 
-function readIndex(folder: string): Readonly<Record<string, Kept>> {
+function readIndex(folder: string): Readonly<Record<string, DrawingCache>> {
   const file = join(folder, indexName)
-  return existsSync(file) ? (JSON.parse(readFileSync(file, 'utf8')) as Record<string, Kept>) : {}
+  return existsSync(file) ? (JSON.parse(readFileSync(file, 'utf8')) as Record<string, DrawingCache>) : {}
 }
 
 /** The text of the index. */
@@ -44,15 +44,15 @@ export function keptIndex(
   posters: readonly PosterSource[] = [],
 ): string {
   const lines = [...drawn].map(([registered, files]) => {
-    const kept: Kept = {
+    const cache: DrawingCache = {
       digest: digestOf(registered),
       files: files.map(({ name, part }) => ({ name, part })),
     }
-    return `  "${diagramName(registered)}": ${JSON.stringify(kept)}`
+    return `  "${diagramName(registered)}": ${JSON.stringify(cache)}`
   })
   for (const poster of posters) {
-    const kept: Kept = { digest: posterDigest(poster), files: [{ name: poster.name, part: '' }] }
-    lines.push(`  "${poster.name}": ${JSON.stringify(kept)}`)
+    const cache: DrawingCache = { digest: posterDigest(poster), files: [{ name: poster.name, part: '' }] }
+    lines.push(`  "${poster.name}": ${JSON.stringify(cache)}`)
   }
   return `{\n${lines.join(',\n')}\n}\n`
 }

@@ -11,7 +11,7 @@ export interface Box {
 }
 
 /** What labels must avoid. */
-export interface Drawn {
+export interface Obstacles {
   readonly arrows: readonly (readonly Segment[])[]
   readonly marks: readonly Box[]
   /** The x of each lifeline. Covering one is allowed, at a cost. */
@@ -28,15 +28,15 @@ const offset = 4
 const stops = 16
 
 /** The best free place for a label beside one of the arrows; null if there is none. */
-export function placeLabel(width: number, own: readonly Segment[], drawn: Drawn): Box | null {
-  const { area, lifelines } = drawn
+export function placeLabel(width: number, own: readonly Segment[], obstacles: Obstacles): Box | null {
+  const { area, lifelines } = obstacles
   const ys = own.flat().map(([, y]) => y)
   const [low, high] = [Math.min(...ys) - 2 * height, Math.max(...ys) + 2 * height]
-  const others = drawn.arrows
+  const others = obstacles.arrows
     .filter((arrow) => arrow !== own)
     .flat()
     .filter(([[, a], [, b]]) => Math.max(a, b) >= low && Math.min(a, b) <= high)
-  const marks = drawn.marks.filter(({ top, bottom }) => bottom >= low && top <= high)
+  const marks = obstacles.marks.filter(({ top, bottom }) => bottom >= low && top <= high)
   const isFree = (box: Box): boolean => {
     const around = grow(box, clearance)
     return (

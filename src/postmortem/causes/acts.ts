@@ -4,7 +4,7 @@ import { epochOf, makeZxid } from '../../core/tree/zxid.js'
 import { fileName } from '../../server/storage/names.js'
 import { skew } from '../commit-evidence.js'
 import type { Evidence } from '../evidence.js'
-import { allRuns, type Scanned } from '../files/scan-server.js'
+import { allRuns, type ServerScan } from '../files/scan-server.js'
 import type { Finding } from '../findings/finding.js'
 import { differentLists, isStandalone, settingIn } from '../members.js'
 import { contains } from '../ranges.js'
@@ -43,7 +43,7 @@ export const isProven = ({ kind }: Act): boolean => !['forceSync', 'trust empty'
 const act = (kind: Act['kind'], servers: readonly { name: string }[], file?: string): Act[] =>
   servers.length === 0 ? [] : [{ kind, servers: namesOf(servers), file }]
 
-const withSetting = (servers: readonly Scanned[], key: string, value: string) =>
+const withSetting = (servers: readonly ServerScan[], key: string, value: string) =>
   servers.filter(({ configuration }) => settingIn(configuration, key) === value)
 
 /** The recorded acts after which a server's tree lacks a part of its own history. */
@@ -99,7 +99,7 @@ export function actsOfLoss(finding: Finding, evidence: Evidence): Act[] {
 }
 
 /** Acts that hid a logged transaction from a start: a changed dataLogDir, or a damaged log. */
-function actsOnLogs(servers: readonly Scanned[], zxid: Zxid, { holes }: Evidence): Act[] {
+function actsOnLogs(servers: readonly ServerScan[], zxid: Zxid, { holes }: Evidence): Act[] {
   const moved = servers.filter(({ unusedLogs = [], dropped }) =>
     dropped.some(({ file, last }) => last >= zxid && unusedLogs.some((folder) => file.startsWith(folder))),
   )
@@ -111,7 +111,7 @@ function actsOnLogs(servers: readonly Scanned[], zxid: Zxid, { holes }: Evidence
 }
 
 /** Whether a server can have written a transaction without the others, by its zoo.cfg, its own log or the epoch. */
-export function ranStandalone(server: Scanned, zxid: Zxid): boolean {
+export function ranStandalone(server: ServerScan, zxid: Zxid): boolean {
   let isAlone = false
   for (const line of linesOf(server)) {
     if (line.kind === 'start' && line.isStandalone === true) isAlone = true
@@ -127,8 +127,8 @@ export function ranStandalone(server: Scanned, zxid: Zxid): boolean {
 /**
  * The servers whose history began (zxid 0x100000001) after another server already had a transaction. `skew` allows for clocks.
  */
-export function begunLater(servers: readonly Scanned[]): Scanned[] {
-  const originOf = ({ runs }: Scanned) => runs.find(({ first }) => first === makeZxid(1, 1))?.firstTime
+export function begunLater(servers: readonly ServerScan[]): ServerScan[] {
+  const originOf = ({ runs }: ServerScan) => runs.find(({ first }) => first === makeZxid(1, 1))?.firstTime
   const begins = servers.map((each) => originOf(each) ?? (each.runs[0]?.firstTime ?? Infinity) + skew)
   return servers.filter((server) => (originOf(server) ?? 0) > Math.min(...begins))
 }

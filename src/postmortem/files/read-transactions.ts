@@ -4,7 +4,7 @@ import { LogReader } from '../../server/storage/log/log-reader.js'
 import type { Transaction } from '../../core/tree/txn.js'
 import { contains, earlier, type Range } from '../ranges.js'
 import type { Run } from './scan-server.js'
-import type { Reading } from './server-files.js'
+import type { ReadOptions } from './server-files.js'
 
 /** A part of a run. */
 export interface Segment extends Range {
@@ -33,7 +33,7 @@ export function segmentsOf(range: Range, runs: readonly Run[]): Segment[] {
 /** Decodes a segment. A record with a valid checksum that can't be decoded is skipped, and noted as a problem of its server. */
 export function* transactionsOf(
   { run, first, last }: Segment,
-  { progress }: Reading,
+  { progress }: ReadOptions,
 ): Generator<Transaction> {
   const log = new LogReader(run.server.disk, run.file)
   try {
@@ -66,7 +66,11 @@ function skipRecord({ server, file }: Run, log: LogReader, zxid: Zxid): boolean 
   return log.next(zxid).kind === 'earlier'
 }
 
-export function transactionAt(zxid: Zxid, runs: readonly Run[], reading: Reading): Transaction | undefined {
+export function transactionAt(
+  zxid: Zxid,
+  runs: readonly Run[],
+  options: ReadOptions,
+): Transaction | undefined {
   const [segment] = segmentsOf({ first: zxid, last: zxid }, runs)
-  return segment && [...transactionsOf(segment, reading)][0]
+  return segment && [...transactionsOf(segment, options)][0]
 }

@@ -10,11 +10,11 @@ import { withPlace } from '../../core/tree/records/column.js'
 import type { TxnHeader } from '../../core/tree/txn.js'
 import { epochOf, formatHex } from '../../core/tree/zxid.js'
 import { later, type Range } from '../ranges.js'
-import { logsAmong, type Reading, type ServerFiles } from './server-files.js'
+import { logsAmong, type ReadOptions, type ServerFiles } from './server-files.js'
 
 /** Transactions that follow each other in one file. */
 export interface Run extends Range {
-  readonly server: Scanned
+  readonly server: ServerScan
   readonly file: string
   /** The offset of its first record. */
   readonly at: number
@@ -28,7 +28,7 @@ export interface Run extends Range {
 }
 
 /** A record of special interest, such as a reconfiguration. */
-export interface Notable {
+export interface NotableRecord {
   readonly kind: 'reconfig' | 'lone check' | 'long closeSession' | 'long write'
   readonly zxid: Zxid
   readonly file: string
@@ -40,14 +40,14 @@ export interface Defect {
   readonly file: string
 }
 
-export interface Scanned extends ServerFiles {
+export interface ServerScan extends ServerFiles {
   /** In the order of the files. */
   runs: Run[]
   /** Runs that no start reads: those that zoospec's server set aside at a TRUNC or SNAP, and those of former dataLogDirs. */
   dropped: Run[]
   /** The snapshots that were set aside. Their names are relative to the folder of snapshots. */
   droppedSnapshots: readonly NamedFile[]
-  readonly notables: Notable[]
+  readonly notables: NotableRecord[]
   /** Oldest first. */
   snapshotFiles: readonly NamedFile[]
   /** Messages about damaged files, worded as by `log verify`. */
@@ -61,24 +61,25 @@ export interface Scanned extends ServerFiles {
   currentEpoch: number
 }
 
-export const hasFiles = ({ runs, dropped, snapshotFiles }: Scanned): boolean =>
+export const hasFiles = ({ runs, dropped, snapshotFiles }: ServerScan): boolean =>
   runs.length + dropped.length + snapshotFiles.length > 0
 
-export const allRuns = ({ runs, dropped }: Scanned): Run[] => [...runs, ...dropped]
+export const allRuns = ({ runs, dropped }: ServerScan): Run[] => [...runs, ...dropped]
 
 /** The last zxid of each run and snapshot that it hasn't dropped. */
-export const keptEnds = ({ runs, snapshotFiles }: Pick<Scanned, 'runs' | 'snapshotFiles'>): Zxid[] =>
+export const keptEnds = ({ runs, snapshotFiles }: Pick<ServerScan, 'runs' | 'snapshotFiles'>): Zxid[] =>
   runs.map(({ last }) => last).concat(snapshotFiles.map(({ zxid }) => zxid))
 
-export const droppedEnds = ({ dropped, droppedSnapshots }: Scanned): Zxid[] =>
+export const droppedEnds = ({ dropped, droppedSnapshots }: ServerScan): Zxid[] =>
   keptEnds({ runs: dropped, snapshotFiles: droppedSnapshots })
 
-export const reconfigsOf = ({ notables }: Scanned): Zxid[] =>
+export const reconfigsOf = ({ notables }: ServerScan): Zxid[] =>
   notables.filter(({ kind }) => kind === 'reconfig').map(({ zxid }) => zxid)
 
-export const lastTimeOf = ({ runs }: Scanned): number => Math.max(0, ...runs.map(({ lastTime }) => lastTime))
+export const lastTimeOf = ({ runs }: ServerScan): number =>
+  Math.max(0, ...runs.map(({ lastTime }) => lastTime))
 
-export function noteBadSnapshot({ snapshots, problems }: Scanned, name: string, error: unknown): void {
+export function noteBadSnapshot({ snapshots, problems }: ServerScan, name: string, error: unknown): void {
   const problem = `${inFolder(snapshots, name)}: no whole snapshot: ${reasonOf(error)}`
   if (!problems.includes(problem)) problems.push(problem)
 }
@@ -88,7 +89,7 @@ export const maxRecordSize = 2 * 0xf_ffff
 /** The largest zxid. With it, `LogReader.next` decodes no transaction, and reports each valid record as `earlier`. */
 const everything = (1n << 63n) - 1n
 
-export function scanServer(given: ServerFiles, { progress }: Reading): Scanned {
+export function scanServer(given: ServerFiles, { progress }: ReadOptions): ServerScan {
   const files = withLogsInDataDir(given) ?? given
   const { disk, snapshots, logs, name } = files
   const names = disk.list(snapshots)
@@ -112,7 +113,7 @@ export function scanServer(given: ServerFiles, { progress }: Reading): Scanned {
       name: inFolder(folder, file.name),
     })),
   )
-  const server: Scanned = {
+  const server: ServerScan = {
     ...files,
     snapshotFiles,
     droppedSnapshots,
@@ -164,7 +165,7 @@ function withLogsInDataDir(files: ServerFiles): ServerFiles | undefined {
 }
 
 /** A log is named for its first transaction. One with another name is none of this server's, and harmless if no start reads it. */
-function leaveOutStrayLogs(server: Scanned): void {
+function leaveOutStrayLogs(server: ServerScan): void {
   const logs = logsAmong(server.disk.list(server.logs))
   // A start may have to use the snapshot before the newest.
   const read = logsAfter(logs, server.snapshotFiles.slice(-2)[0]?.zxid ?? -1n)
@@ -191,7 +192,7 @@ class LogScan {
   private told = 0
 
   constructor(
-    private readonly server: Scanned,
+    private readonly server: ServerScan,
     private readonly file: string,
     private readonly runs: Run[],
     private readonly progress: (bytes: number) => void,
@@ -277,7 +278,7 @@ class LogScan {
   }
 }
 
-function notableKind(type: number, size: number): Notable['kind'] | undefined {
+function notableKind(type: number, size: number): NotableRecord['kind'] | undefined {
   if (type === OpCode.reconfig) return 'reconfig'
   if (type === OpCode.check) return 'lone check'
   if (size <= maxRecordSize) return undefined

@@ -36,7 +36,7 @@ export function logsAmong(names: readonly string[]): NamedFile[] {
   return found.sort((a, b) => byZxid(a.zxid, b.zxid))
 }
 
-export interface Reading {
+export interface ReadOptions {
   readonly compression: Compression
   /** Called now and then with the work that is under way, and the bytes of it that were read since the last call. */
   readonly progress: (work: string, bytes: number) => void

@@ -8,10 +8,10 @@
  */
 import { counterOf, epochOf, makeZxid } from '../../core/tree/zxid.js'
 import { outlastsSyncLimit, signOfCommit, timeOf, winningVote } from '../commit-evidence.js'
-import type { Compared } from '../compare-servers.js'
+import type { ComparedServer } from '../compare-servers.js'
 import { newestCandidate } from '../electorate.js'
 import type { Evidence } from '../evidence.js'
-import { hasFiles, type Scanned } from '../files/scan-server.js'
+import { hasFiles, type ServerScan } from '../files/scan-server.js'
 import { sidesOf } from '../log-traces.js'
 import { byZxid, overlap } from '../ranges.js'
 import { groupBy } from '../group-by.js'
@@ -49,7 +49,7 @@ export function* brokenHistory(evidence: Evidence): Generator<Finding> {
  */
 export function* wrongDigests(wrong: readonly string[], evidence: Evidence): Generator<Finding> {
   const { compared, events, history } = evidence
-  const isSuspect = ({ server, wrongDigest }: Compared): boolean => {
+  const isSuspect = ({ server, wrongDigest }: ComparedServer): boolean => {
     if (wrongDigest === undefined || wrong.includes(server.name)) return false
     const vote = winningVote(epochOf(wrongDigest), events)
     if (vote?.zxid === undefined || vote.zxid >= wrongDigest || history.excludes(vote.zxid)) return true
@@ -91,10 +91,10 @@ function* minority({ servers, history, electorate, events, reading }: Evidence):
   const holders = servers.filter(({ last }) => history.upTo(last) > reached)
   // A server's logs normally reach its newest snapshot. A single snapshot is exempt: that is what a SNAP leaves on zoospec's
   // server.
-  const lacksLogs = ({ runs, snapshotFiles, last }: Scanned) =>
+  const lacksLogs = ({ runs, snapshotFiles, last }: ServerScan) =>
     snapshotFiles.length > 1 && counterOf(last) !== 0n && runs.every((run) => run.last < last)
   const written = timeOf(tail, holders, reading) ?? Infinity
-  const isLater = (server: Scanned) =>
+  const isLater = (server: ServerScan) =>
     !hasFiles(server) || events.some((event) => event.server === server.name && event.time > written)
   const isCommitted = () =>
     newestCandidate(servers, history, electorate) === undefined ||

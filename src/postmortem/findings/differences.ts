@@ -25,7 +25,10 @@ type Group = Difference['states'][number]
 type Deviation = Pick<Change, 'op' | 'zxid'> & { readonly isExtra?: boolean }
 
 /** `state`: such as `missing on server 3`. */
-export type Explained = Omit<Difference, 'cause' | 'symptom'> & { readonly state: string; finding: Finding }
+export type DifferenceDescription = Omit<Difference, 'cause' | 'symptom'> & {
+  readonly state: string
+  finding: Finding
+}
 
 /** @param known the findings so far, which may explain a difference @returns also the further findings */
 export function explainDifferences(known: readonly Finding[], evidence: Evidence) {
@@ -54,7 +57,12 @@ export function explainDifferences(known: readonly Finding[], evidence: Evidence
 const identityOf = ({ kind, servers, range }: Finding): string =>
   [kind, ...servers, kind === 'hole' || kind === 'repetition' ? range.first : ''].join()
 
-function explain(path: string, changes: Change[], known: readonly Finding[], evidence: Evidence): Explained {
+function explain(
+  path: string,
+  changes: Change[],
+  known: readonly Finding[],
+  evidence: Evidence,
+): DifferenceDescription {
   const states = groupsOf(evidence.differing.get(path)!)
   const deviations = states.flatMap((group) => {
     // With a single group all servers agree, and all lack a committed write ("unserved").

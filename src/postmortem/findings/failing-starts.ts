@@ -10,7 +10,7 @@ import { epochOf } from '../../core/tree/zxid.js'
 import { inFolder } from '../../server/storage/disk.js'
 import { logsAfter, sorted } from '../../server/storage/names.js'
 import type { Evidence } from '../evidence.js'
-import { lastTimeOf, type Scanned } from '../files/scan-server.js'
+import { lastTimeOf, type ServerScan } from '../files/scan-server.js'
 import { logsAmong, unpackedName } from '../files/server-files.js'
 import { differentLists, isStandalone, portsIn, settingIn, sidsIn, votersIn } from '../members.js'
 import { groupBy } from '../group-by.js'
@@ -43,13 +43,13 @@ export function* failingStarts(evidence: Evidence): Generator<Finding> {
 }
 
 /** The transaction logs that a start replays after the newest snapshot. */
-export function logsOfStart({ disk, logs, snapshotFiles }: Scanned): string[] {
+export function logsOfStart({ disk, logs, snapshotFiles }: ServerScan): string[] {
   const read = logsAfter(logsAmong(disk.list(logs).map(unpackedName)), snapshotFiles.at(-1)?.zxid ?? -1n)
   return read.map(({ name }) => inFolder(logs, name))
 }
 
 /** A server that seems to have recovered is still suspect if it is behind, and has logged nothing since. */
-function* ofFatalLines({ name, last }: Scanned, lines: readonly FatalLine[], { history }: Evidence) {
+function* ofFatalLines({ name, last }: ServerScan, lines: readonly FatalLine[], { history }: Evidence) {
   const isBehind = history.upTo(last) < history.head
   const line =
     lines.find(isLasting) ??
@@ -63,7 +63,7 @@ function* ofFatalLines({ name, last }: Scanned, lines: readonly FatalLine[], { h
 const isLasting = ({ hasRecovered, hasLogged }: FatalLine): boolean => !hasRecovered && !hasLogged
 
 /** Checks the epoch files. PROOF-32 requires acceptedEpoch ≥ currentEpoch ≥ the epoch of the last zxid. */
-function inEpochs(server: Scanned, others: readonly Scanned[], { history }: Evidence): Trace[] {
+function inEpochs(server: ServerScan, others: readonly ServerScan[], { history }: Evidence): Trace[] {
   const { name, snapshots, epochFiles, defects, last, currentEpoch, configuration } = server
   const { current, accepted } = epochFiles
   const epoch = Math.max(...others.map((other) => other.currentEpoch))
@@ -89,7 +89,7 @@ function inEpochs(server: Scanned, others: readonly Scanned[], { history }: Evid
     : []
 }
 
-function* inFiles(server: Scanned): Generator<Trace> {
+function* inFiles(server: ServerScan): Generator<Trace> {
   const { disk, snapshots, logs, defects, runs, snapshotFiles, log } = server
   const [read, names] = [logsOfStart(server), disk.list(logs)]
   for (const { kind, file } of new Map(defects.map((each) => [each.kind + each.file, each])).values()) {
@@ -108,7 +108,7 @@ function* inFiles(server: Scanned): Generator<Trace> {
   else if (sorted('snapshot', names).length > 0) yield { kind: 'stray snapshot', logs, isCertain: true }
 }
 
-function* inSettings(server: Scanned, others: readonly Scanned[]): Generator<Trace> {
+function* inSettings(server: ServerScan, others: readonly ServerScan[]): Generator<Trace> {
   const { sid, configuration, disk, snapshots, myidFile } = server
   const epochFiles = disk.list(snapshots).filter((name) => /^(current|accepted)Epoch$/.test(name))
   // Apache reads the first line of these files as a number, and trims nothing.
@@ -137,7 +137,7 @@ function* inSettings(server: Scanned, others: readonly Scanned[]): Generator<Tra
 /** Folders with the same myid: either two dataDirs of one server, or two servers of which one has the wrong id. */
 function* sharedIds({ servers, history }: Evidence): Generator<Finding> {
   // The folder that contains the dataDir: `host1/` for `host1/data/version-2`.
-  const homeOf = ({ snapshots }: Scanned) => snapshots.replace(/[^/\\]+[/\\][^/\\]+$/, '')
+  const homeOf = ({ snapshots }: ServerScan) => snapshots.replace(/[^/\\]+[/\\][^/\\]+$/, '')
   for (const twins of groupBy(servers, ({ sid }) => sid)) {
     const [{ sid, configuration }, home] = [twins[0], homeOf(twins[0])]
     if (sid === undefined || twins.length === 1) continue
@@ -150,7 +150,7 @@ function* sharedIds({ servers, history }: Evidence): Generator<Finding> {
   }
 }
 
-function* unreadableRecords(servers: readonly Scanned[]): Generator<Finding> {
+function* unreadableRecords(servers: readonly ServerScan[]): Generator<Finding> {
   const records = servers.flatMap((server) => {
     const read = logsOfStart(server)
     return server.notables.filter(({ file }) => read.includes(file)).map((each) => ({ ...server, ...each }))

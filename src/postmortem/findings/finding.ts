@@ -1,12 +1,12 @@
 /** The type of a post-mortem's finding: an anomaly that the files show. `kinds.ts` has its message, and `../causes` finds its root cause. */
 import type { SessionId, Zxid } from '../../../spec/vocabulary/index.js'
-import type { Scanned } from '../files/scan-server.js'
+import type { ServerScan } from '../files/scan-server.js'
 import type { Range } from '../ranges.js'
 import { inOrder } from '../server-names.js'
 
 /** The fields of each kind, beside the common ones. */
 interface Details {
-  overwritten: { former: readonly Scanned[] }
+  overwritten: { former: readonly ServerScan[] }
   conflict: { sides: readonly (readonly string[])[] }
   lost: { epoch: number; isOnQuorum: boolean }
   repetition: object
@@ -55,14 +55,14 @@ interface Details {
 
 export type Kind = keyof Details
 
-interface Common {
+interface FindingBase {
   readonly servers: readonly string[]
   readonly range: Range
   /** False if healthy servers, or the way in which their files were copied, can leave the same evidence. */
   readonly isCertain: boolean
 }
 
-export type Finding<K extends Kind = Kind> = { [Each in K]: { kind: Each } & Common & Details[Each] }[K]
+export type Finding<K extends Kind = Kind> = { [Each in K]: { kind: Each } & FindingBase & Details[Each] }[K]
 
 /** A finding without its common fields. */
 export type Trace = { [K in Kind]: { kind: K; isCertain?: boolean } & Details[K] }[Kind]

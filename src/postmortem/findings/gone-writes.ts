@@ -7,7 +7,7 @@
  */
 import { counterOf, epochOf, makeZxid } from '../../core/tree/zxid.js'
 import type { Evidence } from '../evidence.js'
-import type { Scanned } from '../files/scan-server.js'
+import type { ServerScan } from '../files/scan-server.js'
 import { logsAmong, unpackedName } from '../files/server-files.js'
 import { settingIn } from '../members.js'
 import { contains, later } from '../ranges.js'
@@ -34,7 +34,7 @@ export function* goneWrites(evidence: Evidence): Generator<Finding> {
   if (twice !== undefined) yield finding(leaders, makeZxid(twice[0].epoch), { kind: 'epoch twice' })
 }
 
-const logsOf = ({ disk, logs }: Scanned) =>
+const logsOf = ({ disk, logs }: ServerScan) =>
   logsAmong(disk.list(logs).map(unpackedName)).map(({ zxid }) => zxid)
 
 /**
@@ -65,7 +65,7 @@ function* forgotten({ servers, history, electorate }: Evidence): Generator<Findi
 }
 
 /** Finds a zxid in the text log that is newer than all data files. No election has revealed the loss yet. */
-function* beyondFiles({ name, last, currentEpoch }: Scanned, { events, history }: Evidence) {
+function* beyondFiles({ name, last, currentEpoch }: ServerScan, { events, history }: Evidence) {
   // `offered` is the target of the last synchronization, and is `reached` once the server follows. TRUNC and SNAP reset the
   // history.
   let [reached, offered] = [0n, 0n]
@@ -79,7 +79,7 @@ function* beyondFiles({ name, last, currentEpoch }: Scanned, { events, history }
 }
 
 /** The newest transaction log that the text log mentions, if that file is missing. A purge never removes the newest. */
-function missingLog(server: Scanned): bigint | undefined {
+function missingLog(server: ServerScan): bigint | undefined {
   const line = linesOf(server).findLast(
     (each) => each.kind === 'new log' || ('by' in each && each.by !== 'DIFF'),
   )
@@ -91,7 +91,7 @@ function missingLog(server: Scanned): bigint | undefined {
  * Finds a TRUNC that removed committed writes (BROADCAST-77). Standalone servers and observers log only committed writes. Apache
  * keeps no copy of what it truncates, so only the text log shows this.
  */
-function* cutCommits(server: Scanned, { events }: Evidence): Generator<Finding> {
+function* cutCommits(server: ServerScan, { events }: Evidence): Generator<Finding> {
   const syncs = events.filter((event) => event.kind === 'sync').filter((sync) => sync.server === server.name)
   // `logged` is the first zxid of the newest log file since the last synchronization; 0 if there is none.
   let [runsStandalone, isObserver, logged, loggedStandalone] = [false, false, 0n, false]

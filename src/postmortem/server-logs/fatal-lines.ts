@@ -1,5 +1,5 @@
 /** Finds the fatal errors in a server's text log for the post-mortem, and decides whether the server has recovered from each. */
-import { lastTimeOf, type Scanned } from '../files/scan-server.js'
+import { lastTimeOf, type ServerScan } from '../files/scan-server.js'
 import type { ServerEvent } from './server-log.js'
 
 export type FatalLine = Extract<ServerEvent, { kind: 'fatal' }> & {
@@ -11,7 +11,7 @@ export type FatalLine = Extract<ServerEvent, { kind: 'fatal' }> & {
 /** Milliseconds by which a server's clock may be behind that of its leader. */
 const maxSkew = 60_000
 
-export function findFatalLines(server: Scanned, events: readonly ServerEvent[]): FatalLine[] {
+export function findFatalLines(server: ServerScan, events: readonly ServerEvent[]): FatalLine[] {
   const own = events.filter((event) => event.server === server.name)
   const lastOf = (...kinds: ServerEvent['kind'][]) => own.findLastIndex(({ kind }) => kinds.includes(kind))
   // Indexes into `own`, or -1. `rejoined` is the start of the election or synchronization that led to the last `follows`.

@@ -1,7 +1,7 @@
 /** Merges all servers' text logs into one timeline for `evidence.ts`. It corrects time zones, and pairs the two sides of each synchronization. */
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 import { epochOf } from '../../core/tree/zxid.js'
-import type { Scanned } from '../files/scan-server.js'
+import type { ServerScan } from '../files/scan-server.js'
 import type { Line, ServerEvent } from './server-log.js'
 
 /** In milliseconds. Time zones differ from UTC by multiples of this, and by less than 60 of them. */
@@ -9,12 +9,12 @@ const quarterHour = 900_000
 /** Milliseconds by which the lines of leader and learner may be apart. */
 const maxPairGap = 5000
 
-export function eventsOf(servers: readonly Scanned[]): ServerEvent[] {
-  const begins = beginsOf(servers)
+export function eventsOf(servers: readonly ServerScan[]): ServerEvent[] {
+  const times = beginsOf(servers)
   const events = servers.flatMap((server) => {
     const lines = server.log?.lines ?? []
-    const offset = zoneOffset(lines, begins)
-    const estimates = offset === undefined ? estimatedTimes(server, begins) : []
+    const offset = zoneOffset(lines, times)
+    const estimates = offset === undefined ? estimatedTimes(server, times) : []
     return (offset === undefined ? withVotes(lines) : lines).map(({ isLocal, ...line }, at): ServerEvent => ({
       ...line,
       ...(offset === undefined
@@ -33,9 +33,9 @@ export function eventsOf(servers: readonly Scanned[]): ServerEvent[] {
 }
 
 /** The UTC time of the first transaction of each run (consecutive zxids in one transaction log), by its zxid. */
-type Begins = ReadonlyMap<Zxid, number>
+type RunStartTimes = ReadonlyMap<Zxid, number>
 
-const beginsOf = (servers: readonly Scanned[]): Begins =>
+const beginsOf = (servers: readonly ServerScan[]): RunStartTimes =>
   new Map(servers.flatMap(({ runs }) => runs.map(({ first, firstTime }) => [first, firstTime] as const)))
 
 /**
@@ -43,10 +43,10 @@ const beginsOf = (servers: readonly Scanned[]): Begins =>
  * which is in UTC. So the offset is the median of their differences.
  * @returns undefined if lines have no date, or an ambiguous (`short`) one that no transaction confirms
  */
-function zoneOffset(lines: readonly Line[], begins: Begins): number | undefined {
+function zoneOffset(lines: readonly Line[], times: RunStartTimes): number | undefined {
   if (lines.some(({ date }) => date === 'none')) return undefined
   const offsets = lines.flatMap((line) => {
-    const time = line.kind === 'new log' ? begins.get(line.zxid) : undefined
+    const time = line.kind === 'new log' ? times.get(line.zxid) : undefined
     return time === undefined || Math.abs(line.time - time) > 60 * quarterHour
       ? []
       : [Math.round((line.time - time) / quarterHour)]
@@ -68,10 +68,10 @@ function withVotes(lines: readonly Line[]): Line[] {
  * Estimates times for an undated log. Going backwards, it places each line right before the next transaction or epoch that the
  * log mentions, so the times never decrease.
  */
-function estimatedTimes({ log, runs }: Scanned, begins: Begins): number[] {
+function estimatedTimes({ log, runs }: ServerScan, runStartTimes: RunStartTimes): number[] {
   const lines = log?.lines ?? []
   const epochs = new Map<number, number>()
-  for (const [zxid, time] of begins)
+  for (const [zxid, time] of runStartTimes)
     epochs.set(epochOf(zxid), Math.min(time, epochs.get(epochOf(zxid)) ?? time))
   const lastActiveLine = lines.findLastIndex(
     ({ kind }) => kind === 'new log' || kind === 'follows' || kind === 'leads',
@@ -84,7 +84,7 @@ function estimatedTimes({ log, runs }: Scanned, begins: Begins): number[] {
   const precede = (time: number | undefined) => (next = Math.min(next, (time ?? Infinity) - 1))
   for (let at = lastActiveLine; at >= 0; at--) {
     const line = lines[at]!
-    if (line.kind === 'new log') precede(begins.get(line.zxid))
+    if (line.kind === 'new log') precede(runStartTimes.get(line.zxid))
     if (line.kind === 'leads') precede(epochs.get(line.epoch))
     times[at] = next
     if (line.kind === 'looking' && line.zxid !== undefined) precede(epochs.get(epochOf(line.zxid)))

@@ -1,10 +1,10 @@
 /** Parses a line of a server's text log into an event for the post-mortem. It knows Apache from 3.4 on, zoospec, and both audit logs. */
 import { epochOf } from '../../core/tree/zxid.js'
 import { noStamp, stampOf } from './line-times.js'
-import type { Happening, ServerLog, SyncWay } from './server-log.js'
+import type { LogEventDetail, ServerLog, SyncWay } from './server-log.js'
 
 /** A regular expression, and the event for its match. Alternatives in double quotes match zoospec's JSON lines. */
-type Pattern = readonly [RegExp, (found: readonly string[]) => Happening]
+type Pattern = readonly [RegExp, (found: readonly string[]) => LogEventDetail]
 
 const hex = '(0x[\\da-f]+)'
 const diskErrors =
@@ -12,7 +12,7 @@ const diskErrors =
 const zxid = (text: string | undefined): bigint => BigInt.asIntN(64, BigInt(text!))
 const syncBy =
   (by: SyncWay) =>
-  ([, to]: readonly string[]): Happening => ({
+  ([, to]: readonly string[]): LogEventDetail => ({
     kind: 'sync',
     by,
     ...(to === undefined ? {} : { to: zxid(to) }),
@@ -127,7 +127,10 @@ export function readLine(log: ServerLog, whole: string): void {
   log.lines.push({ ...event, ...(stamp ?? noStamp) })
 }
 
-function happeningOf(line: string, { releases, lines, lastTimed = '' }: ServerLog): Happening | undefined {
+function happeningOf(
+  line: string,
+  { releases, lines, lastTimed = '' }: ServerLog,
+): LogEventDetail | undefined {
   // The release is known only at level INFO. At level WARN this event would mislead, because the starts in between are missing.
   if (firstProposal.test(line))
     return [...releases].at(-1)?.startsWith('3.4.') === true ? { kind: 'follows' } : undefined

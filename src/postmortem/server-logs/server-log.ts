@@ -3,7 +3,7 @@ import type { SessionId, Zxid } from '../../../spec/vocabulary/index.js'
 
 export type SyncWay = 'DIFF' | 'TRUNC' | 'SNAP'
 
-export type Happening =
+export type LogEventDetail =
   | { readonly kind: 'stop' | 'follows' | 'digest mismatch' }
   | { readonly kind: 'start'; readonly isStandalone?: boolean }
   /** `zxid`: that of its vote. Apache's observers name none. */
@@ -35,10 +35,10 @@ export interface Stamp {
   readonly date?: 'short' | 'none'
 }
 
-export type Line = Happening & Stamp
+export type Line = LogEventDetail & Stamp
 
 /** `isUndated`: the time is an estimate. It keeps the order of one server's events, and proves nothing. */
-export type ServerEvent = Happening & {
+export type ServerEvent = LogEventDetail & {
   readonly time: number
   readonly server: string
   readonly isUndated?: boolean

@@ -1,7 +1,7 @@
 /** Finds rollbacks in a server's text log for the post-mortem: restarts with a lower zxid than it had logged before, which violate PROOF-38. */
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 import { counterOf } from '../../core/tree/zxid.js'
-import type { Scanned } from '../files/scan-server.js'
+import type { ServerScan } from '../files/scan-server.js'
 import { later } from '../ranges.js'
 
 /** A restart at which the server's last zxid fell from `had` to `has`. */
@@ -19,9 +19,9 @@ interface Regression {
   readonly hadMovedOn: boolean
 }
 
-export const linesOf = ({ log }: Scanned) => log?.lines.toSorted((a, b) => a.time - b.time) ?? []
+export const linesOf = ({ log }: ServerScan) => log?.lines.toSorted((a, b) => a.time - b.time) ?? []
 
-export function regressionsOf(server: Scanned): Regression[] {
+export function regressionsOf(server: ServerScan): Regression[] {
   const lines = linesOf(server)
   const found: Regression[] = []
   // `stored` is the newest zxid that was certainly on disk. `newestLogStart` names the newest log file, whose first record may
@@ -54,7 +54,7 @@ export function regressionsOf(server: Scanned): Regression[] {
 }
 
 /** Whether the server once started from an older snapshot than its newest, and had to replay `zxid`. A later SNAP undoes that. */
-export function fellBack(server: Scanned, zxid: Zxid): boolean {
+export function fellBack(server: ServerScan, zxid: Zxid): boolean {
   let [taken, logged, isOlder] = [0n, 0n, false]
   for (const line of linesOf(server)) {
     if (line.kind === 'sync' && line.by !== 'DIFF') taken = 0n

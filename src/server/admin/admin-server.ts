@@ -3,7 +3,7 @@ import { type Id } from '../../../spec/vocabulary/index.js'
 import type { Logger } from '../../base/platform/logger.js'
 import type { ServerCore } from '../core.js'
 import { notServing, readOnlyMode } from '../four-letter/format-answer.js'
-import type { Administered } from './administered.js'
+import type { AdministeredServer } from './administered.js'
 import { type AdminRequest, type AdminResponse, plainText } from './admin-message.js'
 import { backupCommands } from './backup-commands.js'
 import { type Command, longResult, type Parameters, result } from './command.js'
@@ -11,7 +11,7 @@ import { ensembleCommands } from './ensemble-commands.js'
 import { serverCommands } from './server-commands.js'
 
 interface AdminOptions {
-  readonly server: Administered
+  readonly server: AdministeredServer
   readonly logger: Logger
   /** Lowercase names of this server, besides `localhost`. */
   readonly names: () => ReadonlySet<string>

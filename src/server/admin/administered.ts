@@ -4,7 +4,7 @@ import type { ServerConfig } from '../config/config.js'
 import type { ServerCore } from '../core.js'
 import type { MemberStatus } from '../ensemble/member-status.js'
 
-export interface Administered {
+export interface AdministeredServer {
   readonly version: string
   readonly config: ServerConfig
   /** The part that serves clients; undefined while the server has no leader. */

@@ -4,13 +4,12 @@ import { clientText, isEverywhere, type Member } from '../config/members.js'
 import type { ServerCore } from '../core.js'
 import type { MemberStatus } from '../ensemble/member-status.js'
 import { requestNames } from '../../core/wire/index.js'
-import type { Administered } from './administered.js'
+import type { AdministeredServer } from './administered.js'
 import { phaseOf } from './ensemble-commands.js'
 import type { History } from './history.js'
 import type { ClientRow, Figures, Overview, ServerRow } from './overview.js'
 
-/** The reply of another server to the command `srvr`. */
-export interface Reported {
+export interface SrvrReply {
   /** Undefined while it serves no clients. */
   readonly mode: string | undefined
   readonly zxid: bigint
@@ -19,7 +18,7 @@ export interface Reported {
 /** Asks the other members. Those that don't answer are missing. */
 export type AskMembers = (
   members: readonly (readonly [bigint, { readonly host: string; readonly port: number }])[],
-) => Promise<ReadonlyMap<bigint, Reported>>
+) => Promise<ReadonlyMap<bigint, SrvrReply>>
 
 const maxRows = 10
 /** WIRE-84: the page shows only the beginning of a longer path. */
@@ -30,7 +29,7 @@ const shorten = (path: string): string =>
 
 /** @param since milliseconds since 1970 after which samples are wanted */
 export async function collectOverview(
-  server: Administered,
+  server: AdministeredServer,
   history: History,
   askMembers: AskMembers,
   since: number,

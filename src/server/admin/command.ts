@@ -1,7 +1,7 @@
 /** A command of the admin server, and the JSON around its result. */
 import { joinToChunks } from '../../base/collections/lazily.js'
 import type { Inspection } from '../four-letter/inspection.js'
-import type { Administered } from './administered.js'
+import type { AdministeredServer } from './administered.js'
 import type { AdminRequest, AdminResponse } from './admin-message.js'
 import { formatJson, type Json } from './format-json.js'
 
@@ -11,7 +11,7 @@ export type Parameters = ReadonlyMap<string, string>
 /** The fields of a result. `error` is there if the command failed. */
 export type Fields = Readonly<Record<string, Json>>
 
-interface Named {
+interface CommandHeading {
   /** Apache's name, then its aliases. */
   readonly names: readonly [string, ...string[]]
   /** Whether it changes something, which browsers may not do. */
@@ -19,26 +19,26 @@ interface Named {
 }
 
 /** A command that works only while the server serves clients. */
-export interface ServedCommand extends Named {
+export interface ServedCommand extends CommandHeading {
   readonly kind: 'served'
   /** Whether its result grows with connections, sessions or watches. */
   readonly isLong?: true
   /** Whether the files are measured first. */
   readonly showsFiles?: true
-  run(served: Inspection, server: Administered, parameters: Parameters): Fields
+  run(served: Inspection, server: AdministeredServer, parameters: Parameters): Fields
 }
 
 /** A command that also works without a leader. */
-export interface AnyTimeCommand extends Named {
+export interface AnyTimeCommand extends CommandHeading {
   readonly kind: 'anyTime'
-  run(server: Administered): Fields
+  run(server: AdministeredServer): Fields
 }
 
 /** A command that only clients with all permissions on the root may use. */
-export interface GuardedCommand extends Named {
+export interface GuardedCommand extends CommandHeading {
   readonly kind: 'guarded'
   readonly method: 'GET' | 'POST'
-  run(server: Administered, parameters: Parameters, body: AdminRequest['body']): Promise<AdminResponse>
+  run(server: AdministeredServer, parameters: Parameters, body: AdminRequest['body']): Promise<AdminResponse>
 }
 
 export type Command = ServedCommand | AnyTimeCommand | GuardedCommand

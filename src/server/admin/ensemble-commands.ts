@@ -4,7 +4,7 @@ import { clientText, type Member, type MemberAddress } from '../config/members.j
 import { counterOf, epochOf, formatHex } from '../../core/tree/zxid.js'
 import type { LearnerView } from '../ensemble/learner-view.js'
 import type { MemberStatus } from '../ensemble/member-status.js'
-import type { Administered } from './administered.js'
+import type { AdministeredServer } from './administered.js'
 import type { AnyTimeCommand, Fields, ServedCommand } from './command.js'
 import { type Json, objectOf } from './format-json.js'
 import { addressText } from '../../base/platform/connect-first.js'
@@ -81,7 +81,7 @@ export function phaseOf({ state }: Pick<MemberStatus, 'state'>): string {
   return phase
 }
 
-function zabState({ member, core, config }: Administered): Fields {
+function zabState({ member, core, config }: AdministeredServer): Fields {
   if (member === undefined) return { voting: false, zabstate: '' }
   const { sid, members, leader } = member
   const line = members.get(sid)

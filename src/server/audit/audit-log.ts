@@ -13,7 +13,7 @@ import type { Access } from '../../core/acl/access.js'
 import type { Logger } from '../../base/platform/logger.js'
 import { formatHex } from '../../core/tree/zxid.js'
 import type { Outcome } from '../requests/outcome.js'
-import type { Pending } from '../pipeline/session-order.js'
+import type { PendingRequest } from '../pipeline/session-order.js'
 import { configPath } from '../../core/tree/paths.js'
 
 const name = { logger: 'audit' }
@@ -30,7 +30,11 @@ export class AuditLog {
   }
 
   /** A client's write has ended. */
-  answered({ request, connection, identities, sessionId }: Pending, outcome: Outcome, access: Access): void {
+  answered(
+    { request, connection, identities, sessionId }: PendingRequest,
+    outcome: Outcome,
+    access: Access,
+  ): void {
     if (request === undefined) return
     const records = auditedRequest(request, outcome)
     if (records.length === 0) return
@@ -57,10 +61,10 @@ export class AuditLog {
   }
 }
 
-type Audited = Pick<AuditRecord, 'operation' | 'znode' | 'znode_type' | 'acl' | 'result'>
+type AuditFields = Pick<AuditRecord, 'operation' | 'znode' | 'znode_type' | 'acl' | 'result'>
 
 /** The audit records of a client's write: which operations have one is Apache's choice. */
-export function auditedRequest(request: Request, { err, result }: Outcome): readonly Audited[] {
+export function auditedRequest(request: Request, { err, result }: Outcome): readonly AuditFields[] {
   const ends = err === ErrorCode.Ok ? 'success' : 'failure'
   switch (request.op) {
     case 'create':
@@ -92,7 +96,7 @@ export function auditedRequest(request: Request, { err, result }: Outcome): read
 function auditedMulti(
   { ops }: Extract<Request, { op: 'multi' }>,
   result: Outcome['result'],
-): readonly Audited[] {
+): readonly AuditFields[] {
   const results = result?.op === 'multi' ? result.results : undefined
   if (results === undefined || results.some(({ op }) => op === 'error'))
     return [{ operation: 'multiOperation', result: 'failure' }]

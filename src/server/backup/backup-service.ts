@@ -11,7 +11,7 @@ import { removeStaleEphemerals } from '../storage/recovery.js'
 import type { DataTree } from '../../core/tree/data-tree.js'
 import { configPath } from '../../core/tree/paths.js'
 import { epochOf, formatHex, lastEpoch, makeZxid } from '../../core/tree/zxid.js'
-import { type Backup, BackupError, type Restored, type SnapshotTaken } from './backup.js'
+import { type Backup, BackupError, type RestoredTree, type BackupSnapshot } from './backup.js'
 import type { DataDirectory } from '../data-directory.js'
 
 /** The server as a backup needs it. */
@@ -48,7 +48,7 @@ export class BackupService implements Backup {
     private readonly logger: Logger,
   ) {}
 
-  async snapshot(): Promise<SnapshotTaken> {
+  async snapshot(): Promise<BackupSnapshot> {
     const file = await this.host.takeSnapshot().catch((error: unknown) => {
       throw new BackupError('unavailable', `can't write a snapshot: ${reasonOf(error)}`)
     })
@@ -60,7 +60,7 @@ export class BackupService implements Backup {
     return { zxid, file, bytes }
   }
 
-  async restore(snapshot: AsyncIterable<Uint8Array>): Promise<Restored> {
+  async restore(snapshot: AsyncIterable<Uint8Array>): Promise<RestoredTree> {
     const refusal = this.isRestoring ? undefined : this.host.restoreRefusal()
     if (refusal !== undefined) throw new BackupError('unavailable', refusal)
     if (this.isRestoring) throw new BackupError('busy', 'another snapshot is being restored')
@@ -72,7 +72,7 @@ export class BackupService implements Backup {
     }
   }
 
-  private async restoreAlone(snapshot: AsyncIterable<Uint8Array>): Promise<Restored> {
+  private async restoreAlone(snapshot: AsyncIterable<Uint8Array>): Promise<RestoredTree> {
     const { host, logger } = this
     const { tree, zxid: newest, isMixture } = await this.receive(snapshot)
     if (isMixture)

@@ -2,14 +2,13 @@
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 
 /** A snapshot on disk: exactly the tree after one transaction. */
-export interface SnapshotTaken {
+export interface BackupSnapshot {
   readonly zxid: Zxid
   readonly file: string
   readonly bytes: number
 }
 
-/** The tree that a restoration has left. */
-export interface Restored {
+export interface RestoredTree {
   /** The last zxid, which the restoration itself has. */
   readonly zxid: Zxid
   readonly znodes: number
@@ -18,9 +17,9 @@ export interface Restored {
 /** `Server.backup` and `EnsembleServer.backup`. Both methods reject with a {@link BackupError}. */
 export interface Backup {
   /** Writes a snapshot while the server works. */
-  snapshot(): Promise<SnapshotTaken>
+  snapshot(): Promise<BackupSnapshot>
   /** Replaces the tree by that of a snapshot file's bytes, compressed or not, and ends all sessions. */
-  restore(snapshot: AsyncIterable<Uint8Array>): Promise<Restored>
+  restore(snapshot: AsyncIterable<Uint8Array>): Promise<RestoredTree>
 }
 
 /**

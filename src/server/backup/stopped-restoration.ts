@@ -19,7 +19,7 @@ import {
   makeZxid,
   restorationStride as stride,
 } from '../../core/tree/zxid.js'
-import { type Restored, BackupError } from './backup.js'
+import { type RestoredTree, BackupError } from './backup.js'
 import { dropOrigin } from './backup-service.js'
 
 interface StoppedServer {
@@ -40,7 +40,7 @@ export async function restoreStoppedServer(
   { disk, clock, compression, folders, treeOptions, logger }: StoppedServer,
   snapshot: AsyncIterable<Uint8Array>,
   named?: Zxid,
-): Promise<Restored> {
+): Promise<RestoredTree> {
   const place = { disk, clock, compression, folder: folders.snapshots, method: 'checked' } as const
   finishInstalling(disk, folders)
   const { tree, zxid: newest } = await receiveSnapshot(place, snapshot, treeOptions)

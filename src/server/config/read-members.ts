@@ -59,11 +59,11 @@ export function readEnsemble(lines: readonly Property[], file: string, version: 
   return ensembleOf(collect(lines, file), file, version)
 }
 
-interface Collected extends Pick<EnsembleConfig, 'groups' | 'weights'> {
+interface MemberSettings extends Pick<EnsembleConfig, 'groups' | 'weights'> {
   readonly servers: ReadonlyMap<bigint, MemberLine>
 }
 
-function collect(lines: readonly Property[], file: string): Collected {
+function collect(lines: readonly Property[], file: string): MemberSettings {
   const servers = new Map<bigint, MemberLine>()
   const groups = new Map<bigint, readonly bigint[]>()
   const weights = new Map<bigint, bigint>()
@@ -80,7 +80,7 @@ function collect(lines: readonly Property[], file: string): Collected {
   return { servers, groups, weights }
 }
 
-function ensembleOf({ servers, ...rules }: Collected, file: string, version: bigint): EnsembleConfig {
+function ensembleOf({ servers, ...rules }: MemberSettings, file: string, version: bigint): EnsembleConfig {
   const sids = [...servers.keys()].sort((a, b) => (a < b ? -1 : 1))
   const members = new Map(sids.map((sid) => [sid, servers.get(sid)!.member]))
   const ensemble = { members, ...rules, ...(version === 0n ? {} : { version }) }

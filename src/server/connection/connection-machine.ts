@@ -43,8 +43,7 @@ export interface ConnectionHost<Connection> {
   detach(connection: Connection): void
 }
 
-/** A connection with its host. */
-export interface Hosted {
+export interface HostedConnection {
   readonly host: ConnectionHost<never>
 }
 
@@ -70,13 +69,13 @@ export type ConnectionEvent =
   | { type: 'LOST' }
 
 export const connectionMachine = setup({
-  types: { context: {} as Hosted, events: {} as ConnectionEvent },
+  types: { context: {} as HostedConnection, events: {} as ConnectionEvent },
   // The context is a connection. Each guard or action calls its host's method of the same name.
-  ...hostMethodsOf<Hosted, ConnectionEvent>(),
+  ...hostMethodsOf<HostedConnection, ConnectionEvent>(),
 }).createMachine({
   id: 'connection',
   initial: 'awaitingHandshake',
-  context: {} as Hosted,
+  context: {} as HostedConnection,
   states: {
     awaitingHandshake: {
       on: {

@@ -18,7 +18,7 @@ import {
   type ConnectionEvent,
   type ConnectionHost,
   connectionMachine,
-  type Hosted,
+  type HostedConnection,
 } from './connection-machine.js'
 
 const machine = compile(connectionMachine)
@@ -31,7 +31,7 @@ const closing = machine.stateOf('closing')
 const closed = machine.stateOf('closed')
 
 /** A connection. `Order` keeps its session's requests in order, and is only stored here. */
-export class Connection<Order = unknown> implements Hosted {
+export class Connection<Order = unknown> implements HostedConnection {
   /** The time at which the socket was accepted. */
   readonly established: number
   /** The time of its last bytes before the handshake. Milliseconds. */

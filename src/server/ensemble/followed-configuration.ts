@@ -6,8 +6,7 @@ import { ClientAddress } from './client-address.js'
 import type { EnsembleOptions, EnsembleOutside } from './ensemble-options.js'
 import { configText } from '../config/ensemble-config.js'
 
-/** The parts of the server that a reconfiguration affects. */
-interface Following {
+interface ReconfiguredParts {
   readonly tree: DataTree
   /** The voters, or their quorums, have changed. */
   membersChanged(): void
@@ -19,7 +18,7 @@ export class FollowedConfiguration {
   constructor(
     private readonly outside: EnsembleOutside,
     private readonly options: EnsembleOptions,
-    private readonly server: Following,
+    private readonly server: ReconfiguredParts,
     ports: { -readonly [Port in keyof ClientPorts]: number },
   ) {
     const { config, configuration, logger, sid } = options

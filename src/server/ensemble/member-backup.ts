@@ -21,10 +21,10 @@ export interface BackedUp {
 }
 
 /** The outcome of the election that a restore forces. `late`: no leader was established within the timeout. */
-type Ending = 'leads' | 'follows' | 'stops' | 'late'
+type ElectionOutcome = 'leads' | 'follows' | 'stops' | 'late'
 
 export class MemberBackup implements BackupHost {
-  private awaited: ((ending: Ending) => void) | undefined
+  private awaited: ((outcome: ElectionOutcome) => void) | undefined
 
   /** Milliseconds that an election and the synchronization of a quorum may take. */
   private readonly timeout: number
@@ -74,8 +74,8 @@ export class MemberBackup implements BackupHost {
       this.data.busy(accepted.catch(() => {}))
       await accepted
       this.checkLeads()
-      const ending = await this.roleAfter(async () => this.data.endEpoch())
-      if (ending !== 'leads') throw this.unchanged(ending)
+      const outcome = await this.roleAfter(async () => this.data.endEpoch())
+      if (outcome !== 'leads') throw this.unchanged(outcome)
     }
     return makeZxid(epochs.current, lastCounter)
   }
@@ -89,10 +89,10 @@ export class MemberBackup implements BackupHost {
         'unavailable',
         'there was another election meanwhile; nothing is restored, try again',
       )
-    const ending = await this.roleAfter(() => data.restore(tree, draft)) // RESTORATION-21
-    if (ending !== 'stops' && ending !== 'late' && (await this.hasSnapshot(restored)))
+    const outcome = await this.roleAfter(() => data.restore(tree, draft)) // RESTORATION-21
+    if (outcome !== 'stops' && outcome !== 'late' && (await this.hasSnapshot(restored)))
       return data.tree.lastProcessedZxid // RESTORATION-30
-    throw ending === 'leads' ? this.unchanged(ending) : this.unknown(ending)
+    throw outcome === 'leads' ? this.unchanged(outcome) : this.unknown(outcome)
   }
 
   /** The server serves, and a quorum has its data. */
@@ -117,35 +117,35 @@ export class MemberBackup implements BackupHost {
   }
 
   /** RESTORATION-31, RESTORATION-33: the error for a restore that certainly had no effect. */
-  private unchanged(ending: Ending): BackupError {
+  private unchanged(outcome: ElectionOutcome): BackupError {
     const why = {
       leads: 'another server led meanwhile, with the earlier data',
       follows: `server ${this.member.leader()} leads now`,
       stops: 'the server stops',
       late: `no leader was elected in ${this.timeout} ms`,
-    }[ending]
+    }[outcome]
     return new BackupError('unavailable', `nothing is restored, because ${why}; try again on the leader`)
   }
 
   /** RESTORATION-32: the error for a restore whose outcome is unknown. */
-  private unknown(ending: Ending): BackupError {
+  private unknown(outcome: ElectionOutcome): BackupError {
     const why = {
       leads: '',
       follows: `server ${this.member.leader()} was elected, with the restored data or with the earlier`,
       stops: 'the server stops before a quorum has the restored data; it may still take them over',
       late: `no quorum has taken the restored data over in ${this.timeout} ms; it may still do so`,
-    }[ending]
+    }[outcome]
     return new BackupError('unknown', `${why}. Look into the data before you try again`)
   }
 
   /** Resigns, and resolves with the next election's outcome. @param last runs before the learners are disconnected */
-  private roleAfter(last: () => Promise<void>): Promise<Ending> {
+  private roleAfter(last: () => Promise<void>): Promise<ElectionOutcome> {
     const { clock, timeout } = this
     return new Promise((resolve) => {
-      const settle = (ending: Ending) => {
+      const settle = (outcome: ElectionOutcome) => {
         cancel()
         this.awaited = undefined
-        resolve(ending)
+        resolve(outcome)
       }
       const cancel = clock.every(timeout, () => settle('late'))
       this.awaited = settle

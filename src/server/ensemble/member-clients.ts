@@ -1,4 +1,4 @@
-/** Routes a member's client connections: to the `ServerCore` of its current role, or without a leader to a read-only core or `NotServing`. */
+/** Routes a member's client connections: to the `ServerCore` of its current role, or without a leader to a read-only core or `IdleInbound`. */
 import type { SessionIds } from '../../core/session/session-ids.js'
 import type { Tracer } from '../trace/trace-event.js'
 import { makeZxid } from '../../core/tree/zxid.js'
@@ -17,7 +17,7 @@ import { gauge } from '../metrics/family.js'
 import type { EnsembleOptions, EnsembleOutside } from './ensemble-options.js'
 import type { MemberData } from './member-data.js'
 import { currentMembership } from './membership.js'
-import { NotServing } from './not-serving.js'
+import { IdleInbound } from './not-serving.js'
 import type { Role, Membership } from './role.js'
 
 export class MemberClients implements ClientPorts {
@@ -25,7 +25,7 @@ export class MemberClients implements ClientPorts {
   securePort = -1
   /** Serves reads while there is no leader (SERVICE-80). */
   readOnly: ServerCore | undefined
-  private readonly notServing: NotServing
+  private readonly notServing: IdleInbound
   /** Takes new connections. */
   private serving: ServerCore | undefined
   private ids!: SessionIds
@@ -38,7 +38,7 @@ export class MemberClients implements ClientPorts {
     private readonly availability: Availability,
     describePending: () => string | undefined,
   ) {
-    this.notServing = new NotServing(outside.listener, options.config, options.logger, describePending)
+    this.notServing = new IdleInbound(outside.listener, options.config, options.logger, describePending)
   }
 
   /** Opens the ports, and logs them with those for other servers. Rejects if that fails. */

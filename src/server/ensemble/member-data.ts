@@ -70,12 +70,12 @@ export class MemberData {
     this.committedLog.clear()
     this.replaced = undefined
     this.hasGap = false
-    const found = this.directory.recover((transaction) => this.committedLog.add(transaction))
-    if (found.mayBeLost) this.markDataUnknown(found.tree)
-    this.use(found.tree, new Map(found.sessions))
+    const data = this.directory.recover((transaction) => this.committedLog.add(transaction))
+    if (data.mayBeLost) this.markDataUnknown(data.tree)
+    this.use(data.tree, new Map(data.sessions))
     // With a snapshot of the empty tree, the next start would accept it as this server's data.
-    this.needsSnapshot = found.needsSnapshot && !found.mayBeLost
-    this.lastLogged = found.tree.lastProcessedZxid
+    this.needsSnapshot = data.needsSnapshot && !data.mayBeLost
+    this.lastLogged = data.tree.lastProcessedZxid
     this.epochs.load(this.lastLogged)
   }
 
@@ -180,12 +180,12 @@ export class MemberData {
   async truncate(zxid: Zxid): Promise<Truncated> {
     const { disk } = this.options.outside
     await this.directory.suspend()
-    const dropped = await keepLater({ ...this.directory.place, folders: this.directory.folders }, zxid)
+    const transactions = await keepLater({ ...this.directory.place, folders: this.directory.folders }, zxid)
     const isTruncated = truncateLog(disk, this.directory.folders, zxid)
     if (isTruncated) {
       this.load()
       mustBeWithin(this.tree.lastProcessedZxid, zxid, 'a truncated log ends where its leader says')
-      reportDropped(dropped, this.options.logger)
+      reportDropped(transactions, this.options.logger)
     }
     this.directory.reopen()
     return isTruncated ? { isTruncated, lastZxid: this.tree.lastProcessedZxid } : { isTruncated }
@@ -218,11 +218,11 @@ export class MemberData {
     await this.directory.suspend()
     const { folders } = this.directory
     const isLoss = this.replaced !== undefined && lacks(this.tree, this.replaced)
-    const dropped = isLoss ? await keepAll({ ...this.directory.place, folders }) : undefined
+    const transactions = isLoss ? await keepAll({ ...this.directory.place, folders }) : undefined
     await installSnapshot(this.directory.place, folders, this.tree, this.sessionEntries())
     this.replaced = undefined
     this.hasGap = false
-    reportDropped(dropped, this.options.logger)
+    reportDropped(transactions, this.options.logger)
     this.lastLogged = this.tree.lastProcessedZxid
     this.use(this.tree, this.sessions)
     this.directory.reopen()

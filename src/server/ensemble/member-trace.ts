@@ -14,7 +14,7 @@ import { readConfigText } from '../config/dynamic-config.js'
 import type { EnsembleConfig } from '../config/ensemble-config.js'
 
 type Input = TraceEvent['input']
-type Plain = Readonly<Record<string, unknown>>
+type PlainRecord = Readonly<Record<string, unknown>>
 type ElectionStep = Omit<Extract<ElectionEffect, { readonly type: 'STEPPED' }>, 'type'>
 
 /** A learner's data when its role begins. */
@@ -41,13 +41,17 @@ type LeaderStart = Pick<LearnerStart, 'acceptedEpoch' | 'currentEpoch' | 'lastZx
 
 export class MemberTrace {
   /** The messages of the current step, by subsystem. */
-  private readonly sent = { election: [] as Plain[], learner: [] as Plain[], leader: [] as Plain[] }
+  private readonly sent = {
+    election: [] as PlainRecord[],
+    learner: [] as PlainRecord[],
+    leader: [] as PlainRecord[],
+  }
   /** Learners' connections that the leader has closed since its last step. */
   private closed: number[] = []
   /** The members that the leader has proposed in the current step. */
-  private proposed: Plain | undefined
+  private proposed: PlainRecord | undefined
   /** Where the committed log begins, if the leader has chosen a snapshot in the current step. */
-  private log: Plain | undefined
+  private log: PlainRecord | undefined
   /** The connections that have made progress without a packet since the leader's last half tick. */
   private readonly progress = new Set<number>()
   private queued = false
@@ -181,14 +185,14 @@ export class MemberTrace {
     this.trace('leader', input, { before, after, vars })
   }
 
-  private takeWaits(): Plain {
+  private takeWaits(): PlainRecord {
     const { queued } = this
     const progress = [...this.progress]
     this.progress.clear()
     return { ...(progress.length > 0 && { progress }), ...(queued && { queued }) }
   }
 
-  private membersOf(active: EnsembleConfig, next: EnsembleConfig): Plain {
+  private membersOf(active: EnsembleConfig, next: EnsembleConfig): PlainRecord {
     const pending = next === active ? {} : { next: listOf(next) }
     return { member: Number(this.sid), ...listOf(active), ...pending }
   }
@@ -203,7 +207,7 @@ export class MemberTrace {
 }
 
 /** The new members in a configuration's text, with its version; nothing if there is none. */
-function membersIn(text: Uint8Array | string | null | undefined): Plain {
+function membersIn(text: Uint8Array | string | null | undefined): PlainRecord {
   if (text === undefined || text === null) return {}
   try {
     const ensemble = readConfigText(Buffer.from(text).toString(), 'the configuration')
@@ -214,7 +218,7 @@ function membersIn(text: Uint8Array | string | null | undefined): Plain {
   }
 }
 
-function listOf({ members, groups, weights }: EnsembleConfig): Plain {
+function listOf({ members, groups, weights }: EnsembleConfig): PlainRecord {
   const sidsOf = (role: string) => [...members].flatMap(([sid, each]) => (each.role === role ? [sid] : []))
   return {
     voters: sidsOf('participant').map(Number),
@@ -225,18 +229,18 @@ function listOf({ members, groups, weights }: EnsembleConfig): Plain {
   }
 }
 
-const timeoutsIn = ({ tickTime, initLimit, syncLimit }: Timeouts): Plain => ({
+const timeoutsIn = ({ tickTime, initLimit, syncLimit }: Timeouts): PlainRecord => ({
   timeouts: { tickTime, initLimit, syncLimit },
   tracesWaits: true,
 })
 
-const voteOf = ({ leader, zxid, peerEpoch }: Vote): Plain => ({
+const voteOf = ({ leader, zxid, peerEpoch }: Vote): PlainRecord => ({
   leader: Number(leader),
   zxid,
   peerEpoch: Number(peerEpoch),
 })
 
-const claimOf = (state: string, vote: Vote, round: bigint): Plain => ({
+const claimOf = (state: string, vote: Vote, round: bigint): PlainRecord => ({
   state: state.toLowerCase(),
   vote: voteOf(vote),
   round: Number(round),
@@ -297,7 +301,7 @@ function learnerInput(event: LearnerEvent): Input {
 }
 
 /** A message to the leader as the spec's packet. A request's number is the client's. */
-function packetOf(message: LearnerMessage): Plain & { readonly type: string } {
+function packetOf(message: LearnerMessage): PlainRecord & { readonly type: string } {
   switch (message.type) {
     case 'FOLLOWERINFO':
     case 'OBSERVERINFO':
@@ -314,7 +318,7 @@ function packetOf(message: LearnerMessage): Plain & { readonly type: string } {
 }
 
 /** Zxids that follow one another, as the first of them and how many there are. */
-function runsOf(zxids: readonly Zxid[]): readonly Plain[] {
+function runsOf(zxids: readonly Zxid[]): readonly PlainRecord[] {
   const runs: { zxid: Zxid; count: number }[] = []
   for (const zxid of zxids) {
     const last = runs.at(-1)
@@ -351,7 +355,7 @@ function leaderInput(event: LeaderEvent): Input {
 }
 
 /** A message to a learner as the spec's packet. Transactions are only zxids, because `service` events have their content. */
-function leaderPacketOf(message: LeaderMessage): Plain {
+function leaderPacketOf(message: LeaderMessage): PlainRecord {
   const { type } = message
   switch (type) {
     case 'LEADERINFO':

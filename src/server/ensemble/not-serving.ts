@@ -5,7 +5,7 @@ import type { ConnectionNumber } from '../effects.js'
 import { isAllowed, notAllowed, wordOf } from '../four-letter/commands.js'
 import { notServing } from '../four-letter/format-answer.js'
 import { detectNonClient } from '../../core/wire/foreign-protocol.js'
-import type { Inbound, Listener, Secured } from '../outside.js'
+import type { Inbound, Listener, TlsProtection } from '../outside.js'
 import { kindOf, RepeatLimit } from '../repeat-limit.js'
 
 const text = new TextEncoder()
@@ -18,14 +18,14 @@ const maxBytes = 4096
 /** A connection without an answer yet. */
 interface WaitingClient {
   readonly id: ConnectionNumber
-  readonly opened: readonly [address: string, port: number, secured?: Secured]
+  readonly opened: readonly [address: string, port: number, secured?: TlsProtection]
   /** What it has sent. */
   bytes: Buffer
   /** The time of the first tick since it has connected. */
   since: number | undefined
 }
 
-export class NotServing implements Inbound {
+export class IdleInbound implements Inbound {
   private readonly waiting = new Map<ConnectionNumber, WaitingClient>()
   private readonly notes: RepeatLimit
   private now = 0

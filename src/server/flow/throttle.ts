@@ -13,8 +13,7 @@ export class ThrottleError extends Error {
   override readonly name = 'ThrottleError'
 }
 
-/** A request in progress. */
-interface Counted {
+interface RequestInProgress {
   readonly connection: Connection
   /** Bytes of its frame. */
   readonly size: number
@@ -56,13 +55,13 @@ export class Throttle {
   }
 
   /** A request is in progress from now on. */
-  begin<Request extends Counted>(request: Request): Request {
+  begin<Request extends RequestInProgress>(request: Request): Request {
     this.count(request, 1)
     return request
   }
 
   /** A request has been answered. */
-  finish(request: Counted): void {
+  finish(request: RequestInProgress): void {
     this.count(request, -1)
   }
 
@@ -75,7 +74,7 @@ export class Throttle {
    * Adds or removes a request. That can move its connection across `maxLightBytes`, so its share of `heavyBytes` is
    * recounted.
    */
-  private count({ connection, size, weight }: Counted, sign: 1 | -1): void {
+  private count({ connection, size, weight }: RequestInProgress, sign: 1 | -1): void {
     connection.outstanding += sign
     if (connection.outstandingBytes > this.maxLightBytes) this.heavyBytes -= connection.outstandingBytes
     connection.outstandingBytes += sign * weight

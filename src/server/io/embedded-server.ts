@@ -113,7 +113,7 @@ export async function startServer(options: EmbeddedServerOptions = {}): Promise<
     temporary?.remove()
   }
   try {
-    return new Embedded(await run(port, config.secureClientPort), host, dataDir, run, forget)
+    return new InProcessServer(await run(port, config.secureClientPort), host, dataDir, run, forget)
   } catch (error) {
     forget()
     throw error
@@ -125,7 +125,7 @@ type Run = (port: number | null, securePort: number | null) => Promise<RunningSe
 
 const portOrNone = (port: number): number | null => (port === -1 ? null : port)
 
-class Embedded implements EmbeddedServer {
+class InProcessServer implements EmbeddedServer {
   readonly address: string
   readonly port: number
   readonly securePort: number

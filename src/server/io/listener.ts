@@ -1,7 +1,7 @@
 /** The TCP side of a server: passes bytes to the core, and writes its output, once for each input. */
 import { createServer, type Socket } from 'node:net'
 import type { ConnectionNumber } from '../effects.js'
-import type { Inbound, Listener, PortKind, Secured } from '../outside.js'
+import type { Inbound, Listener, PortKind, TlsProtection } from '../outside.js'
 import { type Logger, silent } from '../../base/platform/logger.js'
 import { defaultConfig } from '../config/config.js'
 import { deriveLimits, type Limits } from '../limits.js'
@@ -35,7 +35,7 @@ interface ListenerOptions {
   /** The system's by default. */
   readonly resolve?: Resolve
   /** Prepares TLS, when a port first needs it. @param accept called for each client whose handshake is done */
-  readonly secure?: (accept: (socket: Socket, secured: Secured) => void) => Promise<SecureClients>
+  readonly secure?: (accept: (socket: Socket, protection: TlsProtection) => void) => Promise<SecureClients>
   /** Whether the port for plain text accepts TLS too. */
   readonly unifies?: boolean
 }
@@ -205,22 +205,22 @@ export class SocketListener implements Listener {
   private async prepare(kind: PortKind): Promise<void> {
     const { secure, unifies = false } = this.options
     if (kind === 'secure' || unifies)
-      this.secure ??= await secure?.((socket, secured) => this.accept(socket, secured))
+      this.secure ??= await secure?.((socket, protection) => this.accept(socket, protection))
   }
 
-  private accept(socket: Socket, secured?: Secured): void {
+  private accept(socket: Socket, protection?: TlsProtection): void {
     const id = this.next++
     const { inbound, lost } = this
-    const numbered = Object.assign(socket, { number: id, inbound, isSecure: secured !== undefined })
+    const numbered = Object.assign(socket, { number: id, inbound, isSecure: protection !== undefined })
     this.sockets.set(id, numbered)
-    if (secured !== undefined) separateWrites(socket)
+    if (protection !== undefined) separateWrites(socket)
     numbered.on('data', data)
     numbered.allowHalfOpen = true
     numbered.on('end', endOfInput)
     numbered.on('drain', drain)
     numbered.on('error', ignore)
     numbered.on('close', lost)
-    inbound.connectionOpened(id, javaAddress(socket.remoteAddress ?? ''), socket.remotePort ?? 0, secured)
+    inbound.connectionOpened(id, javaAddress(socket.remoteAddress ?? ''), socket.remotePort ?? 0, protection)
     inbound.flush()
   }
 }

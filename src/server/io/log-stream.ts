@@ -14,7 +14,7 @@ const retryMs = { reading: 1, failed: 250 }
 
 /** Writes bytes and returns how many; throws as `writeSync` does. */
 type Write = (bytes: Buffer) => number
-type OnLost = (lines: number, reason: string) => void
+type LossListener = (lines: number, reason: string) => void
 
 interface Block {
   readonly bytes: Buffer
@@ -38,8 +38,8 @@ export class LogStream {
    */
   constructor(
     private readonly attempt: Write,
-    private readonly onLost: OnLost = () => {},
-    private readonly onFailing: OnLost = () => {},
+    private readonly onLost: LossListener = () => {},
+    private readonly onFailing: LossListener = () => {},
     private readonly limits = logLimits,
   ) {}
 

@@ -1,6 +1,6 @@
 /** Log, snapshots and recovery. Times in milliseconds. */
 import type { Clock } from '../../base/platform/clock.js'
-import { recover, type Recovered, type RecoveryOptions } from '../storage/recovery.js'
+import { recover, type RecoveryResult, type RecoveryOptions } from '../storage/recovery.js'
 import { MetricGroup } from './metric-group.js'
 
 export class DiskMetrics extends MetricGroup {
@@ -28,14 +28,14 @@ export function measuredRecovery(
   metrics: DiskMetrics,
   clock: Clock,
   options: Omit<RecoveryOptions, 'onSnapshotLoaded'>,
-): Recovered {
+): RecoveryResult {
   const began = clock.elapsed()
   let replaying = began
-  const recovered = recover({ ...options, onSnapshotLoaded: () => (replaying = clock.elapsed()) })
+  const result = recover({ ...options, onSnapshotLoaded: () => (replaying = clock.elapsed()) })
   const ended = clock.elapsed()
   metrics.starts.add(ended - began)
   metrics.snapshotLoads.add(replaying - began)
   metrics.replays.add(ended - replaying)
-  metrics.replayed.add(recovered.transactions)
-  return recovered
+  metrics.replayed.add(result.transactions)
+  return result
 }

@@ -11,19 +11,19 @@ export interface Sample<Value> {
 /** The quantiles that Apache has of a summary. */
 export type Detail = 'none' | 'median' | 'quantiles'
 
-interface Named {
+interface MetricHeading {
   readonly name: string
   readonly help: string
 }
 
-export interface NumberFamily extends Named {
+export interface NumberFamily extends MetricHeading {
   readonly type: 'gauge' | 'counter'
   readonly samples: readonly Sample<number>[]
   /** `mntr` prints it with a decimal point. */
   readonly isFraction?: boolean
 }
 
-export interface SummaryFamily extends Named {
+export interface SummaryFamily extends MetricHeading {
   readonly type: 'summary'
   readonly samples: readonly Sample<Summary>[]
   readonly detail: Detail

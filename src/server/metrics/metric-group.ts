@@ -8,7 +8,7 @@ export interface Counter {
 }
 
 /** A value of its own for each learner or namespace. */
-export class Keyed<Value> {
+export class KeyedValues<Value> {
   private readonly values = new Map<string, Value>()
 
   constructor(private readonly create: () => Value) {}
@@ -32,13 +32,13 @@ export class Keyed<Value> {
   }
 }
 
-interface Declared {
+interface DeclaredMetric {
   read(): Family
   reset(): void
 }
 
 export abstract class MetricGroup {
-  private readonly declared: Declared[] = []
+  private readonly declared: DeclaredMetric[] = []
 
   families(): readonly Family[] {
     return this.declared.map((each) => each.read())
@@ -57,8 +57,8 @@ export abstract class MetricGroup {
     return counter
   }
 
-  protected counters(name: string, help: string): Keyed<Counter> {
-    const counters = new Keyed(() => ({ value: 0 }))
+  protected counters(name: string, help: string): KeyedValues<Counter> {
+    const counters = new KeyedValues(() => ({ value: 0 }))
     const samples = () => [...counters.entries()].map(([key, { value }]) => ({ labels: { key }, value }))
     this.declared.push({
       read: () => ({ name, type: 'counter', help, samples: samples() }),
@@ -76,8 +76,8 @@ export abstract class MetricGroup {
     return summary
   }
 
-  protected summaries(name: string, help: string, detail: Detail = 'median'): Keyed<Summary> {
-    const summaries = new Keyed(() => new Summary())
+  protected summaries(name: string, help: string, detail: Detail = 'median'): KeyedValues<Summary> {
+    const summaries = new KeyedValues(() => new Summary())
     this.declared.push({
       read: () => ({ name, type: 'summary', help, detail, samples: byKey(summaries.entries()) }),
       reset: () => summaries.entries().forEach((summary) => summary.reset()),

@@ -1,5 +1,5 @@
 /** Bytes by namespace, which is the first part of a path, as in Apache's quotas. The root belongs to none. */
-import type { Keyed } from './metric-group.js'
+import type { KeyedValues } from './metric-group.js'
 import type { Summary } from './summary.js'
 
 /** The number of namespaces with a metric of their own. All further ones share the key `others`. */
@@ -14,7 +14,7 @@ export class NamespaceSizes {
   private last = ''
   private summary: Summary | undefined
 
-  constructor(private readonly sizes: Keyed<Summary>) {}
+  constructor(private readonly sizes: KeyedValues<Summary>) {}
 
   /** The metric of a path's namespace; undefined for the root. */
   of(path: string): Summary | undefined {

@@ -1,5 +1,5 @@
 /** Records reply sizes of reads by top-level znode, for `replies.ts`. For speed it samples the first read of a batch, weighted by the batch's size. */
-import type { Keyed } from './metric-group.js'
+import type { KeyedValues } from './metric-group.js'
 import { NamespaceSizes } from './namespace-sizes.js'
 import type { Summary } from './summary.js'
 
@@ -11,7 +11,7 @@ export class ReadMeter {
   /** The further reads of the current batch, which aren't recorded yet. */
   private alike = 0
 
-  constructor(sizes: Keyed<Summary>) {
+  constructor(sizes: KeyedValues<Summary>) {
     this.sizes = new NamespaceSizes(sizes)
   }
 

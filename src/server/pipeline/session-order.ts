@@ -8,7 +8,7 @@ import type { Connection } from '../connection/connection.js'
 import type { Write } from './write.js'
 
 /** A request between its arrival and its answer. */
-export interface Pending extends Write {
+export interface PendingRequest extends Write {
   /** The connection that gets the reply, if it is still open. */
   readonly connection: Client
   /** The queue of its session's unanswered requests. */
@@ -36,28 +36,28 @@ export type Client = Connection<SessionOrder>
 
 /** One session's requests without an answer, in order: those in replication, and the reads after them. */
 export class SessionOrder {
-  private readonly waiting: Pending[] = []
+  private readonly waiting: PendingRequest[] = []
 
   /** A request that waits for the replication: a write (SERVICE-23, ANSWERS-11), or a `sync` (SERVICE-33). */
-  replicate(pending: Pending): void {
+  replicate(pending: PendingRequest): void {
     pending.isReplicating = true
     this.waiting.push(pending)
   }
 
   /** Keeps a read if it has to wait for earlier requests (SERVICE-11, SERVICE-25, ANSWERS-12). @returns whether it does */
-  keeps(pending: Pending): boolean {
+  keeps(pending: PendingRequest): boolean {
     if (this.isClear) return false
     this.waiting.push(pending)
     return true
   }
 
   /** The oldest request, whose replication is over. */
-  takeFinal(): Pending {
+  takeFinal(): PendingRequest {
     return this.waiting.shift()!
   }
 
   /** The next read, if no request in replication is before it (SERVICE-12, ANSWERS-13). */
-  takeRead(): Pending | undefined {
+  takeRead(): PendingRequest | undefined {
     return this.waiting[0]?.isReplicating === false ? this.waiting.shift() : undefined
   }
 

@@ -12,15 +12,18 @@ import { malformedOutcome, type MalformedOutcome } from '../requests/outcome.js'
 import type { Write } from '../pipeline/write.js'
 import { Kind, kindOf } from '../requests/request-kinds.js'
 
-type Forwarded = Extract<LearnerMessage, { type: 'REQUEST' }>
+type ForwardedMessage = Extract<LearnerMessage, { type: 'REQUEST' }>
 
 /** Decodes the creation of a session by a learner's client. Throws a MarshallingError for an invalid record. */
-export function forwardedSession({ sessionId, body }: Forwarded): { sessionId: SessionId; timeout: number } {
+export function forwardedSession({ sessionId, body }: ForwardedMessage): {
+  sessionId: SessionId
+  timeout: number
+} {
   return { sessionId, timeout: new JuteReader(body).int() }
 }
 
 /** Throws a MarshallingError for an operation that is no write: a learner doesn't forward it. */
-export function checkForwarded({ op }: Forwarded): void {
+export function checkForwarded({ op }: ForwardedMessage): void {
   if (kindOf(op) !== Kind.write) throw new MarshallingError(0, 'the operation of a write', String(op))
 }
 
@@ -28,7 +31,7 @@ export function checkForwarded({ op }: Forwarded): void {
 export const requestHeadSize = 8
 
 /** Roughly the bytes of a request with its identities. Each identity has two lengths of 4 bytes. */
-export function forwardedSize({ body, identities }: Forwarded): number {
+export function forwardedSize({ body, identities }: ForwardedMessage): number {
   return identities.reduce(
     (sum, { scheme, id }) => sum + 8 + scheme.length + id.length,
     requestHeadSize + body.length,
@@ -36,7 +39,7 @@ export function forwardedSize({ body, identities }: Forwarded): number {
 }
 
 /** Decodes a forwarded write. A malformed one gets the same error as from a client of the leader (WIRE-42). */
-export function forwardedWrite({ sessionId, cxid, op, body, identities }: Forwarded): Write {
+export function forwardedWrite({ sessionId, cxid, op, body, identities }: ForwardedMessage): Write {
   const { request, malformed } = read(op, body)
   return { sessionId, xid: cxid, type: op, identities, request, malformed }
 }

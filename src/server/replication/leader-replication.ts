@@ -13,7 +13,7 @@ import { Fifo } from '../../base/collections/fifo.js'
 import type { Transaction } from '../../core/tree/txn.js'
 import { formatHex } from '../../core/tree/zxid.js'
 import type { LearnerMessage } from '../../core/wire/peer/quorum-message.js'
-import type { Client, Pending } from '../pipeline/session-order.js'
+import type { Client, PendingRequest } from '../pipeline/session-order.js'
 import {
   checkForwarded,
   forwardedSession,
@@ -24,10 +24,10 @@ import {
 import { type Build, OrderingReplication } from './ordering-replication.js'
 import type { Entry, Pacing } from './proposal-window.js'
 import type { ProposerParts } from './proposer.js'
-import type { Committed, Decision, Origin, Replication } from './replication.js'
+import type { CommittedTransaction, Decision, Origin, Replication } from './replication.js'
 
 /** The leader's functions for the replication (`src/core/broadcast`). */
-interface Proposing {
+interface LeaderFunctions {
   /** Runs an action between two steps of the leader, now or after the current one. Only such actions call the other functions. */
   betweenSteps(action: () => void): void
   /** Proposes the result of `build` at once. It is not called if there is no next zxid or this server no longer leads. */
@@ -45,13 +45,13 @@ export class LeaderReplication extends OrderingReplication implements Replicatio
   /** The origins of uncommitted proposals, oldest first. */
   private readonly origins = new Fifo<Origin>()
   /** The `sync` requests of this server's clients that wait for commits, oldest first. */
-  private readonly syncs = new Fifo<Pending>()
+  private readonly syncs = new Fifo<PendingRequest>()
   /** The number of entries that wait for the end of the leader's step. */
   private arriving = 0
   private isRetiring = false
 
   constructor(
-    private readonly leader: Proposing,
+    private readonly leader: LeaderFunctions,
     parts: ProposerParts,
     pacing?: Pacing,
   ) {
@@ -67,7 +67,7 @@ export class LeaderReplication extends OrderingReplication implements Replicatio
     return this.isRetiring || this.window.waiting > 0
   }
 
-  override propose(pending: Pending): void {
+  override propose(pending: PendingRequest): void {
     if (!this.isRetiring) super.propose(pending)
   }
 
@@ -125,7 +125,7 @@ export class LeaderReplication extends OrderingReplication implements Replicatio
   }
 
   /** ENSEMBLE-10: a transaction is committed, and its client is answered. They arrive in the order of the proposals. */
-  committed(transaction: Transaction): readonly Committed[] {
+  committed(transaction: Transaction): readonly CommittedTransaction[] {
     this.window.shrinkTo(this.origins.length - 1)
     return [{ type: 'COMMITTED', transaction, origin: this.origins.shift()! }]
   }
@@ -134,7 +134,7 @@ export class LeaderReplication extends OrderingReplication implements Replicatio
    * SERVICE-33, ANSWERS-21: waits for all outstanding proposals. Returns true if there are none, so the caller can answer
    * at once.
    */
-  sync(pending: Pending): boolean {
+  sync(pending: PendingRequest): boolean {
     const { sessionId, size } = pending
     if (this.arriving + this.origins.length === 0 && !this.window.holds(sessionId)) return true
     const take = withoutProposal(() => {

@@ -2,16 +2,16 @@
  * Replication of a learner: forwards its clients' writes to the leader (BROADCAST-50), and matches them with the committed
  * transactions.
  *
- * A `Pending` is a client's request without a reply yet. The leader's answers come back as `Decision`s for the server to
+ * The leader's answers come back as `Decision`s for the server to
  * execute. A transaction's `Origin` names the request that it answers, or is `elsewhere` if no client here waits for it.
  */
 import { OpCode, type SessionId } from '../../../spec/vocabulary/index.js'
 import { Fifo } from '../../base/collections/fifo.js'
 import type { Forwarded } from '../../core/broadcast/learner-event.js'
 import type { Transaction } from '../../core/tree/txn.js'
-import type { Client, Pending } from '../pipeline/session-order.js'
+import type { Client, PendingRequest } from '../pipeline/session-order.js'
 import { sessionRecord } from './forwarded-request.js'
-import type { Committed, Decision, Origin, OwnOrigin, Replication } from './replication.js'
+import type { CommittedTransaction, Decision, Origin, OwnOrigin, Replication } from './replication.js'
 
 /**
  * ANSWERS-15: a SYNC that the learner sends before a session's first write after a reconnection. Transactions are matched
@@ -24,7 +24,7 @@ import type { Committed, Decision, Origin, OwnOrigin, Replication } from './repl
  * the new write until that answer has arrived.
  */
 interface Barrier {
-  readonly write: Pending
+  readonly write: PendingRequest
 }
 
 /** The encoded body of a `sync` of `/`: the path's length in 4 bytes, and the path. */
@@ -35,16 +35,16 @@ export class LearnerReplication implements Replication {
   /** A learner proposes nothing. */
   readonly proposedCount = 0
   /** Writes under way, by session, oldest first. */
-  private readonly writes = new Map<SessionId, Pending[]>()
+  private readonly writes = new Map<SessionId, PendingRequest[]>()
   /** The connections that wait for the commit of their createSession. */
   private readonly opening = new Map<SessionId, Client>()
-  private readonly syncs = new Fifo<Pending | Barrier>()
+  private readonly syncs = new Fifo<PendingRequest | Barrier>()
   /** The number of unanswered REVALIDATEs of each session. */
   private readonly revalidations = new Map<SessionId, number>()
   /** Sessions that haven't written since they reconnected. */
   private readonly reconnected = new Set<SessionId>()
   /** The writes whose barrier is not answered yet. No transaction can be theirs. */
-  private readonly behindBarrier = new Set<Pending>()
+  private readonly behindBarrier = new Set<PendingRequest>()
   private waiting = 0
 
   constructor(private readonly forward: (message: Forwarded) => void) {}
@@ -53,7 +53,7 @@ export class LearnerReplication implements Replication {
     return this.waiting
   }
 
-  propose(pending: Pending): void {
+  propose(pending: PendingRequest): void {
     const { sessionId, xid: cxid, type: op, record: body, identities } = pending
     const earlier = this.writes.get(sessionId)
     if (earlier === undefined) this.writes.set(sessionId, [pending])
@@ -82,7 +82,7 @@ export class LearnerReplication implements Replication {
   }
 
   /** Forwards a `sync`. Returns whether it can be answered at once, which is never so on a learner: `synced` completes it. */
-  sync(pending: Pending): boolean {
+  sync(pending: PendingRequest): boolean {
     const { sessionId, xid: cxid, record: body } = pending
     this.syncs.push(pending)
     this.waiting++
@@ -109,7 +109,7 @@ export class LearnerReplication implements Replication {
   }
 
   /** The leader has committed a transaction. They arrive in the order of their zxids. */
-  committed(transaction: Transaction): readonly Committed[] {
+  committed(transaction: Transaction): readonly CommittedTransaction[] {
     const { type, clientId } = transaction.header
     if (type === OpCode.closeSession) this.reconnected.delete(clientId)
     const origin = this.takeOrigin(transaction)
@@ -130,7 +130,7 @@ export class LearnerReplication implements Replication {
   }
 
   /** Sends the {@link Barrier} that precedes a write. */
-  private sendBarrier(write: Pending): void {
+  private sendBarrier(write: PendingRequest): void {
     this.syncs.push({ write })
     this.behindBarrier.add(write)
     this.forward({ type: 'SYNC', sessionId: write.sessionId, cxid: 0, body: syncRoot })

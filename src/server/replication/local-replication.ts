@@ -3,22 +3,22 @@
  * or clients could read a write that a crash loses. Writes that arrive during an fsync share the next one.
  *
  * The base class has the `proposer`, which builds transactions, and the `window`, which queues writes while too many bytes
- * are uncommitted. A `Pending` is a client's request without a reply yet.
+ * are uncommitted.
  */
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 import type { Transaction } from '../../core/tree/txn.js'
 import type { Journal } from '../effects.js'
-import type { Pending } from '../pipeline/session-order.js'
+import type { PendingRequest } from '../pipeline/session-order.js'
 import { type Build, OrderingReplication } from './ordering-replication.js'
 import type { Pacing } from './proposal-window.js'
 import type { ProposerParts } from './proposer.js'
-import type { Committed, Origin, Replication } from './replication.js'
+import type { CommittedTransaction, Origin, Replication } from './replication.js'
 
 export class LocalReplication extends OrderingReplication implements Replication {
   /** The last assigned zxid. */
   private proposed: Zxid
   /** Writes whose records are not on disk yet. */
-  private readonly proposals: Committed[] = []
+  private readonly proposals: CommittedTransaction[] = []
 
   constructor(
     private readonly journal: Journal,
@@ -37,7 +37,7 @@ export class LocalReplication extends OrderingReplication implements Replication
    * A fast path: while the window `isOpen`, a write is proposed at once, without an entry in the queue. `admit` checks its
    * session, and `window.proposed` charges its weight (estimated memory) to the window until the commit.
    */
-  override propose(pending: Pending): void {
+  override propose(pending: PendingRequest): void {
     if (!this.window.isOpen) return super.propose(pending)
     // The getter `changes` counts the uncommitted changes of znodes, and `proposer.write` adds to them. So it is read
     // first: `count` computes the write's weight from the difference.
@@ -56,7 +56,7 @@ export class LocalReplication extends OrderingReplication implements Replication
    * SERVICE-20, SERVICE-26: the records up to a zxid are durable, and so final. The caller applies the returned
    * transactions. `shrinkTo` frees their capacity in the window, and wakes its queue.
    */
-  durable(zxid: Zxid): readonly Committed[] {
+  durable(zxid: Zxid): readonly CommittedTransaction[] {
     if (zxid > this.proposed) throw new Error(`the log is said to have ${zxid}, which was not proposed`)
     let done = 0
     while (done < this.proposals.length && this.proposals[done]!.transaction.header.zxid <= zxid) done++

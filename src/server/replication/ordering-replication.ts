@@ -11,7 +11,7 @@ import type { SessionId, Zxid } from '../../../spec/vocabulary/index.js'
 import type { WriteRequest } from '../../core/tree/prepare.js'
 import { weigh } from '../../core/tree/txn-size.js'
 import type { Transaction } from '../../core/tree/txn.js'
-import type { Client, Pending } from '../pipeline/session-order.js'
+import type { Client, PendingRequest } from '../pipeline/session-order.js'
 import { type Entry, type Pacing, ProposalWindow } from './proposal-window.js'
 import { Proposer, type ProposerParts } from './proposer.js'
 import type { Origin, OwnOrigin } from './replication.js'
@@ -40,7 +40,7 @@ export abstract class OrderingReplication {
   /**
    * Offers a client's write. `admit` checks its session, and marks the session as closing if the write is a `closeSession`.
    */
-  propose(pending: Pending): void {
+  propose(pending: PendingRequest): void {
     const { sessionId, size } = pending
     const by = this.proposer.admit(pending)
     const take = () =>

@@ -5,11 +5,11 @@
 import type { SessionId, Zxid } from '../../../spec/vocabulary/index.js'
 import type { WriteRequest } from '../../core/tree/prepare.js'
 import type { Transaction } from '../../core/tree/txn.js'
-import type { Client, Pending } from '../pipeline/session-order.js'
+import type { Client, PendingRequest } from '../pipeline/session-order.js'
 
 /** The reason for a transaction, and the request that waits for it. */
 export type Origin =
-  | { readonly cause: 'request'; readonly pending: Pending }
+  | { readonly cause: 'request'; readonly pending: PendingRequest }
   | { readonly cause: 'createSession'; readonly connection: Client }
   | { readonly cause: 'expire' }
   /** The deletion of an empty container or an expired TTL node. It is traced even if it deletes nothing (SERVICE-61). */
@@ -21,7 +21,7 @@ export type Origin =
 export type OwnOrigin = Extract<Origin, { readonly cause: 'expire' | 'reap' }>
 
 /** A final transaction. They come in the order of their zxids, each once. */
-export interface Committed {
+export interface CommittedTransaction {
   readonly type: 'COMMITTED'
   readonly transaction: Transaction
   readonly origin: Origin
@@ -29,11 +29,11 @@ export interface Committed {
 
 /** What other servers or the disk have decided, for the core to carry out. */
 export type Decision =
-  | Committed
+  | CommittedTransaction
   /** The leader has confirmed or denied a session (SESSION-53). */
   | { readonly type: 'REVALIDATED'; readonly sessionId: SessionId; readonly isAlive: boolean }
   /** All that a `sync` waits for has taken effect here. */
-  | { readonly type: 'SYNCED'; readonly pending: Pending }
+  | { readonly type: 'SYNCED'; readonly pending: PendingRequest }
 
 /** Nothing is answered during a call: each write becomes a {@link Decision} later. */
 export interface Replication {
@@ -47,7 +47,7 @@ export interface Replication {
   /** Transactions proposed since the start. */
   readonly proposedCount: number
   /** SERVICE-20, SERVICE-23: orders a client's write, even if it fails. */
-  propose(pending: Pending): void
+  propose(pending: PendingRequest): void
   /** Proposes `createSession` for a new connection. The caller has already set the connection's `sessionId` and `timeout`. */
   proposeSession(connection: Client): void
   /** SESSION-96: makes a local session global; absent without local sessions. No request waits for it. */
@@ -55,7 +55,7 @@ export interface Replication {
   /** A write of the server itself: the end of an expired session, or the deletion of a container. */
   proposeOwn(origin: OwnOrigin, request: WriteRequest, sessionId: SessionId): void
   /** Starts a `sync`. @returns true if there is nothing to wait for, so the caller answers it; otherwise SYNCED follows */
-  sync(pending: Pending): boolean
+  sync(pending: PendingRequest): boolean
   /**
    * SESSION-53: asks the leader whether a session is alive; undefined where this server decides that. Times in
    * milliseconds.

@@ -22,7 +22,7 @@ import type { Client } from '../pipeline/session-order.js'
 import type { ServerContext } from '../server-context.js'
 
 /** A notification, encoded once for all of its watchers. */
-interface Encoded {
+interface EncodedNotification {
   readonly notification: Notification
   readonly frame: Buffer
   /** The znode's ACL, where a watcher needs the permission to read it. */
@@ -30,7 +30,7 @@ interface Encoded {
 }
 
 interface Change {
-  readonly encoded: Encoded
+  readonly encoded: EncodedNotification
   /** The watchers whose one-shot watches it has used up. */
   readonly oneShot: Set<ConnectionNumber> | undefined
   readonly bytes: number
@@ -173,7 +173,7 @@ export class Notifications {
     return watchers
   }
 
-  private encode(event: WatcherEvent, zxid: Zxid, acl: Encoded['acl']): Encoded {
+  private encode(event: WatcherEvent, zxid: Zxid, acl: EncodedNotification['acl']): EncodedNotification {
     const notification = { zxid, event }
     writeNotification(this.writer, notification) // SERVICE-46
     return { notification, frame: this.writer.takeShared(), acl }
@@ -182,7 +182,7 @@ export class Notifications {
   /** WATCHER-39: clients that may not read the znode are not notified. */
   private send(
     connection: Client | undefined,
-    { notification, frame, acl }: Encoded,
+    { notification, frame, acl }: EncodedNotification,
     isUrgent: boolean,
   ): void {
     if (connection === undefined || connection.isOver) return

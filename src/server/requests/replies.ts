@@ -1,6 +1,6 @@
 /**
  * Executes reads and sends replies, in the order of each session's requests. A read behind a write is executed only after that
- * write is applied, so that a client reads its own writes. A `Pending` is a request without a reply yet.
+ * write is applied, so that a client reads its own writes.
  *
  * Its `order` is the session's queue of such requests. `order.keeps` queues a request if earlier ones are unanswered, and
  * returns whether it did. `takeFinal` removes the oldest write or `sync`, and `takeRead` a read behind it. `pending.ready`
@@ -16,7 +16,7 @@ import {
 } from '../../../spec/vocabulary/index.js'
 import { type JuteReader, writeReply } from '../../core/wire/index.js'
 import { answerHot } from '../pipeline/hot-reads.js'
-import type { Client, Pending } from '../pipeline/session-order.js'
+import type { Client, PendingRequest } from '../pipeline/session-order.js'
 import type { ServerContext } from '../server-context.js'
 import { ReadMeter } from '../metrics/read-meter.js'
 import { type Outcome } from './outcome.js'
@@ -48,7 +48,7 @@ export class Replies {
   }
 
   /** Answers a request that needs no replication, once all earlier ones of its session are answered. */
-  answer(pending: Pending): void {
+  answer(pending: PendingRequest): void {
     if (!pending.order.keeps(pending)) this.answerRead(pending)
   }
 
@@ -56,7 +56,7 @@ export class Replies {
    * Answers a committed write or a completed `sync`, and then the reads that waited for it.
    * @param outcome the write's result; undefined for a `sync`
    */
-  answerFinal({ order }: Pending, outcome?: Outcome): void {
+  answerFinal({ order }: PendingRequest, outcome?: Outcome): void {
     const final = order.takeFinal()
     if (outcome === undefined) this.answerRead(final)
     else this.answerWrite(final, outcome)
@@ -64,13 +64,13 @@ export class Replies {
   }
 
   /** Answers any request without a transaction. That includes the `closeSession` of a local session. */
-  private answerRead(pending: Pending): void {
+  private answerRead(pending: PendingRequest): void {
     this.read(pending)
     if (pending.type === OpCode.closeSession) this.endLocal(pending.sessionId) // SESSION-94
   }
 
   /** Executes a read. Its reply has the last applied zxid (SERVICE-30, WIRE-33). */
-  private read(pending: Pending): void {
+  private read(pending: PendingRequest): void {
     const { connection } = pending
     const { state } = this.context.parts
     // SERVICE-44: the read of a closed connection is skipped. It could set a watch that nothing would remove.
@@ -84,7 +84,7 @@ export class Replies {
     this.reply(pending, replyOf(pending.xid, state.lastZxid, err, result))
   }
 
-  private answerWrite(pending: Pending, outcome: Outcome): void {
+  private answerWrite(pending: PendingRequest, outcome: Outcome): void {
     this.context.audit?.answered(pending, outcome, this.context.parts.state.access)
     if (isOfMovedSession(outcome)) return this.closeMoved(pending)
     const { result } = outcome
@@ -97,14 +97,14 @@ export class Replies {
   }
 
   /** SESSION-52: the session is on another server now, and its client speaks to that one. */
-  private closeMoved(pending: Pending): void {
+  private closeMoved(pending: PendingRequest): void {
     const { connection } = pending
     this.context.throttle.finish(pending)
     this.context.info('moved', connection.logFields, 'connection closed: its session moved to another server')
     connection.step({ type: 'END' })
   }
 
-  private reply(pending: Pending, reply: Reply): void {
+  private reply(pending: PendingRequest, reply: Reply): void {
     const { context } = this
     const { connection } = pending
     context.throttle.finish(pending)
@@ -121,7 +121,7 @@ export class Replies {
     if (connection.isFinishing && connection.outstanding === 0) connection.step({ type: 'ANSWERED' })
   }
 
-  private measure(pending: Pending, bytes: number): void {
+  private measure(pending: PendingRequest, bytes: number): void {
     const { transaction, request, arrived } = pending
     const { metrics, slow } = this.context
     const took = this.context.now() - arrived
@@ -134,7 +134,11 @@ export class Replies {
     }
   }
 
-  private keepSlow({ type, sessionId: session, connection }: Pending, path: string | null, ms: number): void {
+  private keepSlow(
+    { type, sessionId: session, connection }: PendingRequest,
+    path: string | null,
+    ms: number,
+  ): void {
     this.context.slow.add({ ms, at: this.context.now(), type, path, session, peer: connection.peer })
   }
 

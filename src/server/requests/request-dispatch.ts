@@ -3,7 +3,7 @@
  * and `sasl` change the connection's identities.
  *
  * Clients expect replies in the order of their requests, even errors. So each session has a queue, `order`, of its
- * unanswered requests (`Pending`), which `isClear` when empty. There are two ways into it:
+ * unanswered requests, which `isClear` when empty. There are two ways into it:
  * - `replies.answer` is for a request that this server can answer alone. It waits only if earlier ones are queued.
  * - `order.replicate` sends nothing. It holds a request's place until the replication reports its result.
  *
@@ -22,13 +22,13 @@ import { asksForEphemeral } from '../../core/tree/create-modes.js'
 import { demandedSchemes } from '../config/check-access.js'
 import { entryOverhead } from '../limits.js'
 import { isHot } from '../pipeline/hot-reads.js'
-import type { Client, Pending } from '../pipeline/session-order.js'
+import type { Client, PendingRequest } from '../pipeline/session-order.js'
 import type { ServerContext, ServerParts } from '../server-context.js'
 import { malformedOutcome, type MalformedOutcome } from './outcome.js'
 import type { Replies } from './replies.js'
 import { behaviourOf } from '../config/config.js'
 import { Kind, kindOf } from './request-kinds.js'
-import { SaslRequests, type Settled } from './sasl-requests.js'
+import { SaslRequests, type SaslCallback } from './sasl-requests.js'
 
 const noBytes = Buffer.alloc(0)
 
@@ -44,7 +44,7 @@ export class RequestDispatch {
   constructor(
     private readonly context: ServerContext,
     private readonly replies: Replies,
-    settled: Settled,
+    settled: SaslCallback,
   ) {
     this.parts = context.parts
     this.enforced = demandedSchemes(context.config)
@@ -102,7 +102,7 @@ export class RequestDispatch {
     }
   }
 
-  private propose(pending: Pending): void {
+  private propose(pending: PendingRequest): void {
     const { replication, sessions } = this.parts
     pending.order.replicate(pending)
     if (sessions.local !== undefined && asksForEphemeral(pending.request))
@@ -153,7 +153,7 @@ export class RequestDispatch {
    * needed.
    * @returns false, without any effect, for any other request or session
    */
-  private tryCloseLocalSession({ type, sessionId }: Pending): boolean {
+  private tryCloseLocalSession({ type, sessionId }: PendingRequest): boolean {
     return type === OpCode.closeSession && this.parts.sessions.closeLocal(sessionId)
   }
 
@@ -179,7 +179,7 @@ export class RequestDispatch {
     type: number,
     size: number,
     weight: number,
-  ): Pending {
+  ): PendingRequest {
     const isForwarded = !this.parts.replication.leads && (kindOf(type) === Kind.write || type === OpCode.sync)
     const record = isForwarded ? this.reader.copyRest() : noBytes
     let request: Request | undefined
@@ -223,7 +223,7 @@ export class RequestDispatch {
   }
 
   /** Wraps a reply that is already known, so that it can wait behind the session's earlier requests. */
-  private ready(connection: Client, type: number, reply: Reply): Pending {
+  private ready(connection: Client, type: number, reply: Reply): PendingRequest {
     return this.context.throttle.begin({
       connection,
       order: connection.order!,
@@ -294,7 +294,7 @@ export class RequestDispatch {
  * disabled (SESSION-97). A local session ends without a transaction, so nothing would delete its znode.
  */
 function upgradeLocalSession(
-  pending: Pending,
+  pending: PendingRequest,
   { config, replication, sessions }: Pick<ServerParts, 'config' | 'replication' | 'sessions'>,
   now: number,
 ): void {

@@ -6,7 +6,7 @@ import type { Client } from '../pipeline/session-order.js'
 import type { ServerContext } from '../server-context.js'
 
 /** Called when an asynchronous mechanism has finished. It runs `answer` and flushes the output, unless the connection has closed. */
-export type Settled = (connection: Client, answer: () => void) => void
+export type SaslCallback = (connection: Client, answer: () => void) => void
 
 type TokenRequest = Extract<Request, { op: 'sasl' }>
 
@@ -17,7 +17,7 @@ export class SaslRequests {
 
   constructor(
     private readonly context: ServerContext,
-    private readonly settled: Settled,
+    private readonly settled: SaslCallback,
     private readonly reply: (connection: Client, reply: Reply) => void,
   ) {
     this.demandsSasl = demandedSchemes(context.config)?.includes('sasl') === true

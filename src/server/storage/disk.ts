@@ -19,7 +19,7 @@ export interface WriteFile {
   close(): void
 }
 
-export type Done = (error: Error | null) => void
+export type DiskCallback = (error: Error | null) => void
 
 /**
  * A new file. Its creation and its changes happen in order, at the latest with the next `flush`, `fsync` or `close`. A change
@@ -32,15 +32,15 @@ export interface BackgroundFile {
   /** Makes the file's name durable. */
   fsyncName(): void
   /** Reports when the operating system has all changes. */
-  flush(done: Done): void
+  flush(done: DiskCallback): void
   /** Reports when they are durable. */
-  fsync(done: Done): void
+  fsync(done: DiskCallback): void
   /**
    * Appends a copy of the bytes and makes it durable, directly after earlier commits. If several commits share an fsync or an
    * error, only the last one reports it.
    * @returns false, with nothing done, if the caller has to use `append` and `fsync`
    */
-  commit?(bytes: Uint8Array, done: Done): boolean
+  commit?(bytes: Uint8Array, done: DiskCallback): boolean
   /** Never rejects. */
   close(): Promise<void>
 }

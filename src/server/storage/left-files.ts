@@ -7,7 +7,7 @@ import { logHeader, writeRecord } from './log/log-format.js'
 import { fileName } from './names.js'
 import { type SessionEntry, writeSnapshot } from './snapshot/snapshot-format.js'
 
-interface Left {
+interface RemainingFiles {
   readonly acceptedEpoch: number
   readonly currentEpoch: number
   /** A snapshot of the state after the tree's last zxid; undefined keeps the existing ones. */
@@ -20,7 +20,7 @@ interface Left {
 export function leaveFiles(
   disk: Disk,
   folder: string,
-  { acceptedEpoch, currentEpoch, snapshot, log }: Left,
+  { acceptedEpoch, currentEpoch, snapshot, log }: RemainingFiles,
 ): void {
   const write = (name: string, chunks: Iterable<Uint8Array>) => {
     const file = disk.create(inFolder(folder, name))

@@ -9,7 +9,7 @@ import { type Disk, inFolder } from './disk.js'
 import type { Folders } from './folders.js'
 import { Job } from './job.js'
 import { lastDropped, logsAfter, sorted } from './names.js'
-import { ReadAhead, Sealed } from './snapshot/read-snapshot.js'
+import { ReadAhead, SealVerifier } from './snapshot/read-snapshot.js'
 import { uncompressed } from './snapshot/snapshot-compression.js'
 import { isSnapshotHeader } from './snapshot/snapshot-format.js'
 
@@ -23,13 +23,13 @@ interface PurgeOptions {
 }
 
 /** The paths that a purge has removed, and those of unreadable snapshots. */
-interface Purged {
+interface PurgeResult {
   readonly removed: readonly string[]
   /** Snapshots that no start could read, among those that were looked at. */
   readonly unreadable: readonly string[]
 }
 
-export async function purge(options: PurgeOptions, job = new Job()): Promise<Purged> {
+export async function purge(options: PurgeOptions, job = new Job()): Promise<PurgeResult> {
   const { folders } = options
   const disk = inBackground(options.disk)
   const snapshots = sorted('snapshot', await disk.list(folders.snapshots))
@@ -72,17 +72,17 @@ interface SnapshotCheck {
 /** Verifies a snapshot's checksum in chunks, without blocking the server. False also if the job is cancelled. */
 export async function isReadableSnapshot(check: SnapshotCheck, path: string, job?: Job): Promise<boolean> {
   const { disk, clock, compression } = check
-  const sealed = new Sealed()
+  const verifier = new SealVerifier()
   let isFirst = true
   try {
     const stored = new ReadAhead(disk, path)
     await stored.fill()
-    for (const chunk of sealed.contentOf(uncompressed(path, stored, compression))) {
+    for (const chunk of verifier.contentOf(uncompressed(path, stored, compression))) {
       if (job?.isCancelled === true || (isFirst && !isSnapshotHeader(chunk))) return false
       isFirst = false
       await Promise.all([stored.fill(), nextTurn(clock)])
     }
-    sealed.check()
+    verifier.check()
     return !isFirst
   } catch {
     return false

@@ -19,8 +19,7 @@ import { logsAfter, type NamedFile, replacedFolder, sorted, unknownSnapshots } f
 import { draftPrefix } from './snapshot/snapshot-file.js'
 import { finishInstalling } from './snapshot/install-snapshot.js'
 
-/** The result of a recovery. */
-export interface Recovered {
+export interface RecoveryResult {
   readonly tree: DataTree
   /** Their timeouts in milliseconds. */
   readonly sessions: ReadonlyMap<SessionId, number>
@@ -49,7 +48,7 @@ export interface RecoveryOptions {
   readonly onSnapshotLoaded?: () => void
 }
 
-interface Loaded {
+interface LoadedSnapshot {
   readonly tree: DataTree
   readonly sessions: Map<SessionId, number>
   /** Undefined: no snapshot can be read. */
@@ -57,7 +56,7 @@ interface Loaded {
 }
 
 /** Reads a data directory. Throws a {@link StorageError}. */
-export function recover(options: RecoveryOptions): Recovered {
+export function recover(options: RecoveryOptions): RecoveryResult {
   const { disk, folders, logger } = options
   checkFolders(disk, folders)
   finishInstalling(disk, folders)
@@ -136,7 +135,13 @@ function hasRecords(disk: Disk, folder: string, logs: readonly NamedFile[]): boo
 }
 
 /** Loads the newest snapshot that is whole. */
-function loadSnapshot({ disk, compression, folders, tree: treeOptions, logger }: RecoveryOptions): Loaded {
+function loadSnapshot({
+  disk,
+  compression,
+  folders,
+  tree: treeOptions,
+  logger,
+}: RecoveryOptions): LoadedSnapshot {
   const names = disk.list(folders.snapshots)
   for (const name of unknownSnapshots(names)) {
     logger.warn(

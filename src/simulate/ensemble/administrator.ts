@@ -4,7 +4,7 @@ import { memberLine } from './config-file.js'
 import type { Fault } from './fault.js'
 import type { Requests } from './workload.js'
 
-type Wanted = Extract<Fault, { readonly type: 'reconfigure' }>
+type ReconfigureFault = Extract<Fault, { readonly type: 'reconfigure' }>
 
 export class Administrator implements Requests {
   /** The next `reconfig`. A newer one replaces it. */
@@ -16,7 +16,7 @@ export class Administrator implements Requests {
     return { op: 'auth', authType: 0, scheme: 'digest', auth: Buffer.from(`super:${this.password}`) }
   }
 
-  reconfigure({ voters, observers, moved }: Wanted): void {
+  reconfigure({ voters, observers, moved }: ReconfigureFault): void {
     const line = (role: 'participant' | 'observer') => (sid: number) =>
       memberLine(sid, role, moved.includes(sid))
     const newMembers = [...voters.map(line('participant')), ...observers.map(line('observer'))].join()

@@ -6,17 +6,17 @@ import type { SimulatedMember } from './simulated-member.js'
 /** Milliseconds between two looks at the servers. */
 const interval = 20_000
 
-type Watched = Pick<SimulatedEnsemble, 'members' | 'network' | 'queue'>
+type EnsembleParts = Pick<SimulatedEnsemble, 'members' | 'network' | 'queue'>
 
 /** Checks the servers periodically, as long as the simulation runs. */
-export function copyFilesRegularly(ensemble: Watched): void {
+export function copyFilesRegularly(ensemble: EnsembleParts): void {
   ensemble.queue.after(interval, () => {
     copyFiles(ensemble)
     copyFilesRegularly(ensemble)
   })
 }
 
-function copyFiles({ members, network }: Watched): void {
+function copyFiles({ members, network }: EnsembleParts): void {
   for (const member of members) {
     // `kept` has the configurations on disk: `active`, and the last proposed one (`seen`). A server with a `core` is serving.
     const { kept, server } = member

@@ -5,7 +5,7 @@ import { observationTime, sparesQuorum } from '../liveness/phase.js'
 import { probeKinds, probeLoads } from '../liveness/probe-loads.js'
 import { abusiveKinds, type AbusiveLoad, abusiveLoads } from '../overload/abusive-loads.js'
 import { drawLimits, maxPause, slowestDisk } from '../overload/small-limits.js'
-import type { Fault, Schedule, Timed } from './fault.js'
+import type { Fault, Schedule, TimedFault } from './fault.js'
 import { maxSyncTime } from './oracle/injected-faults.js'
 
 /** The parameters that all runs of a search share. */
@@ -109,7 +109,7 @@ const latencyKinds: readonly Kind[] = [
 ]
 const latencyStream = 8
 
-function drawLatencies(seed: number, size: Size, only?: readonly Fault['type'][]): readonly Timed[] {
+function drawLatencies(seed: number, size: Size, only?: readonly Fault['type'][]): readonly TimedFault[] {
   const random = new Random(seed, latencyStream)
   const chosen = latencyKinds.filter(({ type, isFor }) => isFor(size) && (only?.includes(type) ?? true))
   return drawFaults(random, size, chosen, random.pick([1000, 3000, 10_000]))
@@ -239,7 +239,7 @@ function prependOutages(schedule: Schedule, random: Random, only?: readonly Faul
     duration: length + schedule.duration,
     faults: [
       ...starts.flatMap((at) => sids.map((sid) => ({ at, fault: { ...fault, sid, for: span } }))),
-      ...schedule.faults.map((timed) => ({ ...timed, at: length + timed.at })),
+      ...schedule.faults.map((fault) => ({ ...fault, at: length + fault.at })),
     ],
   }
 }
@@ -248,7 +248,7 @@ function drawFailures(
   seed: number,
   size: Size,
   only: readonly Fault['type'][] | undefined,
-): readonly Timed[] {
+): readonly TimedFault[] {
   const random = new Random(seed, stream)
   // Swarm testing: each run has its own fault rate and a random subset of the kinds, so that those often coincide.
   const every = random.pick([2000, 5000, 10_000, 30_000])
@@ -262,8 +262,13 @@ function drawFailures(
 }
 
 /** Draws faults as a Poisson process. @param every the mean milliseconds between two faults */
-function drawFaults(random: Random, size: Size, chosen: readonly Kind[], every: number): readonly Timed[] {
-  const faults: Timed[] = []
+function drawFaults(
+  random: Random,
+  size: Size,
+  chosen: readonly Kind[],
+  every: number,
+): readonly TimedFault[] {
+  const faults: TimedFault[] = []
   for (let at = calm; chosen.length > 0 && at < size.duration;) {
     at += -Math.log(1 - random.part()) * every
     if (at < size.duration) faults.push({ at: Math.round(at), fault: drawFault(random, size, chosen) })
@@ -311,10 +316,10 @@ export function withSomeChanges(schedule: Schedule): Schedule {
   return { ...schedule, faults: withChanges(others, changes) }
 }
 
-function drawChanges(seed: number, size: Members): readonly Timed[] {
+function drawChanges(seed: number, size: Members): readonly TimedFault[] {
   const random = new Random(seed, changesStream)
   const every = random.pick([500, 2000, 8000])
-  const changes: Timed[] = []
+  const changes: TimedFault[] = []
   for (let at = calm - Math.log(1 - random.part()) * every; at < size.duration;) {
     changes.push({ at: Math.round(at), fault: drawMembers(random, size.servers + size.observers) })
     at += -Math.log(1 - random.part()) * every
@@ -334,7 +339,7 @@ function drawMembers(random: Random, count: number): Fault {
 }
 
 /** Merges both by time. Drops `wipe`: only an observer may lose its disk, and any server may become a voter. */
-function withChanges(faults: readonly Timed[], changes: readonly Timed[]): readonly Timed[] {
+function withChanges(faults: readonly TimedFault[], changes: readonly TimedFault[]): readonly TimedFault[] {
   if (changes.length === 0) return faults
   return [...faults.filter(({ fault }) => fault.type !== 'wipe'), ...changes].sort((a, b) => a.at - b.at)
 }

@@ -1,5 +1,5 @@
 /** The scheduler of the discrete-event simulation: a binary heap of callbacks by virtual time. Ties run in the order of insertion. */
-interface Scheduled {
+interface ScheduledAction {
   readonly time: number
   readonly order: number
   readonly action: () => void
@@ -13,7 +13,7 @@ export class EventQueue {
   now = 0
   /** How many events have happened. */
   happened = 0
-  private readonly heap: Scheduled[] = []
+  private readonly heap: ScheduledAction[] = []
   private order = 0
 
   /** Schedules an action `delay` milliseconds from now. */
@@ -100,6 +100,6 @@ export class EventQueue {
   }
 }
 
-function isBefore(a: Scheduled, b: Scheduled): boolean {
+function isBefore(a: ScheduledAction, b: ScheduledAction): boolean {
   return a.time < b.time || (a.time === b.time && a.order < b.order)
 }

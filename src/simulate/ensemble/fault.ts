@@ -153,7 +153,7 @@ export interface Timing {
   readonly syncLimit: number
 }
 
-export interface Timed {
+export interface TimedFault {
   /** Milliseconds since the simulation's start. */
   readonly at: number
   readonly fault: Fault
@@ -177,5 +177,5 @@ export interface Schedule {
   readonly overload?: boolean
   /** It implies the limits and the faults of `overload`. */
   readonly liveness?: LivenessPhase
-  readonly faults: readonly Timed[]
+  readonly faults: readonly TimedFault[]
 }

@@ -22,7 +22,7 @@ interface Latency {
 
 export const usualLatency: Latency = { min: 0.1, max: 2 }
 
-interface Listening {
+interface PortListener {
   readonly accept: (link: Link) => LinkListener
   readonly accepted: Set<Link>
 }
@@ -31,7 +31,7 @@ export class SimulatedNetwork implements Wires {
   /** `from to`: a direction without messages. */
   private readonly cuts = new Set<string>()
   /** Where machines listen: `host:port`. */
-  private readonly listening = new Map<string, Listening>()
+  private readonly listening = new Map<string, PortListener>()
   private readonly off = new Set<string>()
   /** The number of times that a machine's programs have exited. */
   private readonly lives = new Map<string, number>()
@@ -196,12 +196,12 @@ export class SimulatedNetwork implements Wires {
   ): Promise<PeerPort> {
     const key = `${host}:${port}`
     if (this.listening.has(key)) return Promise.reject(new Error(`${key} is in use`))
-    const listening: Listening = { accept, accepted: new Set() }
-    this.listening.set(key, listening)
+    const listener: PortListener = { accept, accepted: new Set() }
+    this.listening.set(key, listener)
     return Promise.resolve({
       close: () => {
-        if (this.listening.get(key) === listening) this.listening.delete(key)
-        for (const link of listening.accepted) link.close()
+        if (this.listening.get(key) === listener) this.listening.delete(key)
+        for (const link of listener.accepted) link.close()
         return Promise.resolve()
       },
     })
@@ -223,14 +223,14 @@ export class SimulatedNetwork implements Wires {
           this.queue.after(timeout - there, () => reject(new Error(`no answer from ${host}:${to.port}`)))
           return
         }
-        const listening = this.listening.get(`${host}:${to.port}`)
-        if (listening === undefined) {
+        const portListener = this.listening.get(`${host}:${to.port}`)
+        if (portListener === undefined) {
           this.queue.after(this.delay(), () => reject(new Error(`${host}:${to.port} refuses`)))
           return
         }
         const connection = new Connection(this, from, host)
         this.connections.add(connection)
-        this.accept(listening, connection.ends[1])
+        this.accept(portListener, connection.ends[1])
         this.queue.after(this.delay(), () => {
           if (!isAlive()) return
           connection.ends[0].attach(listener)
@@ -240,7 +240,7 @@ export class SimulatedNetwork implements Wires {
     })
   }
 
-  private accept({ accept, accepted }: Listening, end: End): void {
+  private accept({ accept, accepted }: PortListener, end: End): void {
     accepted.add(end)
     end.attach((link) => {
       const listener = accept(link)

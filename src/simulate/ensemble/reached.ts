@@ -1,11 +1,11 @@
 /** The coverage signal of `search.ts`: the servers' state transitions in a simulated run, each paired with the faults that were active. */
 import type { Fault } from './fault.js'
 
-interface Watched {
+interface ServerStateName {
   readonly server: { readonly state: string } | undefined
 }
 
-export class Reached {
+export class ReachedStates {
   /** `state -> state [faults]`, once each. */
   readonly turns = new Set<string>()
   private readonly states: string[] = []
@@ -29,7 +29,7 @@ export class Reached {
   }
 
   /** Records the transitions since the last call. */
-  record(members: readonly Watched[]): void {
+  record(members: readonly ServerStateName[]): void {
     if (!this.isStale) return
     this.isStale = false
     for (let at = 0; at < members.length; at++) {

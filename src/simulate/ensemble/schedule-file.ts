@@ -10,7 +10,7 @@ import {
   type LivenessPhase,
   type OverloadFault,
   type Schedule,
-  type Timed,
+  type TimedFault,
   type Timing,
 } from './fault.js'
 
@@ -68,7 +68,7 @@ const isWhole = (value: unknown): value is number => Number.isSafeInteger(value)
 
 export function scheduleText({ faults, ...rest }: Schedule): string {
   const head = JSON.stringify(rest, null, 2).slice(0, -2)
-  const lines = faults.map((timed) => `    ${JSON.stringify(timed)}`)
+  const lines = faults.map((fault) => `    ${JSON.stringify(fault)}`)
   return `${head},\n  "faults": [${lines.length === 0 ? '' : `\n${lines.join(',\n')}\n  `}]\n}\n`
 }
 
@@ -145,7 +145,7 @@ function readTiming(value: unknown): Timing {
 
 /** @throws ScheduleError if a fault doesn't fit the liveness phase, or needs one */
 function checkPhase(
-  { at, fault }: Timed,
+  { at, fault }: TimedFault,
   place: string,
   { liveness, duration }: Omit<Schedule, 'faults'>,
 ): void {
@@ -162,7 +162,7 @@ function checkPhase(
     )
 }
 
-function readTimed(value: unknown, place: string, size: Omit<Schedule, 'faults'>): Timed {
+function readTimed(value: unknown, place: string, size: Omit<Schedule, 'faults'>): TimedFault {
   const { at, fault } = record(value, place)
   if (!isWhole(at) || at < 0)
     throw new ScheduleError(`${place}.at is ${JSON.stringify(at)}; expected milliseconds of 0 or more`)

@@ -1,8 +1,8 @@
 /** Delta debugging of a failing simulation: removes faults from its schedule while the run still violates the same rule. */
-import type { Schedule, Timed } from './fault.js'
+import type { Schedule, TimedFault } from './fault.js'
 import { type RunResult, runSchedule } from './run-schedule.js'
 
-export interface Shrunk {
+export interface ShrunkSchedule {
   readonly schedule: Schedule
   readonly result: RunResult
   readonly runs: number
@@ -16,7 +16,7 @@ export async function shrink(
   progress: (runs: number, faults: number) => void,
   run: (schedule: Schedule) => Promise<RunResult> = (tried) =>
     runSchedule(tried, { followsProof: result.proof !== undefined }),
-): Promise<Shrunk> {
+): Promise<ShrunkSchedule> {
   const rule = result.violation!.rule
   let best = { schedule, result }
   let runs = 0
@@ -44,6 +44,6 @@ export async function shrink(
   return { ...best, runs }
 }
 
-function without(faults: readonly Timed[], from: number, count: number): Timed[] {
+function without(faults: readonly TimedFault[], from: number, count: number): TimedFault[] {
   return [...faults.slice(0, from), ...faults.slice(from + count)]
 }

@@ -20,7 +20,7 @@ import type { EnsembleClient, EnsembleClientOptions } from './ensemble-client.js
 import { EventQueue } from './event-queue.js'
 import type { Schedule } from './fault.js'
 import { ActiveMembers } from './oracle/active-members.js'
-import { ClientHistory, type Shared } from './oracle/client-history.js'
+import { ClientHistory, type SharedHistory } from './oracle/client-history.js'
 import { CommitOrder } from './oracle/commit-order.js'
 import { Handshakes } from './oracle/handshake.js'
 import { InjectedFaults } from './oracle/injected-faults.js'
@@ -34,25 +34,25 @@ import { describe, Violation } from './oracle/violation.js'
 import { service } from '../../../spec/service/standard-service.js'
 import { ServerValidator } from '../../compare/traces/server-validator.js'
 import type { TraceEvent } from '../../server/trace/trace-event.js'
-import { Reached } from './reached.js'
+import { ReachedStates } from './reached.js'
 import { ReadOnlyReader } from './read-only-reader.js'
 import { SimulatedNetwork } from './network.js'
 import { SimulatedClient } from './simulated-client.js'
-import { type MemberSteering, SimulatedMember } from './simulated-member.js'
+import { type MemberControl, SimulatedMember } from './simulated-member.js'
 import { Story } from './story.js'
 import type { Requests } from './workload.js'
 
 /** A run that follows steps instead of a schedule. */
-export interface EnsembleSteering {
+export interface EnsembleControl {
   /** Settings of the servers that replace the usual ones. */
   readonly config: Readonly<Record<string, number | string | boolean>>
-  member(sid: number): MemberSteering
+  member(sid: number): MemberControl
   committed(transaction: Transaction): void
 }
 
 export interface EnsembleOptions {
   readonly logger?: (sid: bigint) => Logger
-  readonly steering?: EnsembleSteering
+  readonly steering?: EnsembleControl
   /** Called for every step of a server, in order. */
   readonly tracer?: (event: TraceEvent) => void
   /** Called with each line of the story. */
@@ -87,11 +87,11 @@ export class SimulatedEnsemble {
   /** The first violation. */
   violation: Violation | undefined
   private readonly validators = new Map<string, ServerValidator>()
-  readonly reached = new Reached()
+  readonly reached = new ReachedStates()
   readonly counts = { commits: 0, elections: 0 }
   /** Whether a watchdog has acted. */
   hasIntervened = false
-  readonly shared: Shared
+  readonly shared: SharedHistory
   private readonly commits: CommitOrder
   readonly active: ActiveMembers
   readonly proof: ProofSteps | undefined

@@ -49,7 +49,7 @@ export const simulatedProcess = {
 export type Crash = 'kill' | 'synced' | CrashKind
 
 /** Controls a member's network, elections and disk, instead of chance and time. */
-export interface MemberSteering {
+export interface MemberControl {
   network(own: PeerNetwork): PeerNetwork
   /** Undefined for the member's own elections. */
   elect(decided: (leader: bigint) => void): ElectionService | undefined
@@ -67,7 +67,7 @@ interface SimulatedMemberOptions {
   readonly scale?: Scale | undefined
   readonly mayIntervene?: () => boolean
   readonly logger?: Logger
-  readonly steering?: MemberSteering
+  readonly steering?: MemberControl
   readonly appended: (sid: bigint, transaction: Transaction, after: Zxid) => void
   readonly committed: (sid: bigint, transaction: Transaction, after: Zxid) => void
   /** A leader has a quorum, or a learner begins to serve. */

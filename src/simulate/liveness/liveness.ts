@@ -36,7 +36,7 @@ export interface LivenessResult extends LivenessPhase {
 }
 
 /** A probe's server, and its process and role when the probe connected. */
-interface Connected {
+interface ProbeConnection {
   readonly kind: ProbeKind
   readonly member: SimulatedMember
   readonly server: object | undefined
@@ -56,12 +56,12 @@ export class Liveness {
   readonly outages: Outages
   private end: number
   private readonly deadlines: Deadlines
-  private readonly probes = new Map<Probe, Connected>()
+  private readonly probes = new Map<Probe, ProbeConnection>()
   private readonly kinds = new Set<ProbeKind>()
   private readonly writers: Writer[] = []
   private readonly restarting: RestartingClient[] = []
   /** The sessions whose probes have died, with the time of that. */
-  private readonly dead = new Map<SessionId, Connected>()
+  private readonly dead = new Map<SessionId, ProbeConnection>()
   private leader: SimulatedMember | undefined
 
   constructor(

@@ -1,5 +1,5 @@
 /** Computes the timing of a simulation's liveness phase, in which faults persist but spare a quorum, and which faults it allows. */
-import type { Fault, Schedule, Timed } from '../ensemble/fault.js'
+import type { Fault, Schedule, TimedFault } from '../ensemble/fault.js'
 import { deriveBounds, probeTimeout, type Setting, tickTime } from './bounds.js'
 
 /** Whether a fault only affects clients. Such a fault counts as load: it isn't extended, and postpones no deadline. */
@@ -34,7 +34,7 @@ export function endOfFaults(schedule: Schedule): number {
  * A schedule's faults, with each server fault that is active in the liveness phase extended to the phase's end. `at` is a fault's
  * start, and `for` its length. With a phase from 60 s to 130 s, a fault at 50 s for 15 s gets 80 s; one for 5 s is unchanged.
  */
-export function extendFaults(schedule: Schedule): readonly Timed[] {
+export function extendFaults(schedule: Schedule): readonly TimedFault[] {
   if (schedule.liveness === undefined) return schedule.faults
   const end = endOfFaults(schedule)
   return schedule.faults.map(({ at, fault }) => {

@@ -14,18 +14,18 @@ export const other = (why: string): Match => ({ as: 'other', why })
 export const none = (why: string): Match => ({ as: 'none', why })
 
 /** The expected message; null is the end of a connection. */
-export type Expected = Packet | null
+export type ExpectedPacket = Packet | null
 
 /** Makes servers take a step. Each function gets the step, with the spec's servers before and after it. */
 export interface StepTaker {
   /** A server receives a message from another. */
-  deliver(from: number, to: number, expected: Expected, step: WalkedStep): Promise<Match>
+  deliver(from: number, to: number, packet: ExpectedPacket, step: WalkedStep): Promise<Match>
   /** A server receives a notification of an election. */
   tell(from: number, to: number, expected: Notification, step: WalkedStep): Promise<Match>
   /** A server's wait in an election ends. */
   waitOver(sid: number, step: WalkedStep): Promise<Match>
-  /** A leader synchronizes a learner. @param expected all messages on their way */
-  synchronized(from: number, to: number, expected: readonly Expected[], step: WalkedStep): Promise<Match>
+  /** A leader synchronizes a learner. @param packets all messages on their way */
+  synchronized(from: number, to: number, packets: readonly ExpectedPacket[], step: WalkedStep): Promise<Match>
   /** A server completes a write to its log. */
   log(sid: number, step: WalkedStep): Promise<Match>
   /** A server completes another write to its disk. */

@@ -1,14 +1,14 @@
 /** Replays a model checker's counterexample on the real server code in the simulation, for `zoospec replay`, and checks the final state. */
 import type { Disk, Txn } from '../../../spec/broadcast/broadcast-types.js'
 import type { Logger } from '../../base/platform/logger.js'
-import type { Found } from '../steered/found-disk.js'
+import type { DiskContent } from '../steered/found-disk.js'
 import { SteeredEnsemble, type SteeredOptions } from '../steered/steered-ensemble.js'
 import type { Counterexample } from '../../check/model/counterexample.js'
 import { InputError } from '../../check/model/input-error.js'
 import type { AnyModel } from '../../check/model/space.js'
 import { ModelWalk } from '../../check/replay/model-walk.js'
 import { defaultComposedBounds } from '../../check/systems/ensemble-bounds.js'
-import { type Followed, followPath } from './follow-path.js'
+import { type PathOutcome, followPath } from './follow-path.js'
 import { SimulatedServers } from './simulated-servers.js'
 import { transactionOf } from './spec-packets.js'
 import { type EnsembleWalk, postponed, type WalkedStep, walkPath } from './walked-path.js'
@@ -27,7 +27,7 @@ export async function followCounterexample(
   counterexample: Counterexample,
   spec: AnyModel,
   logger?: (sid: bigint) => Logger,
-): Promise<Followed> {
+): Promise<PathOutcome> {
   const { model, bounds } = counterexample.request
   if (!steeredModels.includes(model))
     throw new InputError(
@@ -65,7 +65,7 @@ async function beginAt({ action, before, after }: WalkedStep, options: Options):
   return new SimulatedServers(servers)
 }
 
-function toServerDisk({ acceptedEpoch, currentEpoch, snapshot, log }: Disk): Found {
+function toServerDisk({ acceptedEpoch, currentEpoch, snapshot, log }: Disk): DiskContent {
   const transactions = (txns: readonly Txn[]) => txns.map(transactionOf)
   return {
     acceptedEpoch,

@@ -28,16 +28,16 @@ export interface FollowedStep extends PathStep {
   readonly match: Match
 }
 
-export interface Broken extends BrokenRule {
+export interface ViolationAtStep extends BrokenRule {
   /** The step after which it was found; null if the servers were running freely. */
   readonly step: number | null
 }
 
-export interface Followed {
+export interface PathOutcome {
   readonly steps: readonly FollowedStep[]
   /** The number of steps taken as in the scenario. */
   readonly matched: number
-  readonly broken: Broken | null
+  readonly broken: ViolationAtStep | null
   /** Acknowledged writes. */
   readonly acknowledged: number
 }
@@ -48,7 +48,7 @@ export async function followPath(
   later: ReadonlyMap<WalkedStep, WalkedStep>,
   servers: LedServers,
   taken: (count: number) => void = () => {},
-): Promise<Followed> {
+): Promise<PathOutcome> {
   const postponed = new Set(later.values())
   const matches = new Map<WalkedStep, Match>()
   const steps: Omit<FollowedStep, 'match'>[] = []

@@ -3,7 +3,7 @@ import type { Look } from '../../base/text/colors.js'
 import { wrapWords } from '../../base/text/wrap-lines.js'
 import type { Counterexample } from '../../check/model/counterexample.js'
 import { formatRequest, formatStep } from '../../check/report/format-counterexample.js'
-import type { Followed, FollowedStep } from './follow-path.js'
+import type { PathOutcome, FollowedStep } from './follow-path.js'
 
 /** Texts that depend on the kind of servers. */
 interface Wording {
@@ -17,7 +17,7 @@ const simulated: Wording = { notes: [], end: 'a loss of power' }
 
 export function formatFollowed(
   counterexample: Counterexample,
-  followed: Followed,
+  outcome: PathOutcome,
   look: Look,
   { notes, end }: Wording = simulated,
 ): string {
@@ -27,14 +27,14 @@ export function formatFollowed(
     `${paint.strong(`replay of ${violation.rule} on servers`)}  ${paint.faint(formatRequest({ ...request, bounds: {} }))}`,
     ...notes.flatMap((note) => wrapWords(note, look.width - 2).map((line) => `  ${paint.faint(line)}`)),
     '',
-    ...followed.steps.flatMap((step, at) => [
+    ...outcome.steps.flatMap((step, at) => [
       // What the spec sends is not always what the servers send.
       ...formatStep({ ...step, messages: [] }, at + 1, [], look),
       ...formatMatch(step, look),
     ]),
     '',
-    formatCount(counterexample, followed),
-    ...formatOutcome(followed, end, look),
+    formatCount(counterexample, outcome),
+    ...formatOutcome(outcome, end, look),
   ]
   return `${lines.join('\n')}\n`
 }
@@ -42,11 +42,11 @@ export function formatFollowed(
 /** One line of JSON. @param beside more fields */
 export function followedJson(
   { request, violation, steps }: Counterexample,
-  followed: Followed,
+  outcome: PathOutcome,
   beside: Readonly<Record<string, unknown>> = {},
 ): string {
-  const { matched, acknowledged, broken } = followed
-  const told = followed.steps.map(({ text, match, changes }) => ({ text, ...match, changes }))
+  const { matched, acknowledged, broken } = outcome
+  const told = outcome.steps.map(({ text, match, changes }) => ({ text, ...match, changes }))
   const { model, variant } = request
   return `${JSON.stringify({ model, variant, rule: violation.rule, matched, of: steps.length, acknowledged, broken, ...beside, steps: told })}\n`
 }
@@ -60,7 +60,7 @@ function formatMatch({ match: { as, why } }: FollowedStep, { width, paint }: Loo
   )
 }
 
-function formatCount({ steps: recorded }: Counterexample, { steps, matched, broken }: Followed): string {
+function formatCount({ steps: recorded }: Counterexample, { steps, matched, broken }: PathOutcome): string {
   const others = steps.filter(({ match }) => match.as === 'other').length
   const left = recorded.length - matched - others
   const parts = [
@@ -74,7 +74,7 @@ function formatCount({ steps: recorded }: Counterexample, { steps, matched, brok
 }
 
 function formatOutcome(
-  { broken, acknowledged, steps }: Followed,
+  { broken, acknowledged, steps }: PathOutcome,
   end: string,
   { width, paint }: Look,
 ): string[] {

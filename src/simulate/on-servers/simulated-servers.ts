@@ -2,7 +2,7 @@
 import type { Notification } from '../../../spec/election/election-types.js'
 import { validateAftermath } from '../steered/final-state.js'
 import type { SteeredEnsemble } from '../steered/steered-ensemble.js'
-import { type Expected, kindOf, type Match, none, other, same } from './follow-action.js'
+import { type ExpectedPacket, kindOf, type Match, none, other, same } from './follow-action.js'
 import type { BrokenRule, LedServers } from './follow-path.js'
 import { nameOfMessage, nameOfPacket, nameOfTold, nameOfVote } from './spec-packets.js'
 import type { WalkedStep, WorldDoes } from './walked-path.js'
@@ -38,10 +38,10 @@ export class SimulatedServers implements LedServers {
     return validateAftermath(this.servers)
   }
 
-  async deliver(from: number, to: number, expected: Expected): Promise<Match> {
+  async deliver(from: number, to: number, packet: ExpectedPacket): Promise<Match> {
     const { servers } = this
     const names = servers.packets.waiting(from, to).map(({ message }) => nameOf(message))
-    const wanted = expected === null ? nameOf(null) : nameOfPacket(expected)
+    const wanted = packet === null ? nameOf(null) : nameOfPacket(packet)
     const [first] = names
     if (first === undefined) return none(`server ${from} has sent server ${to} nothing that is under way`)
     const place = names.indexOf(wanted)
@@ -73,8 +73,8 @@ export class SimulatedServers implements LedServers {
     return servers.isLooking(sid) === (life === 'looking') ? same : other(`it is ${servers.stateOf(sid)}`)
   }
 
-  synchronized(from: number, to: number, expected: readonly Expected[]): Promise<Match> {
-    const wanted = expected.map((packet) => (packet === null ? nameOf(null) : nameOfPacket(packet)))
+  synchronized(from: number, to: number, packets: readonly ExpectedPacket[]): Promise<Match> {
+    const wanted = packets.map((packet) => (packet === null ? nameOf(null) : nameOfPacket(packet)))
     const found = this.servers.packets.waiting(from, to).map(({ message }) => nameOf(message))
     const match = () => {
       if (found.join() === wanted.join()) return same

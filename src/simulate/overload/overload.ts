@@ -35,7 +35,7 @@ export interface Ensemble {
 }
 
 /** An abusive client's workload, its server, and that server's term in its role when the client connected. */
-interface Connected {
+interface AbusiveConnection {
   readonly kind: AbusiveKind
   readonly member: SimulatedMember
   readonly term: Term | undefined
@@ -43,7 +43,7 @@ interface Connected {
 
 export class Overload {
   private readonly memory: MemoryOracle
-  private readonly clients = new Map<AbusiveClient, Connected>()
+  private readonly clients = new Map<AbusiveClient, AbusiveConnection>()
 
   constructor(
     private readonly ensemble: Ensemble,
@@ -120,7 +120,7 @@ export class Overload {
       )
   }
 
-  private isProtected(client: AbusiveClient, { term }: Connected): boolean {
+  private isProtected(client: AbusiveClient, { term }: AbusiveConnection): boolean {
     const { roles, handshakes } = this.ensemble
     return roles.isUndisturbed(term) && !client.mayEnd && !handshakes.isAtRisk(client.sessionId)
   }

@@ -1,6 +1,6 @@
 /** The simulation's workload and oracle for the client's double barrier: clients pass it in pairs, and at the end all together. */
 import { Violation } from '../ensemble/oracle/violation.js'
-import type { Committed, RecipeWorkload, User } from './recipe-workload.js'
+import type { CommittedState, RecipeWorkload, User } from './recipe-workload.js'
 
 const pairs = '/pairs'
 const everybody = '/everybody'
@@ -12,7 +12,7 @@ export class BarrierWorkload implements RecipeWorkload {
   /** The gates seen so far, by their parent's czxid, because sequence numbers restart if the parent is recreated. */
   private readonly gates = new Map<bigint, Set<number>>()
 
-  constructor(private readonly committed: Committed) {}
+  constructor(private readonly committed: CommittedState) {}
 
   async use(user: User): Promise<void> {
     const { client, random, isLast, clients } = user

@@ -2,7 +2,7 @@
 import { ZooKeeperError } from '../../client/zookeeper-error.js'
 import { Violation } from '../ensemble/oracle/violation.js'
 import { demandOneMark } from './one-mark.js'
-import type { Committed, RecipeWorkload, User } from './recipe-workload.js'
+import type { CommittedState, RecipeWorkload, User } from './recipe-workload.js'
 
 const path = '/counter'
 
@@ -13,7 +13,7 @@ export class CounterWorkload implements RecipeWorkload {
   /** Additions that may have counted, or may still. */
   private unsure = 0
 
-  constructor(private readonly committed: Committed) {}
+  constructor(private readonly committed: CommittedState) {}
 
   async use(user: User): Promise<void> {
     this.unsure++

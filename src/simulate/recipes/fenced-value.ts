@@ -3,13 +3,13 @@ import type { Lock } from '../../client/recipes/lock.js'
 import { ZooKeeperError } from '../../client/zookeeper-error.js'
 import { formatHex } from '../../core/tree/zxid.js'
 import { Violation } from '../ensemble/oracle/violation.js'
-import type { Committed, User } from './recipe-workload.js'
+import type { CommittedState, User } from './recipe-workload.js'
 
 export class FencedValue {
   private newest = 0n
 
   constructor(
-    private readonly committed: Committed,
+    private readonly committed: CommittedState,
     private readonly path: string,
   ) {}
 

@@ -2,7 +2,7 @@
 import type { SessionId } from '../../../spec/vocabulary/index.js'
 import { formatHex } from '../../core/tree/zxid.js'
 import { Violation } from '../ensemble/oracle/violation.js'
-import type { Committed } from './recipe-workload.js'
+import type { CommittedState } from './recipe-workload.js'
 
 /** A znode in the lock's queue. `token` is its fencing token, the czxid. */
 interface Contender {
@@ -25,7 +25,7 @@ export class Holders {
   private newest = { any: 0n, alone: 0n }
 
   constructor(
-    private readonly committed: Committed,
+    private readonly committed: CommittedState,
     private readonly folder: string,
   ) {}
 

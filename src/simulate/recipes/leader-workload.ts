@@ -2,7 +2,7 @@
 import { formatHex } from '../../core/tree/zxid.js'
 import { Violation } from '../ensemble/oracle/violation.js'
 import { Holders } from './holders.js'
-import type { Committed, RecipeWorkload, User } from './recipe-workload.js'
+import type { CommittedState, RecipeWorkload, User } from './recipe-workload.js'
 
 const folder = '/leader'
 
@@ -12,8 +12,8 @@ export class LeaderWorkload implements RecipeWorkload {
   /** The data of the leader that each client has seen last. */
   private readonly seen = new Map<string, string | null>()
 
-  constructor(committed: Committed) {
-    this.holders = new Holders(committed, folder)
+  constructor(state: CommittedState) {
+    this.holders = new Holders(state, folder)
   }
 
   async use(user: User): Promise<void> {

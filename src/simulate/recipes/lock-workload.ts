@@ -5,11 +5,11 @@ import type { Lock } from '../../client/recipes/lock.js'
 import { formatHex } from '../../core/tree/zxid.js'
 import { FencedValue } from './fenced-value.js'
 import { Holders } from './holders.js'
-import type { Committed, RecipeWorkload, User } from './recipe-workload.js'
+import type { CommittedState, RecipeWorkload, User } from './recipe-workload.js'
 
 const folder = '/lock'
 
-type Acquire = (client: Client, path: string, call: Call) => Promise<Lock>
+type LockAcquirer = (client: Client, path: string, call: Call) => Promise<Lock>
 
 export class LockWorkload implements RecipeWorkload {
   readonly progress = 'LOCK-44'
@@ -17,11 +17,11 @@ export class LockWorkload implements RecipeWorkload {
   private readonly value: FencedValue
 
   constructor(
-    committed: Committed,
-    private readonly acquire: Acquire = (client, path, call) => client.lock(path, call),
+    state: CommittedState,
+    private readonly acquire: LockAcquirer = (client, path, call) => client.lock(path, call),
   ) {
-    this.holders = new Holders(committed, folder)
-    this.value = new FencedValue(committed, '/written')
+    this.holders = new Holders(state, folder)
+    this.value = new FencedValue(state, '/written')
   }
 
   async use(user: User): Promise<void> {

@@ -2,7 +2,7 @@
 import type { SessionId } from '../../../spec/vocabulary/index.js'
 import { formatHex } from '../../core/tree/zxid.js'
 import { Violation } from '../ensemble/oracle/violation.js'
-import type { Committed, RecipeWorkload, User } from './recipe-workload.js'
+import type { CommittedState, RecipeWorkload, User } from './recipe-workload.js'
 
 const folder = '/group'
 /** Names that several clients use, like those of processes that restart. */
@@ -17,7 +17,7 @@ export class MembershipWorkload implements RecipeWorkload {
   /** The names of the members that each client has seen last. */
   private readonly seen = new Map<string, string>()
 
-  constructor(private readonly committed: Committed) {}
+  constructor(private readonly committed: CommittedState) {}
 
   async use(user: User): Promise<void> {
     const { client, random, isLast } = user

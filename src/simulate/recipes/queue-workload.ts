@@ -4,7 +4,7 @@ import type { Item } from '../../client/recipes/queue.js'
 import { ZooKeeperError } from '../../client/zookeeper-error.js'
 import { Violation } from '../ensemble/oracle/violation.js'
 import { demandOneMark } from './one-mark.js'
-import type { Committed, RecipeWorkload, User } from './recipe-workload.js'
+import type { CommittedState, RecipeWorkload, User } from './recipe-workload.js'
 
 const folder = '/queue'
 
@@ -20,7 +20,7 @@ export class QueueWorkload implements RecipeWorkload {
   /** Items with the sessions whose clients handle them. */
   private readonly handled = new Map<string, SessionId>()
 
-  constructor(private readonly committed: Committed) {}
+  constructor(private readonly committed: CommittedState) {}
 
   async use(user: User): Promise<void> {
     const { client, random, isLast } = user

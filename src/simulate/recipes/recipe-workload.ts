@@ -6,7 +6,7 @@ import type { Held } from '../../client/recipes/held.js'
 import type { Random } from '../../base/random/random.js'
 
 /** The state of the committed writes, whatever single servers and clients have seen of it. */
-export interface Committed {
+export interface CommittedState {
   readonly tree: Tree
   isAlive(session: SessionId): boolean
 }
@@ -46,4 +46,4 @@ export interface RecipeWorkload {
   checkEnd(names: readonly string[]): void
 }
 
-export type MakeWorkload = (committed: Committed) => RecipeWorkload
+export type MakeWorkload = (state: CommittedState) => RecipeWorkload

@@ -1,7 +1,7 @@
 /** The simulation's workload and oracle for the client's semaphore: there must never be more live holders than leases. */
 import type { SessionId } from '../../../spec/vocabulary/index.js'
 import { Violation } from '../ensemble/oracle/violation.js'
-import type { Committed, RecipeWorkload, User } from './recipe-workload.js'
+import type { CommittedState, RecipeWorkload, User } from './recipe-workload.js'
 
 const folder = '/semaphore'
 const leases = 2
@@ -11,7 +11,7 @@ export class SemaphoreWorkload implements RecipeWorkload {
   /** The sessions of the clients that have a lease. */
   private readonly holders = new Set<SessionId>()
 
-  constructor(private readonly committed: Committed) {}
+  constructor(private readonly committed: CommittedState) {}
 
   async use(user: User): Promise<void> {
     const { client, random } = user

@@ -2,7 +2,7 @@
 import { formatHex } from '../../core/tree/zxid.js'
 import { FencedValue } from './fenced-value.js'
 import { Holders } from './holders.js'
-import type { Committed, RecipeWorkload, User } from './recipe-workload.js'
+import type { CommittedState, RecipeWorkload, User } from './recipe-workload.js'
 
 const folder = '/shared'
 
@@ -11,9 +11,9 @@ export class SharedLockWorkload implements RecipeWorkload {
   private readonly holders: Holders
   private readonly value: FencedValue
 
-  constructor(committed: Committed) {
-    this.holders = new Holders(committed, folder)
-    this.value = new FencedValue(committed, '/written-alone')
+  constructor(state: CommittedState) {
+    this.holders = new Holders(state, folder)
+    this.value = new FencedValue(state, '/written-alone')
   }
 
   async use(user: User): Promise<void> {

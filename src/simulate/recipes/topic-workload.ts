@@ -3,7 +3,7 @@ import type { Zxid } from '../../../spec/vocabulary/index.js'
 import { ZooKeeperError } from '../../client/zookeeper-error.js'
 import { Violation } from '../ensemble/oracle/violation.js'
 import { demandOneMark } from './one-mark.js'
-import type { Committed, RecipeWorkload, User } from './recipe-workload.js'
+import type { CommittedState, RecipeWorkload, User } from './recipe-workload.js'
 
 const folder = '/topic'
 
@@ -16,7 +16,7 @@ export class TopicWorkload implements RecipeWorkload {
   /** For each client, the index in `events` of the last one that it has read. */
   private readonly read = new Map<string, number>()
 
-  constructor(private readonly committed: Committed) {}
+  constructor(private readonly committed: CommittedState) {}
 
   async use(user: User): Promise<void> {
     const event = `event ${++this.count} of ${user.name}`

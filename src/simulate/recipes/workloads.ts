@@ -13,13 +13,13 @@ import { TopicWorkload } from './topic-workload.js'
 export type Workloads = Readonly<Record<string, MakeWorkload>>
 
 export const workloads: Workloads = {
-  lock: (committed) => new LockWorkload(committed),
-  'shared-lock': (committed) => new SharedLockWorkload(committed),
-  semaphore: (committed) => new SemaphoreWorkload(committed),
-  counter: (committed) => new CounterWorkload(committed),
-  barrier: (committed) => new BarrierWorkload(committed),
-  queue: (committed) => new QueueWorkload(committed),
-  topic: (committed) => new TopicWorkload(committed),
-  leader: (committed) => new LeaderWorkload(committed),
-  membership: (committed) => new MembershipWorkload(committed),
+  lock: (state) => new LockWorkload(state),
+  'shared-lock': (state) => new SharedLockWorkload(state),
+  semaphore: (state) => new SemaphoreWorkload(state),
+  counter: (state) => new CounterWorkload(state),
+  barrier: (state) => new BarrierWorkload(state),
+  queue: (state) => new QueueWorkload(state),
+  topic: (state) => new TopicWorkload(state),
+  leader: (state) => new LeaderWorkload(state),
+  membership: (state) => new MembershipWorkload(state),
 }

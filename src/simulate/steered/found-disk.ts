@@ -7,14 +7,14 @@ import { SimulatedDisk } from '../simulated-disk.js'
 const folder = '/data/version-2'
 
 /** The content of a disk. All transactions create sessions. */
-export interface Found {
+export interface DiskContent {
   readonly acceptedEpoch: number
   readonly currentEpoch: number
   readonly snapshot: { readonly zxid: bigint; readonly transactions: readonly Transaction[] }
   readonly log: readonly Transaction[]
 }
 
-export function foundDisk({ snapshot: { zxid, transactions }, ...rest }: Found): SimulatedDisk {
+export function foundDisk({ snapshot: { zxid, transactions }, ...rest }: DiskContent): SimulatedDisk {
   const disk = new SimulatedDisk()
   const tree = new DataTree({ extendedTypes: false })
   tree.lastProcessedZxid = zxid

@@ -7,7 +7,7 @@ import type { QuorumMessage } from '../../core/wire/peer/quorum-message.js'
 import { QuorumPacketStream } from '../../core/wire/peer/quorum-packet.js'
 
 /** A packet or the end of a connection, in transit. */
-interface Held {
+interface HeldPacket {
   /** Null: the end of the connection. */
   readonly message: QuorumMessage | null
   readonly link: HeldLink
@@ -19,7 +19,7 @@ const snapshotEnd = Buffer.from('BenWasHere')
 const packetLimit = 1 << 24
 
 export class HeldPackets {
-  private readonly queues = new Map<string, Held[]>()
+  private readonly queues = new Map<string, HeldPacket[]>()
   private readonly links = new Set<HeldLink>()
   private isOpen = false
 
@@ -44,7 +44,7 @@ export class HeldPackets {
   }
 
   /** What is in transit from one server to another, oldest first. */
-  waiting(from: number, to: number): readonly Held[] {
+  waiting(from: number, to: number): readonly HeldPacket[] {
     return this.queues.get(`${from} ${to}`) ?? []
   }
 
@@ -79,12 +79,12 @@ export class HeldPackets {
     this.isOpen = true
   }
 
-  put(held: Held, from: number, to: number): void {
-    if (this.isOpen) return held.pass()
+  put(packet: HeldPacket, from: number, to: number): void {
+    if (this.isOpen) return packet.pass()
     const pair = `${from} ${to}`
     const queue = this.queues.get(pair)
-    if (queue === undefined) this.queues.set(pair, [held])
-    else queue.push(held)
+    if (queue === undefined) this.queues.set(pair, [packet])
+    else queue.push(packet)
     this.passPings(from, to)
   }
 
@@ -92,7 +92,7 @@ export class HeldPackets {
   forget(link: HeldLink): void {
     this.links.delete(link)
     for (const queue of this.queues.values())
-      keepOnly(queue, (held) => held.link !== link || held.message === null)
+      keepOnly(queue, (packet) => packet.link !== link || packet.message === null)
   }
 
   private passPings(from: number, to: number): void {

@@ -6,13 +6,13 @@ interface Vote {
   readonly epoch: number
 }
 
-interface Looking {
+interface LookingServer {
   readonly vote: Vote
   readonly decided: (leader: bigint) => void
 }
 
 export class SteppedElections {
-  private readonly looking = new Map<number, Looking>()
+  private readonly looking = new Map<number, LookingServer>()
 
   /** Creates the election service of one server. */
   service(sid: number, decided: (leader: bigint) => void): ElectionService {

@@ -10,8 +10,8 @@ import type { Transaction } from '../../core/tree/txn.js'
 import { DurableQuorum } from '../ensemble/oracle/durable-quorum.js'
 import { Violation } from '../ensemble/oracle/violation.js'
 import { SimulatedEnsemble } from '../ensemble/simulated-ensemble.js'
-import type { MemberSteering, SimulatedMember } from '../ensemble/simulated-member.js'
-import { type Found, foundDisk } from './found-disk.js'
+import type { MemberControl, SimulatedMember } from '../ensemble/simulated-member.js'
+import { type DiskContent, foundDisk } from './found-disk.js'
 import { HeldPackets } from './held-packets.js'
 import { StartOracle, type Write } from './validate-start.js'
 import { MessageElections } from './message-elections.js'
@@ -107,12 +107,12 @@ export class SteeredEnsemble {
   // --- steps ---
 
   /** Starts the servers with disks of earlier epochs; `committed` are their committed transactions. */
-  async find(disks: readonly Found[], committed: readonly Transaction[]): Promise<void> {
-    disks.forEach((found, at) => {
+  async find(disks: readonly DiskContent[], committed: readonly Transaction[]): Promise<void> {
+    disks.forEach((content, at) => {
       const member = this.member(at + 1)
-      if (found.acceptedEpoch > 0) member.disk = foundDisk(found)
+      if (content.acceptedEpoch > 0) member.disk = foundDisk(content)
       let after = 0n
-      for (const transaction of [...found.snapshot.transactions, ...found.log]) {
+      for (const transaction of [...content.snapshot.transactions, ...content.log]) {
         member.options.appended(member.sid, transaction, after)
         after = transaction.header.zxid
       }
@@ -283,7 +283,7 @@ export class SteeredEnsemble {
       await this.step()
   }
 
-  private steering(sid: number): MemberSteering {
+  private steering(sid: number): MemberControl {
     return {
       network: (own) => this.packets.network(sid, own),
       elect: (decided) => {

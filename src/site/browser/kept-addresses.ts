@@ -1,14 +1,14 @@
 /** Pushes each URL of an interactive page onto the browser's history, so that the back button works. */
 
 /** Tags the history entries that the page has written, to tell them from URLs that the user has entered. */
-interface Kept {
+interface HistoryTag {
   readonly isKept: true
 }
 
-const isKept = (state: unknown): state is Kept => (state as Kept | null)?.isKept === true
+const isKept = (state: unknown): state is HistoryTag => (state as HistoryTag | null)?.isKept === true
 
 export function keepAddress(hash: string): void {
-  const state: Kept = { isKept: true }
+  const state: HistoryTag = { isKept: true }
   // The first address only completes the one with which the page was opened.
   if (!isKept(history.state)) history.replaceState(state, '', hash)
   else if (hash !== location.hash) history.pushState(state, '', hash)

@@ -1,23 +1,21 @@
 /** The interface between `player.ts` and the generators of animations ("films"), which produce frames on demand and accept the user's commands. */
-import type { Told } from '../../check/model/model.js'
+import type { StepDescription } from '../../check/model/model.js'
 import type { Film, Place } from './picture.js'
 
-/** A step that happens by itself. */
-export interface Upcoming {
+export interface AutomaticStep {
   /** Seconds from the start. */
   readonly due: number
   take(): void
 }
 
-/** A command that is possible now. */
-export interface Doable {
+export interface AvailableCommand {
   /** As {@link FilmMaker.do} takes it, and as addresses keep it: `crash 2`. */
   readonly command: string
   readonly label: string
   /** The server or client that it affects; both ends of a link. */
   readonly to: readonly Place[]
   /** The cause and the rules of a model's step. */
-  readonly by?: NonNullable<Told['by']>
+  readonly by?: NonNullable<StepDescription['by']>
   readonly rules?: readonly string[]
 }
 
@@ -26,8 +24,8 @@ export interface FilmMaker {
   /** The time of the last step. */
   readonly end: number
   /** The next step that happens by itself. @param withRoutine also steps that repeat while nothing else happens */
-  next(withRoutine: boolean): Upcoming | undefined
-  doable(): readonly Doable[]
+  next(withRoutine: boolean): AutomaticStep | undefined
+  doable(): readonly AvailableCommand[]
   /**
    * Executes a user's command. Throws an Error if it isn't possible.
    * @param moment seconds from the start; by default shortly after the last step

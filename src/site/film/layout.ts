@@ -72,10 +72,10 @@ interface Area {
   readonly down: Range
 }
 
-type Placed = Pick<Layout, 'servers' | 'table'>
+type ServerPlacement = Pick<Layout, 'servers' | 'table'>
 
 /** Servers around their table, with the messages between them. */
-function inRing(count: number, { across, down }: Area): Placed {
+function inRing(count: number, { across, down }: Area): ServerPlacement {
   if (count === 0) {
     const [x, y] = [(across.from + across.to) / 2, (down.from + down.to) / 2]
     return { servers: [], table: { x, y, width: across.to - across.from, height: down.to - down.from } }
@@ -100,7 +100,7 @@ function inRing(count: number, { across, down }: Area): Placed {
 }
 
 /** The tree, the servers that share it, and their clients below. */
-function inRow(count: number, { across: { from, to }, down }: Area): Placed {
+function inRow(count: number, { across: { from, to }, down }: Area): ServerPlacement {
   // Nothing is beside the servers, so they may be near the border.
   const across = { from: from / 3, to: to + from - from / 3 }
   const height = Math.min((down.to - down.from) * 0.5, 150)
@@ -160,15 +160,15 @@ export function progressOf({ sentAt, endsAt = Infinity }: Flight, time: number):
 /** The progress at which a cut link stops a message: before the mark in the middle. */
 const stopsAt = 0.36
 
-type Reachable = Pick<Picture, 'cut'> & Partial<Pick<Picture, 'servers'>>
+type Connectivity = Pick<Picture, 'cut'> & Partial<Pick<Picture, 'servers'>>
 
 /** Whether two servers can't reach each other: their link is cut, or one has no network. */
-export const isCutOff = ({ cut, servers = [] }: Reachable, a: number, b: number): boolean =>
+export const isCutOff = ({ cut, servers = [] }: Connectivity, a: number, b: number): boolean =>
   cut.some((pair) => pair.includes(a) && pair.includes(b)) ||
   [a, b].some((at) => servers[at]?.isSilent === true)
 
 /** Whether a message can't cross its link, so that it waits there. */
-export function isBlocked({ from, to }: Flight, picture: Reachable): boolean {
+export function isBlocked({ from, to }: Flight, picture: Connectivity): boolean {
   const [a, b] = [from, to].map((place) => (place.startsWith('server') ? Number(place.split(' ')[1]) : NaN))
   return isCutOff(picture, a!, b!)
 }
@@ -177,7 +177,7 @@ export function isBlocked({ from, to }: Flight, picture: Reachable): boolean {
 const blockedSeconds = 3
 
 /** Whether a message has waited at its link for so long that it is hidden. */
-export const isStuck = (flight: Flight, picture: Reachable, time: number): boolean =>
+export const isStuck = (flight: Flight, picture: Connectivity, time: number): boolean =>
   isBlocked(flight, picture) && flight.isHeld !== true && time - flight.sentAt > blockedSeconds
 
 /** A message's position. Opposite directions use different sides, like cars. */

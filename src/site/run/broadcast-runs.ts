@@ -8,9 +8,14 @@ import {
   learnerHandlerMachine,
 } from '../../../spec/broadcast/learner-handler-machine.js'
 import { formatZxid } from '../../../spec/broadcast/zxid.js'
-import { type Arriving, broadcastSituations, type Queues, withoutEffects } from './broadcast-situations.js'
+import {
+  type ArrivingPacket,
+  broadcastSituations,
+  type Queues,
+  withoutEffects,
+} from './broadcast-situations.js'
 import { explainBroadcast, formatPacket } from './explain-broadcast.js'
-import { goal, type Offer, type Runnable, type RunState, situation } from './runnable.js'
+import { goal, type Offer, type RunnablePoster, type RunState, situation } from './runnable.js'
 
 /** The indexes of the machines. A server's id is one more. */
 const [leader, follower] = [0, 1]
@@ -37,7 +42,7 @@ function arrivalAt(to: number, { world }: RunState<Queues>): readonly Offer<Queu
 
 const hasEnded = ({ snapshots }: RunState): boolean => snapshots.some(({ status }) => status === 'done')
 
-export const pairRun: Runnable<Queues> = {
+export const pairRun: RunnablePoster<Queues> = {
   machines: [leaderMachine, followerMachine],
   subsystem: 'broadcast',
   hint: 'The third server is silent, so these two are the quorum. The zxid 0x200000001 is write 1 of epoch 2.',
@@ -151,7 +156,7 @@ export const pairRun: Runnable<Queues> = {
   explain: explainBroadcast,
   route: ({ snapshots, world }) => ({
     snapshots: snapshots.map(withoutEffects),
-    world: world.map((queue, at): readonly Arriving[] => {
+    world: world.map((queue, at): readonly ArrivingPacket[] => {
       if (snapshots[at]!.status === 'done') return []
       const { sends, closes } = snapshots[otherThan(at)]!.context as Effects
       const packets = [...queue, ...sends.filter(({ to }) => to === at + 1).map(({ packet }) => packet)]
@@ -181,7 +186,7 @@ const handlerChoices: Readonly<Record<LearnerHandlerEvent['type'], string>> = {
   WAIT: 'it accepts early',
 }
 
-export const learnerHandlerRun: Runnable = {
+export const learnerHandlerRun: RunnablePoster = {
   machines: [learnerHandlerMachine],
   subsystem: 'broadcast',
   hint: 'Take one follower from its first packet until it serves clients.',

@@ -10,10 +10,10 @@ import { emptyDisk, restore } from '../../../spec/broadcast/store.js'
 import { lastCounter, makeZxid } from '../../../spec/broadcast/zxid.js'
 import { firstSnapshot, type Situation } from './runnable.js'
 
-export type Arriving = Packet | { readonly type: 'CLOSED' }
+export type ArrivingPacket = Packet | { readonly type: 'CLOSED' }
 
 /** What is on its way to the leader, and to the follower. */
-export type Queues = readonly (readonly Arriving[])[]
+export type Queues = readonly (readonly ArrivingPacket[])[]
 
 export const withoutEffects = (snapshot: AnyMachineSnapshot): AnyMachineSnapshot => ({
   ...snapshot,

@@ -1,6 +1,6 @@
 /** Describes a step of an interactive state diagram for the reader: the event, its effects, and the rule that decided it. */
 import type { Move } from './moves.js'
-import type { Runnable } from './runnable.js'
+import type { RunnablePoster } from './runnable.js'
 
 export interface StepDescription {
   readonly title: string
@@ -8,12 +8,12 @@ export interface StepDescription {
   readonly rules: readonly string[]
 }
 
-export const titleOf = ({ machines }: Runnable, { text, offer }: Move): string =>
+export const titleOf = ({ machines }: RunnablePoster, { text, offer }: Move): string =>
   machines.length > 1 ? `${machines[offer.to ?? 0]!.id}: ${text}` : text
 
-export function describeStep(runnable: Runnable, move: Move): StepDescription {
+export function describeStep(poster: RunnablePoster, move: Move): StepDescription {
   const { text, offer, taken, rule, outcome, notes = [] } = move
-  const machine = runnable.machines[offer.to ?? 0]!
+  const machine = poster.machines[offer.to ?? 0]!
   // Of a chain of eventless (`at once`) transitions, only the last is described, because it decides the result.
   const told = taken.filter(({ event }, at) => event !== 'at once' || at === taken.length - 1)
   const phrases = told.flatMap(({ description = text, source }) => {
@@ -26,7 +26,7 @@ export function describeStep(runnable: Runnable, move: Move): StepDescription {
     return question?.endsWith('?') === true ? `${question} ${description}` : description
   })
   return {
-    title: titleOf(runnable, move),
+    title: titleOf(poster, move),
     lines: [...new Set([...(outcome === undefined ? phrases : [outcome]), ...notes])],
     rules: [rule ?? taken[0]?.rules[0] ?? offer.worldRule!],
   }

@@ -7,10 +7,10 @@
  */
 import type { Store } from '../../../spec/broadcast/broadcast-types.js'
 import { formatZxid } from '../../../spec/broadcast/zxid.js'
-import type { Arriving, Queues } from './broadcast-situations.js'
+import type { ArrivingPacket, Queues } from './broadcast-situations.js'
 import type { Explanation, Move, RunState } from './runnable.js'
 
-export function formatPacket(packet: Arriving): string {
+export function formatPacket(packet: ArrivingPacket): string {
   if (packet.type === 'CLOSED') return 'the end of the connection'
   if ('epoch' in packet) return `${packet.type} epoch ${packet.epoch}`
   if ('txn' in packet) return `${packet.type} ${formatZxid(packet.txn.zxid)}`
@@ -45,7 +45,10 @@ export function explainBroadcast(move: Move<Queues>): Explanation {
 const storeOf = ({ snapshots }: RunState, at: number) => snapshots[at]!.context as Store
 
 /** A transition can carry several rules. For a synchronization, the first packet shows which one applied. */
-function leaderRule({ taken: [arrow], before }: Move, [first]: readonly Arriving[]): string | undefined {
+function leaderRule(
+  { taken: [arrow], before }: Move,
+  [first]: readonly ArrivingPacket[],
+): string | undefined {
   if (arrow!.guard === 'makesQuorumWithItself') return 'BROADCAST-39'
   if (first?.type === 'DIFF')
     return first.zxid === storeOf(before, 1).database.lastProcessed ? 'BROADCAST-31' : 'BROADCAST-33'

@@ -3,7 +3,7 @@
  * texts can't change, because replays of stored counterexamples compare them line by line.
  */
 import { type Acl, AddWatchMode, errorName, Perms, WatcherType } from '../../../spec/vocabulary/index.js'
-import type { Told } from '../../check/model/model.js'
+import type { StepDescription } from '../../check/model/model.js'
 import type { ShownState } from '../../check/model/shown.js'
 import type { AnyModel } from '../../check/model/space.js'
 import type { SessionState } from '../../check/systems/session-system.js'
@@ -13,7 +13,7 @@ import { formatAcl, permissionNames } from './acl-runs.js'
 import { findTaken, type TakenArrow } from './model-posters.js'
 
 /** `told` is the model's own description of the step. A `phrase` is the label of a transition that the step has taken. */
-export function phraseStep(model: AnyModel, before: unknown, action: unknown, told: Told): string {
+export function phraseStep(model: AnyModel, before: unknown, action: unknown, told: StepDescription): string {
   // The picture of a recipe shows the same words as its steps.
   if (model.picture !== undefined) return told.text
   const taken = findTaken(model, before, action)
@@ -40,7 +40,7 @@ export function phraseStep(model: AnyModel, before: unknown, action: unknown, to
 function processStep(
   { name, processes }: AnyModel,
   { kind }: { kind?: string },
-  { text, process, messages = [] }: Told,
+  { text, process, messages = [] }: StepDescription,
   taken: readonly TakenArrow[],
 ): string {
   // An action of the environment ("world"), such as an election's result, can move several servers, so no one label fits.
@@ -118,7 +118,7 @@ function sessionStep(action: SessionAction, phrase: string | undefined): string 
   }
 }
 
-function aclQuestion({ event }: Told): string {
+function aclQuestion({ event }: StepDescription): string {
   const { name, connection, perms, acl, scheme, auth } = event!
   const who = `connection ${Number(connection) + 1}`
   if (name === 'judge') return `${who} needs ${permissionNames(Number(perms)).join(' or ')}`
@@ -134,7 +134,7 @@ const changes = {
   childrenChanged: 'create or delete a child of',
 }
 
-function watcherStep(action: WatcherAction, { text }: Told): string {
+function watcherStep(action: WatcherAction, { text }: StepDescription): string {
   const [, ...notifications] = text.split('; ')
   return [watcherEvent(action), ...notifications].join(' → ')
 }

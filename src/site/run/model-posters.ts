@@ -6,7 +6,7 @@ import type { SessionState } from '../../check/systems/session-system.js'
 import { transitionId } from '../../diagram/poster/poster-marks.js'
 
 /** A server, client or session, with its machine. */
-export interface Running {
+export interface RunningMachine {
   readonly name: string
   readonly machine: string
   /** Paths such as `synchronization.receiving`: one for each parallel region. */
@@ -34,7 +34,11 @@ export function findTaken(model: AnyModel, before: unknown, action: unknown): re
 }
 
 /** @param taken the transitions that led to the state */
-export function runningIn(model: AnyModel, state: unknown, taken: readonly TakenArrow[]): readonly Running[] {
+export function runningIn(
+  model: AnyModel,
+  state: unknown,
+  taken: readonly TakenArrow[],
+): readonly RunningMachine[] {
   const machine = model.name
   switch (machine) {
     case 'session':
@@ -56,10 +60,10 @@ export function runningIn(model: AnyModel, state: unknown, taken: readonly Taken
   }
 }
 
-export const clientsIn = ({ machine, clients }: RecipePicture): readonly Running[] =>
+export const clientsIn = ({ machine, clients }: RecipePicture): readonly RunningMachine[] =>
   clients.map(({ name, state }) => ({ name, machine, states: [state] }))
 
-function watchesIn(model: AnyModel, state: unknown): readonly Running[] {
+function watchesIn(model: AnyModel, state: unknown): readonly RunningMachine[] {
   // A variant decides whether the model runs the tables of 3.8 or of 3.9.
   const { machine } = model.coverage!.covered().transitions[0]!
   const tables = machine === 'watcher' ? ['data', 'child'] : ['data', 'child', 'persistent', 'recursive']
@@ -73,8 +77,8 @@ function watchesIn(model: AnyModel, state: unknown): readonly Running[] {
   )
 }
 
-function serversIn(state: ShownState): readonly Running[] {
-  return Object.entries(state).flatMap(([name, part]): Running[] => {
+function serversIn(state: ShownState): readonly RunningMachine[] {
+  return Object.entries(state).flatMap(([name, part]): RunningMachine[] => {
     if (isValue(part) || !/^(server|observer) \d/.test(name)) return []
     const { role, state: at = '', election } = part as Readonly<Record<string, string | undefined>>
     if (election !== undefined && (role === undefined || role === 'looking'))

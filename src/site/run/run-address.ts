@@ -15,9 +15,14 @@ export interface Run {
 export const stateAfter = ({ start, path }: Run): RunState => path.at(-1)?.after ?? start
 
 export function beginRun(poster: string, chosen?: string): Run {
-  const runnable = runnables.get(poster)!
-  const situation = chosen ?? Object.keys(runnable.situations)[0]!
-  return { poster, situation, start: startIn(runnable, runnable.situations[situation]!), path: [] }
+  const runnablePoster = runnables.get(poster)!
+  const situation = chosen ?? Object.keys(runnablePoster.situations)[0]!
+  return {
+    poster,
+    situation,
+    start: startIn(runnablePoster, runnablePoster.situations[situation]!),
+    path: [],
+  }
 }
 
 export const writeRun = ({ poster, situation, path }: Run): string =>
@@ -27,11 +32,11 @@ export const writeRun = ({ poster, situation, path }: Run): string =>
 export function readRun(hash: string): Run {
   const given = new URLSearchParams(hash.slice(1))
   const poster = given.get('poster') ?? 'session'
-  const runnable = runnables.get(poster)
-  if (runnable === undefined)
+  const runnablePoster = runnables.get(poster)
+  if (runnablePoster === undefined)
     return { ...beginRun('session'), remark: `No poster “${poster}” can run. Choose one from the list.` }
   const situation = given.get('start') ?? undefined
-  if (situation !== undefined && !Object.hasOwn(runnable.situations, situation))
+  if (situation !== undefined && !Object.hasOwn(runnablePoster.situations, situation))
     return {
       ...beginRun(poster),
       remark: `This poster has no situation “${situation}”, so it starts in its first one.`,
@@ -39,7 +44,7 @@ export function readRun(hash: string): Run {
   const path: Move[] = []
   const run = { ...beginRun(poster, situation), path }
   for (const name of given.get('path')?.match(/[^.]+/g) ?? []) {
-    const move = movesFrom(runnable, stateAfter(run)).find((each) => each.name === name)
+    const move = movesFrom(runnablePoster, stateAfter(run)).find((each) => each.name === name)
     if (move === undefined)
       return {
         ...run,

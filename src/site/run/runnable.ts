@@ -74,7 +74,7 @@ export interface Goal<World = unknown> {
   isOutOfReach?(state: RunState): boolean
 }
 
-export interface Runnable<World = unknown> {
+export interface RunnablePoster<World = unknown> {
   readonly machines: readonly AnyStateMachine[]
   /** The page of its rules. */
   readonly subsystem: string

@@ -2,12 +2,12 @@
 import { aclRun, identitiesRun, permissionRun } from './acl-runs.js'
 import { learnerHandlerRun, pairRun } from './broadcast-runs.js'
 import { electionRun } from './election-run.js'
-import type { Runnable } from './runnable.js'
+import type { RunnablePoster } from './runnable.js'
 import { keeperStateRun, localSessionRun, sessionRun } from './session-runs.js'
 import { watchLifeRun } from './watch-life-run.js'
 import { watcherRun, watchesRun } from './watch-tables-runs.js'
 
-export const runnables: ReadonlyMap<string, Runnable> = new Map<string, Runnable>([
+export const runnables: ReadonlyMap<string, RunnablePoster> = new Map<string, RunnablePoster>([
   ['election', electionRun],
   ['leader-and-follower', pairRun],
   ['learner-handler', learnerHandlerRun],

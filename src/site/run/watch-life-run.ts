@@ -12,7 +12,7 @@ import {
   goal,
   type Move,
   type Offer,
-  type Runnable,
+  type RunnablePoster,
   type RunState,
   situation,
 } from './runnable.js'
@@ -153,7 +153,7 @@ function explainReconnection(move: Move): Explanation {
   return { rule, outcome: `This change doesn’t concern a ${kind} watch, so the watch is set again.` }
 }
 
-export const watchLifeRun: Runnable<WatchedTree> = {
+export const watchLifeRun: RunnablePoster<WatchedTree> = {
   machines: [watchLifeMachine],
   subsystem: 'watcher',
   hint: 'Set a watch, and fire it. Then go back and lose it: break the connection, and let the session expire.',

@@ -1,7 +1,7 @@
 /** A server with several addresses is reached although some don't answer. */
 // runner: computes
 import test from 'ava'
-import { connectFirst, Unreachable } from '../../../src/base/platform/connect-first.js'
+import { connectFirst, UnreachableError } from '../../../src/base/platform/connect-first.js'
 import type { Link } from '../../../src/base/platform/peer-network.js'
 import { seenFrom } from '../../../src/core/election/known-addresses.js'
 import { MemoryNetwork } from '../../support/memory-network.js'
@@ -32,7 +32,7 @@ test('the first address that answers is used, and later connections are closed',
 test('where none can be reached, each is named with its reason', async (t) => {
   const error = await t.throwsAsync(
     connectFirst(new MemoryNetwork(), [at('refuses'), { host: 'refuses', port: 6 }], 1000, () => silent),
-    { instanceOf: Unreachable },
+    { instanceOf: UnreachableError },
   )
   t.is(error.message, 'refuses:5 (nobody listens there), refuses:6 (nobody listens there)')
 })

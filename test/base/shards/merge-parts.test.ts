@@ -40,13 +40,13 @@ test('nothing is found only if every part ran to its end', (t) => {
 test('findings that are the same are one, with the parts that have it', (t) => {
   const finding = { key: 'BROADCAST-74', text: 'BROADCAST-74: a write is lost', again: 'npx zoospec x' }
   const other = { key: 'SERVICE-20', text: 'SERVICE-20: a write comes twice' }
-  const merged = mergeParts([
+  const report = mergeParts([
     part(3, { findings: [{ ...finding, again: 'npx zoospec y' }] }),
     part(1, { findings: [finding, other] }),
   ])
-  t.is(merged.verdict, 'found')
+  t.is(report.verdict, 'found')
   t.deepEqual(
-    merged.findings.map(({ key, parts }) => [key, parts]),
+    report.findings.map(({ key, parts }) => [key, parts]),
     [
       ['BROADCAST-74', [1, 3]],
       ['SERVICE-20', [1]],
@@ -56,21 +56,21 @@ test('findings that are the same are one, with the parts that have it', (t) => {
 
 test('a part that ran again counts once, and keeps what either run found', (t) => {
   const finding = { key: 'A-1', text: 'A-1' }
-  const merged = mergeParts([
+  const report = mergeParts([
     part(1, { state: 'begun', ran: 1, findings: [finding] }),
     part(1),
     part(2),
     part(3),
   ])
-  t.like(merged, { verdict: 'found', ran: 9, unfinished: [] })
+  t.like(report, { verdict: 'found', ran: 9, unfinished: [] })
 })
 
 test('coverage adds up, and schedules for the next run are the newest of each part', (t) => {
-  const merged = mergeParts([
+  const report = mergeParts([
     part(1, { reached: ['a', 'b'], reachable: ['a', 'b', 'c', 'd'], schedules: [1, 2] }),
     part(2, { reached: ['b', 'c'], reachable: ['a', 'b', 'c', 'd'], schedules: [3] }),
   ])
-  t.like(merged, { reached: ['a', 'b', 'c'], unreached: ['d'], schedules: [1, 3, 2] })
+  t.like(report, { reached: ['a', 'b', 'c'], unreached: ['d'], schedules: [1, 3, 2] })
   const many = Array.from({ length: 80 }, (_, at) => at)
   const { schedules } = mergeParts([part(1, { schedules: many }), part(2, { schedules: [99] })])
   t.is(schedules.length, 50)

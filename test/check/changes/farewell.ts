@@ -10,7 +10,7 @@ import { add, bring, chain, defineVariant, newPacket, patch } from 'zoospec/vari
 interface Bye {
   readonly type: 'BYE'
 }
-export type Heard = Arrival<Bye>
+export type ByeArrival = Arrival<Bye>
 
 const { does } = named<LeaderContext, LeaderEvent>()
 

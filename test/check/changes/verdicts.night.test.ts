@@ -10,7 +10,7 @@ import type { ModelRequest } from '../../../src/check/model/counterexample.js'
 import { defaultsOf } from '../../../src/check/model/model-options.js'
 import { smallEngine } from '../../support/small-engine.js'
 
-interface Tried {
+interface ChangeTrial {
   readonly change: string
   readonly model: string
   readonly bounds: Readonly<Record<string, number | boolean>>
@@ -19,7 +19,7 @@ interface Tried {
   readonly rule?: string
 }
 
-const tries: readonly Tried[] = [
+const tries: readonly ChangeTrial[] = [
   { change: 'no-wait', model: 'election', bounds: { servers: 2 }, verdict: 'holds' },
   { change: 'zxid-first', model: 'election', bounds: { servers: 2 }, verdict: 'not exercised' },
   {
@@ -62,7 +62,7 @@ const never = new AbortController().signal
 
 const modelOf = (name: string) => engine.models.find((model) => model.name === name)!
 
-function requestOf({ change, model, bounds }: Pick<Tried, 'change' | 'model' | 'bounds'>) {
+function requestOf({ change, model, bounds }: Pick<ChangeTrial, 'change' | 'model' | 'bounds'>) {
   const variant = fileURLToPath(new URL(`./${change}.js`, import.meta.url))
   return { model, bounds: { ...defaultsOf(modelOf(model)), ...bounds }, variant }
 }

@@ -5,7 +5,7 @@ import { links, type LinksBounds } from '../../../tools/bench/links.js'
 import { planTransfers } from '../../../src/check/engine/balance-workers.js'
 import { Explorer } from '../../../src/check/engine/explorer.js'
 import { makeSharedCounters } from '../../../src/check/engine/shared-counters.js'
-import { Visited } from '../../../src/check/engine/visited.js'
+import { VisitedSet } from '../../../src/check/engine/visited.js'
 import { check, requestOf } from '../../../src/check/io/explore-space.js'
 import type { Model } from '../../../src/check/model/model.js'
 import { modelSpace } from '../../../src/check/spaces/model-space.js'
@@ -136,7 +136,7 @@ test('a worker with many states offers some while another has none', (t) => {
   const shared = makeSharedCounters(2)
   const options = { fingerprintBits: 32, maxStates: Infinity, maxViolations: 1 }
   const thread = { heapIsFull: () => false, now: () => 0 }
-  const explorer = new Explorer(modelSpace(wide), Visited.make(10_000, true), options, shared, 0, thread)
+  const explorer = new Explorer(modelSpace(wide), VisitedSet.make(10_000, true), options, shared, 0, thread)
   explorer.seed()
   explorer.advance()
   explorer.explore(Infinity)

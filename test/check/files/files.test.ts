@@ -179,8 +179,8 @@ for (const [what, change, message] of wrongJson) {
 }
 
 test('a counterexample becomes files, named by its model and rule; with its states, a trace for other tools too', (t) => {
-  const names = (keeping: Parameters<typeof counterexampleFiles>[1]) =>
-    counterexampleFiles(bothWork('./models/lease.ts'), keeping).map(({ name }) =>
+  const names = (options: Parameters<typeof counterexampleFiles>[1]) =>
+    counterexampleFiles(bothWork('./models/lease.ts'), options).map(({ name }) =>
       name.replace('lease-lease-9', ''),
     )
   t.deepEqual(names({ folder: '.', number: 2 }), ['-2.json', '-2.txt', '-2.svg', '-2.md'])

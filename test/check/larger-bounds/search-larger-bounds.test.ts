@@ -2,7 +2,7 @@
 // runner: computes, large
 import { isDeepStrictEqual } from 'node:util'
 import test from 'ava'
-import type { Covered } from '../../../src/check/coverage/coverage.js'
+import type { CoverageSummary } from '../../../src/check/coverage/coverage.js'
 import { boundsToWalk, byDemand } from '../../../src/check/larger-bounds/demanded-bounds.js'
 import { corners, cornersAround } from '../../../src/check/larger-bounds/corners.js'
 import { boundsAbove, type Bounds } from '../../../src/check/larger-bounds/raise-bounds.js'
@@ -18,14 +18,14 @@ import { smallEngine } from '../../support/small-engine.js'
 const modelNamed = (name: string) => engine.models.find((model) => model.name === name)!
 
 /** A run in which a variant's change handles an event. */
-const changing = (machine: string, event: string): Covered => ({
+const changing = (machine: string, event: string): CoverageSummary => ({
   exercised: true,
   transitions: [{ machine, source: '', event, turn: 1, actions: [], rules: [], taken: 1, change: 'changed' }],
 })
 
-const firstRaised = (name: string, covered: Covered): string | undefined => {
+const firstRaised = (name: string, summary: CoverageSummary): string | undefined => {
   const model = modelNamed(name)
-  return byDemand(boundsAbove(defaultsOf(model), model), model, covered)[0]?.raised
+  return byDemand(boundsAbove(defaultsOf(model), model), model, summary)[0]?.raised
 }
 
 test('the faults that a change handles come first, then other faults', (t) => {

@@ -11,7 +11,7 @@ import { networkSpace } from '../../../src/check/spaces/network-space.js'
 import { BatchPacker, BatchUnpacker } from '../../../src/check/engine/state-batch.js'
 import { collisionProbability, statesLeft } from '../../../src/check/engine/check-result.js'
 import type { Space } from '../../../src/check/model/space.js'
-import { Visited } from '../../../src/check/engine/visited.js'
+import { VisitedSet } from '../../../src/check/engine/visited.js'
 import { twoPhase } from '../systems/two-phase.js'
 
 const request = requestOf('test')
@@ -112,20 +112,24 @@ test('the table tells new fingerprints from those it holds, through growth', (t)
     fc.property(
       fc.array(fc.tuple(fc.integer(), fc.integer()), { minLength: 20, maxLength: 200, size: 'max' }),
       (pairs) => {
-        let visited = Visited.make(8, false)
+        let visitedSet = VisitedSet.make(8, false)
         const expected = new Set<string>()
         for (const [a, b] of pairs) {
           const [low, high] = [a || 1, b || 1]
-          const place = visited.insert(low, high, expected.size === 0 ? -1 : visited.find(...first(pairs)))
+          const place = visitedSet.insert(
+            low,
+            high,
+            expected.size === 0 ? -1 : visitedSet.find(...first(pairs)),
+          )
           t.is(place < 0, !expected.has(`${low} ${high}`))
           expected.add(`${low} ${high}`)
-          t.true(visited.find(low, high) >= 0)
-          if (expected.size >= visited.growthThreshold) visited = visited.grow().visited
+          t.true(visitedSet.find(low, high) >= 0)
+          if (expected.size >= visitedSet.growthThreshold) visitedSet = visitedSet.grow().visited
         }
         for (const [a, b] of pairs) {
-          const place = visited.find(a || 1, b || 1)
-          const parent = visited.parent(place)
-          t.is(parent, place === visited.find(...first(pairs)) ? -1 : visited.find(...first(pairs)))
+          const place = visitedSet.find(a || 1, b || 1)
+          const parent = visitedSet.parent(place)
+          t.is(parent, place === visitedSet.find(...first(pairs)) ? -1 : visitedSet.find(...first(pairs)))
         }
       },
     ),

@@ -50,9 +50,9 @@ test('a message that another one replaces is shown as lost', (t) => {
   const own = (type: 'open' | 'say') => ({ kind: 'local', process: 0, event: { type, peer: 1 } }) as const
   const opened = model.next(model.initial()[0]!, own('open'))
   const said = model.next(opened, own('say'))
-  const told = model.tell(said, own('say'), model.next(said, own('say')))
+  const description = model.tell(said, own('say'), model.next(said, own('say')))
   t.deepEqual(
-    told.messages?.map(({ as }) => as),
+    description.messages?.map(({ as }) => as),
     ['sent', 'lost', 'sent'],
   )
 })

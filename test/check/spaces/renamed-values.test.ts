@@ -6,14 +6,14 @@ import { RenamedValues, Renamings } from '../../../src/check/spaces/network-symm
 import { Interner } from '../../../src/check/values/interner.js'
 import { permutationsOf } from '../../../src/check/systems/ensemble-symmetry.js'
 
-interface Named {
+interface NamedServers {
   readonly self: number
   /** In the order of their names, but for those that were never renamed. */
   readonly others: readonly number[]
 }
 
-const rename = (value: unknown, to: readonly number[]): Named => {
-  const { self, others } = value as Named
+const rename = (value: unknown, to: readonly number[]): NamedServers => {
+  const { self, others } = value as NamedServers
   return { self: to[self]!, others: others.map((other) => to[other]!).sort((a, b) => a - b) }
 }
 

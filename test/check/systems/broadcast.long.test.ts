@@ -40,7 +40,12 @@ test('BROADCAST-31, BROADCAST-32, BROADCAST-33, BROADCAST-34, BROADCAST-25, BROA
   const rules = new Set<string>()
   const sent = new Set<string>()
   const { server, follower, leader } = machinesOf()
-  const note = (_: unknown, __: unknown, event: { readonly type: string }, taken: Taken | null): void => {
+  const note = (
+    _: unknown,
+    __: unknown,
+    event: { readonly type: string },
+    taken: TakenTransition | null,
+  ): void => {
     if (taken === null) return
     for (const rule of taken.transition.rules) rules.add(rule)
     if (event.type === 'DIFF' || event.type === 'TRUNC' || event.type === 'SNAP') sent.add(event.type)
@@ -60,7 +65,7 @@ test('BROADCAST-31, BROADCAST-32, BROADCAST-33, BROADCAST-34, BROADCAST-25, BROA
     t.true(rules.has(rule), rule)
 })
 
-interface Taken {
+interface TakenTransition {
   readonly transition: { readonly rules: readonly string[]; readonly actions: readonly string[] }
 }
 

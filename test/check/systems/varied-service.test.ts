@@ -7,7 +7,7 @@ import { serviceMachine, standardSubmodels } from '../../../spec/service/standar
 import { apacheSettings } from '../../../spec/tree/default-settings.js'
 import { chain, patch, provide, type Variant } from '../../../spec/variants/index.js'
 import { errorName, openAcl } from '../../../spec/vocabulary/index.js'
-import type { Broken } from '../../../src/check/systems/statements.js'
+import type { StepViolation } from '../../../src/check/systems/statements.js'
 import { ImpossibleStep } from '../../../src/check/systems/varied/by-tree.js'
 import { variedService } from '../../../src/check/systems/varied/varied-service.js'
 import { steady } from '../../../src/core/machine/compile-steady.js'
@@ -15,7 +15,7 @@ import { generatePrograms, runProgram } from '../../../tools/check/variant-mutan
 import { runs, seed } from '../../support/runs.js'
 
 function serviceWith(machines: Variant['machines']) {
-  const differences: Broken[] = []
+  const differences: StepViolation[] = []
   const variant = { id: 'changed', title: 'changed', forbidden: [], bounds: {}, machines }
   const { machine } = variedService(variant, { onDifference: (each) => void differences.push(each) })
   return { step: steady(machine), differences }

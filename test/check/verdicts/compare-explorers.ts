@@ -8,7 +8,7 @@ import { explore, keyOf, type SimpleSystem, type SimpleResult } from './simple-e
 import { wholeOf } from './simple-network.js'
 import { type Bounds, boundsOf, simpleSystemOf, spaceOf } from './compared-models.js'
 
-export interface Compared {
+export interface ExplorerComparison {
   /** What the two disagree on; null where they don't. */
   readonly differs: string | null
   readonly states: number
@@ -22,14 +22,18 @@ export function compareExplorers(
   given: Bounds,
   variant?: Variant,
   max = Infinity,
-): Promise<Compared> {
+): Promise<ExplorerComparison> {
   const bounds = boundsOf(model, given)
   const space = spaceOf(model, bounds, variant)
   return compareSpace(space, simpleSystemOf(model, bounds, variant, space), max)
 }
 
 /** The same of a space and of a system that are to be one. */
-export async function compareSpace(space: Space, system: SimpleSystem, max = Infinity): Promise<Compared> {
+export async function compareSpace(
+  space: Space,
+  system: SimpleSystem,
+  max = Infinity,
+): Promise<ExplorerComparison> {
   const slow = explore(system, max)
   const depth = slow.levels.length - 1
   const result = await check(space, {

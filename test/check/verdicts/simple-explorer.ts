@@ -5,7 +5,7 @@
 import type { Excuse } from '../../../src/check/model/model.js'
 
 /** Something that must hold, and doesn't. */
-export interface Found {
+export interface FoundViolation {
   readonly kind: 'invariant' | 'deadlock' | 'goal' | 'error'
   readonly rule: string
   /** Steps to the state in which it was found. */
@@ -32,7 +32,7 @@ export interface SimpleSystem {
   }
 }
 
-interface Seen {
+interface VisitedState {
   readonly state: unknown
   readonly depth: number
   /** Keys of what follows without a fault. */
@@ -41,19 +41,19 @@ interface Seen {
 
 export interface SimpleResult {
   /** All states by their keys. */
-  readonly states: ReadonlyMap<string, Seen>
+  readonly states: ReadonlyMap<string, VisitedState>
   /** New states at each depth. */
   readonly levels: readonly number[]
   /** What is broken first; what is found while states of the same depth are expanded is found at once. */
-  readonly found: readonly Found[]
+  readonly found: readonly FoundViolation[]
   /** Whether every reachable state was expanded. */
   readonly isWhole: boolean
 }
 
 /** @param max states after which no further level is begun */
 export function explore(system: SimpleSystem, max = Infinity): SimpleResult {
-  const states = new Map<string, Seen>()
-  const found: Found[] = []
+  const states = new Map<string, VisitedState>()
+  const found: FoundViolation[] = []
   const add = (state: unknown, depth: number): string => {
     const key = keyOf(state)
     if (states.has(key)) return key
@@ -61,7 +61,7 @@ export function explore(system: SimpleSystem, max = Infinity): SimpleResult {
     for (const rule of system.broken(state)) found.push({ kind: 'invariant', rule, steps: depth })
     return key
   }
-  const expand = ({ state, depth, next }: Seen): void => {
+  const expand = ({ state, depth, next }: VisitedState): void => {
     let isStuck = true
     for (const { after, isFault } of system.steps(state)) {
       isStuck = false
@@ -81,11 +81,11 @@ export function explore(system: SimpleSystem, max = Infinity): SimpleResult {
     levels.push(level.length)
     if (found.length > 0 || states.size > max) return { states, levels, found, isWhole: false }
     const before = states.size
-    for (const seen of level) {
+    for (const visitedState of level) {
       try {
-        expand(seen)
+        expand(visitedState)
       } catch {
-        found.push({ kind: 'error', rule: 'exception', steps: seen.depth })
+        found.push({ kind: 'error', rule: 'exception', steps: visitedState.depth })
       }
     }
     level = [...states.values()].slice(before)
@@ -94,7 +94,10 @@ export function explore(system: SimpleSystem, max = Infinity): SimpleResult {
 }
 
 /** The states nearest to the first from which the goal is out of reach; the first, where all is never done. */
-function outOfReach({ goal }: SimpleSystem, states: ReadonlyMap<string, Seen>): readonly Found[] {
+function outOfReach(
+  { goal }: SimpleSystem,
+  states: ReadonlyMap<string, VisitedState>,
+): readonly FoundViolation[] {
   if (goal === undefined) return []
   const { rule } = goal
   const hopeful = new Set<string>()

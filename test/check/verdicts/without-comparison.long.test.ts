@@ -3,7 +3,7 @@
 import test from 'ava'
 import { isComparison } from '../../../src/check/model/model.js'
 import type { AnyModel } from '../../../src/check/model/space.js'
-import type { Broken } from '../../../src/check/systems/statements.js'
+import type { StepViolation } from '../../../src/check/systems/statements.js'
 import { subsystems } from '../../../src/check/systems/subsystems.js'
 import { runsWholeLists } from '../../support/runs.js'
 import { explore } from '../systems/explore-system.js'
@@ -20,7 +20,7 @@ function withoutComparison(model: AnyModel): AnyModel {
   return {
     ...plain,
     next(state, action) {
-      const after = model.next(state, action) as { readonly broken: readonly Broken[] }
+      const after = model.next(state, action) as { readonly broken: readonly StepViolation[] }
       return { ...after, broken: after.broken.filter((each) => !isComparison(each)) }
     },
   }

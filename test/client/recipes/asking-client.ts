@@ -12,7 +12,7 @@ import { ZooKeeperError } from '../../../src/client/zookeeper-error.js'
 import type { Change, Request, SeenZnode } from '../../../spec/recipes/request.js'
 import { zero } from '../../../spec/recipes/znodes.js'
 
-interface Waiting {
+interface PendingRequest {
   readonly request: Request
   /** Whether the code still waits for the answer. */
   isAwaited: boolean
@@ -27,7 +27,7 @@ export class AskingClient {
   private ids = 0
   private ending = new AbortController()
   session: Session = this.newSession(1n)
-  private readonly waiting: Waiting[] = []
+  private readonly waiting: PendingRequest[] = []
   private writes = 0
   /** The service's next number at the last answer. */
   private number = zero
@@ -232,16 +232,16 @@ export class AskingClient {
     return new Promise((resolve, reject) => {
       const settle = (outcome: unknown): void =>
         outcome instanceof Error ? reject(outcome) : resolve(outcome)
-      const waiting: Waiting = { request, isAwaited: true, settle }
-      this.waiting.push(waiting)
+      const pendingRequest: PendingRequest = { request, isAwaited: true, settle }
+      this.waiting.push(pendingRequest)
       if (!isRead(request)) this.writes++
       if (signal === undefined) return
       onAbort(signal, () => {
         reject(signal.reason as Error)
-        waiting.isAwaited = false
+        pendingRequest.isAwaited = false
         // A write that was sent takes effect all the same, and later requests wait behind it.
         if (isRead(request))
-          this.waiting.splice(0, Infinity, ...this.waiting.filter((each) => each !== waiting))
+          this.waiting.splice(0, Infinity, ...this.waiting.filter((each) => each !== pendingRequest))
       })
     })
   }

@@ -8,7 +8,7 @@ import { Relay } from '../../support/relay.js'
 const entry = (data: string) => ({ create: '/log/n-', data, options: { sequential: true } })
 
 /** A call, and a read that shows its effect. */
-interface Prepared {
+interface PreparedCall {
   call(data: string): Promise<unknown>
   isDone(data: string): Promise<boolean>
 }
@@ -19,7 +19,7 @@ async function entriesIn(client: Client, folder: string): Promise<readonly strin
   return Promise.all(names.map(async (name) => (await client.getData(`${folder}/${name}`)).data.toString()))
 }
 
-const logging = (client: Client, call: Prepared['call']): Prepared => ({
+const logging = (client: Client, call: PreparedCall['call']): PreparedCall => ({
   call,
   isDone: async (data) => (await entriesIn(client, '/log')).includes(data),
 })
@@ -30,12 +30,12 @@ const through =
     return logging(client, (data) => lock.multi([entry(data)]))
   }
 
-const ending = (client: Client, folder: string, name: RegExp, call: () => Promise<void>): Prepared => ({
+const ending = (client: Client, folder: string, name: RegExp, call: () => Promise<void>): PreparedCall => ({
   call,
   isDone: async () => !(await client.getChildren(folder)).children.some((child) => name.test(child)),
 })
 
-const released = (client: Client, folder: string, held: Held): Prepared =>
+const released = (client: Client, folder: string, held: Held): PreparedCall =>
   ending(client, folder, /-(lock|latch|lease|member)-|^claim-/, () => held.release())
 
 async function taken(client: Client, path: string) {
@@ -48,7 +48,7 @@ const writes = [
   ...(['lock', 'readLock', 'writeLock', 'lead'] as const).map(through),
 ]
 
-const singleRequests: readonly ((client: Client, path: string) => Promise<Prepared>)[] = [
+const singleRequests: readonly ((client: Client, path: string) => Promise<PreparedCall>)[] = [
   ...writes,
   async (client, path) => released(client, path, await client.lock(path)),
   async (client, path) => released(client, path, await client.lead(path)),

@@ -3,7 +3,7 @@
 import test from 'ava'
 import { ErrorCode } from '../../../spec/vocabulary/index.js'
 import type { ProxiedMessage } from '../../../src/compare/traffic/proxied-message.js'
-import { getData, type Told } from '../../../src/conform/client/calls.js'
+import { getData, type AdapterOutput } from '../../../src/conform/client/calls.js'
 import { type Frame, History, type Recording } from '../../../src/conform/client/oracle/history.js'
 import { validateOwnErrors } from '../../../src/conform/client/oracle/validate-calls.js'
 import { validateExpiry, validateSessions } from '../../../src/conform/client/oracle/validate-connections.js'
@@ -12,7 +12,7 @@ import { validateExpiry, validateSessions } from '../../../src/conform/client/or
 class Script {
   private readonly frames: Frame[] = []
   private readonly calls: Recording['calls'][number][] = []
-  private readonly told: Told[] = []
+  private readonly told: AdapterOutput[] = []
   private connection: { number: number; garbledAt?: number } = { number: 0 }
   private now = 0
 

@@ -16,10 +16,10 @@ import { waitFor } from '../../support/until.js'
 
 const options = { command: 'cat >/dev/null', replyTimeout: 15_000 }
 
-type Ending = (parts: { proxy: FaultProxy; stage: ClientStage; client: Client }) => unknown
+type SessionEnd = (parts: { proxy: FaultProxy; stage: ClientStage; client: Client }) => unknown
 
 /** Acts as a client that sets a watch on its second connection, and reports Expired a timeout later. The suite has cut the first one. */
-async function giveUp(stage: ClientStage, end: Ending): Promise<void> {
+async function giveUp(stage: ClientStage, end: SessionEnd): Promise<void> {
   // The test needs no timing, so a stall must not repeat it.
   const finish = stage.finishMeasuring.bind(stage)
   stage.finishMeasuring = () => Math.min(finish(), 0)
@@ -39,7 +39,7 @@ async function giveUp(stage: ClientStage, end: Ending): Promise<void> {
   stage.adapter.told.push({ type: 'state', state: 'Expired', at: at + sessionTimeout, date })
 }
 
-const endings: readonly (readonly [when: string, end: Ending, outcome: string, isAlive: boolean])[] = [
+const endings: readonly (readonly [when: string, end: SessionEnd, outcome: string, isAlive: boolean])[] = [
   ['after a cut', ({ proxy }) => proxy.cut(), 'skipped', false],
   ['after a restart', ({ stage }) => stage.restart(), 'skipped', false],
   ['on a healthy connection', ({ client }) => client.destroy(), 'broken', true],

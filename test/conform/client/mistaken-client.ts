@@ -6,7 +6,7 @@ import { ErrorCode, type Reply, type Request } from '../../../spec/vocabulary/in
 import type { LengthLimit } from '../../../src/client/length-limit.js'
 import { KeepAlive } from '../../../src/client/session/keep-alive.js'
 import { LateTimer, SessionConnection } from '../../../src/client/session/session-connection.js'
-import { type Asked, RequestQueue } from '../../../src/client/session/request-queue.js'
+import { type QueuedRequest, RequestQueue } from '../../../src/client/session/request-queue.js'
 import { RequestWriter } from '../../../src/client/session/request-writer.js'
 import { ServerLogin } from '../../../src/client/session/server-login.js'
 import { SessionHandshake } from '../../../src/client/session/session-handshake.js'
@@ -247,7 +247,10 @@ const mistakes: Readonly<Record<string, () => void>> = {
   'stays on a read-only server': omit(WritableSearch, 'start'),
   'guesses the answers that it has lost': () =>
     change(RequestQueue, 'lose', function (lose) {
-      for (const { xid, asked } of method(this, 'takeSent').call(this) as { xid: number; asked: Asked }[])
+      for (const { xid, asked } of method(this, 'takeSent').call(this) as {
+        xid: number
+        asked: QueuedRequest
+      }[])
         asked.done({ xid, zxid: 0n, err: ErrorCode.NoNode })
       lose()
     }),

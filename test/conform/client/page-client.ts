@@ -9,7 +9,7 @@ import { JuteReader, readResult } from '../../../src/core/wire/index.js'
 /** Replaces a chunk of the client's source. */
 export type Edit = readonly [right: string, wrong: string]
 
-export interface PageTold {
+export interface PageEvent {
   readonly state?: string
   readonly event?: { readonly type: number; readonly path: string }
 }
@@ -36,7 +36,7 @@ export interface PageClient {
 interface Page {
   readonly Client: new (
     servers: readonly { host: string; port: number }[],
-    options?: { timeout?: number; told?: (told: PageTold) => void },
+    options?: { timeout?: number; told?: (told: PageEvent) => void },
   ) => PageClient
   readonly op: Readonly<Record<'create' | 'setData', number>>
   readonly int: (value: number) => Buffer
@@ -75,7 +75,7 @@ export async function drivePageClient(edits?: readonly Edit[]): Promise<void> {
     host: each.split(':')[0]!,
     port: Number(each.split(':')[1]),
   }))
-  const told = ({ state, event }: PageTold): void =>
+  const told = ({ state, event }: PageEvent): void =>
     tell(event ? { event: nameOf(EventType, event.type), path: event.path } : { state: states[state!] })
   const client = new Client(servers, { timeout: 4000, told })
   client.auth('digest', 'ann:secret')

@@ -20,7 +20,7 @@ async function run(launch: string, ...args: string[]) {
   return { text: output.text(), aside: output.said(), code }
 }
 
-interface Told {
+interface ScenarioReport {
   readonly matched: number
   readonly broken: unknown
   readonly acknowledged: number
@@ -30,7 +30,7 @@ interface Told {
 
 test('BROADCAST-41, 58: three processes follow two-trees.txt and end with one tree', async (t) => {
   const { code, text } = await run(own, '--real', '3', '--scenario', 'docs/findings/two-trees.txt', '--json')
-  const { broken, matched, steps, acknowledged, sids } = JSON.parse(text) as Told
+  const { broken, matched, steps, acknowledged, sids } = JSON.parse(text) as ScenarioReport
   t.is(broken, null)
   t.is(code, 0)
   t.deepEqual(sids, [1, 2, 3])
@@ -82,7 +82,7 @@ test('a scenario that can not be played is rejected, with the possible ones', as
 test('BROADCAST-41: servers begin with given disks, and one that can not truncate its log starts over', async (t) => {
   const scenario = ['--scenario', 'docs/bugs/trunc-into-snapshot.txt']
   const { code, text } = await run(own, '--real', '4', ...scenario, '--json')
-  const { broken, matched, steps } = JSON.parse(text) as Told
+  const { broken, matched, steps } = JSON.parse(text) as ScenarioReport
   t.is(broken, null)
   t.is(code, 0)
   t.true(matched >= steps.length - 2, `${matched} of ${steps.length} steps`)
@@ -100,7 +100,7 @@ test('BROADCAST-41: servers begin with given disks, and one that can not truncat
 test('ENSEMBLE-41: a scenario’s single election messages become whole elections', async (t) => {
   const scenario = ['--scenario', 'docs/findings/acknowledged-write-lost-with-elections.txt']
   const { code, text } = await run(own, '--real', '3', ...scenario, '--json')
-  const { broken, matched, steps, acknowledged } = JSON.parse(text) as Told
+  const { broken, matched, steps, acknowledged } = JSON.parse(text) as ScenarioReport
   t.is(broken, null)
   t.is(code, 0)
   t.is(acknowledged, 1)
@@ -142,7 +142,7 @@ for (const [declare, [name, servers]] of rotate(test, changes))
   declare(`RECONFIGURATION-21, 80: real servers change their members along ${name}.txt`, async (t) => {
     const scenario = ['--scenario', `docs/bugs/${name}.txt`]
     const { code, text } = await run(own, '--real', `${servers}`, ...scenario, '--json')
-    const { broken, matched, steps } = JSON.parse(text) as Told
+    const { broken, matched, steps } = JSON.parse(text) as ScenarioReport
     t.is(broken, null)
     t.is(code, 0)
     t.true(matched >= 0.7 * steps.length, `${matched} of ${steps.length} steps`)

@@ -2,10 +2,10 @@ import test from 'ava'
 import { leadersOfOneEpoch } from '../../../src/conform/real/final-state.js'
 import { PacketType } from '../../../src/core/wire/peer/quorum-packet.js'
 
-type Passed = Parameters<typeof leadersOfOneEpoch>[0]
+type PassedMessages = Parameters<typeof leadersOfOneEpoch>[0]
 
 /** Packets of leaders, by `leader learner`: the `epoch` of NEWLEADER, then UPTODATE. */
-function said(packets: Readonly<Record<string, readonly number[]>>): Passed {
+function said(packets: Readonly<Record<string, readonly number[]>>): PassedMessages {
   const passed = (from: number, to: number) =>
     (packets[`${from} ${to}`] ?? []).flatMap((epoch) => [
       { type: PacketType.NEWLEADER, zxid: BigInt(epoch) << 32n },

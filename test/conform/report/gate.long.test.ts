@@ -23,7 +23,7 @@ const showsUncommitted: Mutant = {
   rules: ['BROADCAST-55'],
 }
 
-interface Told {
+interface JsonReport {
   readonly results: readonly { readonly suite: string; readonly outcome: string }[]
 }
 
@@ -58,7 +58,7 @@ const all = (only: string) => ['--launch', zoospec, '--reply-timeout', '60', '--
 test('--all has one report for its suites, which is their baseline too', async (t) => {
   const { code, text } = await runConform(...all('identities'), '--json')
   t.is(code, 0, text)
-  const { results } = JSON.parse(text) as Told
+  const { results } = JSON.parse(text) as JsonReport
   t.deepEqual([...new Set(results.map(({ suite }) => suite))], ['server', 'ensemble', 'peer'])
   const baseline = ['--baseline', temporaryFile(t, 'baseline.json', text)]
   t.regex(

@@ -5,7 +5,7 @@ import test from 'ava'
 import { waiversOf } from '../../../src/cli/conform/waivers-argument.js'
 import { allPeerCases } from '../../../src/conform/peer/cases/index.js'
 import { readCases } from '../../../src/conform/suite/io/read-cases.js'
-import type { NotTested } from '../../../src/conform/suite/report/not-tested.js'
+import type { UntestedParts } from '../../../src/conform/suite/report/not-tested.js'
 import { skipped, titleOf } from '../../../src/conform/suite/result.js'
 import { fails, passes, report, waive } from './runs.js'
 
@@ -134,7 +134,7 @@ test('the report names the rules and features that no played case has tested', (
   const multi = readCases().find(({ name }) => name.includes('a crash during multis'))!
   const results = [passes('TREE-49: played', { decided: ['TREE-50'] }), skipped(multi, 'not offered')]
   const notTested = (suite: 'server' | 'client') =>
-    (JSON.parse(report(results, ['--json'], { suite }).text) as { notTested: NotTested }).notTested
+    (JSON.parse(report(results, ['--json'], { suite }).text) as { notTested: UntestedParts }).notTested
   const { rules, features, of } = notTested('server')
   t.is(rules.length, of - 2)
   t.true(rules.includes('TREE-80') && !rules.includes('TREE-49') && !rules.includes('CLIENT-82'))

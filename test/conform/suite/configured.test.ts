@@ -2,7 +2,7 @@
 // runner: large
 import test, { type ExecutionContext } from 'ava'
 import { parseCases } from '../../../src/conform/suite/case-file.js'
-import { type Configured, superDigest } from '../../../src/conform/suite/target/configured.js'
+import { type StatedSettings, superDigest } from '../../../src/conform/suite/target/configured.js'
 import { runSuite } from '../../../src/conform/suite/run-suite.js'
 import { startServer } from '../../../src/server/io/embedded-server.js'
 import { cliPath } from '../../support/cli.js'
@@ -76,7 +76,7 @@ test('WIRE-16: no reply is due on the connection that gets too long a frame', (t
 test.serial('WIRE-18: the configured maxClientCnxns replaces the measured one', async (t) => {
   const server = await startServer({ config: { maxClientCnxns: 9 } })
   t.teardown(() => server.stop())
-  const connectionsOf = async (configured: Configured) => {
+  const connectionsOf = async (configured: StatedSettings) => {
     const { target } = await runSuite({ host: '127.0.0.1', port: server.port }, [], { configured })
     return target.connections
   }

@@ -3,7 +3,7 @@
 import test from 'ava'
 import { LagWatch } from '../../../src/core/broadcast/lag-watch.js'
 
-class Watched {
+class WatchedLearner {
   readonly said: string[] = []
   private readonly watch = new LagWatch<{
     id: number
@@ -29,21 +29,21 @@ class Watched {
 }
 
 test('a follower lags when it has not logged a proposal after a tick, until it keeps up again', (t) => {
-  const watched = new Watched()
-  t.deepEqual(watched.pass(20, 19n), [], 'in time')
-  t.deepEqual(watched.pass(20, 25n), ['1 behind'], 'said once')
-  t.deepEqual(watched.pass(5, 0n), [], 'not at once: it may fall behind again')
-  t.deepEqual(watched.pass(5, 25n), [])
-  t.deepEqual(watched.pass(20, 0n), ['1 back'])
+  const learner = new WatchedLearner()
+  t.deepEqual(learner.pass(20, 19n), [], 'in time')
+  t.deepEqual(learner.pass(20, 25n), ['1 behind'], 'said once')
+  t.deepEqual(learner.pass(5, 0n), [], 'not at once: it may fall behind again')
+  t.deepEqual(learner.pass(5, 25n), [])
+  t.deepEqual(learner.pass(20, 0n), ['1 back'])
 })
 
 test('a learner that does not answer lags, with or without a vote', (t) => {
-  const watched = new Watched()
-  t.deepEqual(watched.pass(10, 0n, { silentFor: 2 }), [])
-  t.deepEqual(watched.pass(10, 0n, { silentFor: 3 }), ['2 behind'])
-  t.deepEqual(watched.pass(20, 0n), ['2 back'])
+  const learner = new WatchedLearner()
+  t.deepEqual(learner.pass(10, 0n, { silentFor: 2 }), [])
+  t.deepEqual(learner.pass(10, 0n, { silentFor: 3 }), ['2 behind'])
+  t.deepEqual(learner.pass(20, 0n), ['2 back'])
 })
 
 test('a follower need not acknowledge proposals from before its connection', (t) => {
-  t.deepEqual(new Watched().pass(20, 90n, { writes: 0n }), [])
+  t.deepEqual(new WatchedLearner().pass(20, 90n, { writes: 0n }), [])
 })

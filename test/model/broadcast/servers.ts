@@ -87,8 +87,8 @@ export class Servers {
   /** Whether the test holds back a learner's packets or its disk. */
   private isStalled(learner: Sid, leader: Sid): boolean {
     const { packets } = this.steered
-    const held = [...packets.waiting(leader, learner), ...packets.waiting(learner, leader)]
-    return held.length > 0 || this.steered.isWriting(learner)
+    const heldPackets = [...packets.waiting(leader, learner), ...packets.waiting(learner, leader)]
+    return heldPackets.length > 0 || this.steered.isWriting(learner)
   }
 
   private sidOf(who: Who): Sid {

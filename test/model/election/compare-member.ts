@@ -12,7 +12,7 @@ import { aimedCommands, type Command, five, type Program, three, tick } from './
 import { assertSameTrace, formatObservation, fromWire, toWire } from './compare-votes.js'
 import { initialBytes } from './port-commands.js'
 import { bySubject, MemoryNetwork } from '../../support/memory-network.js'
-import { type Observation, type Reached, SpecServer } from './spec-server.js'
+import { type Observation, type ProgramCoverage, SpecServer } from './spec-server.js'
 import { ManualClock } from '../../support/manual-clock.js'
 
 /** The smallest sid, so that all others connect to it. */
@@ -37,8 +37,8 @@ export const memberProgram: fc.Arbitrary<Program> = fc.oneof(
 )
 
 /** Rejects at the first difference. */
-export async function compareMember(program: Program, reached: Reached): Promise<void> {
-  const model = new MemberModel(program, reached)
+export async function compareMember(program: Program, coverage: ProgramCoverage): Promise<void> {
+  const model = new MemberModel(program, coverage)
   // No scripted connection times out, so ELECTION-39 must not apply.
   const { network, run } = await openMember(program.ensemble, { tickTime: 1_000_000 })
   for (const [at, command] of program.commands.entries()) {
@@ -91,8 +91,8 @@ class MemberModel {
   /** The state in each server's last notification of this search. */
   private readonly lastState = new Map<number, Heard['state']>()
 
-  constructor(program: Program, reached: Reached) {
-    this.spec = new SpecServer(program, reached)
+  constructor(program: Program, coverage: ProgramCoverage) {
+    this.spec = new SpecServer(program, coverage)
   }
 
   run(command: Command): readonly string[] {

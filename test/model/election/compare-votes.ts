@@ -14,13 +14,13 @@ import type {
 import type { Vote as BigVote } from '../../../src/core/election/vote.js'
 import type { PeerState } from '../../../src/core/wire/peer/notification.js'
 import type { Command, Program } from './commands.js'
-import { type Observation, type Reached, SpecServer, type Standing } from './spec-server.js'
+import { type Observation, type ProgramCoverage, SpecServer, type Standing } from './spec-server.js'
 
 const configText = 'version=0'
 
 /** Throws at the first difference. @param step runs the spec's machine; the compiled one by default */
-export function compareVotes(program: Program, reached: Reached, step?: StepElection): void {
-  const spec = new SpecServer(program, reached, step)
+export function compareVotes(program: Program, coverage: ProgramCoverage, step?: StepElection): void {
+  const spec = new SpecServer(program, coverage, step)
   const server = new RealServer(program)
   for (const [at, command] of program.commands.entries()) {
     const expected = [...spec.run(command).map(formatObservation), formatStanding(spec.standing)]

@@ -28,8 +28,7 @@ export interface Standing {
   readonly round: number
 }
 
-/** What all programs of a test have reached. */
-export class Reached {
+export class ProgramCoverage {
   readonly rules = new Set<string>()
   /** How many other voters were accounted for when a server settled before its wait was over. */
   readonly early = new Set<number>()
@@ -51,7 +50,7 @@ export class SpecServer {
 
   constructor(
     { sid, ensemble, intervals }: Omit<Program, 'commands'>,
-    private readonly reached: Reached,
+    private readonly reached: ProgramCoverage,
     private readonly step: StepElection = compiled,
   ) {
     this.at = stopped(serverOf(sid, ensemble))

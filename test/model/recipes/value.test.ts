@@ -4,8 +4,8 @@ import type { ValueContext } from '../../../spec/recipes/value/value-machine.js'
 import { valueRecipe } from '../../../spec/recipes/value/value-recipe.js'
 import type { RecipeClient } from '../../../src/client/recipes/recipe-client.js'
 import { Tree } from '../../../src/client/recipes/tree.js'
-import type { Shared } from '../../../src/client/shared-session.js'
-import type { Heard } from '../../../src/client/watches/watched-paths.js'
+import type { SharedSession } from '../../../src/client/shared-session.js'
+import type { WatchSignal } from '../../../src/client/watches/watched-paths.js'
 import type { AskingClient } from '../../client/recipes/asking-client.js'
 import { besideSpec, type Program } from './beside-spec.js'
 
@@ -14,7 +14,7 @@ const path = '/config'
 /** A tree of one znode. Once that is read, the client asks for the next change. */
 function treeProgram(client: AskingClient): Program<ValueContext> {
   let tree: Tree | undefined
-  let listener: ((event: Heard) => void) | undefined
+  let listener: ((event: WatchSignal) => void) | undefined
   let waiting = new AbortController()
   const reader = {
     state: 'connected',
@@ -44,7 +44,7 @@ function treeProgram(client: AskingClient): Program<ValueContext> {
       else if (name === 'REPLACE')
         client.multi([{ delete: path }, { create: path, data: 'new' }]).catch(() => {})
       else {
-        tree = new Tree(reader as unknown as RecipeClient, shared as unknown as Shared, path)
+        tree = new Tree(reader as unknown as RecipeClient, shared as unknown as SharedSession, path)
         void tree.open({})
       }
     },

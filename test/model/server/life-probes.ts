@@ -14,14 +14,14 @@ const keys = { tickTime: 200, initLimit: 50, 'readonlymode.enabled': true }
 const { config, ensemble } = readConfig(configFile([1, 2, 3], 3, keys), 'zoo.cfg')
 const ignore = (): void => {}
 
-interface Stoppable {
+interface StoppableServer {
   readonly stopped: Promise<void>
   stop(): Promise<void>
   kill(): Promise<void>
 }
 
 /** Machines of which server 1 is observed. */
-class Observed extends SimulatedMachines {
+class ObservedMachines extends SimulatedMachines {
   readonly seen: string[] = []
   readonly logger = logMessagesTo(this.seen, 'info', 'warn', 'error')
 
@@ -32,7 +32,7 @@ class Observed extends SimulatedMachines {
   /** Runs the commands of a path. Each takes a quarter of a tick, and a number lets so many ticks pass. */
   async follow(
     path: string,
-    server: Stoppable,
+    server: StoppableServer,
     disk: SimulatedDisk,
     more: Record<string, () => unknown> = {},
   ) {
@@ -96,7 +96,7 @@ export const memberProbes = [
 
 /** The start lasts until `open`. Clients can connect before that, as they can while a second port is being opened. */
 function followStandalone(path: string) {
-  const [machines, disk] = [new Observed(), new SimulatedDisk()]
+  const [machines, disk] = [new ObservedMachines(), new SimulatedDisk()]
   const { server, listener } = machines.installStandalone(1, disk, config, { logger: machines.logger })
   const listen = listener.listen.bind(listener)
   let open = ignore
@@ -111,7 +111,7 @@ function followStandalone(path: string) {
 
 /** The path decides the elections: server 1 is to `lead`, or to `follow`, and the others `desert` it. */
 function followMember(path: string) {
-  const machines = new Observed()
+  const machines = new ObservedMachines()
   const voters: ((leader: bigint) => void)[] = []
   for (const sid of [1, 2, 3]) {
     const elect = (decided: (leader: bigint) => void) => {

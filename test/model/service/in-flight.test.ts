@@ -30,7 +30,7 @@ const names = ['a', 'b', 'c'] as const
 type Name = (typeof names)[number]
 
 /** A server without sockets and disk: `durable` tells it what has been written. */
-class Held {
+class BareServer {
   readonly trace: string[] = []
   private now = 1_600_000_000_000
   private readonly logged: bigint[] = []
@@ -165,35 +165,35 @@ class Held {
 }
 
 const name = fc.constantFrom(...names)
-const act: fc.Arbitrary<(held: Held) => void> = fc.oneof(
+const act: fc.Arbitrary<(server: BareServer) => void> = fc.oneof(
   {
     weight: 12,
     arbitrary: fc.tuple(name, fc.array(request, { minLength: 1, maxLength: 5 })).map(([who, what]) => {
-      return (held: Held) => held.send(who, what)
+      return (server: BareServer) => server.send(who, what)
     }),
   },
   {
     weight: 2,
     arbitrary: fc.tuple(name, fc.array(request, { maxLength: 3 })).map(([who, what]) => {
-      return (held: Held) => held.send(who, [...what, 'closeSession', 'create /late'])
+      return (server: BareServer) => server.send(who, [...what, 'closeSession', 'create /late'])
     }),
   },
-  { weight: 8, arbitrary: fc.nat(4).map((count) => (held: Held) => held.durable(count + 1)) },
-  { weight: 2, arbitrary: fc.constantFrom(1000, 7000).map((ms) => (held: Held) => held.wait(ms)) },
-  { weight: 2, arbitrary: name.map((who) => (held: Held) => held.lose(who)) },
+  { weight: 8, arbitrary: fc.nat(4).map((count) => (server: BareServer) => server.durable(count + 1)) },
+  { weight: 2, arbitrary: fc.constantFrom(1000, 7000).map((ms) => (server: BareServer) => server.wait(ms)) },
+  { weight: 2, arbitrary: name.map((who) => (server: BareServer) => server.lose(who)) },
   {
     weight: 3,
     arbitrary: fc.tuple(name, fc.boolean()).map(
       ([who, again]) =>
-        (held: Held) =>
-          held.connect(who, again),
+        (server: BareServer) =>
+          server.connect(who, again),
     ),
   },
-  { weight: 1, arbitrary: fc.constant((held: Held) => held.reap()) },
+  { weight: 1, arbitrary: fc.constant((server: BareServer) => server.reap()) },
 )
 
-async function accepted(t: ExecutionContext, held: Held): Promise<Verdict> {
-  const verdict = await held.verdict()
+async function accepted(t: ExecutionContext, server: BareServer): Promise<Verdict> {
+  const verdict = await server.verdict()
   t.is(verdict.rejection === undefined ? '' : explain(verdict.rejection), '')
   return verdict
 }
@@ -201,20 +201,20 @@ async function accepted(t: ExecutionContext, held: Held): Promise<Verdict> {
 test('SERVICE-20, SERVICE-25, SERVICE-55: the trace of a server with pending writes is accepted', async (t) => {
   await fc.assert(
     fc.asyncProperty(fc.array(act, { minLength: 5, maxLength: 60 }), async (acts) => {
-      const held = new Held()
-      for (const who of names) held.connect(who, false)
-      held.durable()
+      const server = new BareServer()
+      for (const who of names) server.connect(who, false)
+      server.durable()
       for (const each of acts) {
-        each(held)
+        each(server)
         // Lets the server finish its own steps before the next action.
         await Promise.resolve()
       }
-      const { rejection } = await held.verdict()
-      if (held.early !== undefined)
-        throw new Error(`SERVICE-26: ${held.early} is carried out before it is on disk`)
+      const { rejection } = await server.verdict()
+      if (server.early !== undefined)
+        throw new Error(`SERVICE-26: ${server.early} is carried out before it is on disk`)
       if (rejection !== undefined)
         throw new Error(
-          `${held.trace.slice(0, rejection.event?.seq).slice(-30).join('\n')}\n${explain(rejection)}`,
+          `${server.trace.slice(0, rejection.event?.seq).slice(-30).join('\n')}\n${explain(rejection)}`,
         )
     }),
     { numRuns: Number(process.env.COMPARE_RUNS ?? runs(250)), includeErrorInReport: true },
@@ -223,29 +223,29 @@ test('SERVICE-20, SERVICE-25, SERVICE-55: the trace of a server with pending wri
 })
 
 test('SERVICE-57: closing a session also deletes ephemerals whose creation is pending', async (t) => {
-  const held = new Held()
-  held.connect('a', false)
-  held.connect('b', false)
-  held.durable()
-  held.send('a', ['create /e mode=ephemeral', 'create /f mode=ephemeral', 'delete /f', 'closeSession'])
-  held.durable()
-  held.send('b', ['getChildren /'])
-  const { events } = await accepted(t, held)
+  const server = new BareServer()
+  server.connect('a', false)
+  server.connect('b', false)
+  server.durable()
+  server.send('a', ['create /e mode=ephemeral', 'create /f mode=ephemeral', 'delete /f', 'closeSession'])
+  server.durable()
+  server.send('b', ['getChildren /'])
+  const { events } = await accepted(t, server)
   t.true(events > 15)
-  t.true(held.trace.some((line) => line.includes('"children":["zookeeper"]')))
+  t.true(server.trace.some((line) => line.includes('"children":["zookeeper"]')))
 })
 
 test('SERVICE-61: a container with a pending child is not deleted, but the attempt uses a zxid', async (t) => {
-  const held = new Held()
-  held.connect('a', false)
-  held.durable()
-  held.send('a', ['createContainer /q', 'create /q/a', 'delete /q/a'])
-  held.durable()
-  held.send('a', ['create /q/b'])
-  held.reap()
-  held.durable()
-  held.send('a', ['getChildren /q'])
-  await accepted(t, held)
-  t.true(held.trace.some((line) => line.includes('"cause":"reap"') && line.includes('"err":-111')))
-  t.true(held.trace.some((line) => line.includes('"children":["b"]')))
+  const server = new BareServer()
+  server.connect('a', false)
+  server.durable()
+  server.send('a', ['createContainer /q', 'create /q/a', 'delete /q/a'])
+  server.durable()
+  server.send('a', ['create /q/b'])
+  server.reap()
+  server.durable()
+  server.send('a', ['getChildren /q'])
+  await accepted(t, server)
+  t.true(server.trace.some((line) => line.includes('"cause":"reap"') && line.includes('"err":-111')))
+  t.true(server.trace.some((line) => line.includes('"children":["b"]')))
 })

@@ -14,7 +14,7 @@ import { sampleBy, sampleNumber, seed } from '../../support/runs.js'
 import { scenarioStart } from '../../support/scenario/scenario-settings.js'
 
 /** A step of the machine, and the command that brings it about on a server; the service's own steps need none. */
-type Labelled = ServiceEvent & { readonly command: string }
+type LabelledEvent = ServiceEvent & { readonly command: string }
 
 const clients = ['a', 'b'] as const
 const requests: Readonly<Record<(typeof clients)[number], readonly string[]>> = {
@@ -28,7 +28,7 @@ const latest = (state: Service, client: number): number | undefined =>
   [...state.connections.keys()].filter((id) => id % 2 === client).at(-1)
 
 /** The possible events of a state: pending requests are served first, as in a server. */
-function events({ context: state }: ServiceSnapshot): Labelled[] {
+function events({ context: state }: ServiceSnapshot): LabelledEvent[] {
   const waiting = [...state.connections.values()].find(
     (each) => each.life === 'open' && each.waiting.length > 0,
   )
@@ -37,7 +37,7 @@ function events({ context: state }: ServiceSnapshot): Labelled[] {
   return clients.flatMap((client, at) => [...connecting(state, client, at), ...asking(state, client, at)])
 }
 
-function connecting(state: Service, client: string, at: number): Labelled[] {
+function connecting(state: Service, client: string, at: number): LabelledEvent[] {
   const connection = (latest(state, at) ?? at - 2) + 2
   if (connection > 3 - at) return [] // a connects twice at most, b once
   const own = BigInt(at + 1)
@@ -57,12 +57,12 @@ function connecting(state: Service, client: string, at: number): Labelled[] {
   }))
 }
 
-function asking(state: Service, client: 'a' | 'b', at: number): Labelled[] {
+function asking(state: Service, client: 'a' | 'b', at: number): LabelledEvent[] {
   const connection = latest(state, at)
   if (connection === undefined || state.connections.get(connection)!.life !== 'open') return []
   return [
     { type: 'disconnect', connection, now: scenarioStart, command: `${client}: disconnect` },
-    ...requests[client].map((text): Labelled => ({
+    ...requests[client].map((text): LabelledEvent => ({
       type: 'request',
       connection,
       xid: 1,
@@ -100,10 +100,12 @@ export function shortestPaths(max: number): readonly (readonly (readonly string[
   const paths = getShortestPaths(machine, {
     events: events as never,
     serializeState: keyOf as never,
-    serializeEvent: ((event: Labelled) => `${event.type} ${event.command}`) as never,
+    serializeEvent: ((event: LabelledEvent) => `${event.type} ${event.command}`) as never,
   })
   const lists = paths.map(({ steps }) =>
-    steps.map(({ event }) => (event as Partial<Labelled>).command ?? '').filter((command) => command !== ''),
+    steps
+      .map(({ event }) => (event as Partial<LabelledEvent>).command ?? '')
+      .filter((command) => command !== ''),
   )
   const texts = new Set(lists.map((list) => list.join('\n')))
   const whole = lists.filter((list) => ![...texts].some((text) => text.startsWith(`${list.join('\n')}\n`)))

@@ -24,7 +24,7 @@ import {
 import type { Program } from './comparison.js'
 
 /** An event, with the commands that cause it. */
-type Caused<Event> = Event & { readonly commands: readonly Command[] }
+type CausedEvent<Event> = Event & { readonly commands: readonly Command[] }
 
 const takeEffect = [commit, hold]
 
@@ -68,7 +68,7 @@ export const localSessionPaths = (): readonly Program[] =>
     ),
   )
 
-function sessionEvents(server: number, isDetached: boolean): readonly Caused<SessionEvents>[] {
+function sessionEvents(server: number, isDetached: boolean): readonly CausedEvent<SessionEvents>[] {
   const handshake = { type: 'RENEW', asked: 8000, connection: 2, now: 0 } as const
   // A session without a connection still gets requests through a server that it has left.
   const leaveConnection = isDetached ? [renew('a', 2), renew('b', 3), disconnect('b')] : []
@@ -87,7 +87,7 @@ function sessionEvents(server: number, isDetached: boolean): readonly Caused<Ses
   ]
 }
 
-const localEvents = (server: number): readonly Caused<LocalSessionEvents>[] => [
+const localEvents = (server: number): readonly CausedEvent<LocalSessionEvents>[] => [
   { type: 'ASK_TO_OWN', commands: [send('a', server === 1 ? 'own' : 'ownInMulti', 'own')] },
   { type: 'CREATED', commands: [...takeEffect, wait(5)] },
   { type: 'RENEW_HERE', commands: [wait(1), renew('a', server), send('a', 'read')] },
@@ -104,7 +104,7 @@ const localEvents = (server: number): readonly Caused<LocalSessionEvents>[] => [
 function walk(
   machine: AnyStateMachine,
   input: object,
-  eventsIn: (state: AnyMachineSnapshot) => readonly Caused<EventObject>[],
+  eventsIn: (state: AnyMachineSnapshot) => readonly CausedEvent<EventObject>[],
 ): readonly (readonly Command[])[] {
   const possibleIn = (state: AnyMachineSnapshot) =>
     eventsIn(state).filter((event) => machine.getTransitionData(state, event).length > 0)
@@ -116,7 +116,7 @@ function walk(
     serializeEvent: (event) => JSON.stringify(event),
   })
   return paths.flatMap(({ state, steps }) => {
-    const walked = steps.slice(1).flatMap(({ event }) => (event as Caused<EventObject>).commands)
+    const walked = steps.slice(1).flatMap(({ event }) => (event as CausedEvent<EventObject>).commands)
     return possibleIn(state).map(({ commands }) => [...walked, ...commands])
   })
 }

@@ -9,7 +9,7 @@ import {
 import type { Transition } from '../../../src/core/machine/structure.js'
 import type { TransitionCoverage } from './transition-coverage.js'
 
-export interface Followed<Machine extends AnyStateMachine> {
+export interface FollowedMachine<Machine extends AnyStateMachine> {
   /** @returns the transitions that the event caused, those without an event included */
   send(event: EventFromLogic<Machine>): readonly Transition[]
   readonly state: string
@@ -20,7 +20,7 @@ export function follow<Machine extends AnyStateMachine>(
   machine: Machine,
   coverage: TransitionCoverage,
   input?: InputFrom<Machine>,
-): Followed<Machine> {
+): FollowedMachine<Machine> {
   const taken: Transition[] = []
   const actor = createActor<AnyStateMachine>(machine, {
     input,

@@ -14,7 +14,7 @@ import { ServiceDriver } from '../../../src/compare/service-driver.js'
 import type { ServerConfig } from '../../../src/server/config/config.js'
 import type { ServerCore } from '../../../src/server/core.js'
 import { Bench } from '../../support/bench.js'
-import { formatSeen, type Seen } from '../../support/scenario/format-reply.js'
+import { formatSeen, type ClientOutput } from '../../support/scenario/format-reply.js'
 
 /** A client's action. Requests are written as in scenarios, unless they have a null that scenarios can't express. */
 export type Action =
@@ -45,7 +45,7 @@ interface Connection {
   readonly unsent: Buffer[]
   /** The operations that the spec has yet to answer. */
   readonly unanswered: string[]
-  readonly expected: Seen[]
+  readonly expected: ClientOutput[]
   /** The number of the client's events that were compared. */
   compared: number
 }
@@ -84,9 +84,9 @@ export class Lockstep {
     for (const connection of this.connections) {
       const found = connection.client.events
         .slice(connection.compared)
-        .map((event) => this.format(event as Seen))
+        .map((event) => this.format(event as ClientOutput))
       connection.compared += found.length
-      const expected = connection.expected.splice(0).map((seen) => this.format(seen))
+      const expected = connection.expected.splice(0).map((output) => this.format(output))
       this.transcript.push(...expected.map((line) => `  ${connection.name} < ${line}`))
       this.mustAgree(`the outputs for ${connection.name}`, expected, found)
     }
@@ -184,9 +184,9 @@ export class Lockstep {
     }
   }
 
-  private format(seen: Seen): string {
-    const line = formatSeen(seen, { names: this.names })
-    if (seen.type !== 'notification') return line
-    return `${line} state=${seen.notification.event.state} zxid=${seen.notification.zxid}`
+  private format(output: ClientOutput): string {
+    const line = formatSeen(output, { names: this.names })
+    if (output.type !== 'notification') return line
+    return `${line} state=${output.notification.event.state} zxid=${output.notification.zxid}`
   }
 }

@@ -17,19 +17,19 @@ interface WatcherPath {
 }
 
 /** An event, with the actions that cause it. */
-type Caused = WatcherEvents & { readonly actions: readonly Action[] }
+type CausedEvent = WatcherEvents & { readonly actions: readonly Action[] }
 
-const byA = (event: WatcherEvents, ...asked: string[]): Caused => ({
+const byA = (event: WatcherEvents, ...asked: string[]): CausedEvent => ({
   ...event,
   actions: [send('a', ...asked)],
 })
-const byB = (event: WatcherEvents, ...writes: string[]): Caused => ({
+const byB = (event: WatcherEvents, ...writes: string[]): CausedEvent => ({
   ...event,
   actions: [send('b', ...writes)],
 })
 
 /** WATCHER-42: shows the order of a write's two changes. */
-const withParentWatched = (event: Caused): Caused => ({
+const withParentWatched = (event: CausedEvent): CausedEvent => ({
   ...event,
   actions: [send('a', 'getChildren / watch'), ...event.actions],
 })
@@ -39,7 +39,7 @@ const createZnode = send('b', 'create /p', 'setData /p', 'multi create /p/x; del
 const zxids = { mzxid: 4n, pzxid: 5n }
 
 /** The events that leave the tree as it is. */
-function requests(isPresent: boolean): Caused[] {
+function requests(isPresent: boolean): CausedEvent[] {
   const err = isPresent ? ErrorCode.Ok : ErrorCode.NoNode
   const node = isPresent ? zxids : undefined
   const entry = (type: 'SET_DATA' | 'SET_EXIST' | 'SET_CHILD', list: string, relativeZxid: bigint) =>
@@ -65,7 +65,7 @@ function requests(isPresent: boolean): Caused[] {
   ]
 }
 
-function changes(isPresent: boolean): Caused[] {
+function changes(isPresent: boolean): CausedEvent[] {
   if (!isPresent) return [withParentWatched(byB({ type: 'CREATED', at: 'here' }, 'create /p'))]
   return [
     byB({ type: 'DATA_CHANGED', at: 'here' }, 'setData /p'),
@@ -85,7 +85,7 @@ function changes(isPresent: boolean): Caused[] {
 }
 
 /** A server answers most reads on a fast path, but not those that wait for a write. */
-const waitingReads = (err: number): Caused[] => [
+const waitingReads = (err: number): CausedEvent[] => [
   { type: 'EXISTS', err, actions: [send('a', 'multi check /', 'exists /p watch')] },
   { type: 'GET_DATA', err, actions: [send('a', 'multi check /', 'getData /p watch')] },
   { type: 'GET_CHILDREN', err, actions: [send('a', 'multi check /', 'getChildren2 /p watch')] },
@@ -93,7 +93,7 @@ const waitingReads = (err: number): Caused[] => [
 
 /** Each change happens twice, which tells a watch that fires once from one that stays. */
 const probe = send('b', 'create /p', 'multi setData /p; setData /p; create /p/x; delete /p/x')
-const connectionLost: Caused = { type: 'CONNECTION_LOST', actions: [disconnect('a')] }
+const connectionLost: CausedEvent = { type: 'CONNECTION_LOST', actions: [disconnect('a')] }
 
 /** Some events need the znode, and others its absence, so the machine is walked once with each. */
 export function watcherPaths(): readonly WatcherPath[] {
@@ -101,9 +101,9 @@ export function watcherPaths(): readonly WatcherPath[] {
     const events = requests(isPresent)
     return getShortestPaths(watchTablesMachine, {
       events,
-      serializeEvent: (event) => String(events.indexOf(event as Caused)),
+      serializeEvent: (event) => String(events.indexOf(event as CausedEvent)),
     }).flatMap(({ state, steps }) => {
-      const walked = steps.slice(1).flatMap(({ event }) => (event as Caused).actions)
+      const walked = steps.slice(1).flatMap(({ event }) => (event as CausedEvent).actions)
       return [
         ...events,
         ...waitingReads(isPresent ? ErrorCode.Ok : ErrorCode.NoNode),

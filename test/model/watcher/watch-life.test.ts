@@ -15,7 +15,7 @@ import {
 import { notifications } from '../../../spec/watcher/watch-transitions.js'
 import { Bench } from '../../support/bench.js'
 import { create } from '../../support/requests.js'
-import { type Followed, follow } from '../support/followed-machine.js'
+import { type FollowedMachine, follow } from '../support/followed-machine.js'
 import { TransitionCoverage } from '../support/transition-coverage.js'
 
 type Change = Extract<WatchLifeEvent, { type: 'CHANGE' }>['change']
@@ -35,7 +35,7 @@ let connections = writer
 
 /** One watch on a path of its own, in the machine and on the server. */
 class Life {
-  readonly machine: Followed<typeof watchLifeMachine> = follow(watchLifeMachine, coverage)
+  readonly machine: FollowedMachine<typeof watchLifeMachine> = follow(watchLifeMachine, coverage)
   readonly expected: number[] = []
   readonly received: number[] = []
   private connection = ++connections

@@ -69,8 +69,8 @@ test('SERVICE-75: a snapshot of later epochs can be restored in a new ensemble',
   const backup = readFileSync(file)
   await source.stop()
   const ensemble = await Members.serving(t, 3)
-  const restored = await ensemble.server(leaderOf(ensemble)).backup.restore(bytesOf(backup))
-  t.true(restored.zxid > zxid)
+  const tree = await ensemble.server(leaderOf(ensemble)).backup.restore(bytesOf(backup))
+  t.true(tree.zxid > zxid)
   t.deepEqual(await names(ensemble), Array(3).fill(['seed', 'zookeeper']))
 })
 

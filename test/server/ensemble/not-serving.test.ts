@@ -4,7 +4,7 @@ import test from 'ava'
 import { silent } from '../../../src/base/platform/logger.js'
 import { defaultConfig } from '../../../src/server/config/config.js'
 import type { Inbound } from '../../../src/server/outside.js'
-import { NotServing } from '../../../src/server/ensemble/not-serving.js'
+import { IdleInbound } from '../../../src/server/ensemble/not-serving.js'
 
 /** Records all calls. */
 class Recorder implements Inbound {
@@ -33,27 +33,27 @@ test('ENSEMBLE-63: clients that connect just after the leader was lost are serve
     drop: (id: number) => void dropped.push(id),
     hand: (id: number, to: Inbound) => void next.heard.push(`${to === next ? 'gets' : 'loses'} ${id}`),
   }
-  const notServing = new NotServing(listener, defaultConfig(), silent)
+  const inbound = new IdleInbound(listener, defaultConfig(), silent)
   const connect = (id: number) => {
-    notServing.connectionOpened(id, '127.0.0.1', id)
-    notServing.bytesReceived(id, Buffer.from('\0\0\0\x2c'))
+    inbound.connectionOpened(id, '127.0.0.1', id)
+    inbound.bytesReceived(id, Buffer.from('\0\0\0\x2c'))
   }
-  notServing.tick(5000)
+  inbound.tick(5000)
   connect(1)
   t.deepEqual(dropped, [1], 'there was no leader for long')
-  notServing.leaderLost(6000)
+  inbound.leaderLost(6000)
   connect(2)
-  notServing.tick(6999)
-  notServing.bytesReceived(2, Buffer.from('more'))
-  notServing.handTo(next)
-  notServing.handTo(next)
+  inbound.tick(6999)
+  inbound.bytesReceived(2, Buffer.from('more'))
+  inbound.handTo(next)
+  inbound.handTo(next)
   t.deepEqual(next.heard, ['gets 2', 'opened 2', 'bytes 2 \0\0\0\x2cmore'])
   connect(3)
-  notServing.tick(7000)
+  inbound.tick(7000)
   t.deepEqual(dropped, [1, 3])
-  notServing.leaderLost(8000)
+  inbound.leaderLost(8000)
   connect(4)
-  notServing.dropAll()
+  inbound.dropAll()
   t.deepEqual(dropped, [1, 3, 4])
 })
 
@@ -69,10 +69,10 @@ test('WIRE-17: without a leader, four-letter words are answered and handshakes c
     hand() {},
   }
   const config = { ...defaultConfig(), fourLetterWords: ['ruok', 'isro', 'srvr'] }
-  const notServing = new NotServing(listener, config, silent)
+  const inbound = new IdleInbound(listener, config, silent)
   const say = (id: number, ...chunks: string[]) => {
-    notServing.connectionOpened(id, '127.0.0.1', 40000 + id)
-    for (const chunk of chunks) notServing.bytesReceived(id, Buffer.from(chunk))
+    inbound.connectionOpened(id, '127.0.0.1', 40000 + id)
+    for (const chunk of chunks) inbound.bytesReceived(id, Buffer.from(chunk))
   }
   say(1, 'ru', 'ok')
   say(2, 'srvr')
@@ -80,9 +80,9 @@ test('WIRE-17: without a leader, four-letter words are answered and handshakes c
   say(4, 'mntr')
   say(5, '\0\0\0\x2c', 'more')
   say(6, 'r')
-  for (const now of [1000, 1000 + config.sessionlessCnxnTimeout]) notServing.tick(now)
+  for (const now of [1000, 1000 + config.sessionlessCnxnTimeout]) inbound.tick(now)
   t.false(sent.includes('6 dropped'))
-  notServing.tick(1001 + config.sessionlessCnxnTimeout)
+  inbound.tick(1001 + config.sessionlessCnxnTimeout)
   t.deepEqual(sent, [
     '1: imok',
     '1 closes',

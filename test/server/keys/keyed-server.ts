@@ -13,7 +13,7 @@ import { temporaryFolder } from '../../support/folders.js'
 import { type LogLine, logLinesTo } from '../../support/loggers.js'
 import { withSlashes } from '../../support/with-slashes.js'
 
-export interface Running {
+export interface StartedServer {
   readonly server: RunningServer
   readonly dataDir: string
   readonly version: string
@@ -29,7 +29,7 @@ export async function run(
   t: ExecutionContext,
   lines: readonly string[],
   dataDir = temporaryFolder(t),
-): Promise<Running> {
+): Promise<StartedServer> {
   const logged: LogLine[] = []
   const logger = logLinesTo(logged)
   const config = configOf([`dataDir=${dataDir}`, 'preAllocSize=64', ...lines])
@@ -56,7 +56,7 @@ export async function errOf(client: Client, request: Request, xid?: number): Pro
   return (await client.request(request, xid)).err
 }
 
-export async function fill({ client }: Running, count: number): Promise<void> {
+export async function fill({ client }: StartedServer, count: number): Promise<void> {
   for (let at = 0; at < count; at++) await client.request(create(`/fill-${at}-${client.sessionId}`))
 }
 

@@ -2,7 +2,7 @@
 import type { ExecutionContext } from 'ava'
 import { ConfigError } from '../../../src/server/config/config-error.js'
 import { freePort } from '../../../src/base/io/free-ports.js'
-import { configOf, type Effects, run, type Running } from './keyed-server.js'
+import { configOf, type Effects, run, type StartedServer } from './keyed-server.js'
 import { outsideOf } from '../../../src/server/io/server.js'
 import { Server } from '../../../src/server/server.js'
 import { temporaryFolder } from '../../support/folders.js'
@@ -14,7 +14,7 @@ const local = 'metricsProvider.httpHost=127.0.0.1'
 const anyPort = 'metricsProvider.httpPort=0'
 const monitor = 'jvm.pause.monitor=true'
 
-const portOf = ({ lines }: Running) =>
+const portOf = ({ lines }: StartedServer) =>
   lines.find(({ message }) => message === 'metrics for Prometheus')?.fields['port'] as number | undefined
 
 const scraped = async (port: number | undefined, host = '127.0.0.1') =>
@@ -44,8 +44,8 @@ async function paused(t: ExecutionContext, ms: number, ...lines: string[]) {
 
 export const metricsKeys: Effects = {
   'metricsProvider.className': async (t) => {
-    const running = await run(t, [provider, local, anyPort])
-    t.regex(await scraped(portOf(running)), /^znode_count 5$/m)
+    const server = await run(t, [provider, local, anyPort])
+    t.regex(await scraped(portOf(server)), /^znode_count 5$/m)
     t.is(portOf(await run(t, [local, anyPort])), undefined)
     t.false(configOf(['metricsProvider.className=com.example.Own']).prometheus)
   },

@@ -18,7 +18,7 @@ type Prefix = 'ssl.' | 'ssl.quorum.'
 type Lines = readonly string[]
 
 /** What came of a connection: its properties, or why one of the two refused the other. */
-interface Meeting {
+interface HandshakeOutcome {
   readonly protocol?: string | null
   readonly cipher?: string
   readonly refusal?: string
@@ -59,7 +59,7 @@ class Sides {
     })
   }
 
-  async meet(accepting: Lines, connecting: Lines): Promise<Meeting> {
+  async meet(accepting: Lines, connecting: Lines): Promise<HandshakeOutcome> {
     const refusals: string[] = []
     const [acceptor, connector] = [await this.side(accepting, refusals), await this.side(connecting)]
     const { accepted, socket } = await this.connect(acceptor)

@@ -1,7 +1,7 @@
 /** Keys for the kinds of znodes and their lifetime. */
 import { ErrorCode, openAcl, type Request } from '../../../spec/vocabulary/index.js'
 import { eventually } from '../../support/until.js'
-import { create, type Effects, errOf, type Running, run } from './keyed-server.js'
+import { create, type Effects, errOf, type StartedServer, run } from './keyed-server.js'
 
 const ttl: Request = { op: 'createTTL', path: '/ttl', data: null, acl: openAcl, flags: 5, ttl: 1000n }
 
@@ -14,7 +14,7 @@ const container = (path: string): Request => ({
 })
 
 /** Makes containers that are empty and have had a child. */
-async function emptied({ client }: Running, paths: readonly string[]): Promise<void> {
+async function emptied({ client }: StartedServer, paths: readonly string[]): Promise<void> {
   for (const path of paths) {
     await client.request(container(path))
     await client.request(create(`${path}/c`))

@@ -1,16 +1,16 @@
 /** Bytes by the first part of a path. */
 // runner: computes
 import test from 'ava'
-import { Keyed } from '../../../src/server/metrics/metric-group.js'
+import { KeyedValues } from '../../../src/server/metrics/metric-group.js'
 import { NamespaceSizes } from '../../../src/server/metrics/namespace-sizes.js'
 import { ReadMeter } from '../../../src/server/metrics/read-meter.js'
 import { Summary } from '../../../src/server/metrics/summary.js'
 
 function sizesOf(paths: readonly string[]): Record<string, number> {
-  const keyed = new Keyed(() => new Summary())
-  const sizes = new NamespaceSizes(keyed)
+  const values = new KeyedValues(() => new Summary())
+  const sizes = new NamespaceSizes(values)
   for (const path of paths) sizes.of(path)?.add(1)
-  return Object.fromEntries([...keyed.entries()].map(([key, { sum }]) => [key, sum]))
+  return Object.fromEntries([...values.entries()].map(([key, { sum }]) => [key, sum]))
 }
 
 test('a namespace is the first part of a path, whatever came before', (t) => {
@@ -26,13 +26,13 @@ test('clients can’t make the server keep more than a hundred of them', (t) => 
 })
 
 test('the first of the reads that arrive together stands for all', (t) => {
-  const keyed = new Keyed(() => new Summary())
-  const meter = new ReadMeter(keyed)
+  const values = new KeyedValues(() => new Summary())
+  const meter = new ReadMeter(values)
   for (const path of ['/a/1', '/b/1', '/a/2']) meter.read(path, 100, 1)
   meter.read('/', 10, 2)
   meter.read('/b', 10, 2)
   meter.read('/b', 7, 3)
-  const { a, b } = Object.fromEntries(keyed.entries())
+  const { a, b } = Object.fromEntries(values.entries())
   t.deepEqual([a!.count, a!.sum], [3, 300])
   t.deepEqual([b!.count, b!.sum], [1, 7])
 })

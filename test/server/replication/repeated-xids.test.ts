@@ -3,11 +3,11 @@
 import test from 'ava'
 import { OpCode } from '../../../spec/vocabulary/index.js'
 import type { Transaction } from '../../../src/core/tree/txn.js'
-import type { Pending } from '../../../src/server/pipeline/session-order.js'
+import type { PendingRequest } from '../../../src/server/pipeline/session-order.js'
 import { LearnerReplication } from '../../../src/server/replication/learner-replication.js'
 
 const sessionId = 7n
-const request = (type: number) => ({ sessionId, xid: 1, type }) as Pending
+const request = (type: number) => ({ sessionId, xid: 1, type }) as PendingRequest
 
 function startLearner() {
   const sent: string[] = []

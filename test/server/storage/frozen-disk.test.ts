@@ -130,7 +130,7 @@ for (const [call, forceSync] of [
   test.serial(
     `SERVICE-70: a write waits for ${call}, which counts as a stall: forceSync=${forceSync}`,
     async (t) => {
-      const running = await run(t, [
+      const startedServer = await run(t, [
         words,
         rolling,
         'tickTime=100',
@@ -138,8 +138,8 @@ for (const [call, forceSync] of [
         'minSessionTimeout=60000',
         `forceSync=${forceSync}`,
       ])
-      const { server, client, lines } = running
-      await fill(running, 1)
+      const { server, client, lines } = startedServer
+      await fill(startedServer, 1)
       const frozen = freeze(t, fs, call)
       let isAnswered = false
       const written = errOf(client, create('/a')).finally(() => (isAnswered = true))
@@ -154,9 +154,9 @@ for (const [call, forceSync] of [
   )
 
 test.serial('SERVICE-70: records that arrive during a write don’t change its bytes', async (t) => {
-  const running = await run(t, [words])
-  const { server, client, dataDir } = running
-  await fill(running, 3)
+  const startedServer = await run(t, [words])
+  const { server, client, dataDir } = startedServer
+  await fill(startedServer, 3)
   const frozen = freeze(t, fs, 'write')
   const first = client.request(create('/a'))
   await until('the write has begun', () => frozen.calls > 0)

@@ -6,7 +6,7 @@ import fc from 'fast-check'
 import { SystemClock } from '../../../src/base/io/system-clock.js'
 import { silent } from '../../../src/base/platform/logger.js'
 import { wrapBlocking } from '../../../src/server/storage/background-disk.js'
-import type { BackgroundFile, Done } from '../../../src/server/storage/disk.js'
+import type { BackgroundFile, DiskCallback } from '../../../src/server/storage/disk.js'
 import { FsyncWatch } from '../../../src/server/storage/fsync-watch.js'
 import { LogWriter } from '../../../src/server/storage/log/log-writer.js'
 import { creation, diskWith, found, oneFolder } from '../../support/stored-history.js'
@@ -19,7 +19,7 @@ test('SERVICE-70: in any order of batches, rolls and fsyncs, a crash keeps what 
     const disk = diskWith({ zxids: [], files: [], zeros: 0, hasEmptyLog: false }, oneFolder, [0])
     const blocking = wrapBlocking(disk)
     let declines = false
-    let next: { file: BackgroundFile; done: Done } | undefined
+    let next: { file: BackgroundFile; done: DiskCallback } | undefined
     const beginNext = () => {
       if (disk.syncing > 0) return
       next?.file.fsync(next.done)
@@ -27,7 +27,7 @@ test('SERVICE-70: in any order of batches, rolls and fsyncs, a crash keeps what 
     }
     const create = (path: string): BackgroundFile => {
       const file = blocking.create(path)
-      const commit = (bytes: Uint8Array, done: Done) => {
+      const commit = (bytes: Uint8Array, done: DiskCallback) => {
         if (declines || bytes.length === 0) return (declines = false)
         if (next !== undefined) merged++
         file.append(bytes)

@@ -1,10 +1,10 @@
 /** What captions of clients say, and what their pictures must show then. */
 import type { Picture } from '../../../src/site/film/picture.js'
-import type { Saying } from './scenery.js'
+import type { CaptionCheck } from './scenery.js'
 
 const znode = ({ tree = [] }: Picture, path: string) => tree.find((each) => each.path === path)
 
-export const clientsSayings: readonly Saying[] = [
+export const clientsSayings: readonly CaptionCheck[] = [
   // Holders of a lock
   [/^Client (\d) wants the lock/, ({ client }, name) => client(name!).mood === 'waiting'],
   [

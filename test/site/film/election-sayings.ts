@@ -1,5 +1,5 @@
 /** What captions of elections say, and what their pictures must show then. */
-import { logNames, isLooking, canClientsWrite, each, type Saying, type Scenery } from './scenery.js'
+import { logNames, isLooking, canClientsWrite, each, type CaptionCheck, type Scenery } from './scenery.js'
 
 /** Votes that are given, or have led to this leader. */
 const hasQuorumOfVotes = ({ voters }: Scenery, leader: string): boolean =>
@@ -9,7 +9,7 @@ const hasQuorumOfVotes = ({ voters }: Scenery, leader: string): boolean =>
   ).length *
     2 >
   voters.length
-export const electionSayings: readonly Saying[] = [
+export const electionSayings: readonly CaptionCheck[] = [
   [
     /^The servers elect a leader\. Clients can’t write until it has a quorum/,
     ({ picture }) => !canClientsWrite(picture),

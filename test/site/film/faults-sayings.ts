@@ -1,7 +1,7 @@
 /** What captions of faults say, and what their pictures must show then. */
-import { isLooking, each, type Saying } from './scenery.js'
+import { isLooking, each, type CaptionCheck } from './scenery.js'
 
-export const faultsSayings: readonly Saying[] = [
+export const faultsSayings: readonly CaptionCheck[] = [
   [
     /^Server (\d) loses its network/,
     ({ server, picture: { servers } }, name) =>

@@ -1,7 +1,7 @@
 /** What captions of the steps say that only the checker's models have, and what their pictures must show then. */
-import { each, leaderOf, onDisk, type Saying } from './scenery.js'
+import { each, leaderOf, onDisk, type CaptionCheck } from './scenery.js'
 
-export const oneStepSayings: readonly Saying[] = [
+export const oneStepSayings: readonly CaptionCheck[] = [
   [/^Server (\d) starts, and looks for a leader/, ({ server }, name) => server(name!).role === 'looking'],
   [
     /^Servers? (.*) elects? server (\d)\.$/,

@@ -12,7 +12,7 @@ export interface Scenery {
 export type Check = (scenery: Scenery, ...found: string[]) => boolean
 
 /** A kind of caption, and what the picture must show then. */
-export type Saying = readonly [RegExp, Check]
+export type CaptionCheck = readonly [RegExp, Check]
 
 export const onDisk = ({ log }: ServerPicture, write: string): boolean =>
   log.some((entry) => entry.write === write && entry.isOnDisk)

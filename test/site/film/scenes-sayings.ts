@@ -1,6 +1,6 @@
 /** What the texts of scenes say about their pictures: about the first and the last one, and an outcome about the last one. */
 import type { Picture } from '../../../src/site/film/picture.js'
-import { logNames, onDisk, type Saying } from './scenery.js'
+import { logNames, onDisk, type CaptionCheck } from './scenery.js'
 
 const leaderOf = ({ servers }: Picture) =>
   servers.find(({ role, isServing }) => role === 'leading' && isServing)
@@ -8,7 +8,7 @@ const whoHas = ({ servers }: Picture, write: string): string =>
   servers.flatMap((server) => (onDisk(server, write) ? [server.name] : [])).join()
 const unanswered = ({ clients }: Picture): boolean => clients.at(-1)!.mood === 'failed'
 
-export const scenesSayings: readonly Saying[] = [
+export const scenesSayings: readonly CaptionCheck[] = [
   // Always
   [/^Server (\d) leads\.$/, ({ picture }, name) => leaderOf(picture)?.name === name],
   [

@@ -1,7 +1,7 @@
 /** What captions of synchronization and writes say, and what their pictures must show then. */
-import { onDisk, logNames, leaderOf, canClientsWrite, each, type Saying } from './scenery.js'
+import { onDisk, logNames, leaderOf, canClientsWrite, each, type CaptionCheck } from './scenery.js'
 
-export const serversSayings: readonly Saying[] = [
+export const serversSayings: readonly CaptionCheck[] = [
   [/^$/, () => true],
   // Discovery and synchronization
   [/^Server (\d) connects to its leader/, ({ server }, name) => server(name!).leader !== null],

@@ -14,17 +14,17 @@ export function checkWalks(
   observe: (run: Run) => (move: Move) => void,
   maxLength = 12,
 ): void {
-  const runnable = runnables.get(poster)!
-  const starts = Object.keys(runnable.situations).map((situation) => beginRun(poster, situation))
+  const runnablePoster = runnables.get(poster)!
+  const starts = Object.keys(runnablePoster.situations).map((situation) => beginRun(poster, situation))
   const picks = fc.array(fc.nat(9999), { minLength: 1, maxLength, size: 'max' })
   const walk = (start: number, picked: readonly number[]) => {
     const path: Move[] = []
     const run = { ...starts[start]!, path }
     const check = observe(run)
     for (const [at, pick] of picked.entries()) {
-      const possible = movesFrom(runnable, stateAfter(run))
+      const possible = movesFrom(runnablePoster, stateAfter(run))
       // The main choices lead deeper, so they count three times.
-      const main = choicesAmong(runnable, possible).main.flatMap(({ move }) => move ?? [])
+      const main = choicesAmong(runnablePoster, possible).main.flatMap(({ move }) => move ?? [])
       const all = [...possible, ...main, ...main]
       // Most walks would end after a few steps otherwise.
       const moves = at >= picked.length - 2 || all.every(isLast) ? all : all.filter((move) => !isLast(move))

@@ -8,7 +8,7 @@ import type { Settings } from '../../../spec/tree/tree-types.js'
 import type { ConnectRequest, Id, Request } from '../../../spec/vocabulary/index.js'
 import { handshake } from '../../support/requests.js'
 
-type Untimed<Event> = Event extends unknown ? Omit<Event, 'now'> : never
+type UntimedEvent<Event> = Event extends unknown ? Omit<Event, 'now'> : never
 
 export class RunningService {
   state: Service
@@ -21,7 +21,7 @@ export class RunningService {
   }
 
   /** Throws if no rule allows the event. */
-  step(event: Untimed<ServiceEvent>): readonly ServiceOutput[] {
+  step(event: UntimedEvent<ServiceEvent>): readonly ServiceOutput[] {
     const step = service.step(this.state, { ...event, now: this.now })
     if (!step.ok) throw new Error(`${step.rule}: ${step.why}`)
     this.state = step.state

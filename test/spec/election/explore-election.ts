@@ -63,7 +63,7 @@ function remembered(network: BoundedElection): BoundedElection['step'] {
   }
 }
 
-interface Explored {
+interface ExplorationResult {
   readonly states: number
   /** The first state that breaks something: what, and the way there. */
   readonly broken: { readonly what: string; readonly path: readonly string[] } | null
@@ -83,7 +83,7 @@ interface Options {
 export function explore(
   network: BoundedElection,
   { max = 1_000_000, count = {}, only }: Options = {},
-): Explored {
+): ExplorationResult {
   const moves = movesOf(network, remembered(network))
   const first = network.initial()
   const states: State[] = [first]

@@ -85,7 +85,7 @@ test('ENSEMBLE-41: fails where a server settles, and its election says that it l
   t.true(['ENSEMBLE-41', 'ELECTION-85'].includes(violations[0]?.violation.rule ?? ''))
 })
 
-interface Compared {
+interface ComparedBounds {
   readonly both: {
     readonly servers: number
     readonly observers?: number
@@ -101,13 +101,13 @@ interface Compared {
 }
 
 /** What elections message by message come to, and what of it elections as one step do not. */
-async function compare({ both, rounds, epochs, walks }: Compared, variant?: Variant) {
+async function compare({ both, rounds, epochs, walks }: ComparedBounds, variant?: Variant) {
   const whole = await projections(composed({ ...both, rounds }, variant), ofComposed, walks)
   const atomic = await projections(ensemble({ ...both, epochs, symmetry: false }), ofAtomic)
   return { whole, more: [...whole].filter((each) => !atomic.has(each)) }
 }
 
-const compared: Readonly<Record<string, Compared>> = {
+const compared: Readonly<Record<string, ComparedBounds>> = {
   'two servers, a write, a crash, a cut link': {
     both: { servers: 2, transactions: 1, crashes: 1, partitions: 1 },
     rounds: 2,

@@ -6,7 +6,7 @@ import type { Network } from '../../../src/check/model/network.js'
 import { networkSpace } from '../../../src/check/spaces/network-space.js'
 import { walk } from '../../../src/check/io/walk-space.js'
 
-type Watched<Local> = Network<Local, never, never, BudgetedWorld, never, never>
+type ProjectedNetwork<Local> = Network<Local, never, never, BudgetedWorld, never, never>
 
 function worldText({ left, established, proposed, committed }: BudgetedWorld): string {
   const { crashes, transactions, snapshots, diskErrors } = left
@@ -48,7 +48,7 @@ export async function projections<Local extends object>(
     },
   }
   const invariants = { world: [], each: [], pair: [], known: [], views: [], all: [watching] }
-  const watched = { ...(network as Watched<Local>), invariants }
+  const watched = { ...(network as ProjectedNetwork<Local>), invariants }
   const request = requestOf('watched')
   if (walks !== undefined) {
     await walk(networkSpace(watched), { request, ...walks })

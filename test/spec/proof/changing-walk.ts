@@ -6,13 +6,13 @@ import { Random } from '../../../src/base/random/random.js'
 import { networkModel } from '../../../src/check/spaces/network-model.js'
 import { NetworkStepper } from '../../../src/check/spaces/network-stepper.js'
 import { mappedChangingNetwork } from '../../../src/check/systems/changing-refinement-system.js'
-import type { Refined } from '../../../src/check/systems/mapped-network.js'
+import type { RefinedWorld } from '../../../src/check/systems/mapped-network.js'
 
 const sids = [1, 2, 3, 4, 5]
 const length = 600
 
 /** Returns the last world. The checker's own walks compute all successors of each state, which is too slow with five servers. */
-export function walk(machines: Machines, seed: number): Refined<World> {
+export function walk(machines: Machines, seed: number): RefinedWorld<World> {
   const random = new Random(seed)
   const happens = (probability: number) => random.below(100_000) < probability * 100_000
   function draw(): Members {
@@ -86,5 +86,5 @@ export function walk(machines: Machines, seed: number): Refined<World> {
     const moves = own.length === 0 || happens(0.2) ? [...own, ...movesOfWorld()] : own
     if (moves.length > 0) random.pick(moves)()
   }
-  return state.world as Refined<World>
+  return state.world as RefinedWorld<World>
 }

@@ -22,8 +22,7 @@ const connection = fc.constantFrom(...connections)
 const zxid = fc.bigInt({ min: 0n, max: 4n })
 const node = fc.option(fc.record({ mzxid: zxid, pzxid: zxid }), { nil: undefined })
 
-/** One thing that happens. */
-export type Happening =
+export type WalkEvent =
   | { kind: 'read'; op: 'exists' | 'getData' | 'getChildren'; connection: number; path: string; err: number }
   | { kind: 'add'; connection: number; path: string; mode: number }
   | { kind: 'change'; change: Change }
@@ -38,7 +37,7 @@ export type Happening =
     }
   | { kind: 'lost'; connection: number }
 
-export const happening: fc.Arbitrary<Happening> = fc.oneof(
+export const happening: fc.Arbitrary<WalkEvent> = fc.oneof(
   fc.record({
     kind: fc.constant('read' as const),
     op: fc.constantFrom('exists' as const, 'getData' as const, 'getChildren' as const),
@@ -91,7 +90,7 @@ export interface Model {
 /** What the model says of one thing that happens. */
 export function happen(
   watches: Watches,
-  what: Happening,
+  what: WalkEvent,
   model: Model = { fire, forget },
 ): { watches: Watches; notifications: readonly Fired[] } {
   switch (what.kind) {
@@ -123,7 +122,7 @@ export function happen(
 }
 
 /** Connections that a walk has not lost yet. */
-export function aliveAfter(alive: ReadonlySet<ConnectionId>, what: Happening): ReadonlySet<ConnectionId> {
+export function aliveAfter(alive: ReadonlySet<ConnectionId>, what: WalkEvent): ReadonlySet<ConnectionId> {
   if (what.kind !== 'lost') return alive
   return new Set([...alive].filter((id) => id !== what.connection))
 }

@@ -20,7 +20,7 @@ import {
   type Watched,
   type Watches,
 } from '../../../spec/watcher/watcher-model.js'
-import { aliveAfter, connections, happen, happening, type Happening, type Model } from './walk.js'
+import { aliveAfter, connections, happen, happening, type WalkEvent, type Model } from './walk.js'
 
 const { Ok, NoNode, NoAuth, NoWatcher, MarshallingError } = ErrorCode
 const look = (
@@ -208,7 +208,7 @@ function firstBroken(model: Model): string | undefined {
   return broken
 }
 
-function brokenBy(model: Model, walk: readonly Happening[]): string | undefined {
+function brokenBy(model: Model, walk: readonly WalkEvent[]): string | undefined {
   let watches = noWatches
   let alive: ReadonlySet<number> = new Set(connections)
   for (const what of walk) {

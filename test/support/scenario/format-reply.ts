@@ -22,42 +22,42 @@ import { formatAcl, formatBytes, nameOf } from '../../../src/compare/traces/form
 export type SessionNames = ReadonlyMap<bigint, string>
 
 /** Formats a client's output. */
-export type Seen =
+export type ClientOutput =
   | { readonly type: 'connected'; readonly response: ConnectResponse }
   | { readonly type: 'reply'; readonly op: string; readonly reply: Reply }
   | { readonly type: 'notification'; readonly notification: Notification }
   | { readonly type: 'closed' }
 
 /** Replacements for values that differ from run to run. */
-interface Naming {
+interface Replacements {
   readonly names: SessionNames
   /** Milliseconds since 1970 that times count from; absent to leave them out. */
   readonly start?: number
 }
 
 /** One line, without the client's name. */
-export function formatSeen(seen: Seen, names: Naming): string {
-  switch (seen.type) {
+export function formatSeen(output: ClientOutput, names: Replacements): string {
+  switch (output.type) {
     case 'connected': {
-      const { timeOut, sessionId, readOnly } = seen.response
+      const { timeOut, sessionId, readOnly } = output.response
       if (timeOut <= 0) return 'refused'
       return `connected session=${names.names.get(BigInt.asIntN(64, sessionId)) ?? '?'} timeout=${timeOut}${readOnly === true ? ' read-only' : ''}`
     }
     case 'notification': {
-      const { type, path } = seen.notification.event
+      const { type, path } = output.notification.event
       return `watch ${nameOf(EventType, type)} ${path}`
     }
     case 'reply': {
-      const { zxid, err, result } = seen.reply
+      const { zxid, err, result } = output.reply
       const outcome = err === 0 ? formatResult(result, names) : (errorName(err) ?? `error ${err}`)
-      return `${seen.op}:${outcome === '' ? ' ok' : ` ${outcome}`} zxid=${zxid}`
+      return `${output.op}:${outcome === '' ? ' ok' : ` ${outcome}`} zxid=${zxid}`
     }
     case 'closed':
       return 'closed'
   }
 }
 
-function formatResult(result: Result | undefined, names: Naming): string {
+function formatResult(result: Result | undefined, names: Replacements): string {
   if (result === undefined) return ''
   const formatters: { [Kind in ResultKind]: (value: ResultValues[Kind]) => string } = {
     string: String,
@@ -78,13 +78,13 @@ function formatResult(result: Result | undefined, names: Naming): string {
     .join(' ')
 }
 
-function formatPart(part: MultiResult, names: Naming): string {
+function formatPart(part: MultiResult, names: Replacements): string {
   if (part.op !== 'error') return formatResult(part, names) || 'ok'
   return part.err === 0 ? 'undone' : (errorName(part.err) ?? `error ${part.err}`)
 }
 
 /** A Stat; its times only if there is a reference time. */
-function formatStat(stat: Stat, names: Naming): string {
+function formatStat(stat: Stat, names: Replacements): string {
   const { czxid, mzxid, pzxid, version, cversion, aversion, ephemeralOwner, numChildren, dataLength } = stat
   const owner =
     ephemeralOwner === 0n

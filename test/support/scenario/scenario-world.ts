@@ -1,13 +1,13 @@
 /** The interface that a scenario runs on: the spec's service, or a real server behind sockets. */
 import type { Command } from '../../../src/compare/scenario/scenario-command.js'
-import type { Seen, SessionNames } from './format-reply.js'
+import type { ClientOutput, SessionNames } from './format-reply.js'
 
 /** An output and its client. Outputs of one client are in order. */
 export interface WorldOutput {
   /** Connections are numbered from 1, in the order of their creation. */
   readonly connection: number
   readonly client: string
-  readonly seen: Seen
+  readonly seen: ClientOutput
 }
 
 export interface World {

@@ -10,20 +10,20 @@ import { lineTracer } from '../../../src/server/trace/trace-codec.js'
 import { malformedFrame } from '../../../src/compare/scenario/malformed-frame.js'
 import type { Command } from '../../../src/compare/scenario/scenario-command.js'
 import type { ServerConfig } from '../../../src/server/config/config.js'
-import { SessionNaming } from './session-names.js'
+import { SessionNamer } from './session-names.js'
 import { scenarioStart, withSetting } from './scenario-settings.js'
 import { type WorldOutput, type World, performInTurns } from './scenario-world.js'
 import { passwordOf } from '../../../spec/session/password.js'
 import { newFolder, removeFolder } from '../folders.js'
 
 /** A server that runs, whole or without its quorum. */
-interface Running {
+interface StartedServer {
   readonly port: number
   readonly core: ServerCore
   stop(): Promise<void>
 }
 
-interface Connected {
+interface ConnectedClient {
   readonly name: string
   readonly client: Client
   /** Events that were already returned. */
@@ -38,13 +38,13 @@ export class ServerWorld implements World {
   /** Sessions in the order in which the server ended them, in the last block, by name. */
   expired: string[] = []
   readonly start = undefined as number | undefined
-  private readonly naming = new SessionNaming()
-  private readonly connections: Connected[] = []
+  private readonly naming = new SessionNamer()
+  private readonly connections: ConnectedClient[] = []
   /** Clients that dropped their connections themselves. */
   private readonly hungUp = new Set<Client>()
   private readonly tracer
   private readonly dataDir = newFolder()
-  private server: Running | undefined
+  private server: StartedServer | undefined
   private now = scenarioStart
 
   constructor(private settings = apacheSettings) {
@@ -119,13 +119,16 @@ export class ServerWorld implements World {
     }
   }
 
-  private async startAgain(server: Running, start: () => Promise<Running>): Promise<void> {
+  private async startAgain(server: StartedServer, start: () => Promise<StartedServer>): Promise<void> {
     await server.stop()
     this.now++ // session ids come from the clock
     this.server = await start()
   }
 
-  private async connect(server: Running, command: Extract<Command, { type: 'connect' }>): Promise<void> {
+  private async connect(
+    server: StartedServer,
+    command: Extract<Command, { type: 'connect' }>,
+  ): Promise<void> {
     const client = await openClient({ port: server.port })
     this.connections.push({ name: command.client, client, told: 0, asked: 0 })
     const sessionId = command.session === undefined ? 0n : this.naming.of(command.session)
@@ -144,7 +147,7 @@ export class ServerWorld implements World {
   }
 
   /** Time passes in ticks, so that sessions expire in order. */
-  private async wait(server: Running, ms: number): Promise<void> {
+  private async wait(server: StartedServer, ms: number): Promise<void> {
     for (let left = ms; left > 0; left -= this.settings.tickTime) {
       this.now += Math.min(left, this.settings.tickTime)
       server.core.tick()
@@ -167,7 +170,7 @@ export class ServerWorld implements World {
     })
   }
 
-  private hasHeardAll({ core }: Running, connection: Connected): boolean {
+  private hasHeardAll({ core }: StartedServer, connection: ConnectedClient): boolean {
     const { client, asked } = connection
     if (client.heard('reply').length < asked) return false
     const latest = this.connections.findLast((each) => each.client.sessionId === client.sessionId)
@@ -185,7 +188,7 @@ export class ServerWorld implements World {
     }
   }
 
-  private news(connection: Connected): WorldOutput[] {
+  private news(connection: ConnectedClient): WorldOutput[] {
     const { client, name, told } = connection
     const events = client.events.slice(told)
     connection.told = client.events.length
@@ -199,13 +202,13 @@ export class ServerWorld implements World {
     })
   }
 
-  private current(name: string): Connected {
+  private current(name: string): ConnectedClient {
     const found = this.connections.findLast((each) => each.name === name)
     if (found === undefined) throw new Error(`${name} has not connected`)
     return found
   }
 
-  private startServer(): Promise<Running> {
+  private startServer(): Promise<StartedServer> {
     return startServer({
       port: 0,
       dataDir: this.dataDir,

@@ -1,5 +1,5 @@
 /** Names the sessions of a scenario after their clients, with a number from the second on. */
-export class SessionNaming {
+export class SessionNamer {
   readonly names = new Map<bigint, string>()
   private readonly latest = new Map<string, bigint>()
   private readonly counts = new Map<string, number>()

@@ -7,8 +7,8 @@ import { readOnlyService } from '../../../spec/service/standard-service.js'
 import { passwordOf } from '../../../spec/session/password.js'
 import type { Command } from '../../../src/compare/scenario/scenario-command.js'
 import { ServiceDriver } from '../../../src/compare/service-driver.js'
-import type { Seen } from './format-reply.js'
-import { SessionNaming } from './session-names.js'
+import type { ClientOutput } from './format-reply.js'
+import { SessionNamer } from './session-names.js'
 import { scenarioStart, withSetting } from './scenario-settings.js'
 import type { WorldOutput, World } from './scenario-world.js'
 
@@ -19,7 +19,7 @@ export class SpecWorld implements World {
   readonly start = undefined as number | undefined
   /** Names of sessions in the order in which they should expire, where the rules allow several. */
   expiryOrder: readonly string[] = []
-  private readonly naming = new SessionNaming()
+  private readonly naming = new SessionNamer()
   private now = scenarioStart
   private settings: Settings
   private driver: ServiceDriver
@@ -156,7 +156,7 @@ export class SpecWorld implements World {
   }
 
   private tell(output: ServiceOutput): void {
-    const seen: Seen =
+    const seen: ClientOutput =
       output.type === 'reply'
         ? { type: 'reply', op: this.operations.get(output.connection)!.shift()!, reply: output.reply }
         : output

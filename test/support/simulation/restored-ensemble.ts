@@ -2,7 +2,7 @@
 import type { ExecutionContext } from 'ava'
 import type { BackupError } from '../../../src/server/backup/backup.js'
 import { applyFault, healAll } from '../../../src/simulate/ensemble/apply-fault.js'
-import type { Timed } from '../../../src/simulate/ensemble/fault.js'
+import type { TimedFault } from '../../../src/simulate/ensemble/fault.js'
 import { SimulatedEnsemble } from '../../../src/simulate/ensemble/simulated-ensemble.js'
 import type { SimulatedMember } from '../../../src/simulate/ensemble/simulated-member.js'
 
@@ -32,7 +32,7 @@ export function demandSound(t: ExecutionContext, outcome: Outcome, about = ''): 
 /** @param faults with times from the restoration's beginning on; `leader` is the server that restores */
 export async function restoreWith(
   seed: number,
-  faults: (leader: number) => readonly Timed[],
+  faults: (leader: number) => readonly TimedFault[],
 ): Promise<Outcome> {
   const schedule = { seed, servers: 3, observers: 0, clients: 2, duration: 0, faults: [] }
   const ensemble = new SimulatedEnsemble(schedule)

@@ -12,7 +12,7 @@ import { EventQueue } from '../../../src/simulate/ensemble/event-queue.js'
 import { MachineClock } from '../../../src/simulate/ensemble/machine-clock.js'
 import { SimulatedNetwork } from '../../../src/simulate/ensemble/network.js'
 import {
-  type MemberSteering,
+  type MemberControl,
   noCompression,
   SimulatedMember,
   simulatedProcess,
@@ -20,7 +20,7 @@ import {
 import type { SimulatedDisk } from '../../../src/simulate/simulated-disk.js'
 
 type Options = SimulatedMember['options']
-type MemberOptions = Pick<Options, 'config' | 'ensemble'> & Partial<Options & Omit<MemberSteering, 'network'>>
+type MemberOptions = Pick<Options, 'config' | 'ensemble'> & Partial<Options & Omit<MemberControl, 'network'>>
 
 export const hostOf = (sid: number): string => `server${sid}`
 const ignore = (): void => {}

@@ -24,21 +24,21 @@ test('A frame whose names do not fit its fields is refused', (t) => {
 })
 
 /** What servers said for the fields that differ from one to the next, by name; the last value counts. */
-type Learned = Map<string, Buffer>
+type LearnedFields = Map<string, Buffer>
 
 /** The bytes that a frame of the page has on this server: where a volatile field's value is known, that. */
-function fill(bytes: Buffer, fields: readonly NamedField[], learned: Learned): Buffer {
+function fill(bytes: Buffer, fields: readonly NamedField[], learnedFields: LearnedFields): Buffer {
   const filled = Buffer.from(bytes)
   for (const { name, start, end, note } of fields) {
     if (volatileFields.has(name) && note === '')
-      filled.set(learned.get(name)?.subarray(0, end - start) ?? [], start)
+      filled.set(learnedFields.get(name)?.subarray(0, end - start) ?? [], start)
   }
   return filled
 }
 
 /** Runs the conversation; what comes back must be the page's bytes but for the volatile fields. */
 async function run(t: ExecutionContext, port: number): Promise<void> {
-  const learned: Learned = new Map()
+  const learnedFields: LearnedFields = new Map()
   let reader: FrameReader | undefined
   for (const { title, opens, frames } of conversation) {
     if (opens) {
@@ -48,14 +48,18 @@ async function run(t: ExecutionContext, port: number): Promise<void> {
     for (const frame of frames) {
       const { bytes, fields } = annotate(frame)
       if (frame.from === 'client') {
-        reader!.socket.write(fill(bytes, fields, learned))
+        reader!.socket.write(fill(bytes, fields, learnedFields))
         continue
       }
       const heard = await reader!.next(bytes.length)
       for (const { name, start, end, note } of fields) {
-        if (volatileFields.has(name) && note === '') learned.set(name, heard.subarray(start, end))
+        if (volatileFields.has(name) && note === '') learnedFields.set(name, heard.subarray(start, end))
       }
-      t.is(heard.toString('hex'), fill(bytes, fields, learned).toString('hex'), `${title}: ${frame.says}`)
+      t.is(
+        heard.toString('hex'),
+        fill(bytes, fields, learnedFields).toString('hex'),
+        `${title}: ${frame.says}`,
+      )
     }
   }
   await reader!.ended()

@@ -3,11 +3,11 @@ import { connect } from '../../../src/client/io/connect.js'
 import type { ClientName } from './client-loads.js'
 import { load } from './installed-clients.js'
 
-type Done = (error?: unknown) => void
+type DoneCallback = (error?: unknown) => void
 
 export interface ClientUnderTest {
-  getData(path: string, done: Done): void
-  setData(path: string, data: string, done: Done): void
+  getData(path: string, done: DoneCallback): void
+  setData(path: string, data: string, done: DoneCallback): void
   /** Shows the data now, and the newest after each change. */
   watch(path: string, shown: (data: string) => void): unknown
   /** Resolves to the function that releases it. */
@@ -38,7 +38,7 @@ export const clients: Record<Exclude<ClientName, 'kazoo'>, (server: string) => P
       once(event: 'connected', then: () => void): void
       getData(path: string, done: (error: unknown, data: Buffer) => void): void
       getData(path: string, fired: () => void, done: (error: unknown, data: Buffer) => void): void
-      setData(path: string, data: Buffer, version: number, done: Done): void
+      setData(path: string, data: Buffer, version: number, done: DoneCallback): void
     }
     const { createClient } = load('node-zookeeper-client') as {
       createClient(server: string, options: object): Client
@@ -64,7 +64,7 @@ export const clients: Record<Exclude<ClientName, 'kazoo'>, (server: string) => P
   async zookeeper(server) {
     type Read = (code: number, message: string, stat: unknown, data: Buffer) => void
     interface Client {
-      connect(options: object, done: Done): void
+      connect(options: object, done: DoneCallback): void
       a_get(path: string, watch: boolean, done: Read): void
       aw_get(path: string, fired: () => void, done: Read): void
       a_set(path: string, data: string, version: number, done: (code: number, message: string) => void): void
@@ -75,7 +75,8 @@ export const clients: Record<Exclude<ClientName, 'kazoo'>, (server: string) => P
     await new Promise<void>((resolve, reject) =>
       client.connect(options, (error) => (error ? reject(error as Error) : resolve())),
     )
-    const ended = (done: Done) => (code: number, message: string) => done(code === 0 ? undefined : message)
+    const ended = (done: DoneCallback) => (code: number, message: string) =>
+      done(code === 0 ? undefined : message)
     return {
       getData: (path, done) => client.a_get(path, false, ended(done)),
       setData: (path, data, done) => client.a_set(path, data, -1, ended(done)),

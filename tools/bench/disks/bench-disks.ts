@@ -21,7 +21,7 @@ interface Setup {
   readonly flushDelay: number
 }
 
-interface Running extends Setup, Servers {
+interface RunningServers extends Setup, Servers {
   stop(): Promise<void>
 }
 
@@ -48,15 +48,17 @@ async function measureServers(servers: number, loads: readonly DiskLoad[], plan:
     (name === 'apache' ? flushDelays : [0]).map((flushDelay) => ({ name, flushDelay })),
   )
   const folder = new ScratchFolder('bench')
-  const running: Running[] = []
+  const runningServers: RunningServers[] = []
   try {
     const disk = new SlowDisk(folder.path)
     for (const [at, setup] of setups.entries())
-      running.push(await start(setup, servers, disk, join(folder.path, String(at))))
-    for (const { ports } of running) await prepare(ports[0]!)
+      runningServers.push(await start(setup, servers, disk, join(folder.path, String(at))))
+    for (const { ports } of runningServers) await prepare(ports[0]!)
     return await Generators.during(1, async (generators) => {
       const trials = (name: string, load: LoadShape) =>
-        running.map((each) => generators.trial(`${name}, ${formatSetup(each)}`, each, load, plan.leadInMs))
+        runningServers.map((each) =>
+          generators.trial(`${name}, ${formatSetup(each)}`, each, load, plan.leadInMs),
+        )
       // On a slow disk the rate is flat even while the code is cold, so the warm-up has no delay.
       const warmUps: WarmUp[] = []
       for (const trial of trials('no delay', buildLoad({ clients: 32 })))
@@ -69,7 +71,7 @@ async function measureServers(servers: number, loads: readonly DiskLoad[], plan:
       return rows
     })
   } finally {
-    await Promise.all(running.map((each) => each.stop()))
+    await Promise.all(runningServers.map((each) => each.stop()))
     folder.remove()
   }
 }
@@ -79,7 +81,7 @@ async function start(
   servers: number,
   { variables }: SlowDisk,
   folder: string,
-): Promise<Running> {
+): Promise<RunningServers> {
   const { name, flushDelay } = setup
   // By default Apache waits a third of flushDelay for the next write, which it rounds down to 0.
   const settings = flushDelay === 0 ? [] : [`flushDelay=${flushDelay}`, 'maxWriteQueuePollTime=1']

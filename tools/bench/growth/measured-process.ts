@@ -24,7 +24,7 @@ export interface Ports {
   readonly metrics: number
 }
 
-interface Started {
+interface StartedServer {
   readonly server: OwnServer & { stop(): Promise<void> }
   readonly config: ServerConfig
 }
@@ -55,7 +55,7 @@ enforceQuota=true`
 export class MeasuredProcess {
   private folder!: ScratchFolder
   /** The first one has the clients: a follower, if there are several. */
-  private started: Started[] = []
+  private started: StartedServer[] = []
   private admin: Awaited<ReturnType<typeof openAdmin>>
   private skippedMs = 0
   private endMeter!: () => Cost
@@ -153,7 +153,7 @@ export class MeasuredProcess {
     while (!this.core.isIdle)
   }
 
-  private async startOne(sid: number, lines: readonly string[]): Promise<Started> {
+  private async startOne(sid: number, lines: readonly string[]): Promise<StartedServer> {
     const dataDir = join(this.folder.path, String(sid))
     const jaas = `${dataDir}.conf`
     mkdirSync(dataDir)

@@ -17,7 +17,7 @@ export interface Tally {
 
 export const emptyTally = (): Tally => ({ done: 0, refused: 0, events: 0, bytes: 0, closed: 0 })
 
-export class Disconnected extends Error {
+export class DisconnectedError extends Error {
   override readonly message = 'the server closed the connection'
 }
 
@@ -49,7 +49,7 @@ export class AbusiveConnection {
     this.socket.on('error', () => {})
     this.socket.on('close', () => {
       clearInterval(pings)
-      this.batch?.reject(new Disconnected())
+      this.batch?.reject(new DisconnectedError())
     })
   }
 
@@ -67,7 +67,7 @@ export class AbusiveConnection {
     return this.expect(1, false)
   }
 
-  /** Sends requests at once, and waits for all replies. Only one call may be in progress. Rejects with {@link Disconnected}. */
+  /** Sends requests at once, and waits for all replies. Only one call may be in progress. Rejects with {@link DisconnectedError}. */
   ask(requests: readonly Request[]): Promise<void> {
     for (const request of requests)
       writeRequest(this.writer, request.op === 'auth' ? Xid.auth : ++this.xid, request)
@@ -92,7 +92,7 @@ export class AbusiveConnection {
   }
 
   private expect(left: number, isMulti: boolean): Promise<void> {
-    if (this.socket.destroyed) return Promise.reject(new Disconnected())
+    if (this.socket.destroyed) return Promise.reject(new DisconnectedError())
     return new Promise((resolve, reject) => (this.batch = { left, isMulti, resolve, reject }))
   }
 

@@ -2,7 +2,7 @@
 import { connect } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type AbusiveKind, abusiveKinds } from './abusive-clients.js'
-import { Disconnected, emptyTally, AbusiveConnection, type Tally } from './abusive-connection.js'
+import { DisconnectedError, emptyTally, AbusiveConnection, type Tally } from './abusive-connection.js'
 import type { AbusiveOrder } from './abusive-process.js'
 import { paths } from './abusive-tree.js'
 
@@ -25,7 +25,7 @@ async function keepVisiting(kind: AbusiveKind, port: number, tally: Tally): Prom
         rest: async (seconds) => (rests ? sleep(seconds * 1000) : undefined),
       })
     } catch (error) {
-      if (!(error instanceof Disconnected)) throw error
+      if (!(error instanceof DisconnectedError)) throw error
       tally.closed++
       await sleep(500)
     }

@@ -4,7 +4,7 @@ import { ScratchFolder } from '../../../src/base/io/scratch-folder.js'
 import { connectClient } from '../../../src/client/io/client-socket.js'
 import { type Contender, type ContenderName, startContender } from '../contenders.js'
 import { startCpuMeter } from '../cpu-time.js'
-import { cpuFigures, type Measured, type Round } from '../figures.js'
+import { cpuFigures, type RoundFigures, type Round } from '../figures.js'
 import { figureRows, type Row } from '../report.js'
 import { type BenchOptions, prepare } from '../rounds.js'
 import { warmUpServer } from '../run-generators.js'
@@ -64,7 +64,7 @@ async function measureBeside(
   const read = () => quiet.request({ op: 'getData', path: paths.small, watch: false })
   const abusive = new AbusiveProcess({ kinds: [kind], ports: [port], size, rests: false })
   const countDone = async (): Promise<number> => (await abusive.tallies())[kind]!.done
-  const measure = async (ms: number): Promise<Measured> => {
+  const measure = async (ms: number): Promise<RoundFigures> => {
     const before = await countDone()
     const [began, readCpu] = [performance.now(), startCpuMeter(pids)]
     const sorted = (await timeReads(read, ms)).sort((a, b) => a - b)

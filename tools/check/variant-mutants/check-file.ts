@@ -11,7 +11,7 @@ export const outcomes = ['holds', 'violated', 'failed', 'not exercised'] as cons
 export type Outcome = (typeof outcomes)[number]
 
 /** Ends the command before it saves a counterexample. */
-class Decided extends Error {
+class EarlyOutcome extends Error {
   constructor(readonly outcome: Outcome) {
     super(outcome)
   }
@@ -21,7 +21,7 @@ const inThisThread: Engine = {
   ...engine,
   async runCheck(request, { states: maxStates }, _onProgress, signal) {
     const result = await check(await spaceOf(request), { request, maxStates, signal })
-    if (result.verdict === 'violated' || result.verdict === 'failed') throw new Decided(result.verdict)
+    if (result.verdict === 'violated' || result.verdict === 'failed') throw new EarlyOutcome(result.verdict)
     return result
   },
 }
@@ -33,7 +33,7 @@ export async function checkFile(file: string): Promise<Outcome> {
   try {
     return outcomes[await checkWith(inThisThread, args, silent, new AbortController().signal)]!
   } catch (error) {
-    if (error instanceof Decided) return error.outcome
+    if (error instanceof EarlyOutcome) return error.outcome
     throw error
   }
 }

@@ -6,7 +6,7 @@ export interface OutsideMutant extends Mutant {
   readonly foundBy: Partial<Record<'launch' | 'peer', readonly [only: string, rule: string]>>
 }
 
-type Listed = Omit<OutsideMutant, 'rules' | 'tests'>
+type MutantEntry = Omit<OutsideMutant, 'rules' | 'tests'>
 
 const rollingCrash = ['begins new logs', 'SERVICE-70'] as const
 const fuzzy = ['while the tree changed', 'FILES-46'] as const
@@ -16,7 +16,7 @@ const purge = ['a purge keeps', 'FILES-12'] as const
 const damaged = ['passes over damaged', 'FILES-44'] as const
 const tree = 'src/core/tree/data-tree.ts'
 
-const withLogs: readonly Listed[] = [
+const withLogs: readonly MutantEntry[] = [
   {
     id: 'rolling-drops-the-buffer',
     file: 'src/server/storage/log/log-writer.ts',
@@ -91,7 +91,7 @@ const withLogs: readonly Listed[] = [
   {
     id: 'purge-counts-truncated-snapshots',
     file: 'src/server/storage/purge.ts',
-    find: 'sealed.check();',
+    find: 'verifier.check();',
     replace: '',
     foundBy: { launch: purge },
   },
@@ -111,7 +111,7 @@ const withLogs: readonly Listed[] = [
   },
 ]
 
-const overSnapshots: readonly Listed[] = [
+const overSnapshots: readonly MutantEntry[] = [
   {
     // ZOOKEEPER-3125
     id: 'deletion-of-a-missing-znode-leaves-pzxid',
@@ -190,7 +190,7 @@ const overSnapshots: readonly Listed[] = [
   },
 ]
 
-const touching = (id: string, condition: string, only: string): Listed => ({
+const touching = (id: string, condition: string, only: string): MutantEntry => ({
   id,
   file: 'src/server/requests/client-input.ts',
   find: 'type !== OpCode.auth && type !== OpCode.sasl',
@@ -198,7 +198,7 @@ const touching = (id: string, condition: string, only: string): Listed => ({
   foundBy: { launch: [only, 'SESSION-25'] },
 })
 
-const forSomeKinds: readonly Listed[] = [
+const forSomeKinds: readonly MutantEntry[] = [
   touching('reads-renew-no-session', '![3, 4, 6, 8, 12, 22].includes(type)', 'and getChildren keep'),
   touching('multis-renew-no-session', 'type !== OpCode.multi', 'and setWatches keep'),
   {
@@ -219,7 +219,7 @@ const forSomeKinds: readonly Listed[] = [
 
 const replies = 'src/core/wire/replies.ts'
 
-const inBytes: readonly Listed[] = [
+const inBytes: readonly MutantEntry[] = [
   {
     id: 'bytes-behind-the-reply-to-delete',
     file: replies,
@@ -264,7 +264,7 @@ const inBytes: readonly Listed[] = [
   },
 ]
 
-const inGeneratedPrograms: readonly Listed[] = [
+const inGeneratedPrograms: readonly MutantEntry[] = [
   {
     id: 'quotas-lost-with-a-snapshot',
     file: 'src/core/tree/znode-table.ts',

@@ -320,7 +320,7 @@ export const storageMutants: readonly Mutant[] = [
   {
     id: 'lost-disk-taken-as-new',
     file: 'src/server/data-directory.ts',
-    find: 'const mayBeLost = recovered.isFresh && ',
+    find: 'const mayBeLost = result.isFresh && ',
     replace: 'const mayBeLost = false && ',
     rules: ['ELECTION-22'],
     tests: ['dist/test/simulate/lost-disks.test.js'],

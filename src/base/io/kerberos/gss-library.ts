@@ -4,7 +4,7 @@ import { SaslError } from '../../sasl/exchange.js'
 
 /** A pointer of the library's, or null. */
 export type Pointer = unknown
-type Out<T> = [T]
+type OutParameter<T> = [T]
 interface GssBuffer {
   length: number | bigint
   value: Pointer
@@ -103,7 +103,7 @@ export class GssLibrary {
 
   /** A principal, such as `zookeeper/host@REALM`. */
   private name(principal: string): Pointer {
-    const name: Out<Pointer> = [null]
+    const name: OutParameter<Pointer> = [null]
     this.run('gss_import_name', bufferOf(Buffer.from(principal)), null, name)
     return name[0]
   }
@@ -112,7 +112,7 @@ export class GssLibrary {
   defaultRealm(): string | undefined {
     if (this.realm) return this.realm
     // The library adds it to a name without a realm.
-    const [name, whole]: [Out<Pointer>, Out<Pointer>] = [[this.name('anybody')], [null]]
+    const [name, whole]: [OutParameter<Pointer>, OutParameter<Pointer>] = [[this.name('anybody')], [null]]
     try {
       this.run('gss_canonicalize_name', name[0], { length: kerberos.length, elements: kerberos }, whole)
       const [, realm] = /@(.+)$/.exec(this.textOf(whole[0])) ?? []
@@ -127,15 +127,19 @@ export class GssLibrary {
   }
 
   acceptorKey(principal: string, keytab: string): Pointer {
-    const key: Out<Pointer> = [null]
+    const key: OutParameter<Pointer> = [null]
     const store = { count: 1, elements: [{ key: 'keytab', value: keytab }] }
     this.run('gss_acquire_cred_from', this.name(principal), 0, null, accepts, store, key, null, null)
     return key[0]
   }
 
   /** Continues a context on the server's side. `context` is null before the first token. */
-  async accept(context: Out<Pointer>, key: Pointer, token: Uint8Array) {
-    const [minor, client, output] = [[0] as Out<number>, [null] as Out<Pointer>, {} as GssBuffer]
+  async accept(context: OutParameter<Pointer>, key: Pointer, token: Uint8Array) {
+    const [minor, client, output] = [
+      [0] as OutParameter<number>,
+      [null] as OutParameter<Pointer>,
+      {} as GssBuffer,
+    ]
     const args = [minor, context, key, bufferOf(token), null, client, null, output, null, null, null]
     const major = this.check(await this.callAsync('gss_accept_sec_context', ...args), minor)
     this.call['gss_release_name']!(minor, client)
@@ -144,7 +148,7 @@ export class GssLibrary {
 
   /** A ticket for a client's principal, by its key in a keytab. */
   async ticketOf(principal: string, keytab: string): Promise<Pointer> {
-    const [minor, ticket]: [Out<number>, Out<Pointer>] = [[0], [null]]
+    const [minor, ticket]: [OutParameter<number>, OutParameter<Pointer>] = [[0], [null]]
     const elements = [
       { key: 'client_keytab', value: keytab },
       { key: 'ccache', value: `MEMORY:${principal}` },
@@ -165,8 +169,8 @@ export class GssLibrary {
   }
 
   /** Continues a context on the client's side. @param ticket null: that of this process @param server its principal */
-  async initiate(context: Out<Pointer>, ticket: Pointer, server: string, token: Uint8Array) {
-    const [minor, output] = [[0] as Out<number>, {} as GssBuffer]
+  async initiate(context: OutParameter<Pointer>, ticket: Pointer, server: string, token: Uint8Array) {
+    const [minor, output] = [[0] as OutParameter<number>, {} as GssBuffer]
     const input = token.length === 0 ? null : bufferOf(token)
     const name = [this.name(server)]
     const args = [minor, ticket, context, name[0], null, mutual, 0, null, input, null, output, null, null]
@@ -179,7 +183,7 @@ export class GssLibrary {
   }
 
   clientOf(context: Pointer): string {
-    const client: Out<Pointer> = [null]
+    const client: OutParameter<Pointer> = [null]
     this.run('gss_inquire_context', context, client, null, null, null, null, null, null)
     const principal = this.textOf(client[0])
     this.run('gss_release_name', client)
@@ -204,16 +208,16 @@ export class GssLibrary {
     return this.take(output)
   }
 
-  release(context: Out<Pointer>): void {
+  release(context: OutParameter<Pointer>): void {
     this.call['gss_delete_sec_context']!([0], context, null)
   }
 
   private run(name: string, ...args: unknown[]): void {
-    const minor: Out<number> = [0]
+    const minor: OutParameter<number> = [0]
     this.check(this.call[name]!(minor, ...args), minor)
   }
 
-  private check(major: number, [minor]: Out<number>): number {
+  private check(major: number, [minor]: OutParameter<number>): number {
     if ((major & failures) === 0) return major
     // The types are `GSS_C_GSS_CODE` (1) for the major status, and `GSS_C_MECH_CODE` (2) for Kerberos's own.
     const texts = [this.status(major, 1), ...(minor === 0 ? [] : [this.status(minor, 2)])]

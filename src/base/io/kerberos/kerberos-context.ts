@@ -3,14 +3,14 @@ import { SaslError } from '../../sasl/exchange.js'
 import type { GssContext } from '../../sasl/gssapi.js'
 import { type GssLibrary, type Pointer, UnknownServer } from './gss-library.js'
 
-type Establish = (context: [Pointer], token: Uint8Array) => ReturnType<GssContext['establish']>
+type EstablishmentStep = (context: [Pointer], token: Uint8Array) => ReturnType<GssContext['establish']>
 
 class KerberosContext implements GssContext {
   private readonly context: [Pointer] = [null]
 
   constructor(
     private readonly library: GssLibrary,
-    private readonly advance: Establish,
+    private readonly advance: EstablishmentStep,
   ) {
     abandoned.register(this, { library, context: this.context })
   }

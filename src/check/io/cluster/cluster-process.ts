@@ -14,17 +14,17 @@ export interface RunEnd {
   readonly code: number
 }
 
-type Of<Kind extends ClusterMessage['kind']> = Extract<ClusterMessage, { kind: Kind }>
+type MessageOf<Kind extends ClusterMessage['kind']> = Extract<ClusterMessage, { kind: Kind }>
 
 const progressEvery = 1000
 /** Another attempt has begun, or the run is over. */
-class Interrupted extends Error {}
+class AttemptEndedError extends Error {}
 
 export class ClusterProcess {
   private readonly id = randomUUID()
   /** The coordinator's order to begin an attempt, until `attempt` consumes it. */
-  private begun: Of<'begin'> | null = null
-  private over: Of<'over'> | null = null
+  private begun: MessageOf<'begin'> | null = null
+  private over: MessageOf<'over'> | null = null
   private failure: Error | null = null
   /** Whether the attempt must be abandoned: messages may be lost, or the coordinator has started a new roll call. */
   private isCutOff = false
@@ -68,7 +68,7 @@ export class ClusterProcess {
           while (this.begun === null) await this.waitForMessage()
           await this.attempt(this.begun)
         } catch (error) {
-          if (!(error instanceof Interrupted)) throw error
+          if (!(error instanceof AttemptEndedError)) throw error
           this.isCutOff = false
           if (this.over !== null) return this.over
           if (signal?.aborted) return null
@@ -128,7 +128,7 @@ export class ClusterProcess {
     this.mail.send('coordinator', { kind: 'hello', part: number, call, process: this.id, ...standing })
   }
 
-  private async attempt({ processes, from }: Of<'begin'>): Promise<void> {
+  private async attempt({ processes, from }: MessageOf<'begin'>): Promise<void> {
     this.begun = null
     if (processes[this.options.number] !== this.id)
       throw new InputError(
@@ -214,6 +214,6 @@ export class ClusterProcess {
     if (this.failure !== null) throw this.failure
     const isBegunAgain = this.begun !== null && this.part !== undefined
     if (this.isCutOff || isBegunAgain || this.over !== null || this.options.signal?.aborted)
-      throw new Interrupted()
+      throw new AttemptEndedError()
   }
 }

@@ -3,8 +3,13 @@ import { join } from 'node:path'
 import { BackwardSearch, type Ints } from '../../cluster/backward-search.js'
 import type { ClusterMessage, Mailboxes, Task, TaskResult } from '../../cluster/cluster-messages.js'
 import { ClusterPart, type PartOptions, restoredPart, savedPart } from '../../cluster/cluster-part.js'
-import { type Covered, coveredByAll } from '../../coverage/coverage.js'
-import { CheckpointError, type Identity, type Saved, type RunTotals } from '../../engine/checkpoint-format.js'
+import { type CoverageSummary, coveredByAll } from '../../coverage/coverage.js'
+import {
+  CheckpointError,
+  type Identity,
+  type SavedRun,
+  type RunTotals,
+} from '../../engine/checkpoint-format.js'
 import type { Report } from '../../engine/explorer.js'
 import { InputError } from '../../model/input-error.js'
 import type { Space } from '../../model/space.js'
@@ -84,9 +89,9 @@ export class PartTasks {
     const space = await options.makeSpace()
     if (depth === null) return new PartTasks(new ClusterPart(space, settings), options, [], nothingBefore)
     const folder = checkpointFolders(options).find((each) => standingIn(each)?.levels.length === depth)!
-    const saved = checkpointIn(folder, identity)
-    const { standing } = saved
-    return new PartTasks(restoredPart(space, settings, saved), options, [...standing.levels], standing)
+    const run = checkpointIn(folder, identity)
+    const { standing } = run
+    return new PartTasks(restoredPart(space, settings, run), options, [...standing.levels], standing)
   }
 
   async carryOut(task: Task, step: number, attempt: Attempt): Promise<Partial<TaskResult>> {
@@ -215,7 +220,7 @@ export class PartTasks {
     // Two folders alternate, so the previous checkpoint survives until all processes have written the new one.
     const folder = checkpointFolders(options)[levels.length % 2]
     if (folder === undefined) return
-    const saved = savedPart(part, options.identity, {
+    const run = savedPart(part, options.identity, {
       generated: part.generated,
       distinct: part.distinct,
       seconds: this.before.seconds + (performance.now() - this.startedAt) / 1000,
@@ -224,19 +229,19 @@ export class PartTasks {
       covered: this.covered(),
     })
     try {
-      writeCheckpoint(folder, saved)
+      writeCheckpoint(folder, run)
     } catch (error) {
       throw new InputError(`--checkpoint: ${folder} can't be written: ${(error as Error).message}`)
     }
   }
 
-  private covered(): Covered {
+  private covered(): CoverageSummary {
     return coveredByAll([this.before.covered, this.part.covered()])
   }
 }
 
 /** Reads a checkpoint. A cluster resumes automatically, so an error also explains how to start afresh. */
-function checkpointIn(folder: string, identity: Identity): Saved {
+function checkpointIn(folder: string, identity: Identity): SavedRun {
   try {
     return readCheckpoint(folder, identity, false)
   } catch (error) {

@@ -106,7 +106,7 @@ export async function redisMailboxes(url: string): Promise<Mailboxes> {
   }
 }
 
-interface Reading {
+interface StreamReader {
   readonly client: Redis
   readonly place: MailboxPlace
   readonly stream: string
@@ -115,7 +115,7 @@ interface Reading {
   lose(): void
 }
 
-async function readAll({ client, place, stream, take, isOver, lose }: Reading): Promise<void> {
+async function readAll({ client, place, stream, take, isOver, lose }: StreamReader): Promise<void> {
   let last = '0-0'
   let heartbeatAt = performance.now()
   /** The number of each sender's last message. */

@@ -3,7 +3,7 @@ import { type AclContext, type AclEvent, aclMachine } from '../../../../spec/acl
 import { compilePure } from '../../../core/machine/compile-pure.js'
 import type { Decision } from '../../coverage/excused.js'
 import { transitionsOf } from '../../coverage/transitions-of.js'
-import { type Broken, comparison, differs } from '../statements.js'
+import { type StepViolation, comparison, differs } from '../statements.js'
 
 export const decideAlike = comparison('ACL-20', 'decide alike')
 
@@ -23,7 +23,7 @@ export function aclDifferences(
   event: AclEvent,
   variant: Decision,
   example: () => string,
-): readonly Broken[] {
+): readonly StepViolation[] {
   const { value, transition } = machine.step('asked', client, event)!
   if (value === variant.outcome) return []
   const spec = { outcome: value, rules: transition.rules }

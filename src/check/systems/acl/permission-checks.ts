@@ -5,16 +5,20 @@ import { permissionMachine } from '../../../../spec/acl/permission-machine.js'
 import { stepper } from '../../../../spec/notation/stepper.js'
 import type { Acl } from '../../../../spec/vocabulary/index.js'
 import { formatAcl } from '../format-codes.js'
-import type { Broken } from '../statements.js'
+import type { StepViolation } from '../statements.js'
 
 const machine = stepper(permissionMachine)
 const ops = neededPermissions.flatMap(([each]) => each)
 
 /** The violations by their inputs, which many states share. */
-const known = new Map<string, readonly Broken[]>()
+const known = new Map<string, readonly StepViolation[]>()
 
 /** Tries every operation twice: with the ACL granting `perms` only on the znode, and then only on its parent. */
-export function checkRequests(client: AclContext, acl: readonly Acl[], perms: number): readonly Broken[] {
+export function checkRequests(
+  client: AclContext,
+  acl: readonly Acl[],
+  perms: number,
+): readonly StepViolation[] {
   const key = JSON.stringify([client, acl, perms])
   if (!known.has(key)) known.set(key, findViolations(client, acl, perms).slice(0, 1))
   return known.get(key)!
@@ -24,7 +28,7 @@ function findViolations(
   { identities, settings }: AclContext,
   acl: readonly Acl[],
   perms: number,
-): readonly Broken[] {
+): readonly StepViolation[] {
   const { rule, name, broken } = permissionInvariant
   const granting = (mask: number) => acl.map((entry) => ({ ...entry, perms: entry.perms & mask }))
   const client = { identities, settings: { ...settings, existsNeedsRead: true } }

@@ -3,7 +3,7 @@ import type { PermissionContext, PermissionEvent } from '../../../../spec/acl/pe
 import type { PureStep } from '../../../core/machine/compile-pure.js'
 import { isSameValue } from '../../../core/machine/same-value.js'
 import { formatAcl } from '../format-codes.js'
-import { type Broken, comparison, differs } from '../statements.js'
+import { type StepViolation, comparison, differs } from '../statements.js'
 import { permissionRulesOf } from '../tree/tree-differences.js'
 
 export const permitAlike = comparison('ACL-50', 'permit the same requests')
@@ -15,7 +15,7 @@ export function permissionDifferences(
   { op, znode, parent }: PermissionEvent,
   found: Step,
   expected: Step,
-): readonly Broken[] {
+): readonly StepViolation[] {
   if (found?.value === expected?.value) return []
   const hasSameAcl = isSameValue(found?.context.acl, expected?.context.acl)
   const needsSame = hasSameAcl && found?.context.perms === expected?.context.perms

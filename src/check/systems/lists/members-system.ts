@@ -13,7 +13,7 @@ import type {
 import { allOf, type Procedure } from '../../../../spec/reconfiguration/procedure.js'
 import { type BoundOptions, type BoundValues, withDefaults } from '../../model/model-options.js'
 import type { Network, Step } from '../../model/network.js'
-import { type Budgeted, withinBudget } from '../budget.js'
+import { type BudgetedState, withinBudget } from '../budget.js'
 import { costOf } from '../ensemble-bounds.js'
 import { cameTo, ensembleStages } from '../ensemble-stages.js'
 import { machinesOf } from '../ensemble-system.js'
@@ -30,8 +30,8 @@ const maxElections = 4
 
 /** The counters that limit the environment's steps. `others` is always 0, which disables all other faults and requests. */
 type Cost = 'transactions' | 'crashes' | 'elections' | 'others'
-type Known = Budgeted<OperatedWorld, Cost>
-type MembersNetwork = Network<Server, OperatedEvent | BeginEvent, Packet, Known, Seen, OwnView>
+type WorldWithBudget = BudgetedState<OperatedWorld, Cost>
+type MembersNetwork = Network<Server, OperatedEvent | BeginEvent, Packet, WorldWithBudget, Seen, OwnView>
 
 export function members(
   procedure: Procedure,
@@ -77,7 +77,7 @@ export function members(
     ...fromRest({ ...network, ...bounded, tell }, starts),
     goal: {
       ...network.goal,
-      excuse: ({ left }: Known) => (messages && left.elections === 0 ? 'over' : null),
+      excuse: ({ left }: WorldWithBudget) => (messages && left.elections === 0 ? 'over' : null),
     },
     stages: { ...ensembleStages, begin: 'opening', operate: 'story' },
     cameTo,

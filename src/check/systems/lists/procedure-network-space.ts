@@ -5,7 +5,7 @@
 import type { Packet } from '../../../../spec/broadcast/broadcast-types.js'
 import type { Event, Server } from '../../../../spec/ensemble/ensemble-server.js'
 import { isServing } from '../../../../spec/ensemble/ensemble-invariants.js'
-import type { AnyModel, Emit } from '../../model/space.js'
+import type { AnyModel, SuccessorCallback } from '../../model/space.js'
 import { empty, mark } from '../../spaces/channels.js'
 import { slotOf } from '../../spaces/network-decode.js'
 import { NetworkSpace } from '../../spaces/network-space.js'
@@ -28,7 +28,7 @@ export class ProcedureNetworkSpace extends NetworkSpace {
     return withPromptSteps(network)
   }
 
-  protected override send(emit: Emit): void {
+  protected override send(emit: SuccessorCallback): void {
     while (this.actsPromptly() || this.deliversPromptly());
     super.send(emit)
   }
@@ -140,10 +140,13 @@ export function withPromptSteps(network: AnyNetwork): Model<State, Action> {
     ...plain,
     next: (state, action) => stepsFrom(state, action).end,
     tell(state, action) {
-      const told = stepsFrom(state, action).steps.map((step) =>
+      const descriptions = stepsFrom(state, action).steps.map((step) =>
         plain.tell(step.before, step.action, step.after),
       )
-      return { ...told[0]!, messages: withoutPrompt(told.flatMap(({ messages = [] }) => messages)) }
+      return {
+        ...descriptions[0]!,
+        messages: withoutPrompt(descriptions.flatMap(({ messages = [] }) => messages)),
+      }
     },
   }
 }

@@ -8,7 +8,7 @@ import {
 } from '../../../../spec/recipes/recipe-world.js'
 import type { Answer, Change, Data, Request } from '../../../../spec/recipes/request.js'
 import type { Znode, Znodes } from '../../../../spec/recipes/znodes.js'
-import type { Told } from '../../model/model.js'
+import type { StepDescription } from '../../model/model.js'
 import type {
   Exchange,
   ExchangedMessage,
@@ -20,7 +20,7 @@ import type {
 import { dataText, short } from './recipe-words.js'
 
 /** A step, with the request that was in flight or the write that it made. */
-interface Taken {
+interface PictureStep {
   readonly before: RecipeWorld
   readonly step: RecipeStep
   readonly asked: Request | null
@@ -31,7 +31,7 @@ interface Machine {
   readonly requests: (client: RecipeClient<unknown>) => Request | null
 }
 
-export function pictureOf(world: RecipeWorld, { id, requests }: Machine, taken?: Taken): RecipePicture {
+export function pictureOf(world: RecipeWorld, { id, requests }: Machine, step?: PictureStep): RecipePicture {
   return {
     machine: id,
     clients: world.clients.map((client, at): PicturedClient => {
@@ -51,7 +51,7 @@ export function pictureOf(world: RecipeWorld, { id, requests }: Machine, taken?:
       }
     }),
     znodes: znodesOf(world),
-    exchange: taken === undefined ? null : exchangeOf(taken),
+    exchange: step === undefined ? null : exchangeOf(step),
   }
 }
 
@@ -153,7 +153,7 @@ function answerText(answer: Answer): string {
 
 const dataAfter = (data: Data): string => (data === null ? '' : `: ${dataText(data)}`)
 
-function exchangeOf({ before, step, asked }: Taken): Exchange | null {
+function exchangeOf({ before, step, asked }: PictureStep): Exchange | null {
   if (step.kind === 'call' || step.kind === 'expire abandoned') return null
   const { client } = step
   const said = (text: string, isLost = false): ExchangedMessage => ({
@@ -195,7 +195,7 @@ function exchangeOf({ before, step, asked }: Taken): Exchange | null {
 }
 
 /** The cause of a step. A server that is behind is no fault (SERVICE-25). */
-export function byWhom(step: RecipeStep): NonNullable<Told['by']> {
+export function byWhom(step: RecipeStep): NonNullable<StepDescription['by']> {
   switch (step.kind) {
     case 'call':
     case 'write':

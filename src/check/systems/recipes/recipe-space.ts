@@ -3,11 +3,11 @@
  * each client, the service, and the counters. Tests compare it with the reference model of `recipe-system.ts`.
  */
 import type { RecipeStep } from '../../../../spec/recipes/recipe-world.js'
-import type { Covered } from '../../coverage/coverage.js'
-import { type AnyModel, type Components, type Emit, type Space } from '../../model/space.js'
+import type { CoverageSummary } from '../../coverage/coverage.js'
+import { type AnyModel, type Components, type SuccessorCallback, type Space } from '../../model/space.js'
 import { modelSpace } from '../../spaces/model-space.js'
 import { PlainSpace } from '../../spaces/plain-space.js'
-import type { Broken } from '../statements.js'
+import type { StepViolation } from '../statements.js'
 import { ordered, renumbered } from './recipe-reductions.js'
 import { type Outcome, type PartStep, RecipeSteps } from './recipe-steps.js'
 import type { Client, RecipeModel, RecipeParts, RecipeState } from './recipe-system.js'
@@ -58,7 +58,7 @@ class RecipeSpace extends PlainSpace {
     this.before = plain.initial()[0] as RecipeState
   }
 
-  initial(emit: Emit): void {
+  initial(emit: SuccessorCallback): void {
     for (const state of this.plain.initial()) {
       this.encode(state as RecipeState)
       this.current.set(this.row)
@@ -72,7 +72,7 @@ class RecipeSpace extends PlainSpace {
     this.before = this.decode(this.current)
   }
 
-  expand(emit: Emit): void {
+  expand(emit: SuccessorCallback): void {
     const { before, current, n, steps } = this
     if (before.broken.length > 0) return
     const service = current[n]!
@@ -96,7 +96,7 @@ class RecipeSpace extends PlainSpace {
     return this.steps.actions.value(code)
   }
 
-  coverage(): Covered {
+  coverage(): CoverageSummary {
     return this.steps.coverage()
   }
 
@@ -108,7 +108,7 @@ class RecipeSpace extends PlainSpace {
   }
 
   /** Emits the state after a step of a client, or of the service (-1), if the bounds allow it. */
-  private take(step: PartStep, at: number, emit: Emit): void {
+  private take(step: PartStep, at: number, emit: SuccessorCallback): void {
     const { current, row, next, slots, steps, values } = this
     const recorded = values.afterStep(current[this.n + 1]!, step.code, step.step)
     if (recorded === refused) return
@@ -157,7 +157,7 @@ class RecipeSpace extends PlainSpace {
   }
 
   /** Adds a step's violations to the counters, except those of rules that a variant replaces. */
-  private withBroken(recorded: number, found: readonly Broken[]): number {
+  private withBroken(recorded: number, found: readonly StepViolation[]): number {
     const { replaced = [] } = this.plain
     const counts = this.values.recorded
     const broken = found.filter(({ rule }) => !replaced.includes(rule))

@@ -4,12 +4,12 @@
  */
 import type { RecipeStep } from '../../../../spec/recipes/recipe-world.js'
 import { isSameValue } from '../../../core/machine/same-value.js'
-import type { Covered, Taken } from '../../coverage/coverage.js'
+import type { CoverageSummary, TransitionNumbers } from '../../coverage/coverage.js'
 import type { AnyModel } from '../../model/space.js'
 import { kindOf } from '../../values/canonical.js'
 import { PairTable } from '../../values/int-tables.js'
 import { Interner, KindNumbers } from '../../values/interner.js'
-import type { Broken } from '../statements.js'
+import type { StepViolation } from '../statements.js'
 import type { Client, RecipeParts, RecipeState } from './recipe-system.js'
 import type { RecipeValues } from './recipe-values.js'
 
@@ -31,8 +31,8 @@ export interface Outcome {
   readonly service: number
   /** Whether the servers of the others may now be one more write behind. */
   readonly isWrite: boolean
-  readonly broken: readonly Broken[]
-  readonly taken: Taken
+  readonly broken: readonly StepViolation[]
+  readonly taken: TransitionNumbers
 }
 
 /** Stands for a client whose state makes no difference. */
@@ -44,7 +44,7 @@ export class RecipeSteps {
   readonly actions = new Interner<RecipeStep>()
   private readonly known = new PairTable()
   private readonly steps: (readonly PartStep[])[] = []
-  private readonly taken = new Interner<Taken>()
+  private readonly taken = new Interner<TransitionNumbers>()
 
   constructor(
     private readonly parts: RecipeParts,
@@ -67,7 +67,7 @@ export class RecipeSteps {
     return (part.outcome ??= this.take(part.step, at, aloneIn(state, at)))
   }
 
-  coverage(): Covered {
+  coverage(): CoverageSummary {
     const { coverage } = this.plain
     if (coverage === undefined) return { transitions: [] }
     for (const steps of this.steps)

@@ -19,7 +19,7 @@ import { Coverage } from '../../coverage/coverage.js'
 import { coveredMachine } from '../../coverage/covered-steps.js'
 import type { Invariant, Model } from '../../model/model.js'
 import { canonical } from '../../values/canonical.js'
-import { type Broken, brokenOf, type Statement, statement } from '../statements.js'
+import { type StepViolation, brokenOf, type Statement, statement } from '../statements.js'
 import { mistakeIn } from './request-mistakes.js'
 import { allows, counted, type Counts } from './recipe-counts.js'
 import { byWhom, pictureOf, withNames } from './recipe-picture.js'
@@ -57,7 +57,7 @@ export interface Client extends RecipeClient<unknown> {
 /** The "world" (clients and znodes), the remaining budget of faults, and the violations of the last step. */
 export interface RecipeState extends RecipeWorld<unknown>, Counts {
   readonly clients: readonly Client[]
-  readonly broken: readonly Broken[]
+  readonly broken: readonly StepViolation[]
 }
 
 /** A model of a recipe, with the parts of its steps. */
@@ -81,7 +81,7 @@ export interface RecipeParts extends Pick<RecipeBounds, 'lag' | 'symmetry'> {
   /** The state after a step, before sequence numbers are renumbered and clients are sorted. */
   after(state: RecipeState, step: RecipeStep): RecipeState
   /** The rules that a step violates. */
-  validate(after: RecipeWorld, before: RecipeWorld, step: RecipeStep): readonly Broken[]
+  validate(after: RecipeWorld, before: RecipeWorld, step: RecipeStep): readonly StepViolation[]
 }
 
 const unanswered: Statement = statement('recipe', 'the machine has a transition for each answer')
@@ -316,7 +316,10 @@ export function recipeModel<Context>(
   }
 }
 
-const unhandled = (value: string, answer: { readonly type: string; readonly code?: string }): Broken => ({
+const unhandled = (
+  value: string,
+  answer: { readonly type: string; readonly code?: string },
+): StepViolation => ({
   ...unanswered,
   found: `in ${value}, it has none for ${answer.type}${answer.code === undefined ? '' : ` ${answer.code}`}`,
 })

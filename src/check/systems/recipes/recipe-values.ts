@@ -19,7 +19,7 @@ import type { Client, RecipeParts, RecipeState } from './recipe-system.js'
 
 type Service = Pick<RecipeState, 'znodes' | 'next'>
 /** The counters, and the violations of the last step. */
-type Recorded = Counts & Pick<RecipeState, 'broken'>
+type StepRecord = Counts & Pick<RecipeState, 'broken'>
 
 /** The largest sequence number that fits into a bit set. */
 const maxNumbers = 30
@@ -64,7 +64,7 @@ const textsOf = (set: number): readonly string[] =>
 export class RecipeValues {
   readonly clients = new Part<Client>()
   readonly service = new Part<Service>()
-  readonly recorded = new Part<Recorded>()
+  readonly recorded = new Part<StepRecord>()
   private readonly counted = new PairTable()
   private readonly behind = new Column()
   private readonly lags = new Column()

@@ -6,7 +6,7 @@ import type { Event, Server } from '../../../../spec/ensemble/ensemble-server.js
 import type { World } from '../../../../spec/ensemble/ensemble-world.js'
 import type { OwnView } from '../../../../spec/reconfiguration/own-elections.js'
 import { type InParts, inParts } from '../../model/in-parts.js'
-import type { Told } from '../../model/model.js'
+import type { StepDescription } from '../../model/model.js'
 import type { Network, Step } from '../../model/network.js'
 import { StartFailure } from '../failed-start.js'
 
@@ -102,9 +102,9 @@ type OrBegin<WorldStep extends { readonly action: unknown; readonly events: read
     })
 
 /** The functions of a network that `fromRest` wraps. */
-interface Continued<Own, Known, WorldStep, Note> {
+interface WrappedFunctions<Own, Known, WorldStep, Note> {
   step(process: number, server: Server, event: Own): Step<Server, Packet, Note> | null
-  tell(process: number, before: Server, event: Own, step: Step<Server, Packet, Note>): Told
+  tell(process: number, before: Server, event: Own, step: Step<Server, Packet, Note>): StepDescription
   readonly worldSteps: InParts<Known, OwnView, WorldStep>
 }
 
@@ -119,9 +119,9 @@ export function fromRest<
   },
   Note = Seen,
 >(
-  network: Continued<Own, Known, WorldStep, Note>,
+  network: WrappedFunctions<Own, Known, WorldStep, Note>,
   starts: readonly AtRest<Omit<NoInfer<Known>, 'left'>>[],
-): Continued<Own | BeginEvent, Known, OrBegin<WorldStep>, Note> {
+): WrappedFunctions<Own | BeginEvent, Known, OrBegin<WorldStep>, Note> {
   const isBegin = (event: Own | BeginEvent): event is BeginEvent => event.type === 'BEGIN'
   const begins = ({ left }: Known): readonly OrBegin<WorldStep>[] =>
     starts.map(({ leader, locals, world }) => {

@@ -8,7 +8,7 @@ import type { Variant } from '../../../../spec/variants/variant.js'
 import { Coverage } from '../../coverage/coverage.js'
 import { InputError } from '../../model/input-error.js'
 import type { Network } from '../../model/network.js'
-import { type Budgeted, withinBudget } from '../budget.js'
+import { type BudgetedState, withinBudget } from '../budget.js'
 import { variedElection } from '../election-system.js'
 import { budgetOf, type ComposedBounds, defaultComposedBounds } from '../ensemble-bounds.js'
 import { cameTo, composedStages } from '../ensemble-stages.js'
@@ -30,7 +30,7 @@ export const changesMembers = ({ added = 0, removed = 0, promoted = 0 }: Electin
 export function electing(
   given: ElectingBounds,
   variant?: Variant,
-): Network<ComposedLocal, ComposedEvent, Message, Budgeted<World, ChangeCost>, Seen, ElectingView> {
+): Network<ComposedLocal, ComposedEvent, Message, BudgetedState<World, ChangeCost>, Seen, ElectingView> {
   const bounds = { ...defaultComposedBounds, ...noChange, ...given }
   if (variant?.quorums !== undefined)
     throw new InputError(

@@ -11,7 +11,7 @@ import { weightOf } from '../../../../spec/quorum/quorum.js'
 import type { Variant } from '../../../../spec/variants/variant.js'
 import { Coverage } from '../../coverage/coverage.js'
 import type { Network } from '../../model/network.js'
-import { type Budgeted, withinBudget } from '../budget.js'
+import { type BudgetedState, withinBudget } from '../budget.js'
 import { type Cost, costOf, excuseWithoutElections, budgetOf } from '../ensemble-bounds.js'
 import { cameTo, ensembleStages } from '../ensemble-stages.js'
 import { renamingBy } from '../ensemble-symmetry.js'
@@ -47,9 +47,8 @@ export const defaultReconfigurationBounds = {
 export type ReconfigurationBounds = Readonly<typeof defaultReconfigurationBounds>
 
 export type ChangeCost = Cost | 'reconfigurations' | 'competing'
-/** The environment's state, with counters of the faults and requests that are still allowed. */
-type Known = Budgeted<World, ChangeCost>
-type ReconfigurationNetwork = Network<Server, Event | BeginEvent, Packet, Known, Seen, OwnView>
+type WorldWithBudget = BudgetedState<World, ChangeCost>
+type ReconfigurationNetwork = Network<Server, Event | BeginEvent, Packet, WorldWithBudget, Seen, OwnView>
 
 export function reconfiguration(
   given: Partial<ReconfigurationBounds> = {},
@@ -85,7 +84,9 @@ export function reconfiguration(
     ...bounded,
     ...fromRest({ ...network, ...bounded }, starts),
     coverage,
-    ...(bounds.symmetry ? { symmetry: renamingBy<Known>(renamingsOf(members, setup.servers, absent)) } : {}),
+    ...(bounds.symmetry
+      ? { symmetry: renamingBy<WorldWithBudget>(renamingsOf(members, setup.servers, absent)) }
+      : {}),
     goal: { ...network.goal, excuse: excuseWithoutElections },
     stages: {
       ...ensembleStages,

@@ -16,7 +16,7 @@ import type { Variant } from '../../../../spec/variants/variant.js'
 import { Coverage } from '../../coverage/coverage.js'
 import { coveredMachine } from '../../coverage/covered-steps.js'
 import type { Network } from '../../model/network.js'
-import { type Budgeted, withinBudget } from '../budget.js'
+import { type BudgetedState, withinBudget } from '../budget.js'
 import { type Cost, costOf, excuseWithoutElections, budgetOf } from '../ensemble-bounds.js'
 import { cameTo, ensembleStages } from '../ensemble-stages.js'
 import { renamedSid, symmetryOf } from '../ensemble-symmetry.js'
@@ -40,10 +40,16 @@ export const defaultRestorationBounds = {
 }
 export type RestorationBounds = Readonly<typeof defaultRestorationBounds>
 
-/** The environment's state, with counters of the faults and requests that are still allowed. */
-type Known = Budgeted<RestoringWorld, Cost>
+type WorldWithBudget = BudgetedState<RestoringWorld, Cost>
 type Notes = Seen | OfServer
-type RestorationNetwork = Network<Server, RestoringEvent | BeginEvent, Packet, Known, Notes, OwnView>
+type RestorationNetwork = Network<
+  Server,
+  RestoringEvent | BeginEvent,
+  Packet,
+  WorldWithBudget,
+  Notes,
+  OwnView
+>
 
 /** The backup's epoch with the flag `later`: the backup is then ahead of the ensemble's first epochs. */
 const laterEpoch = 3
@@ -90,10 +96,10 @@ export function restoration(given: Partial<RestorationBounds> = {}, variant?: Va
 }
 
 function symmetryWithRestoration(bounds: RestorationBounds) {
-  const renaming = symmetryOf<Known>(bounds)
+  const renaming = symmetryOf<WorldWithBudget>(bounds)
   return {
     ...renaming,
-    world(world: Known, to: readonly number[]): Known {
+    world(world: WorldWithBudget, to: readonly number[]): WorldWithBudget {
       const { restoration } = world
       const renamed = renaming.world(world, to)
       return restoration === null

@@ -4,7 +4,7 @@ import { counting, countName, exceedsQuota, quotaFor } from '../../../../spec/tr
 import type { Change, Settings, Tree } from '../../../../spec/tree/tree-types.js'
 import type { Zxid } from '../../../../spec/vocabulary/index.js'
 import { isSameValue } from '../../../core/machine/same-value.js'
-import { type Broken, type Statement, statement } from '../statements.js'
+import { type StepViolation, type Statement, statement } from '../statements.js'
 
 const version = statement('TREE-59', 'a change of data raises the version')
 const aversion = statement('TREE-65', 'a change of an ACL raises the aversion')
@@ -24,15 +24,15 @@ interface Write {
   readonly settings: Settings
 }
 
-export const checkBookkeeping = (write: Write): readonly Broken[] =>
+export const checkBookkeeping = (write: Write): readonly StepViolation[] =>
   write.before === write.after ? [] : [...checkStats(write), ...checkQuotas(write)]
 
-function checkStats({ before, after, changes, zxid }: Write): readonly Broken[] {
-  const broken: Broken[] = []
+function checkStats({ before, after, changes, zxid }: Write): readonly StepViolation[] {
+  const violations: StepViolation[] = []
   for (const [path, is] of after) {
     const was = before.get(path)
     if (is.acl.some(({ id }) => id.scheme === 'auth'))
-      broken.push({ ...resolved, found: `the ACL of ${path} has one` })
+      violations.push({ ...resolved, found: `the ACL of ${path} has one` })
     // A new or recreated znode has no earlier Stat to compare with.
     if (was?.czxid !== is.czxid) continue
     const has = (type: Change['type']) => changes.some((each) => each.type === type && each.path === path)
@@ -46,17 +46,17 @@ function checkStats({ before, after, changes, zxid }: Write): readonly Broken[] 
     ) => {
       const value = is[field]
       if (value < min)
-        broken.push({ ...rule, found: `${path} has ${field} ${value}, expected at least ${min}` })
+        violations.push({ ...rule, found: `${path} has ${field} ${value}, expected at least ${min}` })
     }
     atLeast(version, 'version', was.version + (has('dataChanged') ? 1 : 0))
     atLeast(aversion, 'aversion', was.aversion + (isSameValue(was.acl, is.acl) ? 0 : 1))
     atLeast(cversion, 'cversion', was.cversion + children('created'))
     atLeast(pzxid, 'pzxid', children('created') + children('deleted') > 0 ? zxid : was.pzxid)
   }
-  return broken
+  return violations
 }
 
-function checkQuotas({ before, after, changes, settings }: Write): readonly Broken[] {
+function checkQuotas({ before, after, changes, settings }: Write): readonly StepViolation[] {
   // A write to the quotas themselves can set any counts.
   if (changes.some(({ path }) => path.startsWith('/zookeeper/quota/'))) return []
   const growths = [...new Set(changes.map(({ path }) => path))].map((path) => ({

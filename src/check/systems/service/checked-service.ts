@@ -21,7 +21,13 @@ import { ImpossibleStep } from '../varied/by-tree.js'
 import { comparisons, variedService } from '../varied/varied-service.js'
 import { effectStatements } from '../watcher/effect-checks.js'
 import { checkContracts, unexcused } from '../replaced-rules.js'
-import { type Broken, ownStatement, ownViolations, type Statement, takesEffect } from '../statements.js'
+import {
+  type StepViolation,
+  ownStatement,
+  ownViolations,
+  type Statement,
+  takesEffect,
+} from '../statements.js'
 import { bookkeepingStatements, checkBookkeeping } from './bookkeeping.js'
 import { brokenGuarantees, statements as guarantees } from './guarantees.js'
 import { checkNotifications, checkWithoutChanges, findDropped, watchStatements } from './notifications.js'
@@ -36,11 +42,11 @@ import {
 } from './service-differences.js'
 import { checkServiceContracts, serviceContracts } from './service-contracts.js'
 import { checkSessions, sessionStatements } from './sessions.js'
-import { replyIn, type Served, servedIn, type Taken } from './taken.js'
+import { replyIn, type ServedRequest, servedIn, type ServiceTransition } from './taken.js'
 import { findChanges } from './tree-changes.js'
 
-export interface CheckedStep extends Taken {
-  readonly broken: readonly Broken[]
+export interface CheckedStep extends ServiceTransition {
+  readonly broken: readonly StepViolation[]
 }
 
 /** Guarantees of the service that restate a rule of a subsystem. A variant that replaces that rule needn't name both. */
@@ -67,16 +73,16 @@ export class CheckedService {
   private readonly unchangedEvents: ReadonlySet<string> | undefined
   private readonly submodels: Submodels<unknown>
   private readonly withAcl: (settings: Settings) => Settings
-  private readonly own: readonly Invariant<Taken>[]
+  private readonly own: readonly Invariant<ServiceTransition>[]
   /** The differences of the subsystems in the current step. */
-  private differences: Broken[] = []
+  private differences: StepViolation[] = []
 
   constructor(
     private readonly variant: Variant | undefined,
     private readonly coverage: Coverage,
     private readonly options: { readonly onlyCompares?: boolean } = {},
   ) {
-    const onDifference = (difference: Broken) => void this.differences.push(difference)
+    const onDifference = (difference: StepViolation) => void this.differences.push(difference)
     const { machine } = variedService(variant, { coverage, onDifference })
     this.observed = { variant: coveredSteady(machine, variant, coverage), spec: steady(machine) }
     this.unchangedEvents = variant?.machines['service'] && findUnchangedEvents(coverage)
@@ -117,14 +123,14 @@ export class CheckedService {
   }
 
   /** The violations and differences of an event that {@link step} has just refused. */
-  checkRefusal(before: Service, event: ServiceEvent): readonly Broken[] {
+  checkRefusal(before: Service, event: ServiceEvent): readonly StepViolation[] {
     const differences = this.compareRefusal(before, event)
     const check = () => checkServiceContracts({ before, event, after: { ...before, outputs: [] } }, evaluate)
     return [...checkContracts([...this.differences, ...differences], this.variant, check), ...differences]
   }
 
   /** The service may omit a step that only takes a zxid. */
-  private compareRefusal(before: Service, event: ServiceEvent): readonly Broken[] {
+  private compareRefusal(before: Service, event: ServiceEvent): readonly StepViolation[] {
     if (!this.isChanged(event)) return this.differences
     const after = this.isNew({ before, event }) ? null : this.sides.spec(before, event)
     if (after === null || (event.type === 'reap' && after.tree === before.tree)) return []
@@ -132,100 +138,104 @@ export class CheckedService {
   }
 
   /** Whether a violation or difference remains, apart from the rules that the variant changes on purpose (`replaces`). */
-  isViolated(broken: readonly Broken[]): boolean {
-    return unexcused(broken, this.variant?.replaces ?? [], undefined).length > 0
+  isViolated(violations: readonly StepViolation[]): boolean {
+    return unexcused(violations, this.variant?.replaces ?? [], undefined).length > 0
   }
 
-  private check(taken: Taken): readonly Broken[] {
-    const isNew = this.isNew(taken)
-    const differences = this.isChanged(taken.event) ? this.compare(taken, isNew) : this.differences
+  private check(transition: ServiceTransition): readonly StepViolation[] {
+    const isNew = this.isNew(transition)
+    const differences = this.isChanged(transition.event) ? this.compare(transition, isNew) : this.differences
     if (this.options.onlyCompares) return differences
-    if (isNew) this.recordNew(taken)
-    const changes = findChanges(taken.before.tree, taken.after.tree)
-    const isKept = ({ rule }: Broken) => !this.replaces(restated[rule])
+    if (isNew) this.recordNew(transition)
+    const changes = findChanges(transition.before.tree, transition.after.tree)
+    const isKept = ({ rule }: StepViolation) => !this.replaces(restated[rule])
     // A new request and an intended difference have no contracts, but nothing excuses their effects.
     const isOwn = isNew || (differences.length > 0 && !this.isViolated(differences))
-    const effects = this.checkEffects(taken, changes, isNew, differences.length > 0)
-    const violations = [...this.violations(taken, changes, isNew), ...(isOwn ? effects : [])]
-    const broken = [...violations.filter(isKept), ...ownViolations(this.own, taken)]
+    const effects = this.checkEffects(transition, changes, isNew, differences.length > 0)
+    const violations = [...this.violations(transition, changes, isNew), ...(isOwn ? effects : [])]
+    const stepViolations = [...violations.filter(isKept), ...ownViolations(this.own, transition)]
     // A violated rule says more than the difference of a whole step.
-    if (this.isViolated(broken))
-      return [...broken, ...differences.filter(({ name }) => name !== sameStep.name)]
-    if (isOwn) return [...broken, ...differences]
+    if (this.isViolated(stepViolations))
+      return [...stepViolations, ...differences.filter(({ name }) => name !== sameStep.name)]
+    if (isOwn) return [...stepViolations, ...differences]
     const breaches = checkContracts(differences, this.variant, () => [
       // A multi that does what the spec's does is right, even if the variant changes its parts outside of multis.
-      ...checkServiceContracts(taken, differences.length > 0 ? this.submodels.evaluate : evaluate),
-      ...(changes.length === 0 ? checkWithoutChanges(taken, this.submodels) : []),
+      ...checkServiceContracts(transition, differences.length > 0 ? this.submodels.evaluate : evaluate),
+      ...(changes.length === 0 ? checkWithoutChanges(transition, this.submodels) : []),
       ...effects,
     ])
-    return [...broken, ...breaches.filter(isKept), ...differences]
+    return [...stepViolations, ...breaches.filter(isKept), ...differences]
   }
 
-  private compare(taken: Taken, isNew: boolean): readonly Broken[] {
+  private compare(transition: ServiceTransition, isNew: boolean): readonly StepViolation[] {
     if (isNew) return []
     // A changed machine repeats earlier steps to test its purity, so the differences so far may be theirs.
     this.differences = []
-    const expected = this.observed.spec(taken.before, taken.event)
-    return [...this.differences, ...serviceDifferences(taken, expected, this.sides)]
+    const expected = this.observed.spec(transition.before, transition.event)
+    return [...this.differences, ...serviceDifferences(transition, expected, this.sides)]
   }
 
-  private violations(taken: Taken, changes: readonly ZnodeChange[], isNew: boolean): readonly Broken[] {
+  private violations(
+    transition: ServiceTransition,
+    changes: readonly ZnodeChange[],
+    isNew: boolean,
+  ): readonly StepViolation[] {
     return [
-      ...brokenGuarantees(taken),
-      ...checkSessions(taken).filter(({ rule }) => !lifting[rule]?.some((each) => this.replaces(each))),
-      ...checkNotifications(taken, changes, this.submodels, !isNew),
-      ...(!isNew && this.isChanged(taken.event) ? findDropped(taken, changes, this.submodels) : []),
-      ...this.checkAccesses(taken, isNew, (served) => findWrites(taken, served, changes)),
+      ...brokenGuarantees(transition),
+      ...checkSessions(transition).filter(({ rule }) => !lifting[rule]?.some((each) => this.replaces(each))),
+      ...checkNotifications(transition, changes, this.submodels, !isNew),
+      ...(!isNew && this.isChanged(transition.event) ? findDropped(transition, changes, this.submodels) : []),
+      ...this.checkAccesses(transition, isNew, (served) => findWrites(transition, served, changes)),
     ]
   }
 
   /** Checks the bookkeeping of any write, and searches any reply for unreadable content. */
   private checkEffects(
-    taken: Taken,
+    transition: ServiceTransition,
     changes: readonly ZnodeChange[],
     isNew: boolean,
     differs: boolean,
-  ): readonly Broken[] {
+  ): readonly StepViolation[] {
     // The spec's own run covers its steps. Here, a sample path such as /a/data would be mistaken for the field of a reply.
     if (this.variant !== undefined && !isNew && !differs) return []
-    const { tree: before, settings } = taken.before
-    const { tree: after, zxid } = taken.after
-    const isRead = ({ request }: Served) => this.variant?.requests?.[request.op]?.kind === 'read'
+    const { tree: before, settings } = transition.before
+    const { tree: after, zxid } = transition.after
+    const isRead = ({ request }: ServedRequest) => this.variant?.requests?.[request.op]?.kind === 'read'
     return [
       ...checkBookkeeping({ before, after, changes, zxid, settings }),
-      ...this.checkAccesses(taken, isNew, (served) =>
-        findReads(taken, served, replyIn(taken.after), isRead(served)),
+      ...this.checkAccesses(transition, isNew, (served) =>
+        findReads(transition, served, replyIn(transition.after), isRead(served)),
       ),
     ]
   }
 
   private checkAccesses(
-    taken: Taken,
+    transition: ServiceTransition,
     isNew: boolean,
-    find: (served: Served) => readonly Access[],
-  ): readonly Broken[] {
-    const served = servedIn(taken)
+    find: (served: ServedRequest) => readonly Access[],
+  ): readonly StepViolation[] {
+    const served = servedIn(transition)
     // A variant with other permissions states them for the spec's requests, and the comparison checks those.
     if (served === undefined || this.replaces('ACL-50') || (!isNew && this.variant?.machines['permission']))
       return []
-    return checkPermissions(taken, served, find(served), this.withAcl(taken.before.settings))
+    return checkPermissions(transition, served, find(served), this.withAcl(transition.before.settings))
   }
 
   /** Counts a new request that succeeds. Throws a {@link MachineFailure} if its evaluation is not a function of its arguments. */
-  private recordNew(taken: Taken): void {
-    const { op } = servedIn(taken)!.request
-    if (!isSameValue(taken.after, this.sides.variant(taken.before, taken.event)))
+  private recordNew(transition: ServiceTransition): void {
+    const { op } = servedIn(transition)!.request
+    if (!isSameValue(transition.after, this.sides.variant(transition.before, transition.event)))
       throw new MachineFailure(
         `the same ${op} had two different outcomes; evaluate may depend only on its arguments`,
       )
-    this.coverage.serveNew(op, replyIn(taken.after)?.err === ErrorCode.Ok)
+    this.coverage.serveNew(op, replyIn(transition.after)?.err === ErrorCode.Ok)
   }
 
   private isChanged({ type }: ServiceEvent): boolean {
     return this.unchangedEvents?.has(type) === false
   }
 
-  private isNew(step: Pick<Taken, 'before' | 'event'>): boolean {
+  private isNew(step: Pick<ServiceTransition, 'before' | 'event'>): boolean {
     const served = this.variant?.requests && servedIn(step)
     return served !== undefined && isNewRequest(served.request, this.variant?.requests)
   }

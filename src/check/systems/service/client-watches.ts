@@ -2,8 +2,8 @@
 import type { ServiceEvent, ServiceOutput } from '../../../../spec/service/service-events.js'
 import type { Service } from '../../../../spec/service/service-state.js'
 import { ErrorCode } from '../../../../spec/vocabulary/index.js'
-import { type Broken, statement } from '../statements.js'
-import type { Taken } from './taken.js'
+import { type StepViolation, statement } from '../statements.js'
+import type { ServiceTransition } from './taken.js'
 
 /** A watch that a client has set and that, as far as it knows, has not fired. */
 export interface ClientWatch {
@@ -23,12 +23,12 @@ export const notificationStatements = [toldFirst, missedIsTold, onlyWatched]
 /** The watches of a client after a step, and its wrong notifications. @param isOwn whether a connection is the client's */
 export function followWatches(
   watches: readonly ClientWatch[],
-  { before, event, after }: Taken,
+  { before, event, after }: ServiceTransition,
   isOwn: (connection: number) => boolean,
-): { readonly watches: readonly ClientWatch[]; readonly complaints: readonly Broken[] } {
+): { readonly watches: readonly ClientWatch[]; readonly complaints: readonly StepViolation[] } {
   if (watches.length === 0 && !after.outputs.some(({ connection }) => isOwn(connection)))
     return { watches, complaints: [] }
-  const complaints: Broken[] = []
+  const complaints: StepViolation[] = []
   let now: readonly ClientWatch[] = watches.map((watch) =>
     watch.missed || before.tree.get(watch.path)?.mzxid === after.tree.get(watch.path)?.mzxid
       ? watch
@@ -59,7 +59,7 @@ function hearReply(
   event: ServiceEvent,
   after: Service,
   { connection, reply }: Extract<ServiceOutput, { type: 'reply' }>,
-): { watches: readonly ClientWatch[]; complaints: readonly Broken[] } {
+): { watches: readonly ClientWatch[]; complaints: readonly StepViolation[] } {
   const request = event.type === 'serve' ? before.connections.get(connection)?.waiting[0]?.request : undefined
   if (request?.op === 'setWatches') {
     // An exist watch fires on reconnect only if the znode exists now. A creation and deletion in between go unnoticed.

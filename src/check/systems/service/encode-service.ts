@@ -9,7 +9,7 @@ import { bare, read, sessionOf, type PlainClient, type PlainNode, type ServiceSt
 import type { ClientWatch } from './client-watches.js'
 
 /** A client's own state, which the spec's `Service` lacks. `started`: it has had a session. */
-export interface Known {
+export interface ClientState {
   readonly started: boolean
   /** The xid of the last request that was served. */
   readonly served: number
@@ -22,21 +22,21 @@ export interface Known {
  */
 export function encode(
   after: Service<Watches>,
-  known: readonly Known[],
+  states: readonly ClientState[],
   left: number,
   from: ServiceState,
   before: Service<Watches>,
 ): Omit<ServiceState, 'broken'> {
-  const watchedPaths = new Set(known.flatMap(({ watches }) => watches.map(({ path }) => path)))
+  const watchedPaths = new Set(states.flatMap(({ watches }) => watches.map(({ path }) => path)))
   // Besides the last zxid, only those that setWatches compares are kept: of watched znodes, and of watching clients.
   const order = orderOf([
     after.zxid,
     ...[...after.tree].filter(([path]) => watchedPaths.has(path)).map(([, { mzxid }]) => mzxid),
-    ...known.flatMap(({ watches }, at) =>
+    ...states.flatMap(({ watches }, at) =>
       watches.length === 0 ? [] : [after.sessions.get(sessionOf(at))?.seen ?? 0n],
     ),
   ])
-  const clients = known.map((each, at) => {
+  const clients = states.map((each, at) => {
     const text = from.clients[at]!
     const isWatching = each.watches.length > 0 || read<PlainClient>(text).watches.length > 0
     if (!isWatching && isUntouched(before, after, sessionOf(at))) return text
@@ -71,7 +71,7 @@ function encodeNodes(
 
 function encodeClient(
   after: Service<Watches>,
-  { started, served, watches }: Known,
+  { started, served, watches }: ClientState,
   at: number,
   order: ReadonlyMap<bigint, number>,
 ): PlainClient {

@@ -6,7 +6,7 @@ import type { ToldMessage } from '../../model/model.js'
 import { formatCode, formatError } from '../format-codes.js'
 import { formatRequest } from '../tree/format-tree.js'
 import type { PlainClient, ServiceView } from './plain-state.js'
-import { servedIn, type Taken } from './taken.js'
+import { servedIn, type ServiceTransition } from './taken.js'
 import { formatLetter } from './service-actions.js'
 
 /** The inverse of `connectionOf`: connections 100 to 199 belong to the client with index 0. */
@@ -17,19 +17,19 @@ export const formatOwner = (connection: number): string => `client ${clientOf(co
 export const formatEvent = ({ type, path }: WatcherEvent): string => `${formatCode(EventType, type)} ${path}`
 
 /** The request that a step serves, or else its event. */
-export function formatCause(taken: Taken): string {
-  const served = servedIn(taken)
-  return served === undefined ? taken.event.type : formatRequest(served.request as Operation)
+export function formatCause(transition: ServiceTransition): string {
+  const served = servedIn(transition)
+  return served === undefined ? transition.event.type : formatRequest(served.request as Operation)
 }
 
 /** The messages between clients and the service, which is the last process. */
 export function messagesOf(
-  taken: readonly Taken[],
+  transitions: readonly ServiceTransition[],
   service: number,
 ): { readonly texts: readonly string[]; readonly messages: readonly ToldMessage[] } {
   const texts: string[] = []
   const messages: ToldMessage[] = []
-  for (const { event, after, before } of taken) {
+  for (const { event, after, before } of transitions) {
     if (event.type === 'connect' || event.type === 'request') {
       const text = event.type === 'connect' ? 'connect' : event.request.op
       messages.push({ from: clientOf(event.connection), to: service, text, as: 'sent' })

@@ -8,10 +8,10 @@ import type { Service } from '../../../../spec/service/service-state.js'
 import { treeInvariants, treeStepInvariants } from '../../../../spec/tree/tree-invariants.js'
 import { ErrorCode, type Reply } from '../../../../spec/vocabulary/index.js'
 import type { Invariant } from '../../model/model.js'
-import { type Broken, type Statement, statement, violationsOf } from '../statements.js'
+import { type StepViolation, type Statement, statement, violationsOf } from '../statements.js'
 import { formatError } from '../format-codes.js'
 import { notificationStatements } from './client-watches.js'
-import { listWatches, replyIn, servedIn, type Taken } from './taken.js'
+import { listWatches, replyIn, servedIn, type ServiceTransition } from './taken.js'
 
 /** Display names for the spec's invariants, which report only rule ids. */
 const specNames: Readonly<Record<string, string>> = {
@@ -30,19 +30,19 @@ const specNames: Readonly<Record<string, string>> = {
  * The reply of a step, unless it rightly has no zxid: authentication, an unknown operation, or a missing SASL login (SERVICE-13,
  * SERVICE-34, SERVICE-35, WIRE-58).
  */
-function replyOf(taken: Taken): Reply | undefined {
-  const reply = replyIn(taken.after)
+function replyOf(transition: ServiceTransition): Reply | undefined {
+  const reply = replyIn(transition.after)
   if (reply === undefined || reply.zxid > 0n) return reply
-  const op = servedIn(taken)?.request.op
+  const op = servedIn(transition)?.request.op
   const isTurnedAway =
     reply.err === ErrorCode.Unimplemented || reply.err === ErrorCode.SessionClosedRequireSaslAuth
   return op === 'auth' || op === 'sasl' || isTurnedAway ? undefined : reply
 }
 
 /**
- * `Taken` is a step: `before`, `event`, `after`. A session is `givenUp` once its expiry is decided; `heard` is its last contact.
+ * A session is `givenUp` once its expiry is decided; `heard` is its last contact.
  */
-const stepGuarantees: readonly Invariant<Taken>[] = [
+const stepGuarantees: readonly Invariant<ServiceTransition>[] = [
   {
     rule: 'SERVICE-11',
     name: 'a request that arrives is served in its turn',
@@ -70,9 +70,9 @@ const stepGuarantees: readonly Invariant<Taken>[] = [
   {
     rule: 'SERVICE-21',
     name: 'what fails changes nothing',
-    broken(taken) {
-      const reply = replyOf(taken)
-      if (reply === undefined || taken.before.tree === taken.after.tree) return null
+    broken(transition) {
+      const reply = replyOf(transition)
+      if (reply === undefined || transition.before.tree === transition.after.tree) return null
       const parts = reply.result?.op === 'multi' ? reply.result.results : []
       const err =
         parts.filter((part) => part.op === 'error').find((part) => part.err !== ErrorCode.Ok)?.err ??
@@ -83,21 +83,21 @@ const stepGuarantees: readonly Invariant<Taken>[] = [
   {
     rule: 'SERVICE-24',
     name: 'no client is shown an older state than before',
-    broken(taken) {
-      const reply = replyOf(taken)
-      if (reply === undefined || taken.event.type !== 'serve') return null
-      const { session } = taken.before.connections.get(taken.event.connection)!
-      const seen = taken.before.sessions.get(session)?.seen ?? 0n
+    broken(transition) {
+      const reply = replyOf(transition)
+      if (reply === undefined || transition.event.type !== 'serve') return null
+      const { session } = transition.before.connections.get(transition.event.connection)!
+      const seen = transition.before.sessions.get(session)?.seen ?? 0n
       return reply.zxid < seen ? `shown ${reply.zxid} after ${seen}` : null
     },
   },
   {
     rule: 'SERVICE-25',
     name: 'a read sees every write that was applied',
-    broken(taken) {
-      const { before } = taken
-      const request = servedIn(taken)?.request
-      const reply = replyOf(taken)
+    broken(transition) {
+      const { before } = transition
+      const request = servedIn(transition)?.request
+      const reply = replyOf(transition)
       if (reply === undefined || (request?.op !== 'getData' && request?.op !== 'exists')) return null
       if (reply.err !== ErrorCode.Ok && reply.err !== ErrorCode.NoNode) return null
       const now = before.tree.get(request.path)?.mzxid
@@ -109,11 +109,11 @@ const stepGuarantees: readonly Invariant<Taken>[] = [
   {
     rule: 'SERVICE-30',
     name: 'a reply carries the zxid of the last write',
-    broken(taken) {
-      const reply = replyOf(taken)
-      return reply === undefined || reply.zxid === taken.after.zxid
+    broken(transition) {
+      const reply = replyOf(transition)
+      return reply === undefined || reply.zxid === transition.after.zxid
         ? null
-        : `the reply carries ${reply.zxid}, and the last write is ${taken.after.zxid}`
+        : `the reply carries ${reply.zxid}, and the last write is ${transition.after.zxid}`
     },
   },
   {
@@ -195,15 +195,15 @@ export const statements: readonly Statement[] = [
 ]
 
 /** The violations that show in a single step. */
-export function brokenGuarantees(taken: Taken): readonly Broken[] {
-  const { before, event, after } = taken
-  const broken: Broken[] = []
+export function brokenGuarantees(transition: ServiceTransition): readonly StepViolation[] {
+  const { before, event, after } = transition
+  const violations: StepViolation[] = []
   const byRule = [...invariants(after), ...stepInvariants(before, event, after)]
-  for (const { rule, found } of byRule) broken.push({ rule, name: specNames[rule]!, found })
+  for (const { rule, found } of byRule) violations.push({ rule, name: specNames[rule]!, found })
   if (after.tree !== before.tree) {
     const { tree, settings, zxid } = after
     const found = () => [...tree.keys()].join(' ')
-    broken.push(
+    violations.push(
       ...violationsOf(treeInvariants, found, tree, settings),
       ...violationsOf(
         ofWrites,
@@ -215,8 +215,8 @@ export function brokenGuarantees(taken: Taken): readonly Broken[] {
     )
   }
   for (const guarantee of stepGuarantees) {
-    const found = guarantee.broken(taken)
-    if (found !== null) broken.push({ rule: guarantee.rule, name: guarantee.name, found })
+    const found = guarantee.broken(transition)
+    if (found !== null) violations.push({ rule: guarantee.rule, name: guarantee.name, found })
   }
-  return broken
+  return violations
 }

@@ -7,12 +7,12 @@ import { ErrorCode, EventType, type Request } from '../../../../spec/vocabulary/
 import { modeIn, tableIn, type Watches } from '../../../../spec/watcher/watch-tables.js'
 import { dropInvariants } from '../../../../spec/watcher/watcher-invariants.js'
 import type { Fired } from '../../../../spec/watcher/watcher-model.js'
-import { type Broken, type Statement, statement, violationsOf } from '../statements.js'
+import { type StepViolation, type Statement, statement, violationsOf } from '../statements.js'
 import { formatEvent, formatOwner } from './format-service.js'
-import { listWatches, notificationsIn, replyIn, servedIn, type Taken } from './taken.js'
+import { listWatches, notificationsIn, replyIn, servedIn, type ServiceTransition } from './taken.js'
 
 /** The variant's machines decide which watches fire, and who may read. They are compared with the spec's elsewhere. */
-type Watching = Pick<Submodels<unknown>, 'watch' | 'fire' | 'mayHear'>
+type WatchSubmodels = Pick<Submodels<unknown>, 'watch' | 'fire' | 'mayHear'>
 
 const notified: Readonly<Record<Change['type'], Statement>> = {
   created: statement('WATCHER-30', 'a creation notifies its watchers'),
@@ -50,41 +50,44 @@ export const isSameNotification = (a: Fired, b: Fired): boolean =>
  * a step without a change is left to {@link checkWithoutChanges}.
  */
 export function checkNotifications(
-  taken: Taken,
+  transition: ServiceTransition,
   changes: readonly ZnodeChange[],
-  watching: Watching,
+  submodels: WatchSubmodels,
   hasContracts: boolean,
-): readonly Broken[] {
-  const sent = notificationsIn(taken.after)
+): readonly StepViolation[] {
+  const sent = notificationsIn(transition.after)
   if (changes.length + sent.length === 0 && hasContracts) return []
-  const disclosed = findDisclosed(taken, sent, watching)
+  const disclosed = findDisclosed(transition, sent, submodels)
   if (changes.length === 0 && hasContracts) return disclosed
-  const lost = findLost(taken, changes, sent, watching)
+  const lost = findLost(transition, changes, sent, submodels)
   // The parts of a multi can undo or repeat each other, so the trees don't show all its changes.
-  if (servedIn(taken)?.request.op === 'multi') return [...lost, ...disclosed]
+  if (servedIn(transition)?.request.op === 'multi') return [...lost, ...disclosed]
   return [
     ...lost,
     ...disclosed,
-    ...findSurplus(taken, changes, sent, watching),
-    ...findWrongWatches(taken, changes, watching),
+    ...findSurplus(transition, changes, sent, submodels),
+    ...findWrongWatches(transition, changes, submodels),
   ]
 }
 
 /** A step that changes no znode drops no watch, and notifies only of the changes that a client has missed. */
-export function checkWithoutChanges(taken: Taken, watching: Watching): readonly Broken[] {
-  const isMissed = servedIn(taken)?.request.op.startsWith('setWatches') === true
+export function checkWithoutChanges(
+  transition: ServiceTransition,
+  submodels: WatchSubmodels,
+): readonly StepViolation[] {
+  const isMissed = servedIn(transition)?.request.op.startsWith('setWatches') === true
   return [
-    ...(isMissed ? [] : findSurplus(taken, [], notificationsIn(taken.after), watching)),
-    ...findDropped(taken, [], watching),
+    ...(isMissed ? [] : findSurplus(transition, [], notificationsIn(transition.after), submodels)),
+    ...findDropped(transition, [], submodels),
   ]
 }
 
 function findLost(
-  { before, event: cause }: Taken,
+  { before, event: cause }: ServiceTransition,
   changes: readonly ZnodeChange[],
   sent: readonly Fired[],
-  { fire, mayHear }: Watching,
-): readonly Broken[] {
+  { fire, mayHear }: WatchSubmodels,
+): readonly StepViolation[] {
   const { settings, connections } = before
   const lost = cause.type === 'disconnect' ? cause.connection : undefined
   /** Another event of the step can have used up a one-shot watch. */
@@ -114,9 +117,13 @@ function findLost(
   )
 }
 
-function findDisclosed(taken: Taken, sent: readonly Fired[], { mayHear }: Watching): readonly Broken[] {
-  const { before, after } = taken
-  const isMissed = servedIn(taken)?.request.op.startsWith('setWatches') === true
+function findDisclosed(
+  transition: ServiceTransition,
+  sent: readonly Fired[],
+  { mayHear }: WatchSubmodels,
+): readonly StepViolation[] {
+  const { before, after } = transition
+  const isMissed = servedIn(transition)?.request.op.startsWith('setWatches') === true
   if (isMissed && before.settings.missedNeedsRead !== true) return []
   const isUnreadable = ({ connection, event: { path } }: Fired): boolean => {
     const { identities = [] } = after.connections.get(connection) ?? {}
@@ -132,11 +139,11 @@ function findDisclosed(taken: Taken, sent: readonly Fired[], { mayHear }: Watchi
 }
 
 function findSurplus(
-  { before, after }: Taken,
+  { before, after }: ServiceTransition,
   changes: readonly Change[],
   sent: readonly Fired[],
-  { fire }: Watching,
-): readonly Broken[] {
+  { fire }: WatchSubmodels,
+): readonly StepViolation[] {
   // A request that creates a znode can write it too.
   const writes = changes
     .filter(({ type, path }) => type === 'created' && after.tree.get(path)!.version > 0)
@@ -158,7 +165,7 @@ function findSurplus(
 const fireAll = (
   { watches, connections, settings }: Service,
   changes: readonly ZnodeChange[],
-  { fire, mayHear }: Watching,
+  { fire, mayHear }: WatchSubmodels,
 ) =>
   changes.reduce(
     (left, change) =>
@@ -169,17 +176,17 @@ const fireAll = (
 
 /** Reports silently dropped watches: the watch machines say that a client still has them, but the server's tables lack them. */
 export function findDropped(
-  taken: Taken,
+  transition: ServiceTransition,
   changes: readonly ZnodeChange[],
-  watching: Watching,
-): readonly Broken[] {
-  const { before, event, after } = taken
-  const request = servedIn(taken)?.request as Request | undefined
+  submodels: WatchSubmodels,
+): readonly StepViolation[] {
+  const { before, event, after } = transition
+  const request = servedIn(transition)?.request as Request | undefined
   const err = replyIn(after)?.err
-  let record = fireAll(before, changes, watching)
-  const mayRead = mayHearMissed(before, watching)
+  let record = fireAll(before, changes, submodels)
+  const mayRead = mayHearMissed(before, submodels)
   if (event.type === 'serve' && request && err !== undefined && (err === ErrorCode.Ok || 'watch' in request))
-    record = watching.watch(
+    record = submodels.watch(
       record,
       event.connection,
       request,
@@ -212,11 +219,11 @@ export function findDropped(
 }
 
 function findWrongWatches(
-  { before, event, after }: Taken,
+  { before, event, after }: ServiceTransition,
   changes: readonly ZnodeChange[],
-  watching: Watching,
-): readonly Broken[] {
-  const expected = fireAll(before, changes, watching)
+  submodels: WatchSubmodels,
+): readonly StepViolation[] {
+  const expected = fireAll(before, changes, submodels)
   if (expected === after.watches) return []
   // A request that changes no znode may be about its client's own watches.
   const own = changes.length === 0 && event.type === 'serve' ? event.connection : undefined

@@ -4,17 +4,17 @@ import type { Operation, Step } from '../../../../spec/variants/step-invariants.
 import type { Variant } from '../../../../spec/variants/variant.js'
 import type { Watches } from '../../../../spec/watcher/watcher-model.js'
 import type { Invariant } from '../../model/model.js'
-import { notificationsIn, replyIn, servedIn, type Taken } from './taken.js'
+import { notificationsIn, replyIn, servedIn, type ServiceTransition } from './taken.js'
 
 /** Its step invariants, and its invariants of the tree. */
 export function ownStepInvariants({
   stepInvariants = [],
   invariants = [],
-}: Partial<Variant> = {}): readonly Invariant<Taken>[] {
+}: Partial<Variant> = {}): readonly Invariant<ServiceTransition>[] {
   const ofSteps = stepInvariants.map((own) => ({
     ...own,
-    broken(taken: Taken) {
-      const step = toStep(taken)
+    broken(transition: ServiceTransition) {
+      const step = toStep(transition)
       return own.model === 'service'
         ? own.broken(step)
         : own.broken({ ...step, before: step.before.tree, after: step.after.tree })
@@ -22,13 +22,16 @@ export function ownStepInvariants({
   }))
   const ofTrees = invariants
     .filter((own) => own.model === 'tree')
-    .map((own) => ({ ...own, broken: ({ after }: Taken) => own.broken(after.tree, after.settings) }))
+    .map((own) => ({
+      ...own,
+      broken: ({ after }: ServiceTransition) => own.broken(after.tree, after.settings),
+    }))
   return [...ofSteps, ...ofTrees]
 }
 
-function toStep(taken: Taken): Step<Service<Watches>> {
-  const { request, by } = servedIn(taken) ?? {}
-  const [before, after] = [taken.before as Service<Watches>, taken.after as Service<Watches>]
+function toStep(transition: ServiceTransition): Step<Service<Watches>> {
+  const { request, by } = servedIn(transition) ?? {}
+  const [before, after] = [transition.before as Service<Watches>, transition.after as Service<Watches>]
   const notifications = notificationsIn(after).map(({ connection, event: { type, path } }) => ({
     session: after.connections.get(connection)!.session,
     type,

@@ -6,8 +6,8 @@ import type { Change, Settings, Tree } from '../../../../spec/tree/tree-types.js
 import { ErrorCode, type Id, Perms, type Reply, type SessionId } from '../../../../spec/vocabulary/index.js'
 import { isSameValue } from '../../../core/machine/same-value.js'
 import { formatAcl, formatPerms } from '../format-codes.js'
-import { type Broken, statement } from '../statements.js'
-import type { Served } from './taken.js'
+import { type StepViolation, statement } from '../statements.js'
+import type { ServedRequest } from './taken.js'
 
 const needs = {
   creates: { perms: Perms.CREATE, ...statement('TREE-36', 'a creation needs CREATE on the parent') },
@@ -40,10 +40,10 @@ export type Access = readonly [does: keyof typeof needs, path: string, guardedBy
 /** Reports each access that the ACLs don't allow to the client `by`. @param settings may select a variant's permission check */
 export function checkPermissions(
   { before, after }: TreeStep,
-  { request, by }: Served,
+  { request, by }: ServedRequest,
   accesses: readonly Access[],
   settings: Settings,
-): readonly Broken[] {
+): readonly StepViolation[] {
   return accesses.flatMap(([does, path, guardedBy]) => {
     const { perms, rule, name } = needs[does]
     const [was, is] = [before.tree.get(guardedBy), after.tree.get(guardedBy)]
@@ -58,7 +58,7 @@ export function checkPermissions(
 /** Derives the write accesses of a request from its effect on the tree. */
 export function findWrites(
   { before, after }: TreeStep,
-  { request, by }: Served,
+  { request, by }: ServedRequest,
   changes: readonly Change[],
 ): readonly Access[] {
   if (before.tree === after.tree) return []
@@ -95,7 +95,7 @@ export function findWrites(
  */
 export function findReads(
   { before, after }: TreeStep,
-  { request, by }: Served,
+  { request, by }: ServedRequest,
   reply: Pick<Reply, 'err' | 'result'> | undefined,
   isRead: boolean,
 ): readonly Access[] {
@@ -132,7 +132,7 @@ const ownsBelow = (tree: Tree, path: string, session: SessionId): boolean =>
   [...tree].some(([other, { ephemeralOwner }]) => ephemeralOwner === session && other.startsWith(`${path}/`))
 
 /** The new data of the znodes that the client may read. */
-const readableWrites = ({ before, after }: TreeStep, { identities }: Served['by']) =>
+const readableWrites = ({ before, after }: TreeStep, { identities }: ServedRequest['by']) =>
   [...after.tree]
     .filter(([path, { data }]) => !isSameValue(data, before.tree.get(path)?.data))
     .filter(([, { acl }]) => permits(acl, Perms.READ, identities, before.settings))

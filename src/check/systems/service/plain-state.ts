@@ -6,7 +6,7 @@ import { emptyTree } from '../../../../spec/tree/tree-model.js'
 import type { Settings } from '../../../../spec/tree/tree-types.js'
 import { passwordOf } from '../../../../spec/session/password.js'
 import type { Bytes, SessionId } from '../../../../spec/vocabulary/index.js'
-import type { Broken } from '../statements.js'
+import type { StepViolation } from '../statements.js'
 import type { ClientWatch } from './client-watches.js'
 
 /** A znode except `/`, `/zookeeper` and the nodes below the latter. */
@@ -20,8 +20,7 @@ export interface PlainNode {
   readonly mzxid: number
 }
 
-/** A request that waits. */
-export interface PlainWaiting {
+export interface PlainPendingRequest {
   /** The rank of its xid: 0 is the last served request. */
   readonly xid: number
   /** The request's index in `clientRequests`, the model's input alphabet, or the constant `setWatches`. */
@@ -32,7 +31,7 @@ export interface PlainWaiting {
 /** An open connection, or one with waiting requests. */
 export interface PlainConnection {
   readonly isOpen: boolean
-  readonly waiting: readonly PlainWaiting[]
+  readonly waiting: readonly PlainPendingRequest[]
   /** The watches that the service has for it. */
   readonly watched: readonly string[]
 }
@@ -56,7 +55,7 @@ export interface ServiceView {
   readonly clients: readonly PlainClient[]
   /** The remaining requests of all clients together. */
   readonly left: number
-  readonly broken: readonly Broken[]
+  readonly broken: readonly StepViolation[]
 }
 
 /** The stored state. Its parts are JSON texts, which can be compared fast. */
@@ -65,7 +64,7 @@ export interface ServiceState {
   readonly zxid: number
   readonly clients: readonly string[]
   readonly left: number
-  readonly broken: readonly Broken[]
+  readonly broken: readonly StepViolation[]
 }
 
 /** Caches parsed texts. */

@@ -4,7 +4,7 @@
  */
 import type { Service } from '../../../../spec/service/service-state.js'
 import type { Watches } from '../../../../spec/watcher/watcher-model.js'
-import type { Told } from '../../model/model.js'
+import type { StepDescription } from '../../model/model.js'
 import { byKey } from '../../values/canonical.js'
 import {
   isOpen,
@@ -18,7 +18,7 @@ import {
 import { container, node } from './client-requests.js'
 import { allWatched, inOrder } from './guarantees.js'
 import { decode } from './decode-service.js'
-import { encode, watchedBy, type Known } from './encode-service.js'
+import { encode, watchedBy, type ClientState } from './encode-service.js'
 import {
   kept,
   sessionOf,
@@ -32,8 +32,8 @@ import {
 import { formatService, messagesOf } from './format-service.js'
 import { followWatches } from './client-watches.js'
 import type { CheckedService } from './checked-service.js'
-import type { Taken } from './taken.js'
-import type { Broken } from '../statements.js'
+import type { ServiceTransition } from './taken.js'
+import type { StepViolation } from '../statements.js'
 
 interface Bounds {
   readonly sessions: number
@@ -44,7 +44,7 @@ interface Bounds {
 /** The outcome of an action before clients are sorted; null if the spec doesn't allow it. */
 interface Outcome {
   readonly state: ServiceState
-  readonly taken: readonly Taken[]
+  readonly taken: readonly ServiceTransition[]
   readonly rules: readonly string[]
 }
 
@@ -118,7 +118,7 @@ export function queueRuns(checked: CheckedService, { sessions, requests, symmetr
       const over = clients.filter(({ session }) => session === 'over').length
       return requests - left >= asked && isAnswered && (isChanged || requests === 0) && over >= served
     },
-    tell(before: ServiceState, action: ServiceAction): Told {
+    tell(before: ServiceState, action: ServiceAction): StepDescription {
       const { state, taken, rules } = outcomeOf(before, action)
       const places = symmetry ? canonicalPlaces(state) : []
       const moved = places.flatMap((from, to) => (from === to ? [] : [`${from + 1} is called ${to + 1}`]))
@@ -159,14 +159,14 @@ function tryAction(
   decoded: Service<Watches>,
 ): Outcome | null {
   let before = action.kind === 'giveUp' && action.isSilent ? decode(state, action.client) : decoded
-  let known: readonly Known[] = state.clients.map(({ session, watches }) => ({
+  let states: readonly ClientState[] = state.clients.map(({ session, watches }) => ({
     started: session !== 'none',
     served: 0,
     watches,
   }))
-  const taken: Taken[] = []
+  const taken: ServiceTransition[] = []
   const rules = new Set<string>()
-  const broken: Broken[] = []
+  const broken: StepViolation[] = []
   for (const event of eventsOf(state, action)) {
     if (event.type === 'request' && !isOpen(before, event.connection) && taken.length > 0) break
     const now = checked.step(before, event)
@@ -175,42 +175,47 @@ function tryAction(
     taken.push(now)
     after.rules.forEach((rule) => rules.add(rule))
     broken.push(...now.broken)
-    known = known.map((each, client) => advance(each, now, client, broken))
+    states = states.map((each, client) => advance(each, now, client, broken))
     before = after as Service<Watches>
   }
-  broken.push(...unwatched(before, known))
+  broken.push(...unwatched(before, states))
   const left = state.left - (action.kind === 'request' ? 1 : 0)
   return {
-    state: { ...encode(before, known, left, from, taken[0]!.before as Service<Watches>), broken },
+    state: { ...encode(before, states, left, from, taken[0]!.before as Service<Watches>), broken },
     taken,
     rules: [...rules],
   }
 }
 
 /** What a client knows after a step; adds what it finds broken. */
-function advance(known: Known, taken: Taken, client: number, broken: Broken[]): Known {
-  const { before, after } = taken
+function advance(
+  state: ClientState,
+  transition: ServiceTransition,
+  client: number,
+  violations: StepViolation[],
+): ClientState {
+  const { before, after } = transition
   const id = sessionOf(client)
   const isOwn = (connection: number) =>
     (after.connections.get(connection) ?? before.connections.get(connection))?.session === id
-  const followed = followWatches(known.watches, taken, isOwn)
-  broken.push(...followed.complaints)
-  const started = known.started || after.sessions.has(id)
-  return { started, served: servedBy(known.served, taken, isOwn, broken), watches: followed.watches }
+  const followed = followWatches(state.watches, transition, isOwn)
+  violations.push(...followed.complaints)
+  const started = state.started || after.sessions.has(id)
+  return { started, served: servedBy(state.served, transition, isOwn, violations), watches: followed.watches }
 }
 
 /** Updates the highest xid served for a client. Reports a request with a lower xid that still takes effect as a write. */
 function servedBy(
   served: number,
-  { before, event, after }: Taken,
+  { before, event, after }: ServiceTransition,
   isOwn: (connection: number) => boolean,
-  broken: Broken[],
+  violations: StepViolation[],
 ): number {
   if (event.type !== 'serve' || !isOwn(event.connection)) return served
   const { xid, request } = before.connections.get(event.connection)!.waiting[0]!
   if (request.op === 'setWatches') return served
   if (xid < served && after.zxid !== before.zxid)
-    broken.push({
+    violations.push({
       ...inOrder,
       found: `connection ${event.connection}'s request came before one that has taken effect already`,
     })
@@ -218,21 +223,21 @@ function servedBy(
 }
 
 /** Checks that the service has exactly the watches that each client expects, or none while its setWatches is still queued. */
-function unwatched(service: Service<Watches>, known: readonly Known[]): readonly Broken[] {
-  const broken: Broken[] = []
+function unwatched(service: Service<Watches>, states: readonly ClientState[]): readonly StepViolation[] {
+  const violations: StepViolation[] = []
   for (const { id, life, session, waiting } of service.connections.values()) {
     if (life !== 'open') continue
     const isNew = waiting.some(({ request }) => request.op === 'setWatches')
-    const { watches } = known[Number(session) - 1]!
+    const { watches } = states[Number(session) - 1]!
     const expected = isNew ? [] : watches.map(({ path }) => path)
     const watched = watchedBy(service.watches.data, id)
     if (watched.join() !== expected.join())
-      broken.push({
+      violations.push({
         ...allWatched,
         found: `connection ${id} watches ${expected.join(' ') || 'nothing'}, and the service watches ${watched.join(' ') || 'nothing'} for it`,
       })
   }
-  return broken
+  return violations
 }
 
 // Clients are interchangeable, so states that differ only in their names are one: the one with sorted clients.

@@ -2,10 +2,10 @@
 import { connectionInvariants } from '../../../../spec/service/connection-invariants.js'
 import { lifetimeInvariants } from '../../../../spec/service/lifetime-invariants.js'
 import type { Evaluate } from '../../../../spec/tree/tree-types.js'
-import { type Broken, type Statement, violationsOf } from '../statements.js'
+import { type StepViolation, type Statement, violationsOf } from '../statements.js'
 import { checkRequestContracts, requestContracts } from '../tree/request-contracts.js'
 import { formatCause, formatOutput } from './format-service.js'
-import { replyIn, servedIn, type Taken } from './taken.js'
+import { replyIn, servedIn, type ServiceTransition } from './taken.js'
 
 export const serviceContracts: readonly Statement[] = [
   ...connectionInvariants,
@@ -14,14 +14,17 @@ export const serviceContracts: readonly Statement[] = [
 ]
 
 /** @param evaluate answers the parts of a multi one by one */
-export function checkServiceContracts(taken: Taken, evaluate: Evaluate): readonly Broken[] {
-  const { before, event, after } = taken
-  const broken = [
-    ...violationsOf(connectionInvariants, () => formatOutputs(taken), taken),
-    ...violationsOf(lifetimeInvariants, () => formatDeletions(taken), taken),
+export function checkServiceContracts(
+  transition: ServiceTransition,
+  evaluate: Evaluate,
+): readonly StepViolation[] {
+  const { before, event, after } = transition
+  const violations = [
+    ...violationsOf(connectionInvariants, () => formatOutputs(transition), transition),
+    ...violationsOf(lifetimeInvariants, () => formatDeletions(transition), transition),
   ]
-  const [served, reply] = [servedIn(taken), replyIn(after)]
-  if (served === undefined || reply === undefined || served.request.op === 'malformed') return broken
+  const [served, reply] = [servedIn(transition), replyIn(after)]
+  if (served === undefined || reply === undefined || served.request.op === 'malformed') return violations
   const answered = {
     before: before.tree,
     request: served.request,
@@ -32,15 +35,15 @@ export function checkServiceContracts(taken: Taken, evaluate: Evaluate): readonl
     result: reply.result,
     after: after.tree,
   }
-  return [...broken, ...checkRequestContracts(answered, evaluate)]
+  return [...violations, ...checkRequestContracts(answered, evaluate)]
 }
 
-const formatOutputs = (taken: Taken): string =>
-  `after ${formatCause(taken)}, the service sends: ${taken.after.outputs.map((output) => formatOutput(output).short).join(', ') || 'nothing'}`
+const formatOutputs = (transition: ServiceTransition): string =>
+  `after ${formatCause(transition)}, the service sends: ${transition.after.outputs.map((output) => formatOutput(output).short).join(', ') || 'nothing'}`
 
-function formatDeletions(taken: Taken): string {
-  const deleted = [...taken.before.tree]
-    .filter(([path]) => !taken.after.tree.has(path))
-    .map(([path, { mtime }]) => `${path} (written ${taken.event.now - mtime} ms ago)`)
-  return `${formatCause(taken)} deletes ${deleted.join(', ') || 'nothing'}`
+function formatDeletions(transition: ServiceTransition): string {
+  const deleted = [...transition.before.tree]
+    .filter(([path]) => !transition.after.tree.has(path))
+    .map(([path, { mtime }]) => `${path} (written ${transition.event.now - mtime} ms ago)`)
+  return `${formatCause(transition)} deletes ${deleted.join(', ') || 'nothing'}`
 }

@@ -9,11 +9,11 @@ import { ErrorCode, EventType, type Request } from '../../../../spec/vocabulary/
 import type { Fired } from '../../../../spec/watcher/watcher-model.js'
 import { isSameValue } from '../../../core/machine/same-value.js'
 import { formatCode } from '../format-codes.js'
-import { type Broken, comparison, differs } from '../statements.js'
+import { type StepViolation, comparison, differs } from '../statements.js'
 import { treeDifferences } from '../tree/tree-differences.js'
 import { formatCause, formatOutput } from './format-service.js'
 import { isSameNotification, ruleOfEvent } from './notifications.js'
-import { notificationsIn, replyIn, servedIn, type ServiceStep, type Taken } from './taken.js'
+import { notificationsIn, replyIn, servedIn, type ServiceStep, type ServiceTransition } from './taken.js'
 
 export const sameStep = comparison('SERVICE-10', 'serve clients alike')
 
@@ -45,14 +45,20 @@ export interface Sides {
 }
 
 /** @param expected the spec's state after the event; null if the spec doesn't allow it */
-export function serviceDifferences(taken: Taken, expected: Service | null, sides: Sides): readonly Broken[] {
-  const { after } = taken
+export function serviceDifferences(
+  transition: ServiceTransition,
+  expected: Service | null,
+  sides: Sides,
+): readonly StepViolation[] {
+  const { after } = transition
   if (expected === null)
-    return [differ(taken, 'a step', 'no step', [...rulesOfReaping(taken), ...after.rules.slice(0, 1)])]
-  const differences = [...inAnswer(taken, expected, sides)]
+    return [
+      differ(transition, 'a step', 'no step', [...rulesOfReaping(transition), ...after.rules.slice(0, 1)]),
+    ]
+  const differences = [...inAnswer(transition, expected, sides)]
   const compare = (part: string, of: (service: Service) => unknown, rules: readonly string[]) => {
     if (!isSameValue(of(after), of(expected)))
-      differences.push(differ(taken, `other ${part}`, `the usual ${part}`, rules))
+      differences.push(differ(transition, `other ${part}`, `the usual ${part}`, rules))
   }
   const ofService = expected.rules.filter(
     (rule) => !isWatchRule(rule) && (!isTreeRule(rule) || rule === 'TREE-85'),
@@ -62,33 +68,33 @@ export function serviceDifferences(taken: Taken, expected: Service | null, sides
   compare('connections', connectionsOf, ofService)
   // Another outcome fires and sets other watches; `notifications.ts` checks those.
   if (!isSameValue(outcomeOf(after), outcomeOf(expected))) return differences
-  const notifications = inNotifications(taken, expected)
-  const ofWatches = [...expected.rules.filter(isWatchRule), ...rulesOfLists(taken)]
+  const notifications = inNotifications(transition, expected)
+  const ofWatches = [...expected.rules.filter(isWatchRule), ...rulesOfLists(transition)]
   compare('watches', ({ watches }) => watches, ofWatches.length > 0 ? ofWatches : expected.rules)
   return [...notifications, ...differences]
 }
 
 /** The variant takes no step where the spec takes this one. */
-export const refusedStep = (bySpec: Taken): Broken =>
+export const refusedStep = (bySpec: ServiceTransition): StepViolation =>
   differ(bySpec, 'no step', 'a step', [...rulesOfReaping(bySpec), ...bySpec.after.rules])
 
-const rulesOfReaping = ({ before, event }: Taken): readonly string[] =>
+const rulesOfReaping = ({ before, event }: ServiceTransition): readonly string[] =>
   event.type === 'reap' ? [findReapingRule(before, event.path)] : []
 
 /** @param refusing the rules by which the variant refuses a request that the spec serves */
 function differ(
-  taken: Taken,
+  transition: ServiceTransition,
   variant: string,
   spec: string,
   rules: readonly string[],
   refusing: readonly string[] = [],
-): Broken {
+): StepViolation {
   // Users are advised to list the first rule in `replaces`. The SERVICE rules would excuse the most, so they come last.
   const narrowFirst = [...new Set([...rules.filter((rule) => !rule.startsWith('SERVICE-')), ...rules])]
   const difference = {
     variant: { outcome: variant, rules: refusing },
     spec: { outcome: spec, rules: narrowFirst },
-    example: formatCause(taken),
+    example: formatCause(transition),
   }
   return differs(sameStep, difference, [...narrowFirst, ...refusing])
 }
@@ -119,11 +125,11 @@ const connectionsOf = ({ connections }: Service) =>
 const answersOf = ({ outputs }: Service) => outputs.filter(({ type }) => type !== 'notification')
 const outcomeOf = (service: Service) => [service.tree, replyIn(service)?.err, answersOf(service).length]
 
-function inAnswer(taken: Taken, expected: Service, sides: Sides): readonly Broken[] {
-  const { after } = taken
+function inAnswer(transition: ServiceTransition, expected: Service, sides: Sides): readonly StepViolation[] {
+  const { after } = transition
   const isSameTree = isSameValue(after.tree, expected.tree)
   if (isSameTree && isSameValue(answersOf(after), answersOf(expected))) return []
-  const byTree = expected.rules.some(isTreeRule) ? inTreeRequest(taken, sides) : []
+  const byTree = expected.rules.some(isTreeRule) ? inTreeRequest(transition, sides) : []
   if (byTree.length > 0) return byTree
   const format = (service: Service) =>
     answersOf(service)
@@ -135,7 +141,7 @@ function inAnswer(taken: Taken, expected: Service, sides: Sides): readonly Broke
   const isRefused = Boolean(replyIn(after)?.err) && replyIn(expected)?.err === ErrorCode.Ok
   return [
     differ(
-      taken,
+      transition,
       own + detail,
       usual,
       rules.length > 0 ? rules : expected.rules,
@@ -145,10 +151,11 @@ function inAnswer(taken: Taken, expected: Service, sides: Sides): readonly Broke
 }
 
 /** Adapts both services to the tree's `Evaluate`, so that a difference gets the same rules as in the model `tree`. */
-function inTreeRequest(taken: Taken, sides: Sides): readonly Broken[] {
-  const { before, event } = taken
-  const served = servedIn(taken)
-  if (event.type !== 'serve' || served === undefined || served.request.op === 'closeSession') return []
+function inTreeRequest(transition: ServiceTransition, sides: Sides): readonly StepViolation[] {
+  const { before, event } = transition
+  const servedRequest = servedIn(transition)
+  if (event.type !== 'serve' || servedRequest === undefined || servedRequest.request.op === 'closeSession')
+    return []
   const from = before.connections.get(event.connection)!
   const evaluateBy =
     (step: ServiceStep): Evaluate =>
@@ -167,41 +174,41 @@ function inTreeRequest(taken: Taken, sides: Sides): readonly Broken[] {
   const [variant, spec] = [evaluateBy(sides.variant), evaluateBy(sides.spec)]
   const asked: Parameters<Evaluate> = [
     before.tree,
-    served.request as Request,
-    served.by,
+    servedRequest.request as Request,
+    servedRequest.by,
     { zxid: before.zxid + 1n, now: event.now },
     before.settings,
   ]
-  return treeDifferences({ variant, spec }, asked, variant(...asked), () => formatCause(taken))
+  return treeDifferences({ variant, spec }, asked, variant(...asked), () => formatCause(transition))
 }
 
-function inNotifications(taken: Taken, expected: Service): readonly Broken[] {
+function inNotifications(transition: ServiceTransition, expected: Service): readonly StepViolation[] {
   // WATCHER-38: the order among connections is open.
   const framesOf = ({ outputs }: Service) =>
     outputs.filter((output) => output.type === 'notification').sort((a, b) => a.connection - b.connection)
-  const [ownFrames, usualFrames] = [framesOf(taken.after), framesOf(expected)]
+  const [ownFrames, usualFrames] = [framesOf(transition.after), framesOf(expected)]
   if (isSameValue(ownFrames, usualFrames)) return []
-  const [own, usual] = [notificationsIn(taken.after), notificationsIn(expected)]
+  const [own, usual] = [notificationsIn(transition.after), notificationsIn(expected)]
   const nameOf = ({ event }: Fired) => formatCode(EventType, event.type)
   const rulesOf = ({ event }: Fired, isLost: boolean): readonly string[] => {
     // WATCHER-64 demands no notification, so it can't excuse a lost one.
-    const ofLists = rulesOfLists(taken, event.path).filter((rule) => !isLost || rule !== 'WATCHER-64')
+    const ofLists = rulesOfLists(transition, event.path).filter((rule) => !isLost || rule !== 'WATCHER-64')
     if (ofLists.length > 0) return ofLists
     return [ruleOfEvent(event.type), ...(isLost ? [] : ['WATCHER-34', ...expected.rules.slice(-1)])]
   }
   const differences = [
     ...subtract(usual, own).map((lost) =>
-      differ(taken, 'no notification', nameOf(lost), rulesOf(lost, true)),
+      differ(transition, 'no notification', nameOf(lost), rulesOf(lost, true)),
     ),
     ...subtract(own, usual).map((added) =>
-      differ(taken, nameOf(added), 'no notification', rulesOf(added, false)),
+      differ(transition, nameOf(added), 'no notification', rulesOf(added, false)),
     ),
   ]
   if (differences.length > 0) return differences
   const isReordered = ownFrames.every((frame) => usualFrames.some((other) => isSameValue(frame, other)))
   return isReordered
-    ? [differ(taken, 'notifications in another order', 'the order of the changes', ['WATCHER-42'])]
-    : [differ(taken, 'notifications with another zxid or state', 'the usual ones', ['WATCHER-37'])]
+    ? [differ(transition, 'notifications in another order', 'the order of the changes', ['WATCHER-42'])]
+    : [differ(transition, 'notifications with another zxid or state', 'the usual ones', ['WATCHER-37'])]
 }
 
 /** Each of `removed` cancels one equal notification. */
@@ -215,8 +222,8 @@ function subtract(all: readonly Fired[], removed: readonly Fired[]): readonly Fi
 }
 
 /** For `setWatches`: the rules of its lists that cover a path, or any path. */
-function rulesOfLists(taken: Taken, path?: string): readonly string[] {
-  const request = servedIn(taken)?.request
+function rulesOfLists(transition: ServiceTransition, path?: string): readonly string[] {
+  const request = servedIn(transition)?.request
   if (request?.op !== 'setWatches' && request?.op !== 'setWatches2') return []
   const has = (list: readonly string[]) => list.some((each) => path === undefined || each === path)
   const covers = {

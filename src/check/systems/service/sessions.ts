@@ -6,20 +6,20 @@ import {
   sessionStepInvariants,
 } from '../../../../spec/session/session-invariants.js'
 import { endOfTick } from '../../../../spec/session/timeouts.js'
-import { type Broken, violationsOf } from '../statements.js'
+import { type StepViolation, violationsOf } from '../statements.js'
 import { formatCause } from './format-service.js'
-import { servedIn, type Taken } from './taken.js'
+import { servedIn, type ServiceTransition } from './taken.js'
 
 export const sessionStatements = [...sessionInvariants, ...sessionStepInvariants]
 
-export function checkSessions(taken: Taken): readonly Broken[] {
-  const { before, event, after } = taken
+export function checkSessions(transition: ServiceTransition): readonly StepViolation[] {
+  const { before, event, after } = transition
   const changed = [...after.sessions.values()].filter((each) =>
     hasChanged(before.sessions.get(each.id), each),
   )
   if (changed.length === 0) return []
   const found = () =>
-    `after ${formatCause(taken)}, ${changed.map((each) => formatSession(each, event.now)).join('; ')}`
+    `after ${formatCause(transition)}, ${changed.map((each) => formatSession(each, event.now)).join('; ')}`
   const ids = changed.map(({ id }) => id)
   const [was, is] = [sessionsOf(before, ids), sessionsOf(after, ids)]
   const heardBefore = new Map(ids.map((id) => [id, before.sessions.get(id)?.heard ?? event.now]))
@@ -28,7 +28,7 @@ export function checkSessions(taken: Taken): readonly Broken[] {
     changed.map(({ id, heard }) => [id, heard === heardBefore.get(id) ? heard : event.now]),
   )
   // Only closeSession may end a session before its timeout. Any other step is checked like an expiry.
-  const cause = servedIn(taken)?.request.op === 'closeSession' ? 'other' : 'expiry'
+  const cause = servedIn(transition)?.request.op === 'closeSession' ? 'other' : 'expiry'
   return [
     ...violationsOf(sessionInvariants, found, is, after.settings, heard),
     ...violationsOf(sessionStepInvariants, found, was, is, event.now, cause, heardBefore),

@@ -7,7 +7,7 @@ import type { Reply } from '../../../../spec/vocabulary/index.js'
 import { tableIn, tableNames, type Watches } from '../../../../spec/watcher/watch-tables.js'
 import type { Fired } from '../../../../spec/watcher/watcher-model.js'
 
-export interface Taken {
+export interface ServiceTransition {
   readonly before: Service
   readonly event: ServiceEvent
   readonly after: Service
@@ -16,13 +16,16 @@ export interface Taken {
 /** The service after an event; null if no rule allows it. */
 export type ServiceStep = (before: Service, event: ServiceEvent) => Service | null
 
-export interface Served {
+export interface ServedRequest {
   readonly request: Asked
   readonly by: Requester
 }
 
 /** The request that a step serves, if it serves one. */
-export function servedIn({ before, event }: Pick<Taken, 'before' | 'event'>): Served | undefined {
+export function servedIn({
+  before,
+  event,
+}: Pick<ServiceTransition, 'before' | 'event'>): ServedRequest | undefined {
   if (event.type !== 'serve') return undefined
   const waiting = next(before, event.connection)
   if (waiting === undefined) return undefined

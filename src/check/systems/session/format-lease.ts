@@ -7,7 +7,7 @@ import {
   type Packet,
   serverOf,
 } from '../../../../spec/session/lease/lease-world.js'
-import type { Told } from '../../model/model.js'
+import type { StepDescription } from '../../model/model.js'
 import type { ShownState } from '../../model/shown.js'
 
 /** The phrases for the machines' actions. Other actions are not shown. */
@@ -24,7 +24,7 @@ const effects: Readonly<Record<string, string>> = {
   orderCloseSession: 'closeSession is ordered',
 }
 
-export function tellLeaseStep(world: LeaseWorld, step: LeaseStep, { taken }: LeaseStepper): Told {
+export function tellLeaseStep(world: LeaseWorld, step: LeaseStep, { taken }: LeaseStepper): StepDescription {
   const [text, process] = describe(world, step)
   const caused = taken.flatMap(({ actions }) => actions.flatMap((action) => effects[action] ?? []))
   if (step.stalls !== undefined) caused.push(`the ${step.stalls} is delayed`)

@@ -13,7 +13,7 @@ import {
 } from '../../../core/machine/compile-pure.js'
 import type { Difference } from '../../coverage/excused.js'
 import { transitionsOf } from '../../coverage/transitions-of.js'
-import { type Broken, comparison, differs } from '../statements.js'
+import { type StepViolation, comparison, differs } from '../statements.js'
 
 type State = PureState<SessionContext>
 /** A step; null if the machine ignores the event. */
@@ -51,7 +51,7 @@ export function sessionDifferences(
   event: SessionEvents,
   taken: Step,
   example: () => string,
-): readonly Broken[] {
+): readonly StepViolation[] {
   const [found, expected] = [noticed(before, taken), noticed(before, stepBySpec(before, event))]
   const difference = compare(found, expected, () => `${example()}, when ${before.value}`)
   return difference === null ? [] : [differs(agree, difference, changedRules(event, found, expected))]
@@ -62,7 +62,7 @@ export function openingDifferences(
   input: SessionInput,
   first: State,
   example: () => string,
-): readonly Broken[] {
+): readonly StepViolation[] {
   const expected = noticed(spec.initial(firstContext(sessionMachine, input)), null)
   const difference = compare(noticed(first, null), expected, example)
   return difference === null
@@ -71,14 +71,14 @@ export function openingDifferences(
 }
 
 /** The observable outcome of a step. `life` is `open`, `closing` or `ended`. */
-interface Noticed {
+interface ObservableOutcome {
   readonly life: string
   readonly effects: readonly string[]
   readonly variables: Readonly<Record<string, number | null>>
   readonly rules: readonly string[]
 }
 
-function noticed(before: State, step: Step): Noticed {
+function noticed(before: State, step: Step): ObservableOutcome {
   const { value, context } = step ?? before
   const { connection, timeOut: timeout, expiresAt: deadline } = context
   const state = specStateOf(value, connection)
@@ -90,8 +90,12 @@ function noticed(before: State, step: Step): Noticed {
   }
 }
 
-function compare(found: Noticed, expected: Noticed, example: () => string): Difference | null {
-  const format = ({ life, effects: done }: Noticed) =>
+function compare(
+  found: ObservableOutcome,
+  expected: ObservableOutcome,
+  example: () => string,
+): Difference | null {
+  const format = ({ life, effects: done }: ObservableOutcome) =>
     done.length === 0 ? life : `${life} after ${done.join(', ')}`
   const changed = Object.keys(found.variables).filter(
     (name) => name in expected.variables && found.variables[name] !== expected.variables[name],
@@ -113,7 +117,11 @@ function compare(found: Noticed, expected: Noticed, example: () => string): Diff
  * it refuses or the rule is new for the event. Its own doesn't always count, because the rule of a renewal
  * would excuse a renewal with a wrong password.
  */
-function changedRules({ type }: SessionEvents, found: Noticed, expected: Noticed): readonly string[] {
+function changedRules(
+  { type }: SessionEvents,
+  found: ObservableOutcome,
+  expected: ObservableOutcome,
+): readonly string[] {
   const ofEvent = transitions.filter(({ event }) => event === type).flatMap(({ rules }) => rules)
   if (expected.rules.length === 0) return [...found.rules, ...ofEvent]
   if (found.effects.includes('refuse')) return [...found.rules, ...expected.rules]

@@ -6,7 +6,7 @@ import { accessByMachines } from '../varied/varied-machines.js'
 import { bookkeepingStatements, checkBookkeeping } from '../service/bookkeeping.js'
 import { checkPermissions, findReads, findWrites, permissionStatements } from '../service/permissions.js'
 import { findChanges } from '../service/tree-changes.js'
-import { type Broken, statement, type Statement } from '../statements.js'
+import { type StepViolation, statement, type Statement } from '../statements.js'
 import { isRead } from './tree-requests.js'
 
 const firesWatches = statement('WATCHER-31', 'a change of data fires watches')
@@ -22,7 +22,7 @@ export function newRequestChecker(variant: Variant | undefined) {
   return (
     [tree, request, by, { zxid }, settings]: Parameters<Evaluate>,
     after: Evaluation,
-  ): readonly Broken[] => {
+  ): readonly StepViolation[] => {
     const changes = findChanges(tree, after.tree)
     // The invariant of TREE-41 covers creations and deletions.
     const silent = changes

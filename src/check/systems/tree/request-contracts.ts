@@ -6,7 +6,7 @@ import { refusalInvariants } from '../../../../spec/tree/refusal-invariants.js'
 import type { Evaluate } from '../../../../spec/tree/tree-types.js'
 import type { Operation } from '../../../../spec/variants/step-invariants.js'
 import { formatError } from '../format-codes.js'
-import { type Broken, type Statement, violationsOf } from '../statements.js'
+import { type StepViolation, type Statement, violationsOf } from '../statements.js'
 import { formatRequest } from './format-tree.js'
 
 const ofOneRequest = [...refusalInvariants, ...effectInvariants]
@@ -14,7 +14,7 @@ const ofOneRequest = [...refusalInvariants, ...effectInvariants]
 export const requestContracts: readonly Statement[] = [...ofOneRequest, ...multiInvariants]
 
 /** @param evaluate answers the parts of a multi one by one */
-export function checkRequestContracts(answered: Answered, evaluate: Evaluate): readonly Broken[] {
+export function checkRequestContracts(answered: Answered, evaluate: Evaluate): readonly StepViolation[] {
   const found = () => `${formatRequest(answered.request as Operation)} is answered ${formatErrors(answered)}`
   const inParts = answerParts(answered, evaluate)
   if (inParts === undefined) return violationsOf(ofOneRequest, found, answered)

@@ -5,12 +5,12 @@ import type { Evaluate, Evaluation, Tree } from '../../../../spec/tree/tree-type
 import { ErrorCode, operations, type TreeRead, type TreeWrite } from '../../../../spec/vocabulary/index.js'
 import { isSameValue } from '../../../core/machine/same-value.js'
 import { formatError } from '../format-codes.js'
-import { type Broken, comparison, differs } from '../statements.js'
+import { type StepViolation, comparison, differs } from '../statements.js'
 
 export const sameDecision = comparison('TREE-30', 'decide the same, by the same rule')
 
 /** The tree, the request, its client, its zxid and time, and the server's settings. */
-type Asked = Parameters<Evaluate>
+type EvaluationInput = Parameters<Evaluate>
 
 /** The two sides of a comparison. */
 export interface Evaluators {
@@ -21,18 +21,18 @@ export interface Evaluators {
 /** The differences in a request of the spec. @param found the variant's evaluation of it */
 export function treeDifferences(
   sides: Evaluators,
-  asked: Asked,
+  input: EvaluationInput,
   found: Evaluation,
   example: () => string,
-): readonly Broken[] {
-  const expected = sides.spec(...asked)
+): readonly StepViolation[] {
+  const expected = sides.spec(...input)
   const outcome = differingOutcome(found, expected)
   if (outcome === null) return []
-  const inParts = differencesInParts(sides, asked, example)
+  const inParts = differencesInParts(sides, input, example)
   if (inParts.length > 0) return inParts
   const variant = { outcome, rules: [found.rule] }
   const spec = { outcome: formatError(expected.err), rules: [expected.rule] }
-  const changes = changedRules(asked[1].op, found, expected)
+  const changes = changedRules(input[1].op, found, expected)
   return [differs(sameDecision, { variant, spec, example: example() }, changes)]
 }
 
@@ -52,18 +52,18 @@ const isSameTree = (one: Tree, other: Tree): boolean =>
 /** Compares a multi's operations one by one, so that a difference cites the rule of the operation that causes it. */
 function differencesInParts(
   sides: Evaluators,
-  [before, request, by, at, settings]: Asked,
+  [before, request, by, at, settings]: EvaluationInput,
   example: () => string,
-): readonly Broken[] {
+): readonly StepViolation[] {
   if (request.op !== 'multi' && request.op !== 'multiRead') return []
   const parts = request.op === 'multi' ? request.ops.map((op) => partOf(op, settings)) : request.ops
-  const differences: Broken[] = []
+  const differences: StepViolation[] = []
   let tree = before
   for (const part of parts) {
     if (part === undefined) break
-    const asked: Asked = [tree, part, by, at, settings]
-    const found = sides.variant(...asked)
-    differences.push(...treeDifferences(sides, asked, found, example))
+    const input: EvaluationInput = [tree, part, by, at, settings]
+    const found = sides.variant(...input)
+    differences.push(...treeDifferences(sides, input, found, example))
     if (found.err !== ErrorCode.Ok && request.op === 'multi') break
     tree = found.tree
   }

@@ -18,7 +18,7 @@ export function watchesByMachine(
     const { take } = effectsOf(release, life, release.isChanged ? coverage : new Coverage())
     return (modes, event) => {
       const own = take(modes, event)
-      for (const broken of [...own.differences, ...own.violations()]) onDifference?.(broken)
+      for (const violation of [...own.differences, ...own.violations()]) onDifference?.(violation)
       return own
     }
   }

@@ -5,19 +5,19 @@ import type { Variant } from '../../../../spec/variants/variant.js'
 import type { PureStep } from '../../../core/machine/compile-pure.js'
 import type { Coverage } from '../../coverage/coverage.js'
 import { coveredMachine, uncountedMachine } from '../../coverage/covered-steps.js'
-import type { Broken } from '../statements.js'
+import type { StepViolation } from '../statements.js'
 
 export interface Observers {
   readonly coverage?: Coverage
   /** A variant's machine has decided otherwise than the spec's on the same input. One step can report that several times. */
-  readonly onDifference?: (difference: Broken) => void
+  readonly onDifference?: (difference: StepViolation) => void
 }
 
 export const changes = (variant: Variant | undefined, ...machines: readonly AnyStateMachine[]): boolean =>
   machines.some(({ id }) => variant?.machines[id] !== undefined)
 
 /** Compares only if the differences have an observer. */
-export function report({ onDifference }: Observers, compare: () => readonly Broken[]): void {
+export function report({ onDifference }: Observers, compare: () => readonly StepViolation[]): void {
   if (onDifference) for (const difference of compare()) onDifference(difference)
 }
 
@@ -45,7 +45,7 @@ type Comparison<Machine extends AnyStateMachine> = (
   before: MachineState<ContextFrom<Machine>> & { readonly input: unknown },
   event: EventFrom<Machine>,
   step: PureStep<ContextFrom<Machine>> | null,
-) => readonly Broken[]
+) => readonly StepViolation[]
 
 /** A variant's machine that reports the differences of each step; undefined if the variant doesn't change it. */
 export function comparedMachine<Machine extends AnyStateMachine>(

@@ -19,14 +19,14 @@ import { tablesIn, type WatchRelease } from './watch-release.js'
 import { changes, happen, paths, watchActions, type WatcherStep } from './watcher-steps.js'
 
 /** What a mode means: a persistent or recursive watch (`lasting`), a one-time watch (`hasStandard`), or both. */
-interface Held {
+interface ModeMeaning {
   readonly lasting: Exclude<Mode, 'standard'> | null
   readonly hasStandard: boolean
 }
 
-const nothing: Held = { lasting: null, hasStandard: false }
+const nothing: ModeMeaning = { lasting: null, hasStandard: false }
 
-const ofSpec: Readonly<Record<string, Held>> = {
+const ofSpec: Readonly<Record<string, ModeMeaning>> = {
   none: nothing,
   standard: { lasting: null, hasStandard: true },
   persistent: { lasting: 'persistent', hasStandard: false },
@@ -40,7 +40,7 @@ const steps: readonly WatcherStep[] = [
 ]
 
 export class AddedModes {
-  private readonly known: Partial<Record<Table, ReadonlyMap<string, Held>>> = {}
+  private readonly known: Partial<Record<Table, ReadonlyMap<string, ModeMeaning>>> = {}
 
   /** @param release the variant's `machine` and the spec's (`usual`) @param effect the step function of the variant's machine */
   constructor(
@@ -70,16 +70,16 @@ export class AddedModes {
     if (!this.has(table, mode)) return possible.filter((each) => each === mode)
     if (!this.release.isChanged || plainMode(mode) !== mode)
       return [possible.find((each) => each === plainMode(mode)) ?? possible[0]!]
-    const held = this.heldIn(table).get(mode)
-    if (held?.lasting === null && !held.hasStandard) return []
+    const meaning = this.heldIn(table).get(mode)
+    if (meaning?.lasting === null && !meaning.hasStandard) return []
     const watches = possible.filter((each) =>
-      each === 'standard' ? held?.hasStandard : each === held?.lasting,
+      each === 'standard' ? meaning?.hasStandard : each === meaning?.lasting,
     )
     // A mode that none of the table's own requests leads to counts as its usual watch.
     return watches.length > 0 ? watches.reverse() : possible.slice(0, 1)
   }
 
-  private heldIn(table: Table): ReadonlyMap<string, Held> {
+  private heldIn(table: Table): ReadonlyMap<string, ModeMeaning> {
     const isKept = (mode: string) => mode in tablesIn(this.release.machine)[table]!.states
     return (this.known[table] ??= exploreModes(table, this.specModes(table).filter(isKept), this.effect))
   }
@@ -93,7 +93,11 @@ export class AddedModes {
  * Searches breadth-first from the spec's modes. The first path to a new mode defines its meaning: a read in `persistent` gives
  * "both watches". `none` is searched first: if the read leads there too, it has replaced the persistent watch (WATCHER-12).
  */
-function exploreModes(table: Table, from: readonly string[], effect: EffectOf): ReadonlyMap<string, Held> {
+function exploreModes(
+  table: Table,
+  from: readonly string[],
+  effect: EffectOf,
+): ReadonlyMap<string, ModeMeaning> {
   const found = new Map(from.map((mode) => [mode, ofSpec[mode]!]))
   for (const [mode, held] of found)
     for (const step of steps) {
@@ -106,13 +110,16 @@ function exploreModes(table: Table, from: readonly string[], effect: EffectOf): 
 }
 
 /** The watches that a client expects after a step. A `deed` is its own request. A notification consumes the one-time watch. */
-function heldAfter(held: Held, step: WatcherStep, isTold: boolean): Held {
-  if (step.kind !== 'deed') return isTold ? { ...held, hasStandard: false } : held
+function heldAfter(meaning: ModeMeaning, step: WatcherStep, isTold: boolean): ModeMeaning {
+  if (step.kind !== 'deed') return isTold ? { ...meaning, hasStandard: false } : meaning
   const { deed } = step
   if (deed.kind === 'remove') return nothing
   if (deed.kind === 'add')
-    return { ...held, lasting: deed.mode === AddWatchMode.persistent ? 'persistent' : 'persistentRecursive' }
-  if (deed.kind === 'set' && deed.list === 'persistent') return { ...held, lasting: 'persistent' }
-  if (deed.kind === 'set' && deed.list === 'recursive') return { ...held, lasting: 'persistentRecursive' }
-  return { ...held, hasStandard: true }
+    return {
+      ...meaning,
+      lasting: deed.mode === AddWatchMode.persistent ? 'persistent' : 'persistentRecursive',
+    }
+  if (deed.kind === 'set' && deed.list === 'persistent') return { ...meaning, lasting: 'persistent' }
+  if (deed.kind === 'set' && deed.list === 'recursive') return { ...meaning, lasting: 'persistentRecursive' }
+  return { ...meaning, hasStandard: true }
 }

@@ -2,7 +2,7 @@
 import type { Change } from '../../../../spec/tree/tree-types.js'
 import { waitsFor } from '../../../../spec/watcher/watcher-invariants.js'
 import type { Modes } from '../../../../spec/watcher/watch-tables.js'
-import type { Awaited, PlainWatch } from './plain-watch.js'
+import type { DisconnectedWatches, PlainWatch } from './plain-watch.js'
 import { paths, type WatchAction, type WatcherAction, type WatcherStep } from './watcher-steps.js'
 
 /**
@@ -21,7 +21,7 @@ export function awaitedAfter(
   path: number,
   { data, child, awaited }: PlainWatch,
   modes: Modes,
-): Awaited | undefined {
+): DisconnectedWatches | undefined {
   if (action.kind === 'change')
     return awaited && action.path === path && isAwaited(awaited, action)
       ? { ...awaited, missed: action.type }
@@ -32,8 +32,8 @@ export function awaitedAfter(
   return { data: data === 'standard', child: child === 'standard', missed: null, isKept }
 }
 
-const isAwaited = (awaited: Awaited, change: Pick<Change, 'type'>): boolean =>
-  (['data', 'child'] as const).some((table) => awaited[table] && waitsFor(table, change))
+const isAwaited = (watches: DisconnectedWatches, change: Pick<Change, 'type'>): boolean =>
+  (['data', 'child'] as const).some((table) => watches[table] && waitsFor(table, change))
 
 /** The changes that a client missed, of those it watches. */
 export const missedBy = (own: readonly PlainWatch[]): readonly Change[] =>

@@ -11,7 +11,7 @@ import {
   returnInvariants,
   usedUpByNotifying,
 } from '../../../../spec/watcher/watcher-invariants.js'
-import { type Broken, type Statement, statement, violationsOf } from '../statements.js'
+import { type StepViolation, type Statement, statement, violationsOf } from '../statements.js'
 import type { AddedModes } from './added-modes.js'
 import { changeOracle, stillNotifies } from './validate-change.js'
 import { type ComparedStep, formatEffect, formatStep, isUnreadable } from './watch-differences.js'
@@ -33,13 +33,13 @@ export const effectStatements: readonly Statement[] = [
  * Checks that a notification consumes a one-time watch. Only a znode's change (an event with `at`) does so for earlier watches:
  * an entry of `setWatches` leaves them alone. `found` is the step's effect, and `tells` its notifications.
  */
-export function checkUsedUp({ before, event, found }: ComparedStep): readonly Broken[] {
+export function checkUsedUp({ before, event, found }: ComparedStep): readonly StepViolation[] {
   if (!('at' in event) && setIn(before).length > 0) return []
   const describe = () => `${formatStep(before, event)}: ${formatEffect(found)}`
   return violationsOf([usedUpByNotifying], describe, before, found.modes, found.tells)
 }
 
-export const checkEnd = (lives: WatchLives, modes: Modes): readonly Broken[] =>
+export const checkEnd = (lives: WatchLives, modes: Modes): readonly StepViolation[] =>
   violationsOf(
     [endsWithSession],
     () => 'watchLife keeps a watch or notifies on CLOSE or EXPIRED',
@@ -56,7 +56,7 @@ export function checkRecord(
   { before, event, found }: ComparedStep,
   record: Effect,
   mustAgree: boolean,
-): readonly Broken[] {
+): readonly StepViolation[] {
   const [server, client] = [found, record].map((each) =>
     formatEffect({ ...each, modes: added.inSpec(each.modes) }),
   )
@@ -79,7 +79,7 @@ export function checkEffect(
   added: AddedModes,
   spec: EffectOf,
   { before, event, found, expected }: ComparedStep,
-): readonly Broken[] {
+): readonly StepViolation[] {
   if (isUnreadable(event)) return []
   const path = paths['at' in event && event.at === 'below' ? 1 : 0]
   const told = found.tells.map((type) => ({

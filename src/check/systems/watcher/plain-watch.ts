@@ -4,11 +4,11 @@ import type { Modes } from '../../../../spec/watcher/watch-tables.js'
 
 export interface PlainWatch extends Modes {
   /** Present while the client is disconnected: the watches that it still waits for on this path. */
-  readonly awaited?: Awaited
+  readonly awaited?: DisconnectedWatches
 }
 
 /** A disconnected client's one-time watches. Persistent ones aren't notified of missed changes (WATCHER-64). */
-export interface Awaited {
+export interface DisconnectedWatches {
   readonly data: boolean
   readonly child: boolean
   /** The first watched change since the disconnection. */

@@ -12,7 +12,7 @@ import {
 import type { EffectOf } from '../../../../spec/watcher/watch-events.js'
 import { firingInvariants } from '../../../../spec/watcher/watcher-invariants.js'
 import { fire, type Fired } from '../../../../spec/watcher/watcher-model.js'
-import { type Broken, violationsOf } from '../statements.js'
+import { type StepViolation, violationsOf } from '../statements.js'
 import type { AddedModes } from './added-modes.js'
 import { paths } from './watcher-steps.js'
 
@@ -61,7 +61,7 @@ export function changeOracle(added: AddedModes, expected: EffectOf) {
     change: Change,
     after: AllModes,
     told: readonly Fired[],
-  ): readonly Broken[] => {
+  ): readonly StepViolation[] => {
     if (!hasAdded(before) && !hasAdded(after))
       return violationsOf(firingInvariants, describeStep, tablesOf(before), change, tablesOf(after), told)
     const due = fire(inSpec(before, persistentInAdded), change, expected).notifications

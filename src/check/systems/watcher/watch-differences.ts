@@ -6,7 +6,7 @@ import { type Modes, setIn, type TableName, tableNames } from '../../../../spec/
 import { rulesOf, type Transition } from '../../../core/machine/structure.js'
 import { transitionsOf } from '../../coverage/transitions-of.js'
 import { formatCode, formatError } from '../format-codes.js'
-import { type Broken, comparison, differs, type Statement } from '../statements.js'
+import { type StepViolation, comparison, differs, type Statement } from '../statements.js'
 import type { AddedModes } from './added-modes.js'
 
 export const sameWatches = comparison('WATCHER-12', 'keep the same watches')
@@ -33,13 +33,13 @@ export function watchDifferences(
   spec: AnyStateMachine,
   added: AddedModes,
   step: ComparedStep,
-): readonly Broken[] {
+): readonly StepViolation[] {
   const { before, event, found, expected } = step
   const differsIn = (
     tables: readonly TableName[],
     same: Statement,
     format: (effect: Effect) => string,
-  ): Broken => {
+  ): StepViolation => {
     const [own, usual] = [rulesIn(tables, found), rulesIn(tables, expected)]
     // Without READ permission, a separate rule decides: one for a change (which has `at`), and one for setWatches.
     const ofRead = isUnreadable(event) ? ['at' in event ? 'WATCHER-39' : 'WATCHER-67'] : []

@@ -9,7 +9,7 @@ import { refuseLostVariables } from '../../coverage/kept-variables.js'
 import { rulesOf, type Transition } from '../../../core/machine/structure.js'
 import { impure, MachineFailure } from '../../coverage/pure-steps.js'
 import type { Coverage } from '../../coverage/coverage.js'
-import type { Broken } from '../statements.js'
+import type { StepViolation } from '../statements.js'
 import { AddedModes } from './added-modes.js'
 import { checkEffect, checkEnd, checkRecord, checkUsedUp } from './effect-checks.js'
 import type { LifeSteps, VariedLife } from './varied-life.js'
@@ -18,9 +18,9 @@ import { tablesIn, type WatchRelease } from './watch-release.js'
 
 interface ComparedEffect extends Effect {
   /** Differences from the spec's tables and from `watchLife`, the client's view. A user's new mode is translated first. */
-  readonly differences: readonly Broken[]
+  readonly differences: readonly StepViolation[]
   /** For a model that doesn't check the invariants of changes and reconnections on whole tables. */
-  violations(): readonly Broken[]
+  violations(): readonly StepViolation[]
 }
 
 type ComparedEffectOf = (modes: Modes, event: WatcherEvents) => ComparedEffect
@@ -33,7 +33,7 @@ interface Effects {
   readonly added: AddedModes
 }
 
-interface Computed {
+interface EffectComparison {
   readonly effect: ComparedEffect
   /** The transitions that the variant's tables take, and the spec's. */
   readonly own: readonly Transition[]
@@ -56,8 +56,8 @@ export function effectsOf(release: WatchRelease, life: VariedLife, coverage: Cov
   const added = new AddedModes(release, (modes, event) => effectBy(release.machine, modes, event))
   // Created lazily, so that a faulty machine throws during a step, where the checker reports it.
   let lives: WatchLives | undefined
-  const known = new Map<string, Computed>()
-  const computed = (modes: Modes, event: WatcherEvents): Computed => {
+  const known = new Map<string, EffectComparison>()
+  const computed = (modes: Modes, event: WatcherEvents): EffectComparison => {
     const key = keyOf(modes, event) + (isUnreadable(event) ? ' unreadable' : '')
     let kept = known.get(key)
     lives ??= new WatchLives(life, release.expected)
@@ -95,12 +95,16 @@ function refuseNewTables({ machine, usual }: WatchRelease): void {
     )
 }
 
-function compute({ release, added, life, lives }: Machines, before: Modes, event: WatcherEvents): Computed {
+function compute(
+  { release, added, life, lives }: Machines,
+  before: Modes,
+  event: WatcherEvents,
+): EffectComparison {
   const { machine, usual, isChanged } = release
   const inSpec = added.inSpec(before)
   const expected = usualEffect(usual, inSpec, event)
   const byTables = isChanged ? pureEffectBy(machine, before, event) : expected
-  const differences: Broken[] = []
+  const differences: StepViolation[] = []
   let record!: Effect
   const lifeSteps = life.observe(() => {
     const held = isChanged ? inSpec : before
@@ -114,7 +118,7 @@ function compute({ release, added, life, lives }: Machines, before: Modes, event
   if (isChanged) differences.push(...checkRecord(added, step, record, life.isChanged))
   differences.push(...checkUsedUp(step))
   const usesAdded = [before, found.modes].flatMap(setIn).some((watch) => added.has(...watch))
-  let violations: readonly Broken[] | undefined
+  let violations: readonly StepViolation[] | undefined
   return {
     effect: {
       modes: found.modes,

@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import { createInterface } from 'node:readline'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { signalGroup, startGroup } from '../../../base/io/process-group.js'
-import type { Answer, Call, Told } from '../calls.js'
+import type { Answer, Call, AdapterOutput } from '../calls.js'
 import { clipped } from '../transcript.js'
 
 /** Variables of the environment, by which a case asks for a client that is set up differently. */
@@ -28,7 +28,7 @@ function utf8Locale(): Readonly<Record<string, string>> {
 export class Adapter {
   /** A call's id is its place here, from 1. `at` is by `performance.now()`. */
   readonly calls: { readonly call: Call; readonly at: number }[] = []
-  readonly told: Told[] = []
+  readonly told: AdapterOutput[] = []
   /** How the program ended; undefined while it runs. */
   ending: string | undefined
   /** What is wrong with the first line that was ignored. */
@@ -116,7 +116,7 @@ export const expectedLines =
 type Content<T> = T extends unknown ? Omit<T, 'at' | 'date'> : never
 
 /** What is wrong with the line, as a string, if it can't be read. */
-function toldBy(line: string, calls: number): Content<Told> | string {
+function toldBy(line: string, calls: number): Content<AdapterOutput> | string {
   let value: unknown
   try {
     value = JSON.parse(line)

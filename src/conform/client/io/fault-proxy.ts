@@ -5,17 +5,17 @@ import { type SecureContext, TLSSocket } from 'node:tls'
 import { firstByte } from '../../../server/io/tls/first-byte.js'
 import type { ProxiedMessage } from '../../../compare/traffic/proxied-message.js'
 import { isForCall } from '../oracle/call-meaning.js'
-import { type Fate, type Passing, ProxyConnection, type ProxyLog } from './proxy-connection.js'
+import { type Fate, type FrameInTransit, ProxyConnection, type ProxyLog } from './proxy-connection.js'
 
 const host = '127.0.0.1'
 
-type Of<T extends ProxiedMessage['type']> = Passing & {
+type FrameOf<T extends ProxiedMessage['type']> = FrameInTransit & {
   readonly message: Extract<ProxiedMessage, { readonly type: T }>
 }
 
 export class FaultProxy {
   /** What happens to each frame. Undefined: it passes. */
-  decide: (frame: Passing) => Fate | undefined = () => undefined
+  decide: (frame: FrameInTransit) => Fate | undefined = () => undefined
   /** With one, the proxy ends TLS for the server, and closes connections in plain text. */
   certificate: SecureContext | undefined
   gotPlainText = false
@@ -42,9 +42,9 @@ export class FaultProxy {
   }
 
   /** Decides about the next message of a type; all others pass. */
-  next<T extends ProxiedMessage['type']>(type: T, fate: (frame: Of<T>) => Fate | undefined): void {
-    const decide = (frame: Passing): Fate | undefined => {
-      const decided = frame.message.type === type ? fate(frame as Of<T>) : undefined
+  next<T extends ProxiedMessage['type']>(type: T, fate: (frame: FrameOf<T>) => Fate | undefined): void {
+    const decide = (frame: FrameInTransit): Fate | undefined => {
+      const decided = frame.message.type === type ? fate(frame as FrameOf<T>) : undefined
       if (decided !== undefined && this.decide === decide) this.decide = () => undefined
       return decided
     }
@@ -52,7 +52,7 @@ export class FaultProxy {
   }
 
   /** Decides about the next request of a call, or the next reply to one. Pings and the like pass: clients send them at any time. */
-  nextOfCall<T extends 'request' | 'reply'>(type: T, fate: (frame: Of<T>) => Fate): void {
+  nextOfCall<T extends 'request' | 'reply'>(type: T, fate: (frame: FrameOf<T>) => Fate): void {
     this.next(type, (frame) => (frame.request && isForCall(frame.request) ? fate(frame) : undefined))
   }
 

@@ -23,7 +23,7 @@ import { clipped } from '../transcript.js'
 export type Fate = 'pass' | 'drop' | 'hold' | 'cut' | Reply | Buffer
 
 /** A frame in transit, for which the case may choose a fault. */
-export interface Passing {
+export interface FrameInTransit {
   readonly message: ProxiedMessage
   readonly bytes: Buffer
   readonly connection: ProxyConnection
@@ -31,26 +31,26 @@ export interface Passing {
   readonly request: Request | undefined
 }
 
-export interface Seen extends Frame {
+export interface ObservedFrame extends Frame {
   readonly connection: ProxyConnection
 }
 
 /** The proxy that has accepted a connection. */
 interface Owner {
-  readonly decide: (frame: Passing) => Fate | undefined
+  readonly decide: (frame: FrameInTransit) => Fate | undefined
   close(): void
 }
 
 /** What the proxies of a case share. */
 export interface ProxyLog {
   readonly connections: ProxyConnection[]
-  readonly seen: Seen[]
+  readonly seen: ObservedFrame[]
   readonly lines: string[]
   readonly values: ServerValues
 }
 
 /** A delayed frame. It counts as lost until it is forwarded, because the client can't know its content. */
-interface Held {
+interface DelayedFrame {
   readonly bytes: Buffer
   readonly letThrough: () => void
 }
@@ -59,12 +59,12 @@ const maxFrameLength = 0x3fff_ffff
 
 export class ProxyConnection {
   /** The held frames, by the side that sent them. */
-  private readonly waiting: Record<Side, Held[]> = { client: [], server: [] }
+  private readonly waiting: Record<Side, DelayedFrame[]> = { client: [], server: [] }
   private readonly sockets: Record<Side, Socket>
   private readonly decoded: ProxiedMessage[] = []
   private readonly reader = new ConnectionReader((message) => void this.decoded.push(message))
   /** The requests without a reply, with the xids that their replies will have. */
-  private readonly unanswered: { readonly xid: number; readonly frame: Seen }[] = []
+  private readonly unanswered: { readonly xid: number; readonly frame: ObservedFrame }[] = []
   /** Since when the server has been silent with a request unanswered; undefined if none is. */
   private owedSince: number | undefined
   private maxPastDelay = 0
@@ -134,9 +134,9 @@ export class ProxyConnection {
   /** Forwards the held replies in fragments: the length byte by byte, the rest in about thirty chunks. Later replies queue behind them. */
   async drip(): Promise<void> {
     const { server: frames } = this.waiting
-    for (let held = frames[0]; held !== undefined; held = frames[0]) {
-      const frame = held.bytes
-      held.letThrough()
+    for (let delayedFrame = frames[0]; delayedFrame !== undefined; delayedFrame = frames[0]) {
+      const frame = delayedFrame.bytes
+      delayedFrame.letThrough()
       const size = Math.ceil(frame.length / 30)
       for (let at = 0; at < frame.length;) {
         const end = at < 4 ? at + 1 : at + size
@@ -236,7 +236,7 @@ export class ProxyConnection {
     this.waiting[from].push({ bytes, letThrough: () => void (frame.isLost = isLost) })
   }
 
-  private takeRequest(xid: number): Seen | undefined {
+  private takeRequest(xid: number): ObservedFrame | undefined {
     const at = this.unanswered.findIndex((each) => each.xid === xid)
     return at === -1 ? undefined : this.unanswered.splice(at, 1)[0]!.frame
   }

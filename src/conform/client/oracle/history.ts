@@ -13,7 +13,7 @@ import {
 } from '../../../../spec/vocabulary/index.js'
 import type { ProxiedMessage } from '../../../compare/traffic/proxied-message.js'
 import { groupBy } from '../../../base/collections/group-by.js'
-import { type Answer, type Call, isUnsupported, type RequestCall, type Told } from '../calls.js'
+import { type Answer, type Call, isUnsupported, type RequestCall, type AdapterOutput } from '../calls.js'
 import { canServe, keyOf, outcomeOf, requestFor } from './call-meaning.js'
 import type { Change } from './changes.js'
 
@@ -37,7 +37,7 @@ export interface Frame {
 export interface Recording {
   readonly calls: readonly { readonly call: Call; readonly at: number }[]
   /** What the library has delivered to the application: results, watch events and connection states. */
-  readonly told: readonly Told[]
+  readonly told: readonly AdapterOutput[]
   readonly frames: readonly Frame[]
   readonly chroot: string
   /** Reads the changes of the tree, in order. */
@@ -68,10 +68,10 @@ export interface Exchange {
   reply?: Reply & { readonly at: number }
 }
 
-export type Replied = Exchange & Required<Pick<Exchange, 'reply'>>
+export type AnsweredExchange = Exchange & Required<Pick<Exchange, 'reply'>>
 
 /** An API call with its expected request (`needed`) and its result (`told`). Equal calls look alike on the wire, so it lists all candidates. */
-export interface Performed {
+export interface CallRecord {
   readonly id: number
   readonly call: RequestCall
   readonly at: number
@@ -80,13 +80,13 @@ export interface Performed {
   /** The fitting requests between the call and its answer. */
   readonly sent: readonly Exchange[]
   /** The exchanges whose replies explain the answer. */
-  readonly replies: readonly Replied[]
+  readonly replies: readonly AnsweredExchange[]
 }
 
 export class History {
   readonly conversations: Conversation[] = []
   readonly exchanges: Exchange[] = []
-  readonly calls: readonly Performed[]
+  readonly calls: readonly CallRecord[]
   /** When the application called `close`, or a server refused the client's identity; Infinity if neither happened. */
   readonly closedAt: number
 
@@ -107,7 +107,7 @@ export class History {
       const sent = (byKey.get(keyOf(needed)) ?? []).filter(
         (each) => each.at > at && each.at < (told?.at ?? Infinity) && fits(each, needed, watchedSince),
       )
-      const explains = (each: Exchange): each is Replied =>
+      const explains = (each: Exchange): each is AnsweredExchange =>
         each.reply !== undefined &&
         (told === undefined ||
           (each.reply.at < told.at && outcomeOf(call, each.reply, recording.chroot).allows(told.answer)))

@@ -14,14 +14,14 @@ import { type Answer, errorOf } from '../calls.js'
 import { clipped } from '../transcript.js'
 import { isForCall, isWrite, keyOf, outcomeOf } from './call-meaning.js'
 import { type Check, finding } from './finding.js'
-import { endsSession, type Exchange, type History, isWelcomed, type Performed } from './history.js'
+import { endsSession, type Exchange, type History, isWelcomed, type CallRecord } from './history.js'
 import { differingKeys, masked } from '../../suite/oracle/failure-code.js'
 
 /** Each write on the wire is that of one call. */
 export const validateWrites: Check = (history) => {
   const calls = history.calls.filter(({ needed }) => isWrite(needed))
   const byKey = groupBy(calls, ({ needed }) => keyOf(needed))
-  const sent = new Set<Performed>()
+  const sent = new Set<CallRecord>()
   for (const { request, at, conversation } of history.exchanges) {
     // A server takes no request behind a handshake that it doesn't accept (WIRE-24).
     if (!isWrite(request) || !isWelcomed(conversation)) continue
@@ -60,14 +60,14 @@ export const validateWrites: Check = (history) => {
  */
 export const validateResults: Check = (history) => {
   const answered = new Set<number>()
-  for (const told of history.recording.told) {
-    if (told.type !== 'answer') continue
-    if (answered.has(told.id))
-      return finding('CLIENT-65', 'answered-twice', `call ${told.id} is answered twice`, 'one outcome')
-    answered.add(told.id)
+  for (const output of history.recording.told) {
+    if (output.type !== 'answer') continue
+    if (answered.has(output.id))
+      return finding('CLIENT-65', 'answered-twice', `call ${output.id} is answered twice`, 'one outcome')
+    answered.add(output.id)
   }
-  for (const performed of history.calls) {
-    const { id, call, needed, told, sent, replies, at } = performed
+  for (const record of history.calls) {
+    const { id, call, needed, told, sent, replies, at } = record
     if (told === undefined || replies.length > 0 || !needsServerReply(told.answer)) continue
     const outcome = masked(formatAnswer(told.answer))
     const gets = `call ${id} gets ${formatAnswer(told.answer)}`
@@ -86,7 +86,7 @@ export const validateResults: Check = (history) => {
     const other = history.exchanges.find(
       (each) => each.at > at && each.at < told.at && isForCall(each.request) && !claimed.has(each),
     )
-    if (other && sent.length === 0) return wrongRequest(history, performed, other.request)
+    if (other && sent.length === 0) return wrongRequest(history, record, other.request)
     const rule = isWrite(needed) && sent.length > 0 ? 'CLIENT-33' : 'CLIENT-44'
     return finding(
       rule,
@@ -190,7 +190,7 @@ export const validateOrder: Check = ({ calls }) => {
   return undefined
 }
 
-function wrongRequest({ recording }: History, { id, needed }: Performed, sent: Request): Deviation {
+function wrongRequest({ recording }: History, { id, needed }: CallRecord, sent: Request): Deviation {
   const rule = recording.chroot !== '' && pathsOf(sent) !== pathsOf(needed) ? 'CLIENT-47' : 'CLIENT-29'
   return finding(
     rule,

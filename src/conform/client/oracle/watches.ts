@@ -10,7 +10,7 @@ import { reaching, type WatchKind } from '../../../../spec/watcher/watch-life-ma
 import { groupBy } from '../../../base/collections/group-by.js'
 import { isForCall } from './call-meaning.js'
 import { type Change, type ChangeKind, reportedBy } from './changes.js'
-import { type Conversation, endsSession, type History, isWelcomed, type Replied } from './history.js'
+import { type Conversation, endsSession, type History, isWelcomed, type AnsweredExchange } from './history.js'
 
 /** A watch event that the client has delivered. `path` includes the chroot. */
 export interface Event {
@@ -30,7 +30,7 @@ export interface Watch {
   /** Includes the chroot. */
   readonly path: string
   /** The exchanges that can have set it. */
-  readonly replies: readonly Replied[]
+  readonly replies: readonly AnsweredExchange[]
   /** The changes that it covers, from its registration until its removal. */
   readonly changes: readonly Change[]
   /** Whether the client has left the connection on which it set the watch, for a newer one. */

@@ -24,7 +24,7 @@ type Kind = 'DIFF' | 'TRUNC' | 'SNAP'
 const handlingMs = 50
 
 /** The state of the server before a synchronization. */
-interface Before {
+interface PriorState {
   readonly epoch: number
   readonly committed: readonly Transaction[]
   /** A logged write that the next leader lacks; none before DIFF. */
@@ -42,12 +42,12 @@ interface Step {
 const lastOf = (history: readonly Transaction[]): bigint => history.at(-1)!.header.zxid
 
 /** The writes that the next leader has committed. */
-const missed = ({ epoch }: Before): readonly Transaction[] => writes(epoch + 1, 1, 4)
+const missed = ({ epoch }: PriorState): readonly Transaction[] => writes(epoch + 1, 1, 4)
 
 /** Until NEWLEADER only TRUNC changes the disk, unless it is lost with the connection (BROADCAST-64). */
-function untilNewLeader(kind: Kind, before: Before): readonly Step[] {
-  const { epoch, committed, surplus } = before
-  const [first, second] = missed(before) as [Transaction, Transaction]
+function untilNewLeader(kind: Kind, state: PriorState): readonly Step[] {
+  const { epoch, committed, surplus } = state
+  const [first, second] = missed(state) as [Transaction, Transaction]
   const unchanged = lastOf([...committed, ...surplus])
   const zxids = kind === 'TRUNC' ? [lastOf(committed), unchanged] : [unchanged]
   const step = (packet: string, send: Step['send']): Step => ({ packet, send, epoch, zxids })
@@ -66,9 +66,9 @@ function untilNewLeader(kind: Kind, before: Before): readonly Step[] {
 }
 
 /** NEWLEADER makes the earlier writes durable (BROADCAST-47). Later ones are durable when they are acknowledged. */
-function fromNewLeader(before: Before): readonly Step[] {
-  const epoch = before.epoch + 1
-  const [, , third, fourth] = missed(before) as [Transaction, Transaction, Transaction, Transaction]
+function fromNewLeader(state: PriorState): readonly Step[] {
+  const epoch = state.epoch + 1
+  const [, , third, fourth] = missed(state) as [Transaction, Transaction, Transaction, Transaction]
   const step = (packet: string, counters: readonly number[], send: Step['send']): Step => {
     return { packet, send, epoch, zxids: counters.map((counter) => makeZxid(epoch, counter)) }
   }
@@ -85,7 +85,7 @@ function fromNewLeader(before: Before): readonly Step[] {
 }
 
 /** The next leader trusts the zxid that the server reports. Clients must then see the whole history. @param cut numbers the step */
-async function expectRecovery(stage: Stage, rule: string, last: Step, cut: number, before: Before) {
+async function expectRecovery(stage: Stage, rule: string, last: Step, cut: number, state: PriorState) {
   const allowed = last.zxids.map((zxid) => `epoch ${last.epoch} with ${formatHex(zxid)}`)
   const check = (code: string, where: string, epoch: number, zxid: bigint): void => {
     const found = `epoch ${epoch} with ${formatHex(zxid)}`
@@ -99,11 +99,11 @@ async function expectRecovery(stage: Stage, rule: string, last: Step, cut: numbe
   }
   const vote = await ownVote(stage, rule, 'LOOKING')
   check('wrong-vote', 'the next vote', Number(vote.peerEpoch), vote.zxid)
-  const epoch = before.epoch + 2
+  const epoch = state.epoch + 2
   const learner = await joinLeader(stage)
   const { currentEpoch, lastZxid } = await acceptEpoch(learner, epoch)
   check('wrong-ackepoch', 'the next ACKEPOCH', currentEpoch, lastZxid)
-  const history = [...before.committed, ...missed(before)]
+  const history = [...state.committed, ...missed(state)]
   await synchronizeFrom(learner, epoch, lastZxid, history)
   await expectServed(stage, learner, rule, epoch, history)
   return { learner, epoch, history }

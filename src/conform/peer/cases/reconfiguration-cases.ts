@@ -26,7 +26,7 @@ const linesOf = ({ members }: Stage, sids: readonly number[]): readonly string[]
   members.filter(({ sid }) => sids.includes(sid)).map((member) => `${memberLine(member)}:participant`)
 
 /** The server leads 1, of the old members, and 4, of the new ones. A client of 1 has a session. */
-class Leading {
+class LeaderFixture {
   private constructor(
     private readonly stage: Stage,
     readonly ofOld: LeaderConnection,
@@ -34,15 +34,15 @@ class Leading {
     private readonly sessionId: bigint,
   ) {}
 
-  static async start(stage: Stage): Promise<Leading> {
+  static async start(stage: Stage): Promise<LeaderFixture> {
     await electServer(stage, [stage.other(1), stage.other(2)])
     const { epoch, learners } = await connectLearners(stage, [1])
     await establishLeader(learners, epoch)
     const late = await connectLearners(stage, [4])
     await establishLeader(late.learners, epoch)
-    const leading = new Leading(stage, learners[0]!, late.learners[0]!, learners[0]!.requestSession())
-    await leading.commit('BROADCAST-54', await leading.proposed(), [leading.ofOld])
-    return leading
+    const fixture = new LeaderFixture(stage, learners[0]!, late.learners[0]!, learners[0]!.requestSession())
+    await fixture.commit('BROADCAST-54', await fixture.proposed(), [fixture.ofOld])
+    return fixture
   }
 
   /** Sends `reconfig`. Returns the proposal, which is the change or its refusal. */
@@ -122,35 +122,35 @@ export const changingLeaderCases = peerCases(
   {
     'RECONFIGURATION-21, RECONFIGURATION-23, RECONFIGURATION-82: a change needs quorums of both configurations':
       async (stage) => {
-        const leading = await Leading.start(stage)
-        const { ofOld, ofNew } = leading
-        const change = await leading.change(newMembers)
-        const later = await leading.write()
-        await leading.commit('RECONFIGURATION-21', change, [ofOld, ofNew])
-        await leading.commit('RECONFIGURATION-21', later, [ofNew, ofOld])
-        await leading.commit('RECONFIGURATION-82', await leading.write(), [ofOld, ofNew])
+        const fixture = await LeaderFixture.start(stage)
+        const { ofOld, ofNew } = fixture
+        const change = await fixture.change(newMembers)
+        const later = await fixture.write()
+        await fixture.commit('RECONFIGURATION-21', change, [ofOld, ofNew])
+        await fixture.commit('RECONFIGURATION-21', later, [ofNew, ofOld])
+        await fixture.commit('RECONFIGURATION-82', await fixture.write(), [ofOld, ofNew])
         // Back to the first members: now the quorum of the proposed ones comes first.
-        await leading.commit('RECONFIGURATION-21', await leading.change(oldMembers), [ofOld, ofNew])
+        await fixture.commit('RECONFIGURATION-21', await fixture.change(oldMembers), [ofOld, ofNew])
       },
 
     'RECONFIGURATION-11, RECONFIGURATION-20: a leader refuses a change that it can’t make safely': async (
       stage,
     ) => {
-      const leading = await Leading.start(stage)
-      const { ofOld } = leading
-      await leading.commit('BROADCAST-54', await leading.expectRefusal([2, 3, 5], 'NewConfigNoQuorum'), [
+      const fixture = await LeaderFixture.start(stage)
+      const { ofOld } = fixture
+      await fixture.commit('BROADCAST-54', await fixture.expectRefusal([2, 3, 5], 'NewConfigNoQuorum'), [
         ofOld,
       ])
-      await leading.commit('BROADCAST-54', await leading.expectRefusal(newMembers, 'BadVersion', 7n), [ofOld])
-      await leading.change(newMembers)
-      await leading.expectRefusal([1, 3, 4], 'ReconfigInProgress')
+      await fixture.commit('BROADCAST-54', await fixture.expectRefusal(newMembers, 'BadVersion', 7n), [ofOld])
+      await fixture.change(newMembers)
+      await fixture.expectRefusal([1, 3, 4], 'ReconfigInProgress')
     },
 
     'RECONFIGURATION-30, RECONFIGURATION-31: a removed leader names a successor, and commits nothing more':
       async (stage) => {
-        const leading = await Leading.start(stage)
-        const { ofOld, ofNew } = leading
-        const proposals = [await leading.change([1, 4, 5]), await leading.write()]
+        const fixture = await LeaderFixture.start(stage)
+        const { ofOld, ofNew } = fixture
+        const proposals = [await fixture.change([1, 4, 5]), await fixture.write()]
         for (const { header } of proposals)
           for (const learner of [ofOld, ofNew]) learner.send({ type: 'ACK', zxid: header.zxid })
         const { nextLeader } = await ofOld.next('RECONFIGURATION-23', 'COMMITANDACTIVATE')

@@ -12,7 +12,7 @@ import { isQuorum } from '../../../../spec/broadcast/ensemble-quorums.js'
 import { canonical } from '../../../check/values/canonical.js'
 import { type InitialEnsemble, ensembleOf, initialOf, type State, testedOf } from './initial-disks.js'
 import { canBeRead, exposedBy } from './questions.js'
-import type { Action, Ending, Question, Schedule, Turn } from './turn.js'
+import type { Action, FinalTurn, Question, Schedule, Turn } from './turn.js'
 import { afterEvent, type KnownMistake, type FaultyServer } from './mistaken-servers.js'
 import { type WrongPacketType, type WrongPacket, wrongPackets } from './wrong-packets.js'
 
@@ -169,16 +169,15 @@ export class ScheduledEnsemble {
   }
 
   /** Appends the schedule's ending. If the state doesn't allow it, a crash and restart take its place. */
-  end(ending: Ending): void {
+  end(turn: FinalTurn): void {
     const server = this.serverAt(this.taken.length)
-    if (ending === 'read' && canBeRead(server)) {
+    if (turn === 'read' && canBeRead(server)) {
       this.isRead = true
       return
     }
-    if (ending === 'loss' && (server.life === 'following' || server.life === 'leading'))
+    if (turn === 'loss' && (server.life === 'following' || server.life === 'leading'))
       return this.loseOthers()
-    if (ending !== 'loss' && ending !== 'read' && ending !== 'crash' && this.endWithWrongPacket(ending))
-      return
+    if (turn !== 'loss' && turn !== 'read' && turn !== 'crash' && this.endWithWrongPacket(turn)) return
     for (const act of ['crash', 'start'] as const)
       this.take({ kind: 'world', action: { do: act, server: this.tested + 1 } })
   }

@@ -40,10 +40,10 @@ export interface Turn extends ServerStep {
 export type Question = 'crash' | 'loss' | 'read'
 
 /** How a schedule ends: with a wrong packet from another server, or with a question. */
-export type Ending = WrongPacketType | Question
+export type FinalTurn = WrongPacketType | Question
 
 export interface Schedule {
   readonly initial: InitialEnsemble
   readonly choices: readonly Action[]
-  readonly ending: Ending
+  readonly ending: FinalTurn
 }

@@ -6,10 +6,10 @@ import type { Event, Server } from '../../../../spec/ensemble/ensemble-server.js
 /** A leader's packet, or a learner's ACK, at the wrong time or with a wrong zxid. */
 export type WrongPacketType = 'PROPOSAL' | 'COMMIT' | 'NEWLEADER' | 'UPTODATE' | 'ACK'
 
-type Arriving = Extract<Event, { readonly type: WrongPacketType }>
+type PacketEvent = Extract<Event, { readonly type: WrongPacketType }>
 
 export interface WrongPacket {
-  readonly event: Arriving
+  readonly event: PacketEvent
   readonly rule: string
   /** Type and situation. Servers may handle packets with different names differently. */
   readonly name: string
@@ -38,7 +38,7 @@ export function wrongPackets(server: Server): readonly WrongPacket[] {
   const txn = { zxid: last + 7, request: 1000 }
   const isReceiving = server.state === 'synchronization.receiving'
   const takesProposals = isReceiving || isServing(server)
-  const events: readonly (readonly [Arriving, string, boolean])[] = [
+  const events: readonly (readonly [PacketEvent, string, boolean])[] = [
     [{ type: 'PROPOSAL', txn, from }, 'BROADCAST-43', takesProposals],
     [{ type: 'COMMIT', zxid: last + 7, from }, 'BROADCAST-55', takesProposals],
     [{ type: 'NEWLEADER', epoch: disk.acceptedEpoch + 1, from }, 'BROADCAST-47', isReceiving],
@@ -51,14 +51,14 @@ export function wrongPackets(server: Server): readonly WrongPacket[] {
   })
 }
 
-type Following = Extract<Server, { readonly life: 'following' }>
+type FollowingServer = Extract<Server, { readonly life: 'following' }>
 
 /** The COMMIT's zxid is not that of the oldest pending proposal, or none is pending. */
-function aboutCommit({ state, peer }: Following): string {
+function aboutCommit({ state, peer }: FollowingServer): string {
   const waiting = [...peer.notLogged.slice(peer.committed), ...peer.pending]
   const place = state === 'broadcast' ? 'in broadcast' : 'before it serves'
   return ` ${place}, with ${waiting.length === 0 ? 'nothing' : 'another'} pending`
 }
 
-const isServing = ({ state }: Following): boolean =>
+const isServing = ({ state }: FollowingServer): boolean =>
   state === 'synchronization.awaitingUptodate' || state === 'broadcast'

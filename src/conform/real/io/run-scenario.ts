@@ -7,7 +7,7 @@ import type { Counterexample } from '../../../check/model/counterexample.js'
 import { InputError } from '../../../check/model/input-error.js'
 import type { AnyModel } from '../../../check/model/space.js'
 import { steeredModels } from '../../../simulate/on-servers/follow-counterexample.js'
-import { type Followed, followPath } from '../../../simulate/on-servers/follow-path.js'
+import { type PathOutcome, followPath } from '../../../simulate/on-servers/follow-path.js'
 import {
   type EnsembleWalk,
   postponed,
@@ -39,7 +39,7 @@ interface CaseRunOptions {
   readonly keep?: string | undefined
 }
 
-export interface Outcome extends Followed {
+export interface Outcome extends PathOutcome {
   /** The ids of the servers that the scenario calls 1, 2, ... */
   readonly sids: readonly number[]
   /** How much later the servers' epochs are than the scenario's. */

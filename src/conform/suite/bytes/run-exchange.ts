@@ -33,7 +33,7 @@ import { any, headerOf, hello, ping } from './by-hand.js'
 import type { Exchange, Reply } from './exchange.js'
 import { masked } from '../oracle/failure-code.js'
 
-interface Wrong {
+interface ExchangeMismatch {
   /** The violated rule, if it isn't that of the exchange. */
   readonly rule?: string
   readonly code: string
@@ -47,9 +47,9 @@ interface Wrong {
   readonly isUnclear?: boolean
 }
 
-interface Exchanged {
+interface ExchangeOutcome {
   /** What is wrong and what was expected; undefined if the response is correct. */
-  readonly wrong: Wrong | undefined
+  readonly wrong: ExchangeMismatch | undefined
   readonly transcript: readonly string[]
 }
 
@@ -86,7 +86,7 @@ export async function runExchange(
   address: Address,
   asked: Exchange,
   replyTimeout: number,
-): Promise<Exchanged> {
+): Promise<ExchangeOutcome> {
   const { rule, title, otherwise = asked.mayBeRefused === true ? [refusalOf(asked)] : [] } = asked
   const first =
     asked.before && (await compareExchange(address, { rule, title, ...asked.before }, replyTimeout))
@@ -116,17 +116,21 @@ const refusalOf = ({ sent = [] }: Exchange) => ({
   closes: true,
 })
 
-async function compareExchange(address: Address, asked: Exchange, replyTimeout: number): Promise<Exchanged> {
+async function compareExchange(
+  address: Address,
+  asked: Exchange,
+  replyTimeout: number,
+): Promise<ExchangeOutcome> {
   const { sent = [], closes = false, welcome = welcomes } = asked
   const greeting = asked.hello ?? hello()
   const then = [...sent, ...(closes ? [] : [ping])]
   const replies = [...(asked.replies ?? []), ...(closes ? [] : [pong])]
-  const due: readonly Due[] = [
+  const expectedFrames: readonly ExpectedFrame[] = [
     ...(welcome === null ? [] : [{ pattern: welcome, op: 'connect' } as const]),
     ...replies.map((each) => ({ pattern: patternOf(each), op: operationOf(each, then) })),
   ]
   // Reads one frame more than expected, because a surplus one is an error too. If the connection stays open, it doesn't wait for that.
-  const wanted = closes ? due.length + 1 : due.length
+  const wanted = closes ? expectedFrames.length + 1 : expectedFrames.length
   const began = performance.now()
   const { frames, rest, ...end } = await exchange(address, [greeting], wanted, { then, replyTimeout })
   const closed = end.closed && !(closes && performance.now() - began >= idleLimit(frames[0]))
@@ -135,12 +139,17 @@ async function compareExchange(address: Address, asked: Exchange, replyTimeout: 
     ...frames.map((each) => `< ${shortened(each)}`),
     ...(closed ? ['< closed'] : []),
   ]
-  const wrong = (code: string, why: string, allowed: readonly string[] = [], more: Partial<Wrong> = {}) => ({
+  const wrong = (
+    code: string,
+    why: string,
+    allowed: readonly string[] = [],
+    more: Partial<ExchangeMismatch> = {},
+  ) => ({
     wrong: { code, why, allowed, ...more },
     transcript,
   })
   const [rule] = asked.rule.split(', ')
-  for (const [at, each] of due.entries()) {
+  for (const [at, each] of expectedFrames.entries()) {
     const found = frames[at]
     const { pattern, op } = each
     if (found === undefined) {
@@ -150,15 +159,16 @@ async function compareExchange(address: Address, asked: Exchange, replyTimeout: 
       const code = closed ? 'closed-without-reply' : `unanswered ${op ?? 'unknown'}`
       return wrong(code, `frame ${at + 1} is missing: ${cause}`, [pattern], { cause })
     }
-    const isDue = (frame: Due) => new RegExp(`^${frame.pattern}$`).test(found.toString('hex'))
+    const isDue = (frame: ExpectedFrame) => new RegExp(`^${frame.pattern}$`).test(found.toString('hex'))
     if (isDue(each)) continue
-    const mistake = wrongFrame(found, each, rule!, due.slice(at + 1).find(isDue))
+    const mistake = wrongFrame(found, each, rule!, expectedFrames.slice(at + 1).find(isDue))
     return wrong(mistake.code, `frame ${at + 1}: ${mistake.why}`, [pattern], {
       rule: mistake.rule,
       cause: mistake.cause,
     })
   }
-  if (frames.length > due.length) return wrong('surplus-frame', 'the server sends more than is due')
+  if (frames.length > expectedFrames.length)
+    return wrong('surplus-frame', 'the server sends more than is due')
   if (closed !== closes)
     return closed
       ? wrong('closed', 'the connection is closed')
@@ -179,7 +189,7 @@ async function compareExchange(address: Address, asked: Exchange, replyTimeout: 
         cause: 'bytes follow the last frame',
       },
     )
-  for (const [at, { op }] of due.entries()) {
+  for (const [at, { op }] of expectedFrames.entries()) {
     const found = wrongBytes(frames[at]!, op === 'notification' ? undefined : op)
     if (found !== undefined)
       return wrong(found.code, `frame ${at + 1}: ${found.message}`, found.allowed, {
@@ -215,7 +225,7 @@ const welcomes = `00000000${any(12)}00000010${any(16)}(00)?`
 const pong: Reply = { xid: -2, err: 0, body: '' }
 
 /** The request that a reply belongs to, by its xid. */
-function operationOf({ xid }: Reply, sent: readonly Buffer[]): Due['op'] {
+function operationOf({ xid }: Reply, sent: readonly Buffer[]): ExpectedFrame['op'] {
   if (xid === -1) return 'notification'
   if (xid === -2) return 'ping'
   const request = sent.find((frame) => frame.length >= 12 && frame.readInt32BE(4) === xid)
@@ -231,8 +241,7 @@ function patternOf({ xid, err, body = '.*', zxid }: Reply): string {
 const shortened = (bytes: Buffer): string =>
   bytes.length <= 200 ? bytes.toString('hex') : `${bytes.toString('hex', 0, 200)}… (${bytes.length} bytes)`
 
-/** The pattern of the expected frame. */
-interface Due {
+interface ExpectedFrame {
   readonly pattern: string
   /** The request's operation; `connect` for the handshake, undefined for an unknown one. */
   readonly op: Request['op'] | 'connect' | 'notification' | undefined
@@ -247,7 +256,12 @@ interface WrongFrame extends Mistake {
  * @param rule of the case, unless a field has one of its own
  * @param later a later expected frame that this one matches, which means that it came out of order
  */
-export function wrongFrame(found: Buffer, { pattern, op }: Due, rule: string, later?: Due): WrongFrame {
+export function wrongFrame(
+  found: Buffer,
+  { pattern, op }: ExpectedFrame,
+  rule: string,
+  later?: ExpectedFrame,
+): WrongFrame {
   if (later !== undefined) {
     const isNews = op === 'notification'
     const mistake = isNews ? lateNotification('SERVICE-43') : overtaking(later.op ?? 'unknown')
@@ -285,7 +299,7 @@ const header = [
   ['err', 16],
 ] as const
 
-function fieldAt(frame: Buffer, at: number, op: Due['op']): string {
+function fieldAt(frame: Buffer, at: number, op: ExpectedFrame['op']): string {
   if (op === 'connect') return unreadField(frame.subarray(0, at), readConnectResponse) ?? 'readOnly'
   const own = header.find(([, end]) => at < end)?.[0]
   if (own !== undefined) return own

@@ -16,7 +16,7 @@ import type { ParallelSpec } from '../oracle/parallel-spec.js'
 import { compareSubtrees } from '../oracle/compare-subtrees.js'
 import { requireEqual, type Subtree } from '../oracle/read-subtree.js'
 import type { Crashes } from './crashes.js'
-import { effectiveWrites, type Written } from './taken-effect.js'
+import { effectiveWrites, type SentWrite } from './taken-effect.js'
 import { Writers } from './writers.js'
 
 const names = ['a', 'b', 'c']
@@ -152,7 +152,7 @@ export class CrashRun {
 
   /** The clients reconnect to their sessions, and the tree must contain what they wrote. */
   private async reconnectAll(
-    writes: readonly (readonly Written[])[],
+    writes: readonly (readonly SentWrite[])[],
     placeOf = (home: number): number => home,
   ): Promise<void> {
     const lost = names.map((name) => this.clients.latest(name)!)
@@ -167,15 +167,15 @@ export class CrashRun {
         await this.clients.connectOnTarget({ ...newSession, timeOut, client, session: client, server }),
       )
     }
-    const effective = effectiveWrites(writes, await this.readSubtree())
+    const appliedWrites = effectiveWrites(writes, await this.readSubtree())
     for (const [at, own] of writes.entries()) {
       const answered = own.filter(({ reply }) => reply !== undefined).length
-      const there = effective.filter(({ from }) => from.name === names[at]).length
+      const there = appliedWrites.filter(({ from }) => from.name === names[at]).length
       this.transcript.push(
         `< ${names[at]!}: ${own.length} writes sent, ${answered} answered, ${there} present after the crash`,
       )
     }
-    for await (const { from, xid, request, reply, zxid } of interleaved(effective))
+    for await (const { from, xid, request, reply, zxid } of interleaved(appliedWrites))
       this.spec.request(from.id, xid, request, reply ?? { xid, zxid, err: 0 })
     for (const each of lost) this.comparison.compareBeforeCrash(each)
     this.spec.restart()

@@ -8,7 +8,7 @@ import type { Subtree } from '../oracle/read-subtree.js'
 import { masked } from '../oracle/failure-code.js'
 
 /** A sent write with its reply, if one came. */
-export interface Written {
+export interface SentWrite {
   readonly from: CaseClient
   /** The line of the case. */
   readonly text: string
@@ -17,7 +17,7 @@ export interface Written {
   readonly reply: Reply | undefined
 }
 
-interface Effective extends Written {
+interface AppliedWrite extends SentWrite {
   readonly zxid: Zxid
 }
 
@@ -27,18 +27,18 @@ interface Effective extends Written {
  * @param writes each client's writes, in the order of sending
  */
 export function effectiveWrites(
-  writes: readonly (readonly Written[])[],
+  writes: readonly (readonly SentWrite[])[],
   found: Subtree,
-): readonly Effective[] {
+): readonly AppliedWrite[] {
   const places = placesIn(found)
-  const effective = writes.flatMap((own) => prefixOf(own, places))
-  return effective.sort((a, b) => (a.zxid < b.zxid ? -1 : 1))
+  const appliedWrites = writes.flatMap((own) => prefixOf(own, places))
+  return appliedWrites.sort((a, b) => (a.zxid < b.zxid ? -1 : 1))
 }
 
 /** SERVICE-23: returns the surviving writes of one client, which must be a prefix of those that it sent. */
-function prefixOf(own: readonly Written[], places: Places): readonly Effective[] {
-  const there: Effective[] = []
-  let missing: Written | undefined
+function prefixOf(own: readonly SentWrite[], places: Places): readonly AppliedWrite[] {
+  const there: AppliedWrite[] = []
+  let missing: SentWrite | undefined
   for (const write of own) {
     const { text, reply, from } = write
     // A refused write leaves nothing in the tree, so only its reply tells its zxid.
@@ -91,7 +91,7 @@ function placesIn(found: Subtree): Places {
 
 const textOf = (data: Uint8Array | null): string => Buffer.from(data ?? []).toString('latin1')
 
-function placeOf({ text, request }: Written, { created, written }: Places): Zxid | undefined {
+function placeOf({ text, request }: SentWrite, { created, written }: Places): Zxid | undefined {
   const parts = request.op === 'multi' ? request.ops : [request]
   const zxids = parts.map((part) => {
     if (part.op === 'setData') return written.get(textOf(part.data))

@@ -8,7 +8,7 @@ import { DeviationError } from '../oracle/deviation.js'
 import type { CaseRunOptions } from '../run-case.js'
 import { withLimit } from '../with-limit.js'
 import type { Crashes } from './crashes.js'
-import type { Written } from './taken-effect.js'
+import type { SentWrite } from './taken-effect.js'
 import { masked } from '../oracle/failure-code.js'
 
 /** The minimum number of writes that a client sends at once. It sends the next ones when half of these have replies. */
@@ -25,7 +25,7 @@ const steady = { pause: 1, rest: 200, window: 48 }
 /** How long a server that has lost its quorum is watched, in milliseconds. */
 const noQuorumTime = 3000
 
-type Sent = Omit<Written, 'reply'> & { readonly reply: Promise<Reply | undefined> }
+type PendingWrite = Omit<SentWrite, 'reply'> & { readonly reply: Promise<Reply | undefined> }
 
 export class Writers {
   /** How many lists of writes a client has sent, by its name. */
@@ -44,7 +44,7 @@ export class Writers {
     clients: readonly CaseClient[],
     after: number,
     kill: () => Promise<void>,
-  ): Promise<readonly (readonly Written[])[]> {
+  ): Promise<readonly (readonly SentWrite[])[]> {
     const { isSteady = false } = this.crashes
     let replies = 0
     let isKilling = false
@@ -55,16 +55,17 @@ export class Writers {
       if (reply !== undefined && ++replies === after) enough()
     }
     const writing = clients.map(async (from) => {
-      const sent: Sent[] = []
-      while (!from.client.isClosed && !isDone && sent.length < maxWrites) {
+      const writes: PendingWrite[] = []
+      while (!from.client.isClosed && !isDone && writes.length < maxWrites) {
         const next = this.send(from, isSteady ? 1 : burst)
         for (const { reply } of next) void reply.then(heard)
-        sent.push(...next)
-        await (isSteady ? sent.at(-steady.window) : next[burst / 2])?.reply
-        if (isSteady) await sleep(isKilling && sent.length % burst < next.length ? steady.rest : steady.pause)
+        writes.push(...next)
+        await (isSteady ? writes.at(-steady.window) : next[burst / 2])?.reply
+        if (isSteady)
+          await sleep(isKilling && writes.length % burst < next.length ? steady.rest : steady.pause)
         else if (isKilling) await sleep(burstPause)
       }
-      return sent
+      return writes
     })
     const { replyTimeout } = this.options
     if ((await withLimit(moment, replyTimeout)) === undefined)
@@ -91,7 +92,9 @@ export class Writers {
   }
 
   /** SERVICE-26: without a quorum, requests get no replies. */
-  private async writeWithoutQuorum(clients: readonly CaseClient[]): Promise<readonly (readonly Sent[])[]> {
+  private async writeWithoutQuorum(
+    clients: readonly CaseClient[],
+  ): Promise<readonly (readonly PendingWrite[])[]> {
     const late = clients.map((from) => (from.client.isClosed ? [] : this.send(from)))
     await withLimit(Promise.all(clients.map(({ client }) => client.closed)), noQuorumTime)
     for (const { client } of clients) client.destroy()
@@ -106,7 +109,7 @@ export class Writers {
     return late
   }
 
-  private send(from: CaseClient, min = burst): readonly Sent[] {
+  private send(from: CaseClient, min = burst): readonly PendingWrite[] {
     const texts: string[] = []
     while (texts.length < min) {
       const nth = (this.counts.get(from.name) ?? 0) + 1

@@ -18,16 +18,16 @@ import type { Result } from '../result.js'
 import type { Deviation } from './deviation.js'
 
 /** @param named the rules of the failed case */
-type IsViolated = (deviation: Deviation, named: readonly string[]) => boolean
+type ViolationTest = (deviation: Deviation, named: readonly string[]) => boolean
 
 /** Failures of a rule whose code begins with one of these words. */
 const byCode =
-  (id: string, ...kinds: readonly string[]): IsViolated =>
+  (id: string, ...kinds: readonly string[]): ViolationTest =>
   ({ rule, code = '' }) =>
     rule === id && kinds.some((kind) => `${code} `.startsWith(`${kind} `))
 
 const hasCode =
-  (pattern: RegExp): IsViolated =>
+  (pattern: RegExp): ViolationTest =>
   ({ code = '' }) =>
     pattern.test(code)
 
@@ -39,7 +39,7 @@ const isHarmful = byCode(
 )
 
 /** The failures that violate another clause than the first MUST of their rule. The first match counts. */
-export const testedClauses: Readonly<Record<string, IsViolated>> = {
+export const testedClauses: Readonly<Record<string, ViolationTest>> = {
   'BROADCAST-38b': byCode('BROADCAST-38', 'not-closed-next', 'not-refused'),
   'BROADCAST-41c': byCode('BROADCAST-41', 'exits'),
   'BROADCAST-47b': byCode('BROADCAST-47', 'not-refused', 'acknowledged'),

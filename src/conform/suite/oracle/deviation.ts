@@ -27,9 +27,9 @@ export interface Deviation {
   readonly isDetail?: boolean
 }
 
-type Coded = { readonly rule: string; readonly code?: string | undefined }
+type CodedFailure = { readonly rule: string; readonly code?: string | undefined }
 
-export const statFieldOf = ({ code = '' }: Coded): string | undefined =>
+export const statFieldOf = ({ code = '' }: CodedFailure): string | undefined =>
   /^wrong-field stat (\w+)/.exec(code)?.[1]
 
 /** The actual and the expected error of a request, or of a multi's first wrong part. Either may be `Ok`. */
@@ -48,13 +48,13 @@ export function errorsOf({
 }
 
 /** A wrong field of a Stat may have the rule of whichever request returns it. This rule is the same for all. */
-export function generalRuleOf(found: Coded): string {
+export function generalRuleOf(found: CodedFailure): string {
   const field = statFieldOf(found)
   return field === undefined ? found.rule : (ofStat.get(field) ?? 'TREE-20')
 }
 
 /** Equal for the deviations that one waiver accepts. */
-export const wayOf = (found: Coded): string => `${generalRuleOf(found)} ${found.code ?? ''}`
+export const wayOf = (found: CodedFailure): string => `${generalRuleOf(found)} ${found.code ?? ''}`
 
 /** Ends a case if it is thrown. */
 export class DeviationError extends Error {

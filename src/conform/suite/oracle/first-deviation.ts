@@ -2,7 +2,7 @@
  * Root cause analysis for `run-case.ts`: attributes a failure to the first request with a wrong reply, in the server's order of execution.
  * After that request the server's state differs from the spec's, and a race decides which client notices it first.
  *
- * `due` is the spec's value, and `found` the server's. A `Served` is a request as the spec executed it, with the state `before`.
+ * `due` is the spec's value, and `found` the server's.
  */
 import { ErrorCode, type MultiOp, type Reply, type Stat } from '../../../../spec/vocabulary/index.js'
 import { next } from '../../../../spec/service/serve-requests.js'
@@ -17,12 +17,12 @@ import { type Case, hasRace } from '../case.js'
 import type { CaseClient } from '../case-client.js'
 import { DeviationError } from './deviation.js'
 import { unexpectedOutput } from './validate-output.js'
-import type { ParallelSpec, Served } from './parallel-spec.js'
+import type { ParallelSpec, ServedRequest } from './parallel-spec.js'
 import { type Mistake, wrongField, wrongPzxid } from './wrong-output.js'
 import { findWrongDetails } from './wrong-details.js'
 
 interface WrongReply {
-  readonly served: Served
+  readonly served: ServedRequest
   readonly found: Reply
   readonly due: Reply
   readonly error: DeviationError
@@ -83,16 +83,20 @@ export function blamePart(
   if (field.path.endsWith('.data'))
     return named(wrongField('reply', 'getData', [{ ...field, path: 'data' }], 'TREE-73'))
   const part = Number(/^results\.(\d+)\.err$/.exec(field.path)?.[1])
-  const served = spec.served.find(({ outputs }) => outputs.includes(due))
-  const request = served && requestOf(served)
+  const servedRequest = spec.served.find(({ outputs }) => outputs.includes(due))
+  const request = servedRequest && requestOf(servedRequest)
   if (request?.op !== 'multi' || Number.isNaN(part)) return undefined
   const wrong = { request: request.ops[part]!, part, found: Number(field.found), due: Number(field.due) }
-  return named(wrongPart(served!, wrong, error.rule))
+  return named(wrongPart(servedRequest!, wrong, error.rule))
 }
 
-function wrongPart(served: Served, { request, part, found, due }: WrongError, ofMulti: string): Mistake {
+function wrongPart(
+  servedRequest: ServedRequest,
+  { request, part, found, due }: WrongError,
+  ofMulti: string,
+): Mistake {
   const field = { path: 'err', found: formatError(found), due: formatError(due) }
-  return wrongField('reply', request.op, [field], rulesOfParts(served)[part!] ?? ofMulti)
+  return wrongField('reply', request.op, [field], rulesOfParts(servedRequest)[part!] ?? ofMulti)
 }
 
 /** WATCHER-63: `setWatches` decides by the pzxid, so a wrong one explains a wrong notification. */
@@ -102,8 +106,8 @@ export async function blamePzxid(
   statOf: (path: string) => Promise<Stat | undefined>,
 ): Promise<DeviationError | undefined> {
   if (noticed.rule !== 'WATCHER-63') return undefined
-  for (const served of spec.served) {
-    const request = requestOf(served)
+  for (const servedRequest of spec.served) {
+    const request = requestOf(servedRequest)
     if (!('childWatches' in request)) continue
     for (const path of request.childWatches) {
       const due = spec.subtree(path).get(path)?.stat.pzxid
@@ -124,7 +128,7 @@ export async function blamePzxid(
   return undefined
 }
 
-const requestOf = ({ before, connection }: Served): Asked => next(before, connection)!.request
+const requestOf = ({ before, connection }: ServedRequest): Asked => next(before, connection)!.request
 
 function findWrongReply(spec: ParallelSpec, clients: readonly CaseClient[]): WrongReply | undefined {
   for (const served of spec.served) {
@@ -163,10 +167,10 @@ function errorOfPart({ result }: Reply, part: number): number {
 }
 
 /** The rule that decides each part of a multi, as it would decide that request alone. */
-function rulesOfParts(served: Served): readonly string[] {
-  const { tree, settings, connections, zxid, now } = served.before
-  const { session: sessionId, identities } = connections.get(served.connection)!
-  const request = requestOf(served)
+function rulesOfParts(servedRequest: ServedRequest): readonly string[] {
+  const { tree, settings, connections, zxid, now } = servedRequest.before
+  const { session: sessionId, identities } = connections.get(servedRequest.connection)!
+  const request = requestOf(servedRequest)
   const rules: string[] = []
   const writePart = (current: Tree, part: MultiOp) => {
     const evaluation = write(current, part, { sessionId, identities }, { zxid, now }, settings, tree)
@@ -178,12 +182,12 @@ function rulesOfParts(served: Served): readonly string[] {
 }
 
 /** ACL-61: a permission is wrong, and the ACL that decides it was set by a request that may still have been pending. */
-function missesAcl({ request, found, due }: WrongError, earlier: readonly Served[]): boolean {
+function missesAcl({ request, found, due }: WrongError, earlier: readonly ServedRequest[]): boolean {
   const path = guardOf(request)
   if (path === undefined || ![found, due].includes(ErrorCode.NoAuth)) return false
-  return earlier.some((served) => {
-    const each = requestOf(served)
-    const isDone = served.outputs.some(
+  return earlier.some((request) => {
+    const each = requestOf(request)
+    const isDone = request.outputs.some(
       (output) => output.type === 'reply' && output.reply.err === ErrorCode.Ok,
     )
     return each.op === 'setACL' && each.path === path && isDone
@@ -191,12 +195,12 @@ function missesAcl({ request, found, due }: WrongError, earlier: readonly Served
 }
 
 /** SERVICE-22: a znode is wrongly not empty, and one of its children went with a session whose end may still have been pending. */
-function missesClose({ request, found }: WrongError, earlier: readonly Served[]): boolean {
+function missesClose({ request, found }: WrongError, earlier: readonly ServedRequest[]): boolean {
   if (request.op !== 'delete' || found !== ErrorCode.NotEmpty) return false
-  return earlier.some((served) => {
-    if (requestOf(served).op !== 'closeSession') return false
-    const { tree, connections } = served.before
-    const { session } = connections.get(served.connection)!
+  return earlier.some((servedRequest) => {
+    if (requestOf(servedRequest).op !== 'closeSession') return false
+    const { tree, connections } = servedRequest.before
+    const { session } = connections.get(servedRequest.connection)!
     return [...tree].some(
       ([path, node]) => node.ephemeralOwner === session && parentOf(path) === request.path,
     )

@@ -14,28 +14,28 @@ import { type SingleWrite, write } from '../../../../spec/tree/writes.js'
 import { formatError } from '../../../compare/traces/format-event.js'
 import type { CaseClient } from '../case-client.js'
 import { type Deviation, errorsOf } from './deviation.js'
-import type { Served } from './parallel-spec.js'
+import type { ServedRequest } from './parallel-spec.js'
 import { errorIn, replyAmong } from './reply-error.js'
 
 /** Whether each request with this wrong error also fails the check that the error stands for. */
 export function isOfLaterCheck(
   deviation: Deviation,
-  refused: readonly Served[],
+  refused: readonly ServedRequest[],
   clients: readonly CaseClient[],
 ): boolean {
   const errors = errorsOf(deviation)
   if (errors === undefined) return false
-  const alike = refused.filter((served) => {
-    const due = replyAmong(served.outputs)!
-    const replies = clients.find(({ id }) => id === served.connection)?.client.heard('reply')
+  const alike = refused.filter((request) => {
+    const due = replyAmong(request.outputs)!
+    const replies = clients.find(({ id }) => id === request.connection)?.client.heard('reply')
     const found = replies?.findLast(({ reply }) => reply.xid === due.xid)?.reply
     return found && formatError(errorIn(found)) === errors.found && formatError(errorIn(due)) === errors.due
   })
-  return alike.length > 0 && alike.every((served) => findAllErrors(served).includes(errors.found))
+  return alike.length > 0 && alike.every((request) => findAllErrors(request).includes(errors.found))
 }
 
 /** Re-evaluates a write on the spec's state before it, and collects the error of every failed check, not only the first. */
-function findAllErrors({ before, connection }: Served): readonly string[] {
+function findAllErrors({ before, connection }: ServedRequest): readonly string[] {
   const { tree, settings, connections, zxid, now } = before
   const { session: sessionId, identities } = connections.get(connection)!
   const { request } = next(before, connection)!

@@ -46,7 +46,7 @@ export interface InitialState {
 }
 
 /** A step in which the spec has served a connection's next request. */
-export interface Served extends Pick<Service, 'outputs' | 'rules'> {
+export interface ServedRequest extends Pick<Service, 'outputs' | 'rules'> {
   readonly before: Service
   readonly connection: ConnectionId
 }
@@ -68,9 +68,9 @@ export class ParallelSpec {
   hasFailedWrite = false
   hasRestarted = false
   /** The requests since {@link begin}, in the order in which the target has served them. */
-  readonly served: Served[] = []
+  readonly served: ServedRequest[] = []
   /** The failed requests of the whole case. */
-  readonly refused: Served[] = []
+  readonly refused: ServedRequest[] = []
   readonly sessionEnds: SessionEnd[] = []
   private readonly driver: ServiceDriver
   /** The last zxid that each session's client has been shown, or has named in its handshake. */

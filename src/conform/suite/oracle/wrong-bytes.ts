@@ -16,28 +16,28 @@ import {
 import { DeviationError } from './deviation.js'
 
 /** The request that a frame answers: `connect` for the handshake, undefined for an unknown one or none. */
-export type Answered = Request['op'] | 'connect' | undefined
+export type AnsweredOperation = Request['op'] | 'connect' | undefined
 
 /** How to report a mismatch: `kind` goes into the failure's code, and `subject` into its message. */
-interface Encoded {
+interface MismatchLabel {
   readonly kind: string
   readonly subject: string
   readonly rule: string
 }
 
 /** Undefined for a correct frame, and for one that can't be decoded, which is another mistake. @param frame without its length */
-export function wrongBytes(frame: Buffer, op: Answered): DeviationError | undefined {
+export function wrongBytes(frame: Buffer, op: AnsweredOperation): DeviationError | undefined {
   const [reader, writer] = [new JuteReader(frame), new JuteWriter(frame.length + 8)]
-  let encoded: Encoded | undefined
+  let label: MismatchLabel | undefined
   try {
-    encoded = encodeAgain(reader, writer, op)
+    label = encodeAgain(reader, writer, op)
   } catch (error) {
     if (!(error instanceof MarshallingError)) throw error
   }
   // The expected bytes, without the length prefix.
   const due = writer.view().subarray(4)
-  if (encoded === undefined || equalBytes(due, frame)) return undefined
-  const { kind, subject, rule } = encoded
+  if (label === undefined || equalBytes(due, frame)) return undefined
+  const { kind, subject, rule } = label
   if (reader.remaining > 0) {
     const why = `${subject} has these bytes after its end: ${digitsFrom(frame, reader.offset)}`
     // WIRE-34: an error reply is only a header. So that mistake is the same for all operations.
@@ -64,7 +64,11 @@ export function wrongBytes(frame: Buffer, op: Answered): DeviationError | undefi
 }
 
 /** Undefined if the rules leave the frame's record open. */
-function encodeAgain(reader: JuteReader, writer: JuteWriter, op: Answered): Encoded | undefined {
+function encodeAgain(
+  reader: JuteReader,
+  writer: JuteWriter,
+  op: AnsweredOperation,
+): MismatchLabel | undefined {
   if (op === 'connect') {
     writeConnectResponse(writer, readConnectResponse(reader))
     return { kind: op, subject: 'the handshake response', rule: 'WIRE-36' }

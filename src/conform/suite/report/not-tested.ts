@@ -5,7 +5,7 @@ import type { Result } from '../result.js'
 import { featuresOf } from '../target/features-of.js'
 import { type Feature, features } from '../target/target.js'
 
-export interface NotTested {
+export interface UntestedParts {
   /** The number of all rules for a server, or for a client. */
   readonly of: number
   readonly rules: readonly string[]
@@ -22,7 +22,7 @@ const sectionOf = (rule: Rule): string => `${pageOf(rule)}: ${rule.heading}`
 /** Pages that bind no server. */
 const otherPages = ['client', 'recipes', 'proof']
 
-export function findNotTested(results: readonly Result[]): NotTested {
+export function findNotTested(results: readonly Result[]): UntestedParts {
   const unreached = new Set(causesOf(results).flatMap((cause) => cause.unreached))
   const executed = results.filter((each) => each.outcome !== 'skipped' && !unreached.has(each))
   const tested = new Set(

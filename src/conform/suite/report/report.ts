@@ -5,7 +5,7 @@ import type { Result, Suite } from '../result.js'
 import type { Outage } from '../target/outages.js'
 import { isWorse, type Verdict, type Waivers } from '../verdict.js'
 import type { BehavioursBySuite } from './behaviours.js'
-import type { NotTested } from './not-tested.js'
+import type { UntestedParts } from './not-tested.js'
 import type { PairCoverage } from './pair-coverage.js'
 import type { VariantSummary } from './variant-summary.js'
 
@@ -37,7 +37,7 @@ export interface Report {
   readonly seconds: number
   /** The run was interrupted. */
   readonly isPartial?: boolean
-  readonly notTested?: NotTested
+  readonly notTested?: UntestedParts
   readonly pairs?: readonly PairCoverage[]
   /** With a baseline: the number of its cases that this run lacks. */
   readonly absent?: number

@@ -15,7 +15,7 @@ import { isWorse, unmatchedWaivers, unusedWaivers } from '../verdict.js'
 import { findStatuses, formatCounts } from './case-counts.js'
 import { buildClassTable, buildProblemTable, buildSubsystemTable, formatKnown } from './scorecard.js'
 import { adviseNextRun, casesInFlight } from './lost-server.js'
-import type { NotTested } from './not-tested.js'
+import type { UntestedParts } from './not-tested.js'
 import { countOutages, formatOutage, formatReason, shortenSubject } from './phrases.js'
 import { formatShare } from './pair-coverage.js'
 import { findProblems, type Problem, suitesOf } from './problems.js'
@@ -161,7 +161,7 @@ function baselineLines({ results, absent = 0 }: Report): readonly string[] {
 }
 
 function notTestedLines(
-  { of, rules, features, unchecked = [] }: NotTested,
+  { of, rules, features, unchecked = [] }: UntestedParts,
   width: number,
 ): readonly string[] {
   const pages = rules.map((id) => id.replace(/-\d+$/, ''))

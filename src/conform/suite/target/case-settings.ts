@@ -12,7 +12,7 @@ import {
   snapshotting,
 } from '../storage/settings.js'
 import type { VisitOptions } from '../visit-options.js'
-import { type Configured, needsReaping } from './configured.js'
+import { type StatedSettings, needsReaping } from './configured.js'
 
 /** Whether the suite sets the reaping interval, since the case needs one and the user has stated none. */
 export const setsInterval = (each: Case, { configured, control }: VisitOptions): boolean =>
@@ -28,7 +28,7 @@ export const linesFor = (each: Case, options: VisitOptions): readonly string[] =
   ...(each.combination?.settings.lines ?? []),
 ]
 
-export const configuredFor = (each: Case, options: VisitOptions): Configured => ({
+export const configuredFor = (each: Case, options: VisitOptions): StatedSettings => ({
   ...options.configured,
   ...(setsInterval(each, options) ? { checkInterval: reapingInterval } : {}),
 })

@@ -7,7 +7,7 @@ import type { Settings } from '../../../../spec/tree/tree-types.js'
 import { type Case, hasCommand } from '../case.js'
 import { featuresOf } from './features-of.js'
 
-export interface Configured {
+export interface StatedSettings {
   /** SESSION-20: both bounds are milliseconds. */
   readonly minSessionTimeout?: number
   readonly maxSessionTimeout?: number
@@ -36,7 +36,7 @@ export const ensembleAuthName = 'zoospec'
 const maxInterval = 1000
 
 /** The keys of zoo.cfg for these settings. */
-export const configuredKeys: Readonly<Record<string, keyof Configured>> = {
+export const configuredKeys: Readonly<Record<string, keyof StatedSettings>> = {
   minSessionTimeout: 'minSessionTimeout',
   maxSessionTimeout: 'maxSessionTimeout',
   enforceQuota: 'enforceQuota',
@@ -51,7 +51,7 @@ export const configuredKeys: Readonly<Record<string, keyof Configured>> = {
 export function unconfigured(
   each: Case,
   settings: Settings,
-  { checkInterval }: Configured,
+  { checkInterval }: StatedSettings,
 ): string | undefined {
   const { steps } = each
   if (settings.reconfigEnabled === true && featuresOf(each).has('reconfig'))

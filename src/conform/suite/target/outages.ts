@@ -14,7 +14,7 @@ export interface Outage extends Failure {
 }
 
 /** The result of some work; `failure` if the target crashed or hung during it. */
-interface Finished<T> {
+interface WorkOutcome<T> {
   /** Undefined if the work couldn't run, or if other work may have crashed the target. */
   readonly value?: T
   readonly failure?: Failure
@@ -45,7 +45,7 @@ export class Outages {
    * Runs work that may end the target, concurrently with other work. Throws {@link UnusableTarget} if it can't be done on a running target.
    * @param isFine whether the result shows a running target, so that no check is needed
    */
-  async run<T>(work: () => Promise<T>, isFine: (value: T) => boolean, of?: Case): Promise<Finished<T>> {
+  async run<T>(work: () => Promise<T>, isFine: (value: T) => boolean, of?: Case): Promise<WorkOutcome<T>> {
     const { first, failure } = await this.during('together', of, async () => {
       const before = this.outageCount
       const first = await attempt(work)
@@ -65,7 +65,7 @@ export class Outages {
   }
 
   /** The same without other work at the same time. */
-  runAlone<T>(work: () => Promise<T>, isFine: (value: T) => boolean, of?: Case): Promise<Finished<T>> {
+  runAlone<T>(work: () => Promise<T>, isFine: (value: T) => boolean, of?: Case): Promise<WorkOutcome<T>> {
     return this.during('alone', of, async () => {
       for (let times = 1; ; times++) {
         const found = await attempt(work)
@@ -119,7 +119,7 @@ async function attempt<T>(work: () => Promise<T>): Promise<Attempt<T>> {
   }
 }
 
-function valueOf<T>(found: Attempt<T>): Finished<T> {
+function valueOf<T>(found: Attempt<T>): WorkOutcome<T> {
   if ('value' in found) return found
   throw found.error
 }

@@ -12,19 +12,19 @@ import type { SessionIds } from '../oracle/session-ids.js'
 import { exchange } from '../../io/exchange.js'
 import { defaultMaxBuffer } from '../../../core/wire/index.js'
 import { hello, int } from '../bytes/by-hand.js'
-import type { Configured } from './configured.js'
+import type { StatedSettings } from './configured.js'
 import { detectBehaviour, notifiesOfUnreadable, behaviourOf, refusesCheck } from './releases.js'
 import { withLimit } from '../with-limit.js'
 import { type Address, type Feature, openTo, type Target } from './target.js'
-import { causesByFeature, type Tried } from './try-operations.js'
+import { causesByFeature, type OperationTrials } from './try-operations.js'
 import { executesClose } from './try-sessions.js'
 
 /** What is already known about a target. */
-interface Probed {
+interface ProbeFindings {
   readonly addresses: readonly Address[]
   /** A znode of the suite's own. */
   readonly root: string
-  readonly tried: Tried
+  readonly tried: OperationTrials
   /** Only ordinary requests may be sent. */
   readonly isFirstStage: boolean
   /** The number of connections that it accepts. */
@@ -34,7 +34,7 @@ interface Probed {
 }
 
 export async function probe(
-  { addresses, root, tried, connections, replyTimeout, isFirstStage }: Probed,
+  { addresses, root, tried, connections, replyTimeout, isFirstStage }: ProbeFindings,
   options: VisitOptions,
 ): Promise<Target> {
   const { release, configured = {}, variantSpec } = options
@@ -97,7 +97,7 @@ export async function probe(
 }
 
 /** SERVICE-36: any other answer comes from an ensemble whose members can change. */
-function detectReconfig({ replies }: Tried): { readonly reconfigEnabled?: boolean } {
+function detectReconfig({ replies }: OperationTrials): { readonly reconfigEnabled?: boolean } {
   const err = replies.get('reconfig')?.err
   return err === undefined ? {} : { reconfigEnabled: err !== ErrorCode.ReconfigDisabled }
 }
@@ -127,7 +127,7 @@ type Bounds = Pick<Target['settings'], 'minSessionTimeout' | 'maxSessionTimeout'
 /** SESSION-17: the timeouts for clients that request the shortest and the longest one. */
 async function sessionBounds(
   address: Address,
-  { minSessionTimeout, maxSessionTimeout }: Configured,
+  { minSessionTimeout, maxSessionTimeout }: StatedSettings,
   replyTimeout: number,
 ): Promise<Bounds> {
   const negotiated = (timeOut: number, usual: number) =>

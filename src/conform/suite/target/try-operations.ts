@@ -80,7 +80,7 @@ const own: readonly Feature[] = [
   ...(['ttl', 'persistentWatches', 'whoAmI'] as const),
 ]
 
-export interface Tried {
+export interface OperationTrials {
   /** Optional features that the target lacks. */
   readonly missing: ReadonlySet<Feature>
   /** Required features that are missing, and others that are faulty. */
@@ -89,7 +89,7 @@ export interface Tried {
   readonly failures: ReadonlyMap<Feature, NoAnswer>
 }
 
-export const causesByFeature = ({ faults }: Tried): ReadonlyMap<Feature, string> =>
+export const causesByFeature = ({ faults }: OperationTrials): ReadonlyMap<Feature, string> =>
   new Map([...faults].map(([name, { deviation }]) => [name, deviation!.cause!]))
 
 export interface TryOptions {
@@ -108,7 +108,11 @@ export interface TryOptions {
 }
 
 /** @param earlier its operations are not tried again */
-export async function tryOperations(outages: Outages, options: TryOptions, earlier?: Tried): Promise<Tried> {
+export async function tryOperations(
+  outages: Outages,
+  options: TryOptions,
+  earlier?: OperationTrials,
+): Promise<OperationTrials> {
   const { needed, root, without, creation } = options
   const missing = new Set(earlier?.missing ?? without)
   const failures = new Map<Feature, NoAnswer>(earlier?.failures)

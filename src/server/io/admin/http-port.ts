@@ -8,7 +8,7 @@ import type { TlsContext } from '../tls/tls-context.js'
 import { isTls } from '../../../core/wire/foreign-protocol.js'
 import { subjectName } from '../../../base/tls/subject-name.js'
 import { firstByte } from '../tls/first-byte.js'
-import { handshakeFault, type Refused } from '../tls/handshakes.js'
+import { handshakeFault, type ClientLogFields } from '../tls/handshakes.js'
 import { peerOf } from './one-at-a-time.js'
 import { listen } from '../../../base/io/listening.js'
 
@@ -25,7 +25,7 @@ export interface HttpOptions {
   readonly tls: TlsContext | undefined
   readonly isUnified: boolean
   /** Called for clients that can't be served: who it is, and why. */
-  readonly refused?: (client: Refused, reason: string) => void
+  readonly refused?: (client: ClientLogFields, reason: string) => void
 }
 
 export interface HttpPort {

@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url'
 import type { AdminResponse } from '../../admin/admin-message.js'
 import { AdminServer } from '../../admin/admin-server.js'
 import { History } from '../../admin/history.js'
-import { collectOverview, type AskMembers, type Reported } from '../../admin/collect-overview.js'
+import { collectOverview, type AskMembers, type SrvrReply } from '../../admin/collect-overview.js'
 import { addressText } from '../../../base/platform/connect-first.js'
 import type { Logger } from '../../../base/platform/logger.js'
 import type { ServerConfig } from '../../config/config.js'
@@ -123,7 +123,7 @@ const period = 1000
  * By the four-letter word `srvr`, which every server allows.
  */
 function memberSurvey(): AskMembers {
-  let asked: { readonly at: number; readonly answers: Promise<ReadonlyMap<bigint, Reported>> } | undefined
+  let asked: { readonly at: number; readonly answers: Promise<ReadonlyMap<bigint, SrvrReply>> } | undefined
   return (members) => {
     if (asked === undefined || performance.now() - asked.at > period)
       asked = { at: performance.now(), answers: ask(members) }
@@ -131,8 +131,8 @@ function memberSurvey(): AskMembers {
   }
 }
 
-async function ask(members: Parameters<AskMembers>[0]): Promise<ReadonlyMap<bigint, Reported>> {
-  const answers = new Map<bigint, Reported>()
+async function ask(members: Parameters<AskMembers>[0]): Promise<ReadonlyMap<bigint, SrvrReply>> {
+  const answers = new Map<bigint, SrvrReply>()
   await Promise.all(
     members.map(async ([sid, { host, port }]) => {
       const status = await statusOf(port, host)

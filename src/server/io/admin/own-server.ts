@@ -1,6 +1,6 @@
 /** Adapts a standalone server or ensemble member in this process to the admin server's interface, for `open-admin.ts`. */
 import { hostname } from 'node:os'
-import type { Administered } from '../../admin/administered.js'
+import type { AdministeredServer } from '../../admin/administered.js'
 import { isSecret } from '../../admin/without-secrets.js'
 import type { Backup } from '../../backup/backup.js'
 import type { ServerConfig } from '../../config/config.js'
@@ -23,7 +23,7 @@ export function administered(
   server: OwnServer,
   config: ServerConfig,
   configurationText: string | null,
-): Administered {
+): AdministeredServer {
   return {
     config,
     configurationText,

@@ -3,7 +3,7 @@
  * meanwhile. So the disk never waits for the event loop. A thread costs about 10 MB, so it starts only once the log is in steady use.
  */
 import { Worker } from 'node:worker_threads'
-import type { Done } from '../../storage/disk.js'
+import type { DiskCallback } from '../../storage/disk.js'
 
 const commitsBeforeStart = 256
 /** A byte's place in the ring is its offset in the file, modulo this size. */
@@ -62,10 +62,10 @@ export class CommitThread {
   /** Set once the thread runs. */
   private shared: ReturnType<typeof createShared> | undefined
   /** Consecutive ranges of one file, oldest first. */
-  private readonly pending: { readonly fd: number; readonly at: number; readonly done: Done }[] = []
+  private readonly pending: { readonly fd: number; readonly at: number; readonly done: DiskCallback }[] = []
 
   /** As `BackgroundFile.commit`. */
-  commit({ fd, end: at, size }: OpenFile, bytes: Uint8Array, done: Done): boolean {
+  commit({ fd, end: at, size }: OpenFile, bytes: Uint8Array, done: DiskCallback): boolean {
     if (++this.commits === commitsBeforeStart) this.start()
     if (this.shared === undefined || bytes.length === 0) return false
     const { waiting, file, ring } = this.shared
@@ -119,7 +119,7 @@ export class CommitThread {
 
   private finish(end: number, error: Error | null): void {
     const { pending } = this
-    let done: Done | undefined
+    let done: DiskCallback | undefined
     while (pending.length > 0 && pending[0]!.at < end) done = pending.shift()!.done
     if (pending.length === 0) this.worker?.unref()
     done?.(error)

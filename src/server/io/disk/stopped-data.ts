@@ -1,7 +1,7 @@
 /** Backs up and restores the data directory of a server that is stopped. */
 import type { Zxid } from '../../../../spec/vocabulary/index.js'
 import type { Logger } from '../../../base/platform/logger.js'
-import type { Restored } from '../../backup/backup.js'
+import type { RestoredTree } from '../../backup/backup.js'
 import { defaultConfig } from '../../config/config.js'
 import { treeOptions } from '../../tree-options.js'
 import { restoreStoppedServer } from '../../backup/stopped-restoration.js'
@@ -55,7 +55,7 @@ export async function restoreStopped(
   data: StoppedData,
   snapshot: AsyncIterable<Uint8Array>,
   { isNew = false, zxid }: RestoreOptions = {},
-): Promise<Restored> {
+): Promise<RestoredTree> {
   const { logger } = data
   const folders = foldersToRestore(disk, data, isNew)
   makeFolders(disk, folders)

@@ -3,7 +3,7 @@ import fs from 'node:fs'
 import { dirname } from 'node:path'
 import { promisify } from 'node:util'
 import { setImmediate } from '../../../base/io/real-time.js'
-import type { BackgroundDisk, BackgroundFile, Done } from '../../storage/disk.js'
+import type { BackgroundDisk, BackgroundFile, DiskCallback } from '../../storage/disk.js'
 import { blockSize, CommitThread, type OpenFile } from './commit-thread.js'
 
 export class ThreadedDisk implements BackgroundDisk {
@@ -112,7 +112,7 @@ class ThreadedFile implements BackgroundFile, OpenFile {
     if (end > roundUp(at) && ahead > 0) this.steps.push(() => this.write(zeros.subarray(0, ahead), end))
   }
 
-  commit(bytes: Uint8Array, done: Done): boolean {
+  commit(bytes: Uint8Array, done: DiskCallback): boolean {
     if (this.steps.length > 0 || this.unfinishedSubmits > 0 || this.error !== null) return false
     const commit: ThreadedFile['lastCommit'] = { onDone: undefined }
     const isTaken = this.thread.commit(this, bytes, (error) => {
@@ -136,13 +136,13 @@ class ThreadedFile implements BackgroundFile, OpenFile {
     this.steps.push(() => fsyncFolder(dirname(this.path)))
   }
 
-  flush(done: Done): void {
+  flush(done: DiskCallback): void {
     void this.submit()
       .then(() => this.error)
       .then(done)
   }
 
-  fsync(done: Done): void {
+  fsync(done: DiskCallback): void {
     this.steps.push(() => promisify(fs.fdatasync)(this.fd))
     this.flush(done)
   }

@@ -6,7 +6,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { constants, type PerformanceEntry, PerformanceObserver } from 'node:perf_hooks'
 import { getHeapSpaceStatistics, getHeapStatistics } from 'node:v8'
 import { type Family, gauge, type Sample } from '../../metrics/family.js'
-import { Keyed } from '../../metrics/metric-group.js'
+import { KeyedValues } from '../../metrics/metric-group.js'
 import { Summary } from '../../metrics/summary.js'
 import { processInfo } from '../process-info.js'
 import { timeOfDay } from '../../../base/io/real-time.js'
@@ -28,7 +28,7 @@ const collections: Readonly<Record<number, string>> = {
 const threadStates: Readonly<Record<string, string>> = { R: 'RUNNABLE', D: 'BLOCKED' }
 
 export class ProcessMetrics {
-  private readonly gc = new Keyed(() => new Summary())
+  private readonly gc = new KeyedValues(() => new Summary())
   private readonly observer = new PerformanceObserver((list) => {
     for (const entry of list.getEntries()) {
       const { kind } = (entry as Collection).detail

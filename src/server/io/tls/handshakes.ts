@@ -9,8 +9,7 @@ import { reasonOf } from '../../../base/platform/connect-first.js'
 import { firstBytes } from './first-byte.js'
 import type { TlsContext } from './tls-context.js'
 
-/** A client, for log lines. */
-export interface Refused {
+export interface ClientLogFields {
   readonly peer: string
   /** The subject of the client's certificate, as ACLs name it. */
   readonly subject?: string
@@ -26,11 +25,10 @@ interface HandshakesOptions {
   readonly timeout: number
   /** A connection is ready. `certificate` is accepted; undefined: there is none. */
   readonly accepted: (socket: TLSSocket, certificate: X509Certificate | undefined) => void
-  readonly refused: (client: Refused, reason: string) => void
+  readonly refused: (client: ClientLogFields, reason: string) => void
 }
 
-/** A connection whose handshake is in progress. */
-interface Pending {
+interface PendingHandshake {
   readonly socket: Socket
   readonly peer: string
   readonly closed: () => void
@@ -42,7 +40,7 @@ const lingerMs = 1000
 export class Handshakes {
   private readonly server: Server
   /** By {@link addressesOf}: Node makes another socket for TLS. */
-  private readonly pending = new Map<string, Pending>()
+  private readonly pending = new Map<string, PendingHandshake>()
 
   constructor(private readonly options: HandshakesOptions) {
     const { context, isRequired } = options
@@ -113,7 +111,7 @@ export class Handshakes {
   }
 
   /** The handshake is over. @returns undefined if the connection is closed already */
-  private take(socket: TLSSocket): Pending | undefined {
+  private take(socket: TLSSocket): PendingHandshake | undefined {
     const addresses = addressesOf(socket)
     const pending = this.pending.get(addresses)
     pending?.socket.off('close', pending.closed)

@@ -2,7 +2,7 @@
 import type { Socket } from 'node:net'
 import type { Logger } from '../../../base/platform/logger.js'
 import type { ServerConfig } from '../../config/config.js'
-import type { Secured } from '../../outside.js'
+import type { TlsProtection } from '../../outside.js'
 import { kindOf, RepeatLimit } from '../../repeat-limit.js'
 import { certifiedIdentities } from '../../../base/tls/certified-identities.js'
 import { firstByte } from './first-byte.js'
@@ -22,7 +22,7 @@ export class SecureClients {
     context: TlsContext,
     private readonly config: ServerConfig,
     logger: Logger,
-    accept: (socket: Socket, secured: Secured) => void,
+    accept: (socket: Socket, protection: TlsProtection) => void,
   ) {
     const { outstandingHandshakeLimit: limit, x509SuperUser, clientCertReload, tls } = config
     this.refusals = new RepeatLimit((fields, message) => logger.warn(fields, message))
@@ -46,7 +46,7 @@ export class SecureClients {
   static async load(
     config: ServerConfig,
     logger: Logger,
-    accept: (socket: Socket, secured: Secured) => void,
+    accept: (socket: Socket, protection: TlsProtection) => void,
   ): Promise<SecureClients> {
     return new SecureClients(await TlsContext.load(config.tls, logger), config, logger, accept)
   }

@@ -7,8 +7,7 @@ import { distinguishedName, subjectName } from '../../../base/tls/subject-name.j
 import { type CertifiedUse, chainProblem, datesProblem } from './chain-problem.js'
 import type { Revocations } from './revocations.js'
 
-/** The certificate chain that the peer presents. */
-interface Shown {
+interface PresentedChain {
   /** Its own certificate first. */
   readonly certificates: readonly X509Certificate[]
   readonly use: CertifiedUse
@@ -27,16 +26,16 @@ export class Trust {
   ) {}
 
   /** Why the certificate isn't accepted; undefined if it is. */
-  refusalOf(shown: Shown): string | undefined {
+  refusalOf(chain: PresentedChain): string | undefined {
     try {
-      return this.problemOf(shown)
+      return this.problemOf(chain)
     } catch (error) {
       return `it can't be read (${reasonOf(error)})`
     }
   }
 
-  private problemOf(shown: Shown): string | undefined {
-    const [own, ...rest] = shown.certificates.slice(0, maxChainLength)
+  private problemOf(presentedChain: PresentedChain): string | undefined {
+    const [own, ...rest] = presentedChain.certificates.slice(0, maxChainLength)
     if (own === undefined) return 'there is none'
     // TLS-23: a certificate that is itself in the trust store needs no chain.
     if (this.anchors.some(({ raw }) => equalBytes(raw, own.raw)))
@@ -51,7 +50,9 @@ export class Trust {
       const last = chain.at(-1)!
       for (const anchor of this.anchors)
         if (isSignedBy(last, anchor)) {
-          const found = chainProblem(chain, anchor, shown.use) ?? this.revoked([...chain, anchor], shown)
+          const found =
+            chainProblem(chain, anchor, presentedChain.use) ??
+            this.revoked([...chain, anchor], presentedChain)
           if (found === undefined) return undefined
           problem ??= found
         }
@@ -64,7 +65,7 @@ export class Trust {
     return problem ?? `${subjectName(top.raw)} is signed by ${issuer}, which isn't in the trust store`
   }
 
-  private revoked(chain: readonly X509Certificate[], { isVerified }: Shown): string | undefined {
+  private revoked(chain: readonly X509Certificate[], { isVerified }: PresentedChain): string | undefined {
     return isVerified ? undefined : this.revocations?.problemOf(chain)
   }
 }

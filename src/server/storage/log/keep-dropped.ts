@@ -16,7 +16,7 @@ import { droppedFolder, fileName, logsAfter, type NamedFile, sorted } from '../n
 const chunkSize = 1 << 20
 
 /** Transactions that were dropped, and where they are now. */
-interface Dropped {
+interface DroppedTransactions {
   readonly transactions: number
   readonly from: string
   readonly to: string
@@ -31,15 +31,18 @@ interface Place {
 }
 
 /** Copies the transactions after a zxid into a log in a new folder. Returns undefined if there are none. */
-export async function keepLater({ disk, clock, folders }: Place, zxid: Zxid): Promise<Dropped | undefined> {
+export async function keepLater(
+  { disk, clock, folders }: Place,
+  zxid: Zxid,
+): Promise<DroppedTransactions | undefined> {
   const logs = sorted('log', disk.list(folders.logs))
-  const found = countLater(disk, folders, logs, zxid)
-  if (found === undefined) return undefined
-  return keep(disk, folders, found, async (folder) => {
-    const file = disk.create(inFolder(folder, fileName('log', found.first)))
+  const range = countLater(disk, folders, logs, zxid)
+  if (range === undefined) return undefined
+  return keep(disk, folders, range, async (folder) => {
+    const file = disk.create(inFolder(folder, fileName('log', range.first)))
     try {
       file.append(logHeader())
-      for (const { name, start, end } of found.places)
+      for (const { name, start, end } of range.places)
         await copy(disk, clock, inFolder(folders.logs, name), start, end, (chunk) => file.append(chunk))
     } finally {
       file.close()
@@ -48,11 +51,11 @@ export async function keepLater({ disk, clock, folders }: Place, zxid: Zxid): Pr
 }
 
 /** Saves all files that a restart would read: the newest snapshot, and the logs from it on. */
-export async function keepAll({ disk, clock, folders }: Place): Promise<Dropped | undefined> {
+export async function keepAll({ disk, clock, folders }: Place): Promise<DroppedTransactions | undefined> {
   const logs = sorted('log', disk.list(folders.logs))
-  const found = countLater(disk, folders, logs, -1n)
-  if (found === undefined) return undefined
-  return keep(disk, folders, found, async (into) => {
+  const range = countLater(disk, folders, logs, -1n)
+  if (range === undefined) return undefined
+  return keep(disk, folders, range, async (into) => {
     const snapshot = sorted('snapshot', disk.list(folders.snapshots)).at(-1)
     const needed = logsAfter(logs, snapshot?.zxid ?? -1n)
     const files = needed.map(({ name }) => ({ folder: folders.logs, name }))
@@ -60,7 +63,7 @@ export async function keepAll({ disk, clock, folders }: Place): Promise<Dropped 
     for (const { folder, name } of files) {
       const path = inFolder(folder, name)
       // Omits the preallocated zeros at the end of a log.
-      const end = found.places.find((place) => place.name === name)?.end ?? disk.size(path)
+      const end = range.places.find((place) => place.name === name)?.end ?? disk.size(path)
       const file = disk.create(inFolder(into, name))
       try {
         await copy(disk, clock, path, 0, end, (chunk) => file.append(chunk))
@@ -71,16 +74,16 @@ export async function keepAll({ disk, clock, folders }: Place): Promise<Dropped 
   })
 }
 
-export function reportDropped(dropped: Dropped | undefined, logger: Logger): void {
-  if (dropped === undefined) return
-  const { transactions, from, kept } = dropped
+export function reportDropped(droppedTransactions: DroppedTransactions | undefined, logger: Logger): void {
+  if (droppedTransactions === undefined) return
+  const { transactions, from, kept } = droppedTransactions
   logger.warn(
-    { ...dropped },
+    { ...droppedTransactions },
     `this server's leader lacks transactions that it had: ${transactions}, from ${from} on, are dropped, and kept in ${kept}`,
   )
 }
 
-interface Found {
+interface RecordRange {
   readonly count: number
   readonly first: Zxid
   readonly last: Zxid
@@ -88,7 +91,12 @@ interface Found {
 }
 
 /** Finds the records after a zxid; -1 finds all. `places` are their byte ranges in each file. */
-function countLater(disk: Disk, folders: Folders, logs: readonly NamedFile[], zxid: Zxid): Found | undefined {
+function countLater(
+  disk: Disk,
+  folders: Folders,
+  logs: readonly NamedFile[],
+  zxid: Zxid,
+): RecordRange | undefined {
   const places: { name: string; start: number; end: number }[] = []
   let count = 0
   let first: Zxid | undefined
@@ -117,9 +125,9 @@ function countLater(disk: Disk, folders: Folders, logs: readonly NamedFile[], zx
 async function keep(
   disk: Disk,
   folders: Folders,
-  { count, first, last }: Found,
+  { count, first, last }: RecordRange,
   write: (folder: string) => Promise<void>,
-): Promise<Dropped> {
+): Promise<DroppedTransactions> {
   const folder = inFolder(folders.snapshots, droppedFolder(first, last))
   let kept = folder
   try {

@@ -23,7 +23,7 @@ import {
 /** Bytes of a log that are read at a time. */
 const windowSize = 1 << 17
 
-type Bad = Extract<RecordAt, { kind: 'bad' }>
+type BadRecord = Extract<RecordAt, { kind: 'bad' }>
 
 /** Reads a log, and closes it. */
 export function readLog<T>(disk: Disk, path: string, read: (log: LogReader) => T): T {
@@ -88,7 +88,7 @@ export class LogReader {
    * Whether reading more could complete a record that the window cuts off. `cut` is its declared length, or 0 if even the prefix
    * is incomplete. A damaged length can be huge, so the end mark is checked before the window grows.
    */
-  private mayBeWhole({ cut }: Bad): boolean {
+  private mayBeWhole({ cut }: BadRecord): boolean {
     if (cut === undefined) return false
     if (cut === 0) return true
     const mark = Buffer.alloc(1)
@@ -96,7 +96,7 @@ export class LogReader {
   }
 
   /** Restates the problem of a cut record for the whole file: `recordAt` has seen only the window. */
-  private withRest(found: Bad): Bad {
+  private withRest(found: BadRecord): BadRecord {
     const { cut } = found
     if (cut === undefined) return found
     const left = this.size - this.offset

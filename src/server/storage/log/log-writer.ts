@@ -11,7 +11,7 @@ import type { Logger } from '../../../base/platform/logger.js'
 import type { Transaction } from '../../../core/tree/txn.js'
 import { JuteWriter } from '../../../core/wire/index.js'
 import { inBackground } from '../background-disk.js'
-import { type BackgroundFile, type Disk, type Done, inFolder } from '../disk.js'
+import { type BackgroundFile, type Disk, type DiskCallback, inFolder } from '../disk.js'
 import { reasonOf, StorageError } from '../errors.js'
 import type { FsyncWatch } from '../fsync-watch.js'
 import { logHeader, writeRecord } from './log-format.js'
@@ -212,7 +212,7 @@ export class LogWriter {
   }
 
   /** The callback of an fsync: it reports the duration, and continues unless the log has failed. */
-  private afterFsync(then: () => void): Done {
+  private afterFsync(then: () => void): DiskCallback {
     const { records } = this
     return (error) => {
       const { forceSync, logger, syncWarningMs, onSynced, fsyncs } = this.options

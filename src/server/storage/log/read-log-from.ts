@@ -10,7 +10,7 @@ import { type NamedFile, sorted } from '../names.js'
 import { weigh } from '../../../core/tree/txn-size.js'
 
 /** A transaction with the bytes of its record, or something that can't be read. */
-type Found = { readonly transaction: Transaction; readonly size: number } | 'broken'
+type LogReadResult = { readonly transaction: Transaction; readonly size: number } | 'broken'
 
 /**
  * The transactions from the last one at or before `zxid` up to the last one before `before`, in order. None if the log
@@ -90,7 +90,12 @@ function findStart(log: LogReader, zxid: Zxid, farthest: number): number | undef
 }
 
 /** The records of logs, from an offset in the first one up to an unreadable record. */
-function* recordsOf(disk: Disk, folder: string, logs: readonly NamedFile[], start: number): Generator<Found> {
+function* recordsOf(
+  disk: Disk,
+  folder: string,
+  logs: readonly NamedFile[],
+  start: number,
+): Generator<LogReadResult> {
   for (const [index, { name }] of logs.entries()) {
     const log = new LogReader(disk, inFolder(folder, name))
     try {
@@ -101,7 +106,7 @@ function* recordsOf(disk: Disk, folder: string, logs: readonly NamedFile[], star
   }
 }
 
-function* recordsIn(log: LogReader, start: number): Generator<Found> {
+function* recordsIn(log: LogReader, start: number): Generator<LogReadResult> {
   if (!log.header()) {
     // A crash between creating a log and writing its header.
     if (log.size >= logHeaderSize && !log.isZeroFrom(0)) yield 'broken'

@@ -77,7 +77,7 @@ export class ReadAhead implements Iterable<Buffer> {
 }
 
 /** Verifies a snapshot's final "seal": an Adler-32 checksum of all bytes before it, and an end marker. */
-export class Sealed {
+export class SealVerifier {
   private checksum = 1
   /** The last `sealSize` bytes so far. They are held back, because they are the seal if no chunk follows. */
   private tail: Buffer = Buffer.alloc(0)
@@ -141,12 +141,12 @@ export function newestZxid(tree: DataTree, atLeast: Zxid): Zxid {
 
 /** Feeds a file to an intake chunk by chunk; the caller may do other work in between. */
 export function* feed(intake: SnapshotIntake, chunks: Iterable<Buffer>): Generator<void, Trailer> {
-  const sealed = new Sealed()
+  const verifier = new SealVerifier()
   // The bytes after the znodes, which are the trailer; undefined until the intake is complete.
   let rest: Buffer | undefined
   let failure: unknown
   let hasBegun = false
-  for (const bytes of sealed.contentOf(chunks)) {
+  for (const bytes of verifier.contentOf(chunks)) {
     if (!hasBegun && !isSnapshotHeader(bytes)) throw new Error('it does not begin as a snapshot does')
     const content = hasBegun ? bytes : bytes.subarray(headerSize)
     hasBegun = true
@@ -160,7 +160,7 @@ export function* feed(intake: SnapshotIntake, chunks: Iterable<Buffer>): Generat
     }
     yield
   }
-  sealed.check()
+  verifier.check()
   if (failure !== undefined) throw failure
   if (rest === undefined) throw new Error('its znodes have no end')
   return readTrailer(rest)

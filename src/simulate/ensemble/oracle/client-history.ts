@@ -18,7 +18,7 @@ import { ClientWatches, type SetWatches } from './client-watches.js'
 import type { SpecOrder } from './spec-order.js'
 import { Violation } from './violation.js'
 
-interface Asked {
+interface RequestRecord {
   readonly request: Request
   /** The last acknowledged write of any client when this was sent. */
   readonly acknowledged: Zxid
@@ -27,12 +27,11 @@ interface Asked {
   /** If the session had left that connection, the epoch of the server that it had moved to. */
   readonly leftIn: number | undefined
   /** The previous write on the same connection, until this one is ordered. */
-  previous: Asked | undefined
+  previous: RequestRecord | undefined
   isOrdered: boolean
 }
 
-/** What all clients' histories share. */
-export interface Shared {
+export interface SharedHistory {
   readonly order: SpecOrder
   /** The last acknowledged write of any client. */
   acknowledged: Zxid
@@ -48,7 +47,7 @@ export interface Shared {
 }
 
 export class ClientHistory {
-  private readonly asked = new Map<number, Asked>()
+  private readonly asked = new Map<number, RequestRecord>()
   /** The spec's results of writes that are committed but not answered. */
   private readonly due = new Map<number, Reply>()
   private seen: Zxid = 0n
@@ -65,7 +64,7 @@ export class ClientHistory {
   private wasLocal = false
   /** The epoch in which a write was rejected with SessionExpired. */
   private expiredIn: number | undefined
-  private lastWrite: Asked | undefined
+  private lastWrite: RequestRecord | undefined
   /** The xid of the last write that took effect. */
   private lastEffect = 0
   /** The zxid at which the session ended. */
@@ -73,7 +72,7 @@ export class ClientHistory {
 
   constructor(
     readonly session: SessionId,
-    private readonly shared: Shared,
+    private readonly shared: SharedHistory,
     connection: number,
   ) {
     this.current = connection
@@ -95,9 +94,9 @@ export class ClientHistory {
     const isWrite = writes.has(request.op)
     const previous = isWrite && this.lastWrite?.connection === connection ? this.lastWrite : undefined
     const leftIn = connection < this.current ? this.movedIn : undefined
-    const asked: Asked = { request, acknowledged, connection, leftIn, previous, isOrdered: false }
-    this.asked.set(xid, asked)
-    if (isWrite) this.lastWrite = asked
+    const record: RequestRecord = { request, acknowledged, connection, leftIn, previous, isOrdered: false }
+    this.asked.set(xid, record)
+    if (isWrite) this.lastWrite = record
     if (request.op === 'auth') order.authenticate(this.session, request)
   }
 
@@ -123,11 +122,11 @@ export class ClientHistory {
 
   /** A write has its place in the order. `refusal`: the error of its session, so that it changes nothing. */
   ordered(xid: number, refusal: number, zxid: Zxid): void {
-    const asked = this.asked.get(xid)
-    if (asked === undefined) return
-    const { previous, connection } = asked
-    asked.isOrdered = true
-    asked.previous = undefined
+    const record = this.asked.get(xid)
+    if (record === undefined) return
+    const { previous, connection } = record
+    record.isOrdered = true
+    record.previous = undefined
     if (refusal === ErrorCode.SessionMoved && connection === this.current && this.unanswered === 0)
       throw new Violation(
         'SESSION-50',
@@ -135,13 +134,13 @@ export class ClientHistory {
       )
     if (refusal === ErrorCode.SessionExpired) this.expiredIn = epochOf(zxid)
     if (refusal !== 0) return
-    if (this.expiredIn === epochOf(zxid) && this.end === undefined && asked.request.op !== 'closeSession')
+    if (this.expiredIn === epochOf(zxid) && this.end === undefined && record.request.op !== 'closeSession')
       throw new Violation(
         'SESSION-51',
         `${this.name}: ${this.text(xid)} takes effect, although the same leader has called its session expired`,
       )
     // SESSION-54: a deposed leader still renews sessions, and its successor never hears of that.
-    if (asked.leftIn !== undefined && asked.leftIn >= epochOf(zxid))
+    if (record.leftIn !== undefined && record.leftIn >= epochOf(zxid))
       throw new Violation(
         'SESSION-51',
         `${this.name}: ${this.text(xid)} takes effect through a connection that the session has left`,
@@ -185,11 +184,11 @@ export class ClientHistory {
   }
 
   replied(reply: Reply): void {
-    const asked = this.asked.get(reply.xid)
-    if (asked === undefined) return this.see(reply.zxid)
+    const record = this.asked.get(reply.xid)
+    if (record === undefined) return this.see(reply.zxid)
     this.asked.delete(reply.xid)
     this.shared.answered++
-    const { request, acknowledged } = asked
+    const { request, acknowledged } = record
     if (this.end !== undefined && reply.zxid >= this.end && request.op !== 'closeSession')
       throw new Violation(
         'SESSION-34',

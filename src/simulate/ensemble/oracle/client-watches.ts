@@ -21,7 +21,7 @@ export type SetWatches = Extract<Request, { readonly op: 'setWatches2' }>
 const client = 1
 const watchRequests = new Set<Request['op']>(['addWatch', 'removeWatches'])
 
-interface Due {
+interface ExpectedNotification {
   readonly event: WatcherEvent
   readonly zxid: Zxid
   /** The end of a session deletes its ephemerals in any order, so that commit's events may arrive in any order. */
@@ -35,7 +35,7 @@ export class ClientWatches {
   /** The index of the first commit that isn't applied to `watches` yet. */
   private next: number
   /** The events that the client must get, oldest first. */
-  private due: Due[] = []
+  private due: ExpectedNotification[] = []
   /** The events since the client reconnected, until its watches are set again; undefined afterwards. */
   private missed: WatcherEvent[] | undefined
 
@@ -105,8 +105,10 @@ export class ClientWatches {
   notified(event: WatcherEvent): void {
     if (this.missed !== undefined) return void this.missed.push(event)
     while (this.due.length === 0 && this.step());
-    const isThisOne = (due: Due) =>
-      due.isUnordered && due.zxid === this.due[0]!.zxid && textOf(due.event) === textOf(event)
+    const isThisOne = (notification: ExpectedNotification) =>
+      notification.isUnordered &&
+      notification.zxid === this.due[0]!.zxid &&
+      textOf(notification.event) === textOf(event)
     const [first] = this.due.splice(Math.max(0, this.due.findIndex(isThisOne)), 1)
     if (first === undefined)
       throw new Violation('SERVICE-47', `${this.name} gets the event ${textOf(event)} without a watch for it`)

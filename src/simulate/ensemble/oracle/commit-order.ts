@@ -6,7 +6,7 @@ import type { Transaction } from '../../../core/tree/txn.js'
 import type { EstablishedWith } from '../../../server/ensemble/role.js'
 import { Violation } from './violation.js'
 
-interface Placed {
+interface OrderedTransaction {
   readonly transaction: Transaction
   /** The previous zxid; undefined for the first of an epoch. */
   readonly after: Zxid | undefined
@@ -18,9 +18,9 @@ const kept = 20_000
 export class CommitOrder {
   last: Zxid = 0n
   /** The committed transactions, in order. The first server to commit one fixes its position; `last` is the newest. */
-  private readonly placed = new Map<Zxid, Placed>()
+  private readonly placed = new Map<Zxid, OrderedTransaction>()
   /** All transactions in any log. */
-  private readonly logged = new Map<Zxid, Placed>()
+  private readonly logged = new Map<Zxid, OrderedTransaction>()
   private readonly leaders = new Map<number, bigint>()
 
   /** @param next called for each transaction once, in order */
@@ -80,8 +80,8 @@ export class CommitOrder {
   }
 
   /** A leader's transactions after the committed ones, oldest first. */
-  private upTo(sid: bigint, lastZxid: Zxid): Placed[] {
-    const found: Placed[] = []
+  private upTo(sid: bigint, lastZxid: Zxid): OrderedTransaction[] {
+    const found: OrderedTransaction[] = []
     for (let zxid: Zxid | undefined = lastZxid; zxid !== undefined && zxid > this.last;) {
       if (isEpochStart(zxid)) break
       const placed = this.logged.get(zxid)
@@ -136,7 +136,7 @@ export class CommitOrder {
     return this.placed.size < kept ? 0n : this.placed.keys().next().value!
   }
 
-  private checkSame(sid: bigint, { transaction: known }: Placed, transaction: Transaction): void {
+  private checkSame(sid: bigint, { transaction: known }: OrderedTransaction, transaction: Transaction): void {
     if (!isDeepStrictEqual(asEncoded(known), asEncoded(transaction)))
       throw new Violation(
         'BROADCAST-78',

@@ -22,7 +22,7 @@ interface Listing {
 }
 
 /** The part of a log that was read. */
-interface Read {
+interface LogPrefix {
   readonly cuts: number
   offset: number
   readonly zxids: Zxid[]
@@ -30,7 +30,7 @@ interface Read {
 
 export class DurableData {
   private readonly listings = new WeakMap<SimulatedDisk, Listing>()
-  private readonly logs = new WeakMap<DurableFile, Read>()
+  private readonly logs = new WeakMap<DurableFile, LogPrefix>()
 
   /** -1 without the file. */
   epoch(disk: SimulatedDisk, name: 'acceptedEpoch' | 'currentEpoch'): number {
@@ -74,17 +74,17 @@ export class DurableData {
   private read(file: DurableFile): readonly Zxid[] {
     const known = this.logs.get(file)
     const { cuts } = file
-    const read = known?.cuts === cuts ? known : { cuts, offset: logHeaderSize, zxids: [] }
-    if (read !== known) this.logs.set(file, read)
+    const prefix = known?.cuts === cuts ? known : { cuts, offset: logHeaderSize, zxids: [] }
+    if (prefix !== known) this.logs.set(file, prefix)
     const bytes = file.durableBytes()
     for (
-      let at = recordAt(bytes, read.offset, maxZxid);
+      let at = recordAt(bytes, prefix.offset, maxZxid);
       at.kind === 'earlier';
-      at = recordAt(bytes, read.offset, maxZxid)
+      at = recordAt(bytes, prefix.offset, maxZxid)
     ) {
-      read.zxids.push(at.zxid)
-      read.offset = at.end
+      prefix.zxids.push(at.zxid)
+      prefix.offset = at.end
     }
-    return read.zxids
+    return prefix.zxids
   }
 }

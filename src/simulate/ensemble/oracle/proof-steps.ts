@@ -42,7 +42,7 @@ interface Role {
   served: readonly Zxid[] | null
 }
 
-type Done = Partial<Pick<Observed, 'proposed' | 'committed'>>
+type ObservedProgress = Partial<Pick<Observed, 'proposed' | 'committed'>>
 
 /** Only an observer's reads are compared, because the simulation may wipe its disk (PROOF-12). */
 const noDisk = { acceptedEpoch: 0, currentEpoch: 0, disk: [] }
@@ -142,7 +142,7 @@ export class ProofSteps {
     this.follow(machine, this.leads(machine) ? { committed: [zxid].filter(this.abstract.isKept) } : {})
   }
 
-  private follow(machine: Machine, { proposed = [], committed = [] }: Done = {}): void {
+  private follow(machine: Machine, { proposed = [], committed = [] }: ObservedProgress = {}): void {
     if (this.isOver) return
     const { isKept } = this.abstract
     const role = this.roleOf(machine)

@@ -168,7 +168,7 @@ function Rows({ head, children }: { head: readonly string[]; children: Component
 
 const maxSamples = 300
 
-interface Watched {
+interface ServerSamples {
   readonly overview: Overview | null
   readonly samples: readonly Sample[]
   /** Since when the server doesn't answer, in milliseconds since 1970. */
@@ -176,8 +176,8 @@ interface Watched {
 }
 
 /** Asks the server every second, and keeps the last minutes. */
-function useOverview(): Watched {
-  const [watched, setWatched] = useState<Watched>({ overview: null, samples: [], silentSince: null })
+function useOverview(): ServerSamples {
+  const [watched, setWatched] = useState<ServerSamples>({ overview: null, samples: [], silentSince: null })
   useLayoutEffect(() => {
     let timer: ReturnType<typeof setTimeout> | undefined
     let since = 0
@@ -204,7 +204,7 @@ async function ask(since: number): Promise<Overview | null> {
   }
 }
 
-function after(before: Watched, overview: Overview | null): Watched {
+function after(before: ServerSamples, overview: Overview | null): ServerSamples {
   if (overview === null) return { ...before, silentSince: before.silentSince ?? Date.now() }
   return { overview, samples: [...before.samples, ...overview.samples].slice(-maxSamples), silentSince: null }
 }

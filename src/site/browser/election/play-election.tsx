@@ -3,7 +3,7 @@ import { render } from 'preact'
 import { isValue, type ShownPart, type ShownState, type ShownValue } from '../../../check/model/shown.js'
 import { PathPanes, type Position, usePosition } from '../explorer/path-panes.js'
 import { StateView } from '../explorer/state-view.js'
-import { chooseAll, cutAt, startOf, type Walked } from '../explorer/walked-path.js'
+import { chooseAll, cutAt, startOf, type WalkedPath } from '../explorer/walked-path.js'
 import { onOtherAddress } from '../kept-addresses.js'
 import { CandidatesForm } from './candidates-form.js'
 import {
@@ -16,12 +16,12 @@ import {
 } from './election-setup.js'
 import { doTo, runElection } from './run-election.js'
 
-interface Played extends Position {
+interface ElectionPosition extends Position {
   readonly candidates: readonly Candidate[]
   readonly about: string | null
 }
 
-function playedAt(hash: string): Played {
+function playedAt(hash: string): ElectionPosition {
   const fields = new URLSearchParams(hash.replace(/^#/, ''))
   const candidates = readCandidates(fields.get('zxids') ?? '0.0.0')
   const choices = (fields.get('path') ?? '').split('.').filter((text) => /^\d+$/.test(text))
@@ -29,17 +29,17 @@ function playedAt(hash: string): Played {
   return { candidates, walked, at: walked.steps.length, about: null }
 }
 
-function writeAddress({ candidates, walked: { choices } }: Played): string {
+function writeAddress({ candidates, walked: { choices } }: ElectionPosition): string {
   const fields = new URLSearchParams({ zxids: writeCandidates(candidates) })
   if (choices.length > 0) fields.set('path', choices.join('.'))
   return `#${fields.toString()}`
 }
 
-function ElectionPage({ first }: { first: Played }) {
+function ElectionPage({ first }: { first: ElectionPosition }) {
   const { shown: played, setShown: setPlayed, go, state, before } = usePosition(first, playedAt, writeAddress)
   const { candidates, walked, at, about } = played
   const here = cutAt(walked, at)
-  const goOn = (next: Walked) => setPlayed({ ...played, walked: next, at: next.steps.length })
+  const goOn = (next: WalkedPath) => setPlayed({ ...played, walked: next, at: next.steps.length })
   const begin = (next: readonly Candidate[]) =>
     setPlayed({ candidates: next, walked: startOf(electionOf(next)), at: 0, about: begunAnew })
   return (
@@ -154,9 +154,10 @@ const examples: readonly Example[] = [
   },
 ]
 
-function playExample({ candidates, done }: Example): Walked {
+function playExample({ candidates, done }: Example): WalkedPath {
   return done.reduce(
-    (walked, [type, ...sids]) => runElection(sids.reduce((path, sid) => doTo(path, type, sid - 1), walked)),
+    (walkedPath, [type, ...sids]) =>
+      runElection(sids.reduce((path, sid) => doTo(path, type, sid - 1), walkedPath)),
     startOf(electionOf(candidates)),
   )
 }

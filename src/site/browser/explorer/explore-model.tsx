@@ -1,7 +1,7 @@
 /** The entry point of the state explorer's first tab: renders the model or counterexample that the URL names. */
 import { render } from 'preact'
 import { readAddress } from './address.js'
-import { ExplorerPage, type Shown, shownAt, shownOf } from './explorer-page.js'
+import { ExplorerPage, type PageState, shownAt, shownOf } from './explorer-page.js'
 import { onOtherAddress } from '../kept-addresses.js'
 import { openServed } from './open-file.js'
 import { loadRecipe } from './own-recipe.js'
@@ -10,15 +10,15 @@ import { within } from './walked-path.js'
 
 const box = document.querySelector<HTMLElement>('#explorer')!
 
-async function named(): Promise<Shown> {
+async function named(): Promise<PageState> {
   const given = new URLSearchParams(location.hash.slice(1))
   await loadVariant(given.get('variant'))
   await loadRecipe(given.get('model'))
   const address = readAddress(location.hash)
   if (address.file !== undefined) {
-    const shown = shownOf(await openServed(await textOf(address.file), address.file))
+    const state = shownOf(await openServed(await textOf(address.file), address.file))
     const at = Number(given.get('at') ?? 0)
-    return { ...shown, at: within(shown.walked, Number.isInteger(at) ? at : 0) }
+    return { ...state, at: within(state.walked, Number.isInteger(at) ? at : 0) }
   }
   // A variant without a model is shown with its own model and bounds.
   const setup = given.has('model') ? null : setupOf(given.get('variant') ?? '')

@@ -11,7 +11,7 @@ import { FileDrop } from '../file-drop.js'
 import { RecipeView } from '../recipe/recipe-view.js'
 import { type Address, readAddress, writeAddress } from './address.js'
 import { MachineView } from './machine-view.js'
-import { type Opened, openText } from './open-file.js'
+import { type OpenedFile, openText } from './open-file.js'
 import { PathPanes, type Position, usePosition } from './path-panes.js'
 import { RuleLinks } from './rule-links.js'
 import { SetupAbout, SetupForm } from './setup-form.js'
@@ -25,19 +25,18 @@ import {
   cutAt,
   pictureAt,
   startOf,
-  type Walked,
+  type WalkedPath,
   within,
-  type Allowed,
+  type AllowedStep,
   follow,
 } from './walked-path.js'
 
-/** What the page shows. */
-export interface Shown extends Position {
+export interface PageState extends Position {
   readonly setup: Setup
   readonly remark: string | null
 }
 
-export function shownAt({ setup: asked, start, choices, at }: Address): Shown {
+export function shownAt({ setup: asked, start, choices, at }: Address): PageState {
   const wrong = whyNot(asked)
   const setup = wrong === null ? asked : { ...asked, variant: null }
   const walked = chooseAll(startOf(modelOf(setup), start), choices)
@@ -53,17 +52,17 @@ function whyNot({ model, variant }: Setup): string | null {
     : `The page doesn't have the variant ${variant}`
 }
 
-export const shownOf = ({ setup, walked, remark }: Opened): Shown => ({
+export const shownOf = ({ setup, walked, remark }: OpenedFile): PageState => ({
   setup,
   walked,
   remark,
   at: walked.steps.length,
 })
 
-const addressOf = ({ setup, walked: { start, choices }, at }: Shown) =>
+const addressOf = ({ setup, walked: { start, choices }, at }: PageState) =>
   writeAddress({ setup, start, choices, at })
 
-export function ExplorerPage({ first }: { first: Shown }) {
+export function ExplorerPage({ first }: { first: PageState }) {
   const { shown, setShown, go, state, before } = usePosition(
     first,
     (hash) => shownAt(readAddress(hash)),
@@ -155,7 +154,7 @@ export function ExplorerPage({ first }: { first: Shown }) {
   )
 }
 
-const openingIn = ({ model, states, steps }: Walked) =>
+const openingIn = ({ model, states, steps }: WalkedPath) =>
   openingOf(
     model,
     states[0],
@@ -250,15 +249,15 @@ const KnownFiles = () => (
 )
 
 interface BesideSpec {
-  readonly walked: Walked
+  readonly walked: WalkedPath
   /** The first step that the spec doesn't allow; null if it allows all. */
   readonly parted: number | null
   /** The steps that the spec allows instead. */
-  readonly instead: readonly Allowed[]
+  readonly instead: readonly AllowedStep[]
 }
 
 /** Takes the steps of a variant's path on the unchanged spec, as far as it allows them. */
-function besideSpec(setup: Setup, { model, states, steps }: Walked): BesideSpec {
+function besideSpec(setup: Setup, { model, states, steps }: WalkedPath): BesideSpec {
   const start = startOf(modelOf({ ...setup, variant: null }), model.show(states[0]))
   const walked = follow(
     start,
@@ -273,7 +272,7 @@ function besideSpec(setup: Setup, { model, states, steps }: Walked): BesideSpec 
   }
 }
 
-function scenarioOf(setup: Setup, { model, states, steps }: Walked): string {
+function scenarioOf(setup: Setup, { model, states, steps }: WalkedPath): string {
   const [violation] = brokenIn(model, states.at(-1))
   if (model.forReaders !== undefined) {
     // Files have the names of the model that is checked.
@@ -299,9 +298,9 @@ function scenarioOf(setup: Setup, { model, states, steps }: Walked): string {
 }
 
 /** Saves a path as a scenario for `zoospec replay`. */
-function savePath(setup: Setup, walked: Walked): void {
+function savePath(setup: Setup, path: WalkedPath): void {
   const link = document.createElement('a')
-  link.href = URL.createObjectURL(new Blob([scenarioOf(setup, walked)], { type: 'text/plain' }))
+  link.href = URL.createObjectURL(new Blob([scenarioOf(setup, path)], { type: 'text/plain' }))
   link.download = `${setup.model}-path.txt`
   link.click()
   URL.revokeObjectURL(link.href)

@@ -1,10 +1,10 @@
 /** The state explorer's diagram ("poster") of a server, client or session, with the active state and the last transition highlighted. */
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
 import { stateId } from '../../../diagram/poster/poster-marks.js'
-import { clientsIn, findTaken, type Running, runningIn } from '../../run/model-posters.js'
+import { clientsIn, findTaken, type RunningMachine, runningIn } from '../../run/model-posters.js'
 import { enlarge } from '../enlarge-drawing.js'
 import { lightUp, usePoster } from '../lit-poster.js'
-import { pictureAt, type Walked } from './walked-path.js'
+import { pictureAt, type WalkedPath } from './walked-path.js'
 
 const posterOf = (machine: string): string =>
   machine === 'leader' || machine === 'follower' ? 'leader-and-follower' : machine
@@ -16,7 +16,7 @@ export function hasPoster(machine: string): boolean {
 }
 
 /** Shows the machine that took step `at` of the path `walked`, unless the reader has chosen another. */
-export function MachineView({ walked, at }: { walked: Walked; at: number }) {
+export function MachineView({ walked, at }: { walked: WalkedPath; at: number }) {
   const [chosen, setChosen] = useState('')
   const { running, taken, actor } = useMemo(() => machinesAt(walked, at), [walked, at])
   const kept = running.find(({ name }) => name === chosen)
@@ -41,12 +41,12 @@ export function MachineView({ walked, at }: { walked: Walked; at: number }) {
 }
 
 /** The machines that run after step `at`, the one that took the step (`actor`), and the ids of its transitions. */
-function machinesAt(walked: Walked, at: number) {
-  const { model, states, steps } = walked
+function machinesAt(path: WalkedPath, at: number) {
+  const { model, states, steps } = path
   const step = steps[at - 1]
   const taken = step === undefined ? [] : findTaken(model, states[at - 1], step.action)
   const runningAt = (index: number) => {
-    const picture = pictureAt(walked, index)
+    const picture = pictureAt(path, index)
     const all = picture === null ? runningIn(model, states[index], taken) : clientsIn(picture)
     return all.filter(({ machine }) => hasPoster(machine))
   }
@@ -74,7 +74,7 @@ export function MachinePoster({
   machine,
   states,
   taken = [],
-}: Running & { readonly taken?: readonly string[] }) {
+}: RunningMachine & { readonly taken?: readonly string[] }) {
   const holder = useRef<HTMLDivElement>(null)
   const poster = usePoster(holder, `poster-${posterOf(machine)}.svg`)
   useLayoutEffect(() => {

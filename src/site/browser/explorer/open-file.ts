@@ -5,11 +5,11 @@ import type { Counterexample } from '../../../check/model/counterexample.js'
 import { loadRecipe } from './own-recipe.js'
 import { modelOf, type Setup, usualSetup } from './setup.js'
 import { nameOf, variants } from './shipped-variants.js'
-import { follow, startOf, type Walked } from './walked-path.js'
+import { follow, startOf, type WalkedPath } from './walked-path.js'
 
-export interface Opened {
+export interface OpenedFile {
   readonly setup: Setup
-  readonly walked: Walked
+  readonly walked: WalkedPath
   readonly counterexample: Counterexample
   /** A warning: the page lacks the variant, or the model doesn't allow all steps. */
   readonly remark: string | null
@@ -19,13 +19,13 @@ const readText = (text: string, name: string): Counterexample =>
   text.trimStart().startsWith('{') ? readJson(text, name) : readScenario(text, name)
 
 /** Opens a file that the server has, with the recipe that it names. */
-export async function openServed(text: string, name: string): Promise<Opened> {
+export async function openServed(text: string, name: string): Promise<OpenedFile> {
   await loadRecipe(readText(text, name).request.model)
   return openText(text, name)
 }
 
 /** Throws an InputError for a file that is neither a scenario nor a counterexample's JSON. */
-export function openText(text: string, name: string): Opened {
+export function openText(text: string, name: string): OpenedFile {
   const counterexample = readText(text, name)
   const { request, start, steps } = counterexample
   const id = request.variant === undefined ? null : nameOf(request.variant)

@@ -11,10 +11,10 @@ import { useArrowKeys } from './arrow-keys.js'
 import { Drawing } from './drawing.js'
 import { revealCurrent } from './reveal-current.js'
 import { RuleLinks } from './rule-links.js'
-import { allowedAfter, choose, cutAt, type Walked, within } from './walked-path.js'
+import { allowedAfter, choose, cutAt, type WalkedPath, within } from './walked-path.js'
 
 export interface Position {
-  readonly walked: Walked
+  readonly walked: WalkedPath
   /** The step that is shown. */
   readonly at: number
 }
@@ -48,14 +48,14 @@ interface PanesProps extends Position {
   readonly children: ComponentChildren
   go(step: number): void
   /** Receives the path up to the shown step, with one more step. */
-  extend(walked: Walked): void
+  extend(path: WalkedPath): void
 }
 
 export function PathPanes({ walked, at, opening = null, violation = null, go, extend, ...page }: PanesProps) {
   const { steps } = walked
   const here = useMemo(() => cutAt(walked, at), [walked, at])
-  const allowed = useMemo(() => allowedAfter(here), [here])
-  const possible = allowed.filter(({ isFailure }) => isFailure !== true)
+  const allowedSteps = useMemo(() => allowedAfter(here), [here])
+  const possible = allowedSteps.filter(({ isFailure }) => isFailure !== true)
   const take = (number: number) => extend(choose(here, number))
   return (
     <>
@@ -94,7 +94,7 @@ export function PathPanes({ walked, at, opening = null, violation = null, go, ex
               </button>
             </span>
           </h2>
-          <AllowedList allowed={allowed} take={take} />
+          <AllowedList allowed={allowedSteps} take={take} />
         </section>
         <section aria-label="Path">
           <h2>
@@ -119,7 +119,7 @@ export function PathPanes({ walked, at, opening = null, violation = null, go, ex
 }
 
 interface PathProps {
-  readonly walked: Walked
+  readonly walked: WalkedPath
   readonly at: number
   readonly opening: Opening | null
   go(step: number): void
@@ -161,7 +161,7 @@ function PathView({ walked, at, opening, go }: PathProps) {
 }
 
 interface SequenceProps {
-  readonly walked: Walked
+  readonly walked: WalkedPath
   readonly violation: Violation | null
   /** Steps that are drawn as one. */
   readonly opening: Opening | null

@@ -1,5 +1,5 @@
 /** The state explorer's immutable path through a model, with functions that list the enabled actions, and extend or truncate the path. */
-import type { Told } from '../../../check/model/model.js'
+import type { StepDescription } from '../../../check/model/model.js'
 import type { PathStep } from '../../../check/model/counterexample.js'
 import type { RecipePicture } from '../../../check/model/recipe-picture.js'
 import type { ShownState } from '../../../check/model/shown.js'
@@ -9,7 +9,7 @@ import { isSameState } from '../../../check/replay/same-step.js'
 import { canonical } from '../../../check/values/canonical.js'
 import { phraseStep } from '../../run/model-phrases.js'
 
-export interface Walked {
+export interface WalkedPath {
   readonly model: AnyModel
   /** Which of the model's first states it begins with. */
   readonly start: number
@@ -22,20 +22,19 @@ export interface Walked {
   readonly choices: readonly number[]
 }
 
-/** A step that a state allows. */
-export interface Allowed {
+export interface AllowedStep {
   readonly number: number
   readonly text: string
   readonly rules: readonly string[]
   readonly process: number | undefined
   /** The step's cause, if the model names it. */
-  readonly by?: Told['by']
+  readonly by?: StepDescription['by']
   /** A function of a variant throws here: the step can't be taken. */
   readonly isFailure?: boolean
 }
 
 /** An empty path. @param which an initial state, by index or by its displayed form; the first is used if none matches */
-export function startOf(model: AnyModel, which: ShownState | number = 0): Walked {
+export function startOf(model: AnyModel, which: ShownState | number = 0): WalkedPath {
   const states = model.initial()
   const found =
     typeof which === 'number' ? which : states.findIndex((state) => isSameState(model.show(state), which))
@@ -43,9 +42,9 @@ export function startOf(model: AnyModel, which: ShownState | number = 0): Walked
   return { model, start, states: [states[start]], steps: [], phrases: [], choices: [] }
 }
 
-export function allowedAfter({ model, states }: Walked): readonly Allowed[] {
+export function allowedAfter({ model, states }: WalkedPath): readonly AllowedStep[] {
   const state = states.at(-1)
-  const failure = (error: unknown, number: number): Allowed => ({
+  const failure = (error: unknown, number: number): AllowedStep => ({
     number,
     text: `a function fails: ${(error as Error).message}`,
     rules: [],
@@ -55,9 +54,9 @@ export function allowedAfter({ model, states }: Walked): readonly Allowed[] {
   try {
     return model.actions(state).map((action, number) => {
       try {
-        const told = model.tell(state, action, model.next(state, action))
-        const { rules, process, by } = told
-        return { number, text: phraseStep(model, state, action, told), rules, process, by }
+        const description = model.tell(state, action, model.next(state, action))
+        const { rules, process, by } = description
+        return { number, text: phraseStep(model, state, action, description), rules, process, by }
       } catch (error) {
         return failure(error, number)
       }
@@ -68,20 +67,20 @@ export function allowedAfter({ model, states }: Walked): readonly Allowed[] {
 }
 
 /** The path with one more step; the same path for an invalid choice. */
-export function choose(walked: Walked, number: number): Walked {
-  const { model, start, states, steps, phrases, choices } = walked
-  const action = actionsAt(walked)[number]
-  if (action === undefined) return walked
+export function choose(path: WalkedPath, number: number): WalkedPath {
+  const { model, start, states, steps, phrases, choices } = path
+  const action = actionsAt(path)[number]
+  if (action === undefined) return path
   const walk = new ModelWalk(model, states.at(-1))
   const step = unlessThrown(() => walk.step(action))
-  if (step === null || isRefusal(step)) return walked
-  const told = model.tell(states.at(-1), action, walk.state)
+  if (step === null || isRefusal(step)) return path
+  const description = model.tell(states.at(-1), action, walk.state)
   return {
     model,
     start,
     states: [...states, walk.state],
     steps: [...steps, step],
-    phrases: [...phrases, phraseStep(model, states.at(-1), action, told)],
+    phrases: [...phrases, phraseStep(model, states.at(-1), action, description)],
     choices: [...choices, number],
   }
 }
@@ -95,12 +94,12 @@ function unlessThrown<T>(work: () => T): T | null {
   }
 }
 
-const actionsAt = ({ model, states }: Walked): readonly unknown[] =>
+const actionsAt = ({ model, states }: WalkedPath): readonly unknown[] =>
   unlessThrown(() => model.actions(states.at(-1))) ?? []
 
 /** Stops at the first invalid choice, because later ones belong to another state. */
-export function chooseAll(walked: Walked, choices: readonly number[]): Walked {
-  let path = walked
+export function chooseAll(walkedPath: WalkedPath, choices: readonly number[]): WalkedPath {
+  let path = walkedPath
   for (const number of choices) {
     const next = choose(path, number)
     if (next === path) return path
@@ -110,8 +109,8 @@ export function chooseAll(walked: Walked, choices: readonly number[]): Walked {
 }
 
 /** Takes actions as long as the model allows them. */
-export function follow(walked: Walked, actions: readonly unknown[]): Walked {
-  let path = walked
+export function follow(walkedPath: WalkedPath, actions: readonly unknown[]): WalkedPath {
+  let path = walkedPath
   for (const action of actions) {
     const text = canonical(action)
     const number = actionsAt(path).findIndex((each) => canonical(each) === text)
@@ -124,7 +123,10 @@ export function follow(walked: Walked, actions: readonly unknown[]): Walked {
 }
 
 /** The path up to a step. */
-export const cutAt = ({ model, start, states, steps, phrases, choices }: Walked, length: number): Walked => ({
+export const cutAt = (
+  { model, start, states, steps, phrases, choices }: WalkedPath,
+  length: number,
+): WalkedPath => ({
   model,
   start,
   states: states.slice(0, length + 1),
@@ -134,7 +136,7 @@ export const cutAt = ({ model, start, states, steps, phrases, choices }: Walked,
 })
 
 /** The picture of a recipe's clients. Null for other models, and if the model throws. */
-export const pictureAt = ({ model, states, steps }: Walked, step: number): RecipePicture | null =>
+export const pictureAt = ({ model, states, steps }: WalkedPath, step: number): RecipePicture | null =>
   unlessThrown(() =>
     model.picture?.(
       states[step],
@@ -143,4 +145,5 @@ export const pictureAt = ({ model, states, steps }: Walked, step: number): Recip
   ) ?? null
 
 /** Limits a step's number to the path: from 0, its start, to its last step. */
-export const within = ({ steps }: Walked, step: number): number => Math.max(0, Math.min(step, steps.length))
+export const within = ({ steps }: WalkedPath, step: number): number =>
+  Math.max(0, Math.min(step, steps.length))

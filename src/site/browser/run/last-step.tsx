@@ -2,10 +2,18 @@
 import { useLayoutEffect, useState } from 'preact/hooks'
 import { describeStep } from '../../run/describe-step.js'
 import type { Move } from '../../run/moves.js'
-import type { Runnable } from '../../run/runnable.js'
+import type { RunnablePoster } from '../../run/runnable.js'
 import { pageOfRule, RuleLinks } from '../explorer/rule-links.js'
 
-export function LastStep({ runnable, move, isGoal }: { runnable: Runnable; move: Move; isGoal: boolean }) {
+export function LastStep({
+  runnable,
+  move,
+  isGoal,
+}: {
+  runnable: RunnablePoster
+  move: Move
+  isGoal: boolean
+}) {
   const { title, lines, rules } = describeStep(runnable, move)
   return (
     <>

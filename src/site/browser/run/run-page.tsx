@@ -5,7 +5,7 @@ import { inWords } from '../../../diagram/poster/phrases.js'
 import { hasReached } from '../../run/goals.js'
 import { activeStates, type Move, movesFrom } from '../../run/moves.js'
 import { beginRun, type Run, stateAfter } from '../../run/run-address.js'
-import type { Runnable, RunState } from '../../run/runnable.js'
+import type { RunnablePoster, RunState } from '../../run/runnable.js'
 import { runnables } from '../../run/runnables.js'
 import { Changing } from '../explorer/state-view.js'
 import { LastStep } from './last-step.js'
@@ -17,10 +17,10 @@ export function RunPage() {
   const controls = useRun()
   const { run, show } = controls
   const { poster, situation, start, path, remark } = run
-  const runnable = runnables.get(poster)!
+  const runnablePoster = runnables.get(poster)!
   const state = stateAfter(run)
   const before = path.at(-1)?.before ?? start
-  const moves = useMemo(() => movesFrom(runnable, state), [state])
+  const moves = useMemo(() => movesFrom(runnablePoster, state), [state])
   const walk = (next: readonly Move[]) => show({ poster, situation, start, path: next })
   const take = (move: Move) => walk([...path, move])
   const last = path.at(-1)
@@ -34,7 +34,7 @@ export function RunPage() {
       <div class="tools run-tools">
         <h1>Run a diagram</h1>
         <RunForm run={run} show={show} />
-        <a href={`${runnable.subsystem}.html`}>Its rules</a>
+        <a href={`${runnablePoster.subsystem}.html`}>Its rules</a>
       </div>
       {remark !== undefined && (
         <p class="remark" role="alert">
@@ -48,13 +48,15 @@ export function RunPage() {
             {last === undefined ? (
               <p>
                 <b>Choose a step, or click a phrase in a blue frame.</b> The yellow state is active.{' '}
-                {runnable.hint}
+                {runnablePoster.hint}
               </p>
             ) : (
               <LastStep
-                runnable={runnable}
+                runnable={runnablePoster}
                 move={last}
-                isGoal={runnable.goals.some((goal) => path.find((move) => goal.isReachedBy(move)) === last)}
+                isGoal={runnablePoster.goals.some(
+                  (goal) => path.find((move) => goal.isReachedBy(move)) === last,
+                )}
               />
             )}
           </div>
@@ -72,8 +74,8 @@ export function RunPage() {
               </button>
             </span>
           </div>
-          <NextSteps runnable={runnable} moves={moves} take={take} />
-          <Variables runnable={runnable} state={state} before={before} />
+          <NextSteps runnable={runnablePoster} moves={moves} take={take} />
+          <Variables runnable={runnablePoster} state={state} before={before} />
         </section>
       </div>
     </>
@@ -145,7 +147,15 @@ function nameState(id: string, _: number, all: readonly string[]): readonly [nam
   return [all.length === 1 ? 'State' : `The ${owner}`, inWords(path.at(-1)!)]
 }
 
-function Variables({ runnable, state, before }: { runnable: Runnable; state: RunState; before: RunState }) {
+function Variables({
+  runnable,
+  state,
+  before,
+}: {
+  runnable: RunnablePoster
+  state: RunState
+  before: RunState
+}) {
   const read = (of: RunState): Readonly<Record<string, string>> => ({
     ...Object.fromEntries(activeStates(of).map(nameState)),
     ...runnable.variables?.(of),

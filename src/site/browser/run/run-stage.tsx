@@ -14,7 +14,7 @@ const zoomStep = 1.25
 const [minWidth, maxWidth] = [200, 4000]
 
 export function RunStage({ run, before, moves, take }: MovesProps & { run: Run; before: RunState }) {
-  const runnable = runnables.get(run.poster)!
+  const poster = runnables.get(run.poster)!
   const state = stateAfter(run)
   const active = activeStates(state)
   const shape = useShape()
@@ -51,7 +51,7 @@ export function RunStage({ run, before, moves, take }: MovesProps & { run: Run; 
           </>
         )}
         {layout !== undefined && !fitsOverview && <span>The overview omits this state.</span>}
-        {runnable.packets && <Packets queues={runnable.packets(state)} moves={moves} take={take} />}
+        {poster.packets && <Packets queues={poster.packets(state)} moves={moves} take={take} />}
       </div>
       <ClickablePoster
         key={file}
@@ -62,7 +62,7 @@ export function RunStage({ run, before, moves, take }: MovesProps & { run: Run; 
         last={run.path.at(-1)}
         moves={moves}
         take={take}
-        explain={(ids) => explainDimmed(runnable, state, moves, ids)}
+        explain={(ids) => explainDimmed(poster, state, moves, ids)}
       />
     </>
   )

@@ -13,7 +13,7 @@ export interface RunControls {
   play(goal: Goal): void
 }
 
-interface Shown {
+interface RunView {
   readonly run: Run
   /** The remaining moves of Play. */
   readonly plan?: { readonly goal: Goal; readonly moves: readonly Move[] }
@@ -23,10 +23,10 @@ interface Shown {
 const stepTime = 1400
 
 export function useRun(): RunControls {
-  const [{ run, plan }, setShown] = useState<Shown>(() => ({ run: readRun(location.hash) }))
+  const [{ run, plan }, setShown] = useState<RunView>(() => ({ run: readRun(location.hash) }))
   useLayoutEffect(() => addEventListener('hashchange', () => setShown({ run: readRun(location.hash) })), [])
   // The page has its own Back, so the browser's returns to the page that the reader came from.
-  const update = (next: Shown) => {
+  const update = (next: RunView) => {
     history.replaceState(null, '', writeRun(next.run))
     setShown(next)
   }

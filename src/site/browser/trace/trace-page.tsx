@@ -10,7 +10,7 @@ import type { Rejection } from '../../../compare/traces/rejection.js'
 import { type PlayedTrace, playTrace } from './played-trace.js'
 import { showClients, tellEvent, whoOf } from './describe-event.js'
 
-interface Opened {
+interface OpenedTrace {
   readonly name: string
   readonly trace: PlayedTrace
 }
@@ -18,9 +18,9 @@ interface Opened {
 /** The number of table rows that are rendered, around the selected one. */
 const window = 200
 
-export const openTrace = (text: string, name: string): Opened => ({ name, trace: playTrace(text) })
+export const openTrace = (text: string, name: string): OpenedTrace => ({ name, trace: playTrace(text) })
 
-export function TracePage({ first }: { first: Opened | null }) {
+export function TracePage({ first }: { first: OpenedTrace | null }) {
   const [opened, setOpened] = useState(first)
   return (
     <>

@@ -1,5 +1,5 @@
 /** The animation's panel for the selected server or client: its commands, and its state machine. */
-import type { Doable } from '../../film/film-maker.js'
+import type { AvailableCommand } from '../../film/film-maker.js'
 import type { Picture, Place } from '../../film/picture.js'
 import { hasPoster, MachinePoster } from '../explorer/machine-view.js'
 import { roleText } from '../../film/role-text.js'
@@ -8,7 +8,7 @@ interface DetailsProps {
   readonly picture: Picture
   readonly selected: Place | null
   /** The user's possible commands. Each affects the places in its `to`, such as `server 0` (from 0). Two places mean a link. */
-  readonly doable: readonly Doable[]
+  readonly doable: readonly AvailableCommand[]
   act(command: string): void
 }
 

@@ -1,6 +1,6 @@
 /** The SVG scene of the animation: servers in a ring, their links, clients and messages. `moving-messages.ts` moves the messages. */
 import { besideServer, clientWidth, isCutOff, type Layout, type Point, pointOf } from '../../film/layout.js'
-import type { Doable } from '../../film/film-maker.js'
+import type { AvailableCommand } from '../../film/film-maker.js'
 import type { ClientPicture, Flight, Frame, Picture, Place } from '../../film/picture.js'
 import { heartbeatsOf } from './heartbeats.js'
 import { pressable } from './pressable.js'
@@ -8,16 +8,16 @@ import { ServerView } from './server-view.js'
 import { TableView } from './table-view.js'
 
 /** A server, a client or a message. */
-export type Selected = Place | `message ${number}`
+export type StageSelection = Place | `message ${number}`
 
 interface StageProps {
   readonly frame: Frame
   readonly flights: readonly Flight[]
   readonly layout: Layout
-  readonly selected: Selected | null
+  readonly selected: StageSelection | null
   /** Commands for links: a click cuts or restores one. */
-  readonly links: readonly Doable[]
-  select(chosen: Selected | null): void
+  readonly links: readonly AvailableCommand[]
+  select(chosen: StageSelection | null): void
   act(command: string): void
 }
 
@@ -107,7 +107,7 @@ interface LinkProps {
   /** Nothing arrives, although no connection has ended. */
   readonly isSilent: boolean
   readonly names: string
-  readonly doable: Doable | undefined
+  readonly doable: AvailableCommand | undefined
   act(command: string): void
 }
 

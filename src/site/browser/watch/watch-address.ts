@@ -12,7 +12,7 @@ import { loadVariant } from '../explorer/own-variant.js'
 import { variants } from '../explorer/shipped-variants.js'
 
 /** The current film: a chapter, or a file of the site. */
-export interface Watched {
+export interface CurrentFilm {
   readonly source: { readonly chapter: string } | { readonly file: string }
   readonly player: Player
   /** Whether it greets a visitor who has chosen no film. */
@@ -20,7 +20,7 @@ export interface Watched {
 }
 
 /** `#chapter=write&at=7.5`, then `&did=3:crash 1;6.2:write 3`, and `&plays=yes` while it plays. */
-export function writeWatched({ source, player }: Watched): string {
+export function writeWatched({ source, player }: CurrentFilm): string {
   const { intervention, time } = player
   const fields = new URLSearchParams(source)
   if (intervention !== null) {
@@ -33,7 +33,7 @@ export function writeWatched({ source, player }: Watched): string {
 }
 
 /** Links of the guides have `&scene=2` instead of a moment. Ignores invalid fields. Throws an Error for a file that can't be opened. */
-export async function readWatched(hash: string): Promise<Watched> {
+export async function readWatched(hash: string): Promise<CurrentFilm> {
   const fields = new URLSearchParams(hash.replace(/^#/, ''))
   const file = fields.get('file')
   if (file !== null) {
@@ -46,7 +46,7 @@ export async function readWatched(hash: string): Promise<Watched> {
 }
 
 /** A visitor first sees a working ensemble in the middle of a write. It stands still for those who prefer reduced motion. */
-function openingFilm(): Watched {
+function openingFilm(): CurrentFilm {
   const player = new Player(committedWrite.tell())
   const { sentAt, endsAt = sentAt } = player.story.maker.film.flights.find(({ label }) =>
     label.startsWith('PROPOSAL'),

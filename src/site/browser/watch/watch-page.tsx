@@ -4,7 +4,7 @@ import { layoutOf } from '../../film/layout.js'
 import type { Place, Frame } from '../../film/picture.js'
 import type { Player } from '../../film/player.js'
 import { RecipeView } from '../recipe/recipe-view.js'
-import type { Doable } from '../../film/film-maker.js'
+import type { AvailableCommand } from '../../film/film-maker.js'
 import { AllowedList } from '../explorer/allowed-list.js'
 import { RuleLinks } from '../explorer/rule-links.js'
 import { useArrowKeys } from '../explorer/arrow-keys.js'
@@ -13,7 +13,7 @@ import { moveHeartbeats } from './heartbeats.js'
 import { LogsTable } from './logs-table.js'
 import { MessageMeanings, MessageDetails } from './message-details.js'
 import { moveMessages } from './moving-messages.js'
-import { type Selected, Stage } from './stage.js'
+import { type StageSelection, Stage } from './stage.js'
 import { TimeLine } from './time-line.js'
 import { fading, usePlayer } from './use-player.js'
 
@@ -26,10 +26,10 @@ interface WatchProps {
   /** Plays the story again, without the user's commands. */
   restart(): void
   /** The chapter after this one. */
-  readonly following: Following | null
+  readonly following: NextChapter | null
 }
 
-interface Following {
+interface NextChapter {
   readonly title: string
   open(): void
 }
@@ -41,7 +41,7 @@ export function WatchPage({ player, isOpening = false, keep, restart, following 
   const box = useRef<HTMLDivElement>(null)
   const slider = useRef<HTMLInputElement>(null)
   const [size, setSize] = useState({ width: 760, height: 560 })
-  const [selected, select] = useState<Selected | null>(null)
+  const [selected, select] = useState<StageSelection | null>(null)
   const [isUsed, setUsed] = useState(false)
   const hasDetails = !isOpening || isUsed
   const { frame } = player
@@ -99,8 +99,8 @@ export function WatchPage({ player, isOpening = false, keep, restart, following 
     player.do(command)
     changed()
   }
-  const doable = useMemo(() => player.doable(), [player.frames, player.at])
-  const choose = (chosen: Selected | null): void => {
+  const commands = useMemo(() => player.doable(), [player.frames, player.at])
+  const choose = (chosen: StageSelection | null): void => {
     select(chosen)
     // Selecting a message pauses the film, or the message would vanish before the user has read it.
     if (chosen?.startsWith('message') !== true) return
@@ -122,7 +122,7 @@ export function WatchPage({ player, isOpening = false, keep, restart, following 
   const isInTransit = message !== undefined && flights.some(({ id }) => id === message.id)
   const details =
     message === undefined ? (
-      <Details picture={frame.picture} selected={selected as Place | null} doable={doable} act={act} />
+      <Details picture={frame.picture} selected={selected as Place | null} doable={commands} act={act} />
     ) : (
       <MessageDetails
         message={message}
@@ -164,7 +164,7 @@ export function WatchPage({ player, isOpening = false, keep, restart, following 
               flights={flights}
               layout={layout}
               selected={selected}
-              links={doable.filter(({ to }) => to.length === 2)}
+              links={commands.filter(({ to }) => to.length === 2)}
               select={choose}
               act={act}
             />
@@ -187,7 +187,7 @@ export function WatchPage({ player, isOpening = false, keep, restart, following 
         {recipe === undefined ? (
           (!layout.isNarrow || selected === null) && details
         ) : (
-          <NextSteps doable={doable} act={act} />
+          <NextSteps doable={commands} act={act} />
         )}
         <MessageMeanings messages={player.messages} />
         {hasDetails && <SingleSteps steps={player.steps} />}
@@ -221,7 +221,7 @@ const EpochsLegend = () => (
 )
 
 interface NextStepsProps {
-  readonly doable: readonly Doable[]
+  readonly doable: readonly AvailableCommand[]
   act(command: string): void
 }
 

@@ -4,11 +4,11 @@ import { useLayoutEffect, useState } from 'preact/hooks'
 import { chapters } from '../../film/chapters/index.js'
 import { Player } from '../../film/player.js'
 import { keepAddress, onOtherAddress, onWayBack } from '../kept-addresses.js'
-import { readWatched, type Watched, writeWatched } from './watch-address.js'
+import { readWatched, type CurrentFilm, writeWatched } from './watch-address.js'
 import { WatchPage } from './watch-page.js'
 import { scenarioSource } from '../../scenario-links.js'
 
-function Watch({ first }: { readonly first: Watched }) {
+function Watch({ first }: { readonly first: CurrentFilm }) {
   const [watched, setWatched] = useState(first)
   useLayoutEffect(() => {
     const show = (): void => void readWatched(location.hash).then(setWatched)

@@ -6,14 +6,14 @@ const travel = 0.9
 /** The least time between two steps, so that each can be seen. */
 export const gap = 0.25
 
-export interface Pending {
+export interface AgendaItem {
   readonly due: number
   take(): void
 }
 
 export class Agenda {
   readonly flights: Flight[] = []
-  pending: readonly Pending[] = []
+  pending: readonly AgendaItem[] = []
 
   /** @param end the time of the last step */
   constructor(private readonly end: () => number) {}
@@ -43,11 +43,11 @@ export class Agenda {
     })
   }
 
-  remove(pending: Pending): void {
-    this.pending = this.pending.filter((each) => each !== pending)
+  remove(item: AgendaItem): void {
+    this.pending = this.pending.filter((each) => each !== item)
   }
 
-  private add(pending: Pending): void {
-    this.pending = [...this.pending, pending]
+  private add(item: AgendaItem): void {
+    this.pending = [...this.pending, item]
   }
 }

@@ -14,9 +14,9 @@ import type { Request, SessionId } from '../../../../spec/vocabulary/index.js'
 import type { Watches } from '../../../../spec/watcher/watcher-model.js'
 import type { Tree } from '../../../../spec/tree/tree-types.js'
 import { parseRequest } from '../../../compare/scenario/scenario-command.js'
-import type { Doable, FilmMaker, Upcoming } from '../film-maker.js'
+import type { AvailableCommand, FilmMaker, AutomaticStep } from '../film-maker.js'
 import type { Film, Frame, Place } from '../picture.js'
-import { Agenda, gap, type Pending } from './agenda.js'
+import { Agenda, gap, type AgendaItem } from './agenda.js'
 import { type Client, drawClients } from './clients-picture.js'
 import { ServingServers } from './serving-servers.js'
 import {
@@ -79,12 +79,12 @@ export class ClientsFilm implements FilmMaker {
     return this.frames.at(-1)!.at
   }
 
-  next(): Upcoming | undefined {
+  next(): AutomaticStep | undefined {
     const [first] = [...this.agenda.pending, ...this.overdue()].sort((a, b) => a.due - b.due)
     return first && { due: first.due, take: () => this.takePending(first) }
   }
 
-  doable(): readonly Doable[] {
+  doable(): readonly AvailableCommand[] {
     return doableNow(this.clients, this.serving, this.state.tree)
   }
 
@@ -288,7 +288,7 @@ export class ClientsFilm implements FilmMaker {
   }
 
   /** Sessions whose clients are silent, with the time when they expire. */
-  private overdue(): readonly Pending[] {
+  private overdue(): readonly AgendaItem[] {
     // Only a leader ends sessions.
     if (this.serving.leader === null) return []
     return [...this.state.sessions.values()].flatMap(({ id, heard, connection }) => {
@@ -320,10 +320,10 @@ export class ClientsFilm implements FilmMaker {
     this.add(at, { text: narrateExpiry(owner?.name ?? '', before, this.state), rules, actor: null })
   }
 
-  private takePending(pending: Pending): void {
-    this.agenda.remove(pending)
-    this.keepAlive(pending.due)
-    pending.take()
+  private takePending(item: AgendaItem): void {
+    this.agenda.remove(item)
+    this.keepAlive(item.due)
+    item.take()
   }
 
   /** Clients ping while they are connected. Pings aren't shown, because they would hide the other messages. */
@@ -378,8 +378,8 @@ function doableNow(
   clients: readonly Client[],
   { isUp, leader }: ServingServers,
   tree: Tree,
-): readonly Doable[] {
-  const ofServers = isUp.map((isRunning, at): Doable => ({
+): readonly AvailableCommand[] {
+  const ofServers = isUp.map((isRunning, at): AvailableCommand => ({
     command: `${isRunning ? 'crash' : 'start'} ${at + 1}`,
     label: isRunning ? 'Crash' : 'Start',
     to: [`server ${at}`],

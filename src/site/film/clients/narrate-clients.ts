@@ -4,7 +4,7 @@ import type { Service } from '../../../../spec/service/service-state.js'
 import { ErrorCode, EventType, errorName, type Request } from '../../../../spec/vocabulary/index.js'
 import { parentOf } from '../../../../spec/tree/paths.js'
 import type { ClientMood, MessageKind } from '../picture.js'
-import type { Narrated } from '../ensemble/server-step.js'
+import type { Narration } from '../ensemble/server-step.js'
 import type { ServingServers } from './serving-servers.js'
 
 const text = new TextDecoder()
@@ -51,13 +51,17 @@ export function labelOfOutput(
 }
 
 /** A caption, with the client's new status text (`says`) and icon (`mood`). */
-interface Heard extends Narrated {
+interface ClientCaption extends Narration {
   readonly says: string
   readonly mood: ClientMood
 }
 
 /** Explains an output that a client receives. */
-export function narrateOutput(name: string, output: ServiceOutput, request: Request | undefined): Heard {
+export function narrateOutput(
+  name: string,
+  output: ServiceOutput,
+  request: Request | undefined,
+): ClientCaption {
   switch (output.type) {
     case 'connected':
       return output.response.timeOut > 0

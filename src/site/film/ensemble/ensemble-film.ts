@@ -3,7 +3,7 @@ import type { WorldAction } from '../../../../spec/ensemble/ensemble-world.js'
 import type { ChangingStep } from '../../../../spec/reconfiguration/own-elections.js'
 import type { AnyModel } from '../../../check/model/space.js'
 import { canonical } from '../../../check/values/canonical.js'
-import type { Doable, FilmMaker, Upcoming } from '../film-maker.js'
+import type { AvailableCommand, FilmMaker, AutomaticStep } from '../film-maker.js'
 import { nameWrites } from '../name-writes.js'
 import type { Film, Flight, Frame, Picture, ServerPicture, ClientMood, ClientPicture } from '../picture.js'
 import { drawEnsemble, type EnsembleState, partsOf } from './ensemble-picture.js'
@@ -16,8 +16,7 @@ const gap = 0.15
 /** The time before a user's command. */
 const pause = 0.8
 
-/** An action that the model allows now. */
-interface Possible {
+interface AllowedAction {
   readonly action: EnsembleAction
   readonly key: string
   /** When it became possible, in seconds from the start. */
@@ -30,8 +29,8 @@ interface Moment {
   readonly state: EnsembleState
   readonly flights: readonly Flight[]
   readonly onTheirWay: OnTheirWay
-  readonly asked: readonly Asked[]
-  readonly possible: readonly Possible[]
+  readonly asked: readonly RequestedWrite[]
+  readonly possible: readonly AllowedAction[]
 }
 
 export class EnsembleFilm implements FilmMaker {
@@ -68,8 +67,8 @@ export class EnsembleFilm implements FilmMaker {
     return this.last.state
   }
 
-  next(withRoutine: boolean): Upcoming | undefined {
-    let first: Upcoming | undefined
+  next(withRoutine: boolean): AutomaticStep | undefined {
+    let first: AutomaticStep | undefined
     for (const { action, since } of this.last.possible) {
       if (!withRoutine && action.kind === 'local' && action.event.type === 'RESEND') continue
       if (action.kind === 'deliver' && this.held.has(this.oldestOn(action) ?? -1)) continue
@@ -80,7 +79,7 @@ export class EnsembleFilm implements FilmMaker {
     return first
   }
 
-  doable(): readonly Doable[] {
+  doable(): readonly AvailableCommand[] {
     return this.last.possible.flatMap(({ action }) =>
       action.kind === 'world' ? doableOf(action.action as WorldAction) : [],
     )
@@ -111,17 +110,17 @@ export class EnsembleFilm implements FilmMaker {
     const natural = duration === null ? this.end + pause : allowed.since + duration
     const at = Math.max(this.end + gap, moment ?? natural)
     const after = this.model.next(before, allowed.action) as EnsembleState
-    const told = this.model.tell(before, allowed.action, after)
-    const followed = followMessages(flights, onTheirWay, before, action, after, at)
-    const actor = told.process === undefined ? null : (`server ${told.process}` as const)
+    const description = this.model.tell(before, allowed.action, after)
+    const messageFlights = followMessages(flights, onTheirWay, before, action, after, at)
+    const actor = description.process === undefined ? null : (`server ${description.process}` as const)
     this.add(
       after,
-      followed.flights,
-      followed.onTheirWay,
+      messageFlights.flights,
+      messageFlights.onTheirWay,
       followAsked(asked, action, after),
       {
         at,
-        ...narrate(before, action, after, told),
+        ...narrate(before, action, after, description),
         actor,
       },
       key,
@@ -136,7 +135,7 @@ export class EnsembleFilm implements FilmMaker {
     state: EnsembleState,
     flights: readonly Flight[],
     onTheirWay: OnTheirWay,
-    asked: readonly Asked[],
+    asked: readonly RequestedWrite[],
     step: Omit<Frame, 'picture'>,
     taken?: string,
   ): void {
@@ -174,10 +173,10 @@ export class EnsembleFilm implements FilmMaker {
 function withTimeout(
   server: ServerPicture,
   sid: number,
-  possible: readonly Possible[],
+  actions: readonly AllowedAction[],
   state: EnsembleState,
 ): ServerPicture {
-  const givesUp = possible.find(
+  const givesUp = actions.find(
     ({ action }) =>
       action.kind === 'world' &&
       (action.action as WorldAction).do === 'give up' &&
@@ -223,7 +222,7 @@ const labels: Readonly<Partial<Record<WorldAction['do'], string>>> = {
   heal: 'Restore the link',
 }
 
-function doableOf(action: WorldAction): readonly Doable[] {
+function doableOf(action: WorldAction): readonly AvailableCommand[] {
   const command = commandOf(action)
   if (command === null) return []
   const servers = 'between' in action ? action.between : 'server' in action ? [action.server] : []
@@ -233,7 +232,7 @@ function doableOf(action: WorldAction): readonly Doable[] {
 // Clients of an ensemble: their requests, and whether they were answered. The model has only the requests.
 
 /** A write that a client asked a server for. */
-interface Asked {
+interface RequestedWrite {
   readonly write: number
   /** From 0. */
   readonly server: number
@@ -243,15 +242,15 @@ interface Asked {
 type ChangeOfMembers = Extract<ChangingStep['action'], { readonly do: 'reconfigure' }>
 
 function followAsked(
-  asked: readonly Asked[],
+  writes: readonly RequestedWrite[],
   action: EnsembleAction,
   { locals, world }: EnsembleState,
-): readonly Asked[] {
+): readonly RequestedWrite[] {
   const wanted = action.kind === 'world' ? (action.action as WorldAction | ChangeOfMembers) : null
-  const all: readonly Asked[] =
+  const all: readonly RequestedWrite[] =
     wanted?.do === 'request' || wanted?.do === 'reconfigure'
-      ? [...asked, { write: world.requests!, server: wanted.server - 1, mood: 'waiting' }]
-      : asked
+      ? [...writes, { write: world.requests!, server: wanted.server - 1, mood: 'waiting' }]
+      : writes
   return all.map((each) => {
     const { server } = partsOf(locals[each.server]!)
     if (each.mood !== 'waiting' || server === undefined) return each
@@ -262,8 +261,11 @@ function followAsked(
 }
 
 /** One client for each server that was asked, with its last request. */
-function clientsOf(asked: readonly Asked[], reconfigs: Picture['reconfigs']): readonly ClientPicture[] {
-  const last = new Map(asked.map((each) => [each.server, each]))
+function clientsOf(
+  writes: readonly RequestedWrite[],
+  reconfigs: Picture['reconfigs'],
+): readonly ClientPicture[] {
+  const last = new Map(writes.map((each) => [each.server, each]))
   return [...last.values()].map(({ write, server, mood }) => ({
     name: 'client',
     server,

@@ -11,7 +11,7 @@ import { type EnsembleState, kindOf } from './ensemble-picture.js'
 /** Each channel's indexes into `flights`, oldest first, by `lane from to`. Null is a connection's end, which isn't drawn. */
 export type OnTheirWay = ReadonlyMap<string, readonly (number | null)[]>
 
-interface Followed {
+interface MessageFlights {
   readonly flights: readonly Flight[]
   readonly onTheirWay: OnTheirWay
 }
@@ -23,7 +23,7 @@ export function followMessages(
   action: NetworkAction<unknown>,
   after: EnsembleState,
   at: number,
-): Followed {
+): MessageFlights {
   const all = [...flights]
   const now = new Map(onTheirWay)
   after.channels.forEach((senders, lane) =>

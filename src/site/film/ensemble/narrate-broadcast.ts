@@ -10,9 +10,9 @@ import { isServing } from '../../../../spec/ensemble/ensemble-invariants.js'
 import type { Server } from '../../../../spec/ensemble/server-state.js'
 import { nameWrites } from '../name-writes.js'
 import { kindOf, logOf } from './ensemble-picture.js'
-import { aside, type Narrated, type ServerStep } from './server-step.js'
+import { aside, type Narration, type ServerStep } from './server-step.js'
 
-export function narrateBroadcast(step: ServerStep): Partial<Narrated> {
+export function narrateBroadcast(step: ServerStep): Partial<Narration> {
   const { server: before } = step.before
   const { server: after } = step.after
   if (before === undefined || after === undefined) return {}
@@ -25,7 +25,7 @@ export function narrateBroadcast(step: ServerStep): Partial<Narrated> {
   )
 }
 
-const tell = (id: string, who: number | null, text: string): Partial<Narrated> => ({
+const tell = (id: string, who: number | null, text: string): Partial<Narration> => ({
   text,
   passage: { id, who },
 })
@@ -34,7 +34,7 @@ const tell = (id: string, who: number | null, text: string): Partial<Narrated> =
 function committedByBothLists(
   { sid, event, committed, reconfigs }: ServerStep,
   before: Server,
-): Partial<Narrated> | null {
+): Partial<Narration> | null {
   if (before.life !== 'leading') return null
   const { outstanding, ensemble } = before.peer
   const [first, ...later] = committed.map(({ request }) => request)
@@ -55,7 +55,7 @@ function committedByBothLists(
 }
 
 /** RECONFIGURATION-40: from then on, a server counts votes by another list. */
-function usesNewMembers({ sid }: ServerStep, before: Server, after: Server): Partial<Narrated> | null {
+function usesNewMembers({ sid }: ServerStep, before: Server, after: Server): Partial<Narration> | null {
   const [was, now] = [before.peer.ensemble, after.peer.ensemble]
   if (now.version === was.version) return null
   const { participants } = now
@@ -68,7 +68,7 @@ function usesNewMembers({ sid }: ServerStep, before: Server, after: Server): Par
   )
 }
 
-function lostRole({ sid, event }: ServerStep, before: Server, after: Server): Partial<Narrated> | null {
+function lostRole({ sid, event }: ServerStep, before: Server, after: Server): Partial<Narration> | null {
   if (before.life === after.life || after.life !== 'looking') return null
   if (before.life === 'leading')
     return tell('stopped', sid, `Server ${sid} has lost its quorum. It stops leading and looks for a leader.`)
@@ -77,7 +77,7 @@ function lostRole({ sid, event }: ServerStep, before: Server, after: Server): Pa
     : tell('left', sid, `Server ${sid} leaves its leader and looks for a new one.`)
 }
 
-function asLeader(step: ServerStep, before: Server, after: Server): Partial<Narrated> | null {
+function asLeader(step: ServerStep, before: Server, after: Server): Partial<Narration> | null {
   const { sid, event, committed } = step
   const epoch = after.life === 'leading' ? after.peer.epoch : 0
   const { from = null } = event
@@ -149,12 +149,12 @@ const committedBy = ({ committed, reconfigs }: ServerStep, voters: number): stri
     reconfigs,
   )} from ${Math.floor(voters / 2) + 1} of ${voters} servers, and commits it.`
 
-function asLearner(step: ServerStep, before: Server, after: Server): Partial<Narrated> | null {
+function asLearner(step: ServerStep, before: Server, after: Server): Partial<Narration> | null {
   const { sid, event } = step
   const leader = after.life === 'following' ? after.peer.leader : event.from
   const epoch = after.life === 'following' ? after.peer.epoch : 0
   /** While it synchronizes, the writes that it receives belong to its leader's data, and no client reads them. */
-  const ofWrite = (id: string, text: string, whileSynchronizing = text): Partial<Narrated> =>
+  const ofWrite = (id: string, text: string, whileSynchronizing = text): Partial<Narration> =>
     isServing(after) ? tell(id, sid, text) : aside(whileSynchronizing)
   switch (event.type) {
     case 'LEADERINFO':
@@ -221,7 +221,7 @@ const writesOf = ({ server }: ServerStep['sender']): readonly number[] =>
 function synchronizedByDiff(
   { sid, sender, behind, reconfigs }: ServerStep,
   before: Server,
-): Partial<Narrated> {
+): Partial<Narration> {
   // Proposals that aren't committed follow a DIFF, too.
   if (proposedIn(behind).length > 0)
     return tell('missing', sid, `Server ${sid} gets only the writes that it lacks.`)
@@ -255,7 +255,7 @@ function truncated(
 }
 
 /** The caption for a learner's disk write other than a logged proposal: an epoch, a truncation, or its leader's data. */
-function written({ sid, all, reconfigs }: ServerStep, before: Server, after: Server): Partial<Narrated> {
+function written({ sid, all, reconfigs }: ServerStep, before: Server, after: Server): Partial<Narration> {
   const { acceptedEpoch, currentEpoch } = after.peer.disk
   if (acceptedEpoch > before.peer.disk.acceptedEpoch)
     return tell(

@@ -1,25 +1,25 @@
 /**
  * Generates the animation's caption for a step of the ensemble model: one sentence, for readers who are new to ZooKeeper.
  *
- * The model's own text (`Told`) is the fallback. Consecutive steps with the same `passage.id` are later merged into one sentence.
+ * The model's own text (`StepDescription`) is the fallback. Consecutive steps with the same `passage.id` are later merged into one sentence.
  * The "world" is the model's environment: faults, clients and election results. A `process` is a sid minus 1.
  */
 import type { Notification, Vote } from '../../../../spec/election/election-types.js'
 import { nobody } from '../../../../spec/election/vote.js'
 import type { WorldAction } from '../../../../spec/ensemble/ensemble-world.js'
 import type { ChangingStep } from '../../../../spec/reconfiguration/own-elections.js'
-import type { Told } from '../../../check/model/model.js'
+import type { StepDescription } from '../../../check/model/model.js'
 import { type EnsembleState, findReconfigs, partsOf } from './ensemble-picture.js'
 import { narrateBroadcast } from './narrate-broadcast.js'
 import type { EnsembleAction } from './natural-pace.js'
-import { type Narrated, type ServerStep, type TakenEvent, aside } from './server-step.js'
+import { type Narration, type ServerStep, type TakenEvent, aside } from './server-step.js'
 
 export function narrate(
   before: EnsembleState,
   action: EnsembleAction,
   after: EnsembleState,
-  { text, rules, process }: Told,
-): Narrated {
+  { text, rules, process }: StepDescription,
+): Narration {
   const own = { text: `${text.charAt(0).toUpperCase()}${text.slice(1)}.`, rules }
   if (action.kind === 'world') return { ...own, ...narrateWorld(before, after, action.action as WorldAction) }
   if (process === undefined) return own
@@ -50,8 +50,8 @@ function narrateWorld(
   before: EnsembleState,
   { locals }: EnsembleState,
   action: WorldAction,
-): Partial<Narrated> {
-  const ofServer = (text: string): Partial<Narrated> => ({
+): Partial<Narration> {
+  const ofServer = (text: string): Partial<Narration> => ({
     text,
     ...('server' in action ? { passage: { id: action.do, who: action.server } } : {}),
   })
@@ -111,7 +111,7 @@ function narrateWorld(
 }
 
 /** The caption for a reconfiguration request; empty for any other action. */
-function narrateNewMembers(action: object): Partial<Narrated> {
+function narrateNewMembers(action: object): Partial<Narration> {
   const { server, members } = action as Partial<
     Extract<ChangingStep['action'], { readonly members: unknown }>
   >
@@ -126,7 +126,7 @@ const list = (sids: readonly number[]): string =>
   sids.length < 2 ? String(sids[0]) : `${sids.slice(0, -1).join(', ')} and ${sids.at(-1)}`
 
 /** Explains a step of an election; null for any other step. */
-function narrateElection({ sid, before, after, event }: ServerStep): Partial<Narrated> | null {
+function narrateElection({ sid, before, after, event }: ServerStep): Partial<Narration> | null {
   const [was, now] = [before.election, after.election]
   if (was === undefined || now === undefined) return null
   switch (event.type) {
@@ -157,7 +157,7 @@ function narrateNotification(
   now: Election,
   { state, vote }: Notification,
   from: number,
-): Partial<Narrated> {
+): Partial<Narration> {
   const joining = { id: 'joining', who: null }
   if (!was.value.startsWith('looking'))
     return {

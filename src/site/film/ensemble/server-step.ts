@@ -3,14 +3,14 @@ import type { Passage } from '../picture.js'
 import type { Parts } from './ensemble-picture.js'
 
 /** A step's sentence and rule ids. Consecutive steps with the same `passage` share one caption. */
-export interface Narrated {
+export interface Narration {
   readonly text: string
   readonly rules: readonly string[]
   readonly passage?: Passage
 }
 
 /** A minor step, which joins the current caption instead of starting a new one. */
-export const aside = (text: string): Partial<Narrated> => ({ text, passage: { id: 'aside', who: null } })
+export const aside = (text: string): Partial<Narration> => ({ text, passage: { id: 'aside', who: null } })
 
 /** A server's input: a message with its sender, the end of a connection, or a local step. */
 export interface TakenEvent {

@@ -5,7 +5,7 @@ import type { Frame, Picture, ServerPicture } from '../picture.js'
  * The input for a passage's sentence. A `Picture` is the ensemble's displayed state, in which `leader` is an index: a sid minus
  * 1.
  */
-interface Told {
+interface PassageInput {
   /** The sids of the servers that took the steps, sorted. */
   readonly who: readonly number[]
   /** Details that the steps supply for the sentence, such as the reason for a vote. */
@@ -15,7 +15,7 @@ interface Told {
 }
 
 /** The sentence for each kind of passage. Null falls back to the last step's own caption. */
-const tellers: Readonly<Record<string, (told: Told) => string | null>> = {
+const tellers: Readonly<Record<string, (input: PassageInput) => string | null>> = {
   crash: ({ who }) => `Servers ${list(who)} crash. Their memory is lost, and their disks stay.`,
   start: ({ who, after: { servers } }) =>
     who.every((sid) => servers[sid - 1]!.vote === null)

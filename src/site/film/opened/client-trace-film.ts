@@ -75,22 +75,22 @@ export function filmOfClients(events: readonly RecordedEvent[]): Film {
     if (event.subsystem !== 'service' || typeof input['connection'] !== 'number') continue
     const at = frames.at(-1)!.at + Math.max(gap, Math.min((time - last) / 1000, maxPause))
     const place = placeOf(clients, input['connection'], at)
-    const told = take(clients[place]!, event)
-    if (told === null) continue
+    const caption = take(clients[place]!, event)
+    if (caption === null) continue
     last = time
-    const ends = told.isRequest
+    const ends = caption.isRequest
       ? ({ from: `client ${place}`, to: 'server 0' } as const)
       : ({ from: 'server 0', to: `client ${place}` } as const)
-    if (told.label !== '')
+    if (caption.label !== '')
       flights.push({
         id: flights.length,
         ...ends,
-        label: told.label,
-        kind: told.isRequest ? 'client' : 'notice',
+        label: caption.label,
+        kind: caption.isRequest ? 'client' : 'notice',
         sentAt: at,
         endsAt: at + travel,
       })
-    frames.push({ at, text: told.text, rules, actor: ends.from, picture: draw(tree) })
+    frames.push({ at, text: caption.text, rules, actor: ends.from, picture: draw(tree) })
   }
   return { frames, flights }
 }
@@ -117,13 +117,13 @@ function placeOf(clients: Client[], connection: number, at: number): number {
   return place
 }
 
-interface Told {
+interface EventCaption {
   readonly text: string
   readonly label: string
   readonly isRequest: boolean
 }
 
-function take(client: Client, { input }: TraceEvent): Told | null {
+function take(client: Client, { input }: TraceEvent): EventCaption | null {
   const name = `on connection ${client.connection}`
   switch (input.type) {
     case 'connect':

@@ -94,12 +94,12 @@ function filmOfElection(steps: readonly ElectionStep[]): RecordedFilm {
     const at = (number + 1) * pause
     const [before, after] = [step.before, step.after] as EnsembleState[]
     const action = step.action as EnsembleAction
-    const followed = followMessages(flights, onTheirWay, before!, action, after!, at)
-    flights = followed.flights
+    const messageFlights = followMessages(flights, onTheirWay, before!, action, after!, at)
+    flights = messageFlights.flights
     const actionType = action.kind === 'world' ? (action.action as { readonly do: string }).do : ''
     const led = step.before.locals[told.process!]!.value === 'leading'
     const cause = causes[actionType]?.(told.process! + 1, led)
-    onTheirWay = followed.onTheirWay
+    onTheirWay = messageFlights.onTheirWay
     frames.push({
       at,
       ...narrate(before!, action, after!, told),

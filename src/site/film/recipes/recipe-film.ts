@@ -1,7 +1,7 @@
 /** Generates the animation ("film") of a client recipe such as a lock: the model lists the enabled steps, and the user chooses. */
 import type { AnyModel } from '../../../check/model/space.js'
 import { canonical } from '../../../check/values/canonical.js'
-import type { Doable, FilmMaker } from '../film-maker.js'
+import type { AvailableCommand, FilmMaker } from '../film-maker.js'
 import type { Film, Flight, Frame, ClientMood, ClientPicture, Picture } from '../picture.js'
 import type { PicturedClient, RecipePicture } from '../../../check/model/recipe-picture.js'
 import { drawServer } from '../clients/clients-picture.js'
@@ -48,9 +48,9 @@ export class RecipeFilm implements FilmMaker {
     return undefined
   }
 
-  doable(): readonly Doable[] {
+  doable(): readonly AvailableCommand[] {
     const { model, state } = this
-    return model.actions(state).map((action): Doable => {
+    return model.actions(state).map((action): AvailableCommand => {
       const { text, rules, by, process } = model.tell(state, action, model.next(state, action))
       return {
         command: commandOf(action),

@@ -14,7 +14,7 @@ const leads = named<LeaderContext, LeaderEvent>()
 
 const forwarding = { servers: 2, epochs: 1, transactions: 0, forwarded: 1, crashes: 0 }
 const changing = { servers: 2, joining: 1, leaving: 0, crashes: 0 }
-interface Asked {
+interface GuardInput {
   readonly context: SessionContext
   readonly event: SessionEvents
 }
@@ -77,7 +77,7 @@ export const faults: readonly Case[] = [
     machines: {
       session: provide({
         guards: {
-          isOverdue: ({ context, event }: Asked) =>
+          isOverdue: ({ context, event }: GuardInput) =>
             event.type === 'CHECK_EXPIRY' &&
             event.now >= context.expiresAt + (context.connection === null ? context.settings.tickTime : 0),
         },

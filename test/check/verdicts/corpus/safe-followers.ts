@@ -16,7 +16,7 @@ const restarting = { servers: 2, epochs: 2, transactions: 1, crashes: 1 }
 interface Bye {
   readonly type: 'BYE'
 }
-export type Heard = Arrival<Bye>
+export type ByeArrival = Arrival<Bye>
 
 /** A follower that keeps a variable of its own. */
 const keeping = (commit: (context: FollowerContext & { readonly kept?: number }) => object) => ({

@@ -16,7 +16,7 @@ const restarting = { servers: 2, epochs: 2, transactions: 1, crashes: 1 }
 interface Bye {
   readonly type: 'BYE'
 }
-export type Heard = Arrival<Bye>
+export type ByeArrival = Arrival<Bye>
 const sayBye = (context: LeaderContext): LeaderContext =>
   context.learners.reduce((saying, { sid }) => send(saying, sid, newPacket<Bye>({ type: 'BYE' })), context)
 

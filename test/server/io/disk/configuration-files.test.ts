@@ -56,7 +56,7 @@ test('a client address moves with the line of the server, unless only zoo.cfg re
 })
 
 /** Server 1's files: its `zoo.cfg` in a folder that can't be written, and its data. */
-class Unwritable {
+class UnwritableFiles {
   readonly dataDir: string
   readonly file: string
   readonly warnings: string[] = []
@@ -85,7 +85,7 @@ class Unwritable {
 }
 
 test('RECONFIGURATION-22: where zoo.cfg can’t be changed, the next start finds the configuration in the data', (t) => {
-  const server = new Unwritable(t)
+  const server = new UnwritableFiles(t)
   const files = server.start()
   files.keepSeen(configuration(2, 1, 2, 3))
   t.is(server.start().seen()?.version, 2n)
@@ -110,7 +110,7 @@ test('RECONFIGURATION-22: where zoo.cfg can’t be changed, the next start finds
 })
 
 test('a server without zoo.cfg keeps the configuration in its data, and a copy elsewhere ignores it', (t) => {
-  const server = new Unwritable(t)
+  const server = new UnwritableFiles(t)
   const listed = readConfigText(configuration(0, 1, 2), 'test')
   new ConfigurationFolder({ zooCfg: undefined, dataDir: server.dataDir }, 1n, listed, silent).keepActive(
     readConfigText(configuration(2, 1, 3), 'test'),
@@ -125,7 +125,7 @@ test('a server without zoo.cfg keeps the configuration in its data, and a copy e
 })
 
 test('RECONFIGURATION-22: a configuration with other voters that can’t be written anywhere is an error, and any other is reported', (t) => {
-  const server = new Unwritable(t)
+  const server = new UnwritableFiles(t)
   server.close(join(server.dataDir, 'ensemble'), 'next', 'active')
   const files = server.start()
   const problem =

@@ -17,7 +17,7 @@ import {
 } from '../../../../../spec/vocabulary/index.js'
 
 /** Samples of the operations that this file doesn't name. `parts` are those that a multi can have. */
-export interface Added {
+export interface ExtensionSamples {
   readonly requests: readonly Request[]
   readonly parts: readonly MultiOp[]
 }
@@ -208,10 +208,13 @@ export const handwrittenOps: ReadonlySet<string> = new Set([
 ])
 
 /** The requests of the first client. */
-export function buildCatalogue(added: Added, samples: Samples = {}): readonly Request[] {
+export function buildCatalogue(
+  extensionSamples: ExtensionSamples,
+  samples: Samples = {},
+): readonly Request[] {
   const paths = [...usualPaths, ...(samples.paths ?? [])]
   return [
-    ...addedRequests(added, paths),
+    ...addedRequests(extensionSamples, paths),
     ...withSamples(samples),
     ...paths.flatMap(onPath),
     ...otherWrites,
@@ -222,8 +225,8 @@ export function buildCatalogue(added: Added, samples: Samples = {}): readonly Re
 }
 
 /** The requests of every other client. */
-export const buildShortCatalogue = (added: Added): readonly Request[] => [
-  ...added.requests,
+export const buildShortCatalogue = (samples: ExtensionSamples): readonly Request[] => [
+  ...samples.requests,
   create('/a/s-', CreateMode.ephemeralSequential),
   setData('/a/b'),
   watch('getData', '/a/b'),
@@ -231,7 +234,7 @@ export const buildShortCatalogue = (added: Added): readonly Request[] => [
 ]
 
 /** Each sample, also on every other path. A write is also sent in a multi that succeeds, and in one that fails after it. */
-function addedRequests({ requests, parts }: Added, paths: readonly string[]): readonly Request[] {
+function addedRequests({ requests, parts }: ExtensionSamples, paths: readonly string[]): readonly Request[] {
   return requests.flatMap((sample) => {
     const moved = 'path' in sample ? [...paths, '/', '/zookeeper'].map((path) => ({ ...sample, path })) : []
     const part = sample as MultiOp

@@ -7,11 +7,11 @@ import type { Variant } from '../../../../../spec/variants/variant.js'
 import { Coverage } from '../../../coverage/coverage.js'
 import { CheckedService } from '../checked-service.js'
 import { followUps, isPossible, type Move, type World } from './moves.js'
-import { hasChanged, play, type Played, setUp } from './play.js'
+import { hasChanged, play, type MoveOutcome, setUp } from './play.js'
 import type { Scene } from './scenes.js'
 
 /** A move that sends a new request, or takes a changed transition, itself or in a follow-up. */
-export interface Reaching {
+export interface CandidateMove {
   readonly scene: Scene
   readonly move: string
   /** Whether it needs no follow-up for that. */
@@ -37,7 +37,7 @@ export class Probe {
     this.checked = new CheckedService(variant, this.coverage, { onlyCompares: true })
   }
 
-  findReaching(scene: Scene, moves: ReadonlyMap<string, Move>): readonly Reaching[] {
+  findReaching(scene: Scene, moves: ReadonlyMap<string, Move>): readonly CandidateMove[] {
     const world = unlessFailing(() => setUp(this.checked, scene))?.at(-1)?.world
     return [...moves].flatMap(([name, move]) => {
       const reach = world && isPossible(world, move) && unlessFailing(() => this.classify(world, move))
@@ -45,7 +45,7 @@ export class Probe {
     })
   }
 
-  private classify(before: World, move: Move): Omit<Reaching, 'scene' | 'move'> | undefined {
+  private classify(before: World, move: Move): Omit<CandidateMove, 'scene' | 'move'> | undefined {
     const first = this.observe(before, move)
     const isChange = hasChanged(before, first.world)
     const later =
@@ -61,13 +61,13 @@ export class Probe {
   private observe(
     world: World,
     move: Move,
-  ): Played & { readonly differs: boolean; readonly reaches: boolean } {
-    let played!: Played
-    const transitions = this.coverage.observe(() => (played = play(this.checked, world, move)))
+  ): MoveOutcome & { readonly differs: boolean; readonly reaches: boolean } {
+    let outcome!: MoveOutcome
+    const transitions = this.coverage.observe(() => (outcome = play(this.checked, world, move)))
     const isNew = move.kind === 'request' && isNewRequest(move.request, this.variant?.requests)
-    const differs = isNew || played.broken.length > 0
+    const differs = isNew || outcome.broken.length > 0
     return {
-      ...played,
+      ...outcome,
       differs,
       reaches: differs || transitions.some(({ count }) => count.change !== undefined),
     }
@@ -84,9 +84,9 @@ function unlessFailing<Result>(step: () => Result): Result | undefined {
 }
 
 /** Takes one move of each kind, the weightiest first, and then another of each, up to the limits. */
-export function choose(reaching: readonly Reaching[]): readonly Reaching[] {
-  const candidates = reaching.toSorted((a, b) => b.weight - a.weight)
-  const chosen: Reaching[] = []
+export function choose(moves: readonly CandidateMove[]): readonly CandidateMove[] {
+  const candidates = moves.toSorted((a, b) => b.weight - a.weight)
+  const chosen: CandidateMove[] = []
   for (let round = 1; round <= maxChosen; round++)
     for (const each of candidates) {
       if (chosen.length === maxChosen) return chosen

@@ -3,18 +3,18 @@ import type { Service } from '../../../../../spec/service/service-state.js'
 import { containerOwner, sessionOf as ownerOf } from '../../../../../spec/tree/owners.js'
 import { openAcl } from '../../../../../spec/vocabulary/index.js'
 import { isSameValue } from '../../../../core/machine/same-value.js'
-import type { Told } from '../../../model/model.js'
+import type { StepDescription } from '../../../model/model.js'
 import type { ShownState } from '../../../model/shown.js'
 import { formatAcl } from '../../format-codes.js'
 import { messagesOf } from '../format-service.js'
 import { bare, sessionOf } from '../plain-state.js'
 import { listWatches } from '../taken.js'
 import { formatMove, type World } from './moves.js'
-import type { Played } from './play.js'
+import type { MoveOutcome } from './play.js'
 import type { Scene } from './scenes.js'
 
-export function tellMove(played: Played): Told {
-  const { move, taken, world } = played
+export function tellMove(outcome: MoveOutcome): StepDescription {
+  const { move, taken, world } = outcome
   const service = world.clients.length
   const { texts } = messagesOf(taken, service)
   // Every request arrives by the same rules.
@@ -23,26 +23,31 @@ export function tellMove(played: Played): Told {
     text: [formatMove(move), ...texts].join('; '),
     rules: [...new Set(deciding.flatMap(({ after }) => after.rules))],
     process: move.kind === 'reap' ? service : move.client,
-    event: { name: 'move', events: eventsIn([played]) },
-    outputs: outputsIn([played]),
+    event: { name: 'move', events: eventsIn([outcome]) },
+    outputs: outputsIn([outcome]),
   }
 }
 
 /** @param isStopped whether a violation has ended the setup */
-export function tellSetup({ name, settings }: Scene, played: readonly Played[], isStopped: boolean): Told {
-  const last = tellMove(played.at(-1)!)
+export function tellSetup(
+  { name, settings }: Scene,
+  outcomes: readonly MoveOutcome[],
+  isStopped: boolean,
+): StepDescription {
+  const last = tellMove(outcomes.at(-1)!)
   return {
     ...(isStopped
       ? { ...last, text: `while the clients set up a scene, ${last.text}` }
       : { text: `the clients set up a scene: ${name}`, rules: [] }),
-    event: { name: 'setUp', settings, events: eventsIn(played) },
-    outputs: outputsIn(played),
+    event: { name: 'setUp', settings, events: eventsIn(outcomes) },
+    outputs: outputsIn(outcomes),
   }
 }
 
-const stepsIn = (played: readonly Played[]) => played.flatMap(({ taken }) => taken)
-const eventsIn = (played: readonly Played[]) => stepsIn(played).map(({ event }) => event)
-const outputsIn = (played: readonly Played[]) => stepsIn(played).flatMap(({ after }) => after.outputs)
+const stepsIn = (outcomes: readonly MoveOutcome[]) => outcomes.flatMap(({ taken }) => taken)
+const eventsIn = (outcomes: readonly MoveOutcome[]) => stepsIn(outcomes).map(({ event }) => event)
+const outputsIn = (outcomes: readonly MoveOutcome[]) =>
+  stepsIn(outcomes).flatMap(({ after }) => after.outputs)
 
 const changedNodes = ({ tree }: Service) =>
   [...tree].filter(([path, node]) => !isSameValue(bare.get(path), node))

@@ -2,25 +2,25 @@
 import { service as spec } from '../../../../../spec/service/standard-service.js'
 import type { Service } from '../../../../../spec/service/service-state.js'
 import { isSameValue } from '../../../../core/machine/same-value.js'
-import type { Broken } from '../../statements.js'
+import type { StepViolation } from '../../statements.js'
 import type { CheckedService } from '../checked-service.js'
 import { connectionOf, now } from '../plain-state.js'
 import { isOpen } from '../service-actions.js'
-import type { Taken } from '../taken.js'
+import type { ServiceTransition } from '../taken.js'
 import { advance, eventsOf, isPossible, type Move, type World } from './moves.js'
 import type { Scene } from './scenes.js'
 
-export interface Played {
+export interface MoveOutcome {
   readonly move: Move
   readonly world: World
-  readonly taken: readonly Taken[]
-  readonly broken: readonly Broken[]
+  readonly taken: readonly ServiceTransition[]
+  readonly broken: readonly StepViolation[]
 }
 
-export function play(checked: CheckedService, world: World, move: Move): Played {
+export function play(checked: CheckedService, world: World, move: Move): MoveOutcome {
   let { service } = world
-  const taken: Taken[] = []
-  const broken: Broken[] = []
+  const taken: ServiceTransition[] = []
+  const broken: StepViolation[] = []
   for (const event of eventsOf(world, move)) {
     if (event.type === 'request' && !isOpen(service, event.connection)) break
     const step = checked.step(service, event)
@@ -35,7 +35,10 @@ export function play(checked: CheckedService, world: World, move: Move): Played 
 }
 
 /** Plays a scene's setup, up to the first violation. */
-export function setUp(checked: CheckedService, { settings, identities, setup }: Scene): readonly Played[] {
+export function setUp(
+  checked: CheckedService,
+  { settings, identities, setup }: Scene,
+): readonly MoveOutcome[] {
   const service = spec.initial(settings, { now })
   const clients = setup
     .filter(({ kind }) => kind === 'open')
@@ -44,13 +47,13 @@ export function setUp(checked: CheckedService, { settings, identities, setup }: 
       connection: connectionOf(at, 0),
       lastSeen: service,
     }))
-  const played: Played[] = []
+  const outcomes: MoveOutcome[] = []
   for (const move of setup) {
-    const world = played.at(-1)?.world ?? { service, clients }
-    if (isPossible(world, move)) played.push(play(checked, world, move))
-    if (checked.isViolated(played.at(-1)!.broken)) break
+    const world = outcomes.at(-1)?.world ?? { service, clients }
+    if (isPossible(world, move)) outcomes.push(play(checked, world, move))
+    if (checked.isViolated(outcomes.at(-1)!.broken)) break
   }
-  return played
+  return outcomes
 }
 
 /** Whether more than the time and the zxid has changed. After a read or a refusal there is nothing new to explore. */

@@ -8,7 +8,7 @@ import { isSameValue } from '../../../../core/machine/same-value.js'
 import { findAdded } from './added-operations.js'
 import { buildValues, varyEach, varyPairs } from './arguments.js'
 import { buildCatalogue, buildShortCatalogue, rareRequests, specSamples } from './catalogue.js'
-import { choose, Probe, type Reaching } from './choice.js'
+import { choose, Probe, type CandidateMove } from './choice.js'
 import { faultsOf, formatMove, type Move, rareMoves, sends } from './moves.js'
 import { buildScenes, type Scene } from './scenes.js'
 
@@ -18,7 +18,7 @@ type Moves = ReadonlyMap<string, Move>
 interface Choice {
   /** The moves that execute a part of the variant's change in some scene. `chosen` are the few selected for longer runs. */
   readonly reaching: readonly string[]
-  readonly chosen: readonly Reaching[]
+  readonly chosen: readonly CandidateMove[]
   /** The operations in which the variant differs from the spec. */
   readonly changedOps: ReadonlySet<string>
 }
@@ -62,11 +62,13 @@ export class Repertoire {
     sessions: number,
     private readonly variant: Variant | undefined,
   ) {
-    const added = findAdded(variant?.requests)
+    const extensionSamples = findAdded(variant?.requests)
     const moves = Array.from({ length: sessions }, (_, client) => [
       ...sends(
         client,
-        ...(client === 0 ? buildCatalogue(added, variant?.samples) : buildShortCatalogue(added)),
+        ...(client === 0
+          ? buildCatalogue(extensionSamples, variant?.samples)
+          : buildShortCatalogue(extensionSamples)),
       ),
       ...faultsOf(client),
     ]).flat()
@@ -85,7 +87,7 @@ export class Repertoire {
       singles: add([sample, ...varyEach(sample, values)]),
       pairs: add(varyPairs(sample, values)),
     })
-    this.own = [...added.requests, ...(samples.requests ?? [])].map(vary)
+    this.own = [...extensionSamples.requests, ...(samples.requests ?? [])].map(vary)
     // The machine `session` sees no arguments.
     this.ofSpec =
       variant === undefined || Object.keys(machines).some((id) => id !== 'session')

@@ -2,12 +2,12 @@
  * The sequential part of the checker's model `service`: short sequences of moves (requests and faults) from each scene (test
  * fixture). A state is stored as its scene and moves, and rebuilt by replay, so no variable, zxid or time is abstracted away.
  */
-import type { Told } from '../../../model/model.js'
-import type { Broken } from '../../statements.js'
+import type { StepDescription } from '../../../model/model.js'
+import type { StepViolation } from '../../statements.js'
 import type { CheckedService } from '../checked-service.js'
 import { tellMove, tellSetup } from './format-scene.js'
 import { followUps, isPossible, type World } from './moves.js'
-import { hasChanged, play, type Played, setUp } from './play.js'
+import { hasChanged, play, type MoveOutcome, setUp } from './play.js'
 import { byDescription, type Repertoire } from './repertoire.js'
 import type { Scene } from './scenes.js'
 
@@ -16,7 +16,7 @@ export interface SceneState {
   readonly moves: readonly string[]
   /** The moves that count towards the limit `requests`. Follow-ups (a reconnection, an expiry, a reaping) are free. */
   readonly counted: readonly string[]
-  readonly broken: readonly Broken[]
+  readonly broken: readonly StepViolation[]
 }
 
 export interface SetUp {
@@ -47,9 +47,9 @@ export class SceneRuns {
   }
 
   begin({ scene }: SetUp): SceneState {
-    const played = setUp(this.checked, this.sceneNamed(scene))
-    const state = { scene, moves: [], counted: [], broken: played.flatMap(({ broken }) => broken) }
-    this.remember(state, played.at(-1)!.world)
+    const outcomes = setUp(this.checked, this.sceneNamed(scene))
+    const state = { scene, moves: [], counted: [], broken: outcomes.flatMap(({ broken }) => broken) }
+    this.remember(state, outcomes.at(-1)!.world)
     return state
   }
 
@@ -72,13 +72,13 @@ export class SceneRuns {
     return after
   }
 
-  tellSetUp({ scene }: SetUp): Told {
+  tellSetUp({ scene }: SetUp): StepDescription {
     const named = this.sceneNamed(scene)
-    const played = setUp(this.checked, named)
-    return tellSetup(named, played, this.checked.isViolated(played.at(-1)!.broken))
+    const outcomes = setUp(this.checked, named)
+    return tellSetup(named, outcomes, this.checked.isViolated(outcomes.at(-1)!.broken))
   }
 
-  tell(state: SceneState, { move }: SceneAction): Told {
+  tell(state: SceneState, { move }: SceneAction): StepDescription {
     return tellMove(this.play(this.worldOf(state), move))
   }
 
@@ -110,7 +110,7 @@ export class SceneRuns {
     return [...byDescription(followUps(this.worldOf(state))).keys()]
   }
 
-  private play(world: World, move: string): Played {
+  private play(world: World, move: string): MoveOutcome {
     return play(
       this.checked,
       world,

@@ -80,8 +80,8 @@ export function buildScenes(
     ...sends(last, create('/a/e', CreateMode.ephemeral)),
     ...sends(0, ...persistent.slice(branch.length).map((path) => create(path))),
   ]
-  const added = findAdded(requests)
-  const named = added.requests.flatMap((request) => Object.values(request).filter(isAbsolute))
+  const extensionSamples = findAdded(requests)
+  const named = extensionSamples.requests.flatMap((request) => Object.values(request).filter(isAbsolute))
   const watched = [...new Set([...usualPaths, '/q', ...sampled, ...named])]
   // The machine `watcher` describes Apache 3.8.
   const release = 'watcher' in machines && { keepsWatchesByMode: false }
@@ -101,7 +101,7 @@ export function buildScenes(
   const scenes = [
     ...additions.map((each) => complete(tree, each)),
     complete([], { name: 'an empty tree', hasPairs: true }),
-    ...buildSequels(last, added).map((each) => complete([], { ...each, catalogue: 'none' })),
+    ...buildSequels(last, extensionSamples).map((each) => complete([], { ...each, catalogue: 'none' })),
   ]
   // A sample can repeat a value of the model.
   return [...new Map(scenes.map((scene) => [scene.name, scene])).values()]

@@ -11,7 +11,7 @@ import {
   type Request,
 } from '../../../../../spec/vocabulary/index.js'
 import {
-  type Added,
+  type ExtensionSamples,
   addWatch,
   alice,
   auth,
@@ -48,7 +48,7 @@ const ephemeral = create(path, CreateMode.ephemeral)
 const sequential = create(`${path}/s-`, CreateMode.persistentSequential)
 
 /** @param last the client that watches */
-export function buildSequels(last: number, added: Added): readonly Sequel[] {
+export function buildSequels(last: number, samples: ExtensionSamples): readonly Sequel[] {
   const first = [
     ...sends(0, create(parent)),
     ...sends(
@@ -57,7 +57,7 @@ export function buildSequels(last: number, added: Added): readonly Sequel[] {
       addWatch(path, AddWatchMode.persistent),
     ),
   ]
-  return [...ofZnodes(added), ...ofSessions(added), ...ofMultis(added)].map((each) => ({
+  return [...ofZnodes(samples), ...ofSessions(samples), ...ofMultis(samples)].map((each) => ({
     ...each,
     setup: [...first, ...each.setup],
   }))
@@ -67,7 +67,7 @@ export function buildSequels(last: number, added: Added): readonly Sequel[] {
 const onPaths = <Sample extends Request>(sample: Sample, ...paths: readonly string[]): readonly Sample[] =>
   'path' in sample ? [sample, ...paths.map((each) => ({ ...sample, path: each }))] : [sample]
 
-function ofZnodes({ requests }: Added): readonly Sequel[] {
+function ofZnodes({ requests }: ExtensionSamples): readonly Sequel[] {
   const kinds = [
     ['a persistent znode', create(path), {}],
     ['an ephemeral znode', ephemeral, {}],
@@ -114,7 +114,7 @@ function ofZnodes({ requests }: Added): readonly Sequel[] {
   )
 }
 
-function ofSessions({ requests }: Added): readonly Sequel[] {
+function ofSessions({ requests }: ExtensionSamples): readonly Sequel[] {
   const login = auth('digest', bytes('alice:secret'))
   const owning = sends(0, login, { ...ephemeral, acl: onlyFor(alice) })
   const uses = sends(0, ...requests, login, setData(path), multi(setData(path)), watch('getData', path))
@@ -138,7 +138,7 @@ function ofSessions({ requests }: Added): readonly Sequel[] {
   ].map((each) => ({ ...each, ownMoves: [moves, uses] }))
 }
 
-function ofMultis(added: Added): readonly Sequel[] {
+function ofMultis(samples: ExtensionSamples): readonly Sequel[] {
   const writes: readonly MultiOp[] = [
     create(path),
     ephemeral,
@@ -151,7 +151,7 @@ function ofMultis(added: Added): readonly Sequel[] {
     remove(path, 0),
     setData(path, 0),
   ]
-  const addedParts = added.parts.flatMap((sample) => onPaths(sample, path))
+  const addedParts = samples.parts.flatMap((sample) => onPaths(sample, path))
   const lastParts = [
     ...writes,
     remove(path, 1),
