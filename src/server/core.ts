@@ -33,7 +33,7 @@ import { ServerContext, type ServerParts } from './server-context.js'
 import type { Database } from './database.js'
 import { WriteMeter } from './metrics/write-meter.js'
 import { type Outcome, outcomeOf } from './requests/outcome.js'
-import { mustBeLater } from '../core/tree/zxid.js'
+import { assertLater } from '../core/tree/zxid.js'
 
 export class ServerCore {
   readonly context: ServerContext
@@ -262,7 +262,12 @@ export class ServerCore {
     writes.applied(transaction, context.inputs)
     context.trace?.commit(transaction, origin)
     if (endsSession) context.audit?.sessionClosed(clientId, state.tree.ephemeralsOf(clientId))
-    mustBeLater(transaction.header.zxid, state.tree.lastProcessedZxid, 'the tree')
+    assertLater(
+      transaction.header.zxid,
+      state.tree.lastProcessedZxid,
+      'SERVICE-20',
+      'the zxids of the tree rise',
+    )
     const asked = origin.cause === 'request' ? origin.pending.request : undefined
     const applied = state.tree.apply(transaction, this.notifications.changed, asked)
     state.preparer.outstanding.applied(transaction.header.zxid)

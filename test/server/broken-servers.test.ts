@@ -52,7 +52,7 @@ test.serial('SERVICE-41: a standalone server that applies a write twice answers 
   const bench = new broken.Bench()
   bench.connect(1)
   bench.send(1, 1, create('/a'))
-  t.throws(() => bench.durable(), { message: /^the tree: 0x1 comes after 0x1/ })
+  t.throws(() => bench.durable(), { message: /the tree rise, but 0x1 follows 0x1/ })
   bench.core.flush()
   t.deepEqual(bench.xids(1), [])
 })
@@ -62,7 +62,7 @@ test.serial('SERVICE-20: a standalone server that doesnâ€™t count a write doesnâ
   const bench = new broken.Bench()
   bench.connect(1)
   bench.send(1, 1, create('/a'))
-  t.throws(() => bench.durable(), { message: /which was not proposed/ })
+  t.throws(() => bench.durable(), { message: /a commit follows its proposal/ })
   bench.core.flush()
   t.deepEqual(bench.xids(1), [])
 })
@@ -70,11 +70,11 @@ test.serial('SERVICE-20: a standalone server that doesnâ€™t count a write doesnâ
 /** An error after a sync of the leader's own log is not caught, and ends its process. */
 const ofLeaders = [
   ['BROADCAST-53', 'proposal-does-not-count', /the log is said to have/],
-  ['BROADCAST-54', 'committed-proposal-stays-outstanding', /the commits: /],
+  ['BROADCAST-54', 'committed-proposal-stays-outstanding', /commits rise/],
   ['BROADCAST-54', 'proposal-in-the-committed-log', /in the committed log: must be later/],
-  ['SERVICE-20', 'leader-logs-again-at-the-commit', /the log: /],
-  ['SERVICE-26', 'leader-applies-what-it-has-not-logged', /only what was logged is applied/],
-  ['BROADCAST-30', 'leader-writes-its-epoch-as-accepted', /stops .* only what is on disk is acknowledged/],
+  ['SERVICE-20', 'leader-logs-again-at-the-commit', /the log rise, but /],
+  ['SERVICE-26', 'leader-applies-what-it-has-not-logged', /logged before it is applied/],
+  ['BROADCAST-30', 'leader-writes-its-epoch-as-accepted', /stops .* no ACK precedes its fsync/],
 ] as const
 
 for (const [rule, mistake, assertion] of ofLeaders)
@@ -96,13 +96,9 @@ test.serial(
 )
 
 const ofFollowers = [
-  ['BROADCAST-52', 'ack-before-fsync', /stops .* only what is on disk is acknowledged/],
-  [
-    'BROADCAST-47',
-    'newleader-acked-before-the-epoch-is-written',
-    /stops .* only what is on disk is acknowledged/,
-  ],
-  ['BROADCAST-52', 'follower-logs-its-oldest-proposal', /stops .* the proposals: /],
+  ['BROADCAST-52', 'ack-before-fsync', /stops .* no ACK precedes its fsync/],
+  ['BROADCAST-47', 'newleader-acked-before-the-epoch-is-written', /stops .* no ACK precedes its fsync/],
+  ['BROADCAST-52', 'follower-logs-its-oldest-proposal', /stops .* acknowledged in order, but /],
 ] as const
 
 for (const [rule, mistake, assertion] of ofFollowers)
@@ -120,7 +116,7 @@ test.serial(
   async (t) => {
     const ensemble = await ensembleWith('diff-applied-before-it-is-logged-too')
     await restartFollower(ensemble)
-    const { sid } = await stopped(t, ensemble, /stops .* the tree: .*MemberData\.apply/s)
+    const { sid } = await stopped(t, ensemble, /stops .* the tree rise, but .*MemberData\.apply/s)
     await ensemble.drain()
     t.deepEqual(typesSentBy(ensemble, sid), ['FOLLOWERINFO', 'ACKEPOCH'])
   },
@@ -130,7 +126,7 @@ test.serial(
   'BROADCAST-79: a follower that begins an epoch before it has accepted it leaves without ACKEPOCH',
   async (t) => {
     const ensemble = await ensembleWith('learner-writes-an-offered-epoch-as-current')
-    const { sid } = await stopped(t, ensemble, /leaves its role: .* epoch 1 was not accepted/)
+    const { sid } = await stopped(t, ensemble, /leaves its role: .* accepted before it is current/)
     t.deepEqual(typesSentBy(ensemble, sid), ['FOLLOWERINFO'])
   },
 )
@@ -143,7 +139,7 @@ test.serial('BROADCAST-79: a follower that accepts an earlier epoch leaves witho
     void epochs.writeAccepted(5)
     return ensemble.run(() => epochs.accepted === 5)
   })
-  const { sid } = await stopped(t, ensemble, /leaves its role: .* epoch 1 would follow 5, which was promised/)
+  const { sid } = await stopped(t, ensemble, /leaves its role: .* never goes back/)
   t.deepEqual(typesSentBy(ensemble, sid), ['FOLLOWERINFO'])
 })
 

@@ -1,7 +1,9 @@
 /** A server that has lost the order of its transactions stops before it promises anything. No input leads here: only a mistake in the code. */
 import test from 'ava'
 import { openAcl } from '../../spec/vocabulary/index.js'
+import { assert } from '../../src/core/assert.js'
 import { Acknowledgements } from '../../src/core/broadcast/learner-role.js'
+import { KeptProposals } from '../../src/core/broadcast/kept-proposals.js'
 import { Proposals } from '../../src/core/broadcast/proposals.js'
 import { silent } from '../../src/base/platform/logger.js'
 import { outsideOf } from '../../src/server/io/server.js'
@@ -23,7 +25,7 @@ const transaction = (zxid: bigint): Transaction => ({
   header: { clientId: 1n, cxid: 1, zxid, time: 1000, type: 1 },
   txn: { op: 'create', path: `/n${zxid}`, data: null, acl: openAcl, ephemeral: false, parentCVersion: -1 },
 })
-const lost = { message: /this server has lost its order$/ }
+const lost = { name: 'AssertionError' }
 
 function memberData(dataDir: string, Data = MemberData): MemberData {
   const config = { ...defaultConfig(), dataDir, preAllocSizeInKb: 64 }
@@ -65,26 +67,26 @@ test('SERVICE-41: a transaction is applied once, and in order, whether clients a
 test('BROADCAST-52, SERVICE-26: nothing is promised or shown before it is on disk', async (t) => {
   const data = memberData(temporaryFolder(t))
   await data.saveFirstSnapshot()
-  t.throws(() => data.mustBeLogged(transaction(5n)), lost)
+  t.throws(() => data.assertLogged(transaction(5n)), lost)
   data.append(transaction(5n))
-  data.mustBeLogged(transaction(5n))
-  t.throws(() => data.mustBeOnDisk(5n), lost)
+  data.assertLogged(transaction(5n))
+  t.throws(() => data.assertOnDisk(5n), lost)
   await data.close()
-  data.mustBeOnDisk(5n)
+  data.assertOnDisk(5n)
 })
 
 test('BROADCAST-47: no epoch is acknowledged that is not on disk', async (t) => {
   const data = memberData(temporaryFolder(t))
   await data.epochs.writeAccepted(1)
-  t.throws(() => data.mustBeOnDisk(1n << 32n), lost)
+  t.throws(() => data.assertOnDisk(1n << 32n), lost)
   await data.epochs.writeCurrent(1)
-  data.mustBeOnDisk(1n << 32n)
+  data.assertOnDisk(1n << 32n)
 })
 
 test('SERVICE-26: a log that has more than was written to it answers nobody', (t) => {
   const bench = new Bench()
   bench.connect(1)
-  t.throws(() => bench.core.logDurable(99n), { message: /which was not proposed/ })
+  t.throws(() => bench.core.logDurable(99n), { message: /a commit follows its proposal/ })
 })
 
 test('BROADCAST-52: a follower acknowledges each proposal once', (t) => {
@@ -106,7 +108,7 @@ test('BROADCAST-45: a snapshot replaces no log if the tree has changed meanwhile
   data.apply(transaction(5n))
   const installed = installSnapshot(data.directory.place, foldersOf(folder, null), data.tree, [])
   data.apply(transaction(6n))
-  await t.throwsAsync(installed, { message: /^a snapshot that replaces the log/ })
+  await t.throwsAsync(installed, { message: /a snapshot that replaces the log/ })
 })
 
 const mutated = <Module>(module: string, id: string) =>
@@ -123,7 +125,7 @@ test('BROADCAST-41: a truncated log that keeps a later transaction serves nobody
   const data = memberData(temporaryFolder(t), broken.MemberData)
   await data.saveFirstSnapshot()
   for (const zxid of [1n, 2n, 3n]) data.append(transaction(zxid))
-  await t.throwsAsync(data.truncate(1n), { message: /^a truncated log ends where its leader says/ })
+  await t.throwsAsync(data.truncate(1n), { message: /a truncated log ends where its leader says/ })
 })
 
 test('SERVICE-70: a log that counts what came during a sync reports nothing as durable', async (t) => {
@@ -152,7 +154,7 @@ test('SERVICE-70: a log that counts what came during a sync reports nothing as d
   })
   log.append(transaction(1n))
   log.append(transaction(2n))
-  t.throws(() => endSync(), { message: /^only what was written is durable/ })
+  t.throws(() => endSync(), { message: /written before it is durable/ })
   void log.abandon()
 })
 
@@ -160,6 +162,25 @@ test('BROADCAST-79: no epoch is promised or begun that contradicts an earlier pr
   const { disk } = outsideOf({ ...defaultConfig(), dataDir: temporaryFolder(t) })
   const epochs = new EpochFiles(disk, temporaryFolder(t))
   await epochs.writeAccepted(5)
-  await t.throwsAsync(epochs.writeAccepted(4), { message: /which was promised/ })
-  await t.throwsAsync(epochs.writeCurrent(6), { message: /was not accepted/ })
+  await t.throwsAsync(epochs.writeAccepted(4), { message: /never goes back/ })
+  await t.throwsAsync(epochs.writeCurrent(6), { message: /accepted before it is current/ })
+})
+
+test('BROADCAST-44: a learner commits only what was proposed, and applies it in order', (t) => {
+  const kept = new KeptProposals(4n)
+  t.throws(() => kept.markCommitted(), lost)
+  kept.keep(transaction(5n))
+  kept.markCommitted()
+  t.throws(() => kept.take(), lost)
+})
+
+test('a failed assertion during a request is not taken for bad input', (t) => {
+  const bench = new Bench()
+  bench.connect(1)
+  bench.logged.push = () => {
+    assert(false, 'SERVICE-20', 'a claim')
+  }
+  t.throws(() => bench.send(1, 1, { op: 'delete', path: '/x', version: -1 }), {
+    message: /^assertion failed: a claim \(SERVICE-20\)/,
+  })
 })

@@ -34,6 +34,7 @@ export const layers = [
   'src/base/sasl',
   'src/base/tls',
   'src/base/io',
+  'src/core',
   'src/core/machine',
   'src/core/acl',
   'src/core/session',

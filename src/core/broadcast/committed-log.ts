@@ -1,4 +1,5 @@
 /** The newest committed transactions, for learners that lack them (BROADCAST-16). A reload from disk clears and refills it. */
+import { assert } from '../assert.js'
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 import type { Transaction } from '../tree/txn.js'
 import { formatHex } from '../tree/zxid.js'
@@ -52,6 +53,7 @@ export class CommittedLog {
       this.transactions.shift()
       this.totalBytes -= this.sizes.shift()!
     }
+    assert(this.length > 1 || this.totalBytes === size, 'WIRE-84', 'dropped transactions count no memory')
   }
 
   clear(): void {

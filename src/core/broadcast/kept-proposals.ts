@@ -2,14 +2,14 @@
  * The proposals that a learner has received and not applied, in order (BROADCAST-43, 44). During synchronization a COMMIT may
  * only mark its proposal, which is logged and applied later.
  */
+import { assert } from '../assert.js'
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 import type { Transaction } from '../tree/txn.js'
 import { Fifo } from '../../base/collections/fifo.js'
 import { follows } from '../tree/zxid.js'
 
 export class KeptProposals {
-  /** The number of proposals at the front that are marked as committed. `LearnerRole` marks one by incrementing this. */
-  committedCount = 0
+  private marked = 0
   private readonly kept = new Fifo<Transaction>()
 
   /** @param last the last zxid that the learner received, kept or not */
@@ -17,6 +17,17 @@ export class KeptProposals {
 
   get lastZxid(): Zxid {
     return this.last
+  }
+
+  /** The number of proposals at the front that are marked as committed. */
+  get committedCount(): number {
+    return this.marked
+  }
+
+  /** Marks the next proposal as committed, without applying it. */
+  markCommitted(): void {
+    assert(this.marked < this.kept.length, 'BROADCAST-44', 'a commit follows its proposal')
+    this.marked++
   }
 
   /** Sets the zxid that the next proposal must follow, after SNAP or TRUNC. */
@@ -47,15 +58,16 @@ export class KeptProposals {
     return this.committedCount === this.kept.length
   }
 
-  /** Removes the oldest. It leaves `committedCount` alone, so marked proposals must go through `takeCommitted`. */
+  /** Removes the oldest. */
   take(): Transaction | undefined {
+    assert(this.marked === 0, 'BROADCAST-75', 'marked proposals are applied before later ones')
     return this.kept.shift()
   }
 
   /** Removes the committed ones, oldest first. */
   takeCommitted(): readonly Transaction[] {
     const { committedCount } = this
-    this.committedCount = 0
+    this.marked = 0
     return Array.from({ length: committedCount }, () => this.take()).filter((each) => each !== undefined)
   }
 

@@ -6,10 +6,11 @@
  * quorum), `synchronizing`, `newLeader` (was sent NEWLEADER), `acked` and `uptodate`. `advance` moves a learner on, which
  * also sends that stage's message. The clock counts half ticks, so limits in ticks are doubled.
  */
+import { assert } from '../assert.js'
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 import type { Transaction } from '../tree/txn.js'
 import type { LeaderMessage, LearnerMessage } from '../wire/peer/quorum-message.js'
-import { counterOf, lastCounter, makeZxid } from '../tree/zxid.js'
+import { assertAtMost, counterOf, lastCounter, makeZxid } from '../tree/zxid.js'
 import { acceptedBy, aheadText, outdatedText, silenceText, unexpectedText } from './admission.js'
 import { Commits } from './commits.js'
 import type { HalfTicks } from './half-ticks.js'
@@ -132,6 +133,7 @@ export class LeaderRole implements LearnersLeader {
 
   /** BROADCAST-22 */
   writeAcceptedEpoch(): void {
+    assert(this.epoch > this.options.acceptedEpoch, 'BROADCAST-21', 'a leader proposes a new epoch')
     this.effects.push({ type: 'WRITE_ACCEPTED_EPOCH', epoch: this.epoch })
   }
 
@@ -270,6 +272,7 @@ export class LeaderRole implements LearnersLeader {
   }
 
   propose({ build }: On<'PROPOSE'>): void {
+    assert(this.isEstablished, 'BROADCAST-39', 'only an established leader proposes')
     this.commits.propose(build)
   }
 
@@ -293,6 +296,12 @@ export class LeaderRole implements LearnersLeader {
   }
 
   addAck({ learner, message }: On<'ACK'>): void {
+    assertAtMost(
+      message.zxid,
+      this.proposals.lastProposed,
+      'BROADCAST-54',
+      'an ACK counts only after its proposal',
+    )
     learner.acknowledged = message.zxid
   }
 

@@ -5,10 +5,11 @@
  * A proposal is "kept" in memory until it is applied. A learner "starts over" if it can't execute a TRUNC: it reconnects with
  * the zxid 0, and is synchronized like an empty server.
  */
+import { assert } from '../assert.js'
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 import type { Transaction } from '../tree/txn.js'
 import type { LearnerMessage } from '../wire/peer/quorum-message.js'
-import { counterOf, epochOf, formatHex, makeZxid, mustBeLater } from '../tree/zxid.js'
+import { counterOf, epochOf, formatHex, makeZxid, assertLater } from '../tree/zxid.js'
 import { Fifo } from '../../base/collections/fifo.js'
 import type { HalfTicks } from './half-ticks.js'
 import { KeptProposals } from './kept-proposals.js'
@@ -197,18 +198,15 @@ export class LearnerRole {
     this.kept.keep(transaction)
   }
 
-  /**
-   * Marks the next kept proposal as committed, without applying it. The first `committedCount` kept proposals are so
-   * marked.
-   */
   keepCommit(): void {
-    this.kept.committedCount++
+    this.kept.markCommitted()
   }
 
   /** Commits the oldest proposal that is kept. */
   commitOldest(): void {
     const transaction = this.kept.take()
-    if (transaction !== undefined) this.commit(transaction)
+    assert(transaction !== undefined, 'BROADCAST-55', 'a commit follows its proposal')
+    this.commit(transaction)
   }
 
   /** BROADCAST-47 */
@@ -508,7 +506,7 @@ export class Acknowledgements {
 
   /** A proposal is on its way to the log. */
   expect(zxid: Zxid): void {
-    mustBeLater(zxid, this.last, 'the proposals')
+    assertLater(zxid, this.last, 'BROADCAST-52', 'proposals are acknowledged in order')
     this.last = zxid
     this.waiting.push(zxid)
   }

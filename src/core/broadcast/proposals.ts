@@ -6,12 +6,13 @@
  * forgets the old voters once the reconfiguration is active. So `earlier` keeps them for the proposals that are still
  * outstanding.
  */
+import { assert } from '../assert.js'
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 import type { Transaction } from '../tree/txn.js'
 import { Fifo } from '../../base/collections/fifo.js'
 import type { LearnerHandler } from './learner-handler.js'
 import type { Quorums } from './quorums.js'
-import { formatHex, mustBeLater } from '../tree/zxid.js'
+import { formatHex, assertLater } from '../tree/zxid.js'
 
 export class Proposals {
   /** The last proposed and the last committed zxid; (epoch, 0) before the first. */
@@ -30,6 +31,7 @@ export class Proposals {
 
   /** Begins the epoch at its first zxid, (epoch, 0). */
   begin(zxid: Zxid): void {
+    assert(this.outstanding.length === 0, 'BROADCAST-39', 'no proposal precedes its epoch')
     this.lastProposed = zxid
     this.lastCommitted = zxid
   }
@@ -87,7 +89,7 @@ export class Proposals {
   takeCommitted(followers: readonly LearnerHandler[]): Transaction | undefined {
     const zxid = this.outstanding.peek()?.header.zxid
     if (zxid === undefined || !this.isOnQuorum(zxid, followers)) return undefined
-    mustBeLater(zxid, this.lastCommitted, 'the commits')
+    assertLater(zxid, this.lastCommitted, 'BROADCAST-75', 'the zxids of commits rise')
     this.lastCommitted = zxid
     return this.outstanding.shift()
   }

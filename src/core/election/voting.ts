@@ -7,6 +7,7 @@
  * `tally` holds two sets of votes: those of this round, and those from "outside" the election, of servers that follow or
  * lead already (`isSettled`). Apache calls them `recvset` and `outofelection`.
  */
+import { assert } from '../assert.js'
 import type { PeerState } from '../wire/peer/notification.js'
 import type { ElectionEvent, PeerNotification } from './election-event.js'
 import type { ElectionOptions } from './election-options.js'
@@ -160,6 +161,7 @@ export class VoterState {
 
   /** ELECTION-40 */
   adopt(event: NotificationEvent): void {
+    assert(this.isBetterThanMine(event), 'ELECTION-80', 'a proposal only gets better within a round')
     this.record(event)
     this.vote = event.heard.vote
     this.sendToAll()

@@ -5,6 +5,7 @@
  * `step` runs a session's state machine, which calls back `reschedule`, `unschedule` and `report`. Those take no arguments:
  * they read `current` and `nextDue`, and `report` appends to `expired`. Local sessions are in a second tracker, `local`.
  */
+import { assert } from '../assert.js'
 import { ErrorCode, type SessionId } from '../../../spec/vocabulary/index.js'
 import { compile, type StateNumber } from '../machine/compile.js'
 import type { SessionIds } from './session-ids.js'
@@ -182,6 +183,7 @@ export class SessionTracker implements LifeContext {
       if (due > now) continue
       this.buckets.delete(due)
       for (const session of bucket) {
+        assert(session.due === due, 'SESSION-83', 'a touched session has left its earlier deadline')
         // If the owner's report is delayed, the client may have been active there in time. The next call checks again.
         const reportedUpTo = this.delayedReports.get(session.owner ?? noOwner) ?? now
         if (due > reportedUpTo) {

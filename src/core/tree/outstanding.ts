@@ -1,4 +1,5 @@
 /** The tree as it will be once all proposed transactions are applied. A leader validates requests against it. */
+import { assert } from '../assert.js'
 import type { Acl, Bytes, SessionId, Zxid } from '../../../spec/vocabulary/index.js'
 import { TextMap, TextSet } from '../../base/collections/text-map.js'
 import type { DataTree } from './data-tree.js'
@@ -134,6 +135,7 @@ export class OutstandingChanges {
 
   /** Rolls back all changes since the mark, newest first. */
   rollback(mark: Mark): void {
+    assert(mark >= this.head, 'SERVICE-21', 'no part of a multi is applied before its rollback')
     for (let i = this.queue.length - 1; i >= mark; i--) {
       const change = this.queue[i] as ExpectedZnode
       const before = this.undo?.[i - mark]
@@ -159,6 +161,7 @@ export class OutstandingChanges {
       if (this.latest.get(change.path) === change) this.latest.delete(change.path)
       this.queue[this.head++] = undefined // or it would live long enough to reach the old generation
     }
+    assert(this.size > 0 || this.latest.size === 0, 'SERVICE-22', 'applied writes leave no pending change')
     // The rest is copied only when it is the smaller part.
     if (this.size === 0 || this.head > Math.max(this.size, 4096)) {
       this.queue = this.size === 0 ? [] : this.queue.slice(this.head)

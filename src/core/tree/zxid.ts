@@ -1,5 +1,6 @@
 /** Zxids: an epoch in the high 32 bits, a counter in the low 32 (BROADCAST-10). */
 import type { Zxid } from '../../../spec/vocabulary/index.js'
+import { AssertionError } from '../assert.js'
 
 /** The counter that no transaction gets (BROADCAST-51). */
 export const lastCounter = 0xffff_ffffn
@@ -35,21 +36,13 @@ export function formatHex(value: bigint): string {
   return `0x${BigInt.asUintN(64, value).toString(16)}`
 }
 
-/**
- * Asserts that transactions reach each place in the order of their zxids. A server that has lost this order stops before it
- * promises anything. @throws Error naming the place
- */
-export function mustBeLater(zxid: Zxid, last: Zxid, place: string): void {
+/** Like `assert`, but a failure shows both zxids. */
+export function assertLater(zxid: Zxid, last: Zxid, rule: string, claim: string): void {
   if (zxid <= last)
-    throw new Error(
-      `${place}: ${formatHex(zxid)} comes after ${formatHex(last)}; this server has lost its order`,
-    )
+    throw new AssertionError(rule, `${claim}, but ${formatHex(zxid)} follows ${formatHex(last)}`)
 }
 
-/** The same for two places of which one is never ahead of the other: nothing is promised before it is on disk. */
-export function mustBeWithin(zxid: Zxid, last: Zxid, rule: string): void {
+export function assertAtMost(zxid: Zxid, last: Zxid, rule: string, claim: string): void {
   if (zxid > last)
-    throw new Error(
-      `${rule}: ${formatHex(zxid)} is later than ${formatHex(last)}; this server has lost its order`,
-    )
+    throw new AssertionError(rule, `${claim}, but ${formatHex(zxid)} is later than ${formatHex(last)}`)
 }

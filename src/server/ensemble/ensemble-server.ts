@@ -330,13 +330,13 @@ export class EnsembleServer implements MemberContext {
       mayIntervene: this.mayIntervene,
       serve: (replicate) => this.clients.serve(this.role!, replicate),
       established: (epoch) => {
-        this.data.mustBeOnDisk(makeZxid(epoch))
+        this.data.assertOnDisk(makeZxid(epoch))
         events?.established(epoch, this.role!.name, this.data.newest)
         this.search.established(epoch)
         this.memberBackup.established(this.isLeader())
       },
       committed: (transaction) => {
-        this.data.mustBeLogged(transaction)
+        this.data.assertLogged(transaction)
         events?.committed(transaction, this.data.tree.lastProcessedZxid)
       },
       fail: (error) => this.fail(error),

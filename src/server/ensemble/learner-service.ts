@@ -127,7 +127,7 @@ export class LearnerService implements Role, LeaderListener {
     const { data, configuration } = parts
     switch (effect.type) {
       case 'SEND':
-        if (effect.message.type === 'ACK') data.mustBeOnDisk(effect.message.zxid)
+        if (effect.message.type === 'ACK') data.assertOnDisk(effect.message.zxid)
         return link.send(effect.message)
       case 'ANSWER_PING':
         parts.trace?.learnerSent({ type: 'PING', touched: [] })

@@ -19,7 +19,7 @@ import { truncateLog } from '../storage/log/truncate-log.js'
 import { DataTree } from '../../core/tree/data-tree.js'
 import { lacks, markTree, type TreeMark } from '../../core/tree/tree-mark.js'
 import type { Transaction } from '../../core/tree/txn.js'
-import { counterOf, lastCounter, makeZxid, mustBeLater, mustBeWithin } from '../../core/tree/zxid.js'
+import { counterOf, lastCounter, makeZxid, assertLater, assertAtMost } from '../../core/tree/zxid.js'
 import { DataDirectory, type DataDirectoryOptions } from '../data-directory.js'
 
 /** Bytes of the log that are sent rather than a snapshot, however small that is. */
@@ -108,14 +108,14 @@ export class MemberData {
   }
 
   /** BROADCAST-52, BROADCAST-47: an ACK promises a proposal that is on disk, or, with counter 0, an epoch that is. */
-  mustBeOnDisk(zxid: Zxid): void {
+  assertOnDisk(zxid: Zxid): void {
     const last = counterOf(zxid) === 0n ? makeZxid(this.epochs.current) : this.durable
-    mustBeWithin(zxid, last, 'only what is on disk is acknowledged')
+    assertAtMost(zxid, last, 'BROADCAST-52', 'no ACK precedes its fsync')
   }
 
   /** SERVICE-26: clients see no write that isn't in this server's log. */
-  mustBeLogged({ header }: Transaction): void {
-    mustBeWithin(header.zxid, this.lastLogged, 'only what was logged is applied')
+  assertLogged({ header }: Transaction): void {
+    assertAtMost(header.zxid, this.lastLogged, 'SERVICE-26', 'a write is logged before it is applied')
   }
 
   /** Skips the log of an observer, whose memory has the ensemble's data anyway (BROADCAST-56). */
@@ -136,7 +136,7 @@ export class MemberData {
   /** Applies a transaction while no clients are served. */
   apply(transaction: Transaction): void {
     const { header, txn } = transaction
-    mustBeLater(header.zxid, this.tree.lastProcessedZxid, 'the tree')
+    assertLater(header.zxid, this.tree.lastProcessedZxid, 'SERVICE-20', 'the zxids of the tree rise')
     this.tree.apply(transaction, () => {})
     if (txn.op === 'createSession') this.sessions.set(header.clientId, txn.timeOut)
     if (txn.op === 'closeSession') this.sessions.delete(header.clientId)
@@ -184,7 +184,12 @@ export class MemberData {
     const isTruncated = truncateLog(disk, this.directory.folders, zxid)
     if (isTruncated) {
       this.load()
-      mustBeWithin(this.tree.lastProcessedZxid, zxid, 'a truncated log ends where its leader says')
+      assertAtMost(
+        this.tree.lastProcessedZxid,
+        zxid,
+        'BROADCAST-41',
+        'a truncated log ends where its leader says',
+      )
       reportDropped(transactions, this.options.logger)
     }
     this.directory.reopen()

@@ -5,6 +5,7 @@
  * The base class has the `proposer`, which builds transactions, and the `window`, which queues writes while too many bytes
  * are uncommitted.
  */
+import { assert } from '../../core/assert.js'
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 import type { Transaction } from '../../core/tree/txn.js'
 import type { Journal } from '../effects.js'
@@ -57,7 +58,7 @@ export class LocalReplication extends OrderingReplication implements Replication
    * transactions. `shrinkTo` frees their capacity in the window, and wakes its queue.
    */
   durable(zxid: Zxid): readonly CommittedTransaction[] {
-    if (zxid > this.proposed) throw new Error(`the log is said to have ${zxid}, which was not proposed`)
+    assert(zxid <= this.proposed, 'SERVICE-26', 'a commit follows its proposal')
     let done = 0
     while (done < this.proposals.length && this.proposals[done]!.transaction.header.zxid <= zxid) done++
     const final = this.proposals.splice(0, done)

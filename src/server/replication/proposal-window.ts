@@ -14,6 +14,7 @@
  * `wake` restarts the queue: after a commit, a new write, the end of a congestion, or a batch's timeout. If `mayStep` finds the
  * time slice used up, the slicer schedules the restart itself.
  */
+import { assert } from '../../core/assert.js'
 import type { SessionId } from '../../../spec/vocabulary/index.js'
 import { Fifo } from '../../base/collections/fifo.js'
 import type { Clock } from '../../base/platform/clock.js'
@@ -166,6 +167,7 @@ export class ProposalWindow {
       else this.regular -= weight
       if (writer !== undefined) this.batching?.committed(writer)
     }
+    assert(this.proposals.length > 0 || this.weight === 0, 'WIRE-84', 'an empty window has no weight')
     this.wake()
   }
 
@@ -178,6 +180,11 @@ export class ProposalWindow {
     while (this.canAdvance() && this.mayStep()) {
       const entry = this.expiries.shift() ?? this.dequeue()
       this.countWaiting(entry, -1)
+      assert(
+        this.queuedBySession.total > 0 || this.forwarded.total === 0,
+        'WIRE-84',
+        'an empty queue counts no memory',
+      )
       this.take(entry, this.laneOf(entry.kind))
     }
   }
@@ -288,6 +295,7 @@ class Tally<Key> {
 
   add(key: Key, amount: number): void {
     const sum = this.of(key) + amount
+    assert(sum >= 0, 'WIRE-84', 'no more is released than was counted')
     this.total += amount
     if (sum === 0) this.sums.delete(key)
     else this.sums.set(key, sum)

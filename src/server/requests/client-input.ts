@@ -7,6 +7,7 @@
  * A connection's `splitter` is a cursor: after `next()`, it is itself the current frame. A frame follows its 4-byte length,
  * and starts with 4 bytes each of xid and type. "Hot" requests are `getData` and `exists`.
  */
+import { AssertionError } from '../../core/assert.js'
 import { OpCode } from '../../../spec/vocabulary/index.js'
 import { FrameError, FrameSplitter, MarshallingError } from '../../core/wire/index.js'
 import { detectNonClient } from '../../core/wire/foreign-protocol.js'
@@ -322,6 +323,8 @@ export class ClientInput {
    * frames takes effect only after they are served.
    */
   private fail(connection: Client, error: unknown): void {
+    // The server's own state is wrong, so closing one connection would not be enough.
+    if (error instanceof AssertionError) throw error
     if (error instanceof FrameError && connection.backlog !== undefined) {
       connection.backlog.fault = error
       return

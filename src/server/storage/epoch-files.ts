@@ -2,6 +2,7 @@
  * Apache's files `acceptedEpoch` and `currentEpoch` (BROADCAST-12): the latest epoch that the server promised to follow, and
  * the latest that it was synchronized in.
  */
+import { assert } from '../../core/assert.js'
 import { epochOf, formatHex, lastEpoch } from '../../core/tree/zxid.js'
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 import { type Disk, inFolder } from './disk.js'
@@ -42,15 +43,14 @@ export class EpochFiles {
 
   /** Durable once it resolves. */
   async writeAccepted(epoch: number): Promise<void> {
-    if (epoch < this.accepted)
-      throw new Error(`epoch ${epoch} would follow ${this.accepted}, which was promised`)
+    assert(epoch >= this.accepted, 'BROADCAST-79', 'the accepted epoch never goes back')
     await this.write('accepted', epoch)
     this.accepted = epoch
   }
 
   /** Durable once it resolves. */
   async writeCurrent(epoch: number): Promise<void> {
-    if (epoch > this.accepted) throw new Error(`epoch ${epoch} was not accepted: that is ${this.accepted}`)
+    assert(epoch <= this.accepted, 'BROADCAST-79', 'an epoch is accepted before it is current')
     await this.write('current', epoch)
     this.current = epoch
   }

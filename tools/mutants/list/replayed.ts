@@ -77,9 +77,8 @@ const own: readonly Omit<Mutant, 'tests'>[] = [
   {
     id: 'trunc-past-committed-log',
     file: 'src/core/broadcast/learner-role.ts',
-    find: 'const transaction = this.kept.take();\n        if (transaction !== undefined)\n            this.commit(transaction);',
-    replace:
-      'const transaction = this.kept.take();\n        if (transaction !== undefined)\n            (this.truncateTo > 0n ? this.host : this).commit(transaction);',
+    find: "its proposal');\n        this.commit(transaction);",
+    replace: "its proposal');\n        (this.truncateTo > 0n ? this.host : this).commit(transaction);",
     rules: ['BROADCAST-16'],
   },
   {

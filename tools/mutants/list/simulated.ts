@@ -195,8 +195,8 @@ const own: readonly Omit<Mutant, 'tests'>[] = [
   {
     id: 'log-cut-and-memory-stays',
     file: 'src/server/ensemble/member-data.ts',
-    find: 'this.load();\n            mustBeWithin(',
-    replace: 'mustBeWithin(',
+    find: 'this.load();\n            assertAtMost(',
+    replace: 'assertAtMost(',
     rules: ['BROADCAST-41'],
   },
 ]

@@ -5,6 +5,7 @@
  * Any error stops the writer for good. After a failed fsync the system may have dropped the data, so a successful retry would
  * prove nothing.
  */
+import { assert } from '../../../core/assert.js'
 import type { Zxid } from '../../../../spec/vocabulary/index.js'
 import type { Clock } from '../../../base/platform/clock.js'
 import type { Logger } from '../../../base/platform/logger.js'
@@ -16,7 +17,7 @@ import { reasonOf, StorageError } from '../errors.js'
 import type { FsyncWatch } from '../fsync-watch.js'
 import { logHeader, writeRecord } from './log-format.js'
 import { fileName } from '../names.js'
-import { mustBeLater, mustBeWithin } from '../../../core/tree/zxid.js'
+import { assertLater, assertAtMost } from '../../../core/tree/zxid.js'
 import { transactionWeight } from '../../../core/tree/txn-size.js'
 
 interface LogWriterOptions {
@@ -104,7 +105,7 @@ export class LogWriter {
   append(transaction: Transaction): number {
     if (this.isFailed) return 0
     const { zxid } = transaction.header
-    mustBeLater(zxid, this.appended, 'the log')
+    assertLater(zxid, this.appended, 'SERVICE-20', 'the zxids of the log rise')
     if (this.writer.position === 0) this.first = zxid
     const size = writeRecord(this.writer, transaction)
     this.appended = zxid
@@ -130,6 +131,7 @@ export class LogWriter {
     while (!this.isFailed && (this.isScheduled || this.running !== undefined || this.writer.position > 0)) {
       await new Promise<void>((resolve) => this.idleWaiters.push(resolve))
     }
+    assert(this.isFailed || this.unlogged === 0, 'WIRE-84', 'an idle log counts no memory')
     this.trimPreallocated()
     this.options.fsyncs?.begin()
     await this.abandon()
@@ -236,7 +238,8 @@ export class LogWriter {
   }
 
   private done(batch: Batch): void {
-    mustBeWithin(batch.zxid, this.written, 'only what was written is durable')
+    assertAtMost(batch.zxid, this.written, 'SERVICE-26', 'a record is written before it is durable')
+    assert(batch.weight >= this.durableWeight, 'SERVICE-26', 'batches become durable in order')
     this.durableWeight = batch.weight
     if (this.running === batch) this.running = undefined
     this.options.onDurable(batch.zxid)

@@ -4,7 +4,7 @@
  */
 import type { Zxid } from '../../../../spec/vocabulary/index.js'
 import type { DataTree } from '../../../core/tree/data-tree.js'
-import { mustBeWithin } from '../../../core/tree/zxid.js'
+import { assertAtMost } from '../../../core/tree/zxid.js'
 import { type Disk, inFolder } from '../disk.js'
 import type { Folders } from '../folders.js'
 import { type NamedFile, replacedFolder, sorted, zxidOf } from '../names.js'
@@ -31,7 +31,12 @@ export async function installSnapshot(
   const zxid = tree.lastProcessedZxid
   // From here on a restart completes the installation.
   await saveSnapshot({ ...place, method: 'checked' }, tree, sessions, undefined, prefix)
-  mustBeWithin(tree.lastProcessedZxid, zxid, 'a snapshot that replaces the log has all that was applied')
+  assertAtMost(
+    tree.lastProcessedZxid,
+    zxid,
+    'BROADCAST-45',
+    'a snapshot that replaces the log has all that was applied',
+  )
   finishInstalling(disk, folders)
 }
 
