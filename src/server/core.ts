@@ -98,10 +98,10 @@ export class ServerCore {
       id,
       ip,
       port,
+      /* isSecure */ protection !== undefined,
       this.context.now(),
     )
     // TLS-30, TLS-31
-    connection.isSecure = protection !== undefined
     if (protection !== undefined && protection.identities.length > 0)
       connection.credentials.take(protection.identities)
     this.context.trace?.follow(connection)
@@ -129,7 +129,7 @@ export class ServerCore {
     this.flow.forget(connection)
     this.words.forget(connection)
     if (!connection.isOver) {
-      if (connection.isConnected && !connection.isEvicted)
+      if (connection.isConnected && !connection.output.isEvicted)
         this.context.info('gone', connection.logFields, 'client disconnected without closing its session')
       this.context.metrics.dropped.value++
       this.context.trace?.disconnect(connection)
@@ -149,14 +149,14 @@ export class ServerCore {
 
   /** Whether a connection has sent a four-letter word. */
   answersWord(id: ConnectionNumber): boolean {
-    return (this.connections.get(id)?.word ?? '') !== ''
+    return (this.connections.get(id)?.input.word ?? '') !== ''
   }
 
   /** Whether a connection has requests or output that lack only processor time. */
   awaitsTimeSlice(id: ConnectionNumber): boolean {
     const connection = this.connections.get(id)
     if (connection === undefined) return false
-    const isSending = connection.queue !== undefined && !connection.isBlocked
+    const isSending = connection.output.queue !== undefined && !connection.output.isBlocked
     return isSending || connection.awaits === 'timeSlice' || this.flow.retries.has(connection)
   }
 
@@ -188,9 +188,11 @@ export class ServerCore {
     const now = heardUntil ?? this.context.now()
     this.flow.tick(this.connections.values())
     for (const connection of this.connections.values()) {
-      if (connection.isQueued) connection.heardAt = now // WIRE-86
-      const silence = now - connection.heardAt
-      if (connection.isAwaitingHandshake && silence > this.parts.config.sessionlessCnxnTimeout) {
+      if (connection.isQueued) connection.input.restartHandshakeTimeout(now) // WIRE-86
+      if (
+        connection.isAwaitingHandshake &&
+        connection.input.isHandshakeLate(now, this.parts.config.sessionlessCnxnTimeout)
+      ) {
         connection.step({ type: 'LATE' })
       }
     }
@@ -304,7 +306,7 @@ export class ServerCore {
 
   /** Continues with the requests that have waited for the handshake or for SASL. `regulate` resumes the paused socket. */
   private resumeRequests(connection: Client): void {
-    connection.flow.idleMs = 0
+    connection.flow.progressed()
     this.flow.step(connection, 'ANSWERED')
     this.flow.regulate(connection, /* hasServed */ true)
   }
@@ -336,7 +338,7 @@ export class ServerCore {
   private readonly saslCompleted = (connection: Client, answer: () => void): void => {
     if (!connection.isConnected) return
     this.context.beginInput()
-    connection.isAwaitingSasl = false
+    connection.input.saslCompleted()
     answer()
     this.resumeRequests(connection)
     this.flush()

@@ -7,7 +7,7 @@
 import type { SessionId } from '../../spec/vocabulary/index.js'
 import { mapLazily } from '../base/collections/lazily.js'
 import { sessionTimeouts } from './config/config.js'
-import { type Connection, ConnectionStats } from './connection/connection.js'
+import type { Connection } from './connection/connection.js'
 import type { ServerCore } from './core.js'
 import type { SessionTracker } from '../core/session/session-tracker.js'
 import { shortName } from './requests/request-kinds.js'
@@ -142,14 +142,17 @@ export class ServerInspection implements Inspection {
   *watchesBySession(): Listing<SessionId, string> {
     for (const [id, paths] of this.state.watches.byWatcher()) {
       const connection = this.core.connections.get(id)
-      if (connection !== undefined) yield [connection.sessionId, paths]
+      if (connection !== undefined) yield [connection.session.id, paths]
     }
   }
 
   *watchesByPath(): Listing<string, SessionId> {
     const { connections } = this.core
     for (const [path, ids] of this.state.watches.byPath())
-      yield [path, ids.map((id) => connections.get(id)?.sessionId).filter((session) => session !== undefined)]
+      yield [
+        path,
+        ids.map((id) => connections.get(id)?.session.id).filter((session) => session !== undefined),
+      ]
   }
 
   /** Groups the connections by the tick at which they would time out if they were silent from now on. */
@@ -157,7 +160,7 @@ export class ServerInspection implements Inspection {
     const byTime = new Map<number, ConnectionView[]>()
     const { tickTime, sessionlessCnxnTimeout } = this.core.context.config
     for (const connection of this.core.connections.values()) {
-      const lifetime = connection.timeout === 0 ? sessionlessCnxnTimeout : connection.timeout
+      const lifetime = connection.session.timeout === 0 ? sessionlessCnxnTimeout : connection.session.timeout
       const due = (Math.floor((this.core.now() + lifetime) / tickTime) + 1) * tickTime
       if (!byTime.has(due)) byTime.set(due, [])
       byTime.get(due)!.push(this.view(connection))
@@ -166,7 +169,7 @@ export class ServerInspection implements Inspection {
   }
 
   resetConnectionStats(): void {
-    for (const connection of this.core.connections.values()) connection.stats = new ConnectionStats()
+    for (const connection of this.core.connections.values()) connection.resetStats()
   }
 
   resetServerStats(): void {
@@ -180,14 +183,14 @@ export class ServerInspection implements Inspection {
     return {
       address: `/${connection.peer}`,
       isSecure: connection.isSecure,
-      reading: connection.gate.isOpen && connection.word === '',
-      queued: connection.outstanding,
+      reading: connection.input.isReading && connection.input.word === '',
+      queued: connection.session.outstanding,
       received: stats.received,
       sent: stats.sent,
-      sessionId: connection.sessionId,
+      sessionId: connection.session.id,
       lastOperation: stats.lastType === 0 ? 'NA' : shortName(stats.lastType),
       established: connection.established,
-      timeout: connection.timeout,
+      timeout: connection.session.timeout,
       lastCxid: stats.lastCxid,
       lastZxid: stats.lastZxid,
       lastResponse: stats.lastResponse,

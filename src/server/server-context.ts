@@ -56,7 +56,7 @@ export interface ServerParts {
 
 export class ServerContext {
   readonly config: ServerConfig
-  readonly stats = new ServerStats()
+  readonly stats: Readonly<ServerStats> = new ServerStats()
   readonly metrics: ClientMetrics
   readonly slow = new SlowRequests()
   readonly output: OutputBuffers
@@ -111,8 +111,7 @@ export class ServerContext {
 
   /** WIRE-84: closes a connection without its output, after the current input. */
   evict(connection: Client, limit: keyof Limits, why: string): void {
-    if (connection.isEvicted) return
-    connection.isEvicted = true
+    if (!connection.output.evict()) return
     this.evicted.push(connection)
     this.metrics.evictions.of(limit).value++
     const message = `connection closed: ${why} (limit "${limit}": ${this.parts.limits[limit]})`
@@ -121,7 +120,7 @@ export class ServerContext {
 
   /** Counts a sign of a client's life. @returns whether its session is open */
   touch(connection: Client): boolean {
-    return this.parts.sessions.touch(connection.sessionId, connection.timeout, this.time) // SERVICE-14, SESSION-25
+    return this.parts.sessions.touch(connection.session.id, connection.session.timeout, this.time) // SERVICE-14, SESSION-25
   }
 
   /** Logs a warning about a client. Each `kind` is rate-limited. */
@@ -141,14 +140,14 @@ export class ServerContext {
   }
 
   received(connection: Connection): void {
-    connection.stats.received++
-    this.stats.packetsReceived++
+    connection.stats.countReceived()
+    this.stats.countReceived()
   }
 
   /** Counts a sent message, which doesn't renew the session (SESSION-28). */
   sent(connection: Connection): void {
-    connection.stats.sent++
-    this.stats.packetsSent++
+    connection.stats.countSent()
+    this.stats.countSent()
   }
 }
 

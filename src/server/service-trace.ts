@@ -27,10 +27,10 @@ export class ServiceTrace {
 
   /** Traces every step of a connection's machine. */
   follow(connection: Connection): void {
-    connection.onStep = (type, before, after) => {
+    connection.traceSteps((type, before, after) => {
       const instance = String(connection.id)
       this.tracer({ time: this.now(), subsystem: 'connection', instance, input: { type }, before, after })
-    }
+    })
   }
 
   /** A handshake has arrived. Before it, only a TLS certificate can have proved an identity other than `ip`. */
@@ -41,7 +41,7 @@ export class ServiceTrace {
       connection: connection.id,
       address: connection.ip,
       ...(certified.length === 0 ? {} : { certified }),
-      request: connection.request,
+      request: connection.session.handshake,
     })
   }
 
@@ -131,14 +131,15 @@ export class ServiceTrace {
 
   /** The server ends a connection. */
   closed(connection: Connection): void {
-    if (!connection.hasHandshake) return
-    const reason = connection.fault === '' ? {} : { reason: connection.fault }
+    if (!connection.session.hasHandshake) return
+    const reason = connection.input.fault === '' ? {} : { reason: connection.input.fault }
     this.trace(connection, { type: 'closed', connection: connection.id, ...reason })
   }
 
   /** A connection has closed, but not by the server. */
   disconnect(connection: Connection): void {
-    if (connection.hasHandshake) this.trace(connection, { type: 'disconnect', connection: connection.id })
+    if (connection.session.hasHandshake)
+      this.trace(connection, { type: 'disconnect', connection: connection.id })
   }
 
   private trace(connection: Connection | undefined, input: TraceEvent['input']): void {

@@ -61,6 +61,18 @@ export class ServerStats {
   authFailed = 0
   readonly responseSizes = new Sizes()
 
+  countReceived(): void {
+    this.packetsReceived++
+  }
+
+  countSent(): void {
+    this.packetsSent++
+  }
+
+  countAuthFailure(): void {
+    this.authFailed++
+  }
+
   reset(): void {
     this.latency.reset()
     this.packetsReceived = 0

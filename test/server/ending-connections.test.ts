@@ -45,7 +45,7 @@ test('SESSION-32: the requests of an expiring session are skipped whole, whereve
     bench.connect(1)
     bench.wait(20_000)
     for (const part of [bytes.subarray(0, cut), bytes.subarray(cut)]) bench.core.bytesReceived(1, part)
-    const { fault, splitter } = bench.core.connections.get(1)!
+    const { fault, splitter } = bench.core.connections.get(1)!.input
     t.deepEqual([fault, splitter!.buffered], ['', 0], `cut at ${cut}`)
     t.deepEqual(
       bench.logged.map(({ txn }) => txn.op),

@@ -17,7 +17,7 @@ test('WIRE-81: a client that never reads costs bounded memory, and gets everythi
     client.stopReading()
     for (let i = 0; i < count; i++) void client.request({ op: 'getData', path: '/big', watch: false })
     const connectionOf = () =>
-      [...scene.core.connections.values()].find(({ sessionId }) => sessionId === client.sessionId)
+      [...scene.core.connections.values()].find(({ session }) => session.id === client.sessionId)
     let waited = 0
     while (connectionOf()?.awaits !== 'client' && waited++ < 5000) await moment()
     t.is(connectionOf()?.awaits, 'client', 'the server takes no more requests from it')

@@ -22,7 +22,7 @@ import {
 const timeout = 10_000
 const tick = limits.stallMs
 const awaits = (bench: Bench, id: number) => bench.core.connections.get(id)!.awaits
-const isTaken = (bench: Bench, id: number) => bench.core.connections.get(id)!.outstanding > 0
+const isTaken = (bench: Bench, id: number) => bench.core.connections.get(id)!.session.outstanding > 0
 const metric = (bench: Bench, name: string) =>
   new Map(figuresOf(bench.core.context.metrics.families())).get(name)
 

@@ -96,7 +96,7 @@ test('WIRE-84: long writes of many clients wait for the disk, and a short one pa
   for (const id of numbers(30)) bench.send(id, 1, set('/0', long))
   t.true(bench.core.context.throttle.bytes < limits.requests + 2 * unit)
   bench.send(31, 1, set('/'))
-  t.is(bench.core.connections.get(31)!.outstanding, 1)
+  t.is(bench.core.connections.get(31)!.session.outstanding, 1)
   while (!bench.core.isIdle) bench.durable()
   t.deepEqual(
     numbers(31).flatMap((id) => bench.errors(id)),

@@ -108,7 +108,7 @@ export class Bench {
 
   /** The session of a connection. */
   sessionOf(id: number): bigint {
-    return this.core.connections.get(id)!.sessionId
+    return this.core.connections.get(id)!.session.id
   }
 
   /** Time passes. */

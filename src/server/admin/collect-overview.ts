@@ -76,12 +76,12 @@ function figuresOf({ context, connections, state }: ServerCore): Figures {
 
 function busiest({ connections }: ServerCore): readonly ClientRow[] {
   return [...connections.values()]
-    .filter(({ sessionId }) => sessionId !== 0n)
+    .filter(({ session }) => session.id !== 0n)
     .sort((a, b) => b.stats.received - a.stats.received)
     .slice(0, maxRows)
-    .map(({ peer, sessionId, stats }) => ({
+    .map(({ peer, session, stats }) => ({
       client: peer,
-      session: formatHex(sessionId),
+      session: formatHex(session.id),
       requests: stats.received,
       lastOperation: requestNames.get(stats.lastType) ?? '',
       meanLatency: stats.latency?.mean ?? 0,

@@ -3,6 +3,7 @@
  * then the encoded request.
  */
 import { Fifo } from '../../base/collections/fifo.js'
+import { assert } from '../../core/assert.js'
 import { entryOverhead } from '../limits.js'
 
 /** A frame's payload, as a range of a buffer. */
@@ -32,14 +33,19 @@ class FrameBatch implements Frame {
 }
 
 export class Backlog {
-  /** The memory of all batches. A batch counts in full until its last frame is removed. */
-  bytes = 0
-  /**
-   * The error of invalid input after the frames. `ClientInput` stores it here, and closes the connection once they are
-   * served.
-   */
-  fault: Error | undefined
+  #bytes = 0
+  #fault: Error | undefined
   private readonly batches = new Fifo<FrameBatch>()
+
+  /** The memory of all batches. A batch counts in full until its last frame is removed. */
+  get bytes(): number {
+    return this.#bytes
+  }
+
+  /** The error of invalid input after the frames. */
+  get fault(): Error | undefined {
+    return this.#fault
+  }
 
   /** The oldest frame, which is valid until {@link shift}. */
   get first(): (Frame & { readonly arrived: number }) | undefined {
@@ -55,7 +61,12 @@ export class Backlog {
   /** Keeps whole frames, each with its length. The caller must not change them. */
   push(frames: Buffer, now: number): void {
     this.batches.push(new FrameBatch(frames, now))
-    this.bytes += frames.length + entryOverhead
+    this.#bytes += frames.length + entryOverhead
+  }
+
+  /** Invalid input follows the frames. `ClientInput` closes the connection once they are served. */
+  endWith(fault: Error): void {
+    this.#fault = fault
   }
 
   /** Removes the oldest frame: its batch advances to the next one, or is dropped if there is none. */
@@ -64,6 +75,11 @@ export class Backlog {
     batch.start = batch.end + 4
     if (batch.start <= batch.bytes.length) return
     this.batches.shift()
-    this.bytes -= batch.bytes.length + entryOverhead
+    this.#bytes -= batch.bytes.length + entryOverhead
+    assert(
+      this.batches.length === 0 ? this.#bytes === 0 : this.#bytes > 0,
+      'WIRE-84',
+      'a backlog holds memory exactly while it has frames',
+    )
   }
 }

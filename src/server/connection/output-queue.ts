@@ -8,6 +8,7 @@
  * block all other clients.
  */
 import { Fifo } from '../../base/collections/fifo.js'
+import { assert } from '../../core/assert.js'
 import type { JuteWriter } from '../../core/wire/index.js'
 import { type Segment, slicesOf } from './output-writer.js'
 
@@ -49,6 +50,7 @@ export class OutputAccount {
       if (after === 0) this.references.delete(value)
       else this.references.set(value, after)
     }
+    assert(this.bytes >= 0, 'WIRE-84', 'queued output frees no more memory than it took')
   }
 }
 
@@ -81,6 +83,10 @@ export class OutputQueue {
     this.segments.push({ segment, left: length })
     this.account.add(segment)
     this.length += length
+  }
+
+  countNotification(bytes: number): void {
+    this.eventBytes += bytes
   }
 
   /** The next bytes, as a view of at most `size` bytes. */

@@ -17,11 +17,7 @@ export interface Segment {
 }
 
 export class OutputWriter extends JuteWriter {
-  /**
-   * Even long values are copied as long as they end before this position. `OutputBuffers` sets it to at most the size of
-   * one write to the socket, so that short output stays in a single buffer.
-   */
-  copiesUpTo = Infinity
+  private copiesUpTo = Infinity
   private shared: Segment['shared'][number][] = []
   private sharedBytes = 0
   private sharedBeforeFrame = 0
@@ -31,6 +27,14 @@ export class OutputWriter extends JuteWriter {
   /** Bytes that the client will receive. */
   get length(): number {
     return this.position + this.sharedBytes
+  }
+
+  /**
+   * Even long values are copied as long as they end before this position. `OutputBuffers` chooses at most the size of one
+   * write to the socket, so that short output stays in a single buffer.
+   */
+  shareBeyond(position: number): void {
+    this.copiesUpTo = position
   }
 
   override beginFrame(): number {

@@ -26,6 +26,11 @@ export class AheadOfLeader {
     this.warnings = new RepeatLimit((fields, message) => logger.warn(fields, message), 1, period)
   }
 
+  /** The server has paused for this refusal, and pauses again only after another one. */
+  endPause(): void {
+    this.isLasting = false
+  }
+
   /** A leader proposes an epoch. */
   proposed(epoch: number, leader: bigint, { epochs, tree }: Pick<MemberData, 'epochs' | 'tree'>): void {
     this.times = epoch === this.offered ? this.times + 1 : 1

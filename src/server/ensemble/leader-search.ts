@@ -82,7 +82,7 @@ export class LeaderSearch {
     const { clock, random } = this.outside
     // Backs off, because each attempt to follow the refused leader writes log lines.
     if (this.aheadOfLeader.isLasting) await pause(clock, refusedPause)
-    this.aheadOfLeader.isLasting = false
+    this.aheadOfLeader.endPause()
     // ENSEMBLE-24: without a minimum interval, a sole voter whose role fails at once would spin.
     const rest = this.roleBegan + shortestRole - clock.elapsed()
     if (rest > 0) await pause(clock, rest)

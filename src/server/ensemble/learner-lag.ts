@@ -4,13 +4,13 @@ import type { LeaderCore } from '../../core/broadcast/leader-core.js'
 
 export class LearnerLag {
   /** Bytes that were handed to the connection. */
-  sent = 0
+  private sent = 0
   /**
-   * The grace period in which UPTODATE may still be queued behind other packets, in milliseconds. `SlowLearners` counts it up
+   * The grace period in which UPTODATE may still be queued behind other packets, in milliseconds. It counts up
    * while NEWLEADER is unanswered, and down afterwards: a learner that is catching up needs less time for UPTODATE. Undefined
    * before NEWLEADER.
    */
-  transitMs: number | undefined
+  private transitMs: number | undefined
   private read = 0
   /**
    * The last proposal at the first check. It may have come with the synchronization, and need no ACK, so only later ones are
@@ -19,6 +19,28 @@ export class LearnerLag {
   private synchronized: Zxid | undefined
   /** The proposal that has been timed for `ms`, with the follower's last ACK and its distance from the commits at the start. */
   private timed: { readonly zxid: Zxid; readonly logged: Zxid; readonly behind: Zxid; ms: number } | undefined
+
+  /** Whether the grace period has begun. It may be over. */
+  get hasTransitBegun(): boolean {
+    return this.transitMs !== undefined
+  }
+
+  get isInTransit(): boolean {
+    return this.transitMs !== undefined && this.transitMs > 0
+  }
+
+  /** NEWLEADER is sent, or the learner has answered a PING: earlier time earns it no grace. */
+  restartTransit(): void {
+    this.transitMs = 0
+  }
+
+  advanceTransit(passedMs: number, isServing: boolean): void {
+    if (this.transitMs !== undefined) this.transitMs += isServing ? -passedMs : passedMs
+  }
+
+  countSent(bytes: number): void {
+    this.sent += bytes
+  }
 
   /** The bytes that the learner has read since the last call. */
   takeRead(unsent: number): number {

@@ -172,8 +172,8 @@ export class LearnerLinks {
     if (this.encoded?.message !== message) this.encoded = { message, bytes: leaderPacket(message) }
     learner.link.send(this.encoded.bytes)
     learner.traffic.sends(message)
-    learner.lag.sent += this.encoded.bytes.length
-    if (message.type === 'NEWLEADER') learner.lag.transitMs = 0
+    learner.lag.countSent(this.encoded.bytes.length)
+    if (message.type === 'NEWLEADER') learner.lag.restartTransit()
     else if (message.type === 'UPTODATE') {
       const { clock, config, timeouts } = this.parts
       learner.lag.takeRead(learner.link.unsent) // its synchronization earns no delay of writes
@@ -289,7 +289,7 @@ export class LearnerLinks {
       learner.splitsReports = message.dropsLog === true
     } else if (message.type === 'ACK') this.acks.acknowledged(learner.sid, message.zxid)
     else if (message.type === 'PING') {
-      learner.lag.transitMs = 0
+      learner.lag.restartTransit()
       if (!learner.splitsReports || message.touched.length !== limits.sessionsPerPing)
         learner.reports?.reported(clock.steady())
     }

@@ -72,15 +72,14 @@ export class SlowLearners {
 
   /**
    * Drops a follower that stays behind for `syncLimit`. A new learner first gets a grace period, because UPTODATE may be queued
-   * behind other packets: `transitMs` counts up from NEWLEADER until the learner serves, and then down again.
+   * behind other packets.
    */
   private watch(learner: ConnectedLearner, lag: LearnerLag, passedMs: number): void {
     const { id, sid, isServing, isFollower, logged } = learner
     const { sync } = this.parts.timeouts
-    if (lag.transitMs === undefined) return
-    lag.transitMs += isServing ? -passedMs : passedMs
-    if (!isServing) return
-    if (lag.transitMs > 0) this.leader.progress(id) // BROADCAST-62: restarts the learner's timeout
+    lag.advanceTransit(passedMs, isServing)
+    if (!isServing || !lag.hasTransitBegun) return
+    if (lag.isInTransit) this.leader.progress(id) // BROADCAST-62: restarts the learner's timeout
     else if (isFollower && lag.hasFallenBehind(passedMs, sync, logged, this.leader))
       this.drop(id, `server ${sid} is more than ${sync} ms behind`)
   }

@@ -7,7 +7,7 @@
  *
  * A connection is "light" while it has little in progress, and "heavy" otherwise. Heavy ones share `limits.requests`, and
  * light ones have a reserve of the same size. `order.isClear` means that the session has no unanswered request.
- * `connection.queue` exists while output waits for the client.
+ * `connection.output.queue` exists while output waits for the client.
  */
 import { OpCode } from '../../../spec/vocabulary/index.js'
 import type { Frame } from '../connection/backlog.js'
@@ -25,12 +25,6 @@ import { ReplySizes } from './reply-size.js'
 type Decision = { readonly weight: number } | { readonly waitsFor: Cause }
 
 export class Admission {
-  /**
-   * The connection that is being served from the head of a queue; `ClientInput` sets it. A request may need two limits. If
-   * it had to go to the back of the second one's queue, it would lose its turn in the first, and so on for ever. So this
-   * connection needs only free capacity, whoever else is queued.
-   */
-  head: Client | undefined
   private readonly limits: Limits
   private readonly sizes: ReplySizes
 
@@ -71,67 +65,74 @@ export class Admission {
   }
 
   /** Decides about one request. It first sends the connection its queued notifications, which must precede the reply. */
-  admit(connection: Client, type: number, frame: Frame): Decision {
+  admit(connection: Client, type: number, frame: Frame, isQueueHead: boolean): Decision {
     if (connection.isAwaitingHandshake) return { weight: 0 }
     // Requests wait until the session is established and SASL has finished.
-    if (!connection.isConnected || connection.isAwaitingSasl) return { waitsFor: 'commit' } // SESSION-17, WIRE-24, AUTHENTICATION-22
+    if (!connection.isConnected || connection.input.isAwaitingSasl) return { waitsFor: 'commit' } // SESSION-17, WIRE-24, AUTHENTICATION-22
     this.notifications.catchUp(connection, /* mayStop */ true)
-    if (connection.queue !== undefined) return { waitsFor: 'client' } // WIRE-81
+    if (connection.output.queue !== undefined) return { waitsFor: 'client' } // WIRE-81
     const { throttle } = this.context
     // `isFull` stops all connections. `hasTooMany` (`globalOutstandingLimit`) stops only those with a request in progress.
-    if (throttle.isFull || (throttle.hasTooMany && connection.outstanding > 0))
+    if (throttle.isFull || (throttle.hasTooMany && connection.session.outstanding > 0))
       return { waitsFor: 'throttle' } // WIRE-80
     const weight = entryOverhead + frame.end - frame.start
     const kind = kindOf(type)
     // A write carries the connection's identities to the leader, so they add to its weight.
     if (kind === Kind.write || type === OpCode.sync)
-      return this.admitKept(connection, weight + connection.credentials.bytes)
-    if (kind === Kind.read) return this.admitRead(connection, type, frame, weight)
-    return connection.order!.isClear ? { weight } : this.admitKept(connection, weight)
+      return this.admitKept(connection, weight + connection.credentials.bytes, isQueueHead)
+    if (kind === Kind.read) return this.admitRead(connection, type, frame, weight, isQueueHead)
+    return connection.session.order!.isClear ? { weight } : this.admitKept(connection, weight, isQueueHead)
   }
 
   /** Whether a read would be answered at once, however long its reply is. */
-  admitsAnyRead(connection: Client): boolean {
+  admitsAnyRead(connection: Client, isQueueHead: boolean): boolean {
     return (
-      connection.order!.isClear &&
-      !this.mustWait(connection, 'replies') &&
-      !this.mustWait(connection, 'hugeReply')
+      connection.session.order!.isClear &&
+      !this.mustWait(connection, 'replies', isQueueHead) &&
+      !this.mustWait(connection, 'hugeReply', isQueueHead)
     )
   }
 
-  private admitRead(connection: Client, type: number, frame: Frame, weight: number): Decision {
+  private admitRead(
+    connection: Client,
+    type: number,
+    frame: Frame,
+    weight: number,
+    isQueueHead: boolean,
+  ): Decision {
     const { limits } = this
-    const { isClear } = connection.order!
-    if (this.admitsAnyRead(connection)) return { weight }
+    const { isClear } = connection.session.order!
+    if (this.admitsAnyRead(connection, isQueueHead)) return { weight }
     const reply = this.sizes.estimate(connection, type, frame)
     // A read behind a write is answered at that write's commit, without another check. So its reply is reserved now, with a
     // margin because the write may lengthen a list.
     const expected = weight + reply + (readsList(type) ? limits.shortReply / 2 : 0)
-    if (!isClear && connection.outstandingBytes + expected > limits.connectionOutput)
+    if (!isClear && connection.session.outstandingBytes + expected > limits.connectionOutput)
       return { waitsFor: 'commit' }
-    if (reply > limits.hugeReply && this.mustWait(connection, 'hugeReply')) return { waitsFor: 'hugeReply' }
+    if (reply > limits.hugeReply && this.mustWait(connection, 'hugeReply', isQueueHead))
+      return { waitsFor: 'hugeReply' }
     if (
       reply > limits.shortReply &&
-      this.mustWait(connection, 'replies') &&
+      this.mustWait(connection, 'replies', isQueueHead) &&
       !this.mayPass(connection, frame, reply)
     )
       return { waitsFor: 'replies' }
-    return isClear ? { weight } : this.admitKept(connection, expected)
+    return isClear ? { weight } : this.admitKept(connection, expected, isQueueHead)
   }
 
   /**
    * WIRE-92: whether a read may overtake the queue for `replies`. A client that reads one znode at a time, and whose socket isn't
    * full (`isBlocked`), shouldn't wait for slow readers.
    */
-  private mayPass({ backlog, isBlocked }: Client, { bytes, end }: Frame, reply: number): boolean {
+  private mayPass({ input, output }: Client, { bytes, end }: Frame, reply: number): boolean {
     const { frame: maxFrameBytes, replies, notifications } = this.limits
     // The frame ends its buffer, and the backlog holds no other buffer.
-    const isOnlyRequest = end === bytes.length && (backlog?.bytes ?? 0) <= bytes.length + entryOverhead
+    const isOnlyRequest = end === bytes.length && (input.backlog?.bytes ?? 0) <= bytes.length + entryOverhead
     // Both limits are levels of unsent output. Overtaking may use half of the gap between them, which leaves the rest to
     // notifications.
     return (
       isOnlyRequest &&
-      !isBlocked &&
+      !output.isBlocked &&
       reply <= maxFrameBytes &&
       this.context.output.bytes + reply < (replies + notifications) / 2
     )
@@ -141,18 +142,22 @@ export class Admission {
    * WIRE-92: admits a request that stays in memory until a commit. Light and heavy connections each have a budget of
    * `limits.requests`, so neither kind can starve the other.
    */
-  private admitKept(connection: Client, weight: number): Decision {
+  private admitKept(connection: Client, weight: number, isQueueHead: boolean): Decision {
     const { requests } = this.limits
     const { bytes, heavyBytes, maxLightBytes } = this.context.throttle
-    const isLight = connection.outstandingBytes + weight <= maxLightBytes
+    const isLight = connection.session.outstandingBytes + weight <= maxLightBytes
     // All that the heavy budget doesn't cover counts against the reserve, even bytes by which heavy connections overshoot.
     const usedReserve = bytes - Math.min(heavyBytes, requests)
     if (isLight && usedReserve + weight <= requests) return { weight }
-    return this.mustWait(connection, 'requests') ? { waitsFor: 'requests' } : { weight }
+    return this.mustWait(connection, 'requests', isQueueHead) ? { waitsFor: 'requests' } : { weight }
   }
 
-  /** Whether a limit is reached, or other connections are already queued for it. */
-  mustWait(connection: Client, cause: Cause): boolean {
-    return !this.hasCapacity(connection, cause) || (this.flow.isAwaited(cause) && connection !== this.head)
+  /**
+   * Whether a limit is reached, or other connections are already queued for it.
+   * @param isQueueHead the request is served from the head of a queue. It may need two limits. If it had to go to the back of
+   * the second one's queue, it would lose its turn in the first, and so on for ever. So it needs only free capacity
+   */
+  mustWait(connection: Client, cause: Cause, isQueueHead: boolean): boolean {
+    return !this.hasCapacity(connection, cause) || (this.flow.isAwaited(cause) && !isQueueHead)
   }
 }

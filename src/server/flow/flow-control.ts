@@ -4,15 +4,12 @@
  * calls the guards and actions at the end of this class.
  *
  * A connection waits for its client, a commit, a time slice, or a limit of the server; `awaits` is that cause. Requests
- * that can't be served collect in its `backlog`, and its `gate` pauses the socket when that is full. To "evict" a
+ * that can't be served collect in its `backlog`, and its socket is paused when that is full. To "evict" a
  * connection is to close it without its pending output. Its session stays open.
  *
- * Each connection's `flow` has four durations, which `tick` advances:
- * - `idleMs`: without progress.
- * - `silentMs`: without a sign of the client's life. `flow.heard()` resets it.
- * - `readingMs`: left to read the output that has filled its socket. That time is no silence.
- * - `frameMs`: spent on receiving an incomplete request.
+ * `tick` advances the durations in each connection's `flow`.
  */
+import { assert } from '../../core/assert.js'
 import { compile } from '../../core/machine/compile.js'
 import { capacities, type Cause } from '../connection/flow-state.js'
 import type { Limits } from '../limits.js'
@@ -58,13 +55,13 @@ export class FlowControl implements FlowHost {
     if (cause === connection.awaits) return
     this.step(connection, 'PROCEED')
     if (cause === undefined) return
-    connection.flow.wait = { state: machine.initial, cause, since: this.context.now(), isLogged: false }
+    connection.flow.beginWait(machine.initial, cause, this.context.now())
     this.step(connection, 'WAIT')
   }
 
   step(connection: Client, type: FlowEvent['type']): void {
-    const { wait } = connection.flow
-    if (wait !== undefined) wait.state = machine.step(wait.state, this, { type, connection })
+    const { flow } = connection
+    if (flow.wait !== undefined) flow.stepWait(machine, this, { type, connection })
   }
 
   /**
@@ -72,12 +69,18 @@ export class FlowControl implements FlowHost {
    * @param hasServed whether one of its requests was just served
    */
   regulate(connection: Client, hasServed = false): void {
-    if (hasServed) connection.flow.frameMs = 0
-    if (hasServed && !connection.gate.isOpen) connection.flow.heard()
+    if (hasServed) connection.flow.frameServed()
+    if (hasServed && !connection.input.isReading) connection.flow.heard()
     const hasMemory = this.input.mayRead(connection, hasServed)
-    connection.gate.set(hasMemory && !connection.isOpening && !connection.isAwaitingSasl)
-    if (!hasMemory && connection.backlog === undefined) this.setWait(connection, 'input')
+    if (hasMemory && !connection.isOpening && !connection.input.isAwaitingSasl) connection.input.resume()
+    else connection.input.pause()
+    if (!hasMemory && connection.input.backlog === undefined) this.setWait(connection, 'input')
     else if (connection.awaits === 'input') this.setWait(connection, undefined)
+  }
+
+  /** A connection's waiting requests are tried now, so they need no retry. */
+  cancelRetry(connection: Client): void {
+    this.retries.delete(connection)
   }
 
   /** Resumes the incomplete frames that have memory now. */
@@ -91,16 +94,16 @@ export class FlowControl implements FlowHost {
 
   /** Drops the input of a connection that takes no more requests. */
   forget(connection: Client): void {
-    connection.backlog = undefined
-    connection.splitter?.clear()
+    connection.input.discard()
     this.setWait(connection, undefined)
     this.regulate(connection)
+    assert(connection.flow.inputBytes === 0, 'WIRE-84', 'a connection without input holds no input memory')
   }
 
   /** Records that a full socket has drained, which is the only sign that its client reads. */
   hasRead({ awaits, flow }: Client): void {
     flow.heard()
-    if (awaits === 'client') flow.idleMs = 0
+    if (awaits === 'client') flow.progressed()
   }
 
   tick(connections: Iterable<Client>): void {
@@ -114,7 +117,8 @@ export class FlowControl implements FlowHost {
     }
     this.input.tick()
     // The fewest evictions free the memory if the largest holders come first.
-    for (const connection of waiting.sort((a, b) => b.unsent - a.unsent)) this.step(connection, 'TICK')
+    for (const connection of waiting.sort((a, b) => b.output.unsent - a.output.unsent))
+      this.step(connection, 'TICK')
   }
 
   /**
@@ -122,23 +126,21 @@ export class FlowControl implements FlowHost {
    * those on the timer saves each ordinary write a step of the machine.
    */
   private observe(connection: Client, elapsed: number): void {
-    const { flow, gate } = connection
-    if (connection.isEnding && connection.input > 0) this.forget(connection)
-    if (connection.backlog !== undefined) this.regulate(connection)
+    const { flow, input } = connection
+    if (connection.isEnding && connection.input.bytes > 0) this.forget(connection)
+    if (connection.input.backlog !== undefined) this.regulate(connection)
     const cause = findCause(connection)
     const wasIdle = flow.idleMs > 0
     // A commit counts as a wait only if a second tick finds it without progress.
-    const isFreshCommit = cause === 'commit' && !wasIdle && connection.backlog === undefined
+    const isFreshCommit = cause === 'commit' && !wasIdle && connection.input.backlog === undefined
     this.setWait(connection, isFreshCommit ? undefined : cause)
     if (cause === undefined) return flow.reset()
-    flow.idleMs += elapsed
     // The buffers of kernels and relays hold megabytes, so a steady reader's socket may not drain for a long time.
-    if (connection.isBlocked && !wasIdle) flow.readingMs = this.limits.maxWaitMs
-    if (flow.readingMs > 0) flow.readingMs -= elapsed
-    else flow.silentMs += elapsed
-    if (gate.isOpen && flow.inputBytes > 0 && connection.backlog === undefined) flow.frameMs += elapsed
+    if (connection.output.isBlocked && !wasIdle) flow.allowReading(this.limits.maxWaitMs)
+    flow.waited(elapsed)
+    if (input.isReading && flow.inputBytes > 0 && input.backlog === undefined) flow.spentOnFrame(elapsed)
     // The server can't see pings on a socket that it has paused. Without this touch, a live client's session could expire.
-    if (!gate.isOpen && connection.isConnected && flow.silentMs <= this.limits.pauseGraceMs)
+    if (!input.isReading && connection.isConnected && flow.silentMs <= this.limits.pauseGraceMs)
       this.context.touch(connection) // WIRE-86
   }
 
@@ -157,13 +159,13 @@ export class FlowControl implements FlowHost {
   }
 
   hasBacklog({ connection }: FlowEvent): boolean {
-    return connection.backlog !== undefined
+    return connection.input.backlog !== undefined
   }
 
   /** The client may be reading, but stays behind its watch notifications, whose memory others need. */
   lagsBehindEvents({ connection }: FlowEvent): boolean {
     return (
-      Math.min(connection.queue?.eventBytes ?? 0, connection.unsent) > this.limits.shortReply &&
+      Math.min(connection.output.queue?.eventBytes ?? 0, connection.output.unsent) > this.limits.shortReply &&
       this.waitedMs(connection) > this.limits.stallMs &&
       this.findContended(connection) === 'replies'
     )
@@ -171,10 +173,10 @@ export class FlowControl implements FlowHost {
 
   /** A slow sender of an incomplete request must yield its memory to fast ones. If it has stalled, it must yield to any. */
   sendsTooSlowly({ connection }: FlowEvent): boolean {
-    const { backlog, flow, gate } = connection
-    const hasStalled = gate.isOpen && flow.silentMs > this.limits.stallMs
+    const { flow, input } = connection
+    const hasStalled = input.isReading && flow.silentMs > this.limits.stallMs
     return (
-      backlog === undefined &&
+      input.backlog === undefined &&
       this.input.isSlow(connection) &&
       this.input.isNeededBy(hasStalled ? 'any' : 'fast')
     )
@@ -185,15 +187,15 @@ export class FlowControl implements FlowHost {
    * would keep a dead client's session alive.
    */
   isSilentTooLong({ connection }: FlowEvent): boolean {
-    const { awaits, backlog, flow, gate, isConnected, timeout } = connection
-    const isKeptAlive = !gate.isOpen || (backlog !== undefined && awaits !== 'client')
-    return isConnected && isKeptAlive && flow.silentMs > timeout + this.limits.silenceMs
+    const { awaits, flow, input, isConnected, session } = connection
+    const isKeptAlive = !input.isReading || (input.backlog !== undefined && awaits !== 'client')
+    return isConnected && isKeptAlive && flow.silentMs > session.timeout + this.limits.silenceMs
   }
 
   /** A wait for readers has no timeout, unless others need this connection's memory. */
   makesNoProgress({ connection }: FlowEvent): boolean {
     return (
-      connection.flow.idleMs > Math.max(this.limits.maxWaitMs, connection.timeout) &&
+      connection.flow.idleMs > Math.max(this.limits.maxWaitMs, connection.session.timeout) &&
       (!pacedByClients.has(connection.awaits!) || this.findContended(connection) !== undefined)
     )
   }
@@ -210,7 +212,8 @@ export class FlowControl implements FlowHost {
   }
 
   dequeue({ connection }: FlowEvent): void {
-    this.queues.get(connection.awaits!)!.delete(connection)
+    const wasQueued = this.queues.get(connection.awaits!)!.delete(connection)
+    assert(wasQueued, 'WIRE-92', 'a connection leaves only a queue that it has joined')
     this.queued--
   }
 
@@ -220,7 +223,7 @@ export class FlowControl implements FlowHost {
 
   logCause({ connection }: FlowEvent): void {
     const { logFields, awaits: cause, flow } = connection
-    flow.wait!.isLogged = true
+    flow.waitLogged()
     const message = `connection has waited ${this.waitedMs(connection)} ms for ${describe(cause!)}`
     this.context.info(`waits for ${cause}`, { ...logFields, cause }, message)
   }
@@ -228,11 +231,14 @@ export class FlowControl implements FlowHost {
   recordWait({ connection }: FlowEvent): void {
     this.context.metrics.waits.of(connection.awaits!).add(this.waitedMs(connection))
     this.retries.delete(connection)
-    connection.flow.wait = undefined
+    connection.flow.endWait()
   }
 
   evictReader({ connection }: FlowEvent): void {
-    const output = connection.word === '' ? `${connection.unsent} bytes` : `the answer to ${connection.word}`
+    const output =
+      connection.input.word === ''
+        ? `${connection.output.unsent} bytes`
+        : `the answer to ${connection.input.word}`
     this.evict(
       connection,
       this.findContended(connection)!,
@@ -241,7 +247,7 @@ export class FlowControl implements FlowHost {
   }
 
   evictSender({ connection }: FlowEvent): void {
-    const sent = `${connection.input} bytes of a request in ${connection.flow.frameMs} ms`
+    const sent = `${connection.input.bytes} bytes of a request in ${connection.flow.frameMs} ms`
     this.evict(connection, 'input', `its client has sent only ${sent}, and other clients need that memory`)
   }
 
@@ -255,7 +261,8 @@ export class FlowControl implements FlowHost {
 
   evictOverdue(event: FlowEvent): void {
     const { connection } = event
-    if (connection.isBlocked && this.findContended(connection) !== undefined) return this.evictReader(event)
+    if (connection.output.isBlocked && this.findContended(connection) !== undefined)
+      return this.evictReader(event)
     this.evict(connection, 'maxWaitMs', `it has waited ${connection.flow.idleMs} ms without progress`)
   }
 
@@ -266,12 +273,13 @@ export class FlowControl implements FlowHost {
   }
 
   /** A limit that other connections wait for, and of which this reader holds a part. */
-  private findContended({ awaits, flow, queue, unsent, word }: Client): keyof Limits | undefined {
+  private findContended({ awaits, flow, input, output }: Client): keyof Limits | undefined {
     const othersAwait = (cause: Cause) => this.queues.get(cause)!.size > (awaits === cause ? 1 : 0)
-    if (word !== '') return othersAwait('listings') ? 'listings' : undefined
-    if (othersAwait('hugeReply') && queue?.hasHugeReply === true) return 'hugeReply'
+    if (input.word !== '') return othersAwait('listings') ? 'listings' : undefined
+    if (othersAwait('hugeReply') && output.queue?.hasHugeReply === true) return 'hugeReply'
     const isOutputAwaited = othersAwait('replies') || this.notifications.isBlocked
-    if (isOutputAwaited && unsent > 0 && this.context.output.bytes >= this.limits.replies) return 'replies'
+    if (isOutputAwaited && output.unsent > 0 && this.context.output.bytes >= this.limits.replies)
+      return 'replies'
     return flow.inputBytes > 0 && this.input.isNeededBy('any') ? 'input' : undefined
   }
 
@@ -282,10 +290,11 @@ export class FlowControl implements FlowHost {
 
 /** What a connection waits for now. If it has a backlog or is in a queue, the cause is already recorded. */
 function findCause(connection: Client): Cause | undefined {
-  if (connection.backlog !== undefined || connection.isQueued) return connection.awaits
-  if (connection.isBlocked || connection.queue !== undefined || connection.flow.inputBytes > 0)
+  if (connection.input.backlog !== undefined || connection.isQueued) return connection.awaits
+  if (connection.output.isBlocked || connection.output.queue !== undefined || connection.flow.inputBytes > 0)
     return 'client'
-  const isInProgress = connection.outstanding > 0 || connection.isOpening || connection.isAwaitingSasl
+  const isInProgress =
+    connection.session.outstanding > 0 || connection.isOpening || connection.input.isAwaitingSasl
   return isInProgress && !connection.isOver ? 'commit' : undefined
 }
 

@@ -6,9 +6,10 @@
  * algorithm, a frame is read only while all of it would fit: one frame can then always complete.
  *
  * A frame is one request, and `splitter.announced` its declared length. A backlog has complete frames that wait.
- * `connection.input` is all that a connection has buffered, and `flow.inputBytes` its charge to the pool. A sender is
+ * `connection.input.bytes` is all that a connection has buffered, and `flow.inputBytes` its charge to the pool. A sender is
  * "slow" once its frame has taken more than `stallMs`.
  */
+import { assert } from '../../core/assert.js'
 import type { Limits } from '../limits.js'
 import type { Client } from '../pipeline/session-order.js'
 
@@ -31,7 +32,8 @@ export class InputMemory {
    */
   mayRead(connection: Client, hasServed: boolean): boolean {
     const { limits } = this
-    const { flow, input } = connection
+    const { flow } = connection
+    const input = connection.input.bytes
     // First release the charge for served bytes. The socket read that completed a frame may have brought the start of the
     // next one. That rest must not keep a charge, or the new frame could pass the queue (see `overtakes`).
     const socketReadBytes = limits.outputChunk
@@ -41,7 +43,7 @@ export class InputMemory {
     // Within its own allowance, a connection needs nothing from the pool.
     if (input <= limits.connectionInput) return true
     const others = this.bytes - flow.inputBytes
-    const frame = connection.backlog?.firstBytes ?? connection.splitter!.announced
+    const frame = connection.input.backlog?.firstBytes ?? connection.input.splitter!.announced
     // There are two reasons to read on. Usually it is to complete the first frame, which must fit as a whole. But if the
     // buffer reaches well beyond that frame, the frame is complete and waits. Reading ahead then only finds the client's
     // pings or its disconnection (WIRE-86), so it must leave half of the pool for incomplete frames.
@@ -99,10 +101,11 @@ export class InputMemory {
   }
 
   private charge({ flow }: Client, bytes: number): void {
-    this.hasChanged ||= bytes < flow.inputBytes
-    this.bytes += bytes - flow.inputBytes
-    flow.inputBytes = bytes
+    const growth = flow.chargeInput(bytes)
+    this.hasChanged ||= growth < 0
+    this.bytes += growth
+    assert(bytes >= 0 && this.bytes >= bytes, 'WIRE-84', "the input memory includes each connection's charge")
   }
 }
 
-const missingBytes = ({ flow, splitter }: Client): number => splitter!.announced - flow.inputBytes
+const missingBytes = ({ flow, input }: Client): number => input.splitter!.announced - flow.inputBytes

@@ -48,7 +48,7 @@ export class ReplySizes {
       case 'getACL':
         return listEntry * (tree.get(request.path)?.acl.length ?? 0)
       case 'getEphemerals':
-        return listEntry * tree.ephemeralsOf(connection.sessionId).size
+        return listEntry * tree.ephemeralsOf(connection.session.id).size
       case 'whoAmI':
         return connection.credentials.bytes
       case 'multiRead':

@@ -4,6 +4,7 @@
  * `Admission` reads these totals, and decides which requests wait. It gives "heavy" and "light" connections a budget each,
  * so that neither kind can starve the other.
  */
+import { assert } from '../../core/assert.js'
 import type { ServerConfig } from '../config/config.js'
 import type { Connection } from '../connection/connection.js'
 import { entryOverhead, type Limits } from '../limits.js'
@@ -63,6 +64,13 @@ export class Throttle {
   /** A request has been answered. */
   finish(request: RequestInProgress): void {
     this.count(request, -1)
+    const { outstanding, bytes, heavyBytes, largeBytes } = this
+    assert(
+      outstanding >= 0 && bytes >= heavyBytes && heavyBytes >= 0 && largeBytes >= 0,
+      'WIRE-84',
+      'requests free no more memory than they took',
+    )
+    assert(outstanding > 0 || bytes + largeBytes === 0, 'WIRE-84', 'only requests in progress hold memory')
   }
 
   /** WIRE-82: whether a request would exceed the bytes for large ones. */
@@ -75,10 +83,10 @@ export class Throttle {
    * recounted.
    */
   private count({ connection, size, weight }: RequestInProgress, sign: 1 | -1): void {
-    connection.outstanding += sign
-    if (connection.outstandingBytes > this.maxLightBytes) this.heavyBytes -= connection.outstandingBytes
-    connection.outstandingBytes += sign * weight
-    if (connection.outstandingBytes > this.maxLightBytes) this.heavyBytes += connection.outstandingBytes
+    const { session } = connection
+    if (session.outstandingBytes > this.maxLightBytes) this.heavyBytes -= session.outstandingBytes
+    session.countRequest(weight, sign)
+    if (session.outstandingBytes > this.maxLightBytes) this.heavyBytes += session.outstandingBytes
     this.outstanding += sign
     this.bytes += sign * weight
     if (size > this.largeThreshold) this.largeBytes += sign * size

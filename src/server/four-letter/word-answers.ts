@@ -27,7 +27,7 @@ export class WordAnswers {
   }
 
   get needsTimeSlice(): boolean {
-    return this.size > 0 && [...this.inProgress.keys()].some(({ isBlocked }) => !isBlocked)
+    return this.size > 0 && [...this.inProgress.keys()].some(({ output }) => !output.isBlocked)
   }
 
   /** Whether an answer is unfinished. Its connection is closed here, after the last chunk. */
@@ -36,12 +36,12 @@ export class WordAnswers {
   }
 
   begin(connection: Client): void {
-    const { word } = connection
+    const { word } = connection.input
     const { config, inspection } = this.context.parts
     if (!isAllowed(word, config)) return void this.send(connection, notAllowed(word))
     if (word === 'stmk') {
       // An 8-byte trace mask follows the 4 letters. Without it, the answer is empty.
-      const head = connection.head!
+      const head = connection.input.head!
       return void this.send(
         connection,
         head.length < 12 ? '' : setTraceMask(inspection, head.readBigInt64BE(4)),
@@ -56,7 +56,7 @@ export class WordAnswers {
   /** Sends one chunk to each client that reads. */
   sendChunks(): void {
     for (const connection of this.inProgress.keys()) {
-      if (!connection.isBlocked) this.sendChunk(connection)
+      if (!connection.output.isBlocked) this.sendChunk(connection)
       if (!this.has(connection)) this.context.end(connection)
     }
   }
@@ -79,14 +79,14 @@ export class WordAnswers {
     await inspection.measureFiles()
     if (!this.awaitingDisk.delete(connection)) return
     this.context.beginInput()
-    this.send(connection, words[connection.word]!(inspection))
+    this.send(connection, words[connection.input.word]!(inspection))
     this.context.end(connection)
     this.flush()
   }
 
   private sendChunk(connection: Client): void {
     const chunk = this.inProgress.get(connection)!.next().value ?? ''
-    connection.isBlocked = this.send(connection, chunk) === 'full'
+    connection.output.sent(this.send(connection, chunk))
     if (chunk.length < chunkLength) this.forget(connection)
   }
 

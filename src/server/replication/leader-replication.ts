@@ -72,7 +72,7 @@ export class LeaderReplication extends OrderingReplication implements Replicatio
   }
 
   override proposeSession(connection: Client): void {
-    this.parts.sessions.claim(connection.sessionId, this.parts.sid)
+    this.parts.sessions.claim(connection.session.id, this.parts.sid)
     super.proposeSession(connection)
   }
 

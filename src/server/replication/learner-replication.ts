@@ -65,9 +65,9 @@ export class LearnerReplication implements Replication {
   }
 
   proposeSession(connection: Client): void {
-    this.opening.set(connection.sessionId, connection)
+    this.opening.set(connection.session.id, connection)
     this.waiting++
-    this.proposeGlobal(connection.sessionId, connection.timeout)
+    this.proposeGlobal(connection.session.id, connection.session.timeout)
   }
 
   /** Forwards a createSession, for a new session or the upgrade of a local one. No request has caused it, so its xid is 0. */

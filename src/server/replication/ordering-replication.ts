@@ -49,7 +49,11 @@ export abstract class OrderingReplication {
   }
 
   proposeSession(connection: Client): void {
-    this.offerSession({ cause: 'createSession', connection }, connection.sessionId, connection.timeout)
+    this.offerSession(
+      { cause: 'createSession', connection },
+      connection.session.id,
+      connection.session.timeout,
+    )
   }
 
   /** Proposes a write of the server itself: a session's expiry, or the deletion of a container or TTL node. */

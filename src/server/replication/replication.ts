@@ -48,7 +48,7 @@ export interface Replication {
   readonly proposedCount: number
   /** SERVICE-20, SERVICE-23: orders a client's write, even if it fails. */
   propose(pending: PendingRequest): void
-  /** Proposes `createSession` for a new connection. The caller has already set the connection's `sessionId` and `timeout`. */
+  /** Proposes `createSession` for a new connection. Its `session` already has an id and a timeout. */
   proposeSession(connection: Client): void
   /** SESSION-96: makes a local session global; absent without local sessions. No request waits for it. */
   proposeGlobal?(sessionId: SessionId, timeout: number): void

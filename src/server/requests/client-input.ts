@@ -8,9 +8,10 @@
  * and starts with 4 bytes each of xid and type. "Hot" requests are `getData` and `exists`.
  */
 import { OpCode } from '../../../spec/vocabulary/index.js'
-import { FrameError, FrameSplitter, MarshallingError } from '../../core/wire/index.js'
+import { AssertionError } from '../../core/assert.js'
+import { FrameError, MarshallingError } from '../../core/wire/index.js'
 import { detectNonClient } from '../../core/wire/foreign-protocol.js'
-import { Backlog, type Frame } from '../connection/backlog.js'
+import type { Frame } from '../connection/backlog.js'
 import type { Cause } from '../connection/flow-state.js'
 import type { Admission } from '../flow/admission.js'
 import type { FlowControl } from '../flow/flow-control.js'
@@ -40,11 +41,20 @@ class Batch {
   /** Whether the last request was hot, and no limit would delay another. */
   maySkipAdmission = false
 
-  /** @param isRationed WIRE-85: the server is busy, and serves only a few short requests of each connection */
+  /**
+   * @param isRationed WIRE-85: the server is busy, and serves only a few short requests of each connection
+   * @param beginsAtQueueHead the connection is first in a queue for memory
+   */
   constructor(
     readonly connection: Client,
     readonly isRationed: boolean,
+    private readonly beginsAtQueueHead: boolean,
   ) {}
+
+  /** Only the first request has waited in that queue, so only it may skip those of other limits (`Admission.mustWait`). */
+  get isQueueHead(): boolean {
+    return this.beginsAtQueueHead && this.work === 0
+  }
 }
 
 export class ClientInput {
@@ -83,11 +93,11 @@ export class ClientInput {
   }
 
   receive(connection: Client, bytes: Buffer): void {
-    if (connection.word !== '' || connection.backlog?.fault !== undefined) return
-    if (connection.isAwaitingHandshake) connection.heardAt = this.context.now() // WIRE-19
+    if (connection.input.word !== '' || connection.input.backlog?.fault !== undefined) return
+    if (connection.isAwaitingHandshake) connection.input.restartHandshakeTimeout(this.context.now()) // WIRE-19
     connection.flow.heard()
     this.slicer.begin()
-    const rest = connection.splitter === undefined ? this.detectProtocol(connection, bytes) : bytes
+    const rest = connection.input.splitter === undefined ? this.detectProtocol(connection, bytes) : bytes
     if (rest !== undefined) this.feed(connection, rest)
     this.slicer.end()
   }
@@ -108,11 +118,8 @@ export class ClientInput {
     slicer.begin()
     for (const connection of queue) {
       if (!admission.hasCapacity(connection, cause)) break
-      // The head of a memory queue may skip the queues of other limits (see `Admission.head`).
-      if (cause !== 'timeSlice' && cause !== 'throttle') admission.head = connection
-      this.flow.retries.delete(connection)
-      this.resume(connection)
-      admission.head = undefined
+      this.flow.cancelRetry(connection)
+      this.resume(connection, /* isQueueHead */ cause !== 'timeSlice' && cause !== 'throttle')
       if (!slicer.hasTime()) break
     }
     slicer.end()
@@ -120,46 +127,46 @@ export class ClientInput {
 
   /** Decides by the first four bytes between a four-letter word and frames. @returns the bytes of frames */
   private detectProtocol(connection: Client, bytes: Buffer): Buffer | undefined {
-    const head = connection.head === undefined ? bytes : Buffer.concat([connection.head, bytes])
-    connection.head = head
+    const head = connection.input.extendHead(bytes)
     if (head.length < 4) return undefined
     const word = wordOf(head.readInt32BE(0))
     if (word === undefined) {
       const { frame } = this.parts.limits
       const mismatch = detectNonClient(head, frame)
       if (mismatch !== undefined) return this.close(connection, mismatch)
-      connection.head = undefined
-      connection.splitter = new FrameSplitter(frame)
+      connection.input.beginFrames(frame)
       return head
     }
-    connection.word = word
+    connection.input.beginWord(word)
     this.context.received(connection)
     if (this.isBusy) this.flow.setWait(connection, 'timeSlice')
-    else this.serveWord(connection)
+    else this.serveWord(connection, /* isQueueHead */ false)
     return undefined
   }
 
-  private serveWord(connection: Client): void {
-    const mustWait = connection.word in listings && this.admission.mustWait(connection, 'listings')
+  private serveWord(connection: Client, isQueueHead: boolean): void {
+    const mustWait =
+      connection.input.word in listings && this.admission.mustWait(connection, 'listings', isQueueHead)
     this.flow.setWait(connection, mustWait ? 'listings' : undefined)
     if (!mustWait) connection.step({ type: 'WORD' })
   }
 
   private feed(connection: Client, bytes: Buffer): void {
-    const splitter = connection.splitter!
-    const batch = new Batch(connection, this.isBusy)
+    const splitter = connection.input.splitter!
+    const batch = new Batch(connection, this.isBusy, /* beginsAtQueueHead */ false)
     try {
       splitter.push(bytes)
       while (this.takesRequests(connection) && splitter.next()) {
         if (this.serveHot(batch, splitter.bytes, splitter.start, splitter.end)) continue
-        if (connection.backlog === undefined && this.serve(batch, splitter, this.context.now())) continue
+        if (connection.input.backlog === undefined && this.serve(batch, splitter, this.context.now()))
+          continue
         this.moveToBacklog(batch, bytes)
         break
       }
       // WIRE-86: a client can't ping in the middle of a long frame, so each part of the frame counts as a ping.
       if (splitter.buffered > this.parts.limits.connectionInput) {
         this.touchSession(batch, OpCode.ping)
-        if (connection.backlog === undefined) connection.flow.idleMs = 0
+        if (connection.input.backlog === undefined) connection.flow.progressed()
       }
     } catch (error) {
       this.fail(connection, error)
@@ -170,8 +177,8 @@ export class ClientInput {
   /** Moves the splitter's frame and all that follow it to the backlog. Their arrival keeps the session alive (WIRE-86). */
   private moveToBacklog(batch: Batch, chunk: Buffer): void {
     const { connection } = batch
-    const splitter = connection.splitter!
-    const backlog = (connection.backlog ??= new Backlog())
+    const splitter = connection.input.splitter!
+    const backlog = connection.input.openBacklog()
     const now = this.context.now()
     let [from, to] = [chunk.length, 0]
     try {
@@ -192,18 +199,18 @@ export class ClientInput {
   }
 
   /** Serves the frames in the backlog, until one has to wait. */
-  private resume(connection: Client): void {
-    const { backlog } = connection
-    const batch = new Batch(connection, /* isRationed */ false)
+  private resume(connection: Client, isQueueHead: boolean): void {
+    const { backlog } = connection.input
+    const batch = new Batch(connection, /* isRationed */ false, isQueueHead)
     try {
-      if (backlog === undefined) this.serveWord(connection)
+      if (backlog === undefined) this.serveWord(connection, isQueueHead)
       else {
         for (let frame = backlog.first; frame !== undefined; frame = backlog.first) {
           if (!this.takesRequests(connection) || !this.serve(batch, frame, frame.arrived))
             return this.endBatch(batch)
           backlog.shift()
         }
-        connection.backlog = undefined
+        connection.input.closeBacklog()
         if (backlog.fault !== undefined && this.takesRequests(connection)) throw backlog.fault
       }
     } catch (error) {
@@ -217,8 +224,8 @@ export class ClientInput {
     else this.flow.forget(connection)
   }
 
-  private takesRequests({ isEnding, isLeaving, isEvicted }: Client): boolean {
-    return !isEnding && !isLeaving && !isEvicted && !this.isStopped
+  private takesRequests({ isEnding, input, output }: Client): boolean {
+    return !isEnding && !input.isLeaving && !output.isEvicted && !this.isStopped
   }
 
   /**
@@ -228,7 +235,11 @@ export class ClientInput {
    */
   private serveHot(batch: Batch, bytes: Buffer, start: number, end: number): boolean {
     const { connection } = batch
-    if (!batch.maySkipAdmission || connection.queue !== undefined || batch.work >= batch.nextClockCheck)
+    if (
+      !batch.maySkipAdmission ||
+      connection.output.queue !== undefined ||
+      batch.work >= batch.nextClockCheck
+    )
       return false
     if (end - start < 8 || end - start > maxShortFrameBytes || !isHot(bytes.readInt32BE(start + 4)))
       return false
@@ -250,12 +261,11 @@ export class ClientInput {
     // A long request alone forces a clock check, and never fits a rationed batch.
     const work = isLong ? requestsPerClockCheck + 1 : 1
     if (!this.hasTimeFor(batch, work)) return this.wait(connection, 'timeSlice')
-    const decision = this.admission.admit(connection, type, frame)
+    const decision = this.admission.admit(connection, type, frame, batch.isQueueHead)
     if ('waitsFor' in decision) return this.wait(connection, decision.waitsFor)
     // A ping behind a slow write doesn't end the wait for that write.
-    if (connection.backlog !== undefined || connection.awaits !== 'commit')
+    if (connection.input.backlog !== undefined || connection.awaits !== 'commit')
       this.flow.setWait(connection, undefined)
-    this.admission.head = undefined
     batch.work += work
     if (!this.touchSession(batch, type)) return true // SESSION-35
     if (this.rejectIfOverdue(connection, frame, arrived)) return true
@@ -264,7 +274,9 @@ export class ClientInput {
     if (connection.isConnected) this.requests.dispatch(connection, bytes, start, end, decision.weight)
     else this.clientSessions.connect(connection, bytes, start, end)
     batch.maySkipAdmission =
-      batch.hasTouchedSession && isHot(type) && this.admission.admitsAnyRead(connection)
+      batch.hasTouchedSession &&
+      isHot(type) &&
+      this.admission.admitsAnyRead(connection, /* isQueueHead */ false)
     return true
   }
 
@@ -296,7 +308,11 @@ export class ClientInput {
     const waited = this.context.now() - since
     if (waited === 0 || config.requestThrottleMaxRequests === 0 || !connection.isConnected) return false
     metrics.throttleTimes.add(waited)
-    if (config.requestStaleLatencyCheck && config.requestThrottleDropStale && waited > connection.timeout) {
+    if (
+      config.requestStaleLatencyCheck &&
+      config.requestThrottleDropStale &&
+      waited > connection.session.timeout
+    ) {
       metrics.staleDropped.value++
       throw new ThrottleError(`a request has waited for ${waited} ms, longer than its session's timeout`)
     }
@@ -319,11 +335,12 @@ export class ClientInput {
 
   /**
    * An invalid message closes the connection. So does an internal error, which is logged. An invalid length behind waiting
-   * frames takes effect only after they are served.
+   * frames takes effect only after they are served. A failed assertion stops the whole server.
    */
   private fail(connection: Client, error: unknown): void {
-    if (error instanceof FrameError && connection.backlog !== undefined) {
-      connection.backlog.fault = error
+    if (error instanceof AssertionError) throw error
+    if (error instanceof FrameError && connection.input.backlog !== undefined) {
+      connection.input.backlog.endWith(error)
       return
     }
     // WIRE-16, WIRE-40, WIRE-43, WIRE-44, SERVICE-16
@@ -334,12 +351,12 @@ export class ClientInput {
     const fault = error instanceof Error ? error.message : String(error)
     this.close(
       connection,
-      connection.hasHandshake ? fault : `its first frame is no client's greeting: ${fault}`,
+      connection.session.hasHandshake ? fault : `its first frame is no client's greeting: ${fault}`,
     )
   }
 
   private close(connection: Client, fault: string): undefined {
-    connection.fault = fault
+    connection.input.reject(fault)
     connection.step({ type: 'BAD_INPUT' })
   }
 }

@@ -3,8 +3,7 @@
  * four-letter words included (WIRE-21).
  *
  * `connection.step` runs that machine (`connection-machine.ts`), which calls back the methods from `needsQuorum` to
- * `hasUnanswered`. `connection.request` is the handshake, until it is answered. The session id 0 means none. To "renew" is
- * to reconnect to a session.
+ * `hasUnanswered`. The session id 0 means none. To "renew" is to reconnect to a session.
  *
  * `parts.sessions` tracks the global sessions, and its `has` finds only those. `sessions.local` tracks the local ones, and
  * exists only if this server offers them.
@@ -51,11 +50,9 @@ export class ClientSessions implements ConnectionHost<Client> {
   connect(connection: Client, bytes: Buffer, start: number, end: number): void {
     const request = readConnectRequest(new JuteReader(bytes, start, end))
     const { min, max } = sessionTimeouts(this.context.config)
-    connection.request = request
-    connection.hasHandshake = true
+    const timeout = Math.min(Math.max(request.timeOut, min), max) // SESSION-20, SESSION-82
+    connection.session.beginHandshake(request, timeout)
     this.context.metrics.greeted.value++
-    connection.timeout = Math.min(Math.max(request.timeOut, min), max) // SESSION-20, SESSION-82
-    connection.sessionId = request.sessionId
     this.checkThrottle(request)
     this.context.trace?.connect(connection)
     connection.step({ type: 'CONNECT' })
@@ -106,70 +103,70 @@ export class ClientSessions implements ConnectionHost<Client> {
 
   /** Whether a read-only server must refuse the client, because that accepts no such server or has a global session. */
   needsQuorum(connection: Client): boolean {
-    const request = connection.request!
+    const request = connection.session.handshake!
     const { isReadOnly = false, sessions } = this.parts
     return isReadOnly && (request.readOnly !== true || sessions.has(request.sessionId)) // SESSION-48, SESSION-49
   }
 
   /** A client that has seen a later zxid would read older data here than it has read before. */
   isClientAhead(connection: Client): boolean {
-    const { lastZxidSeen: seen } = connection.request!
+    const { lastZxidSeen: seen } = connection.session.handshake!
     const { state, epochZxid = 0n } = this.parts
     // The zxid (epoch, 0) is no transaction, so a server of that epoch or a later one lacks nothing.
     const isEpoch = counterOf(seen) === 0n && seen <= epochZxid // SERVICE-62
     return seen > state.tree.lastProcessedZxid && !isEpoch // SESSION-47, SERVICE-24, SERVICE-54
   }
 
-  asksForNewSession({ sessionId }: Client): boolean {
-    return sessionId === 0n
+  asksForNewSession({ session }: Client): boolean {
+    return session.id === 0n
   }
 
-  getsLocalSession({ sessionId }: Client): boolean {
-    return sessionId === 0n && this.parts.sessions.local !== undefined
+  getsLocalSession({ session }: Client): boolean {
+    return session.id === 0n && this.parts.sessions.local !== undefined
   }
 
   /** A learner can't renew a global session alone. The leader may have expired it, and must record its new server. */
   needsLeader(connection: Client): boolean {
-    const request = connection.request!
+    const request = connection.session.handshake!
     const { replication, sessions } = this.parts
     if (sessions.local?.has(request.sessionId) === true) return false // SESSION-91
     return replication.revalidate !== undefined && isPasswordRight(request) // SESSION-53
   }
 
   canRenew(connection: Client): boolean {
-    const request = connection.request!
+    const request = connection.session.handshake!
     return isPasswordRight(request) && this.parts.sessions.isOpen(request.sessionId) // SESSION-41, SESSION-42, AUTHENTICATION-11
   }
 
   createSession(connection: Client): void {
     const { replication, sessions } = this.parts
-    connection.sessionId = sessions.create(connection.timeout, this.context.now()) // SESSION-16, SERVICE-50
-    this.attach(connection)
+    const id = sessions.create(connection.session.timeout, this.context.now()) // SESSION-16, SERVICE-50
+    this.attach(connection, id)
     replication.proposeSession(connection)
   }
 
   openLocalSession(connection: Client): void {
-    connection.sessionId = this.parts.sessions.openLocal(connection.timeout, this.context.now()) // SESSION-90
-    this.attach(connection)
+    const id = this.parts.sessions.openLocal(connection.session.timeout, this.context.now()) // SESSION-90
+    this.attach(connection, id)
   }
 
   askLeader(connection: Client): void {
-    this.attach(connection)
-    this.parts.replication.revalidate!(connection.sessionId, connection.timeout)
+    this.attach(connection, connection.session.id)
+    this.parts.replication.revalidate!(connection.session.id, connection.session.timeout)
   }
 
   renewSession(connection: Client): void {
     this.context.metrics.renewed.value++
     // The leader has confirmed it, but its creation may not have arrived here yet.
     if (connection.isRevalidating)
-      this.parts.sessions.learn(connection.sessionId, connection.timeout, this.context.now())
-    this.parts.sessions.touch(connection.sessionId, connection.timeout, this.context.now()) // SESSION-27, SESSION-43, SERVICE-51
-    this.parts.replication.renewed?.(connection.sessionId)
-    this.attach(connection)
+      this.parts.sessions.learn(connection.session.id, connection.session.timeout, this.context.now())
+    this.parts.sessions.touch(connection.session.id, connection.session.timeout, this.context.now()) // SESSION-27, SESSION-43, SERVICE-51
+    this.parts.replication.renewed?.(connection.session.id)
+    this.attach(connection, connection.session.id)
   }
 
   closeEarlierConnection(connection: Client): void {
-    const earlier = this.attachments.get(connection.sessionId)?.connection
+    const earlier = this.attachments.get(connection.session.id)?.connection
     if (earlier === undefined) return
     this.context.info(
       'replaced',
@@ -180,15 +177,17 @@ export class ClientSessions implements ConnectionHost<Client> {
   }
 
   sendSession(connection: Client): void {
-    const { sessionId, timeout } = connection
-    this.respond(connection, timeout, sessionId, passwordOf(sessionId)) // SESSION-18
+    const { id, timeout } = connection.session
+    this.respond(connection, timeout, id, passwordOf(id)) // SESSION-18
   }
 
   /** Responds with zeros for timeout, id and password, which the client reports as an expired session. */
   rejectSession(connection: Client): void {
-    const why = isPasswordRight(connection.request!) ? 'it has expired or was closed' : 'wrong password'
+    const why = isPasswordRight(connection.session.handshake!)
+      ? 'it has expired or was closed'
+      : 'wrong password'
     this.context.warn('no-session', connection.logFields, `session refused: ${why}; connection closed`)
-    connection.sessionId = 0n
+    connection.session.refuse()
     this.respond(connection, 0, 0n, noPassword) // SESSION-42, SERVICE-52, WIRE-25
   }
 
@@ -198,17 +197,17 @@ export class ClientSessions implements ConnectionHost<Client> {
       connection.logFields,
       'session refused: there is no leader, and the client accepts no read-only server; connection closed',
     )
-    connection.sessionId = 0n
+    connection.session.refuse()
   }
 
   rejectAhead(connection: Client): void {
-    const { lastZxidSeen } = connection.request!
+    const { lastZxidSeen } = connection.session.handshake!
     this.context.warn(
       'ahead',
       { ...connection.logFields, seen: formatHex(lastZxidSeen), last: formatHex(this.parts.state.lastZxid) },
       'session refused: the client has seen a later zxid than this server; connection closed',
     )
-    connection.sessionId = 0n
+    connection.session.refuse()
   }
 
   answerWord(connection: Client): void {
@@ -217,8 +216,8 @@ export class ClientSessions implements ConnectionHost<Client> {
 
   reportBadInput(connection: Client): void {
     // Errors before a handshake have rate limits of their own, so that port scans don't hide the errors of real clients.
-    const kind = connection.hasHandshake ? 'bad-input' : kindOf(connection.fault)
-    this.context.warn(kind, connection.logFields, `connection closed: ${connection.fault}`)
+    const kind = connection.session.hasHandshake ? 'bad-input' : kindOf(connection.input.fault)
+    this.context.warn(kind, connection.logFields, `connection closed: ${connection.input.fault}`)
   }
 
   reportLate(connection: Client): void {
@@ -243,14 +242,14 @@ export class ClientSessions implements ConnectionHost<Client> {
    * attachment stays, so that those of the next connection queue behind them.
    */
   leaveSession(connection: Client): void {
-    const attachment = this.attachments.get(connection.sessionId)
+    const attachment = this.attachments.get(connection.session.id)
     if (attachment?.connection !== connection) return
     attachment.connection = undefined
-    if (attachment.order.isClear) this.attachments.delete(connection.sessionId)
+    if (attachment.order.isClear) this.attachments.delete(connection.session.id)
   }
 
-  hasUnanswered({ outstanding }: Client): boolean {
-    return outstanding > 0
+  hasUnanswered({ session }: Client): boolean {
+    return session.outstanding > 0
   }
 
   private countExpired(id: SessionId): void {
@@ -260,27 +259,26 @@ export class ClientSessions implements ConnectionHost<Client> {
       connection === undefined ? { session: formatHex(id) } : connection.logFields,
       connection === undefined
         ? 'session expired: its client has not reconnected in time'
-        : `session expired: nothing from its client for ${connection.timeout} ms; connection closed`,
+        : `session expired: nothing from its client for ${connection.session.timeout} ms; connection closed`,
     )
     this.context.metrics.expired.value++
   }
 
-  private attach(connection: Client): void {
-    const { sessionId } = connection
+  private attach(connection: Client, sessionId: SessionId): void {
     const order = this.attachments.get(sessionId)?.order ?? new SessionOrder()
-    connection.order = order
+    connection.session.attach(sessionId, order)
     this.attachments.set(sessionId, { connection, order })
   }
 
   private respond(connection: Client, timeOut: number, sessionId: SessionId, passwd: Uint8Array): void {
-    const isOld = connection.request!.readOnly === undefined // WIRE-22
+    const isOld = connection.session.handshake!.readOnly === undefined // WIRE-22
     const { isReadOnly: readOnly = false } = this.parts // SESSION-18
     const response = { protocolVersion: 0, timeOut, sessionId, passwd, ...(isOld ? {} : { readOnly }) }
     const out = this.context.output.of(connection)
     writeConnectResponse(out, response)
     this.context.output.wrote(connection, out.length)
     this.context.trace?.connected(connection, response)
-    connection.request = undefined
+    connection.session.endHandshake()
     this.context.sent(connection)
   }
 }

@@ -11,6 +11,7 @@
  */
 import { type Acl, type Notification, type WatcherEvent, type Zxid } from '../../../spec/vocabulary/index.js'
 import { Fifo } from '../../base/collections/fifo.js'
+import { assert } from '../../core/assert.js'
 import type { OnChange } from '../../core/tree/data-tree.js'
 import { eventOf } from '../../core/watcher/watch-requests.js'
 import type { WatchTable } from '../../core/watcher/watchers-by-path.js'
@@ -105,11 +106,11 @@ export class Notifications {
   }
 
   /** Whether {@link catchUp} may be much work. */
-  isFarBehind({ id, notifiedUpTo }: Client): boolean {
+  isFarBehind({ id, output }: Client): boolean {
     const { length } = this.changes
     return (
       length > watchersPerClockCheck &&
-      this.dequeuedCount + length - notifiedUpTo > watchersPerClockCheck &&
+      this.dequeuedCount + length - output.notifiedUpTo > watchersPerClockCheck &&
       this.watches.hasLasting(id)
     )
   }
@@ -123,11 +124,11 @@ export class Notifications {
     if (changes.length === 0 || !this.connections.has(connection.id)) return
     const { id } = connection
     const hasLasting = watches.hasLasting(id)
-    for (let at = Math.max(0, connection.notifiedUpTo - dequeuedCount); at < changes.length; at++) {
-      if (mayStop && connection.queue !== undefined) return
+    for (let at = Math.max(0, connection.output.notifiedUpTo - dequeuedCount); at < changes.length; at++) {
+      if (mayStop && connection.output.queue !== undefined) return
       const { encoded, oneShot } = changes.at(at)!
       const { type, path } = encoded.notification.event
-      connection.notifiedUpTo = dequeuedCount + at + 1
+      connection.output.passChange(dequeuedCount + at)
       if (oneShot?.has(id) === true || (hasLasting && watches.countLasting(type, path, id) > 0))
         this.send(connection, encoded, /* isUrgent */ true)
     }
@@ -153,6 +154,11 @@ export class Notifications {
     if (id === undefined) {
       this.changes.shift()
       this.bytes -= change.bytes
+      assert(
+        this.changes.length === 0 ? this.bytes === 0 : this.bytes > 0,
+        'WIRE-84',
+        'notifications hold memory exactly while changes wait',
+      )
       this.watchers = undefined
       this.dequeuedCount++
       return
@@ -161,8 +167,7 @@ export class Notifications {
     // Skips a connection that `catchUp` has taken past this change. That also makes the late lookup of lasting watches
     // safe: adding a watch takes a request, before which the connection catches up, so a new watch never sees an older
     // change.
-    if (connection === undefined || connection.notifiedUpTo > this.dequeuedCount) return
-    connection.notifiedUpTo = this.dequeuedCount + 1
+    if (connection === undefined || !connection.output.passChange(this.dequeuedCount)) return
     this.send(connection, change.encoded, /* isUrgent */ false)
   }
 
@@ -191,7 +196,7 @@ export class Notifications {
     if (acl !== undefined && !access.permits({ op: 'read', znode: acl }, connection.identities)) return
     context.output.of(connection).raw(frame)
     context.output.wrote(connection, frame.length, isUrgent)
-    if (connection.queue !== undefined) connection.queue.eventBytes += frame.length
+    connection.output.queue?.countNotification(frame.length)
     context.metrics.watchBytes.value += frame.length
     context.trace?.notification(connection, notification)
     context.sent(connection)

@@ -5,11 +5,12 @@
  * one write. Output that is long, or that the socket doesn't accept, moves to the connection's queue, and leaves in chunks as
  * the client reads. Writers are pooled, so idle connections have none.
  *
- * The writer is `connection.output`. Beyond `copiesUpTo` bytes it refers to long values instead of copying them, so its
+ * Beyond a certain position, a writer refers to long values instead of copying them, so its
  * `length` can exceed its buffer's `position`. The transport answers a write with `taken` (the buffer is free again),
  * `kept` (it still needs the buffer) or `full` (kept, and wait for `drained`).
  */
-import { OutputAccount, OutputQueue } from '../connection/output-queue.js'
+import { assert } from '../../core/assert.js'
+import { OutputAccount, type OutputQueue } from '../connection/output-queue.js'
 import { OutputWriter } from '../connection/output-writer.js'
 import type { Transport } from '../effects.js'
 import type { Limits } from '../limits.js'
@@ -36,6 +37,7 @@ export class OutputBuffers {
   private readonly account: OutputAccount
   /** Bytes in the connections' writers. */
   private writerBytes = 0
+  private lentWriters = 0
 
   constructor(
     private readonly transport: Transport,
@@ -61,24 +63,23 @@ export class OutputBuffers {
 
   /** The writer for a connection's next frame. Call {@link wrote} after each frame. */
   of(connection: Client): OutputWriter {
-    if (connection.output !== undefined) return connection.output
+    if (connection.output.writer !== undefined) return connection.output.writer
     // A client that is behind may keep its writer for long, so it gets a small one.
-    const isBehind = connection.queue !== undefined
+    const isBehind = connection.output.queue !== undefined
     const out = (isBehind ? undefined : this.spare.pop()) ?? new OutputWriter(512)
-    out.copiesUpTo = isBehind ? this.limits.outputChunk / 2 : this.limits.outputChunk
-    return (connection.output = out)
+    out.shareBeyond(isBehind ? this.limits.outputChunk / 2 : this.limits.outputChunk)
+    connection.output.borrowWriter(out)
+    this.lentWriters++
+    return out
   }
 
   /** A frame is complete. @param isUrgent whether it leaves after this input, and not in a later time slice */
   wrote(connection: Client, bytes: number, isUrgent = true): void {
-    const { length } = connection.output!
+    const { length } = connection.output.writer!
     this.writerBytes += bytes
-    if (connection.isEvicted) return this.drop(connection)
+    if (connection.output.isEvicted) return this.drop(connection)
     if (!isUrgent) this.later.add(connection)
-    else if (!connection.isDirty) {
-      connection.isDirty = true
-      this.dirty.push(connection)
-    }
+    else if (connection.output.scheduleFlush()) this.dirty.push(connection)
     // Output normally stays in the writer for now. From half a chunk on, or if memory is short, it leaves the writer at
     // once.
     if (2 * length < this.limits.outputChunk && this.bytes <= this.limits.output) return
@@ -95,7 +96,7 @@ export class OutputBuffers {
   flush(): void {
     const { dirty, ending } = this
     for (let i = 0; i < dirty.length; i++) {
-      dirty[i]!.isDirty = false
+      dirty[i]!.output.beginFlush()
       this.send(dirty[i]!)
     }
     dirty.length = 0
@@ -114,47 +115,51 @@ export class OutputBuffers {
 
   /** The client has read what the transport had. */
   drained(connection: Client): void {
-    connection.isBlocked = false
+    connection.output.drained()
     this.send(connection)
   }
 
   /** Releases a connection's writer and queue, with any output in them: it has closed, or everything is sent. */
   drop(connection: Client): void {
     this.takeWriter(connection)
-    connection.queue?.clear()
-    connection.queue = undefined
-    connection.isBlocked = false
+    connection.output.dropQueue()
     this.behind.delete(connection)
     this.later.delete(connection)
+    assert(
+      this.behind.size > 0 || this.account.bytes + this.hugeBytes === 0,
+      'WIRE-84',
+      'output is queued only for clients that are behind',
+    )
   }
 
   /** Closes the connections with the most unsent output, until the total is low enough for notifications to flow again. */
   private evictLargest(): void {
-    for (const connection of [...this.behind].sort((a, b) => b.unsent - a.unsent))
-      if (this.bytes > this.limits.notifications && connection.unsent > 0) this.evict(connection, 'output')
+    for (const connection of [...this.behind].sort((a, b) => b.output.unsent - a.output.unsent))
+      if (this.bytes > this.limits.notifications && connection.output.unsent > 0)
+        this.evict(connection, 'output')
   }
 
   private evict(connection: Client, limit: keyof Limits): void {
-    const why = `its client has ${connection.unsent} bytes left to read, and other clients need that memory`
+    const why = `its client has ${connection.output.unsent} bytes left to read, and other clients need that memory`
     this.host.evict(connection, limit, why)
     this.drop(connection)
   }
 
   /** Sends about `connectionOutput` bytes at most. The rest waits for a later time slice, or for the client. */
   private send(connection: Client): void {
-    if (connection.isBlocked) return
-    if (connection.output !== undefined && !this.sendDirectly(connection)) this.enqueue(connection)
-    const { queue } = connection
+    if (connection.output.isBlocked) return
+    if (connection.output.writer !== undefined && !this.sendDirectly(connection)) this.enqueue(connection)
+    const { queue } = connection.output
     if (queue === undefined) return
     const rest = Math.max(0, queue.length - this.limits.connectionOutput)
-    while (queue.length > rest && !connection.isBlocked) {
+    while (queue.length > rest && !connection.output.isBlocked) {
       const { isAtFrame } = queue
       const chunk = this.spare.pop() ?? new OutputWriter(this.limits.outputChunk)
-      chunk.copiesUpTo = Infinity
+      chunk.shareBeyond(Infinity)
       queue.takeChunk(chunk, this.limits.outputChunk)
       this.writeToTransport(connection, chunk, !isAtFrame)
     }
-    if (connection.isBlocked) return
+    if (connection.output.isBlocked) return
     if (queue.length > 0) return void this.later.add(connection)
     this.drop(connection)
     this.host.onDrained(connection)
@@ -162,8 +167,8 @@ export class OutputBuffers {
 
   /** Sends the writer's content without queueing, if nothing is queued, it fits one chunk, and it refers to no shared value. */
   private sendDirectly(connection: Client): boolean {
-    const { length, position } = connection.output!
-    if (connection.queue !== undefined || length !== position || length > this.limits.outputChunk)
+    const { length, position } = connection.output.writer!
+    if (connection.output.queue !== undefined || length !== position || length > this.limits.outputChunk)
       return false
     this.writeToTransport(connection, this.takeWriter(connection)!)
     return true
@@ -172,13 +177,12 @@ export class OutputBuffers {
   private writeToTransport(connection: Client, out: OutputWriter, isContinuation = false): void {
     // A transport that keeps a view keeps the writer's whole buffer alive. So if it kept the last write, and this one
     // fills less than half of the buffer, it gets a copy (`take`), and the writer can be reused.
-    const isCopied = connection.isOutputKept && 2 * out.position < out.memory.byteLength
+    const isCopied = connection.output.isBufferKept && 2 * out.position < out.memory.byteLength
     const taken = this.transport.send(connection.id, isCopied ? out.take() : out.view(), isContinuation)
-    connection.isOutputKept = taken !== 'taken'
+    connection.output.sent(taken)
     if (isCopied || taken === 'taken') this.recycle(out)
-    connection.isBlocked = taken === 'full'
     // Creates a queue, even an empty one: it marks the client as behind, so that further output waits.
-    if (connection.isBlocked) this.queueOf(connection)
+    if (connection.output.isBlocked) this.queueOf(connection)
   }
 
   private enqueue(connection: Client): void {
@@ -193,10 +197,11 @@ export class OutputBuffers {
    * discarded when the server stops leading or following, but the transport lives on, and can finish sending.
    */
   private close(connection: Client): void {
-    if (connection.unsent > this.limits.lastOutput) this.evict(connection, 'lastOutput')
-    if (connection.isEvicted) return
-    if (connection.output !== undefined) this.enqueue(connection)
-    const { id, queue } = connection
+    if (connection.output.unsent > this.limits.lastOutput) this.evict(connection, 'lastOutput')
+    if (connection.output.isEvicted) return
+    if (connection.output.writer !== undefined) this.enqueue(connection)
+    const { id } = connection
+    const { queue } = connection.output
     while (queue !== undefined && queue.length > 0) {
       const { isAtFrame } = queue
       this.transport.send(id, queue.takeSlice(this.limits.connectionOutput), !isAtFrame)
@@ -207,13 +212,19 @@ export class OutputBuffers {
 
   private queueOf(connection: Client): OutputQueue {
     this.behind.add(connection)
-    return (connection.queue ??= new OutputQueue(this.account))
+    return connection.output.openQueue(this.account)
   }
 
   private takeWriter(connection: Client): OutputWriter | undefined {
-    const out = connection.output
-    connection.output = undefined
-    this.writerBytes -= out?.length ?? 0
+    const out = connection.output.takeWriter()
+    if (out === undefined) return undefined
+    this.writerBytes -= out.length
+    this.lentWriters--
+    assert(
+      this.lentWriters === 0 ? this.writerBytes === 0 : this.writerBytes >= 0,
+      'WIRE-84',
+      'writers free exactly the bytes that were counted for them',
+    )
     return out
   }
 

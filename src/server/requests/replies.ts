@@ -78,7 +78,7 @@ export class Replies {
     // Queued notifications come first, or the client would see a change before its watch has fired.
     this.notifications.catchUp(connection)
     if (pending.ready !== undefined) return this.reply(pending, pending.ready)
-    const asker = { sessionId: connection.sessionId, identities: pending.identities }
+    const asker = { sessionId: connection.session.id, identities: pending.identities }
     const { err, result } =
       pending.malformed ?? state.read(pending.request!, asker, connection.id, this.notifications.missed)
     this.reply(pending, replyOf(pending.xid, state.lastZxid, err, result))
@@ -118,7 +118,7 @@ export class Replies {
     context.trace?.reply(connection, reply)
     this.measure(pending, bytes)
     this.answered(connection, bytes, pending.type, pending.xid, reply.zxid, pending.arrived)
-    if (connection.isFinishing && connection.outstanding === 0) connection.step({ type: 'ANSWERED' })
+    if (connection.isFinishing && connection.session.outstanding === 0) connection.step({ type: 'ANSWERED' })
   }
 
   private measure(pending: PendingRequest, bytes: number): void {
@@ -154,7 +154,7 @@ export class Replies {
     const { stats, metrics } = this.context
     const now = this.context.now()
     this.context.output.wrote(connection, bytes)
-    connection.flow.idleMs = 0
+    connection.flow.progressed()
     metrics.responseBytes.value += bytes
     stats.responseSizes.add(bytes - 4)
     stats.latency.add(now - arrived)

@@ -59,7 +59,7 @@ export class RequestDispatch {
     const reader = this.reader.reset(bytes, start, end)
     const xid = reader.int()
     const type = reader.int()
-    const order = connection.order!
+    const order = connection.session.order!
     const kind = type === OpCode.check && this.refusesCheck ? Kind.unknown : kindOf(type)
     if (this.isUnauthenticated(connection, kind)) return this.rejectUnauthenticated(connection, xid, type)
     const isWrite = kind === Kind.write && type !== OpCode.closeSession
@@ -83,7 +83,7 @@ export class RequestDispatch {
         const failsWithoutZxid = pending.malformed?.takesZxid === false
         if (failsWithoutZxid || this.tryCloseLocalSession(pending)) this.replies.answer(pending)
         else this.propose(pending)
-        connection.isLeaving ||= type === OpCode.closeSession // SESSION-63, WIRE-70
+        if (type === OpCode.closeSession) connection.input.leave() // SESSION-63, WIRE-70
         return
       }
       case Kind.auth:
@@ -196,8 +196,8 @@ export class RequestDispatch {
     this.context.trace?.request(connection, xid, type, request, isPathNull)
     return this.context.throttle.begin({
       connection,
-      order: connection.order!,
-      sessionId: connection.sessionId,
+      order: connection.session.order!,
+      sessionId: connection.session.id,
       xid: type === OpCode.ping ? Xid.ping : xid, // SERVICE-32, WIRE-32
       type,
       size,
@@ -226,8 +226,8 @@ export class RequestDispatch {
   private ready(connection: Client, type: number, reply: Reply): PendingRequest {
     return this.context.throttle.begin({
       connection,
-      order: connection.order!,
-      sessionId: connection.sessionId,
+      order: connection.session.order!,
+      sessionId: connection.session.id,
       xid: reply.xid,
       type,
       size: 0,
@@ -269,7 +269,7 @@ export class RequestDispatch {
     const isProved = connection.credentials.take(proved)
     this.replies.answer(pending)
     if (isProved) return
-    this.context.stats.authFailed++
+    this.context.stats.countAuthFailure()
     this.context.warn(
       'auth',
       { ...connection.logFields, scheme },
@@ -308,6 +308,6 @@ function upgradeLocalSession(
   const timeout = sessions.makeGlobal(sessionId, now)
   if (timeout === undefined) return // it is no open local session
   // Its client may have reconnected with another timeout (SESSION-26).
-  sessions.touch(sessionId, connection.timeout, now)
+  sessions.touch(sessionId, connection.session.timeout, now)
   replication.proposeGlobal!(sessionId, timeout)
 }

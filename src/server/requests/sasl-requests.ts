@@ -45,7 +45,7 @@ export class SaslRequests {
     }
     if (!(step instanceof Promise)) return proceed(step)
     // Later requests wait, or their permissions would be checked without the new identity.
-    connection.isAwaitingSasl = true // AUTHENTICATION-22
+    connection.input.awaitSasl() // AUTHENTICATION-22
     void step.then(
       (found) => this.settled(connection, () => proceed(found)),
       (error: unknown) => this.settled(connection, () => fail(error)),
@@ -70,7 +70,7 @@ export class SaslRequests {
     const { peer } = connection
     if (!(error instanceof SaslError)) parts.logger.error({ peer, err: error }, 'SASL mechanism failed')
     trace?.token(connection, xid, request, 'failed')
-    stats.authFailed++
+    stats.countAuthFailure()
     const isKept = config.allowSaslFailedClients && !this.demandsSasl
     const why = error instanceof SaslError ? error.message : 'the mechanism failed'
     const end = isKept ? 'it continues without, as allowSaslFailedClients says' : 'connection closed'

@@ -31,7 +31,8 @@ export class MemoryOracle {
     // The largest possible request. `limits.frame` is the maximum size of a client's packet.
     const request = entryOverhead + limits.frame + limits.identities
     let input = 0
-    for (const { backlog, splitter } of connections.values()) {
+    for (const connection of connections.values()) {
+      const { backlog, splitter } = connection.input
       // A connection's own allowance, plus one more socket read. Only the excess counts against the shared limit.
       const own = limits.connectionInput + limits.outputChunk + 2 * entryOverhead
       input += Math.max(0, (backlog?.bytes ?? 0) + (splitter?.buffered ?? 0) - own)

@@ -117,7 +117,7 @@ function fillWithEvents(bench: Bench): void {
   const path = `/${'x'.repeat(8000)}`
   bench.send(2, 1, create(path))
   for (const step of [commit, work, send(watchAll), stall]) step(bench)
-  for (let left = 1000; left > 0 && bench.core.connections.get(2)!.backlog === undefined; left--) {
+  for (let left = 1000; left > 0 && bench.core.connections.get(2)!.input.backlog === undefined; left--) {
     bench.send(2, 2, set(path))
     bench.durable()
   }

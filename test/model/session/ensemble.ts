@@ -88,7 +88,7 @@ export class Ensemble extends SimulatedMachines {
 
   /** The id that a server has given to its newest connection. Its client may not know it yet. */
   newestSession(sid: number): SessionId {
-    return [...(this.coreOf(sid)?.connections.values() ?? [])].at(-1)?.sessionId ?? 0n
+    return [...(this.coreOf(sid)?.connections.values() ?? [])].at(-1)?.session.id ?? 0n
   }
 
   /** @param isUncertain whether the spec leaves open that a server lists a session */

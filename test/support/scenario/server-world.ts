@@ -175,8 +175,8 @@ export class ServerWorld implements World {
     if (client.heard('reply').length < asked) return false
     const latest = this.connections.findLast((each) => each.client.sessionId === client.sessionId)
     if (latest !== connection) return false // its session has moved: its end is on the way
-    for (const { isConnected, sessionId, stats } of core.connections.values()) {
-      if (isConnected && sessionId === client.sessionId) return stats.sent === client.events.length
+    for (const { isConnected, session, stats } of core.connections.values()) {
+      if (isConnected && session.id === client.sessionId) return stats.sent === client.events.length
     }
     return false
   }

@@ -141,8 +141,8 @@ export const aclMutants: readonly Mutant[] = [
   {
     id: 'identities-of-the-session-not-the-request',
     file: 'src/server/requests/replies.ts',
-    find: '{ sessionId: connection.sessionId, identities: pending.identities }',
-    replace: "{ sessionId: connection.sessionId, identities: [{ scheme: 'ip', id: connection.ip }] }",
+    find: '{ sessionId: connection.session.id, identities: pending.identities }',
+    replace: "{ sessionId: connection.session.id, identities: [{ scheme: 'ip', id: connection.ip }] }",
     rules: ['SERVICE-13'],
   },
   {

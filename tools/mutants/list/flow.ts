@@ -19,7 +19,7 @@ const mistakes: readonly Mutant[] = [
   {
     id: 'backlog-counts-as-life',
     file: 'src/server/flow/flow-control.ts',
-    find: 'hasServed && !connection.gate.isOpen',
+    find: 'hasServed && !connection.input.isReading',
     replace: 'hasServed',
     rules: ['WIRE-86'],
   },
@@ -33,7 +33,7 @@ const mistakes: readonly Mutant[] = [
   {
     id: 'wait-has-no-timeout',
     file: 'src/server/flow/flow-control.ts',
-    find: 'Math.max(this.limits.maxWaitMs, connection.timeout)',
+    find: 'Math.max(this.limits.maxWaitMs, connection.session.timeout)',
     replace: 'Infinity',
     rules: ['WIRE-92'],
   },
@@ -61,7 +61,7 @@ const mistakes: readonly Mutant[] = [
   {
     id: 'lagging-watcher-stays',
     file: 'src/server/flow/flow-control.ts',
-    find: 'connection.queue?.eventBytes ?? 0',
+    find: 'connection.output.queue?.eventBytes ?? 0',
     replace: '0',
     rules: ['WIRE-92'],
   },

@@ -119,8 +119,8 @@ const mistakes: readonly LivenessMutant[] = [
   },
   {
     id: 'waiting-client-never-silent',
-    file: 'src/server/flow/flow-control.ts',
-    find: 'flow.silentMs += elapsed;',
+    file: 'src/server/connection/flow-state.ts',
+    find: 'this.#silentMs += elapsed;',
     replace: ';',
     rules: ['SESSION-57'],
     schedule: livenessExamples.deadWaiter,
@@ -128,7 +128,7 @@ const mistakes: readonly LivenessMutant[] = [
   {
     id: 'unread-client-expires-unwarned',
     file: 'src/server/flow/flow-control.ts',
-    find: 'flow.silentMs > timeout + this.limits.silenceMs',
+    find: 'flow.silentMs > session.timeout + this.limits.silenceMs',
     replace: 'false',
     rules: ['WIRE-86'],
     schedule: livenessExamples.deadWaiter,
@@ -143,8 +143,8 @@ const mistakes: readonly LivenessMutant[] = [
   },
   {
     id: 'full-socket-taken-for-silence',
-    file: 'src/server/flow/flow-control.ts',
-    find: 'flow.readingMs > 0',
+    file: 'src/server/connection/flow-state.ts',
+    find: 'this.#readingMs > 0',
     replace: 'false',
     rules: ['WIRE-92'],
     schedule: livenessExamples.lateProgress,

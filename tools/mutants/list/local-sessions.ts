@@ -55,7 +55,7 @@ export const localSessionMutants: readonly Mutant[] = [
   {
     id: 'global-session-loses-its-time',
     file: 'src/server/requests/request-dispatch.ts',
-    find: 'sessions.touch(sessionId, connection.timeout, now);',
+    find: 'sessions.touch(sessionId, connection.session.timeout, now);',
     replace: '',
     rules: ['SESSION-26', 'SESSION-96'],
     tests,

@@ -39,7 +39,7 @@ export const replicationMutants: readonly Mutant[] = [
   {
     id: 'session-that-comes-to-the-leader-not-claimed',
     file: 'src/server/requests/client-sessions.ts',
-    find: 'this.parts.replication.renewed?.(connection.sessionId);',
+    find: 'this.parts.replication.renewed?.(connection.session.id);',
     replace: '',
     rules: ['SESSION-50', 'SESSION-54'],
     tests,

@@ -135,7 +135,7 @@ export const serviceMutants: readonly Mutant[] = [
   {
     id: 'requests-overtake-the-mechanism',
     file: 'src/server/requests/sasl-requests.ts',
-    find: 'connection.isAwaitingSasl = true;',
+    find: 'connection.input.awaitSasl();',
     replace: '',
     rules: ['AUTHENTICATION-22'],
     unseen: 'only a server with users has a mechanism',

@@ -102,7 +102,7 @@ export const sessionMutants: readonly Mutant[] = [
     id: 'refusal-names-the-session',
     file: 'src/server/requests/client-sessions.ts',
     find: 'this.respond(connection, 0, 0n, noPassword);',
-    replace: 'this.respond(connection, 0, connection.request.sessionId, noPassword);',
+    replace: 'this.respond(connection, 0, connection.session.handshake.sessionId, noPassword);',
     rules: ['SESSION-42', 'SERVICE-52'],
   },
   {
@@ -122,8 +122,8 @@ export const sessionMutants: readonly Mutant[] = [
   {
     id: 'requests-do-not-renew',
     file: 'src/server/server-context.ts',
-    find: 'return this.parts.sessions.touch(connection.sessionId, connection.timeout, this.time);',
-    replace: 'return this.parts.sessions.isOpen(connection.sessionId);',
+    find: 'return this.parts.sessions.touch(connection.session.id, connection.session.timeout, this.time);',
+    replace: 'return this.parts.sessions.isOpen(connection.session.id);',
     rules: ['SESSION-25', 'SERVICE-14'],
   },
   {
@@ -157,7 +157,7 @@ export const sessionMutants: readonly Mutant[] = [
   {
     id: 'requests-after-close-session-served',
     file: 'src/server/requests/request-dispatch.ts',
-    find: 'connection.isLeaving ||= type === OpCode.closeSession;',
+    find: 'connection.input.leave()',
     replace: '',
     rules: ['SESSION-63'],
     unseen: 'they are refused then, and nobody is told: SESSION-63 allows that, and Apache does it',

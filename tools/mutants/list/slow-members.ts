@@ -45,7 +45,7 @@ export const slowMemberMutants: readonly Mutant[] = [
   {
     id: 'queued-uptodate-taken-for-silence',
     file: 'src/server/ensemble/slow-learners.ts',
-    find: 'lag.transitMs > 0',
+    find: 'lag.isInTransit',
     replace: 'false',
     rules: ['BROADCAST-86'],
     tests: ['dist/test/server/ensemble/slow-members.test.js'],
