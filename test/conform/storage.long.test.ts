@@ -33,7 +33,7 @@ async function run(command: string, cases: readonly Case[]): Promise<readonly st
 
 test('FILES-12, FILES-46: zoospec recovers from the files of any seed, and from its own many logs', async (t) => {
   t.timeout(120_000)
-  const cases = [...fileCases(seed), ...crashCases().filter(({ crashes }) => crashes!.settings !== undefined)]
+  const cases = [...fileCases(seed), ...crashCases().filter(({ crashes }) => crashes.settings !== undefined)]
   t.deepEqual(
     await run(`${serve} {config}`, cases),
     cases.map(() => 'kept'),
@@ -51,7 +51,7 @@ test('a server whose dataDir has other files is skipped with the reason', async 
 
 test('crashes between many logs are skipped if the server takes no snapshot', async (t) => {
   t.timeout(120_000)
-  const cases = crashCases().filter(({ crashes }) => crashes!.needsSnapshot === true)
+  const cases = crashCases().filter(({ crashes }) => crashes.needsSnapshot === true)
   const unrolled = `grep -v snapCount {config} >{dir}/own.cfg; ${serve} {dir}/own.cfg`
   t.deepEqual(await run(unrolled, cases), ['with snapCount=10, the server wrote no snapshot in time'])
 })

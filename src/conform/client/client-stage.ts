@@ -15,7 +15,6 @@ import type { EmbeddedServer } from '../../server/io/embedded-server.js'
 import { freePort } from '../../base/io/free-ports.js'
 import { measureStalls } from '../suite/measure-stalls.js'
 import { waitUntil } from '../suite/wait-until.js'
-import type { ProxiedMessage } from '../../compare/traffic/proxied-message.js'
 import { DeviationError } from '../suite/oracle/deviation.js'
 import { SkippedCase } from '../suite/scripted-cases.js'
 import type { Choice } from '../suite/result.js'
@@ -29,6 +28,7 @@ import { History } from './oracle/history.js'
 import { findFatal } from './oracle/validate-run.js'
 import { ServerValues, sessionTimeout } from './server-values.js'
 import { masked } from '../suite/oracle/failure-code.js'
+import type { ProxiedMessage } from '../../server/trace/client-input.js'
 
 /** Milliseconds between two validations of a case that waits. */
 const validateInterval = 1000

@@ -70,7 +70,8 @@ export function isBeyondEssential(each: Case): boolean {
     rulesOfExactFeatures(each).length > 0
   )
     return true
-  const { closes = false, replies = [] } = each.exchange?.('') ?? {}
+  if (each.kind !== 'bytes') return false
+  const { closes = false, replies = [] } = each.exchange('')
   return (closes && replies.length === 0) || replies.some(({ err }) => err === ErrorCode.MarshallingError)
 }
 
@@ -78,7 +79,7 @@ export function isBeyondEssential(each: Case): boolean {
 export function classOfCase(each: Case, suite?: Suite): ConformanceClass {
   if (suite === 'client') return 'Client'
   if (suite === 'peer' || suite === 'real') return 'Peer'
-  if (each.files !== undefined) return 'Files'
+  if (each.kind === 'files') return 'Files'
   const named = each.rules.map((id) => mainClause(id)?.class)
   if (named.includes('Hardening')) return 'Hardening'
   if (each.name.includes(' is reported before ')) return 'Exact' // TREE-14: which of two errors wins

@@ -21,7 +21,8 @@ export const rarerFeatures = (Object.keys(features) as Feature[]).filter(
 export type Stage = 'ordinary' | 'rarer' | 'unusual'
 
 export function stageOf(each: Case): Stage {
-  if ((each.exchange ?? each.destructive) !== undefined || each.steps.some(hasOddInput)) return 'unusual'
+  if (each.kind === 'bytes' || each.destructive !== undefined || each.steps.some(hasOddInput))
+    return 'unusual'
   // For an ACL of the scheme `ip`, the suite asks for its own address by `whoAmI`, which is a rarer operation.
   const needsAddress = each.steps.some(({ text }) => text.some((line) => /\bip:/.test(line)))
   const isOrdinary = !needsAddress && [...featuresOf(each)].every((feature) => ordinaryFeatures.has(feature))

@@ -63,8 +63,33 @@ export interface Step {
   readonly line: number
 }
 
-/** A conformance test: the clients' commands, and the rules that they test. */
-export interface Case {
+/** A conformance test. `public-case.ts` converts it from and to the `Case` of `zoospec/conform`. */
+export type Case = StepsCase | BytesCase | CrashCase | FilesCase
+
+/** Clients run its steps. */
+interface StepsCase extends CaseBase {
+  readonly kind: 'steps'
+}
+
+/** Sends bytes, with their paths below a znode. */
+export interface BytesCase extends CaseBase {
+  readonly kind: 'bytes'
+  readonly exchange: (root: string) => Exchange
+}
+
+/** Crashes servers while clients write. */
+export interface CrashCase extends CaseBase {
+  readonly kind: 'crashes'
+  readonly crashes: Crashes
+}
+
+/** Starts the server on snapshots and logs. */
+interface FilesCase extends CaseBase {
+  readonly kind: 'files'
+  readonly files: () => Files
+}
+
+export interface CaseBase {
   /** Unique, for example `TREE-34: a delete of another version is refused`. */
   readonly name: string
   readonly rules: readonly string[]
@@ -74,23 +99,18 @@ export interface Case {
   readonly destructive: string | undefined
   /** The file, from the project's root. */
   readonly file: string
+  /** Empty in a case of bytes, crashes or files. */
   readonly steps: readonly Step[]
   /** A generator wrote its steps. It may fail in each way that a baseline knows from any case. */
   readonly isGenerated?: boolean
-  /** Instead of steps: bytes, with their paths below a znode. */
-  readonly exchange?: (root: string) => Exchange
-  /** Instead of steps: crashes while clients write. */
-  readonly crashes?: Crashes
-  /** Instead of steps: the server starts on these snapshots and logs. */
-  readonly files?: () => Files
   /** @internal The values that the steps were generated from. */
   readonly combination?: Combination
 }
 
 /** How many servers of an ensemble a case is about; 1 for most. */
-export function serversOf({ steps, crashes }: Case): number {
-  if (crashes?.leavesOne === true) return minWithQuorum
-  const commands = steps.flatMap((each) => each.commands)
+export function serversOf(of: Case): number {
+  if (of.kind === 'crashes' && of.crashes.leavesOne === true) return minWithQuorum
+  const commands = of.steps.flatMap((each) => each.commands)
   if (commands.some((each) => 'role' in each || 'roles' in each)) return minWithQuorum
   const named = commands.map((each) =>
     each.type === 'connect' || each.type === 'server' ? (each.server ?? 1) : 1,
@@ -105,9 +125,8 @@ const minWithQuorum = 3
 
 /** How the case stops and starts servers; most cases don't. */
 export function serverActionsOf(each: Case): readonly ServerAction[] {
-  const { steps, crashes, files } = each
-  if (crashes !== undefined || files !== undefined || hasCommand(each, 'snapshotting'))
-    return ['kill', 'start']
+  const { kind, steps } = each
+  if (kind === 'crashes' || kind === 'files' || hasCommand(each, 'snapshotting')) return ['kill', 'start']
   return steps.flatMap(({ commands }) =>
     commands.flatMap((each) => (each.type === 'server' ? [each.action] : [])),
   )
@@ -124,8 +143,8 @@ export const hasRace = ({ steps }: Case): boolean =>
   )
 
 /** Whether the case needs its own znode. A test of raw bytes doesn't if it sends the same bytes for any root. */
-export function needsZnode({ exchange }: Case): boolean {
-  if (exchange === undefined) return true
-  const sentBelow = (root: string) => Buffer.concat(exchange(root).sent ?? [])
+export function needsZnode(each: Case): boolean {
+  if (each.kind !== 'bytes') return true
+  const sentBelow = (root: string) => Buffer.concat(each.exchange(root).sent ?? [])
   return !equalBytes(sentBelow('/a'), sentBelow('/b'))
 }

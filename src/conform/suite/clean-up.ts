@@ -1,4 +1,4 @@
-/** The teardown after a case in `cases-on-target.ts`: deletes the case's znodes, and checks that the servers still accept writes. */
+/** The teardown after a case in `case-round.ts`: deletes the case's znodes, and checks that the servers still accept writes. */
 import { type Case, serverActionsOf } from './case.js'
 import type { Deviation } from './oracle/deviation.js'
 import { codeOf } from './oracle/failure-code.js'

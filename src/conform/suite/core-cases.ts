@@ -8,11 +8,11 @@ const core: ReadonlySet<Feature> = new Set([
 ])
 
 export function isCore(each: Case): boolean {
-  const { steps, exchange, crashes, files, destructive } = each
-  if ((crashes ?? files) !== undefined || destructive !== undefined || serversOf(each) > 1) return false
+  const { kind, steps, destructive } = each
+  if (kind === 'crashes' || kind === 'files' || destructive !== undefined || serversOf(each) > 1) return false
   if (![...featuresOf(each)].every((feature) => core.has(feature))) return false
-  if (exchange !== undefined) {
-    const { sent, closes } = exchange('/')
+  if (kind === 'bytes') {
+    const { sent, closes } = each.exchange('/')
     return sent === undefined && closes === undefined // of the cases in raw bytes, only successful handshakes
   }
   // No session moves or expires, and all requests are readable.

@@ -42,14 +42,16 @@ export function causedOutage(each: Case, failure: Failure, outcome: Result, isLo
 }
 
 /** The operation in flight when the server failed. Reports treat failures at different operations as different bugs. */
-function lastAsked({ exchange }: Case, transcript: readonly string[]): string | undefined {
-  const sent = exchange?.('').sent ?? []
+function lastAsked(of: Case, transcript: readonly string[]): string | undefined {
+  if (of.kind !== 'bytes') {
+    const line = transcript.findLast((each) => each.startsWith('> '))
+    return /^> +(?:\w+: )?(\w+)/.exec(line ?? '')?.[1]
+  }
+  const sent = of.exchange('').sent ?? []
   // Raw frames are matched by xid: a reply's first 8 hex digits, and a request's bytes 4 to 8. The opcode follows it.
   const answered = new Set(transcript.flatMap((each) => (each.startsWith('< ') ? [each.slice(2, 10)] : [])))
   const frame = sent.find((each) => !answered.has(each.toString('hex', 4, 8))) ?? sent.at(-1)
-  const type = frame !== undefined && frame.length >= 12 ? requestNames.get(frame.readInt32BE(8)) : undefined
-  const line = transcript.findLast((each) => each.startsWith('> '))
-  return exchange === undefined ? /^> +(?:\w+: )?(\w+)/.exec(line ?? '')?.[1] : type
+  return frame !== undefined && frame.length >= 12 ? requestNames.get(frame.readInt32BE(8)) : undefined
 }
 
 /** The result of a case whose target didn't answer the suite's own requests. Other errors are thrown again. */

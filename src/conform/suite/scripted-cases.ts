@@ -74,7 +74,7 @@ export async function resultOf(
 
 /** A case as the reports know it. */
 export function headingOf({ name, rules, file }: ScriptedCase): Case {
-  return { name, rules, file, source: undefined, destructive: undefined, steps: [] }
+  return { kind: 'steps', name, rules, file, source: undefined, destructive: undefined, steps: [] }
 }
 
 /** A pool of `atOnce` workers, which start the items in order. Rejects as soon as `work` does, and then starts no other item. */

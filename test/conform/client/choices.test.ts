@@ -11,7 +11,7 @@ const next = { rule: 'CLIENT-80', text: 'the application opens the next session'
 
 const resultWith = (...choices: Result['choices'] & object): Result => ({
   ...skipped(
-    { name: 'x', rules: [], file: '', source: undefined, destructive: undefined, steps: [] },
+    { kind: 'steps', name: 'x', rules: [], file: '', source: undefined, destructive: undefined, steps: [] },
     'no reason',
   ),
   outcome: 'kept',

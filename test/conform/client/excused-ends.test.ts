@@ -2,11 +2,11 @@
 // runner: computes
 import test from 'ava'
 import { ErrorCode } from '../../../spec/vocabulary/index.js'
-import type { ProxiedMessage } from '../../../src/compare/traffic/proxied-message.js'
 import { getData, type AdapterOutput } from '../../../src/conform/client/calls.js'
 import { type Frame, History, type Recording } from '../../../src/conform/client/oracle/history.js'
 import { validateOwnErrors } from '../../../src/conform/client/oracle/validate-calls.js'
 import { validateExpiry, validateSessions } from '../../../src/conform/client/oracle/validate-connections.js'
+import type { ProxiedMessage } from '../../../src/server/trace/client-input.js'
 
 /** Records a client that accepts read-only servers. Each event takes a millisecond. */
 class Script {

@@ -44,7 +44,7 @@ test('every case passes, including destructive ones', async (t) => {
 
 test('one of each case’s rules decides a step of the spec', async (t) => {
   for (const { case: one, decided } of await results())
-    if (one.exchange === undefined)
+    if (one.kind !== 'bytes')
       t.true(
         one.rules.some((id) => decided.includes(id)),
         `${one.name}: its steps are decided by ${decided.join(', ')}`,
@@ -52,7 +52,7 @@ test('one of each case’s rules decides a step of the spec', async (t) => {
 })
 
 test('every other rule of a case decides a step of some case, or is listed with a reason', async (t) => {
-  const written = (await results()).filter(({ case: one }) => one.exchange === undefined)
+  const written = (await results()).filter(({ case: one }) => one.kind !== 'bytes')
   const shown = new Set(
     written.flatMap(({ case: one, decided }) => one.rules.filter((id) => decided.includes(id))),
   )

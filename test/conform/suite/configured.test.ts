@@ -70,7 +70,7 @@ test.serial('WIRE-16: the configured jute.maxbuffer is tested', async (t) => {
 
 test('WIRE-16: no reply is due on the connection that gets too long a frame', (t) => {
   const { exchange } = byteCases().find(({ name }) => name.includes('a length above the limit closes'))!
-  t.like(exchange!('').forLimit!(255), { sent: [Buffer.from([0, 0, 1, 0])], replies: undefined })
+  t.like(exchange('').forLimit!(255), { sent: [Buffer.from([0, 0, 1, 0])], replies: undefined })
 })
 
 test.serial('WIRE-18: the configured maxClientCnxns replaces the measured one', async (t) => {

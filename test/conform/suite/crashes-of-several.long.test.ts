@@ -22,7 +22,7 @@ async function isKept(t: ExecutionContext, each: Case): Promise<void> {
   const { results } = await runSuite(control.addresses, [each], { control, replyTimeout: 60_000 })
   const { outcome, deviation, why, transcript, decided } = results[0]!
   t.is(outcome, 'kept', `${transcript.join('\n')}\n${deviation?.why ?? why ?? ''}`)
-  if (each.crashes === undefined)
+  if (each.kind !== 'crashes')
     t.true(
       each.rules.some((id) => decided.includes(id)),
       `decided by ${decided.join(', ')}`,
@@ -30,7 +30,7 @@ async function isKept(t: ExecutionContext, each: Case): Promise<void> {
 }
 
 for (const [declare, each] of rotate(test, ofSeveral, 3)) declare(each.name, isKept, each)
-const crashing = crashCases().filter(({ crashes, name }) => crashes!.leavesOne || name.includes('multis'))
+const crashing = crashCases().filter(({ crashes, name }) => crashes.leavesOne || name.includes('multis'))
 for (const [declare, each] of rotate(test, crashing, 3)) declare(each.name, isKept, each)
 
 test('an ensemble whose first server commits alone is not conformant', async (t) => {

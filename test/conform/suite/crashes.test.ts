@@ -11,7 +11,7 @@ import { parseRequest } from '../../../src/compare/scenario/scenario-command.js'
 import { OwnMachine } from '../../support/own-machine.js'
 import { inGate } from '../../support/skips.js'
 
-const cases = crashCases().filter((each) => serversOf(each) === 1 && each.crashes!.settings === undefined)
+const cases = crashCases().filter((each) => serversOf(each) === 1 && each.crashes.settings === undefined)
 
 /** @param forceSync as in zoo.cfg: whether a write is on disk before it is answered */
 async function run(forceSync: boolean): Promise<readonly Result[]> {
@@ -74,7 +74,7 @@ test('the writes of a crash case do not depend on earlier ones, which a crash ma
   const client = await connect({ host: '127.0.0.1', port: server.port })
   await client.request(parseRequest('create /a'))
   for (const [at, { name, crashes }] of crashCases().entries())
-    for (const text of crashes!.writes('a', 7 + at))
+    for (const text of crashes.writes('a', 7 + at))
       t.is((await client.request(parseRequest(text))).err, 0, `${name}: ${text}`)
   await client.close()
 })

@@ -3,9 +3,9 @@ import { once } from 'node:events'
 import { createConnection, createServer, type Server, type Socket } from 'node:net'
 import { type SecureContext, TLSSocket } from 'node:tls'
 import { firstByte } from '../../../server/io/tls/first-byte.js'
-import type { ProxiedMessage } from '../../../compare/traffic/proxied-message.js'
 import { isForCall } from '../oracle/call-meaning.js'
 import { type Fate, type FrameInTransit, ProxyConnection, type ProxyLog } from './proxy-connection.js'
+import type { ProxiedMessage } from '../../../server/trace/client-input.js'
 
 const host = '127.0.0.1'
 

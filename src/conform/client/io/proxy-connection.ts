@@ -3,7 +3,7 @@ import type { Socket } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type Reply, type Request, Xid } from '../../../../spec/vocabulary/index.js'
 import { ConnectionReader } from '../../../compare/traffic/connection-reader.js'
-import { formatMessage, type ProxiedMessage, type Side } from '../../../compare/traffic/proxied-message.js'
+import { formatMessage } from '../../../compare/traffic/proxied-message.js'
 import {
   FrameSplitter,
   JuteWriter,
@@ -15,6 +15,7 @@ import {
 import type { Frame } from '../oracle/history.js'
 import { type ServerValues, sessionTimeout } from '../server-values.js'
 import { clipped } from '../transcript.js'
+import type { ProxiedMessage, Side } from '../../../server/trace/client-input.js'
 
 /**
  * `hold`: the frame waits for {@link ProxyConnection.release} or {@link ProxyConnection.drip}, with everything behind it. `cut`: the

@@ -11,11 +11,11 @@ import {
   type Reply,
   type Request,
 } from '../../../../spec/vocabulary/index.js'
-import type { ProxiedMessage } from '../../../compare/traffic/proxied-message.js'
 import { groupBy } from '../../../base/collections/group-by.js'
 import { type Answer, type Call, isUnsupported, type RequestCall, type AdapterOutput } from '../calls.js'
 import { canServe, keyOf, outcomeOf, requestFor } from './call-meaning.js'
 import type { Change } from './changes.js'
+import type { ProxiedMessage } from '../../../server/trace/client-input.js'
 
 /** All times are by `performance.now()`. */
 export interface Frame {

@@ -1,5 +1,5 @@
 /** Wraps the wire-format tests ("exchanges" of raw bytes) as conformance cases, for `read-cases.ts`. */
-import type { Case } from '../case.js'
+import type { BytesCase } from '../case.js'
 import { placed } from '../case-paths.js'
 import type { Exchange, Exchanges } from './exchange.js'
 import { frameExchanges } from './frame-exchanges.js'
@@ -17,9 +17,10 @@ export function exchangesBelow(root: string): readonly Exchange[] {
   return Object.values(files).flatMap((exchanges) => exchanges((path) => placed(path, root) || '/'))
 }
 
-export function byteCases(): readonly Case[] {
+export function byteCases(): readonly BytesCase[] {
   return Object.entries(files).flatMap(([name, exchanges]) =>
-    exchanges((path) => path).map(({ rule, title, source, isDestructive }, at): Case => ({
+    exchanges((path) => path).map(({ rule, title, source, isDestructive }, at): BytesCase => ({
+      kind: 'bytes',
       name: `${rule}: ${title}`,
       rules: rule.split(', '),
       source,

@@ -84,6 +84,7 @@ function buildCase(id: string, combination: Combination): Case {
   const file = 'src/conform/suite/combinations/program.ts'
   let steps: readonly Step[] | undefined
   return {
+    kind: 'steps',
     name: `combination ${id} (${values.filter((each) => !each.endsWith('=none')).join(', ')})`,
     rules: ['SERVICE-22', 'TREE-81', 'TREE-41'],
     source: undefined,

@@ -1,10 +1,10 @@
 /** The crash-recovery tests of `zoospec conform`: the clients' workloads, and when the server is killed. `run-crashes.ts` runs them. */
-import type { Case } from '../case.js'
+import type { CrashCase } from '../case.js'
 import { headingOf } from '../scripted-cases.js'
 import { purging, rolling } from '../storage/settings.js'
 import type { Crashes } from './crashes.js'
 
-interface CrashCase extends Crashes {
+interface Workload extends Crashes {
   readonly rules: string
   readonly title: string
 }
@@ -12,7 +12,7 @@ interface CrashCase extends Crashes {
 /** Numbers of replies before each crash: some early, while the first replies arrive, and some later, with more data to write to disk. */
 const after = [2, 25, 90]
 
-const cases: readonly CrashCase[] = [
+const cases: readonly Workload[] = [
   {
     rules: 'SERVICE-70, SERVICE-26, SERVICE-23',
     title: 'a crash during writes loses no answered write, and only the last of each client’s others',
@@ -71,10 +71,11 @@ const cases: readonly CrashCase[] = [
   },
 ]
 
-export function crashCases(): readonly Case[] {
+export function crashCases(): readonly CrashCase[] {
   const file = 'src/conform/suite/crashes/crash-cases.ts'
   return cases.map(({ rules, title, ...crashes }) => ({
     ...headingOf({ name: `${rules}: ${title}`, rules: rules.split(', '), file }),
+    kind: 'crashes',
     crashes,
   }))
 }

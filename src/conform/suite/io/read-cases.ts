@@ -10,12 +10,7 @@ import { generatedCases } from '../generated/generated-cases.js'
 import { fileCases } from '../storage/file-cases.js'
 import { decodeText } from '../../../base/text/decode-text.js'
 
-/**
- * Returns the suite's built-in cases. Filter them to run a part, as the example of {@link conform} does.
- * @param root the folder that contains `spec/`; zoospec's own by default
- * @throws CaseFileError if a case file is invalid
- * @throws Error with the code `ENOENT` if `root` has no folder `spec`
- */
+/** @param root the folder that contains `spec/` */
 export function readCases(root = findRoot()): readonly Case[] {
   const written = readdirSync(join(root, 'spec')).flatMap((subsystem) => {
     const folder = join(root, 'spec', subsystem, 'cases')

@@ -95,7 +95,7 @@ function findExactClause({ case: of }: Result, { rule, line = 0 }: Deviation): C
   // In a step with several requests, the failed one is unknown, so the step is ignored.
   const failed = { ...of, steps: step?.commands.length === 1 ? [step] : [] }
   if (failed.steps.some(hasEmptyAcl)) return findClause('ACL-40a')
-  const isOfBytes = of.exchange !== undefined && mainClause(of.rules[0]!)?.class === 'Exact'
+  const isOfBytes = of.kind === 'bytes' && mainClause(of.rules[0]!)?.class === 'Exact'
   if (!isOfBytes && !isBeyondEssential(failed)) return undefined
   return [...of.rules, ...rulesOfExactFeatures(failed), rule]
     .flatMap(clausesOf)

@@ -93,7 +93,7 @@ function scoreClass(
 /** With `--all`, the ensemble skips the cases of files, which the single server gets. */
 const isForSingleServer = ({ suite, case: of }: Result, all: readonly Result[]): boolean =>
   suite === 'ensemble' &&
-  of.files !== undefined &&
+  of.kind === 'files' &&
   all.some((each) => each.suite === 'server' && each.case.name === of.name)
 
 /**
@@ -106,6 +106,6 @@ function selectRequired(unjudged: readonly Result[], report: Report): readonly R
   const isOptional = (each: Result) =>
     isGenerated(each.case.name)
       ? lackedFeatures(each).length === 0
-      : each.why === otherFiles && each.case.files === undefined
+      : each.why === otherFiles && each.case.kind !== 'files'
   return unjudged.filter((each) => !skipped.has(each) || !isOptional(each))
 }

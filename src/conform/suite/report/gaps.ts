@@ -32,7 +32,7 @@ function explain({ case: of, why, suite }: Result, args: readonly string[]): Gap
   if (why === interrupted) return ofInterruption
   const [, what = why, remedy] = /^(.*?) \(((?:use|name) .*)\)$/.exec(why) ?? []
   const actions = serverActionsOf(of)
-  if (suite === 'ensemble' && (actions.includes('pause') || of.files !== undefined))
+  if (suite === 'ensemble' && (actions.includes('pause') || of.kind === 'files'))
     return { what: 'a single server', remedy: useAll }
   if (remedy === undefined) return { what: `a part, since ${why}` }
   if (remedy.includes('--configured') && !needsReaping(of)) return { what: 'a setting', remedy }

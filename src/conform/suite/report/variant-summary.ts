@@ -16,7 +16,7 @@ export interface VariantSummary {
 }
 
 const hasFixedAnswers = (each: Case): boolean =>
-  (each.exchange ?? each.files) !== undefined || hasCommand(each, 'racing', 'refilling', 'readingSlowly')
+  each.kind === 'bytes' || each.kind === 'files' || hasCommand(each, 'racing', 'refilling', 'readingSlowly')
 
 export function summarizeVariant(
   { id, title, requests = {} }: Variant,

@@ -68,6 +68,7 @@ export function fileCases(seed = usualSeed): readonly Case[] {
   const file = 'src/conform/suite/storage/file-cases.ts'
   return Object.entries(filesByCase).map(([name, files]) => ({
     ...headingOf({ name, rules: rulesOf(name), file }),
+    kind: 'files',
     files: () => files(seed),
   }))
 }

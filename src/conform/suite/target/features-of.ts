@@ -28,18 +28,24 @@ export async function findNeededFeatures(cases: readonly Case[]): Promise<Readon
   return needed
 }
 
-/** A case has raw bytes (`exchange`), data files to start from (`files`), writes under `crashes`, or scripted `steps`. */
-export function featuresOf({ steps, exchange, crashes, files }: Case): ReadonlySet<Feature> {
-  if (exchange !== undefined) return new Set(featuresOfBytes(exchange('')))
-  if (files !== undefined) return new Set(featuresOfFiles)
-  const found = new Set<Feature>()
-  if (crashes !== undefined) {
-    for (const text of crashes.writes('a', 1))
-      for (const feature of featuresOfRequest(parseRequest(text))) found.add(feature)
-    // The suite reads all znodes after a crash.
-    for (const feature of ['getData', 'getChildren', 'closeSession', 'resumption'] as const)
-      found.add(feature)
+export function featuresOf(each: Case): ReadonlySet<Feature> {
+  switch (each.kind) {
+    case 'steps':
+      return featuresOfSteps(each.steps)
+    case 'bytes':
+      return new Set(featuresOfBytes(each.exchange('')))
+    case 'files':
+      return new Set(featuresOfFiles)
+    case 'crashes': {
+      const ofWrites = each.crashes.writes('a', 1).flatMap((text) => featuresOfRequest(parseRequest(text)))
+      // The suite reads all znodes after a crash.
+      return new Set([...ofWrites, 'getData', 'getChildren', 'closeSession', 'resumption'])
+    }
   }
+}
+
+function featuresOfSteps(steps: Case['steps']): ReadonlySet<Feature> {
+  const found = new Set<Feature>()
   if (steps.some(({ text }) => text.some((line) => line.includes(`${quotas}/`)))) found.add('quotas')
   for (const { commands } of steps)
     for (const command of commands) for (const feature of featuresOfCommand(command)) found.add(feature)

@@ -43,10 +43,12 @@ export function findSkipReason(each: Case, target: Target, options: VisitOptions
   if (control === undefined)
     return 'the server has to be stopped (use --launch, or --exec-kill and --exec-start)'
   const needsConfig =
-    (each.files ?? each.crashes?.settings) !== undefined || hasCommand(each, 'snapshotting', 'beginningLog')
+    each.kind === 'files' ||
+    (each.kind === 'crashes' && each.crashes.settings !== undefined) ||
+    hasCommand(each, 'snapshotting', 'beginningLog')
   if (needsConfig && control.configure === undefined)
     return 'the suite has to configure the server (use --launch with {config})'
-  if (each.files !== undefined && (addresses.length > 1 || control.dataFolderOf === undefined))
+  if (each.kind === 'files' && (addresses.length > 1 || control.dataFolderOf === undefined))
     return 'only a single server can be given files (use --launch without --servers)'
   if (hasCommand(each, 'snapshotting', 'beginningLog') && control.dataFolderOf === undefined)
     return "the suite has to see the server's files (use --launch with {config})"

@@ -1,0 +1,263 @@
+/** One run of a case in a fresh znode, beside the spec's model. `cases-on-target.ts` decides when to run and to repeat it. */
+import type { Request } from '../../../spec/vocabulary/index.js'
+import { service } from '../../../spec/service/standard-service.js'
+import { Coverage } from '../../compare/traces/rule-coverage.js'
+import { askWithin, defaultReplyTimeout } from './ask-within.js'
+import { runBytes } from './bytes/run-exchange.js'
+import { CaseClients } from './case-clients.js'
+import { type Case, needsZnode } from './case.js'
+import { quotas, unplaced, withoutRoot } from './case-paths.js'
+import { cleanUp } from './clean-up.js'
+import { CrashRun } from './crashes/run-crashes.js'
+import type { Barrier } from './combinations/barrier.js'
+import { causeSnapshots } from './storage/prepare-restart.js'
+import type { Deviation } from './oracle/deviation.js'
+import { featuresOf } from './target/features-of.js'
+import type { SuiteRoot } from './suite-root.js'
+import type { Outages } from './target/outages.js'
+import { CaseRun, type Outcome, type CaseRunOptions } from './run-case.js'
+import { joinFindings, type Result, skipped } from './result.js'
+import { historyRoot } from './storage/history.js'
+import { isOfLaterCheck } from './oracle/order-of-checks.js'
+import { configuredFor } from './target/case-settings.js'
+import { runFiles } from './storage/run-files.js'
+import { type Address, openTo, type Target } from './target/target.js'
+import type { SessionIds } from './oracle/session-ids.js'
+import { type InitialState, ParallelSpec } from './oracle/parallel-spec.js'
+import type { TargetServers } from './target/target-servers.js'
+import { allowsHarm, type VisitOptions } from './visit-options.js'
+import { WriteGuard } from './write-guard.js'
+import { Details } from './oracle/details.js'
+import { defaultMaxBuffer } from '../../core/wire/index.js'
+import type { VariantSpec } from './oracle/variant-spec.js'
+
+/** The suite's own connections and znodes on a target. */
+export interface SuiteParts {
+  readonly suiteRoot: SuiteRoot
+  readonly servers: TargetServers
+  readonly outages: Outages
+  /** The request that only tests whether the server answers. */
+  readonly probe: Request
+  readonly sessionIds: SessionIds
+}
+
+/** Where a run stands among those of its case. */
+export interface Round {
+  /** Which of the target's servers is the case's first, from 0. */
+  readonly first: number
+  /** Whether this is the case's last rotation of the servers. */
+  readonly isLast: boolean
+  /** Set if the case shares its restarts. It is then repeated with its batch, and its znodes stay until the run ends. */
+  readonly batch?: Barrier
+}
+
+interface RoundSetup extends Round {
+  readonly target: Target
+  readonly parts: SuiteParts
+  readonly options: VisitOptions
+}
+
+export interface RoundResult {
+  readonly result: Result
+  /** The suite or the target was too slow for the failure to count. */
+  readonly isDoubtful?: boolean
+}
+
+export const isDoubtful = ({ isUnclear, isLate }: Outcome): boolean => isUnclear === true || isLate === true
+
+export class CaseRound {
+  private readonly coverage = new Coverage()
+  private readonly variant: ReturnType<VariantSpec['forCase']> | undefined
+  private readonly details: Details
+  private readonly spec: ParallelSpec
+  private readonly guard: WriteGuard | undefined
+  private readonly runOptions: CaseRunOptions
+  private readonly clients: CaseClients
+
+  /** Creates the case's znode, if it needs one. */
+  static async prepare(each: Case, setup: RoundSetup): Promise<CaseRound> {
+    const { suiteRoot } = setup.parts
+    const target = { ...setup.target, settings: settingsFor(each, setup.target) }
+    const { root, initial } = needsZnode(each)
+      ? await suiteRoot.createCaseRoot(target, needsQuotas(each))
+      : suiteRoot.withoutZnode(target)
+    return new CaseRound(each, setup, root, initial)
+  }
+
+  private constructor(
+    private readonly of: Case,
+    private readonly setup: RoundSetup,
+    private readonly root: string,
+    initial: InitialState,
+  ) {
+    const { target, parts, options } = setup
+    const isEnsemble = target.addresses.length > 1
+    this.variant = options.variantSpec?.forCase()
+    this.details = new Details(of.destructive !== undefined)
+    this.spec = new ParallelSpec(
+      this.variant ?? service,
+      { ...initial, isEnsemble },
+      this.coverage,
+      this.details,
+    )
+    this.guard = allowsHarm(options) ? undefined : new WriteGuard(parts.suiteRoot.root)
+    this.runOptions = this.createRunOptions()
+    this.clients = new CaseClients(this.spec, this.runOptions)
+  }
+
+  /** Why a request was not sent, if it could have changed a foreign znode. */
+  get refusal(): string | undefined {
+    return this.guard?.refusal
+  }
+
+  async run(): Promise<Outcome> {
+    const outcome = await this.runScript().finally(() => this.clients.end())
+    this.setup.options.coverage?.add(this.coverage)
+    return outcome
+  }
+
+  abort(): void {
+    this.clients.drop()
+  }
+
+  async cleanUp({ deviation }: Outcome): ReturnType<typeof cleanUp> {
+    const { of, root } = this
+    const { parts, options, batch, isLast } = this.setup
+    if (batch !== undefined) return { isClean: true }
+    const paths: string[] = !needsZnode(of) ? [] : needsQuotas(of) ? [root, quotas + root] : [root]
+    if (of.kind === 'files') paths.push(historyRoot)
+    return cleanUp({ ...parts, control: options.control }, of, paths, {
+      isBroken: deviation !== undefined,
+      isLast,
+    })
+  }
+
+  /** @param ended the failure that the clean-up has found */
+  judge(outcome: Outcome, ended: Deviation | undefined, seconds: number): RoundResult {
+    const { of, root, clients, spec, details, variant } = this
+    if (outcome.skipped !== undefined) return { result: skipped(of, outcome.skipped) }
+    const { deviation, isLate, transcript } = outcome
+    const own = (text: string) => unplaced(text, root)
+    const common = {
+      case: of,
+      transcript: transcript.map(own),
+      decided: [...this.coverage.rules.keys()],
+      seconds,
+      ...(clients.unchecked.length > 0 && { unchecked: clients.unchecked }),
+      ...(variant?.hasDiffered() === true && { differsFromSpec: true as const }),
+    }
+    // Surplus bytes come last, so that they hide no other mistake.
+    const found = deviation ?? ended ?? clients.wrongBytes
+    const all = [...details.found, ...(found ? [{ deviation: found, lines: transcript.length }] : [])]
+    if (all.length === 0) return { result: { ...common, outcome: 'kept', countsZxids: spec.hasFailedWrite } }
+    if (isLate === true) {
+      const why = 'the server starts too slowly: sessions expire before their clients can return'
+      return { result: { ...common, outcome: 'skipped', why }, isDoubtful: isDoubtful(outcome) }
+    }
+    const failures = all.map((one): Result => ({
+      ...common,
+      outcome: 'broken',
+      deviation: {
+        ...withoutRoot(one.deviation, root),
+        ...(isOfLaterCheck(one.deviation, spec.refused, clients.all) && { isOfLaterCheck: true }),
+      },
+      transcript: common.transcript.slice(0, one.lines),
+      ...(found === undefined && { countsZxids: spec.hasFailedWrite }),
+    }))
+    return { result: joinFindings(failures), isDoubtful: isDoubtful(outcome) }
+  }
+
+  private runScript(): Promise<Outcome> {
+    const { of, root, clients, spec, runOptions, admits } = this
+    const { control, configured } = this.setup.options
+    const { replyTimeout } = runOptions
+    switch (of.kind) {
+      case 'steps':
+        return this.runWithClients(new CaseRun(of, clients, spec, runOptions))
+      case 'crashes':
+        return this.runWithClients(new CrashRun(of.crashes, clients, spec, runOptions))
+      case 'bytes': {
+        const maxBuffer = configured?.maxBuffer
+        return runBytes(of, this.addressOf(1), of.exchange(root), { replyTimeout, maxBuffer, admits })
+      }
+      case 'files': {
+        const folder = control!.dataFolderOf!(1)
+        return runFiles(of, of.files(), { servers: this.setup.parts.servers, folder, root, replyTimeout })
+      }
+    }
+  }
+
+  private runWithClients(script: CaseRun | CrashRun): Promise<Outcome> {
+    return this.clients.keepAliveDuring(() => script.run())
+  }
+
+  private createRunOptions(): CaseRunOptions {
+    const { root, spec } = this
+    const { target, parts, options, batch } = this.setup
+    const { suiteRoot, servers, probe, sessionIds } = parts
+    const { replyTimeout = defaultReplyTimeout } = options
+    const { addresses } = target
+    return {
+      open: (server) => openTo(this.addressOf(server), this.admits),
+      serverWith: async (role) => {
+        const found = await servers.findByRole(role)
+        return servers.all.find((server) => this.numberOf(server) === found)
+      },
+      share: (work) => batch?.share(work) ?? work(),
+      causeSnapshots: async () => {
+        await servers.areCommitting()
+        const { zxid } = await askWithin(servers.clientOn(1)!, probe, replyTimeout)
+        await causeSnapshots(this.runOptions.folders(), zxid, this.runOptions.catchUp)
+      },
+      isEnsemble: addresses.length > 1,
+      canResume: !target.missing.has('resumption') && !target.faulty.has('resumption'),
+      closesSilently: target.closesSilently === true,
+      maxBuffer: options.configured?.maxBuffer ?? defaultMaxBuffer,
+      servers: addresses.length,
+      control: (action, which) => servers.apply(action, which?.map(this.numberOf) ?? servers.all),
+      configure: (lines) => servers.configure(lines),
+      folders: () =>
+        servers.all.flatMap((server) => options.control?.dataFolderOf?.(this.numberOf(server)) ?? []),
+      areServing: () => servers.areServing,
+      isServing: (server) => servers.isServing(this.numberOf(server)),
+      catchUp: () => servers.areCommitting(),
+      statOf: (path) => suiteRoot.statOf(path),
+      survey: (path, server) =>
+        suiteRoot.readSubtree(
+          path,
+          spec.zxid,
+          server === undefined ? undefined : servers.clientOn(this.numberOf(server)),
+        ),
+      root,
+      replyTimeout,
+      probe,
+      sessionIds,
+      checkInterval: configuredFor(this.of, options).checkInterval ?? 0,
+      // By default, the minimum session timeout is two ticks (SESSION-21).
+      tickTime: target.settings.minSessionTimeout / 2,
+    }
+  }
+
+  private readonly admits = (bytes: Uint8Array): boolean =>
+    !this.setup.parts.suiteRoot.isClosed && this.guard?.admits(bytes) !== false
+
+  /** Maps the case's server numbers to the target's, rotated by `first`. Both count from 1. */
+  private readonly numberOf = (server: number): number =>
+    1 + ((this.setup.first + server - 1) % this.setup.target.addresses.length)
+
+  private addressOf(server: number): Address {
+    return this.setup.target.addresses[this.numberOf(server) - 1]!
+  }
+}
+
+const needsQuotas = (each: Case): boolean => featuresOf(each).has('quotas')
+
+function settingsFor(each: Case, target: Target): Target['settings'] {
+  // If the server notifies clients of unreadable znodes, only the cases of that rule fail. The others expect it.
+  const tellsUnreadable = target.settings.tellsUnreadable === true && !each.rules.includes('WATCHER-39')
+  const local = each.combination?.route.isLocal === true && {
+    localSessions: true,
+    localSessionsUpgrading: true,
+  }
+  return { ...target.settings, tellsUnreadable, ...local }
+}
