@@ -13,7 +13,8 @@ import {
 } from '../../spec/vocabulary/index.js'
 import type { SaslStep } from '../base/sasl/exchange.js'
 import { passwordOf } from '../core/session/password.js'
-import type { TraceEvent, Tracer } from './trace/trace-event.js'
+import type { ServiceInput } from './trace/client-input.js'
+import type { Tracer } from './trace/trace-event.js'
 import type { Connection } from './connection/connection.js'
 import { newConfiguration, type Transaction, type Txn } from '../core/tree/txn.js'
 import type { TouchedSession } from '../core/wire/peer/quorum-message.js'
@@ -41,7 +42,7 @@ export class ServiceTrace {
       connection: connection.id,
       address: connection.ip,
       ...(certified.length === 0 ? {} : { certified }),
-      request: connection.request,
+      request: connection.request!,
     })
   }
 
@@ -77,23 +78,16 @@ export class ServiceTrace {
    * that last case the trace has no request for the transaction, so the event carries the transaction itself.
    */
   commit({ header, txn }: Transaction, origin: Origin): void {
-    const { zxid, time, clientId, cxid } = header
+    const { zxid, time, clientId } = header
     const { cause } = origin
-    const connection = connectionOf(origin)
     const configuration = newConfiguration({ header, txn })
     const isMoved = cause === 'request' && isOfMovedSession(txn)
-    this.trace(cause === 'request' ? connection : undefined, {
+    this.trace(cause === 'request' ? origin.pending.connection : undefined, {
       type: 'commit',
       zxid,
       time,
       session: clientId,
-      cause,
-      err: txn.op === 'error' ? txn.err : 0,
-      ...(connection === undefined ? {} : { connection: connection.id }),
-      ...(cause === 'request' ? { xid: cxid } : {}),
-      ...(cause === 'createSession' ? { passwd: passwordOf(clientId) } : {}),
-      ...(cause === 'reap' ? { path: origin.path } : {}),
-      ...(cause === 'elsewhere' ? { txn } : {}),
+      ...describeCause({ header, txn }, origin),
       ...(isMoved ? { isMoved } : {}),
       ...(configuration === undefined ? {} : { configuration }),
     })
@@ -141,7 +135,7 @@ export class ServiceTrace {
     if (connection.hasHandshake) this.trace(connection, { type: 'disconnect', connection: connection.id })
   }
 
-  private trace(connection: Connection | undefined, input: TraceEvent['input']): void {
+  private trace(connection: Connection | undefined, input: ServiceInput): void {
     const instance = connection === undefined ? 'server' : String(connection.id)
     this.tracer({ time: this.now(), subsystem: 'service', instance, input })
   }
@@ -153,8 +147,19 @@ function isOfMovedSession(txn: Txn): boolean {
   return txn.op === 'error' && txn.err === ErrorCode.SessionMoved
 }
 
-/** The connection that sent the request of a transaction. */
-function connectionOf(origin: Origin): Connection | undefined {
-  if (origin.cause === 'request') return origin.pending.connection
-  return origin.cause === 'createSession' ? origin.connection : undefined
+function describeCause({ header, txn }: Transaction, origin: Origin) {
+  const { cause } = origin
+  const err = txn.op === 'error' ? txn.err : 0
+  switch (cause) {
+    case 'request':
+      return { cause, err, connection: origin.pending.connection.id, xid: header.cxid }
+    case 'createSession':
+      return { cause, err, connection: origin.connection.id, passwd: passwordOf(header.clientId) }
+    case 'expire':
+      return { cause, err }
+    case 'reap':
+      return { cause, err, path: origin.path }
+    case 'elsewhere':
+      return { cause, err, txn }
+  }
 }

@@ -8,6 +8,7 @@ import { acceptsTls, behaviourOf, type ServerConfig, sessionTimeouts } from './c
 import { passwordOf } from '../core/session/password.js'
 import type { Tracer } from './trace/trace-event.js'
 import type { DataTree } from '../core/tree/data-tree.js'
+import type { RecoveredZnode } from './trace/client-input.js'
 
 /** A member's part in its ensemble while it serves. */
 interface ServingAs {
@@ -89,7 +90,7 @@ export function stopTrace(tracer: Tracer | undefined, time: number): void {
 }
 
 /** Every znode by its path, as the spec has it. */
-export function nodesOf(tree: DataTree): [string, Record<string, unknown>][] {
+export function nodesOf(tree: DataTree): [string, RecoveredZnode][] {
   return [...tree.entries()].map(([path, node]) => {
     const { data, acl, czxid, mzxid, pzxid, ctime, mtime, version, creations, aversion, ephemeralOwner } =
       node

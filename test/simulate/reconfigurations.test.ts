@@ -8,6 +8,7 @@ import { LearnerService } from '../../src/server/ensemble/learner-service.js'
 import type { TraceEvent } from '../../src/server/trace/trace-event.js'
 import type { Schedule } from '../../src/simulate/ensemble/fault.js'
 import { runSchedule } from '../../src/simulate/ensemble/run-schedule.js'
+import { readEvent } from '../../src/compare/traces/read-event.js'
 
 /** Server 1 alone votes after the change, and its disk is slow. */
 const schedule: Schedule = {
@@ -59,7 +60,7 @@ test.serial('BROADCAST-103: a removed server that lists itself as an observer ke
   const steps: TraceEvent[] = []
   const { violation } = await runSchedule({ ...schedule, faults }, { tracer: (event) => steps.push(event) })
   t.is(violation, undefined)
-  t.true(steps.findLast(({ input }) => input.type === 'BEGIN')!.input.isObserver)
+  t.like(steps.findLast(({ input }) => input.type === 'BEGIN')!.input, { isObserver: true })
 })
 
 test.serial(
@@ -79,6 +80,6 @@ test.serial(
     for (const event of steps.slice(0, leaving)) t.is(validator.accept(event), undefined)
     t.is(coverage.unchecked.get('why a leader handed over'), 1)
     const staying = { ...steps[leaving]!, input: { type: 'HALF_TICK' }, after: 'broadcast', vars: {} }
-    t.is(validator.accept(staying)?.rule, 'RECONFIGURATION-31')
+    t.is(validator.accept(readEvent(staying))?.rule, 'RECONFIGURATION-31')
   },
 )

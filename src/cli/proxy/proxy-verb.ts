@@ -2,7 +2,7 @@
 import { indentedText } from '../../base/io/read-rules.js'
 import { amount, numbered } from '../../base/text/format-numbers.js'
 import { ConnectionReader } from '../../compare/traffic/connection-reader.js'
-import { formatMessage, type ProxiedMessage } from '../../compare/traffic/proxied-message.js'
+import { formatMessage } from '../../compare/traffic/proxied-message.js'
 import { TrafficChecker } from '../../compare/traffic/traffic-checker.js'
 import { withoutSecrets } from '../../compare/traffic/without-secrets.js'
 import { startTcpProxy, type ProxyObserver } from '../../conform/io/tcp-proxy.js'
@@ -12,6 +12,7 @@ import * as flag from '../arguments/flag.js'
 import { defineSyntax, parseArguments } from '../arguments/syntax.js'
 import { untilInterrupted, whenAborted } from '../terminal/interrupt.js'
 import { type Output, terminal } from '../terminal/output.js'
+import type { ProxiedMessage } from '../../server/trace/client-input.js'
 
 export const syntax = defineSyntax({
   usage: 'proxy --target HOST:PORT [--listen PORT] [--print] [--trace FILE]',

@@ -1,7 +1,6 @@
 /** Trace validation of leader election: replays a server's events on the spec's machine, and compares state, vote, round and messages. */
 import { isSameValue } from '../../core/machine/same-value.js'
 import { electionMachine } from '../../../spec/election/election-machine.js'
-import type { ResendIntervals } from '../../../spec/election/election-timers.js'
 import { isLooking } from '../../../spec/election/process-state.js'
 import { type ElectionState, stopped } from '../../../spec/election/step-election.js'
 import type { ElectionEvent, On, Send, Server } from '../../../spec/election/election-types.js'
@@ -10,7 +9,7 @@ import { hierarchical, majority } from '../../../spec/quorum/quorum.js'
 import type { TraceEvent } from '../../server/trace/trace-event.js'
 import { compiledElection } from './compiled-election.js'
 import { ElectionDeadlines } from './deadlines/election-deadlines.js'
-import type { EnsembleInput } from './ensemble-input.js'
+import type { EnsembleInput } from '../../server/trace/member-input.js'
 import { formatValue } from './format-event.js'
 import type { Rejection } from './rejection.js'
 import type { Coverage } from './rule-coverage.js'
@@ -44,11 +43,11 @@ export class ElectionValidator {
     return reject(event, rule, `${type} was due ${Math.round(event.time - at)} ms ago`, [`${type} in time`])
   }
 
-  accept(event: TraceEvent): Rejection | undefined {
+  accept(event: TraceEvent<'election'>): Rejection | undefined {
     const { input } = event
     if (input.type === 'ENSEMBLE') {
       this.spec = stopped(serverIn(input))
-      this.deadlines = new ElectionDeadlines(input.intervals as ResendIntervals | undefined, this.coverage)
+      this.deadlines = new ElectionDeadlines(input.intervals, this.coverage)
       this.restart = undefined
       return undefined
     }
@@ -98,8 +97,7 @@ export class ElectionValidator {
   }
 }
 
-function serverIn(input: TraceEvent['input']): Server {
-  const { member, next, ...active } = input as unknown as EnsembleInput
+function serverIn({ member, next, ...active }: EnsembleInput): Server {
   const lists = next === undefined ? [active] : [active, next]
   const quorums = lists.map(({ voters, groups }) =>
     groups.length === 0 ? majority(voters) : hierarchical(groups),

@@ -1,28 +1,7 @@
-/** For trace validation: the events that record a server's configuration and the start of its role, and the spec's state built from them. */
+/** For trace validation: builds the spec's state from the events that record a server's configuration and the start of its role. */
 import type { Ensemble, Members, Txn } from '../../../spec/broadcast/broadcast-types.js'
 import { noEffects } from '../../../spec/broadcast/effects.js'
-import type { Member, Sid } from '../../../spec/quorum/quorum.js'
-
-export interface EnsembleInput extends MemberList {
-  readonly member: Sid
-  /** The members of a pending configuration. */
-  readonly next?: MemberList
-}
-
-export interface MemberList {
-  readonly voters: readonly Sid[]
-  readonly observers: readonly Sid[]
-  /** Empty if a simple majority decides. */
-  readonly groups: readonly (readonly Member[])[]
-}
-
-/** The fields that the BEGIN events of leaders and learners share. */
-export interface RoleBegins {
-  readonly member: Sid
-  readonly zxid: bigint
-  readonly acceptedEpoch: number
-  readonly currentEpoch: number
-}
+import type { EnsembleInput, MemberList, RoleBegins } from '../../server/trace/member-input.js'
 
 /** The spec's server at a BEGIN event. A trace has the last zxid of its history, not the transactions. */
 export function peerAtFirst(begins: RoleBegins, ensemble: Ensemble, committedLog: readonly Txn[] = []) {

@@ -8,26 +8,20 @@ import { gainsVote } from '../../../spec/broadcast/members.js'
 import { makeZxid, type Sid, follows, type Zxid, formatZxid } from '../../../spec/broadcast/zxid.js'
 import type { TraceEvent } from '../../server/trace/trace-event.js'
 import { LeaderDuties } from './deadlines/leader-duties.js'
-import { type EnsembleInput, hasVersions, type MemberList } from './ensemble-input.js'
+import { hasVersions } from './ensemble-input.js'
 import { formatValue } from './format-event.js'
-import {
-  reconfigOf,
-  beginLeader,
-  type LeaderBegins,
-  type LeaderTurn,
-  type SpecLeader,
-} from './spec-leader.js'
+import { reconfigOf, beginLeader, type LeaderTurn, type SpecLeader } from './spec-leader.js'
 import { RejectionError, type Rejection } from './rejection.js'
 import type { Coverage } from './rule-coverage.js'
+import type {
+  EnsembleInput,
+  LeaderBegins,
+  LeaderInput,
+  LearnerInfo,
+} from '../../server/trace/member-input.js'
 
 /** The default rule of a violation. */
 const defaultRule = 'BROADCAST-67'
-
-type Input = TraceEvent['input'] & {
-  readonly learner?: number
-  readonly zxid?: bigint
-  readonly members?: MemberList
-}
 
 /** Unanswered SYNC and REVALIDATE requests, which must each get one reply (BROADCAST-59). */
 type Question = 'SYNC' | 'REVALIDATE'
@@ -47,21 +41,21 @@ export class LeaderValidator {
   /** Whether the trace has the versions of configurations, without which RECONFIGURATION-46 and 47 aren't checked. */
   private readonly isVersioned: boolean
 
-  /** @param begins the input of the BEGIN event @param ensemble the members in the trace's last election */
+  /** @param ensemble the members in the trace's last election */
   constructor(
-    begins: TraceEvent['input'],
+    begins: LeaderBegins,
     ensemble: EnsembleInput,
     private readonly coverage?: Coverage,
   ) {
-    this.spec = beginLeader(begins as unknown as LeaderBegins, ensemble)
+    this.spec = beginLeader(begins, ensemble)
     this.isVersioned = hasVersions(begins)
     this.duties = new LeaderDuties(this.spec.state, begins.tracesWaits === true, coverage)
   }
 
-  accept(event: TraceEvent): Rejection | undefined {
+  accept(event: TraceEvent<'leader'>): Rejection | undefined {
     this.rule = defaultRule
     try {
-      this.turn(event, event.input as Input)
+      this.turn(event)
       this.duties.turn(event, this.spec.state)
       return undefined
     } catch (error) {
@@ -71,7 +65,7 @@ export class LeaderValidator {
   }
 
   /** Feeds the turn's input to the spec, collects the packets that are `due`, and compares state, closes and sent packets. */
-  private turn({ before, after, vars }: TraceEvent, input: Input): void {
+  private turn({ input, before, after, vars }: TraceEvent<'leader'>): void {
     const { spec } = this
     const {
       sent = [],
@@ -88,10 +82,10 @@ export class LeaderValidator {
         'it stops committing after a reconfig, but keeps leading',
         ['left'],
       )
-    const { learner } = input
+    const learner = 'learner' in input ? input.learner : undefined
     const isFirst = input.type === 'FOLLOWERINFO' || input.type === 'OBSERVERINFO'
     for (const connection of closed) if (connection !== learner || isFirst) this.lose(connection)
-    if (isFirst) this.addLearner(input as unknown as LearnerInfo)
+    if (isFirst) this.addLearner(input)
     const isClosed = learner !== undefined && closed.includes(learner)
     const due: LeaderPackets = new Map()
     for (const [connection, sid] of this.sids)
@@ -118,15 +112,14 @@ export class LeaderValidator {
     if (after !== spec.value) this.reject(`${input.type} leads to state ${String(after)}`, [spec.value])
     this.compare(input, sent, due)
     // A learner's requests may be answered in the turn that closes its connection.
-    for (const connection of input.type === 'CLOSED' ? [learner!] : closed) this.unanswered.delete(connection)
+    for (const connection of input.type === 'CLOSED' ? [input.learner] : closed)
+      this.unanswered.delete(connection)
     this.shorten()
   }
 
   /** The spec's events for a turn of the server: usually one; none if time passes or the server forwards a request. */
-  private mapInput(input: Input, hasLeft: boolean): readonly LeaderEvent[] {
+  private mapInput(input: LeaderInput, hasLeft: boolean): readonly LeaderEvent[] {
     const { spec } = this
-    const { learner = -1, zxid } = input
-    const from = this.sids.get(learner)
     switch (input.type) {
       case 'LEAD':
         return [{ type: 'LEAD' }]
@@ -138,16 +131,22 @@ export class LeaderValidator {
         if (input.members !== undefined) return [reconfigOf(spec.context, input.members)]
         return [{ type: 'CLIENT', request: spec.context.lastProposed + 1 }]
       case 'LOGGED':
-        return spec.context.toLog.filter((txn) => txn.zxid <= Number(zxid)).map(() => ({ type: 'LOG' }))
+        return spec.context.toLog.filter((txn) => txn.zxid <= Number(input.zxid)).map(() => ({ type: 'LOG' }))
       case 'HALF_TICK':
       case 'GIVE_UP':
         return hasLeft ? [{ type: 'GIVE_UP' }] : []
       case 'LOG_FAILED':
         return hasLeft ? [{ type: spec.can('DISK_ERROR') ? 'DISK_ERROR' : 'GIVE_UP' }] : []
       case 'CLOSED':
-        this.lose(learner)
+        this.lose(input.learner)
         return []
+      default:
+        return 'learner' in input ? this.mapLearnerInput(input) : []
     }
+  }
+
+  private mapLearnerInput(input: Extract<LeaderInput, { learner: number }>): readonly LeaderEvent[] {
+    const from = this.sids.get(input.learner)
     // A connection without a known sid.
     if (from === undefined) return []
     switch (input.type) {
@@ -156,17 +155,15 @@ export class LeaderValidator {
       case 'FOLLOWERINFO':
       case 'OBSERVERINFO': {
         const version = this.isVersioned ? { configVersion: Number(input.configVersion ?? 0) } : {}
-        return [{ type: input.type, from, acceptedEpoch: input.acceptedEpoch as number, ...version }]
+        return [{ type: input.type, from, acceptedEpoch: input.acceptedEpoch, ...version }]
       }
       case 'ACKEPOCH':
-        return [
-          { type: 'ACKEPOCH', from, currentEpoch: input.currentEpoch as number, lastZxid: Number(zxid) },
-        ]
+        return [{ type: 'ACKEPOCH', from, currentEpoch: input.currentEpoch, lastZxid: Number(input.zxid) }]
       case 'ACK':
-        return [{ type: 'ACK', from, zxid: Number(zxid) }]
+        return [{ type: 'ACK', from, zxid: Number(input.zxid) }]
       case 'SYNC':
       case 'REVALIDATE':
-        this.questionsOf(learner)[input.type]++
+        this.questionsOf(input.learner)[input.type]++
         return [{ type: 'REVALIDATE', from }]
       case 'PING':
         return [{ type: 'PING', from }]
@@ -175,7 +172,10 @@ export class LeaderValidator {
     }
   }
 
-  private olderLog(input: Input, sent: readonly SentPacket[]): readonly Txn[] {
+  private olderLog(
+    input: Extract<LeaderInput, { type: 'ACKEPOCH' }>,
+    sent: readonly SentPacket[],
+  ): readonly Txn[] {
     const { context } = this.spec
     return olderLog(context.database.committedLog, sent, (connection) =>
       connection === input.learner
@@ -224,7 +224,7 @@ export class LeaderValidator {
   }
 
   /** Each learner gets the expected packets in order, and no others. */
-  private compare(input: Input, sent: readonly SentPacket[], due: LeaderPackets): void {
+  private compare(input: LeaderInput, sent: readonly SentPacket[], due: LeaderPackets): void {
     for (const packet of sent) {
       const { type, to } = packet
       if (type === 'PING') continue
@@ -348,12 +348,6 @@ const choices: Readonly<Record<string, string>> = {
 
 /** The expected packets of each learner. */
 type LeaderPackets = Map<Sid, LeaderPacket[]>
-
-interface LearnerInfo {
-  readonly type: 'FOLLOWERINFO' | 'OBSERVERINFO'
-  readonly learner: number
-  readonly sid: number
-}
 
 const nameOfSid = (sid: Sid): string => (sid < 0 ? `the observer on connection ${-sid}` : `server ${sid}`)
 

@@ -18,36 +18,23 @@ import { compilePure } from '../../core/machine/compile-pure.js'
 import { rulesOf, transitionsOf } from '../../core/machine/structure.js'
 import type { TraceEvent } from '../../server/trace/trace-event.js'
 import { LearnerDuties } from './deadlines/learner-duties.js'
-import { type MemberList, membersIn, peerAtFirst, type RoleBegins } from './ensemble-input.js'
+import { membersIn, peerAtFirst } from './ensemble-input.js'
 import { formatValue } from './format-event.js'
 import type { Rejection } from './rejection.js'
 import type { Coverage } from './rule-coverage.js'
+import type {
+  LearnerBegins,
+  LearnerInput,
+  LearnerPacket,
+  MemberList,
+  NewMembers,
+} from '../../server/trace/member-input.js'
 
 const spec = compilePure(followerMachine)
 /** The default rule of a violation. */
 const defaultRule = 'BROADCAST-67'
 /** States in which a server waits for its disk or a snapshot; the spec has not received the packet yet then. */
 const waits = new Set(['synchronization.truncating', 'synchronization.receivingSnapshot'])
-
-type Input = TraceEvent['input'] & {
-  readonly zxid?: bigint
-  readonly epoch?: number
-  /** The new members, with their version. */
-  readonly members?: MemberList
-  readonly version?: bigint
-  readonly nextLeader?: number
-}
-
-/** The BEGIN event of a learner's trace. */
-interface LearnerBegins extends RoleBegins {
-  /** Earlier traces have none. */
-  readonly leader?: number
-  readonly reconfigEnabled?: boolean
-  readonly configVersion?: bigint
-  readonly tracesWaits?: boolean
-  readonly isObserver: boolean
-  readonly startsOver: boolean
-}
 
 export class LearnerValidator {
   /** Each BEGIN event replaces it. */
@@ -62,12 +49,12 @@ export class LearnerValidator {
   constructor(private readonly coverage?: Coverage) {}
 
   /** @param active the server's active configuration, if the trace has recorded it */
-  accept(event: TraceEvent, active?: MemberList): Rejection | undefined {
-    const input = event.input as Input
-    if (input.type === 'BEGIN') return this.begin(input as unknown as LearnerBegins, active)
+  accept(event: TraceEvent<'learner'>, active?: MemberList): Rejection | undefined {
+    const { input } = event
+    if (input.type === 'BEGIN') return this.begin(input, active)
     if (this.context === undefined) return this.reject(event, 'the trace has no BEGIN event for the learner')
     this.sent = []
-    for (const each of this.mapInput(event, input)) {
+    for (const each of this.mapInput(event)) {
       const refused = this.step(each)
       if (refused !== undefined) return this.reject(event, refused, this.possible())
     }
@@ -99,7 +86,7 @@ export class LearnerValidator {
   }
 
   /** The spec's events for a turn of the server: usually one; none if it waits or time passes. */
-  private mapInput({ before, after }: TraceEvent, input: Input): readonly FollowerEvent[] {
+  private mapInput({ input, before, after }: TraceEvent<'learner'>): readonly FollowerEvent[] {
     const hasLeft = after === 'left' && before !== 'left'
     switch (input.type) {
       case 'HALF_TICK':
@@ -111,7 +98,7 @@ export class LearnerValidator {
           { type: spec.can(this.value, this.context!, { type: 'DISK_ERROR' }) ? 'DISK_ERROR' : 'GIVE_UP' },
         ]
       case 'FORWARD':
-        return this.forwards(input)
+        return this.forwards(input.request)
       case 'LOGGED':
         return this.logs(Number(input.zxid), before !== after)
       case 'TRUNC':
@@ -133,8 +120,7 @@ export class LearnerValidator {
   }
 
   /** The spec models only forwarded writes. Any other forwarded request is simply expected among the sent packets. */
-  private forwards(input: Input): readonly FollowerEvent[] {
-    const { request } = input as unknown as { readonly request: { readonly type: string; request?: number } }
+  private forwards(request: LearnerPacket): readonly FollowerEvent[] {
     if (request.type === 'REQUEST') return [{ type: 'CLIENT', request: request.request ?? 0 }]
     if (this.value === 'broadcast') this.sent.push(plain(request))
     return []
@@ -148,7 +134,10 @@ export class LearnerValidator {
   }
 
   /** A trace lacks the disk's content, so this fakes one that gives the traced result. A later snapshot makes TRUNC fail. */
-  private truncates(input: Input, hasLeft: boolean): readonly FollowerEvent[] {
+  private truncates(
+    input: Extract<LearnerInput, { type: 'TRUNCATED' }>,
+    hasLeft: boolean,
+  ): readonly FollowerEvent[] {
     const context = this.context!
     const [packet] = this.finishPacket()
     if (packet?.type !== 'TRUNC') return [this.mapPacket(input)]
@@ -190,36 +179,40 @@ export class LearnerValidator {
     ]
   }
 
-  private mapPacket(input: Input): FollowerEvent {
-    const { type, zxid, epoch, members, version = 0n, nextLeader } = input
+  private mapPacket(input: LearnerInput): FollowerEvent {
+    const { type } = input
     const { leader: from, ensemble } = this.context!
     const isAdopted = ensemble.version !== undefined
-    const lists = members && isAdopted && membersIn(members)
-    const txn = { zxid: Number(zxid), request: Number(zxid), ...(lists ? { members: lists } : {}) }
-    const leads = !isAdopted || nextLeader === from
+    const adoptedMembers = ({ members }: NewMembers) => members && isAdopted && membersIn(members)
+    const txnOf = (proposal: NewMembers & { readonly zxid: bigint }) => {
+      const zxid = Number(proposal.zxid)
+      const members = adoptedMembers(proposal)
+      return { zxid, request: zxid, ...(members ? { members } : {}) }
+    }
+    const leads = (nextLeader: number) => !isAdopted || nextLeader === from
     switch (type) {
       case 'PROPOSAL':
       case 'INFORM':
-        return { type, from, txn }
+        return { type, from, txn: txnOf(input) }
       case 'INFORMANDACTIVATE':
-        return { type, from, txn, leads }
+        return { type, from, txn: txnOf(input), leads: leads(input.nextLeader) }
       case 'COMMITANDACTIVATE':
-        return { type, from, zxid: Number(zxid), leads }
-      case 'NEWLEADER':
-        return {
-          type,
-          from,
-          epoch: epoch!,
-          ...(lists ? { members: { version: Number(version), ...lists } } : {}),
-        }
+        return { type, from, zxid: Number(input.zxid), leads: leads(input.nextLeader) }
+      case 'NEWLEADER': {
+        const { epoch, version = 0n } = input
+        const lists = adoptedMembers(input)
+        return { type, from, epoch, ...(lists ? { members: { version: Number(version), ...lists } } : {}) }
+      }
       case 'SNAP':
-        return { type, from, zxid: Number(zxid), txns: [] }
+        return { type, from, zxid: Number(input.zxid), txns: [] }
+      default: {
+        const fields = {
+          ...('zxid' in input && { zxid: Number(input.zxid) }),
+          ...('epoch' in input && { epoch: input.epoch }),
+        }
+        return { type, from, ...fields } as FollowerEvent
+      }
     }
-    const fields = {
-      ...(zxid === undefined ? {} : { zxid: Number(zxid) }),
-      ...(epoch === undefined ? {} : { epoch }),
-    }
-    return { type, from, ...fields } as FollowerEvent
   }
 
   private reject(event: TraceEvent, why: string, allowed: readonly string[] = []): Rejection {

@@ -1,6 +1,7 @@
-/** The schemas of a trace's `election`, `learner` and `leader` events, which `member-validator.ts` checks before it replays one. */
-import type { TraceEvent } from '../../server/trace/trace-event.js'
+/** The schemas of a trace's `election`, `learner` and `leader` events, for `read-event.ts`. */
+import type { TraceLine } from '../../server/trace/trace-event.js'
 import { checkFields, TraceInputError } from './trace-inputs.js'
+import type { ElectionInput, LeaderInput, LearnerInput } from '../../server/trace/member-input.js'
 
 type Fields = Readonly<Record<string, string>>
 
@@ -11,7 +12,7 @@ const intervals: Fields = { first: 'number', longest: 'number' }
 
 const ensemble: Fields = { member: 'number', voters: 'object', observers: 'object', groups: 'object' }
 
-const election: Readonly<Record<string, Fields>> = {
+const election: Readonly<Record<ElectionInput['type'], Fields>> = {
   ENSEMBLE: ensemble,
   RECONFIGURED: ensemble,
   START: { history: 'object' },
@@ -23,7 +24,7 @@ const election: Readonly<Record<string, Fields>> = {
   NAMED: { leader: 'number' },
 }
 
-const learner: Readonly<Record<string, Fields>> = {
+const learner: Readonly<Record<LearnerInput['type'], Fields>> = {
   BEGIN: {
     member: 'number',
     zxid: 'bigint',
@@ -37,7 +38,6 @@ const learner: Readonly<Record<string, Fields>> = {
   ACCEPTED_EPOCH_WRITTEN: {},
   DIFF: zxid,
   TRUNC: zxid,
-  /** With a zxid if the log was truncated. */
   TRUNCATED: {},
   SNAP: zxid,
   SNAPSHOT_RECEIVED: {},
@@ -70,7 +70,7 @@ export const leaderPackets: ReadonlySet<string> = new Set([
 const from: Fields = { learner: 'number' }
 const info: Fields = { ...from, sid: 'number', acceptedEpoch: 'number' }
 
-const leader: Readonly<Record<string, Fields>> = {
+const leader: Readonly<Record<LeaderInput['type'], Fields>> = {
   BEGIN: {
     member: 'number',
     zxid: 'bigint',
@@ -98,10 +98,10 @@ const leader: Readonly<Record<string, Fields>> = {
   LOG_FAILED: {},
 }
 
-const inputs: Readonly<Record<string, typeof election>> = { election, learner, leader }
+const inputs: Readonly<Record<string, Readonly<Record<string, Fields>>>> = { election, learner, leader }
 
 /** Throws {@link TraceInputError} if an event lacks a field of its type. */
-export function checkMemberEvent({ subsystem, input, vars }: TraceEvent): void {
+export function checkMemberEvent({ subsystem, input, vars }: TraceLine): void {
   const known = inputs[subsystem]
   if (known === undefined) return
   const needed = known[input.type]

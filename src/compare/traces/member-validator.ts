@@ -4,9 +4,8 @@ import { wireMachine } from '../../../spec/wire/wire-machine.js'
 import type { TraceEvent } from '../../server/trace/trace-event.js'
 import { MemberDeadlines } from './deadlines/member-deadlines.js'
 import { ElectionValidator } from './election-validator.js'
-import type { EnsembleInput } from './ensemble-input.js'
+import type { EnsembleInput } from '../../server/trace/member-input.js'
 import { leaderRejection, LeaderValidator } from './leader-validator.js'
-import { checkMemberEvent } from './member-inputs.js'
 import { LearnerValidator } from './learner-validator.js'
 import type { Rejection } from './rejection.js'
 import type { Coverage } from './rule-coverage.js'
@@ -29,13 +28,7 @@ export class MemberValidator {
     this.deadlines = new MemberDeadlines(coverage)
   }
 
-  /** Checks an event. Throws `TraceInputError` if it is malformed. */
-  read(event: TraceEvent): Rejection | undefined {
-    checkMemberEvent(event)
-    return this.accept(event)
-  }
-
-  /** Checks a well-formed event. Must not be called again after a rejection. */
+  /** Checks an event. Must not be called again after a rejection. */
   accept(event: TraceEvent): Rejection | undefined {
     return this.election.checkTimers(event) ?? this.replay(event) ?? this.checkDeadlines(event)
   }
@@ -49,14 +42,14 @@ export class MemberValidator {
     const { subsystem, input } = event
     if (input.type !== 'BEGIN') return this.deadlines.accept(event, this.election.peerEpoch)
     if (subsystem === 'leader' || subsystem === 'learner')
-      this.deadlines.begin(event, this[subsystem]!.duties)
+      this.deadlines.begin({ ...event, input }, this[subsystem]!.duties)
     return undefined
   }
 
   private replay(event: TraceEvent): Rejection | undefined {
     const { subsystem, input } = event
-    if (input.type === 'ENSEMBLE' || input.type === 'RECONFIGURED')
-      this.ensemble = input as unknown as EnsembleInput
+    if (subsystem === 'election' && (input.type === 'ENSEMBLE' || input.type === 'RECONFIGURED'))
+      this.ensemble = input
     if (subsystem === 'election') return this.election.accept(event)
     if (subsystem === 'learner')
       return this.learner.accept(event, this.ensemble) ?? this.reasons.accept(event)
@@ -65,7 +58,7 @@ export class MemberValidator {
     return checkTransition(event)
   }
 
-  private acceptOfLeader(event: TraceEvent): Rejection | undefined {
+  private acceptOfLeader(event: TraceEvent<'leader'>): Rejection | undefined {
     if (event.input.type === 'BEGIN') {
       if (this.ensemble === undefined) return leaderRejection(event, 'the trace has no ENSEMBLE event')
       this.leader = new LeaderValidator(event.input, this.ensemble, this.coverage)

@@ -11,7 +11,7 @@ import type { Txn } from '../../core/tree/txn.js'
 import type { ServiceDriver } from '../service-driver.js'
 import { formatError } from './format-event.js'
 import { idleSession } from './recovered-state.js'
-import type { Commit } from './trace-inputs.js'
+import type { Commit } from '../../server/trace/client-input.js'
 
 /** The id of the dummy connection. */
 const elsewhere = -1

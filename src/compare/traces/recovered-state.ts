@@ -5,10 +5,10 @@ import type { Session } from '../../../spec/service/service-state.js'
 import type { Tree } from '../../../spec/tree/tree-types.js'
 import type { SessionId } from '../../../spec/vocabulary/index.js'
 import { isSame } from './compare-outputs.js'
-import type { Input } from './trace-inputs.js'
+import type { ServiceInput } from '../../server/trace/client-input.js'
 
 /** Sessions start with their full timeout ahead (SERVICE-70). */
-export function recovered({ zxid, sessions, nodes }: Extract<Input, { type: 'start' }>, now: number) {
+export function recovered({ zxid, sessions, nodes }: Extract<ServiceInput, { type: 'start' }>, now: number) {
   return {
     zxid,
     now,

@@ -4,7 +4,7 @@ import type { Service } from '../../../spec/service/service-state.js'
 import type { Settings } from '../../../spec/tree/tree-types.js'
 import type { TraceEvent } from '../../server/trace/trace-event.js'
 import { MemberValidator } from './member-validator.js'
-import { TrafficValidator } from '../traffic/traffic-validator.js'
+import { TrafficChecker } from '../traffic/traffic-checker.js'
 import type { Rejection } from './rejection.js'
 import type { Coverage } from './rule-coverage.js'
 import { ServiceValidator } from './service-validator.js'
@@ -12,7 +12,7 @@ import { ServiceValidator } from './service-validator.js'
 export class ServerValidator {
   private readonly clients: ServiceValidator
   private readonly member: MemberValidator
-  private readonly traffic = new TrafficValidator()
+  private readonly traffic = new TrafficChecker()
 
   constructor(service: AbstractService, settings: Settings, coverage?: Coverage) {
     this.clients = new ServiceValidator(service, settings, coverage)
@@ -24,14 +24,12 @@ export class ServerValidator {
     return this.clients.state
   }
 
-  /** Checks an event. Throws `TraceInputError` if it is malformed. */
-  read(event: TraceEvent): Rejection | undefined {
-    if (event.subsystem === 'wire') return this.traffic.read(event)
-    return event.subsystem === 'service' ? this.accept(event) : this.member.read(event)
-  }
-
-  /** Like `read`, for a running server's own events, so without a check of a member's fields. Stop after a rejection. */
+  /** Checks an event. Must not be called again after a rejection. */
   accept(event: TraceEvent): Rejection | undefined {
+    if (event.subsystem === 'wire') {
+      const [finding] = this.traffic.take(Number(event.instance), event.input)
+      return finding === undefined ? undefined : { event, ...finding, allowed: [] }
+    }
     const rejection = event.subsystem === 'service' ? this.clients.accept(event) : undefined
     // A member's deadlines also pass while it serves clients.
     return rejection ?? this.member.accept(event)

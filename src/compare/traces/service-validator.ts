@@ -17,19 +17,20 @@ import type { Coverage } from './rule-coverage.js'
 import type { TraceEvent } from '../../server/trace/trace-event.js'
 import type { Txn } from '../../core/tree/txn.js'
 import { withSession, writeElsewhere } from './other-servers.js'
-import { type Commit, decided, type Input, readInput } from './trace-inputs.js'
+import { decided } from './trace-inputs.js'
 import { isSameTree, recovered } from './recovered-state.js'
 import { RejectionError, type Rejection } from './rejection.js'
 import { epochOf, formatHex, makeZxid } from '../../core/tree/zxid.js'
 import { formatError } from './format-event.js'
 import { ServiceReplay } from './service-replay.js'
+import type { Commit, ServiceInput } from '../../server/trace/client-input.js'
 
 export class ServiceValidator {
   private readonly replay: ServiceReplay
   /** Handshakes that wait for their session's creation. */
   private readonly handshakes = new Map<
     ConnectionId,
-    { input: Extract<Input, { type: 'connect' }>; time: number; isGone: boolean }
+    { input: Extract<ServiceInput, { type: 'connect' }>; time: number; isGone: boolean }
   >()
   /** Sessions that expired before their creation was committed, with the time of the expiry. */
   private readonly expiredEarly = new Map<SessionId, number>()
@@ -40,7 +41,7 @@ export class ServiceValidator {
   /** Zxid of the last write that clients may have seen. */
   private lastWrite = 0n
   /** The server's role in its ensemble, if it belongs to one. */
-  private role: Extract<Input, { type: 'start' }>['role']
+  private role: Extract<ServiceInput, { type: 'start' }>['role']
   private epoch = 0
 
   constructor(
@@ -57,9 +58,9 @@ export class ServiceValidator {
   }
 
   /** Checks the next event. After a rejection, no more events may follow. */
-  accept(event: TraceEvent): Rejection | undefined {
+  accept(event: TraceEvent<'service'>): Rejection | undefined {
     this.replay.time = event.time
-    return this.catchRejection(event, () => this.take(readInput(event.input)))
+    return this.catchRejection(event, () => this.take(event.input))
   }
 
   /** Checks at the end of the trace that no expected output is missing. */
@@ -92,7 +93,7 @@ export class ServiceValidator {
     }
   }
 
-  private take(input: Input): void {
+  private take(input: ServiceInput): void {
     switch (input.type) {
       case 'start':
         return this.start(input)
@@ -137,7 +138,7 @@ export class ServiceValidator {
     }
   }
 
-  private start(input: Extract<Input, { type: 'start' }>): void {
+  private start(input: Extract<ServiceInput, { type: 'start' }>): void {
     const from = recovered(input, this.replay.time)
     if (this.isStarted && from.tree !== undefined) this.compareRestart(from.zxid, from.tree)
     // A zxid whose counter (the low 32 bits) is 0 marks the start of an epoch, and is no write.
@@ -163,7 +164,7 @@ export class ServiceValidator {
       this.replay.reject('SERVICE-70', 'the server restarts with another tree at the same zxid')
   }
 
-  private connect(input: Extract<Input, { type: 'connect' }>): void {
+  private connect(input: Extract<ServiceInput, { type: 'connect' }>): void {
     const { sessionId, passwd } = input.request
     // SESSION-53: a learner asks its leader, but refuses a wrong password itself.
     const leaderDecides = isLearner(this.role) && isSame(passwd, passwordOf(sessionId))
@@ -173,7 +174,7 @@ export class ServiceValidator {
   }
 
   /** SESSION-53: the leader's answer renews the session or refuses it. */
-  private revalidated({ connection, isAlive }: Extract<Input, { type: 'revalidated' }>): void {
+  private revalidated({ connection, isAlive }: Extract<ServiceInput, { type: 'revalidated' }>): void {
     const handshake = this.handshakes.get(connection)
     if (handshake === undefined || handshake.input.request.sessionId === 0n)
       return this.replay.reject(
@@ -189,7 +190,7 @@ export class ServiceValidator {
   }
 
   /** SESSION-54: a leader confirms only sessions that are alive. */
-  private renewed({ session, timeOut, isAlive }: Extract<Input, { type: 'renewed' }>): void {
+  private renewed({ session, timeOut, isAlive }: Extract<ServiceInput, { type: 'renewed' }>): void {
     this.requireEnsemble('SESSION-54', 'answers a learner')
     const existing = this.state.sessions.get(session)
     if (isAlive && existing?.givenUp !== false) {

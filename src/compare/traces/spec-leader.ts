@@ -9,15 +9,8 @@ import { type LeaderContext, type LeaderEvent, leaderOf } from '../../../spec/br
 import { leaderMachine } from '../../../spec/broadcast/leader-machine.js'
 import { lastCounter, type Sid } from '../../../spec/broadcast/zxid.js'
 import { compilePure, type PureTransition } from '../../core/machine/compile-pure.js'
-import {
-  type EnsembleInput,
-  hasVersions,
-  membersAtFirst,
-  membersIn,
-  peerAtFirst,
-  type RoleBegins,
-  type MemberList,
-} from './ensemble-input.js'
+import { hasVersions, membersAtFirst, membersIn, peerAtFirst } from './ensemble-input.js'
+import type { EnsembleInput, LeaderBegins, MemberList } from '../../server/trace/member-input.js'
 
 const spec = compilePure(leaderMachine)
 
@@ -35,12 +28,6 @@ export interface LeaderTurn extends Pick<LeaderContext, 'closes' | 'notes'> {
 
 /** The length of the committed log in servers (BROADCAST-16). */
 const committedLogLimit = 500
-
-/** The BEGIN event of a leader's trace. */
-export interface LeaderBegins extends RoleBegins {
-  readonly committed: readonly { readonly zxid: bigint; readonly count: number }[]
-  readonly forceSnapSync?: boolean
-}
 
 export function beginLeader(begins: LeaderBegins, members: EnsembleInput): SpecLeader {
   const { committed, forceSnapSync = false } = begins

@@ -1,9 +1,10 @@
 /** Trace validation of why a leader or learner quit: checks a claimed timeout against the timestamps, and counts unverifiable reasons. */
 import { limitOf } from '../../../spec/broadcast/broadcast-timers.js'
-import type { Timeouts, TraceEvent } from '../../server/trace/trace-event.js'
+import type { TraceEvent } from '../../server/trace/trace-event.js'
 import { leaderPackets } from './member-inputs.js'
 import type { Rejection } from './rejection.js'
 import type { Coverage } from './rule-coverage.js'
+import type { Timeouts } from '../../server/trace/member-input.js'
 
 export class StatedReasons {
   private timeouts: Timeouts | undefined
@@ -12,11 +13,10 @@ export class StatedReasons {
 
   constructor(private readonly coverage?: Coverage) {}
 
-  /** Checks an event of a leader or a learner. */
-  accept(event: TraceEvent): Rejection | undefined {
+  accept(event: TraceEvent<'leader' | 'learner'>): Rejection | undefined {
     const { subsystem, input, time, before, after } = event
     const isLearner = subsystem === 'learner'
-    if (input.type === 'BEGIN') this.timeouts = input.timeouts as Timeouts | undefined
+    if (input.type === 'BEGIN') this.timeouts = input.timeouts
     if (input.type === 'BEGIN' || (isLearner && leaderPackets.has(input.type))) this.waitsSince = time
     // `before` and `after` are the machine's states. Only the step into `left`, which ends the role, is checked.
     if (after !== 'left' || before === 'left') return undefined

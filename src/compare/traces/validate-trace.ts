@@ -8,6 +8,7 @@ import type { Rejection } from './rejection.js'
 import { Coverage } from './rule-coverage.js'
 import { ServerValidator } from './server-validator.js'
 import { TraceInputError } from './trace-inputs.js'
+import { readEvent } from './read-event.js'
 
 /** The verdict on a trace. */
 export interface Verdict {
@@ -36,14 +37,15 @@ export class TraceValidator {
   read(text: string): ValidatedEvent | null {
     const line = ++this.line
     if (text.trim() === '') return null
-    const event = decodeEvent(text, line)
-    const seq = this.seqs.get(event.server)
+    const decoded = decodeEvent(text, line)
+    const seq = this.seqs.get(decoded.server)
     // A restarted server numbers its events from 1 again.
-    if (seq !== undefined && event.seq !== seq + 1 && event.seq !== 1)
-      throw new TraceFormatError(line, `event ${event.seq} follows event ${seq}: events are missing`)
-    this.seqs.set(event.server, event.seq)
+    if (seq !== undefined && decoded.seq !== seq + 1 && decoded.seq !== 1)
+      throw new TraceFormatError(line, `event ${decoded.seq} follows event ${seq}: events are missing`)
+    this.seqs.set(decoded.server, decoded.seq)
     try {
-      return { event, rejection: this.validatorOf(event.server).read(event) }
+      const event = readEvent(decoded)
+      return { event, rejection: this.validatorOf(event.server).accept(event) }
     } catch (error) {
       if (error instanceof TraceInputError) throw new TraceFormatError(line, error.message)
       throw error

@@ -11,7 +11,7 @@ import {
   readWatcherEvent,
   requestNames,
 } from '../../core/wire/index.js'
-import type { ProxiedMessage, Side } from './proxied-message.js'
+import type { ProxiedMessage, Side } from '../../server/trace/client-input.js'
 
 /** Neither side is bound by the other's `jute.maxbuffer`. */
 const maxFrameLength = 0x3fff_ffff

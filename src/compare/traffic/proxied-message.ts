@@ -1,29 +1,8 @@
-/** The messages between a client and a server that a proxy sees. */
-import type {
-  ConnectRequest,
-  ConnectResponse,
-  Notification,
-  Reply,
-  Request,
-} from '../../../spec/vocabulary/index.js'
+/** Formats the messages between a client and a server that a proxy sees. */
 import { formatHex } from '../../core/tree/zxid.js'
 import { formatRequest } from '../traces/format-request.js'
 import { formatOutput } from '../traces/format-event.js'
-
-export type ProxiedMessage =
-  | { readonly type: 'connect'; readonly request: ConnectRequest }
-  | { readonly type: 'connected'; readonly response: ConnectResponse }
-  /** `request` is absent if the record is unreadable. */
-  | { readonly type: 'request'; readonly xid: number; readonly opcode: number; readonly request?: Request }
-  | { readonly type: 'reply'; readonly reply: Reply }
-  | { readonly type: 'notification'; readonly notification: Notification }
-  /** A four-letter word; text follows it. */
-  | { readonly type: 'word'; readonly word: string }
-  /** Bytes that are no frame or no expected record: nothing after them can be decoded. */
-  | { readonly type: 'unreadable'; readonly from: Side; readonly why: string }
-  | { readonly type: 'closed' }
-
-export type Side = 'client' | 'server'
+import type { ProxiedMessage } from '../../server/trace/client-input.js'
 
 /** Formats a message on one line: `>` from the client, `<` from the server. */
 export function formatMessage(message: ProxiedMessage): string {

@@ -17,8 +17,8 @@ import { formatHex } from '../../core/tree/zxid.js'
 import { formatError } from '../traces/format-event.js'
 import { readSpecPage } from '../../base/rules/spec-page.js'
 import { specPage } from '../../base/io/read-rules.js'
-import type { ProxiedMessage } from './proxied-message.js'
 import { type SeenRequest, SessionView } from './session-view.js'
+import type { ProxiedMessage } from '../../server/trace/client-input.js'
 
 interface Finding {
   readonly rule: string

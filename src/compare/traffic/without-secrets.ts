@@ -1,6 +1,6 @@
 /** Redacts session passwords and credentials from decoded client messages, for `zoospec proxy`. */
 import type { Bytes } from '../../../spec/vocabulary/index.js'
-import type { ProxiedMessage } from './proxied-message.js'
+import type { ProxiedMessage } from '../../server/trace/client-input.js'
 
 const none: Bytes = new Uint8Array(0)
 

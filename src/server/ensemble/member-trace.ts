@@ -6,14 +6,26 @@ import type { ElectionEvent } from '../../core/election/election-event.js'
 import type { ElectionEffect, SentNotification } from '../../core/election/election-steps.js'
 import type { RepetitionIntervals } from '../../core/election/election-times.js'
 import type { Vote } from '../../core/election/vote.js'
-import type { Timeouts, Tracer, TraceEvent } from '../trace/trace-event.js'
+import type { SubsystemInput, Tracer, TraceEvent } from '../trace/trace-event.js'
 import type { LeaderMessage, LearnerMessage } from '../../core/wire/peer/quorum-message.js'
 import { newConfiguration, type Transaction } from '../../core/tree/txn.js'
 import { ConfigError } from '../config/config-error.js'
 import { readConfigText } from '../config/dynamic-config.js'
 import type { EnsembleConfig } from '../config/ensemble-config.js'
+import type {
+  Claim,
+  ElectionInput,
+  EnsembleInput,
+  LeaderBegins,
+  LeaderInput,
+  LearnerInput,
+  LearnerPacket,
+  MemberList,
+  NewMembers,
+  Timeouts,
+  TracedVote,
+} from '../trace/member-input.js'
 
-type Input = TraceEvent['input']
 type PlainRecord = Readonly<Record<string, unknown>>
 type ElectionStep = Omit<Extract<ElectionEffect, { readonly type: 'STEPPED' }>, 'type'>
 
@@ -49,7 +61,7 @@ export class MemberTrace {
   /** Learners' connections that the leader has closed since its last step. */
   private closed: number[] = []
   /** The members that the leader has proposed in the current step. */
-  private proposed: PlainRecord | undefined
+  private proposed: NewMembers | undefined
   /** Where the committed log begins, if the leader has chosen a snapshot in the current step. */
   private log: PlainRecord | undefined
   /** The connections that have made progress without a packet since the leader's last half tick. */
@@ -72,16 +84,19 @@ export class MemberTrace {
 
   /** An election begins with these members. `next`: those of a pending configuration. */
   ensemble(active: EnsembleConfig, next = active, intervals?: RepetitionIntervals): void {
-    this.trace('election', {
-      type: 'ENSEMBLE',
-      ...this.membersOf(active, next),
-      ...(intervals && { intervals }),
+    this.trace({
+      subsystem: 'election',
+      input: {
+        type: 'ENSEMBLE',
+        ...this.membersOf(active, next),
+        ...(intervals && { intervals }),
+      },
     })
   }
 
   /** Other members are active or pending (QUORUM-30). */
   reconfigured(active: EnsembleConfig, next: EnsembleConfig): void {
-    this.trace('election', { type: 'RECONFIGURED', ...this.membersOf(active, next) })
+    this.trace({ subsystem: 'election', input: { type: 'RECONFIGURED', ...this.membersOf(active, next) } })
   }
 
   notified(to: bigint, { state, round, ...vote }: SentNotification): void {
@@ -101,7 +116,7 @@ export class MemberTrace {
       sent: this.sent.election.splice(0),
       runningMs: Math.floor(this.runningMs),
     }
-    this.trace('election', electionInput(event, before), { before, after, vars })
+    this.trace({ subsystem: 'election', input: electionInput(event, before) }, { before, after, vars })
   }
 
   // Broadcast
@@ -111,7 +126,10 @@ export class MemberTrace {
     this.sent.learner.length = 0
     const { lastZxid: zxid, leader, ...rest } = start
     const sids = { member: Number(this.sid), leader: Number(leader) }
-    this.trace('learner', { type: 'BEGIN', ...sids, zxid, ...rest, ...(config && timeoutsIn(config)) })
+    this.trace({
+      subsystem: 'learner',
+      input: { type: 'BEGIN', ...sids, zxid, ...rest, ...(config && timeoutsIn(config)) },
+    })
   }
 
   learnerSent(message: LearnerMessage): void {
@@ -126,7 +144,7 @@ export class MemberTrace {
   learnerStep(event: LearnerEvent, before: string, after: string): void {
     const vars = { sent: this.sent.learner.splice(0), ...(this.hasProgress && { progress: true }) }
     this.hasProgress = false
-    this.trace('learner', learnerInput(event), { before, after, vars })
+    this.trace({ subsystem: 'learner', input: learnerInput(event) }, { before, after, vars })
   }
 
   /** `committed`: the zxids of the leader's committed log, oldest first. */
@@ -138,13 +156,16 @@ export class MemberTrace {
     this.sent.leader.length = 0
     this.closed = []
     this.progress.clear()
-    this.trace('leader', {
-      type: 'BEGIN',
-      member: Number(this.sid),
-      zxid,
-      ...rest,
-      committed: runsOf(committed),
-      ...(config && timeoutsIn(config)),
+    this.trace({
+      subsystem: 'leader',
+      input: {
+        type: 'BEGIN',
+        member: Number(this.sid),
+        zxid,
+        ...rest,
+        committed: runsOf(committed),
+        ...(config && timeoutsIn(config)),
+      },
     })
   }
 
@@ -182,7 +203,7 @@ export class MemberTrace {
     const vars = { sent: this.sent.leader.splice(0), closed: this.closed.splice(0), ...this.log, ...waits }
     const input = event.type === 'PROPOSE' ? { type: event.type, ...this.proposed } : leaderInput(event)
     this.proposed = this.log = undefined
-    this.trace('leader', input, { before, after, vars })
+    this.trace({ subsystem: 'leader', input }, { before, after, vars })
   }
 
   private takeWaits(): PlainRecord {
@@ -192,22 +213,20 @@ export class MemberTrace {
     return { ...(progress.length > 0 && { progress }), ...(queued && { queued }) }
   }
 
-  private membersOf(active: EnsembleConfig, next: EnsembleConfig): PlainRecord {
+  private membersOf(active: EnsembleConfig, next: EnsembleConfig): EnsembleInput {
     const pending = next === active ? {} : { next: listOf(next) }
     return { member: Number(this.sid), ...listOf(active), ...pending }
   }
 
-  private trace(
-    subsystem: 'election' | 'learner' | 'leader',
-    input: Input,
-    turn: Pick<TraceEvent, 'before' | 'after' | 'vars'> = {},
-  ): void {
-    this.tracer({ time: this.now(), subsystem, instance: String(this.sid), input, ...turn })
+  private trace(step: SubsystemInput, turn: Pick<TraceEvent, 'before' | 'after' | 'vars'> = {}): void {
+    // In a line, the instance stands between the subsystem and the input.
+    const head = { time: this.now(), subsystem: step.subsystem, instance: String(this.sid) }
+    this.tracer({ ...head, ...step, ...turn })
   }
 }
 
 /** The new members in a configuration's text, with its version; nothing if there is none. */
-function membersIn(text: Uint8Array | string | null | undefined): PlainRecord {
+function membersIn(text: Uint8Array | string | null | undefined): NewMembers {
   if (text === undefined || text === null) return {}
   try {
     const ensemble = readConfigText(Buffer.from(text).toString(), 'the configuration')
@@ -218,7 +237,7 @@ function membersIn(text: Uint8Array | string | null | undefined): PlainRecord {
   }
 }
 
-function listOf({ members, groups, weights }: EnsembleConfig): PlainRecord {
+function listOf({ members, groups, weights }: EnsembleConfig): MemberList {
   const sidsOf = (role: string) => [...members].flatMap(([sid, each]) => (each.role === role ? [sid] : []))
   return {
     voters: sidsOf('participant').map(Number),
@@ -229,25 +248,25 @@ function listOf({ members, groups, weights }: EnsembleConfig): PlainRecord {
   }
 }
 
-const timeoutsIn = ({ tickTime, initLimit, syncLimit }: Timeouts): PlainRecord => ({
+const timeoutsIn = ({ tickTime, initLimit, syncLimit }: Timeouts) => ({
   timeouts: { tickTime, initLimit, syncLimit },
   tracesWaits: true,
 })
 
-const voteOf = ({ leader, zxid, peerEpoch }: Vote): PlainRecord => ({
+const voteOf = ({ leader, zxid, peerEpoch }: Vote): TracedVote => ({
   leader: Number(leader),
   zxid,
   peerEpoch: Number(peerEpoch),
 })
 
-const claimOf = (state: string, vote: Vote, round: bigint): PlainRecord => ({
+const claimOf = (state: string, vote: Vote, round: bigint): Claim => ({
   state: state.toLowerCase(),
   vote: voteOf(vote),
   round: Number(round),
 })
 
 /** In the spec a server's first LOOK is its START. A trace also records the round after RECONFIGURED as a START. */
-function electionInput(event: ElectionEvent, before: string): Input {
+function electionInput(event: ElectionEvent, before: string): ElectionInput {
   switch (event.type) {
     case 'RECONFIGURED':
     case 'LOOK': {
@@ -266,18 +285,22 @@ function electionInput(event: ElectionEvent, before: string): Input {
     case 'ESTABLISHED':
       return { type: 'ESTABLISHED', peerEpoch: Number(event.peerEpoch) }
     default:
-      return { type: event.type }
+      // COUNT and DECIDE are raised within another event's step.
+      return { type: event.type as 'RESEND' | 'SETTLE' }
   }
 }
 
-function learnerInput(event: LearnerEvent): Input {
+function learnerInput(event: LearnerEvent): LearnerInput {
   switch (event.type) {
     case 'PROPOSAL':
     case 'INFORM':
     case 'INFORMANDACTIVATE': {
       const { type, transaction } = event
-      const named = type === 'INFORMANDACTIVATE' ? { nextLeader: Number(event.nextLeader) } : {}
-      return { type, zxid: transaction.header.zxid, ...named, ...membersIn(newConfiguration(transaction)) }
+      const { zxid } = transaction.header
+      const members = membersIn(newConfiguration(transaction))
+      return type === 'INFORMANDACTIVATE'
+        ? { type, zxid, nextLeader: Number(event.nextLeader), ...members }
+        : { type, zxid, ...members }
     }
     case 'COMMITANDACTIVATE':
       return { type: event.type, zxid: event.zxid, nextLeader: Number(event.nextLeader) }
@@ -301,7 +324,7 @@ function learnerInput(event: LearnerEvent): Input {
 }
 
 /** A message to the leader as the spec's packet. A request's number is the client's. */
-function packetOf(message: LearnerMessage): PlainRecord & { readonly type: string } {
+function packetOf(message: LearnerMessage): LearnerPacket {
   switch (message.type) {
     case 'FOLLOWERINFO':
     case 'OBSERVERINFO':
@@ -318,7 +341,7 @@ function packetOf(message: LearnerMessage): PlainRecord & { readonly type: strin
 }
 
 /** Zxids that follow one another, as the first of them and how many there are. */
-function runsOf(zxids: readonly Zxid[]): readonly PlainRecord[] {
+function runsOf(zxids: readonly Zxid[]): LeaderBegins['committed'] {
   const runs: { zxid: Zxid; count: number }[] = []
   for (const zxid of zxids) {
     const last = runs.at(-1)
@@ -329,28 +352,27 @@ function runsOf(zxids: readonly Zxid[]): readonly PlainRecord[] {
 }
 
 /** A learner is identified by its connection's number; its sid is in its first packet. */
-function leaderInput(event: LeaderEvent): Input {
-  const { type } = event
-  if (type === 'LOGGED') return { type, zxid: event.zxid }
-  if (!('learner' in event)) return { type }
-  const from = { type, learner: event.learner.id }
-  if (!('message' in event)) return from
+function leaderInput(event: LeaderEvent): LeaderInput {
+  if (event.type === 'LOGGED') return { type: event.type, zxid: event.zxid }
+  if (!('learner' in event)) return { type: event.type }
+  const learner = event.learner.id
+  if (!('message' in event)) return { type: event.type, learner }
   const { message } = event
-  switch (message.type) {
+  const { type } = message
+  switch (type) {
     case 'FOLLOWERINFO':
-    case 'OBSERVERINFO':
-      return {
-        ...from,
-        sid: Number(message.sid),
-        acceptedEpoch: message.acceptedEpoch,
-        configVersion: message.configVersion,
-      }
+    case 'OBSERVERINFO': {
+      const { sid, acceptedEpoch, configVersion } = message
+      return { type, learner, sid: Number(sid), acceptedEpoch, configVersion }
+    }
     case 'ACKEPOCH':
+      return { type, learner, currentEpoch: message.currentEpoch, zxid: message.lastZxid }
     case 'ACK':
+      return { type, learner, zxid: message.zxid }
     case 'REQUEST':
-      return { ...from, ...packetOf(message) }
+      return { type, learner, request: message.cxid }
     default:
-      return from
+      return { type, learner }
   }
 }
 

@@ -5,7 +5,7 @@
 import { argumentsOf, operationNames, resultFieldsOf } from '../../../spec/vocabulary/index.js'
 import { formatHex } from '../../core/tree/zxid.js'
 import { nearest } from '../../base/text/nearest-name.js'
-import { type TraceEvent, traceSubsystems } from './trace-event.js'
+import { type TraceLine, traceSubsystems } from './trace-event.js'
 
 /** The fields with 64-bit numbers. */
 const wide: ReadonlySet<string> = new Set([
@@ -36,7 +36,7 @@ export class TraceFormatError extends Error {
 }
 
 /** One event as a line, without the line's end. */
-export function encodeEvent(event: TraceEvent): string {
+export function encodeEvent(event: TraceLine): string {
   return JSON.stringify(event, (_, value: unknown) => {
     if (typeof value === 'bigint') return formatHex(value)
     if (value instanceof Uint8Array) return { base64: Buffer.from(value).toString('base64') }
@@ -56,7 +56,7 @@ function isBufferJson(value: unknown): value is { type: 'Buffer'; data: number[]
 }
 
 /** The event of a line. Throws {@link TraceFormatError}. */
-export function decodeEvent(text: string, line: number): TraceEvent {
+export function decodeEvent(text: string, line: number): TraceLine {
   let value: unknown
   try {
     value = revived('', JSON.parse(text))
@@ -91,9 +91,9 @@ function revived(key: string, value: unknown): unknown {
   return value
 }
 
-function isEvent(value: unknown): value is TraceEvent {
+function isEvent(value: unknown): value is TraceLine {
   if (typeof value !== 'object' || value === null) return false
-  const event = value as Partial<Record<keyof TraceEvent, unknown>>
+  const event = value as Partial<Record<keyof TraceLine, unknown>>
   return (
     typeof event.seq === 'number' &&
     typeof event.time === 'number' &&
@@ -110,7 +110,7 @@ function isEvent(value: unknown): value is TraceEvent {
 export function lineTracer(
   server: string,
   write: (line: string) => void,
-): (event: Omit<TraceEvent, 'seq' | 'server'>) => void {
+): (event: Omit<TraceLine, 'seq' | 'server'>) => void {
   let seq = 0
   return (event) => write(encodeEvent({ seq: ++seq, server, ...event }))
 }

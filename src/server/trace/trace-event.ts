@@ -2,6 +2,8 @@
  * The trace format: one event a line (NDJSON), what a server did in the spec's words.
  * The server writes it (`--trace FILE`), and the validator in `src/compare` reads it.
  */
+import type { ProxiedMessage, ServiceInput } from './client-input.js'
+import type { ElectionInput, LeaderInput, LearnerInput } from './member-input.js'
 
 /** The subsystems that write events. `service` events are what clients can see; the others are internal. */
 export const traceSubsystems = [
@@ -23,10 +25,10 @@ export const traceSubsystems = [
 export type TraceSubsystem = (typeof traceSubsystems)[number]
 
 /**
- * One line of a trace. In JSON, 64-bit numbers are strings of `0x` and hexadecimal digits (two's complement),
+ * One line of a trace, whose input is unchecked. In JSON, 64-bit numbers are strings of `0x` and hexadecimal digits (two's complement),
  * bytes are `{"base64": "..."}`; everything else is plain.
  */
-export interface TraceEvent {
+export interface TraceLine {
   /** Counts up from 1 within a server's trace. */
   readonly seq: number
   /** Milliseconds since 1970, by the server's clock. */
@@ -46,12 +48,27 @@ export interface TraceEvent {
   readonly rule?: string
 }
 
-/** A member's settings, which its BEGIN events may have. */
-export interface Timeouts {
-  readonly tickTime: number
-  readonly initLimit: number
-  readonly syncLimit: number
-}
+/** A subsystem, with one of its inputs. */
+export type SubsystemInput =
+  | { readonly subsystem: 'service'; readonly input: ServiceInput }
+  | { readonly subsystem: 'wire'; readonly input: ProxiedMessage }
+  | { readonly subsystem: 'election'; readonly input: ElectionInput }
+  | { readonly subsystem: 'learner'; readonly input: LearnerInput }
+  | { readonly subsystem: 'leader'; readonly input: LeaderInput }
+  // An implementation chooses its own names for these inputs.
+  | {
+      readonly subsystem: 'session' | 'watcher' | 'acl' | 'tree' | 'connection' | 'storage'
+      readonly input: { readonly type: string }
+    }
+
+/** A well-formed event, of any subsystem by default. */
+export type TraceEvent<Subsystem extends TraceSubsystem = TraceSubsystem> = Omit<
+  TraceLine,
+  'subsystem' | 'input'
+> &
+  Extract<SubsystemInput, { readonly subsystem: Subsystem }>
 
 /** Called for each event. Absent without a trace, so that it costs nothing. */
-export type Tracer = (event: Omit<TraceEvent, 'seq' | 'server'>) => void
+export type Tracer = (
+  event: Omit<TraceLine, 'seq' | 'server' | 'subsystem' | 'input'> & SubsystemInput,
+) => void

@@ -2,13 +2,13 @@
 import type { ConnectRequest, ConnectResponse, Request } from '../../../spec/vocabulary/index.js'
 import { Xid } from '../../../spec/vocabulary/index.js'
 import { ConnectionReader } from '../../compare/traffic/connection-reader.js'
-import type { ProxiedMessage, Side } from '../../compare/traffic/proxied-message.js'
 import type { EnsembleClientOptions } from '../ensemble/ensemble-client.js'
 import type { ClientHistory } from '../ensemble/oracle/client-history.js'
 import type { SetWatches } from '../ensemble/oracle/client-watches.js'
 import type { Hello } from '../ensemble/oracle/handshake.js'
 import { Violation } from '../ensemble/oracle/violation.js'
 import type { AnswerTimes } from './answer-times.js'
+import type { ProxiedMessage, Side } from '../../server/trace/client-input.js'
 
 export class ClientTap {
   /** The host that has sent the last bytes. */

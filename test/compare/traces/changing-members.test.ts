@@ -5,19 +5,20 @@ import { ErrorCode } from '../../../spec/vocabulary/index.js'
 import { membersAtFirst } from '../../../src/compare/traces/ensemble-input.js'
 import { checkMemberEvent } from '../../../src/compare/traces/member-inputs.js'
 import { MemberValidator } from '../../../src/compare/traces/member-validator.js'
-import type { TraceEvent } from '../../../src/server/trace/trace-event.js'
+import type { TraceLine } from '../../../src/server/trace/trace-event.js'
 import { line, threeMembers } from '../../support/changing-members.js'
+import { readEvent } from '../../../src/compare/traces/read-event.js'
 
 const tellsMembers = new Set(['ENSEMBLE', 'RECONFIGURED'])
 
 /** Why the spec refuses a step; undefined if it allows all of them. */
-function refusalOf(steps: readonly TraceEvent[]): string | undefined {
+function refusalOf(steps: readonly TraceLine[]): string | undefined {
   const servers = new Map<string, MemberValidator>()
   for (const event of steps) {
     if (event.subsystem === 'election' && !tellsMembers.has(event.input.type)) continue
     const validator = servers.get(event.instance) ?? new MemberValidator()
     servers.set(event.instance, validator)
-    const refused = validator.read(event)
+    const refused = validator.accept(readEvent(event))
     if (refused !== undefined) {
       const { rule, why, allowed } = refused
       return `${rule}: ${why}; allowed: ${allowed.join(', ')}`
@@ -89,7 +90,7 @@ test('BROADCAST-103: configVersion must be a zxid in a learner’s BEGIN, and is
     currentEpoch: 0,
     configVersion: 0,
   }
-  const check = (subsystem: TraceEvent['subsystem'], type: string) => () => {
+  const check = (subsystem: TraceLine['subsystem'], type: string) => () => {
     const input = { type, ...fields, startsOver: false, isObserver: false }
     checkMemberEvent({ seq: 1, time: 0, server: 's', instance: '1', subsystem, input })
   }

@@ -3,12 +3,13 @@
 import test from 'ava'
 import { MemberValidator } from '../../../src/compare/traces/member-validator.js'
 import { Coverage } from '../../../src/compare/traces/rule-coverage.js'
-import type { TraceEvent } from '../../../src/server/trace/trace-event.js'
+import type { TraceLine } from '../../../src/server/trace/trace-event.js'
 import { applyFault } from '../../../src/simulate/ensemble/apply-fault.js'
 import { SimulatedEnsemble } from '../../../src/simulate/ensemble/simulated-ensemble.js'
+import { readEvent } from '../../../src/compare/traces/read-event.js'
 
-type Trace = readonly TraceEvent[]
-type Step = Pick<TraceEvent, 'input' | 'vars'>
+type Trace = readonly TraceLine[]
+type Step = Pick<TraceLine, 'input' | 'vars'>
 interface Packet {
   readonly type?: string
   readonly to?: number
@@ -19,7 +20,7 @@ const halfTickMs = 250
 
 /** One trace for each member. A follower is cut off for a while, and then the leader. */
 async function record(): Promise<readonly Trace[]> {
-  const events: TraceEvent[] = []
+  const events: TraceLine[] = []
   const schedule = { seed: 1, servers: 3, observers: 1, clients: 3, duration: 0, faults: [] }
   const ensemble = new SimulatedEnsemble(schedule, { tracer: (event) => void events.push(event) })
   ensemble.start()
@@ -38,7 +39,7 @@ function check(trace: Trace): string {
   const coverage = new Coverage()
   const validator = new MemberValidator(coverage)
   for (const event of trace) {
-    const rejection = validator.read(event)
+    const rejection = validator.accept(readEvent(event))
     if (rejection !== undefined) return `${rejection.rule}: ${rejection.why}`
   }
   validator.end()
@@ -46,7 +47,7 @@ function check(trace: Trace): string {
 }
 
 /** The first few places of each kind of event in each trace. */
-async function findPlaces(kindOf: (event: TraceEvent) => string | false, max: number) {
+async function findPlaces(kindOf: (event: TraceLine) => string | false, max: number) {
   return (await recorded).flatMap((trace) => {
     const counts = new Map<string, number>()
     return trace.flatMap((event, at) => {
@@ -83,7 +84,7 @@ function repeat(trace: Trace, times: number, steps: readonly Step[], ms = halfTi
   return [...trace, ...rounds.flat()]
 }
 
-const sentIn = ({ vars }: TraceEvent) => (vars?.sent ?? []) as readonly Packet[]
+const sentIn = ({ vars }: TraceLine) => (vars?.sent ?? []) as readonly Packet[]
 const connections = [1, 2, 3]
 const halfTick: Step = { input: { type: 'HALF_TICK' } }
 const pinging = (vars = {}): Step => ({

@@ -12,7 +12,16 @@ const turn = (
   after: string,
   subsystem: TraceEvent['subsystem'] = 'connection',
 ) =>
-  checkTransition({ seq: 1, time: 1, server: 's', subsystem, instance: '1', input: { type }, before, after })
+  checkTransition({
+    seq: 1,
+    time: 1,
+    server: 's',
+    subsystem,
+    instance: '1',
+    input: { type },
+    before,
+    after,
+  } as TraceEvent)
 
 test('SERVICE-10: the spec allows every transition of the connection machine', (t) => {
   let turns = 0

@@ -4,14 +4,14 @@ import test from 'ava'
 import { service } from '../../../spec/service/standard-service.js'
 import { traceCheckWith } from '../../../src/compare/traces/check-trace.js'
 import { encodeEvent } from '../../../src/server/trace/trace-codec.js'
-import type { TraceEvent } from '../../../src/server/trace/trace-event.js'
+import type { TraceLine } from '../../../src/server/trace/trace-event.js'
 import { applyFault } from '../../../src/simulate/ensemble/apply-fault.js'
 import { SimulatedEnsemble } from '../../../src/simulate/ensemble/simulated-ensemble.js'
 import { runVerb } from '../../support/output.js'
 
 /** The events of three servers, of which one follower is cut off, and then the leader. With this seed they include those of clients. */
-async function record(): Promise<readonly TraceEvent[]> {
-  const events: TraceEvent[] = []
+async function record(): Promise<readonly TraceLine[]> {
+  const events: TraceLine[] = []
   const schedule = { seed: 12, servers: 3, observers: 0, clients: 2, duration: 0, faults: [] }
   const ensemble = new SimulatedEnsemble(schedule, { tracer: (event) => void events.push(event) })
   ensemble.start()
@@ -24,7 +24,7 @@ async function record(): Promise<readonly TraceEvent[]> {
 }
 
 const recorded = record()
-const check = async (events: readonly TraceEvent[]) =>
+const check = async (events: readonly TraceLine[]) =>
   (
     await runVerb(({ write }) =>
       traceCheckWith(

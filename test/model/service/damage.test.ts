@@ -3,7 +3,7 @@ import test from 'ava'
 import { service } from '../../../spec/service/standard-service.js'
 import { validateTrace } from '../../../src/compare/traces/validate-trace.js'
 import { decodeEvent, encodeEvent } from '../../../src/server/trace/trace-codec.js'
-import type { TraceEvent } from '../../../src/server/trace/trace-event.js'
+import type { TraceLine } from '../../../src/server/trace/trace-event.js'
 import { explain, formatRule } from '../../../src/compare/traces/format-rejection.js'
 import { parseCommand } from '../../../src/compare/scenario/scenario-command.js'
 import { ServerWorld } from '../../support/scenario/server-world.js'
@@ -23,7 +23,7 @@ const blocks = [
 ]
 
 /** The server's trace of these commands: connection 1 is a's, connection 2 is b's. */
-async function recorded(): Promise<TraceEvent[]> {
+async function recorded(): Promise<TraceLine[]> {
   const world = new ServerWorld()
   try {
     for (const block of blocks) await world.perform(block.map(parseCommand))
@@ -35,14 +35,14 @@ async function recorded(): Promise<TraceEvent[]> {
 
 const original = recorded()
 
-type Input = TraceEvent['input'] & { reply?: Record<string, unknown>; notification?: Record<string, unknown> }
-type Damage = (events: TraceEvent[]) => TraceEvent[]
+type Input = TraceLine['input'] & { reply?: Record<string, unknown>; notification?: Record<string, unknown> }
+type Damage = (events: TraceLine[]) => TraceLine[]
 
-const renumbered = (events: readonly TraceEvent[]): TraceEvent[] =>
+const renumbered = (events: readonly TraceLine[]): TraceLine[] =>
   events.map((event, at) => ({ ...event, seq: at + 1 }))
 
 /** The index of the nth event of a type (counted from 0) of a connection. */
-function find(events: readonly TraceEvent[], type: string, connection: number | undefined, nth = 0): number {
+function find(events: readonly TraceLine[], type: string, connection: number | undefined, nth = 0): number {
   const places = events.flatMap(({ input }, at) =>
     input.type === type && (connection === undefined || input.connection === connection) ? [at] : [],
   )
@@ -90,14 +90,14 @@ const insertAfter =
     type: string,
     connection: number,
     nth: number,
-    input: (events: readonly TraceEvent[]) => TraceEvent['input'],
+    input: (events: readonly TraceLine[]) => TraceLine['input'],
   ): Damage =>
   (events) => {
     const at = find(events, type, connection, nth)
     return events.toSpliced(at + 1, 0, { ...events[at]!, input: input(events) })
   }
 
-const lastZxid = (events: readonly TraceEvent[]): bigint =>
+const lastZxid = (events: readonly TraceLine[]): bigint =>
   events[find(events, 'commit', 1, 1)]!.input.zxid as bigint
 
 /** The damage, and the rule that it violates. */

@@ -89,11 +89,9 @@ class BareServer {
       metrics: new ClientMetrics(),
       inspection: {} as Inspection,
       tracer: (event) => {
-        const { type, connection, response } = event.input
-        if (event.input.type === 'commit' && (event.input.zxid as bigint) > this.safe)
-          this.early ??= event.input.zxid as bigint
-        if (type === 'connected')
-          this.sessions.set(connection as number, (response as { sessionId: bigint }).sessionId)
+        const input = event.subsystem === 'service' ? event.input : undefined
+        if (input?.type === 'commit' && input.zxid > this.safe) this.early ??= input.zxid
+        if (input?.type === 'connected') this.sessions.set(input.connection, input.response.sessionId)
         write(event)
       },
     })

@@ -71,13 +71,13 @@ export class LeaderDuties implements RoleDuties {
   }
 
   /** Takes a step that the spec has allowed, and the spec's state after it. */
-  turn({ input, vars }: TraceEvent, leader: LeaderState): void {
+  turn({ input, vars }: TraceEvent<'leader'>, leader: LeaderState): void {
     const { sent = [], progress = [], queued = false } = (vars ?? {}) as Vars
     this.timers = restartTimers(this.timers, this.leader, leader)
     this.leader = leader
     this.isQueued = this.tracesWaits && input.type === 'HALF_TICK' ? queued : undefined
     if (input.type === 'PROPOSE') this.proposed()
-    this.received(input.learner as number, input.type)
+    if ('learner' in input) this.received(input.learner, input.type)
     for (const { to, type } of sent) this.sent(to, type)
     for (const id of progress) this.progressed(id)
   }

@@ -24,7 +24,11 @@ export class LearnerDuties implements RoleDuties {
   }
 
   /** Takes a step that the spec has allowed. */
-  turn({ input, after = '', vars }: TraceEvent, context: FollowerContext, waitsForDisk: boolean): void {
+  turn(
+    { input, after = '', vars }: TraceEvent<'learner'>,
+    context: FollowerContext,
+    waitsForDisk: boolean,
+  ): void {
     // BROADCAST-95b: a part of a snapshot counts like a packet.
     const hasProgress = input.type === 'SNAPSHOT_RECEIVED' || (this.isReceiving && vars?.progress === true)
     if (hasProgress || leaderPackets.has(input.type)) this.silence = 0

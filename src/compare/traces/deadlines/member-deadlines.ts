@@ -3,7 +3,7 @@ import type { TraceEvent } from '../../../server/trace/trace-event.js'
 import type { Rejection } from '../rejection.js'
 import type { Coverage } from '../rule-coverage.js'
 import type { RoleDuties } from './duty.js'
-import { RoleDeadlines } from './role-deadlines.js'
+import { type BeginEvent, RoleDeadlines } from './role-deadlines.js'
 import { maxBusyMs } from './trace-clock.js'
 
 /** These events of an election imply that no role runs. A crash ends a role without a step, and so does a failure to connect. */
@@ -16,7 +16,7 @@ export class MemberDeadlines {
 
   constructor(private readonly coverage?: Coverage) {}
 
-  begin(event: TraceEvent, duties: RoleDuties): void {
+  begin(event: BeginEvent, duties: RoleDuties): void {
     this.role = new RoleDeadlines(event, duties, this.coverage)
   }
 

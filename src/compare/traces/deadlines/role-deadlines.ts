@@ -1,13 +1,18 @@
 /** Trace validation of one role's deadlines: asks for its duties in each half tick, and rejects those that stay undone. */
-import type { Timeouts, TraceEvent } from '../../../server/trace/trace-event.js'
+import type { TraceEvent } from '../../../server/trace/trace-event.js'
 import type { Rejection } from '../rejection.js'
 import type { Coverage } from '../rule-coverage.js'
 import type { Duty, RoleDuties } from './duty.js'
 import { TraceClock } from './trace-clock.js'
+import type { RoleBegins, Timeouts } from '../../../server/trace/member-input.js'
 
 /** A server may check its timeouts only once a tick, as Apache's leader does. */
 const graceHalfTicks = 2
 const noLimits = { initLimit: Infinity, syncLimit: Infinity }
+
+export interface BeginEvent extends Pick<TraceEvent, 'subsystem' | 'instance'> {
+  readonly input: RoleBegins
+}
 
 export class RoleDeadlines {
   private readonly timeouts: Timeouts | undefined
@@ -16,13 +21,12 @@ export class RoleDeadlines {
   /** The half ticks since each undone action became due. */
   private delays = new Map<string, number>()
 
-  /** @param begin the role's BEGIN event */
   constructor(
-    private readonly begin: TraceEvent,
+    private readonly begin: BeginEvent,
     private readonly duties: RoleDuties,
     private readonly coverage?: Coverage,
   ) {
-    this.timeouts = begin.input.timeouts as Timeouts | undefined
+    this.timeouts = begin.input.timeouts
     if (this.timeouts === undefined)
       coverage?.recordUnchecked('the deadlines of a role whose BEGIN has no timeouts')
   }

@@ -101,10 +101,10 @@ export class ProofSteps {
     if (subsystem !== 'leader' && subsystem !== 'learner') return
     if (after === 'left') return void this.roles.delete(machine)
     if (input.type === 'BEGIN') {
-      const leader = Number(input['leader'] ?? machine.sid)
+      const leader = Number('leader' in input ? input.leader : machine.sid)
       this.roles.set(machine, { server: machine.server, leader, isPastDiscovery: false, served: null })
       const ofLog = epochOf(this.stored.get(machine)?.disk.at(-1) ?? 0)
-      if (input['currentEpoch'] !== ofLog || ofLog <= (this.raised.get(machine) ?? 0)) return
+      if (input.currentEpoch !== ofLog || ofLog <= (this.raised.get(machine) ?? 0)) return
       this.raised.set(machine, ofLog)
       return this.follow(machine)
     }

@@ -5,58 +5,57 @@ import { formatHex } from '../../../core/tree/zxid.js'
 import { formatError, formatValue } from '../../../compare/traces/format-event.js'
 import type { TraceEvent } from '../../../server/trace/trace-event.js'
 import type { ClientsState } from './played-trace.js'
+import type { ProxiedMessage, ServiceInput } from '../../../server/trace/client-input.js'
 
 const maxLength = 240
 
 /** The subject of an event: `connection 3`, `election`. */
 export function whoOf({ subsystem, instance, input }: TraceEvent): string {
-  if ('connection' in input) return `connection ${String(input['connection'])}`
+  if ('connection' in input) return `connection ${String(input.connection)}`
   return subsystem === 'wire' || subsystem === 'connection' ? `connection ${instance}` : subsystem
 }
 
-type Fields = Readonly<Record<string, unknown>>
-
-/** Events that need more than a list of their fields. */
-const tellers: Readonly<Record<string, (input: Fields) => string>> = {
-  request: ({ xid, opcode, request }) => {
-    const { op = `operation ${String(opcode)}`, path = '', ...rest } = (request ?? {}) as Fields
-    return `${String(op)} ${String(path)}${tellFields(rest)} (xid ${String(xid)})`
-  },
-  reply: ({ reply }) => {
-    const { xid, zxid, err, result } = reply as Fields
-    const told = tellFields((result ?? {}) as Fields)
-    return `reply to xid ${String(xid)} at ${formatHex(zxid as bigint)}: ${formatError(Number(err))}${told}`
-  },
-  notification: ({ notification }) => {
-    const { type, path } = (
-      notification as { readonly event: { readonly type: number; readonly path: string } }
-    ).event
-    const [kind = ''] = Object.entries(EventType).find(([, code]) => code === type) ?? []
-    return `notification ${kind} ${path}`
-  },
-  connect: ({ request }) => {
-    const { sessionId, timeOut } = request as Fields
-    return `asks for ${sessionId === 0n ? 'a new session' : `session ${formatHex(sessionId as bigint)}`}, timeout ${String(timeOut)}`
-  },
-  connected: ({ response }) => {
-    const { sessionId, timeOut } = response as Fields
-    return Number(timeOut) <= 0
-      ? 'refused'
-      : `has session ${formatHex(sessionId as bigint)}, timeout ${String(timeOut)}`
-  },
-  commit: ({ zxid, cause, session }) =>
-    `commit ${formatHex(zxid as bigint)}: ${String(cause)} of session ${formatHex(session as bigint)}`,
+/** Undefined for events that need only a list of their fields. */
+function tellClientInput(input: ServiceInput | ProxiedMessage): string | undefined {
+  switch (input.type) {
+    case 'request': {
+      const { op, path, ...rest } = { op: `operation ${input.opcode}`, path: '', ...input.request }
+      return `${op} ${path}${tellFields(rest)} (xid ${input.xid})`
+    }
+    case 'reply': {
+      const { xid, zxid, err, result } = input.reply
+      return `reply to xid ${xid} at ${formatHex(zxid)}: ${formatError(err)}${tellFields(result ?? {})}`
+    }
+    case 'notification': {
+      const { type, path } = input.notification.event
+      const [kind = ''] = Object.entries(EventType).find(([, code]) => code === type) ?? []
+      return `notification ${kind} ${path}`
+    }
+    case 'connect': {
+      const { sessionId, timeOut } = input.request
+      return `asks for ${sessionId === 0n ? 'a new session' : `session ${formatHex(sessionId)}`}, timeout ${timeOut}`
+    }
+    case 'connected': {
+      const { sessionId, timeOut } = input.response
+      return timeOut <= 0 ? 'refused' : `has session ${formatHex(sessionId)}, timeout ${timeOut}`
+    }
+    case 'commit':
+      return `commit ${formatHex(input.zxid)}: ${input.cause} of session ${formatHex(input.session)}`
+    default:
+      return undefined
+  }
 }
 
-export function tellEvent({ input }: TraceEvent): string {
-  const text = tellers[input.type]?.(input) ?? `${input.type}${tellFields(input)}`
+export function tellEvent({ subsystem, input }: TraceEvent): string {
+  const ofClient = subsystem === 'service' || subsystem === 'wire' ? tellClientInput(input) : undefined
+  const text = ofClient ?? `${input.type}${tellFields(input)}`
   return text.length > maxLength ? `${text.slice(0, maxLength)}…` : text
 }
 
 /** Fields that the line has shown before. */
 const said = ['type', 'op', 'connection']
 
-const tellFields = (fields: Fields): string =>
+const tellFields = (fields: object): string =>
   Object.entries(fields)
     .filter(([name]) => !said.includes(name))
     .map(([name, value]) => ` ${name} ${formatValue(value).replaceAll('"', '')}`)

@@ -1,7 +1,6 @@
 /** Converts a recorded server trace to an animation ("film") of its clients, for `trace-story.ts`: requests, replies and the resulting tree. */
 import type { Tree } from '../../../../spec/tree/tree-types.js'
 import type { Request } from '../../../../spec/vocabulary/index.js'
-import type { ServiceOutput } from '../../../../spec/service/service-events.js'
 import type { TraceEvent } from '../../../server/trace/trace-event.js'
 import { labelOfOutput, labelOfRequest, narrateOutput } from '../clients/narrate-clients.js'
 import { treeOf } from '../clients/clients-picture.js'
@@ -71,10 +70,10 @@ export function filmOfClients(events: readonly RecordedEvent[]): Film {
   const frames: Frame[] = [{ at: 0, text: '', rules: [], actor: null, picture: draw(undefined) }]
   let last = events[0]?.event.time ?? 0
   for (const { event, rules, tree } of events) {
-    const { input, time } = event
-    if (event.subsystem !== 'service' || typeof input['connection'] !== 'number') continue
+    const { subsystem, input, time } = event
+    if (subsystem !== 'service' || !('connection' in input) || typeof input.connection !== 'number') continue
     const at = frames.at(-1)!.at + Math.max(gap, Math.min((time - last) / 1000, maxPause))
-    const place = placeOf(clients, input['connection'], at)
+    const place = placeOf(clients, input.connection, at)
     const caption = take(clients[place]!, event)
     if (caption === null) continue
     last = time
@@ -123,7 +122,7 @@ interface EventCaption {
   readonly isRequest: boolean
 }
 
-function take(client: Client, { input }: TraceEvent): EventCaption | null {
+function take(client: Client, { input }: TraceEvent<'service'>): EventCaption | null {
   const name = `on connection ${client.connection}`
   switch (input.type) {
     case 'connect':
@@ -134,8 +133,8 @@ function take(client: Client, { input }: TraceEvent): EventCaption | null {
         isRequest: true,
       }
     case 'request': {
-      const request = (input['request'] ?? { op: `operation ${String(input['opcode'])}` }) as Request
-      client.requests.set(Number(input['xid']), request)
+      const request = (input.request ?? { op: `operation ${input.opcode}` }) as Request
+      client.requests.set(input.xid, request)
       if (request.op === 'ping') return null
       Object.assign(client, { says: labelOfRequest(request), mood: 'waiting' })
       return {
@@ -148,14 +147,13 @@ function take(client: Client, { input }: TraceEvent): EventCaption | null {
     case 'reply':
     case 'notification':
     case 'closed': {
-      const output = input as unknown as ServiceOutput
-      const request = output.type === 'reply' ? client.requests.get(output.reply.xid) : undefined
+      const request = input.type === 'reply' ? client.requests.get(input.reply.xid) : undefined
       if (request?.op === 'ping') return null
-      if (output.type === 'connected') client.session = output.response.sessionId
-      if (output.type === 'closed') client.isOpen = false
-      const { says, mood, text } = narrateOutput(name, output, request)
+      if (input.type === 'connected') client.session = input.response.sessionId
+      if (input.type === 'closed') client.isOpen = false
+      const { says, mood, text } = narrateOutput(name, input, request)
       Object.assign(client, { says, mood })
-      return { text, label: labelOfOutput(output, request).label, isRequest: false }
+      return { text, label: labelOfOutput(input, request).label, isRequest: false }
     }
     case 'disconnect':
       Object.assign(client, { isOpen: false, says: 'disconnected', mood: 'failed' })

@@ -1,6 +1,7 @@
 /** Converts a recorded trace to an animation ("film") of the ensemble, for `trace-story.ts`: elections, roles, and packets between servers. */
 import type { TraceEvent } from '../../../server/trace/trace-event.js'
 import type { Film, Flight, Frame, LogEntry, MessageKind, ServerPicture } from '../picture.js'
+import type { ElectionInput, LeaderInput, LearnerInput } from '../../../server/trace/member-input.js'
 
 /** Seconds between two steps; real ones are too quick to see. */
 const gap = 0.45
@@ -15,6 +16,7 @@ const routine = ['HALF_TICK', 'PING', 'SYNC', 'REVALIDATE', 'ENSEMBLE', 'RECONFI
 const commits: readonly unknown[] = ['COMMIT', 'COMMITANDACTIVATE']
 const informs: readonly unknown[] = ['INFORM', 'INFORMANDACTIVATE']
 
+type MemberEvent = TraceEvent<'election' | 'learner' | 'leader'>
 type Fields = Readonly<Record<string, unknown>>
 
 interface Server {
@@ -40,7 +42,7 @@ export function filmOfMembers(
   shown: ReadonlySet<TraceEvent> = new Set(events),
 ): Film {
   const turns = events
-    .filter(({ subsystem }) => ['election', 'learner', 'leader'].includes(subsystem))
+    .filter((event): event is MemberEvent => ['election', 'learner', 'leader'].includes(event.subsystem))
     .toSorted((a, b) => a.time - b.time)
   const sids = [...new Set(turns.flatMap(membersOf))].sort((a, b) => a - b)
   const servers = new Map(sids.map((sid) => [sid, newServer(sid)]))
@@ -65,12 +67,9 @@ export function filmOfMembers(
 }
 
 /** The servers that an event names. */
-function membersOf({ instance, input }: TraceEvent): readonly number[] {
-  const { voters = [], observers = [] } = input as {
-    voters?: readonly number[]
-    observers?: readonly number[]
-  }
-  return [Number(instance), ...voters, ...observers]
+function membersOf({ instance, input }: MemberEvent): readonly number[] {
+  const hasMembers = input.type === 'ENSEMBLE' || input.type === 'RECONFIGURED'
+  return [Number(instance), ...(hasMembers ? [...input.voters, ...input.observers] : [])]
 }
 
 const newServer = (sid: number): Server => ({
@@ -89,7 +88,7 @@ const newServer = (sid: number): Server => ({
 /** Updates a server's displayed state by one event. `after` is its machine's new state, and `vars.sent` has the packets sent. */
 function take(
   server: Server,
-  { subsystem, input, after = '', vars }: TraceEvent,
+  { subsystem, input, after = '', vars }: MemberEvent,
   writes: Map<unknown, string>,
 ): void {
   const { type } = input
@@ -114,12 +113,12 @@ function take(
   server.machine = subsystem === 'leader' ? 'leader' : 'follower'
   server.state = after
   server.isServing = after === 'broadcast' || after.startsWith('broadcast.')
-  if (typeof input['epoch'] === 'number') server.epoch = input['epoch']
+  if (input.type === 'LEADERINFO' || input.type === 'NEWLEADER') server.epoch = input.epoch
   if (type === 'BEGIN') server.learners.clear()
-  if (typeof input['sid'] === 'number') server.learners.set(input['learner'] as number, input['sid'])
+  if ('sid' in input) server.learners.set(input.learner, input.sid)
   for (const each of (vars?.['sent'] ?? []) as readonly Fields[])
     if (each['type'] === 'LEADERINFO' || each['type'] === 'NEWLEADER') server.epoch = each['epoch'] as number
-  const proposed = [input, ...((vars?.['sent'] ?? []) as readonly Fields[])].filter(
+  const proposed: readonly Fields[] = [input, ...((vars?.['sent'] ?? []) as readonly Fields[])].filter(
     (each) => each['type'] === 'PROPOSAL' || informs.includes(each['type']),
   )
   for (const each of proposed) {
@@ -131,8 +130,8 @@ function take(
   }
   // A leader applies the writes for which it sends a COMMIT.
   const told = ((vars?.['sent'] ?? []) as readonly Fields[]).find((each) => commits.includes(each['type']))
-  const write = writes.get((told ?? input)['zxid'])
-  if (write === undefined) return
+  const write = writeOf(told ?? input, writes)
+  if (write === '') return
   const upTo = server.log.findIndex((entry) => entry.write === write)
   if (type === 'LOGGED')
     server.log = server.log.map((entry, at) => (at <= upTo ? { ...entry, isOnDisk: true } : entry))
@@ -184,13 +183,13 @@ class Flights {
 
   constructor(private readonly sids: readonly number[]) {}
 
-  follow(server: Server, event: TraceEvent, writes: ReadonlyMap<unknown, string>, at: number): void {
+  follow(server: Server, event: MemberEvent, writes: ReadonlyMap<unknown, string>, at: number): void {
     const { subsystem, input, vars } = event
     const from =
       subsystem === 'election'
-        ? input['from']
+        ? input.type === 'NOTIFICATION' && input.from
         : subsystem === 'leader'
-          ? server.learners.get(input['learner'] as number)
+          ? 'learner' in input && server.learners.get(input.learner)
           : server.leader
     if (typeof from === 'number') this.end(from, server.sid, labelOf(input, writes), at)
     for (const sent of (vars?.['sent'] ?? []) as readonly Fields[]) {
@@ -263,20 +262,17 @@ function kindOf(fields: Fields): MessageKind {
  */
 function sentenceOf(
   sid: number,
-  { subsystem, input, before, after = '' }: TraceEvent,
+  { subsystem, input, before, after = '' }: MemberEvent,
   write: string,
 ): string | null {
   const server = `Server ${sid}`
   if (subsystem === 'election') return ofElection(server, input, before, after)
   if (input.type === 'COMMIT' && after.startsWith('synchronization'))
     return `${server} is told to apply write ${write} before it serves clients.`
-  const sentences = subsystem === 'leader' ? ofLeader : ofLearner
-  return sentences[input.type]?.(server, input, write) ?? null
+  return subsystem === 'leader' ? ofLeader(server, input, write) : ofLearner(server, input, write)
 }
 
-type Input = TraceEvent['input']
-
-function ofElection(server: string, input: Input, before = '', after: string): string | null {
+function ofElection(server: string, input: ElectionInput, before = '', after: string): string | null {
   const wasLooking = before.startsWith('looking')
   if (wasLooking && after === 'leading') return `${server} is elected and starts to lead.`
   if (wasLooking && !after.startsWith('looking')) return `${server} has found a leader.`
@@ -286,11 +282,7 @@ function ofElection(server: string, input: Input, before = '', after: string): s
     case 'LOOK':
       return `${server} has lost its leader and looks for a new one.`
     case 'NOTIFICATION': {
-      const { from, state, vote } = input as unknown as {
-        from: number
-        state: string
-        vote: { leader: number }
-      }
+      const { from, state, vote } = input
       return state === 'looking'
         ? `${server} receives server ${from}'s vote for server ${vote.leader}.`
         : `${server} learns from server ${from} that server ${vote.leader} leads.`
@@ -300,31 +292,54 @@ function ofElection(server: string, input: Input, before = '', after: string): s
   }
 }
 
-type Sentences = Readonly<Record<string, (server: string, input: Input, write: string) => string>>
-
-const ofLeader: Sentences = {
-  FOLLOWERINFO: (server, { sid }) => `Server ${String(sid)} connects to its leader, ${server.toLowerCase()}.`,
-  ACKEPOCH: () => 'A follower accepts the new epoch.',
-  PROPOSE: (server) => `${server} proposes a write to its followers.`,
-  LOGGED: (server, _, write) => `${server} has write ${write} on disk.`,
-  ACK: (_, __, write) =>
-    `A follower acknowledges ${write === '' ? 'that it has everything' : `write ${write}`}.`,
-  CLOSED: (server) => `${server} loses the connection to a follower.`,
-  GIVE_UP: (server) => `${server} has no quorum and stops leading.`,
+function ofLeader(server: string, input: LeaderInput, write: string): string | null {
+  switch (input.type) {
+    case 'FOLLOWERINFO':
+      return `Server ${input.sid} connects to its leader, ${server.toLowerCase()}.`
+    case 'ACKEPOCH':
+      return 'A follower accepts the new epoch.'
+    case 'PROPOSE':
+      return `${server} proposes a write to its followers.`
+    case 'LOGGED':
+      return `${server} has write ${write} on disk.`
+    case 'ACK':
+      return `A follower acknowledges ${write === '' ? 'that it has everything' : `write ${write}`}.`
+    case 'CLOSED':
+      return `${server} loses the connection to a follower.`
+    case 'GIVE_UP':
+      return `${server} has no quorum and stops leading.`
+    default:
+      return null
+  }
 }
 
-const ofLearner: Sentences = {
-  LEADERINFO: (server, { epoch }) => `${server} is offered epoch ${String(epoch)}.`,
-  DIFF: (server) => `${server} gets the writes that it lacks.`,
-  TRUNC: (server) => `${server} must truncate its log.`,
-  SNAP: (server) => `${server} gets a copy of the whole tree.`,
-  NEWLEADER: (server) => `${server} has received everything, and writes it to disk.`,
-  UPTODATE: (server) => `${server} is up to date and serves clients.`,
-  PROPOSAL: (server, _, write) => `${server} receives write ${write}.`,
-  LOGGED: (server, _, write) => `${server} has write ${write} on disk, and acknowledges it.`,
-  COMMIT: (server, _, write) => `${server} applies write ${write}: its clients can read it.`,
-  COMMITANDACTIVATE: (server, _, write) =>
-    `${server} applies write ${write}, which changes the servers of the ensemble.`,
-  CLOSED: (server) => `${server} loses the connection to its leader.`,
-  GIVE_UP: (server) => `${server} leaves its leader.`,
+function ofLearner(server: string, input: LearnerInput, write: string): string | null {
+  switch (input.type) {
+    case 'LEADERINFO':
+      return `${server} is offered epoch ${input.epoch}.`
+    case 'DIFF':
+      return `${server} gets the writes that it lacks.`
+    case 'TRUNC':
+      return `${server} must truncate its log.`
+    case 'SNAP':
+      return `${server} gets a copy of the whole tree.`
+    case 'NEWLEADER':
+      return `${server} has received everything, and writes it to disk.`
+    case 'UPTODATE':
+      return `${server} is up to date and serves clients.`
+    case 'PROPOSAL':
+      return `${server} receives write ${write}.`
+    case 'LOGGED':
+      return `${server} has write ${write} on disk, and acknowledges it.`
+    case 'COMMIT':
+      return `${server} applies write ${write}: its clients can read it.`
+    case 'COMMITANDACTIVATE':
+      return `${server} applies write ${write}, which changes the servers of the ensemble.`
+    case 'CLOSED':
+      return `${server} loses the connection to its leader.`
+    case 'GIVE_UP':
+      return `${server} leaves its leader.`
+    default:
+      return null
+  }
 }
