@@ -10,9 +10,13 @@ if (process.env['ZOOSPEC_BUILT'] === undefined) {
     if (args.includes('--watch') || args.includes('-w'))
       throw new BuildError("ava's --watch wouldn't compile what you save; use npm run watch")
     const sources = compileChanged(import.meta.dirname)
-    const { buildForTests, listTests, selectTests } = await import('./dist/tools/test-runner/test-files.js')
+    const { buildForTests, compiledPath, hasPatterns, listQuickTests, listTests, selectTests } =
+      await import('./dist/tools/test-runner/test-files.js')
     const { named } = selectTests(args, listTests())
-    buildForTests(named.length > 0 ? named : listTests(), sources)
+    const isBare = !hasPatterns(args)
+    const paths = isBare ? listQuickTests() : named.length > 0 ? named : listTests()
+    buildForTests(paths, sources)
+    if (isBare) tests = { files: paths.map(compiledPath), environmentVariables: { SMALL_RUNS: '1' } }
     // Only `npx ava test/…` names sources. The provider would slow down the start of every other process.
     if (named.length > 0 && !args.some((argument) => relative('', argument).startsWith('dist')))
       tests = {

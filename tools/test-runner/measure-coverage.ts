@@ -20,11 +20,8 @@ const withoutCode = ['dist/src', 'dist/spec']
   })
 
 rmSync('coverage', { recursive: true, force: true })
-const c8 = [
-  ...['--all', '--src=dist', '--include=dist/src/**/*.js', '--include=dist/spec/**/*.js'],
-  ...withoutCode.map((file) => `--exclude=${file}`),
-  ...['--merge-async', '--reporter=json-summary', '--reporter=lcov'],
-]
+// The other settings are in .c8rc.json, which can't compute these exclusions.
+const c8 = ['--all', ...withoutCode.map((file) => `--exclude=${file}`)]
 // Counting slows computations down.
 const runner = [
   process.execPath,

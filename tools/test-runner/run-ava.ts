@@ -26,8 +26,8 @@ export interface AvaResult {
   readonly times: readonly FileTime[]
 }
 
-/** An argument for ava that saves the time of loading source maps. */
-export const withoutMaps = `--node-arguments=--import=${pathToFileURL(resolve(root, 'dist/test/support/without-maps.js')).href}`
+/** An argument for ava that loads source maps only for stacks. */
+export const lazyMaps = `--node-arguments=--import=${pathToFileURL(resolve(root, 'dist/test/support/lazy-maps.js')).href}`
 
 // By default, these signals end the process without its `exit` event.
 process.once('SIGINT', () => process.exit(130)).once('SIGTERM', () => process.exit(143))

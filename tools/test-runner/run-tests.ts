@@ -17,7 +17,7 @@ import { exitForBuild } from '../build/compile-changed.js'
 import { root } from '../checkout.js'
 import { chooseSeed } from './choose-seed.js'
 import { timesOfAll } from './file-times.js'
-import { runAva, withoutMaps } from './run-ava.js'
+import { runAva, lazyMaps } from './run-ava.js'
 import { buildForTests, listTests, readTestFile, selectTests, setOf, type TestSet } from './test-files.js'
 import { summarize, TestProgress } from './test-progress.js'
 
@@ -57,11 +57,7 @@ async function runTests(given: readonly string[]): Promise<boolean> {
   if (process.env['ZOOSPEC_BUILT'] === undefined)
     buildForTests(!isSelected ? files.map(({ path }) => path) : named.length > 0 ? named : tests)
 
-  const args = [
-    ...(set === 'night' ? ['--timeout=20m'] : []),
-    ...(isSelected ? [] : [withoutMaps]),
-    ...compiled,
-  ]
+  const args = [...(set === 'night' ? ['--timeout=20m'] : []), ...(isSelected ? [] : [lazyMaps]), ...compiled]
   const isAllQuick = set === 'quick' && named.every((path) => setOf(path) === 'quick')
   const env = {
     ...(isAllQuick && process.platform === 'linux' ? { TMPDIR: linkTemporaryFolder() } : {}),

@@ -7,7 +7,7 @@ import { numbered } from '../../src/base/text/format-numbers.js'
 import { exitForBuild } from '../build/compile-changed.js'
 import { listFiles } from '../build/source-digests.js'
 import { root } from '../checkout.js'
-import { runAva, withoutMaps } from './run-ava.js'
+import { runAva, lazyMaps } from './run-ava.js'
 import { findSeededTests } from './seeded-tests.js'
 import { evenParts } from './shared-processes.js'
 import { buildForTests, listTests, readTestFile, selectTests, setOf, type TestFile } from './test-files.js'
@@ -89,7 +89,7 @@ async function runJob({ seed, batch }: Job, progress: TestProgress): Promise<Rea
     {
       files: batch,
       sharesProcesses: true,
-      args: ['--timeout=20m', '--concurrency=1', withoutMaps],
+      args: ['--timeout=20m', '--concurrency=1', lazyMaps],
       env: { SEED: String(seed), SMALL_RUNS: undefined },
     },
     (result) => (result.outcome === 'failed' ? fail(result.title) : progress.add(result)),

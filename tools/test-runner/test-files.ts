@@ -4,6 +4,7 @@
  */
 import { readFileSync } from 'node:fs'
 import { join, relative, resolve, sep } from 'node:path'
+import { parseArgs } from 'node:util'
 import { allSteps, type BuildStep, buildSteps } from '../build/build-steps.js'
 import { BuildError, compileChanged } from '../build/compile-changed.js'
 import { listFiles } from '../build/source-digests.js'
@@ -56,6 +57,10 @@ export const isTest = (path: string): boolean => path.endsWith('.test.ts')
 
 export const listTests = (): readonly string[] => listFiles(root, 'test').filter(isTest)
 
+/** The files of a plain `npm test`. */
+export const listQuickTests = (): readonly string[] =>
+  listTests().filter((path) => setOf(path) === 'quick' && !readTestFile(path).isLarge)
+
 export const compiledPath = (path: string): string => `dist/${path.replace(/\.ts(?=$|:)/, '.js')}`
 
 /** The source of a compiled file, from the checkout. Other paths only become relative. */
@@ -88,6 +93,18 @@ export function selectTests(args: readonly string[], tests: readonly string[]): 
   })
   return { named: [...named], compiled }
 }
+
+const optionsWithValues = {
+  concurrency: { type: 'string', short: 'c' },
+  config: { type: 'string' },
+  match: { type: 'string', short: 'm' },
+  'node-arguments': { type: 'string' },
+  timeout: { type: 'string', short: 'T' },
+} as const
+
+/** Whether ava's arguments select files, also by a pattern that doesn't begin with `test/`. */
+export const hasPatterns = (args: readonly string[]): boolean =>
+  parseArgs({ args: [...args], options: optionsWithValues, strict: false }).positionals.length > 0
 
 /** Builds what the tests need, so that no result comes from stale output. */
 export function buildForTests(paths: readonly string[], sources = compileChanged(root)): void {

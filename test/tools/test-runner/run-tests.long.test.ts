@@ -7,6 +7,7 @@ import {
   existsSync,
   mkdirSync,
   readFileSync,
+  realpathSync,
   renameSync,
   rmSync,
   symlinkSync,
@@ -26,6 +27,7 @@ const copied = [
   'package.json',
   'tsconfig.json',
   'ava.config.js',
+  '.c8rc.json',
   'src/base/text',
   ...['run.js', 'run-task.ts', 'tasks.ts', 'checkout.ts', 'build', 'test-runner'].map(
     (name) => `tools/${name}`,
@@ -39,7 +41,7 @@ const copied = [
     'runs',
     'skips',
     'take-turns',
-    'without-maps',
+    'lazy-maps',
   ].map((name) => `test/support/${name}.ts`),
 ]
 
@@ -53,6 +55,7 @@ const ava = 'node_modules/ava/entrypoints/cli.mjs'
 const env = {
   ...process.env,
   NIGHT: undefined,
+  SMALL_RUNS: undefined,
   WHOLE_LISTS: undefined,
   ZOOSPEC_BUILT: undefined,
   ZOOSPEC_TEST_TIMES: undefined,
@@ -103,6 +106,40 @@ test('ava and the runner take sources and compiled files, and never run stale ou
   t.true(existsSync(join(cwd, 'dist/spec/session/machine.js')), 'old names stay')
 })
 
+test('ava without files runs the tests of a plain npm test', (t) => {
+  const { save, node } = checkoutWith(
+    t,
+    `test('small', (t) => t.pass())\ninGate(test)('large', (t) => t.fail())`,
+  )
+  const failing = `${imports}test('slow', (t) => t.fail())`
+  save('test/large.test.ts', `// runner: large\n${failing}`)
+  for (const set of ['long', 'night']) save(`test/slow.${set}.test.ts`, `// runner: computes\n${failing}`)
+  for (const flags of [[], ['--timeout', '5m']])
+    t.regex(node([ava, ...flags]).text, /─\s+1 test passed\s+1 test skipped\s*$/)
+  for (const pattern of [planted, '**/*.night.test.js']) t.regex(node([ava, pattern]).text, /1 test failed/)
+})
+
+test('a stack names the lines of the sources', (t) => {
+  const { save, node, npmTest } = checkoutWith(
+    t,
+    `import { vote } from '../src/vote.js'\ntest('vote', () => vote())`,
+  )
+  save(
+    'src/vote.ts',
+    `type Erased = never\n\nexport function vote(): Erased {\n  throw new Error('no quorum')\n}`,
+  )
+  for (const { text } of [npmTest('1'), node([ava])])
+    t.regex(text, /src\/vote\.ts:4:9\b.*\n.*test\/planted\.test\.ts:6:20/)
+})
+
+test('c8 without flags reports the sources of the product', (t) => {
+  const { cwd, save, node } = checkoutWith(t, ofQuorum)
+  save('src/quorum.ts', quorum('2'))
+  const { read } = node(['node_modules/c8/bin/c8.js', process.execPath, ava])
+  const summary = JSON.parse(read('coverage/coverage-summary.json')) as object
+  t.deepEqual(Object.keys(summary), ['total', realpathSync(join(cwd, 'src/quorum.ts'))])
+})
+
 test('a step of the build runs only for a test that needs it, once for each change', (t) => {
   const { save, npmTest } = checkoutWith(t, `test('plain', (t) => t.pass())`)
   save(
@@ -138,7 +175,7 @@ test('a test that ends its process is located, and one that hangs is named', (t)
   t.is(status, 1)
   t.regex(
     text,
-    /✘ Exiting due to process\.exit\(\) when running test\/planted\.test\.ts\n[^]*planted\.test\.js:\d/,
+    /✘ Exiting due to process\.exit\(\) when running test\/planted\.test\.ts\n[^]*planted\.test\.ts:5/,
   )
   const hanging = plant(t, `test('hangs', () => new Promise(() => setInterval(() => {}, 1000)))`)
   t.regex(
