@@ -115,7 +115,7 @@ function eventsTable(chart, events) {
   const rows = [...events].map(([name, { fields, meaning }]) => {
     const own = transitions.filter(({ event }) => event === name)
     const rules = unique(own.flatMap((each) => each.rules))
-    return [codeList([name]), codeList(fields), meaning, rules.sort().join(', ')]
+    return [codeList([name]), codeList(fields), meaning, rules.map(String).sort().join(', ')]
   })
   return `## Events\n\n${table(['event', 'fields', 'meaning', 'rules'], rows)}`
 }

@@ -154,7 +154,7 @@ export class ChangingEnsemble extends ProcessEnsemble {
       }
     }
     throw new Error(
-      `reconfig ${JSON.stringify(change)} through server ${through}: ${last}; ${this.outputs()}`,
+      `reconfig ${JSON.stringify(change)} through server ${through}: ${String(last)}; ${this.outputs()}`,
     )
   }
 

@@ -229,7 +229,7 @@ export class Authority {
       ...(password === undefined ? {} : { cipher: 'aes-256-cbc', passphrase: password }),
     })
     const extensions = options.extensions ?? [alternatives(names)]
-    writeFileSync(file, `${key}${certificate(subject, publicKey, this.issuer, years, extensions)}`)
+    writeFileSync(file, `${String(key)}${certificate(subject, publicKey, this.issuer, years, extensions)}`)
     return file
   }
 

@@ -108,7 +108,10 @@ function isRenamed(
         isSameRenamed(sent.message, found.message, to)
       )
     }) &&
-    isSameValue(step.closes.map((peer) => to[peer]!).sort(), [...other.closes].sort()) &&
+    isSameValue(
+      step.closes.map((peer) => to[peer]!).sort((a, b) => a - b),
+      other.closes.toSorted((a, b) => a - b),
+    ) &&
     isSameValue(notes, other.notes)
   )
 }

@@ -115,7 +115,7 @@ export function shippedScenarios(servers: number): ScenarioFile[] {
   const playable = all.filter(({ scenario }) => isPlayable(scenario.request))
   const found = playable.filter(({ scenario }) => scenario.processes.length === servers)
   if (found.length > 0) return found
-  const sizes = [...new Set(playable.map(({ scenario }) => scenario.processes.length))].sort()
+  const sizes = [...new Set(playable.map(({ scenario }) => scenario.processes.length))].sort((a, b) => a - b)
   throw new UsageError(
     `docs/findings/ has no scenario for ${servers} servers; expected --real ${sizes.join(' or ')}, or --scenario FILE`,
   )

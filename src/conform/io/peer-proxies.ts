@@ -243,7 +243,7 @@ export class PeerProxies<T> {
   }
 }
 
-const nameOf = (a: number, b: number): string => [a, b].sort().join()
+const nameOf = (a: number, b: number): string => `${Math.min(a, b)},${Math.max(a, b)}`
 
 function pairs(count: number): (readonly [number, number])[] {
   const all = Array.from({ length: count }, (_, at) => at + 1)

@@ -25,7 +25,8 @@ export interface ConnectionOptions {
   readonly garbled: (fault: DeviationError) => void
 }
 
-type OfType<Message, Type> = Extract<Message, { readonly type: Type }>
+/** `Extract` would drop a member that has two types, such as FOLLOWERINFO and OBSERVERINFO. */
+type OfType<Message, Type> = Message & { readonly type: Type }
 
 export abstract class PacketConnection<Heard extends QuorumMessage, Said extends QuorumMessage> {
   /** All received messages except PINGs. */

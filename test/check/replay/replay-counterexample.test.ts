@@ -33,7 +33,7 @@ test('a step with another effect is reported, with the violation that follows in
   const lease = model({ lease: true })
   const other: typeof lease = {
     ...lease,
-    show: (state) => ({ ...lease.show(state), 'client 1': `${lease.show(state)['client 1']}!` }),
+    show: (state) => ({ ...lease.show(state), 'client 1': `${String(lease.show(state)['client 1'])}!` }),
     invariants: [{ rule: 'LEASE-8', name: 'nobody works', broken: () => null }],
     mayEnd: () => false,
   }

@@ -6,6 +6,7 @@ import { startServer } from '../../../src/server/io/embedded-server.js'
 /** What a tree has, once it has caught up with a change that is made now. */
 async function settled(tree: Tree, writer: Client): Promise<Record<string, string>> {
   const { version } = await writer.setData(tree.path, 'last')
+  // oxlint-disable-next-line no-empty-pattern -- The loop only waits for each change.
   for await (const {} of tree.changes())
     if (tree.get(tree.path)?.stat.version === version && tree.isCurrent) break
   return textsOf(tree)

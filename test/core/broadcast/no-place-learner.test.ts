@@ -33,7 +33,7 @@ const leaderMessages: Readonly<Record<string, LeaderMessage>> = {
   ping: { type: 'PING', zxid: 0n },
 }
 const waiting = ['sync', 'revalidate', 'ping']
-type Path = readonly (string | 'write')[]
+type Path = readonly string[]
 const toSync: Path = ['a later epoch', 'write']
 const toReceiving: Path = [...toSync, 'diff']
 const toUptodate: Path = [...toReceiving, 'newleader', 'write']

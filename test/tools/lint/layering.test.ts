@@ -96,6 +96,7 @@ const forbidden: readonly (readonly [file: string, text: string, why: RegExp])[]
     /circle: spec\/acl\/\d+-new.ts -> /,
   ],
   ['src/core/tree/new.ts', 'Promise.resolve()\n', /no-floating-promises/],
+  ['src/core/tree/new.ts', 'export const it = [10, 9].sort()\n', /require-array-sort-compare/],
   ['test/new.ts', '[1].forEach(async () => {})\n', /no-misused-promises/],
   ['test/new.ts', 'export const it = { a: 1, ...{ b: 2 } }\n', /write the properties in place/],
   ['src/client/new.ts', 'export const it = (a: Buffer, b: Buffer) => a.copy(b)\n', /copyRange/],

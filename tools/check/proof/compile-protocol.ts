@@ -60,6 +60,7 @@ export class Compiler {
   }
 
   private build(body: string): Move {
+    // oxlint-disable-next-line typescript/no-implied-eval -- This compiler runs the code that it has generated.
     return new Function('world', `return (rows, values) => { ${body} }`)(this.world) as Move
   }
 

@@ -92,7 +92,7 @@ export function outcomeOf(call: RequestCall, { err, result }: Reply, chroot: str
     const names = JSON.stringify(result.children.toSorted())
     return value(
       result.children,
-      (given) => Array.isArray(given) && JSON.stringify(given.toSorted()) === names,
+      (given) => Array.isArray(given) && JSON.stringify((given as string[]).toSorted()) === names,
     )
   }
   if ('path' in result) {
