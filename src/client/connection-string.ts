@@ -18,7 +18,7 @@ const schemes: ReadonlySet<string> = new Set(['zk://', 'zookeeper://'])
 /** @throws TypeError that names the part that can't be used */
 export function readServers(text: string): Servers {
   if (typeof text !== 'string')
-    throw new TypeError(`the servers are a text such as "a:2181,b:2181", not ${typeof text}`)
+    throw new TypeError(`the servers must be a string such as "a:2181,b:2181", not ${typeof text}`)
   const [scheme = ''] = /^\s*[a-z][a-z\d+.-]*:\/\//i.exec(text) ?? []
   const rest = text.slice(scheme.length)
   const [hosts = ''] = rest.split('/')
@@ -65,7 +65,8 @@ function readParts(servers: string, text: string): Servers {
     )
   }
   const problem = chroot === '' ? undefined : pathProblem(chroot)
-  if (problem !== undefined) throw new TypeError(`"${text}": the chroot ${chroot} is no path: ${problem}`)
+  if (problem !== undefined)
+    throw new TypeError(`"${text}": the chroot ${chroot} is not a valid path: ${problem}`)
   const addresses = hosts
     .split(',')
     .map((part) => part.trim())
@@ -81,7 +82,7 @@ function readAddress(part: string, text: string): ServerAddress {
   const port = digits === undefined ? usualPort : Number(digits)
   if (host === undefined)
     throw new TypeError(
-      `"${text}": "${part}" is no server; expected HOST:PORT, or [ADDRESS]:PORT for an IPv6 address`,
+      `"${text}": "${part}" is not a server address; expected HOST:PORT, or [ADDRESS]:PORT for an IPv6 address`,
     )
   if (port < 1 || port > 65_535) throw new TypeError(`"${text}": port ${port} is not between 1 and 65535`)
   return { host, port }

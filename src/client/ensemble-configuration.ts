@@ -51,7 +51,7 @@ export function reconfigOf(change: Reconfiguration): Request {
     throw new ZooKeeperError('BadArguments', 'reconfigure', { hint })
   }
   if (lines !== undefined && (join !== undefined || leave !== undefined))
-    refuse('lines are a whole list; use them without join and leave')
+    refuse('lines replaces the whole configuration; use it without join and leave')
   if (lines === undefined && join === undefined && leave === undefined)
     refuse('nothing to change; expected join, leave or lines')
   return {

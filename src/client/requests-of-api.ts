@@ -133,7 +133,7 @@ function checkPart(operation: unknown): Kind {
     refuse(`each part is a create, setData, delete or check, not ${names[0] ?? 'empty'}`)
   const misplaced = names.find((name) => name !== 'signal' && Object.hasOwn(partCreationOptions, name))
   if (kind === 'create' && misplaced !== undefined)
-    refuse(`${misplaced} belongs into options: { create: PATH, options: { ${misplaced}: ... } }`)
+    refuse(`${misplaced} belongs in options: { create: PATH, options: { ${misplaced}: ... } }`)
   if (kind !== 'create' && 'version' in Object(part['options']))
     refuse(`${kind}: there is no option options; version belongs beside the path`)
   const problem = optionProblem(part, known[kind])

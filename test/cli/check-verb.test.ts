@@ -260,7 +260,10 @@ export const variant = defineVariant({ id: 'change', title, forbidden: [], bound
   t.is(await run('--resume'), 0)
   writeFileSync(beside, `export const title = 'another change'\n`)
   const error = await t.throwsAsync(run('--resume'), { name: 'CheckpointError', instanceOf: InputError })
-  t.regex(error.message, /kept.wire is of other contents of \S*beside\.ts: .*begin anew: without --resume/)
+  t.regex(
+    error.message,
+    /kept.wire was written before a change to \S*beside\.ts: .*start over: without --resume/,
+  )
   t.is(await run(), 0)
 })
 

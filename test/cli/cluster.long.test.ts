@@ -168,6 +168,6 @@ onRedisAtNight(
     t.is((await first.ended).code, 3)
     const second = start()
     t.is((await second.ended).code, 2)
-    t.regex(second.errors(), /ensemble\/part-1\/. has request .*\nTo begin anew, choose another folder/)
+    t.regex(second.errors(), /ensemble\/part-1\/. has request .*\nTo start over, choose another folder/)
   },
 )

@@ -83,7 +83,7 @@ test('snapshot verify names the damaged file, and what is wrong with it', async 
   const bytes = readFileSync(whole)
   const damaged = join(dataDir, 'snapshot.5')
   for (const [change, expected] of [
-    [() => bytes.subarray(0, 90), /snapshot\.5: no whole snapshot: it ends at byte 90,/],
+    [() => bytes.subarray(0, 90), /snapshot\.5: not a valid snapshot: it ends at byte 90,/],
     [
       () => Buffer.concat([bytes.subarray(0, 60), Buffer.from([99]), bytes.subarray(61)]),
       /its checksum is \d+/,

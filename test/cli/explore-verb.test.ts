@@ -131,5 +131,5 @@ test('a file that cannot be opened is reported', async (t) => {
   t.is((await refused('nowhere.txt')).message, 'there is no file nowhere.txt')
   t.regex((await refused('docs/bugs')).message, /docs\/bugs is a folder/)
   t.regex((await refused('--model', 'elecion')).message, /there is no model elecion.*election/)
-  t.regex((await refused('--model', 'tree', 'nowhere.txt')).message, /give one of them/)
+  t.regex((await refused('--model', 'tree', 'nowhere.txt')).message, /use only one of them/)
 })

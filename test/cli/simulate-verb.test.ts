@@ -93,7 +93,7 @@ test('an error is reported with its place', async (t) => {
     await said('--recipes', 'lock,bridge'),
     /^--recipes has "bridge"; expected names of lock, shared-lock/,
   )
-  t.regex(await said('--servers', '1'), /^--servers is 1, which is no ensemble/)
+  t.regex(await said('--servers', '1'), /^--servers is 1, too few for an ensemble/)
   t.is(await said('--servers', '0'), '--servers is "0"; expected a whole number of 1 to 9')
   t.is(await said('--minutes', '1.5'), '--minutes is "1.5"; expected a whole number of 1 to 100000')
 })

@@ -239,7 +239,7 @@ test('an address that no server can have is refused, with what is expected', asy
     2,
     `${file}:2: clientPort is 0, so the server has chosen a free port; expected the port that its log names: zoospec status PORT\n`,
   ])
-  await t.throwsAsync(ask(['0']), { message: /"0" is no port; expected a number from 1 to 65535/ })
+  await t.throwsAsync(ask(['0']), { message: /"0" is not a port; expected a number from 1 to 65535/ })
   await t.throwsAsync(ask(['a:2181,b:2181']), { message: /there is no file a:2181,b:2181; expected/ })
   await t.throwsAsync(ask(['zoo.cgf']), { message: /there is no file zoo.cgf; expected/ })
   await t.throwsAsync(ask(['2181', '--key', ann]), { message: /--key needs --cert/ })

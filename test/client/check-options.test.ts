@@ -27,7 +27,10 @@ test('a version or a signal without its name, and an unknown option, are refused
 })
 
 test('a connection string and a timeout of the wrong type are refused at once', async (t) => {
-  await t.throwsAsync(connect(['a:1'] as never), { instanceOf: TypeError, message: /the servers are a text/ })
+  await t.throwsAsync(connect(['a:1'] as never), {
+    instanceOf: TypeError,
+    message: /the servers must be a string/,
+  })
   const wrong: readonly (readonly [unknown, RegExp])[] = [
     [{ sessionTimeout: '5s' }, /^connect: sessionTimeout is a number of milliseconds .*, not "5s"$/],
     [{ sessionTimeout: Infinity }, /sessionTimeout .* not Infinity/],
@@ -80,10 +83,7 @@ test('a part of multi has one operation, and its options where they count', asyn
   await client.create('/a', 'first')
   const refused = async (part: unknown, message: RegExp) =>
     void (await t.throwsAsync(client.multi([part as Operation]), { code: 'BadArguments', message }))
-  await refused(
-    { create: '/b', ephemeral: true },
-    /ephemeral belongs into options: { create: PATH, options: /,
-  )
+  await refused({ create: '/b', ephemeral: true }, /ephemeral belongs in options: { create: PATH, options: /)
   await refused({ create: '/b', options: { ephemral: true } }, /create \/b: .* there is no option ephemral/)
   await refused({ setData: '/a', data: 'x', options: { version: 9 } }, /setData: there is no option options/)
   await refused({ setData: '/a', data: 'x', versoin: 9 }, /setData: there is no option versoin/)

@@ -21,11 +21,11 @@ test('an error about a connection string names the part, after zk:// too', (t) =
   const wrong: readonly (readonly [string, string])[] = [
     [
       'zk://a:2181,b:x/app',
-      '"zk://a:2181,b:x/app": "b:x" is no server; expected HOST:PORT, or [ADDRESS]:PORT for an IPv6 address',
+      '"zk://a:2181,b:x/app": "b:x" is not a server address; expected HOST:PORT, or [ADDRESS]:PORT for an IPv6 address',
     ],
     ['zk://a:99999', '"zk://a:99999": port 99999 is not between 1 and 65535'],
     ['zk://', '"zk://" names no server; expected HOST:PORT,...'],
-    ['zk://a/app/', '"zk://a/app/": the chroot /app/ is no path: a path does not end with /'],
+    ['zk://a/app/', '"zk://a/app/": the chroot /app/ is not a valid path: a path does not end with /'],
     ['zk://a/x,b/x', '"zk://a/x,b/x": the chroot comes once, after the last server: a,.../x'],
     ['zk://a,zk://b', '"zk://a,zk://b": zk:// comes once, before the first server'],
     ['http://a:2181', '"http://a:2181": http:// is unknown; expected zk://, zookeeper:// or HOST:PORT,...'],

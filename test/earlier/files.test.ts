@@ -96,7 +96,7 @@ test.serial('a run continues from a checkpoint of 985c210', async (t) => {
     return output.text()
   }
   // States that another version of the spec has reached are not taken for this one's.
-  await t.throwsAsync(goOn, { message: /begun with another version of zoospec.* begin anew/ })
+  await t.throwsAsync(goOn, { message: /written by another version of zoospec.* start over/ })
   const manifest = join(files, 'checkpoint.json')
   const own = digestsOf({ model: './lost-update.ts', bounds: {} })['zoospec itself']
   writeFileSync(manifest, readFileSync(manifest, 'utf8').replace(/("zoospec itself":")\w+/, `$1${own}`))
@@ -108,6 +108,6 @@ test.serial('a checkpoint of 8060f58 is refused, with what to do', async (t) => 
   t.teardown(() => process.chdir(checkout))
   const args = '--model ./lost-update.ts --workers 1 --checkpoint checkpoint --resume'.split(' ')
   await t.throwsAsync(() => checkWith(engine, args, kept(), never), {
-    message: /another version of zoospec.*zoospec-checkpoint\/2.* begin anew/,
+    message: /another version of zoospec.*zoospec-checkpoint\/2.* start over/,
   })
 })

@@ -346,7 +346,7 @@ test('input that is not an ensemble’s data is refused, with the next step', as
   await refused(/expected a folder, or an archive/, join(other, 'notes.txt'))
   await refused(/tar can't unpack it/, join(other, 'broken.tar.gz'))
   await refused(/no line about a start, a role or a session/, folder, '--log', join(other, 'notes.txt'))
-  await refused(/"a" is no path/, folder, '--path', 'a')
+  await refused(/"a" is not a valid path/, folder, '--path', 'a')
   await refused(/--path is for folders/, '2181,2182', '--path', '/a')
   rmSync(versionOf(folder, 2), { recursive: true })
   t.like(await reportOf(folder), {

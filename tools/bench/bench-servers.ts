@@ -32,8 +32,8 @@ const help = `npm run bench -- [ensemble | disks | large | proxy | clients | tls
   tls               the port for TLS beside the plain one
   growth            each request, word, command and periodic job at N and 10 N; ends with 1 if one grows by more than 15.
                     Its options are --only, for rows whose name contains TEXT, and --json
-  neighbours        the latency of a quiet client beside each kind of rude client
-  overload          three servers with 512 MB each take all rude clients for --seconds (600); ends with 1 if they don't hold
+  neighbours        the latency of a quiet client beside each kind of abusive client
+  overload          three servers with 512 MB each take all abusive clients for --seconds (600); ends with 1 if they don't hold
   faults            the longest gap between writes, and the lost sessions, under a dozen faults; needs Linux and gcc.
                     Its options are --only, --zoospec-only, --json, and --jobs N for the rows that run side by side (4)
   --quick           one round, short loads, cold servers, a tenth of the sessions and znodes
@@ -118,7 +118,7 @@ async function main(): Promise<void> {
   }
   if (more.length > 0 || (what !== undefined && !subjects.includes(what)))
     throw new RangeError(
-      `"${positionals.join(' ')}" is nothing to measure; expected ${subjects.map((name) => `"${name}"`).join(', ')} or nothing`,
+      `"${positionals.join(' ')}" is not a benchmark; expected ${subjects.map((name) => `"${name}"`).join(', ')} or nothing`,
     )
   return measure(what, plan, isAsked)
 }

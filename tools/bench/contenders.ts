@@ -121,7 +121,7 @@ export async function startEcho(): Promise<{ port: number; stop(): Promise<void>
     await new Promise((resolve) => setTimeout(resolve, 10))
   }
   await end(child)
-  throw new Error('the echo did not start')
+  throw new Error('the echo server did not start')
 }
 
 /**

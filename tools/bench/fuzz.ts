@@ -112,7 +112,7 @@ export function fuzz(seed: number, frames: number, progress?: (done: number) => 
       new FuzzFailure(seed, index, decoder.name, bytes, what, cause)
     const among0 = read(decoder, bytes, 0x00, fail)
     const among1 = read(decoder, bytes, 0xff, fail)
-    if (among0.found !== among1.found) throw fail(`read what is outside: ${among0.found}, ${among1.found}`)
+    if (among0.found !== among1.found) throw fail(`read beyond the frame: ${among0.found}, ${among1.found}`)
     if (among0.isValue) decoded++
     else refused++
     if (index % 8 === 0) stream(bytes, random, fail)

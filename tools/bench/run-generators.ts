@@ -112,7 +112,7 @@ function addUp(results: readonly Report[], cpu: CpuTime): RoundFigures {
   const latencies = new Histogram()
   let [throughput, replies, generatorCpu] = [0, 0, 0]
   for (const result of results) {
-    if (result.type !== 'result') throw new Error('a load generator reported out of turn')
+    if (result.type !== 'result') throw new Error('a load generator sent an unexpected message')
     latencies.merge(result.latencies)
     throughput += result.replies / (result.ms / 1000)
     replies += result.allReplies

@@ -51,7 +51,8 @@ function mermaidOf(arrows) {
 export function withPictures(page, checkout) {
   const [before, rest] = page.split(begin)
   const after = rest?.split(end)[1]
-  if (after === undefined) throw new Error('docs/architecture.md has no place for what is drawn')
+  if (after === undefined)
+    throw new Error(`docs/architecture.md lacks the markers of its diagrams; add ${begin} and ${end}`)
   return `${before}${begin}\n\n${mermaidOf(arrowsOf(checkout))}\n\n${end}${after}`
 }
 

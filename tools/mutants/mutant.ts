@@ -63,8 +63,8 @@ export function applyMutant(mutant: Mutant, text: string): string {
   const places = bare(text).split(mutant.find).length - 1
   if (places !== 1) {
     throw new MutantError(
-      `mutant ${mutant.id}: ${JSON.stringify(mutant.find)} stands ${places} times in ${builtFile(mutant)}, not once; ` +
-        `renew its patch in tools/mutants/list/`,
+      `mutant ${mutant.id}: ${JSON.stringify(mutant.find)} occurs ${places} times in ${builtFile(mutant)}, not once; ` +
+        `update its patch in tools/mutants/list/`,
     )
   }
   if (mutant.find === mutant.replace) throw new MutantError(`mutant ${mutant.id} changes nothing`)

@@ -35,7 +35,7 @@ export async function firstOfFreePorts(count: number, from: number): Promise<num
     if (!(await isFree(port))) first = port + 1
     else if (port - first + 1 === count) return first
   }
-  throw new Error(`no ${count} ports in a row are free from ${from} on`)
+  throw new Error(`no ${count} consecutive ports are free from ${from} on`)
 }
 
 /** A block belongs to the process that listens on its first port, as long as that lives. */
@@ -48,7 +48,9 @@ async function claimBlock(): Promise<readonly number[]> {
     if (claim !== undefined) return Array.from({ length: blockSize - 1 }, (_, at) => first + 1 + at)
   }
   const last = firstPort + blockSize * blocks - 1
-  throw new Error(`no ports are left from ${firstPort} to ${last}: other processes have all blocks of them`)
+  throw new Error(
+    `no ports are left from ${firstPort} to ${last}: other processes have reserved them all; wait for one to end`,
+  )
 }
 
 /** Listens on a port; undefined if it is in use. */

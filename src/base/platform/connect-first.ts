@@ -25,7 +25,7 @@ export async function connectFirst(
     })
     if (first === at) return link
     link.close()
-    throw new Error('another address was quicker')
+    throw new Error('another address connected first')
   })
   try {
     return await Promise.any(attempts)

@@ -47,7 +47,7 @@ export class DigestMd5Server implements SaslExchange {
 
   /** The first token is ignored. It is empty, unless the client tries to reuse an earlier authentication. */
   step(token: Uint8Array): SaslStep {
-    if (this.isOver) throw new SaslError('the exchange is over')
+    if (this.isOver) throw new SaslError('the SASL exchange has already ended')
     if (this.nonce !== undefined) {
       this.isOver = true
       return this.validate(token, this.nonce)
@@ -104,10 +104,10 @@ export class DigestMd5Client implements SaslExchange {
       case 'answered':
         this.state = 'over'
         if (!isSame(need(readDirectives(token), 'rspauth'), this.expected))
-          throw new SaslError('the server does not know the password either')
+          throw new SaslError('the server failed to prove that it knows the password')
         return { token: null, identity: this.username }
       case 'over':
-        throw new SaslError('the exchange is over')
+        throw new SaslError('the SASL exchange has already ended')
     }
   }
 

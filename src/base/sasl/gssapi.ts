@@ -44,7 +44,7 @@ export class GssapiServer implements SaslExchange {
         return { token: null, identity: context.clientName() } // AUTHENTICATION-33: whatever name follows the layer
       }
       case 'over':
-        throw new SaslError('the exchange is over')
+        throw new SaslError('the SASL exchange has already ended')
     }
   }
 
@@ -67,7 +67,7 @@ export class GssapiClient implements SaslExchange {
       this.stage = answer.isComplete ? 'choosing' : 'establishing'
       return { token: answer.token.length === 0 ? empty : answer.token }
     }
-    if (stage === 'over') throw new SaslError('the exchange is over')
+    if (stage === 'over') throw new SaslError('the SASL exchange has already ended')
     const [layers = 0] = context.unwrap(token)
     if ((layers & noLayer) === 0)
       throw new SaslError(`the server demands protected messages (layers ${layers}); expected ${noLayer}`)

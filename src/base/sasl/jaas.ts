@@ -34,7 +34,7 @@ function tokensOf(text: string, file: string): readonly Token[] {
     const [all, quoted, end] = lexeme.exec(text) ?? []
     if (all === undefined)
       throw new JaasError(
-        `${file}:${line}: found ${text[at]} outside of a text; expected double quotes around it`,
+        `${file}:${line}: found ${text[at]} outside a string; expected double quotes around it`,
       )
     if (quoted !== undefined) tokens.push({ text: unescaped(quoted), kind: 'text', line, isOpen: end === '' })
     else if (/^[{}=;]/.test(all)) tokens.push({ text: all, kind: 'sign', line, isOpen: false })
@@ -165,7 +165,7 @@ function readSections(text: string, file: string): ReadonlyMap<string, readonly 
     const token = tokens[at++]
     if (token !== undefined && isRight(token)) return token
     const open = tokens.slice(0, at).find(({ isOpen }) => isOpen)
-    if (open !== undefined) throw new JaasError(`${file}:${open.line}: a text has no closing quote`)
+    if (open !== undefined) throw new JaasError(`${file}:${open.line}: a string has no closing quote`)
     const place = token === undefined ? file : `${file}:${token.line}`
     throw new JaasError(`${place}: found ${shown(token, expected)}; expected ${expected}`)
   }

@@ -69,7 +69,8 @@ const principal = /^([^/@]*)(?:\/([^/@]*))?@([^/@]*)$/
 export function nameOf(id: string, defaultRealm: string | undefined, options: NameOptions): string {
   const [, user, host, realm] = principal.exec(id) ?? []
   if (user === undefined || realm === undefined) {
-    if (id.includes('@')) throw new SaslError(`${JSON.stringify(id)} is no principal; expected USER@REALM`)
+    if (id.includes('@'))
+      throw new SaslError(`${JSON.stringify(id)} is not a Kerberos principal; expected USER@REALM`)
     return id
   }
   const short = shortName(

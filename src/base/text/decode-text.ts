@@ -55,7 +55,7 @@ function markOf([first, second]: Uint8Array): 'utf-16le' | 'utf-16be' | undefine
 function checkNoZeros(bytes: Uint8Array, name: string): void {
   if (!bytes.includes(0)) return
   throw new EncodingError(
-    `${name} has zero bytes, as UTF-16 without a byte order mark does, and files that are no text; expected UTF-8, or UTF-16 with a mark`,
+    `${name} has zero bytes, so it is binary, or UTF-16 without a byte order mark; expected UTF-8, or UTF-16 with a mark`,
   )
 }
 

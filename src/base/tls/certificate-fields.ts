@@ -48,7 +48,7 @@ export function extensionsOf(list: Uint8Array | undefined): ReadonlyMap<string, 
   for (const each of derValues(contentOf(list))) {
     const [id, second, ...rest] = twoValues(each.content)
     const name = oidOf(id.content)
-    if (extensions.has(name)) throw new RangeError(`the extension ${name} is there twice`)
+    if (extensions.has(name)) throw new RangeError(`the extension ${name} occurs twice`)
     extensions.set(name, { isCritical: isTrue(second), value: (rest.at(-1) ?? second).content })
   }
   return extensions

@@ -36,7 +36,7 @@ function baseOf({ content }: Der): Der {
   const [base, ...limits] = someValues(content)
   // Some authorities write down the default, a minimum of 0.
   if (limits.some(({ tag, content }) => tag !== minimumTag || content.some((byte) => byte !== 0)))
-    throw new RangeError('a constraint of names with a distance')
+    throw new RangeError('a name constraint with a minimum or maximum is not supported')
   return base
 }
 

@@ -71,7 +71,7 @@ export class XstateSample {
 
   private fail(at: string, found: string): never {
     throw new MachineFailure(
-      `machine ${this.machine.id}, ${at}: ${found}; this is a mistake of zoospec, please report it`,
+      `machine ${this.machine.id}, ${at}: ${found}; this is a bug in zoospec, please report it`,
     )
   }
 }

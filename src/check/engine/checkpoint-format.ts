@@ -74,7 +74,7 @@ const format = 'zoospec-checkpoint/3'
 /** The key in `Identity.files` for the digest of the spec and the checker. */
 const ownCodeKey = 'zoospec itself'
 
-const beginAnew = 'begin anew: without --resume, or with another folder'
+const beginAnew = 'start over: without --resume, or with another folder'
 
 export const manifestName = 'checkpoint.json'
 
@@ -104,7 +104,7 @@ export function readManifest(text: string, path: string): Manifest {
   if (manifest.format !== format)
     throw new CheckpointError(
       `${path} was written by another version of zoospec: it has format ${manifest.format}, expected ${format}. ` +
-        `Go on with that version, or ${beginAnew}`,
+        `Resume with that version, or ${beginAnew}`,
     )
   return manifest as Manifest
 }
@@ -127,9 +127,9 @@ export function requireSameRun(directory: string, found: Identity, expected: Ide
   const changed = changedFiles(found.files, expected.files)
   if (changed.length === 0) return
   const [why, next] = changed.includes(ownCodeKey)
-    ? ['was begun with another version of zoospec', 'Go on with that version']
-    : [`is of other contents of ${changed.join(', ')}`, 'Put back what was there']
-  throw other(`${why}: what was visited may be wrong now. ${next}, or ${beginAnew}`)
+    ? ['was written by another version of zoospec', 'Resume with that version']
+    : [`was written before a change to ${changed.join(', ')}`, 'Undo the change']
+  throw other(`${why}: its visited states may be invalid. ${next}, or ${beginAnew}`)
 }
 
 /** The files whose contents differ, or that one side lacks. */

@@ -108,7 +108,7 @@ export function readScenario(text: string, file: string): Counterexample {
   if (last === undefined || violation === null)
     return wrong(
       last?.line ?? header.line,
-      'the last block must say what is broken: broken invariant RULE: name',
+      'the last block must name the violation: broken invariant RULE: name',
     )
   const steps: PathStep[] = []
   let opening: Opening | undefined
@@ -117,7 +117,7 @@ export function readScenario(text: string, file: string): Counterexample {
     const isOpening = block.commands.length > 1
     if (block.above.includes(fromHereOn)) loop = steps.length + 1
     if (isOpening && steps.length > 0)
-      wrong(block.line, 'only the first steps may stand together; a block is one step')
+      wrong(block.line, 'only the first steps may share a block; give each later step its own')
     const lines = isOpening ? [] : (block.recorded ?? [])
     const taken = block.commands.map(
       (command, at) =>

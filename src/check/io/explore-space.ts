@@ -27,7 +27,10 @@ export async function check(given: Space | SpaceSource, options: ExploreOptions)
   const { workers = 1, aloneUntil = 0 } = options
   const exploresInThisThread = !('module' in given)
   const source = exploresInThisThread ? options.source : given
-  if (workers > 1 && source === undefined) throw new Error('several workers need the source of the space')
+  if (workers > 1 && source === undefined)
+    throw new Error(
+      'worker threads need a module that builds the state space; pass its source, or use one worker',
+    )
   const space = exploresInThisThread ? given : await makeSpace(given)
   const settings = settingsOf(options)
   const shared = makeSharedCounters(workers)

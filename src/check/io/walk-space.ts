@@ -163,7 +163,10 @@ function startThreads(
     const space = 'module' in given ? makeSpace(given) : Promise.resolve(given)
     return [space.then((space) => takeWalks(space, { ...start, first, thread: 0 }))]
   }
-  if (!('module' in given)) throw new Error('several workers need the source of the space')
+  if (!('module' in given))
+    throw new Error(
+      'worker threads need a module that builds the state space; pass its source, or use one worker',
+    )
   return Array.from({ length: workers }, (_, thread) =>
     walkInThread({ ...start, task: 'walk', source: given, first: first + thread * shard.of, thread }),
   )
@@ -174,7 +177,7 @@ function walkInThread(start: WalkStart): Promise<ThreadWalks> {
   return new Promise((resolve, reject) => {
     worker.on('message', (walks: ThreadWalks) => resolve(walks))
     worker.on('error', reject)
-    worker.on('exit', () => reject(new Error('a thread of the walks ended')))
+    worker.on('exit', () => reject(new Error('a worker thread exited during the random walks')))
   })
 }
 

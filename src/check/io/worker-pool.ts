@@ -97,7 +97,7 @@ interface PendingCall {
   reject(error: Error): void
 }
 
-const endedError = (): Error => new Error('a thread of the run ended')
+const endedError = (): Error => new Error('a worker thread exited during the search')
 
 /** A thread that answers in the order in which it is asked; when it dies, what waits is rejected. */
 class ExplorerThread {

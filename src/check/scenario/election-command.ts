@@ -67,7 +67,7 @@ export function parseElectionCommand(line: string): ElectionCommand {
       if (words[0] === 'to') return { type: 'deliverTo', sid: number(words[1]) }
       return { type: verb, links: words.map(link) }
     default:
-      throw new ElectionCommandError(`"${line}" is no command of an election`)
+      throw new ElectionCommandError(`"${line}" is not a command of election scenarios`)
   }
 }
 
@@ -84,7 +84,8 @@ function pair(word: string): [Sid, number] {
 function options(words: readonly string[]): { zxid?: number; epoch?: number } {
   const given = new Map(words.map((word) => word.split('=') as [string, string | undefined]))
   for (const key of given.keys()) {
-    if (key !== 'zxid' && key !== 'epoch') throw new ElectionCommandError(`a server has no ${key}`)
+    if (key !== 'zxid' && key !== 'epoch')
+      throw new ElectionCommandError(`unknown server option "${key}"; expected zxid or epoch`)
   }
   return {
     ...(given.has('zxid') ? { zxid: number(given.get('zxid')) } : {}),
@@ -95,6 +96,6 @@ function options(words: readonly string[]): { zxid?: number; epoch?: number } {
 function number(text: string | undefined): number {
   const value = Number(text)
   if (text === undefined || text === '' || !Number.isInteger(value))
-    throw new ElectionCommandError(`"${text ?? ''}" is no whole number`)
+    throw new ElectionCommandError(`"${text ?? ''}" is not a whole number`)
   return value
 }

@@ -86,7 +86,7 @@ export function parseEnsembleCommand(line: string): EnsembleCommand {
     const [sids = [], observers = []] = text.split('observers').map((part) => part.match(/\d+/g)!.map(Number))
     return { type: 'members', sids, observers }
   }
-  throw new EnsembleCommandError(`"${line}" is no command of an ensemble`)
+  throw new EnsembleCommandError(`"${line}" is not a command of ensemble scenarios`)
 }
 
 /** The command of an action; null if it has none, since no scenario needs it. */

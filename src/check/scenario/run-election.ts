@@ -196,7 +196,10 @@ class Run {
     const isOpen = (link: Link) =>
       this.waiting(link) > 0 && this.locals[this.processOf(link.to)]!.value !== 'stopped'
     for (let open = links.filter(isOpen); open.length > 0; open = links.filter(isOpen)) {
-      if (lines.length > maxDeliveries) throw new ElectionCommandError('notifications go round for ever')
+      if (lines.length > maxDeliveries)
+        throw new ElectionCommandError(
+          `notifications are still in transit after ${maxDeliveries} lines of output; name the links to deliver`,
+        )
       lines.push(...open.flatMap((link) => (isOpen(link) ? this.deliver(link) : [])))
     }
     return lines

@@ -140,7 +140,7 @@ class Script {
 
   private setUp(changed: Partial<ExecutedSetup>): ExecutedStep[] {
     if (this.model !== undefined)
-      throw new EnsembleCommandError('what there is must be said before anything happens')
+      throw new EnsembleCommandError('this command configures the ensemble; move it before the first step')
     this.setup = { ...this.setup, ...changed }
     return []
   }
@@ -159,10 +159,13 @@ class Script {
     if (found === undefined) {
       const instead = allowed.flatMap((action) => commandOf(action) ?? [])
       throw new EnsembleCommandError(
-        `"${text}" can't happen here; what can: ${[...new Set(instead)].join(', ') || 'nothing'}`,
+        `"${text}" is not enabled in this state; enabled commands: ${[...new Set(instead)].join(', ') || 'nothing'}`,
       )
     }
-    if (more !== undefined) throw new EnsembleCommandError(`"${text}" may be two things here`)
+    if (more !== undefined)
+      throw new EnsembleCommandError(
+        `"${text}" is ambiguous: it matches ${JSON.stringify(found)} and ${JSON.stringify(more)}`,
+      )
     return found
   }
 
@@ -173,7 +176,10 @@ class Script {
       const open = this.running.actions(this.state).filter(isMeant)
       const next = open.find(({ kind }) => kind === 'deliver') ?? open[0]
       if (next === undefined) return steps
-      if (steps.length > maxSteps) throw new EnsembleCommandError('this goes on for ever')
+      if (steps.length > maxSteps)
+        throw new EnsembleCommandError(
+          `the ensemble is still busy after ${maxSteps} steps; deliver its messages one at a time`,
+        )
       steps.push(this.take(next))
     }
   }

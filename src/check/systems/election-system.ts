@@ -81,7 +81,7 @@ export function electionWithin(bounds: ElectionBounds, step: StepElection): Elec
       ...notification,
     }),
     closed: () => {
-      throw new Error('an election has no connections that end')
+      throw new Error('the election model has no connections to close')
     },
     step: (process, local, event) => network.step(process, local, event),
     connections: () => [],

@@ -80,7 +80,8 @@ function rowAfter(space: Space, start: Int32Array, codes: readonly number[]): In
     space.expand(() => {
       if (after === undefined && space.code() === code) after = space.next.slice()
     })
-    if (after === undefined) throw new Error(`the way to a turn has a step that is not allowed: ${code}`)
+    if (after === undefined)
+      throw new Error(`the path to a transition has a step that is not enabled: ${code}`)
     row = after
   }
   return row

@@ -12,7 +12,7 @@ export function readId(text: string, name: string): bigint {
 export function pathOf(text: string | undefined): string {
   if (text === undefined) return ''
   const problem = pathProblem(text)
-  if (problem !== undefined) throw new UsageError(`"${text}" is no path: ${problem}`)
+  if (problem !== undefined) throw new UsageError(`"${text}" is not a valid path: ${problem}`)
   return text === '/' ? '' : text
 }
 

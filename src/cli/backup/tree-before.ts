@@ -52,7 +52,7 @@ export function buildTreeBefore(data: StoppedData, isAll: boolean, cutoff: Cutof
   const cut = typeof cutoff === 'number' ? firstSince(cutoff, server) : cutoff
   if (cut === undefined || !server.runs.some((run) => contains(run, cut)))
     throw refusal(
-      `its logs don't have that moment. They run from ${formatHex(oldest.first)} (${utcTime(oldest.firstTime)}) to ${formatHex(newest.last)} (${utcTime(newest.lastTime)})`,
+      `its logs don't cover that point. They run from ${formatHex(oldest.first)} (${utcTime(oldest.firstTime)}) to ${formatHex(newest.last)} (${utcTime(newest.lastTime)})`,
     )
   // Later records may repeat earlier transactions (ZOOKEEPER-4712).
   const runs = server.runs.slice(0, server.runs.findIndex((run) => contains(run, cut)) + 1)

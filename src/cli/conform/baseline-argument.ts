@@ -21,7 +21,7 @@ export function baselineOf(
   const other = runs.findIndex((run) => run.variant !== variant)
   if (other !== -1)
     throw new UsageError(
-      `--baseline: ${files[other]!} is of a run against ${formatSpec(runs[other]!.variant)}; expected one against ${formatSpec(variant)}`,
+      `--baseline: ${files[other]!} comes from a run against ${formatSpec(runs[other]!.variant)}; expected one against ${formatSpec(variant)}`,
     )
   const found = new Set(runs.flatMap(({ results }) => results.map(({ suite }) => suite)))
   const lacking = planned.filter((suite) => !found.has(suite))

@@ -55,7 +55,7 @@ export async function exploreUntil(
   const [file] = positional
   const { model, variant: variantFile, port = 0 } = flags
   if ([file, model, variantFile].filter((each) => each !== undefined).length > 1)
-    throw new UsageError('a file, --model and --variant say the same: give one of them')
+    throw new UsageError('a file, --model and --variant each select the model: use only one of them')
   if (!isSiteBuilt(site)) throw new InputError(`${site} is missing: npm run build writes it`)
   const opened =
     file !== undefined

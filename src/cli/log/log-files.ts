@@ -41,7 +41,7 @@ export function* logParts(path: string): Generator<LogPart> {
     if (!log.header()) {
       // A crash between creating a log and writing its header leaves an empty file, or only zeros.
       if (log.isZeroFrom(0)) return
-      throw new InputError(`${path}: no transaction log: it does not begin as one does`)
+      throw new InputError(`${path}: not a transaction log: the header is missing`)
     }
     for (;;) {
       const at = log.offset

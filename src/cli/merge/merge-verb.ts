@@ -52,7 +52,7 @@ export async function main(args: readonly string[], output: Output = terminal())
  */
 function readParts(folder: string): readonly PartReport[] {
   if (statSync(folder, { throwIfNoEntry: false })?.isDirectory() !== true)
-    throw new InputError(`${folder} is no folder; expected the folder of --report`)
+    throw new InputError(`${folder} is not a folder; expected the folder of --report`)
   const names = readdirSync(folder, { recursive: true, encoding: 'utf8' }).sort()
   const reports = names.filter((name) => name.endsWith('.json')).map((name) => reportIn(join(folder, name)))
   const parts = reports.filter((report) => report !== undefined)

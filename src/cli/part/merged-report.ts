@@ -18,7 +18,7 @@ export function readMerged(file: string, ...[verb, flag]: readonly [string, stri
   const wanted = flag === undefined ? verb : `${verb} --${flag}`
   if (merged?.format !== mergedFormat)
     throw new InputError(
-      `${file} is no merged report of zoospec ${wanted}; expected what zoospec merge has written`,
+      `${file} is not a merged report of zoospec ${wanted}; expected the output of zoospec merge`,
     )
   const { run } = merged as MergedReport
   if (run.verb !== verb || (flag !== undefined && run.flags[flag] === undefined))

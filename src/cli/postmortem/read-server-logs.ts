@@ -45,7 +45,7 @@ export async function withServerLogs(
     )
     if (own === undefined)
       throw new InputError(
-        `--log ${file}: which server’s is it? Expected --log ID=${file}, with one of ${[...logs.keys()].join(', ')}`,
+        `--log ${file}: can't identify its server; expected --log ID=${file}, with one of ${[...logs.keys()].join(', ')}`,
       )
     own.unshift(log)
   }

@@ -48,7 +48,7 @@ export const syntax = defineSyntax({
     ),
     'local-sessions': flag.toggle('sessions are local to a server until they create an ephemeral znode'),
     overload: flag.toggle(
-      'rude clients, slow learners and small limits; other faults only if --faults names them',
+      'abusive clients, slow learners and small limits; other faults only if --faults names them',
     ),
     liveness: flag.toggle(
       'after 20 s of faults, or --minutes, heal only a quorum and check that it makes progress',
@@ -121,7 +121,7 @@ export async function main(args: readonly string[], output: Output = terminal())
     ...(recipes && { recipes }),
   }
   if (size.servers + size.observers === 1)
-    throw new UsageError('--servers is 1, which is no ensemble; expected more servers, or --observers')
+    throw new UsageError('--servers is 1, too few for an ensemble; expected more servers, or --observers')
   const earlier = after === undefined ? undefined : readEarlier(after, size)
   const seed = earlier === undefined || flags.given.has('seed') ? flags.seed : earlier.next
   const part = partOf(flags)

@@ -49,6 +49,6 @@ export async function scanSnapshot(
     const trailer = step.value
     return { zxid: zxidOf('snapshot', basename(path)) ?? trailer.zxid, sessions: intake.sessions, trailer }
   } catch (error) {
-    throw new InputError(`${path}: no whole snapshot: ${reasonOf(error)}`)
+    throw new InputError(`${path}: not a valid snapshot: ${reasonOf(error)}`)
   }
 }

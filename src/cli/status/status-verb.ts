@@ -103,14 +103,14 @@ async function findConfigured(
 
 function portOf(named: string): { readonly host: string; readonly port: number } {
   if (/^\d+$/.test(named) && !(Number(named) >= 1 && Number(named) <= 65_535))
-    throw new UsageError(`"${named}" is no port; expected a number from 1 to 65535`)
+    throw new UsageError(`"${named}" is not a port; expected a number from 1 to 65535`)
   if (!/^([^,/]+:)?\d+$/.test(named))
     throw new UsageError(`there is no file ${named}; expected a zoo.cfg, PORT or HOST:PORT`)
   return addressOf(named)
 }
 
 function commandsAt(url: string): string {
-  if (!URL.canParse(url)) throw new UsageError(`"${url}" is no address; expected http://127.0.0.1:8080`)
+  if (!URL.canParse(url)) throw new UsageError(`"${url}" is not an address; expected http://127.0.0.1:8080`)
   const { origin, pathname } = new URL(url)
   return `${origin}${pathname === '/' ? '/commands' : pathname.replace(/\/$/, '')}`
 }

@@ -102,7 +102,7 @@ export function readSchedule(text: string): Schedule {
       '"liveness" can\'t be combined with "recipes", whose checks need the tree for themselves',
     )
   if (size.servers + size.observers === 1)
-    throw new ScheduleError('"servers" is 1, which is no ensemble; expected more servers, or "observers"')
+    throw new ScheduleError('"servers" is 1, too few for an ensemble; expected more servers, or "observers"')
   const { faults } = given
   if (!Array.isArray(faults)) throw new ScheduleError('"faults" is missing; expected a list')
   return { ...size, faults: faults.map((fault, at) => readTimed(fault, `faults[${at}]`, size)) }

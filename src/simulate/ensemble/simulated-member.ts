@@ -32,7 +32,7 @@ import { SlowHousekeeping } from './slow-housekeeping.js'
 export const nothingKept = { part: () => 0 }
 
 const unused = () => {
-  throw new Error('nothing of this kind is simulated')
+  throw new Error('the simulation does not support this call')
 }
 export const noCompression = { gzip: unused, gunzip: unused, compressBlock: unused, uncompressBlock: unused }
 export const simulatedProcess = {

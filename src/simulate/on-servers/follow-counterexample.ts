@@ -31,11 +31,11 @@ export async function followCounterexample(
   const { model, bounds } = counterexample.request
   if (!steeredModels.includes(model))
     throw new InputError(
-      `servers can be led along scenarios of ${steeredModels.join(' and ')}; this one is of ${model}`,
+      `servers can replay only scenarios of ${steeredModels.join(' and ')}; this one is of ${model}`,
     )
   const path = walkPath(counterexample, new ModelWalk(spec) as unknown as EnsembleWalk)
   const [first] = path
-  if (first === undefined) throw new InputError('the spec allows not even the first step of this scenario')
+  if (first === undefined) throw new InputError('the spec does not allow the first step of this scenario')
   const postponedAcks = postponed(path)
   // Only `composed` elects message by message. `notifications` is its channels' capacity; without it, an election is one step.
   const { capacity = defaultComposedBounds.capacity } = bounds

@@ -63,7 +63,7 @@ test('an exchange ends with its first failure', (t) => {
   const server = new DigestMd5Server(nodeDigestTools, clientService, () => 'x')
   server.step(nothing)
   t.throws(() => server.step(bytes('username="bob"')), { message: /lacks digest-uri/ })
-  t.throws(() => server.step(nothing), { message: 'the exchange is over' })
+  t.throws(() => server.step(nothing), { message: 'the SASL exchange has already ended' })
 })
 
 test('a client notices a server that does not know the password', (t) => {
@@ -71,7 +71,9 @@ test('a client notices a server that does not know the password', (t) => {
   const server = new DigestMd5Server(nodeDigestTools, clientService, () => 'bobsecret')
   client.step(nothing)
   server.step(client.step(server.step(nothing).token!).token!)
-  t.throws(() => client.step(bytes(`rspauth=${'0'.repeat(32)}`)), { message: /does not know the password/ })
+  t.throws(() => client.step(bytes(`rspauth=${'0'.repeat(32)}`)), {
+    message: /failed to prove that it knows the password/,
+  })
 })
 
 test('tokens that are no answer are refused, with what was expected', (t) => {

@@ -26,7 +26,9 @@ test('AUTHENTICATION-31: both sides agree that later messages are not protected'
   const choice = await client.step(offer.token!)
   t.is(choice.identity, 'ann@HERE')
   t.deepEqual(await server.step(choice.token!), { token: null, identity: 'ann@HERE' })
-  await t.throwsAsync(async () => server.step(choice.token!), { message: 'the exchange is over' })
+  await t.throwsAsync(async () => server.step(choice.token!), {
+    message: 'the SASL exchange has already ended',
+  })
 })
 
 test('AUTHENTICATION-31: a side that wants protected messages is refused', async (t) => {

@@ -94,14 +94,14 @@ test('a mistake is reported with its line and what was expected, and without pas
     [`Server {\n ${digest}\n user_bob="secret"\n}`, 'j:4: found "}"; expected an option or ;'],
     [`Server {\n ${digest}\n user_bob "secret";\n};`, 'j:3: found a text; expected ='],
     [`Server {\n ${digest}\n user_bob secret;\n};`, 'j:3: found a word; expected ='],
-    [`Server {\n ${digest} user_bob="secret;\n};`, 'j:2: a text has no closing quote'],
+    [`Server {\n ${digest} user_bob="secret;\n};`, 'j:2: a string has no closing quote'],
     [
       `Server {\n ${digest} user_bob=se/cret;\n};`,
-      'j:2: found / outside of a text; expected double quotes around it',
+      'j:2: found / outside a string; expected double quotes around it',
     ],
     [
       `Server {\n ${digest} user_bob='secret';\n};`,
-      "j:2: found ' outside of a text; expected double quotes around it",
+      "j:2: found ' outside a string; expected double quotes around it",
     ],
     [`Server {\n ${digest};\n}`, 'j: found the end of the file; expected ;'],
     [

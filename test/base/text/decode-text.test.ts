@@ -37,7 +37,7 @@ test('UTF-16 without a mark is refused by its name', (t) => {
   const bytes = Buffer.from('tickTime=2000\n', 'utf16le')
   t.throws(() => decodeText(bytes, 'zoo.cfg'), {
     instanceOf: EncodingError,
-    message: /^zoo\.cfg has zero bytes, as UTF-16 without a byte order mark does/,
+    message: /^zoo\.cfg has zero bytes, so it is binary, or UTF-16 without a byte order mark/,
   })
   t.is(decodeLeniently(Buffer.from('1\0')), '1\0')
 })

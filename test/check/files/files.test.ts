@@ -145,7 +145,7 @@ const wrongScenarios: readonly (readonly [what: string, text: string, message: R
   [
     'no violation',
     scenario.slice(0, scenario.lastIndexOf('broken ')),
-    /the last block must say what is broken/,
+    /the last block must name the violation/,
   ],
 ]
 for (const [what, text, message] of wrongScenarios) {

@@ -68,8 +68,8 @@ test('mistakes in a procedure are reported with their line, and what to write in
     t.throws(() => procedureSpace('my.txt', text), { message: `my.txt:${message}` })
   const first = 'members 1 2 3\n'
   refused('', ' there is no step; write lines such as "members 1 2 3" and "restart 1 with 1 2 3 4"')
-  refused('stop 1', '1: name first the servers that run, as in "members 1 2 3"')
-  refused('members 2 3', '1: number the servers that run first from 1 on: expected 1 2 3, found 2 3')
+  refused('stop 1', '1: begin with the initial members, as in "members 1 2 3"')
+  refused('members 2 3', '1: number the initial members from 1: expected 1 2 3, found 2 3')
   refused(`${first}members 1`, '2: the line "members" comes once, before all steps')
   refused(
     `${first}\nrestrat 1 with 1 2`,
@@ -88,8 +88,8 @@ test('mistakes in a procedure are reported with their line, and what to write in
   refused('members 1 observers 2', '1: a list with observers needs at least two voters')
   refused('members 1 2 observers 2', '1: server 2 is a voter and an observer; name it once')
   refused('members 1 2 3 groups 1:2', '1: server 3 must be in exactly one group')
-  refused('members 1 2 3 groups 1:2 3:4', '1: server 4 is in a group, and is no voter of the list')
-  refused('members 1 2 observers 3 weights 3=1', '1: server 3 has a weight, and is no voter of the list')
+  refused('members 1 2 3 groups 1:2 3:4', '1: server 4 is in a group, but is not a voter in the list')
+  refused('members 1 2 observers 3 weights 3=1', '1: server 3 has a weight, but is not a voter in the list')
   refused('members 1 2 3 weights 3', '1: write a weight as "3=2", not "3"')
   refused('members 1 weights 1=0', '1: no voter has weight, so there is no quorum; give one a weight above 0')
   refused(`${first}expect 3 to come back`, '2: server 3 still runs; stop it first')

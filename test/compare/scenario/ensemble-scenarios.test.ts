@@ -50,17 +50,17 @@ test('a difference to the recorded output of an ensemble is shown', (t) => {
 
 test('an unknown command is reported with its file and line', (t) => {
   t.throws(() => run('servers 2\n----\n\nelect 2 by 1 2\nelects 2\n----\n'), {
-    message: 'some.txt: line 5: "elects 2" is no command of an ensemble',
+    message: 'some.txt: line 5: "elects 2" is not a command of ensemble scenarios',
   })
   t.throws(() => run('servers 1\n----\n\nelect 1 by 1\nobservers 1\n----\n'), {
-    message: 'some.txt: line 5: what there is must be said before anything happens',
+    message: 'some.txt: line 5: this command configures the ensemble; move it before the first step',
   })
 })
 
 test('an impossible command is reported with the possible ones', (t) => {
   t.throws(() => run('servers 2\n----\n\nelect 2 by 1 2\ndeliver 2 to 1\n----\n'), {
     message:
-      'some.txt: line 5: "deliver 2 to 1" can\'t happen here; what can: deliver 1 to 2, crash 1, crash 2, cut 1 2, silence 1, silence 2',
+      'some.txt: line 5: "deliver 2 to 1" is not enabled in this state; enabled commands: deliver 1 to 2, crash 1, crash 2, cut 1 2, silence 1, silence 2',
   })
 })
 

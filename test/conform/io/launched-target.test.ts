@@ -11,6 +11,6 @@ onPosix(test.serial)('servers that were removed can’t be started anew, and lea
   const config = target.outputOf(1).trim()
   t.true(existsSync(config))
   await target.remove()
-  await t.throwsAsync(target.renew(), { message: /gone for good/ })
+  await t.throwsAsync(target.renew(), { message: /already removed/ })
   t.false(existsSync(config.replace(/(zoospec-target-[^/]+).*/, '$1')))
 })

@@ -32,7 +32,7 @@ export class AbusiveProcess {
   async tallies(): Promise<Tallies> {
     this.child.send('report', () => {})
     const answer = await Promise.race([once(this.child, 'message'), this.ended.then(() => undefined)])
-    if (answer === undefined) throw new Error('the process of the rude clients has ended early')
+    if (answer === undefined) throw new Error('the process of the abusive clients has ended early')
     return answer[0] as Tallies
   }
 

@@ -56,5 +56,5 @@ export async function plantTree(port: number, size: number): Promise<void> {
   ])
   connection.drop()
   if (tally.refused > 0)
-    throw new Error(`the server on port ${port} refused ${tally.refused} znodes of the rude clients' tree`)
+    throw new Error(`the server on port ${port} refused ${tally.refused} znodes of the abusive clients' tree`)
 }

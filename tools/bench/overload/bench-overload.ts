@@ -38,7 +38,7 @@ export async function benchOverload(
   const kinds = abusiveKinds.map(({ name }) => name).filter(isAsked)
   if (kinds.length === 0)
     throw new RangeError(
-      `--only matches no rude client; expected a part of: ${abusiveKinds.map(({ name }) => name).join('; ')}`,
+      `--only matches no abusive client; expected a part of: ${abusiveKinds.map(({ name }) => name).join('; ')}`,
     )
   if (spawnSync('prlimit', ['--version']).status !== 0)
     throw new Error('overload needs Linux and its command prlimit (package util-linux)')
@@ -124,7 +124,7 @@ async function follow(
     const peaks = memory.map(({ peak }) => bytes(peak.data)).join(', ')
     const writes = wellBehaved.map(({ acknowledged }) => acknowledged.length).join(', ')
     progress(
-      `${duration(shown / 1000)} of ${duration(measureMs / 1000)}: peak data ${peaks}; ${amount(done)} rude requests done; polite writes ${writes}`,
+      `${duration(shown / 1000)} of ${duration(measureMs / 1000)}: peak data ${peaks}; ${amount(done)} abusive requests done; well-behaved writes ${writes}`,
     )
   }
   return { seconds: elapsed() / 1000, tallies: await abusive.tallies() }

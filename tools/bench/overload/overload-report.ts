@@ -64,7 +64,7 @@ export function overloadReport({ seconds, leader, servers, tallies, warnings }: 
       ]),
     ),
     ...formatTable(
-      ['rude clients', 'done', 'refused', 'events', 'closed', 'received'],
+      ['abusive clients', 'done', 'refused', 'events', 'closed', 'received'],
       Object.entries(tallies).map(([kind, tally]) => [
         kind,
         ...[tally.done, tally.refused, tally.events, tally.closed].map(amount),

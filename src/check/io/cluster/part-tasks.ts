@@ -247,7 +247,7 @@ function checkpointIn(folder: string, identity: Identity): SavedRun {
   } catch (error) {
     if (!(error instanceof CheckpointError)) throw error
     throw new InputError(
-      `${error.message}\nTo begin anew, choose another folder for --checkpoint, or remove this one`,
+      `${error.message}\nTo start over, choose another folder for --checkpoint, or remove this one`,
     )
   }
 }

@@ -80,7 +80,7 @@ class ProcedureReader {
         `there is no step "${word}", only ${verbs.join(', ')}${didYouMean(word, verbs)}${Object.hasOwn(elsewhere, word) ? `; ${elsewhere[word]}` : ''}`,
       )
     if (verb !== 'members' && !this.hasBegun)
-      return refuse(`name first the servers that run, as in "${forms.members}"`)
+      return refuse(`begin with the initial members, as in "${forms.members}"`)
     const rest = line.slice(verb.length + 1)
     const malformed = (): never => refuse(`expected a line like "${forms[verb]}", found "${line}"`)
     const sidsIn = (list: string) => readSids(wordsIn(list), malformed, refuse)
@@ -120,7 +120,7 @@ class ProcedureReader {
     if (this.hasBegun) refuse('the line "members" comes once, before all steps')
     const all = allOf(members)
     if (all.some((sid, at) => sid !== at + 1))
-      refuse(`number the servers that run first from 1 on: expected 1 2 3, found ${all.join(' ')}`)
+      refuse(`number the initial members from 1: expected 1 2 3, found ${all.join(' ')}`)
     this.members = members
     for (const sid of all) this.run(sid)
   }
@@ -220,7 +220,8 @@ function readGroups(
   const weightOf = new Map<Sid, number>()
   for (const word of weights) {
     const [, sid, weight] = /^(\d+)=(\d+)$/.exec(word) ?? refuse(`write a weight as "3=2", not "${word}"`)
-    if (!participants.includes(Number(sid))) refuse(`server ${sid} has a weight, and is no voter of the list`)
+    if (!participants.includes(Number(sid)))
+      refuse(`server ${sid} has a weight, but is not a voter in the list`)
     weightOf.set(Number(sid), Number(weight))
   }
   const split = groups.map((word) =>
@@ -228,7 +229,7 @@ function readGroups(
   )
   const grouped = split.flat()
   const stranger = grouped.find((sid) => !participants.includes(sid))
-  if (stranger !== undefined) refuse(`server ${stranger} is in a group, and is no voter of the list`)
+  if (stranger !== undefined) refuse(`server ${stranger} is in a group, but is not a voter in the list`)
   const odd = participants.find((sid) => grouped.filter((other) => other === sid).length !== 1)
   if (odd !== undefined) refuse(`server ${odd} must be in exactly one group`)
   if (participants.every((sid) => weightOf.get(sid) === 0))

@@ -83,6 +83,6 @@ export function ownRecipeModel(
 function checkRequests(node: AnyStateNode, refuse: (what: string) => never): void {
   const { asks } = (node.meta ?? {}) as { readonly asks?: unknown }
   const mistake = asks === undefined || typeof asks === 'function' ? null : mistakeIn(asks)
-  if (mistake !== null) refuse(`${node.path.join('.')} asks wrongly: ${mistake}`)
+  if (mistake !== null) refuse(`${node.path.join('.')} has an invalid request in meta.asks: ${mistake}`)
   for (const inner of Object.values<AnyStateNode>(node.states)) checkRequests(inner, refuse)
 }
