@@ -9,10 +9,10 @@ export type Life = 'down' | 'looking' | 'following' | 'leading'
 export type Server =
   | { readonly life: 'down'; readonly peer: ServerContext; readonly stuck: boolean }
   | { readonly life: 'looking'; readonly peer: ServerContext }
-  | ({ readonly life: 'following'; readonly peer: FollowerContext } & InRole)
-  | ({ readonly life: 'leading'; readonly peer: LeaderContext } & InRole)
+  | ({ readonly life: 'following'; readonly peer: FollowerContext } & RoleFields)
+  | ({ readonly life: 'leading'; readonly peer: LeaderContext } & RoleFields)
 
-interface InRole {
+interface RoleFields {
   /** The state of its role's machine. */
   readonly state: string
   /** Peers whose connections have ended although the role still uses them (ENSEMBLE-53). */

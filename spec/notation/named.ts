@@ -4,7 +4,7 @@
  */
 import { assign } from 'xstate'
 
-type Of<Event extends { readonly type: string }, Type extends Event['type']> = Extract<
+type EventOfType<Event extends { readonly type: string }, Type extends Event['type']> = Extract<
   Event,
   { readonly type: Type }
 >
@@ -34,20 +34,20 @@ export function named<
 >(...given: Given) {
   return {
     when<Type extends Event['type']>(
-      guard: (context: Context, event: Of<Event, Type>, ...given: Given) => boolean,
+      guard: (context: Context, event: EventOfType<Event, Type>, ...given: Given) => boolean,
     ) {
       const made: (args: GuardArgs<Context, Event>, taking?: Taking<Type>) => boolean = ({
         context,
         event,
-      }) => guard(context, event as Of<Event, Type>, ...given)
+      }) => guard(context, event as EventOfType<Event, Type>, ...given)
       return Object.assign(made, { of: guard }) as typeof made
     },
     does<Type extends Event['type']>(
-      action: (context: Context, event: Of<Event, Type>, ...given: Given) => Partial<Context>,
+      action: (context: Context, event: EventOfType<Event, Type>, ...given: Given) => Partial<Context>,
     ) {
       const made = assign<Context, Event, Taking<Type> | undefined, Event, never>(
         ({ context, event }) =>
-          action(context as Context, event as unknown as Of<Event, Type>, ...given) as Partial<
+          action(context as Context, event as unknown as EventOfType<Event, Type>, ...given) as Partial<
             typeof context
           >,
       )

@@ -52,9 +52,9 @@ export function next(service: Service, connection: ConnectionId): Waiting | unde
   return service.connections.get(connection)?.waiting[0]
 }
 
-type Is = (service: Service, event: On<'serve'>) => boolean
+type ServeGuard = (service: Service, event: On<'serve'>) => boolean
 const asks =
-  (test: (request: Asked) => boolean): Is =>
+  (test: (request: Asked) => boolean): ServeGuard =>
   (service, { connection }) => {
     const waiting = next(service, connection)
     return waiting !== undefined && test(waiting.request)
@@ -74,7 +74,7 @@ const isCheck = asks(
   (request) => (request.op === 'malformed' ? names.get(request.opcode) : request.op) === 'check',
 )
 /** SERVICE-34, WIRE-54: an unknown opcode, or a `check` outside a multi if the release refuses that. */
-export const isForbidden: Is = (service, event) =>
+export const isForbidden: ServeGuard = (service, event) =>
   isUnknown(service, event) || (service.settings.refusesCheck === true && isCheck(service, event))
 /** The session has ended or was given up: its requests have no effect (SERVICE-58, SESSION-35). */
 export function isLapsed(service: Service, event: On<'serve'>): boolean {

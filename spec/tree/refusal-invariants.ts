@@ -7,10 +7,10 @@ import { isSequential } from './creation-modes.js'
 import { sessionOf } from './owners.js'
 import { isPath, parentOf } from './paths.js'
 
-type OnPath = Extract<Request, { path: string }>['op']
+type PathOperation = Extract<Request, { path: string }>['op']
 
 /** The answers to invalid paths have no contract. */
-const requires = <Op extends OnPath>(
+const requires = <Op extends PathOperation>(
   rule: string,
   name: string,
   ops: readonly Op[],
@@ -23,10 +23,10 @@ const requires = <Op extends OnPath>(
     return holds(answered) === (err === ErrorCode.Ok) || !('path' in request && isPath(request.path))
   })
 
-const znodeOf = ({ before, request }: Answered<OnPath>) => before.get(request.path)
-const parentIn = ({ before, request }: Answered<OnPath>) => before.get(parentOf(request.path) ?? '')
+const znodeOf = ({ before, request }: Answered<PathOperation>) => before.get(request.path)
+const parentIn = ({ before, request }: Answered<PathOperation>) => before.get(parentOf(request.path) ?? '')
 
-const needsZnode = (rule: string, ops: readonly OnPath[], find = znodeOf) =>
+const needsZnode = (rule: string, ops: readonly PathOperation[], find = znodeOf) =>
   requires(
     rule,
     'NoNode answers a missing znode, and nothing else',
@@ -35,7 +35,7 @@ const needsZnode = (rule: string, ops: readonly OnPath[], find = znodeOf) =>
     (answered) => find(answered) !== undefined,
   )
 
-const needsPermission = (rule: string, ops: readonly OnPath[], perms: number, find = znodeOf) =>
+const needsPermission = (rule: string, ops: readonly PathOperation[], perms: number, find = znodeOf) =>
   requires(
     rule,
     'NoAuth answers a missing permission, and nothing else',

@@ -24,7 +24,7 @@ export { hasTtlMode, isSequential, suffix } from './creation-modes.js'
 
 /** The writes except multis. */
 export type SingleWrite = MultiOp | Reaping | RequestOf<Exclude<TreeWrite, MultiOp['op'] | 'multi'>>
-type Create = Extract<SingleWrite, { flags: number }>
+type CreateRequest = Extract<SingleWrite, { flags: number }>
 
 /**
  * Evaluates a write.
@@ -74,7 +74,13 @@ export function write(
   }
 }
 
-function create(tree: Tree, request: Create, by: Requester, place: At, settings: Settings): Evaluation {
+function create(
+  tree: Tree,
+  request: CreateRequest,
+  by: Requester,
+  place: At,
+  settings: Settings,
+): Evaluation {
   const { data, op, flags } = request
   const path = createdPath(request.path, flags, at(tree, parentOf(request.path)!)!)
   const acl = given(request.acl, by, settings)
@@ -87,7 +93,7 @@ function create(tree: Tree, request: Create, by: Requester, place: At, settings:
 }
 
 /** The owner of a new znode: the operation decides before the mode (TREE-43). */
-function ownerOf(request: Create, by: Requester): bigint {
+function ownerOf(request: CreateRequest, by: Requester): bigint {
   if (request.op === 'createContainer') return containerOwner
   if (request.op === 'createTTL') return ownerOfTtl(request.ttl)
   const { flags } = request

@@ -10,10 +10,13 @@ import { add } from './patch.js'
 import { bring, provide } from './provide.js'
 import { chain, defineVariant } from './variant.js'
 
-type Slow = LeaderContext & { readonly toPropose?: readonly Txn[] }
-const { does, when } = named<Slow, LeaderEvent>()
+type SlowLeaderContext = LeaderContext & { readonly toPropose?: readonly Txn[] }
+const { does, when } = named<SlowLeaderContext, LeaderEvent>()
 
-const takeRequest = (leader: Slow, { request }: { readonly request: number }): Slow => {
+const takeRequest = (
+  leader: SlowLeaderContext,
+  { request }: { readonly request: number },
+): SlowLeaderContext => {
   const txn = { zxid: leader.lastProposed + 1, request }
   const taken = {
     ...leader,
@@ -25,11 +28,11 @@ const takeRequest = (leader: Slow, { request }: { readonly request: number }): S
   return note(taken, { type: 'proposed', epoch: leader.epoch, txn })
 }
 
-const proposeTaken = (leader: Slow): Slow => {
+const proposeTaken = (leader: SlowLeaderContext): SlowLeaderContext => {
   const [txn, ...rest] = leader.toPropose ?? []
   return txn === undefined
     ? leader
-    : forward({ ...leader, toPropose: rest } as Slow, { type: 'PROPOSAL', txn }, isForwarded)
+    : forward({ ...leader, toPropose: rest } as SlowLeaderContext, { type: 'PROPOSAL', txn }, isForwarded)
 }
 
 export const variant = defineVariant({
@@ -40,7 +43,7 @@ export const variant = defineVariant({
   machines: {
     leader: chain(
       bring({
-        guards: { hasToPropose: when(({ toPropose }: Slow) => (toPropose ?? []).length > 0) },
+        guards: { hasToPropose: when(({ toPropose }: SlowLeaderContext) => (toPropose ?? []).length > 0) },
         actions: { proposeTaken: does(proposeTaken) },
       }),
       provide({ actions: { propose: does<'CLIENT' | 'REQUEST'>(takeRequest) } }),

@@ -7,7 +7,7 @@ import { type Change, VariantError } from './variant.js'
 type Implementations<Machine extends AnyStateMachine> = Parameters<Machine['provide']>[0]
 
 /** A replacement for a function. It must accept the same events. */
-type InPlaceOf<Function extends Take> = (
+type FunctionReplacement<Function extends Take> = (
   args: Parameters<Function>[0],
   params: [Taking<EventOf<Parameters<Function>[0]>> | undefined] extends [Parameters<Function>[1]]
     ? never
@@ -19,14 +19,14 @@ type EventOf<Args> = Args extends { readonly event: { readonly type: infer Type 
   : never
 
 /** Functions by name, if the machine's type is unknown. */
-type InPlacesOf<Functions> = string extends keyof Functions
+type FunctionReplacements<Functions> = string extends keyof Functions
   ? Functions
-  : { readonly [Name in keyof Functions]?: InPlaceOf<Extract<Functions[Name], Take>> }
+  : { readonly [Name in keyof Functions]?: FunctionReplacement<Extract<Functions[Name], Take>> }
 
 /** Replacements for guards and actions. With a machine's type, names, arguments and events are checked. */
 export interface Overrides<Machine extends AnyStateMachine> {
-  readonly guards?: InPlacesOf<NonNullable<Implementations<Machine>['guards']>>
-  readonly actions?: InPlacesOf<NonNullable<Implementations<Machine>['actions']>>
+  readonly guards?: FunctionReplacements<NonNullable<Implementations<Machine>['guards']>>
+  readonly actions?: FunctionReplacements<NonNullable<Implementations<Machine>['actions']>>
 }
 
 /**

@@ -21,7 +21,7 @@ export type ResultOf<Op extends OperationName> = { [Each in Op]: ResultRecord<Ea
 // The operations of each group share a case of the union, so that a generic function can build any of them.
 type CreationResult = ResultRecord<'create2' | 'createContainer' | 'createTTL'>
 type GroupedParts = CreationResult | ResultRecord<'delete' | 'check'>
-type SharedResult =
+type GroupedResult =
   | CreationResult
   | ResultRecord<'exists' | 'setData' | 'setACL'>
   | ResultRecord<'multi' | 'multiRead'>
@@ -34,7 +34,7 @@ export type MultiResult =
   | { readonly op: 'error'; readonly err: number }
 
 /** The record of a successful reply, named by the request's operation. That of `reconfig` is named `getData`. */
-export type Result = SharedResult | ResultOf<Exclude<OperationName, SharedResult['op'] | 'reconfig'>>
+export type Result = GroupedResult | ResultOf<Exclude<OperationName, GroupedResult['op'] | 'reconfig'>>
 
 /** A reply: header, and the record if `err` is 0. A failed `multi` has a record too. */
 export interface Reply {

@@ -25,7 +25,7 @@ export type RequestOf<Op extends OperationName = OperationName> = { [Each in Op]
 // The operations of each group share a case of `Request`, so that a generic function can build any of them.
 type CreationName = 'create' | 'create2' | 'createContainer'
 type WatchingReadName = 'exists' | 'getData' | 'getChildren' | 'getChildren2'
-type SharedRequest =
+type GroupedRequest =
   | RequestRecord<CreationName>
   | RequestRecord<WatchingReadName>
   | RequestRecord<'getACL' | 'sync' | 'getAllChildrenNumber'>
@@ -33,7 +33,7 @@ type SharedRequest =
   | RequestRecord<'whoAmI' | 'ping' | 'closeSession'>
 
 /** A request: `op` names its operation, and {@link operations} lists its other fields. */
-export type Request = SharedRequest | RequestOf<Exclude<OperationName, SharedRequest['op']>>
+export type Request = GroupedRequest | RequestOf<Exclude<OperationName, GroupedRequest['op']>>
 
 /** The operations that can be parts of a `multi`. */
 export type MultiOp =

@@ -24,10 +24,10 @@ import {
 
 export type { WatcherEvents } from './watch-events.js'
 
-type Notify = keyof typeof notifications
+type NotificationName = keyof typeof notifications
 
 /** WATCHER-36: the change uses the watch up. */
-const firesOnce = <Action extends Notify>(notify: Action, rule: string) =>
+const firesOnce = <Action extends NotificationName>(notify: Action, rule: string) =>
   ({
     guard: 'isHere',
     target: 'none',
@@ -36,10 +36,10 @@ const firesOnce = <Action extends Notify>(notify: Action, rule: string) =>
     meta: { rule, way: 'normal' },
   }) as const
 
-const firesHere = <Action extends Notify>(notify: Action, rule: string) =>
+const firesHere = <Action extends NotificationName>(notify: Action, rule: string) =>
   ({ guard: 'isHere', actions: notify, description: eventName(notify), meta: { rule } }) as const
 
-const firesHereAndBelow = <Action extends Notify>(notify: Action) =>
+const firesHereAndBelow = <Action extends NotificationName>(notify: Action) =>
   ({ actions: notify, description: eventName(notify), meta: { rule: 'WATCHER-34' } }) as const
 
 const setsAgain = (rule: string) =>

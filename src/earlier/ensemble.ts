@@ -59,15 +59,17 @@ export const ofAll: readonly Invariant<All>[] = ofViews({} as Ensemble).map(({ r
 // In the old API, the environment's state (the world) has the counters of the remaining requests and faults, in `left`.
 
 export type Budget = BudgetOf<Cost>
-type Counted = BudgetedState<World, Cost>
+type WorldWithBudget = BudgetedState<World, Cost>
 
 export function newWorld(past: readonly Txn[]): World
-export function newWorld(left: Budget, past: readonly Txn[]): Counted
+export function newWorld(left: Budget, past: readonly Txn[]): WorldWithBudget
 export function newWorld(...args: [readonly Txn[]] | [Budget, readonly Txn[]]): World {
-  return args.length === 1 ? worldAfter(args[0]) : ({ ...worldAfter(args[1]), left: args[0] } as Counted)
+  return args.length === 1
+    ? worldAfter(args[0])
+    : ({ ...worldAfter(args[1]), left: args[0] } as WorldWithBudget)
 }
 
-export const spend = <Known extends Counted>(world: Known, what: Cost): Known => ({
+export const spend = <Known extends WorldWithBudget>(world: Known, what: Cost): Known => ({
   ...world,
   left: { ...world.left, [what]: world.left[what] - 1 },
 })
@@ -78,8 +80,8 @@ type Parts = readonly Part<World, View, WorldStep>[]
 function stepsOf(list: readonly PossibleSteps[], world: World, views: readonly View[]): readonly WorldStep[] {
   const network = { initial: () => ({ locals: [], world }), worldSteps: list, learn: () => world }
   if (!('left' in world)) return inParts(list)(world, views)
-  const { left } = world as Counted
-  return withinBudget(network, left, costOf).worldSteps(world as Counted, views)
+  const { left } = world as WorldWithBudget
+  return withinBudget(network, left, costOf).worldSteps(world as WorldWithBudget, views)
 }
 
 export function electionSteps(rules: WorldRules): Parts

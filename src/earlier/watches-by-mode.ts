@@ -19,7 +19,7 @@ import {
 } from '../../spec/watcher/watcher-model.js'
 
 export type WatchesByMode = Readonly<Record<Mode, Watches>>
-type Watched = Omit<WatchedIn, 'watches'> & { readonly watches: WatchesByMode }
+type WatchedState = Omit<WatchedIn, 'watches'> & { readonly watches: WatchesByMode }
 
 const forEachMode = <Each>(make: (mode: Mode) => Each): Readonly<Record<Mode, Each>> => ({
   standard: make('standard'),
@@ -41,13 +41,13 @@ const effectIn = forEachMode((mode): EffectOf => (modes, event) => {
 const mergeResults = (
   by: Readonly<Record<Mode, WatchedIn>>,
   decides: (each: WatchedIn) => boolean,
-): Watched => ({
+): WatchedState => ({
   ...(Object.values(by).find(decides) ?? by.standard),
   watches: forEachMode((mode) => by[mode].watches),
 })
 
 /** An event uses up the standard watch that it reaches, and keeps the others; the connection is notified once (WATCHER-35). */
-export function fireByMode(watches: WatchesByMode, change: Change): Watched {
+export function fireByMode(watches: WatchesByMode, change: Change): WatchedState {
   const fired = forEachMode((mode) => fire(watches[mode], change))
   const all = Object.values(fired).flatMap(({ notifications }) => notifications)
   const byConnection = new Map(all.map((each) => [each.connection, each]))
@@ -64,7 +64,7 @@ export function watchByMode(
   request: Request,
   err: number,
   zxidsOf: ZxidsOf,
-): Watched {
+): WatchedState {
   const done = forEachMode((mode): WatchedIn => {
     const own = watches[mode]
     if (request.op !== 'checkWatches' && request.op !== 'removeWatches')

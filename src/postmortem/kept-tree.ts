@@ -43,7 +43,7 @@ export interface TreeChoice {
   readonly trees: readonly TreeSummary[]
 }
 
-export function findKeeping(found: DiagnosedEvidence): TreeChoice {
+export function chooseKeptTree(found: DiagnosedEvidence): TreeChoice {
   const { servers, findings, explained, history, compared, target } = found
   const damaged = new Set(findings.flatMap((each) => (each.data === 'damaged' ? each.servers : [])))
   for (const name of explained.flatMap(({ wrong }) => wrong)) damaged.add(name)

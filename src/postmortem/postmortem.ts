@@ -11,7 +11,7 @@ import { failingStarts } from './findings/failing-starts.js'
 import { fault, finding } from './findings/finding.js'
 import { goneWrites } from './findings/gone-writes.js'
 import { gravestFirst } from './findings/kinds.js'
-import { type DiagnosedEvidence, findKeeping } from './kept-tree.js'
+import { type DiagnosedEvidence, chooseKeptTree } from './kept-tree.js'
 import { sidesOf } from './log-traces.js'
 import { absentMembers, differentLists } from './members.js'
 import { formerState, statesBeforeSnaps } from './overwritten.js'
@@ -50,7 +50,7 @@ export function postmortem(
   const { all, explained, orphans } = findAll(lost, open, evidence)
   const findings = all.map((each) => diagnose(each, evidence))
   const found = { ...evidence, findings, explained, former: formerStates([...lost, ...open], evidence) }
-  const choice = findKeeping(found)
+  const choice = chooseKeptTree(found)
   const [absent, sides] = [absentMembers(servers, evidence.members), findSides(found)]
   const { gist, steps } = adviceFor({ ...found, ...choice, absent, sides, savedTo })
   const causes = findings.map(formatCause)

@@ -12,7 +12,7 @@ import { skipMissing } from '../support/skips.js'
 
 const past = [2001, 2010] as const
 
-/** Entries of key stores: each has a name, and a certificate of {@link Made}. */
+/** Entries of key stores: each is ALIAS=CERTIFICATE. */
 const stores: readonly (readonly string[])[] = [
   ['server-2020=old', 'server-2026=good'],
   ['early=early', 'now=good'],

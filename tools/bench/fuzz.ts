@@ -120,13 +120,13 @@ export function fuzz(seed: number, frames: number, progress?: (done: number) => 
   return { decoded, refused }
 }
 
-type Fail = (what: string, cause?: unknown) => FuzzFailure
+type FailureFactory = (what: string, cause?: unknown) => FuzzFailure
 
 function read(
   decoder: Decoder,
   bytes: Buffer,
   around: number,
-  fail: Fail,
+  fail: FailureFactory,
 ): { isValue: boolean; found: string } {
   const memory = Buffer.alloc(bytes.length + 2 * margin, around)
   memory.set(bytes, margin)
@@ -147,7 +147,7 @@ function read(
 }
 
 /** Sends the bytes as a stream of frames in chunks: complete frames come out, or the stream is rejected. */
-function stream(bytes: Buffer, random: Random, fail: Fail): void {
+function stream(bytes: Buffer, random: Random, fail: FailureFactory): void {
   const max = 200
   const splitter = new FrameSplitter(max)
   try {

@@ -6,7 +6,7 @@ export const nothing = 'nothing'
 /** Text, or a list of texts. */
 export type Value = string | readonly string[]
 
-export interface TextChange {
+export interface ValueChange {
   /** Absent if only the current value is shown. */
   readonly before?: Value
   readonly after: Value
@@ -27,7 +27,7 @@ export function formatValue(value: Value): string {
 }
 
 /** `1 -> 1, 2`; for a long list `- a + b`: the removed and the appended elements. */
-export function changeWords({ before, after }: TextChange): ChangeWords {
+export function changeWords({ before, after }: ValueChange): ChangeWords {
   if (before === undefined) return { was: '', by: '', is: formatValue(after) }
   const whole = { was: formatValue(before), by: ' -> ', is: formatValue(after) }
   if (typeof before === 'string' || typeof after === 'string') return whole
@@ -45,7 +45,7 @@ export function changeWords({ before, after }: TextChange): ChangeWords {
 }
 
 /** The same as one text. */
-export function formatChange(change: TextChange): string {
+export function formatChange(change: ValueChange): string {
   const { was, by, is } = changeWords(change)
   return was + by + is
 }

@@ -57,7 +57,7 @@ export interface PartProgress {
 }
 
 /** The sender of a message, and the task that it belongs to. */
-interface FromPart {
+interface PartHeader {
   readonly run: string
   readonly step: number
   readonly part: number
@@ -78,7 +78,7 @@ export type ClusterMessage =
       /** The depths of its checkpoints. */
       readonly saved: readonly number[]
     }
-  | (FromPart & { readonly kind: 'result'; readonly result: TaskResult })
+  | (PartHeader & { readonly kind: 'result'; readonly result: TaskResult })
   | {
       readonly kind: 'progress'
       readonly run: string
@@ -98,10 +98,10 @@ export type ClusterMessage =
   | { readonly kind: 'task'; readonly run: string; readonly step: number; readonly task: Task }
   | { readonly kind: 'over'; readonly run: string; readonly verdict: string; readonly code: number }
   // Between processes, within a task.
-  | (FromPart & { readonly kind: 'states'; readonly parcel: Parcel })
-  | (FromPart & { readonly kind: 'ints'; readonly ints: Int32Array })
+  | (PartHeader & { readonly kind: 'states'; readonly parcel: Parcel })
+  | (PartHeader & { readonly kind: 'ints'; readonly ints: Int32Array })
   /** Nothing more comes from this process in this step. */
-  | (FromPart & { readonly kind: 'end' })
+  | (PartHeader & { readonly kind: 'end' })
 
 /** A process by its number, from 0. */
 export type Receiver = number | 'coordinator'

@@ -39,7 +39,7 @@ export interface CoverageSummary {
 
 type MutableCount = { -readonly [Field in keyof TransitionCount]: TransitionCount[Field] }
 
-/** Transitions that one step took, by their numbers. */
+/** The transitions of one step. */
 export type TransitionNumbers = readonly number[]
 
 /** In {@link TransitionNumbers}, it follows transitions whose outcome differs from the spec's. */

@@ -10,11 +10,18 @@ import { isSameValue } from '../../core/machine/same-value.js'
 import type { Transition } from '../../core/machine/structure.js'
 import type { Coverage } from './coverage.js'
 import { refuseLostVariables } from './kept-variables.js'
-import { failingIn, impure, isSameOutcome, MachineFailure, type Pure, PureSteps } from './pure-steps.js'
+import {
+  failingIn,
+  impure,
+  isSameOutcome,
+  MachineFailure,
+  type PureMachineOf,
+  PureSteps,
+} from './pure-steps.js'
 import { transitionsOf } from './transitions-of.js'
 import { XstateSample } from './xstate-sample.js'
 
-type CoveredMachine<Machine extends AnyStateMachine> = Omit<Pure<Machine>, 'initial'> & {
+type CoveredMachine<Machine extends AnyStateMachine> = Omit<PureMachineOf<Machine>, 'initial'> & {
   /** The first state for the machine's input, with the context that the machine makes of it. */
   initial(input?: unknown): PureState<ContextFrom<Machine>>
 }
@@ -88,7 +95,7 @@ function covered<Machine extends AnyStateMachine>(
 function comparedWithSpec<Machine extends AnyStateMachine>(
   machine: Machine,
   made: Machine,
-  compiled: Pure<Machine>,
+  compiled: PureMachineOf<Machine>,
   coverage: Coverage,
 ): CoveredMachine<Machine> {
   const pure = new PureSteps(made)

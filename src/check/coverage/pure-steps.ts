@@ -12,7 +12,10 @@ export class MachineFailure extends Error {
 export const impure =
   'the same step had two different outcomes; a guard or an action may depend only on its arguments'
 
-export type Pure<Machine extends AnyStateMachine> = PureMachine<ContextFrom<Machine>, EventFrom<Machine>>
+export type PureMachineOf<Machine extends AnyStateMachine> = PureMachine<
+  ContextFrom<Machine>,
+  EventFrom<Machine>
+>
 
 /** A step that a machine has taken, or refused. */
 interface TakenStep<Machine extends AnyStateMachine> {
@@ -32,7 +35,7 @@ export class PureSteps<Machine extends AnyStateMachine> {
   private repeated = 0
   private transitions: Transition[] = []
   private readonly kept: TakenStep<Machine>[] = []
-  private readonly machine: Pure<Machine>
+  private readonly machine: PureMachineOf<Machine>
 
   constructor(machine: Machine) {
     this.machine = compilePure(machine, (transition) => void this.transitions.push(transition))

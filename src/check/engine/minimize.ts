@@ -166,12 +166,12 @@ function shortest(
 }
 
 /**
- * Appends the new successors of `from` to `reached`, the search's queue.
+ * Appends the new successors of `from` to `nodes`, the search's queue.
  * @returns the continuations of its path that may show a violation: `[code]` for a successor, and `[]` for `from` itself
  */
 function expand(
   space: Space,
-  reached: SearchNode[],
+  nodes: SearchNode[],
   from: SearchNode,
   allowed: ReadonlySet<number>,
   visitedSet: VisitedSet,
@@ -185,12 +185,9 @@ function expand(
       const code = space.code()
       if (!allowed.has(code)) return
       if (space.broken()) suspects.push([code])
-      if (
-        reached.length >= maxKeptStates ||
-        visitedSet.insert(space.low || 1, space.high || 1, noParent) >= 0
-      )
+      if (nodes.length >= maxKeptStates || visitedSet.insert(space.low || 1, space.high || 1, noParent) >= 0)
         return
-      reached.push({ row: space.next.slice(), from, code })
+      nodes.push({ row: space.next.slice(), from, code })
     })
   } catch {
     suspects.push([])

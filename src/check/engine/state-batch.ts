@@ -20,7 +20,7 @@ export interface StateBatch {
 
 /** Packs rows for one reader. */
 export class BatchPacker {
-  private readonly sent: ByKind<SentComponents>
+  private readonly sent: ValuesByKind<SentComponents>
 
   constructor(space: Space) {
     this.sent = byKind(space, (components) => ({ components, numbers: new Column(), count: 0, texts: [] }))
@@ -60,7 +60,7 @@ function assignNumber(sent: SentComponents, id: number): number {
 
 /** Reads the batches of one sender, in the order in which they were packed. */
 export class BatchUnpacker {
-  private readonly received: ByKind<{ readonly components: Components; readonly ids: number[] }>
+  private readonly received: ValuesByKind<{ readonly components: Components; readonly ids: number[] }>
 
   constructor(space: Space) {
     this.received = byKind(space, (components) => ({ components, ids: [] }))
@@ -75,9 +75,9 @@ export class BatchUnpacker {
 }
 
 /** A value for each kind of component, and the same values by slot. */
-type ByKind<Value> = Readonly<Record<'kinds' | 'slots', readonly Value[]>>
+type ValuesByKind<Value> = Readonly<Record<'kinds' | 'slots', readonly Value[]>>
 
-function byKind<Value>({ components }: Space, make: (components: Components) => Value): ByKind<Value> {
+function byKind<Value>({ components }: Space, make: (components: Components) => Value): ValuesByKind<Value> {
   const made = new Map([...new Set(components)].map((kind) => [kind, make(kind)]))
   return { kinds: [...made.values()], slots: components.flatMap((kind) => made.get(kind) ?? []) }
 }

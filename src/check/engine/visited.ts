@@ -12,7 +12,7 @@ export const noParent = -1
 /** The fraction of the entries that may be occupied before the table grows. */
 const maxLoadFactor = 0.75
 
-/** A larger table. `moved` maps each index of the old table to the new one. */
+/** `moved` maps each index of the old table to the new one. */
 interface GrownTable {
   readonly visited: VisitedSet
   readonly moved: Int32Array

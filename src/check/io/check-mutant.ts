@@ -42,14 +42,14 @@ export async function checkMutant(variant: Variant, signal: AbortSignal, id: str
   return { killedBy: null, isExercised, states, seconds }
 }
 
-interface Try {
+interface MutantAttempt {
   readonly system: System
   readonly bounds: Readonly<Record<string, number | boolean>>
   readonly maxStates: number
 }
 
 /** The runs for a mutant: first the larger (`far`) bounds that are listed for its id, if any, then the usual ones. */
-function triesOf(id: string, changed: readonly string[]): readonly Try[] {
+function triesOf(id: string, changed: readonly string[]): readonly MutantAttempt[] {
   const far = farBounds(id)
   const affected = systems.filter(({ machines }) => machines.some((machine) => changed.includes(machine)))
   return [

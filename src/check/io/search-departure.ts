@@ -6,7 +6,7 @@ import { amount } from '../../base/text/format-numbers.js'
 import type { CheckResult, Progress } from '../engine/check-result.js'
 import { cornersAround } from '../larger-bounds/corners.js'
 import type { Counterexample, ModelRequest } from '../model/counterexample.js'
-import { formatStates, refinementRule, refinements, type WithinProof } from '../proof/within-proof.js'
+import { formatStates, refinementRule, refinements, type ProofComparison } from '../proof/within-proof.js'
 import { replay } from '../replay/replay-counterexample.js'
 import type { CheckOptions, Engine } from './engine.js'
 import { firstWalks, oneThread, Prober } from './prober.js'
@@ -36,7 +36,7 @@ export async function searchDeparture(
   on: Engine,
   { request, model }: Omit<CompleteRun, 'result'>,
   search: DepartureSearch,
-): Promise<WithinProof> {
+): Promise<ProofComparison> {
   const { isThorough, hasCorners, options, signal } = search
   const own = refined(request)
   const limits = isThorough ? { ...options, maxViolations: 1 } : { ...oneThread, states: maxStates }
@@ -66,7 +66,7 @@ async function inCorners(
   on: Engine,
   run: CompleteRun,
   { options, signal }: DepartureSearch,
-): Promise<WithinProof | string> {
+): Promise<ProofComparison | string> {
   const { broken, repeat, corners } = (
     await searchBeyond(on, run, { workers: options.workers, signal, isThorough: true })
   ).ahead
@@ -77,7 +77,7 @@ async function inCorners(
 async function byWalks(
   prober: Prober,
   corners: Parameters<Prober['walk']>[0],
-): Promise<WithinProof | string> {
+): Promise<ProofComparison | string> {
   const probes = await prober.walk(corners, firstWalks)
   const found = probes.find(({ broken }) => broken !== null)
   if (found === undefined)
@@ -87,7 +87,7 @@ async function byWalks(
 }
 
 /** Classifies a counterexample. An unhandled packet or an exception is no departure, and leaves the verdict open. */
-function departed(departure: Counterexample, where: string): WithinProof {
+function departed(departure: Counterexample, where: string): ProofComparison {
   const { steps, violation } = departure
   return violation.rule === refinementRule
     ? { verdict: 'leaves', says: `in step ${steps.length}${where}: ${violation.found}`, departure }
@@ -95,7 +95,7 @@ function departed(departure: Counterexample, where: string): WithinProof {
 }
 
 /** Follows the path of a violation, which costs no search. */
-export async function departureOnPath(on: Engine, counterexample: Counterexample): Promise<WithinProof> {
+export async function departureOnPath(on: Engine, counterexample: Counterexample): Promise<ProofComparison> {
   const { steps, violation } = replay(counterexample, await on.replayable(refined(counterexample.request)))
   return violation?.rule === refinementRule
     ? { verdict: 'leaves', says: `in step ${steps.length} of the counterexample: ${violation.found}` }

@@ -67,7 +67,7 @@ interface WalkResult {
   readonly walks: number
   readonly generated: number
   readonly seconds: number
-  readonly violations: readonly MetByWalk[]
+  readonly violations: readonly WalkFinding[]
   readonly covered: CoverageSummary
   /** Empty if steps were not counted. */
   readonly walked: WalkedSteps
@@ -75,7 +75,7 @@ interface WalkResult {
 
 /** One thread's results. `met` has the violations. */
 export interface ThreadWalks {
-  readonly met: readonly MetByWalk[]
+  readonly met: readonly WalkFinding[]
   /** Whether the thread stopped at `maxSteps`. */
   readonly isCut?: boolean
   readonly covered: CoverageSummary
@@ -83,7 +83,7 @@ export interface ThreadWalks {
 }
 
 /** A shrunk counterexample, and the number of the walk that found it. With the seed, that number reproduces it. */
-export interface MetByWalk {
+export interface WalkFinding {
   readonly walk: number
   /** The walk's length before shrinking. */
   readonly walked: number
@@ -192,7 +192,7 @@ export async function takeWalks(
   const walker = options.guided
     ? new GuidedWalker(space, options.seed)
     : new Walker(space, options.seed, rare)
-  const met = new Map<string, MetByWalk>()
+  const met = new Map<string, WalkFinding>()
   let sliceEnd = performance.now() + timeSlice
   for (let number = start.first; number < first + walks && shared.stop[0] === 0; number += stride) {
     walkOnce(space, walker, number, options, met)
@@ -213,8 +213,8 @@ export async function takeWalks(
 }
 
 /** Keeps one counterexample for each violation: that of the walk with the lowest number. */
-function distinctViolations(met: readonly MetByWalk[]): MetByWalk[] {
-  const different = new Map<string, MetByWalk>()
+function distinctViolations(met: readonly WalkFinding[]): WalkFinding[] {
+  const different = new Map<string, WalkFinding>()
   for (const one of met.toSorted((a, b) => a.walk - b.walk)) {
     const key = keyOf(one.counterexample.violation)
     if (!different.has(key)) different.set(key, one)
@@ -228,7 +228,7 @@ function walkOnce(
   walker: Walker | GuidedWalker,
   number: number,
   { depth, request }: PlainWalkOptions,
-  met: Map<string, MetByWalk>,
+  met: Map<string, WalkFinding>,
 ): void {
   const walked = walker.walk(number, depth)
   if (walked === null || met.has(keyOf(walked.violation))) return

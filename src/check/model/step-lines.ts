@@ -10,7 +10,7 @@ interface ChangedPart {
 }
 
 /** What was sent to one process, or lost on its way there, in order. */
-interface SentTo {
+interface MessageGroup {
   readonly what: string
   readonly texts: readonly string[]
 }
@@ -21,7 +21,10 @@ export function byPart(changes: readonly ShownChange[]): readonly ChangedPart[] 
 }
 
 /** The messages that a step sends or loses, by sender and receiver. */
-export function sentBy(messages: readonly ToldMessage[], processes: readonly string[]): readonly SentTo[] {
+export function sentBy(
+  messages: readonly ToldMessage[],
+  processes: readonly string[],
+): readonly MessageGroup[] {
   const sent = messages.filter(({ as }) => as === 'sent' || as === 'lost')
   const wayOf = ({ from, to }: ToldMessage) => `${processes[from]} to ${processes[to]}`
   return grouped(sent, wayOf).map(([what, each]) => ({

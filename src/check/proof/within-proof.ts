@@ -15,7 +15,7 @@ export const refinementRule = 'PROOF-55'
 export const hasComparedModel = (requests: readonly ModelRequest[]): boolean =>
   requests[0]?.model === 'reconfiguration' || requests.some(({ model }) => model === 'ensemble')
 
-export interface WithinProof {
+export interface ProofComparison {
   /** `open`: no departure was seen, and too little was explored to say more. */
   readonly verdict: 'within' | 'leaves' | 'open'
   /** What was explored, or where the departure is. */
@@ -27,7 +27,7 @@ export interface WithinProof {
 }
 
 /** The rows of the summary. */
-export const formatWithinProof = ({ verdict, says, changes = [] }: WithinProof): string =>
+export const formatWithinProof = ({ verdict, says, changes = [] }: ProofComparison): string =>
   `${{ within: 'stays within the proof', leaves: 'leaves the proof', open: 'not known' }[verdict]}: ${says}` +
   (changes.length === 0 ? '' : `. The variant ${changes.join(', ')}`)
 

@@ -16,18 +16,18 @@ import {
 import type { LargerBounds } from '../larger-bounds/reached-bounds.js'
 import { alignColumns, wrapWords } from '../../base/text/wrap-lines.js'
 import { amount, bytes, formatProbability, duration } from '../../base/text/format-numbers.js'
-import { formatWithinProof, type WithinProof } from '../proof/within-proof.js'
+import { formatWithinProof, type ProofComparison } from '../proof/within-proof.js'
 import type { UncheckedParts } from '../model/model-options.js'
 import type { Look } from '../../base/text/colors.js'
 import { flagsBeyond } from '../larger-bounds/raise-bounds.js'
 
-/** Additions to a result. The field names are those of `--json`. */
+/** The field names are those of `--json`. */
 export interface ResultAdditions extends LargerBounds {
   /** The parts of a variant that the model doesn't check. */
   readonly elsewhere?: UncheckedParts
   /** The run without faults, which comes first for a model of one's own. */
   readonly withoutFaults?: Pick<CheckResult, 'verdict' | 'distinct'>
-  readonly proof?: WithinProof
+  readonly proof?: ProofComparison
   /** What the model takes for granted. */
   readonly assumes?: string
   /** Models that run the variant's machines too, and were not asked to check it. */

@@ -9,9 +9,9 @@ import type { AnyModel } from '../model/space.js'
 import { type ElectionStep, playElection } from './run-election.js'
 import { playEnsemble } from './run-ensemble.js'
 
-export interface ToldScenario {
+export interface ScenarioDescription {
   readonly processes: readonly string[]
-  readonly blocks: readonly ToldBlock[]
+  readonly blocks: readonly BlockDescription[]
   /** The model that allows its steps; undefined for a scenario of clients or of an election. */
   readonly model: AnyModel | undefined
   /** The steps of an election, with the states around them. */
@@ -19,7 +19,7 @@ export interface ToldScenario {
 }
 
 /** The steps of a block, with the comment above it. */
-interface ToldBlock {
+interface BlockDescription {
   readonly about: string
   readonly steps: readonly PathStep[]
   /** All of its commands begin with `quietly`. */
@@ -27,7 +27,7 @@ interface ToldBlock {
 }
 
 /** Throws a ScenarioError or an InputError for an invalid file. */
-export function tellScenario(text: string, file: string): ToldScenario {
+export function tellScenario(text: string, file: string): ScenarioDescription {
   const scenario = parseScenario(normalizeUnquotedSpaces(text))
   if (scenario.blocks.some(({ commands }) => commands.some((command) => clientLine.test(command))))
     return tellClients(scenario)
@@ -41,7 +41,7 @@ export function tellScenario(text: string, file: string): ToldScenario {
   return { processes, blocks: told, model }
 }
 
-function tellElection(scenario: Scenario): ToldScenario {
+function tellElection(scenario: Scenario): ScenarioDescription {
   const { processes, blocks } = playElection(scenario)
   const told = blocks.map(({ steps }, at) => ({
     about: commentOf(scenario.blocks[at]!),
@@ -53,7 +53,7 @@ function tellElection(scenario: Scenario): ToldScenario {
 /** `a: create /b`, `a: create: /b zxid=2` */
 const clientLine = /^(\w+): (.*)$/
 
-function tellClients({ blocks }: Scenario): ToldScenario {
+function tellClients({ blocks }: Scenario): ScenarioDescription {
   const lines = blocks.flatMap(({ commands }) => commands)
   const clients = [...new Set(lines.flatMap((line) => clientLine.exec(line)?.[1] ?? []))]
   const server = clients.length

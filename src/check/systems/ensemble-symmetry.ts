@@ -22,7 +22,7 @@ function orders(values: readonly number[]): readonly (readonly number[])[] {
   )
 }
 
-type Rename = (sid: Sid) => Sid
+type SidRenaming = (sid: Sid) => Sid
 /** A sid is its process's index plus 1. Sid 0 means no server. */
 export const renamedSid = (sid: Sid, to: readonly number[]): Sid => (sid === 0 ? 0 : to[sid - 1]! + 1)
 const ascending = (a: number, b: number): number => a - b
@@ -46,7 +46,7 @@ function mayName(value: unknown, servers: number): boolean {
 }
 
 function permuteServer(server: Server, to: readonly number[]): Server {
-  const rename: Rename = (sid) => renamedSid(sid, to)
+  const rename: SidRenaming = (sid) => renamedSid(sid, to)
   const sid = rename(server.peer.sid)
   const ended = endedOf(server).map(rename).sort(ascending)
   const named = ended.length === 0 ? server : { ...server, ended }
@@ -57,7 +57,7 @@ function permuteServer(server: Server, to: readonly number[]): Server {
   return { ...server, peer: { ...server.peer, sid } } as Server
 }
 
-function permuteLeader(leader: LeaderContext, rename: Rename): LeaderContext {
+function permuteLeader(leader: LeaderContext, rename: SidRenaming): LeaderContext {
   const sids = (list: readonly Sid[]): readonly Sid[] => list.map(rename).sort(ascending)
   const learner = (one: Learner): Learner => ({ ...one, sid: rename(one.sid) })
   return {
@@ -71,7 +71,7 @@ function permuteLeader(leader: LeaderContext, rename: Rename): LeaderContext {
 }
 
 function permuteWorld<Known extends World>(world: Known, to: readonly number[]): Known {
-  const rename: Rename = (sid) => renamedSid(sid, to)
+  const rename: SidRenaming = (sid) => renamedSid(sid, to)
   const cut = world.cut
     .map(([a, b]) => [rename(a), rename(b)].sort(ascending) as unknown as readonly [Sid, Sid])
     .sort((x, y) => x[0] - y[0] || x[1] - y[1])

@@ -17,7 +17,12 @@ import { formatQueued, isWithin, queueLimits } from './service/queue-limits.js'
 import { queueRuns } from './service/queue-runs.js'
 import { showWorld, viewWorld } from './service/scenes/format-scene.js'
 import { findRepertoire } from './service/scenes/repertoire.js'
-import { type SceneAction, SceneRuns, type SceneState, type SetUp } from './service/scenes/scene-runs.js'
+import {
+  type SceneAction,
+  SceneRuns,
+  type SceneState,
+  type SetupAction,
+} from './service/scenes/scene-runs.js'
 import type { ServiceAction } from './service/service-actions.js'
 import { brokenOf, rulesOf } from './statements.js'
 
@@ -33,7 +38,7 @@ export const serviceBounds = {
 } satisfies BoundOptions
 
 type State = ServiceState | SceneState
-type Action = ServiceAction | SetUp | SceneAction
+type Action = ServiceAction | SetupAction | SceneAction
 
 export interface ServiceModel extends Model<State, Action> {
   /** A state as a variant's invariants and goals see it. */

@@ -21,10 +21,10 @@ export function isWithin(path: string, top: string): boolean {
   return path.startsWith(top) && (path.length === top.length || path[top.length] === '/')
 }
 
-export type ShowData = (data: Uint8Array | null) => string | null
+export type DataFormatter = (data: Uint8Array | null) => string | null
 
 /** The form in `--data`. */
-export function readDataForm(text: string, name: string): ShowData {
+export function readDataForm(text: string, name: string): DataFormatter {
   if (text !== 'text' && text !== 'base64') unexpected(name, text, 'text or base64')
   const encoding = text === 'text' ? 'utf8' : 'base64'
   return (data) => data && Buffer.from(data.buffer, data.byteOffset, data.length).toString(encoding)

@@ -9,7 +9,7 @@ import { worstOf } from '../../check/engine/verdict.js'
 import { digestOfFiles, digestsOf } from '../../check/io/source-digest.js'
 import type { ModelRequest } from '../../check/model/counterexample.js'
 import { keyOf } from '../../check/model/findings.js'
-import type { WithinProof } from '../../check/proof/within-proof.js'
+import type { ProofComparison } from '../../check/proof/within-proof.js'
 import type { Part } from '../part/part-flags.js'
 import { PartRecord, sharedRun } from '../part/part-record.js'
 import type { Output } from '../terminal/output.js'
@@ -25,7 +25,7 @@ export interface CheckedModel {
   readonly repeat?: string | undefined
   /** Larger bounds at which a variant that was not exercised differs from the spec. */
   readonly differsAt?: ModelRequest['bounds'] | undefined
-  readonly proof?: WithinProof | undefined
+  readonly proof?: ProofComparison | undefined
 }
 
 export interface CheckedPlan {

@@ -14,7 +14,7 @@ import { departureOnPath, searchDeparture } from '../../check/io/search-departur
 import type { CompleteRun } from '../../check/io/search-larger-bounds.js'
 import { changedMachines } from '../../check/model/model-options.js'
 import { headlineOf } from '../../check/proof/format-proof.js'
-import { hasComparedModel, refinements, type WithinProof } from '../../check/proof/within-proof.js'
+import { hasComparedModel, refinements, type ProofComparison } from '../../check/proof/within-proof.js'
 import { proveWithProgress } from '../prove/prove-verb.js'
 import type { Output } from '../terminal/output.js'
 import { withFixedServers } from './check-larger-bounds.js'
@@ -36,7 +36,7 @@ interface ComparisonOptions {
 export async function proofOf(
   run: CompleteRun,
   options: ComparisonOptions,
-): Promise<WithinProof | undefined> {
+): Promise<ProofComparison | undefined> {
   const found = await compareWithProof(run, options)
   const changes = listChanges(zab, changedProtocol(zab, ownProofOf(run, options.plan)))
   return found && changes.length > 0 ? { ...found, changes } : found
@@ -49,7 +49,7 @@ const ownProofOf = ({ request }: CompleteRun, { variant }: CheckPlan) =>
 async function compareWithProof(
   run: CompleteRun,
   comparisonOptions: ComparisonOptions,
-): Promise<WithinProof | undefined> {
+): Promise<ProofComparison | undefined> {
   const { on, plan, output, signal, onProgress } = comparisonOptions
   const { request, result } = run
   const { variant, proof: isThorough, beyond, options } = plan

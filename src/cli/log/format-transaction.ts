@@ -9,7 +9,7 @@ import { utcTime } from '../../base/text/utc-time.js'
 import { digestOf } from '../../core/tree/digest/sum.js'
 import type { MultiTxnPart, Transaction, Txn } from '../../core/tree/txn.js'
 import { formatHex } from '../../core/tree/zxid.js'
-import type { ShowData } from '../arguments/stored-values.js'
+import type { DataFormatter } from '../arguments/stored-values.js'
 
 const errorNames = new Map<number, string>(Object.entries(ErrorCode).map(([name, code]) => [code, name]))
 
@@ -20,14 +20,14 @@ export function pathsOf(txn: Txn): readonly string[] {
   return 'path' in txn ? [txn.path] : []
 }
 
-export function transactionLine({ header, txn }: Transaction, show: ShowData | undefined): string {
+export function transactionLine({ header, txn }: Transaction, show: DataFormatter | undefined): string {
   const { zxid, time, clientId, cxid } = header
   // A reconfig is logged with the body of a setData.
   const name = header.type === OpCode.reconfig && txn.op === 'setData' ? 'reconfig' : undefined
   return `${formatHex(zxid)}  ${utcTime(time)}  session ${formatHex(clientId)} cxid ${cxid}  ${describe(txn, show, name)}`
 }
 
-function describe(txn: Txn, show: ShowData | undefined, name: string = txn.op): string {
+function describe(txn: Txn, show: DataFormatter | undefined, name: string = txn.op): string {
   switch (txn.op) {
     case 'multi':
       return txn.txns.length === 0
@@ -55,7 +55,10 @@ function describe(txn: Txn, show: ShowData | undefined, name: string = txn.op): 
   }
 }
 
-export function transactionJson({ header, txn, digest }: Transaction, show: ShowData | undefined): string {
+export function transactionJson(
+  { header, txn, digest }: Transaction,
+  show: DataFormatter | undefined,
+): string {
   return JSON.stringify({
     zxid: formatHex(header.zxid),
     time: header.time,
@@ -67,7 +70,7 @@ export function transactionJson({ header, txn, digest }: Transaction, show: Show
   })
 }
 
-function plain(txn: Txn, show: ShowData | undefined): object {
+function plain(txn: Txn, show: DataFormatter | undefined): object {
   if (txn.op === 'multi') return { op: txn.op, txns: txn.txns.map((part: MultiTxnPart) => plain(part, show)) }
   const about = 'ttl' in txn ? { ...txn, ttl: Number(txn.ttl) } : txn
   if (!('data' in txn)) return about

@@ -87,7 +87,7 @@ async function ofFiles(positional: readonly string[], flags: Flags, output: Outp
   // Replaces the temporary paths of unpacked files by their paths in the archive.
   const shown = (text: string) => unpacker.shown(text)
   try {
-    const options = readingWith(output)
+    const options = readOptionsFor(output)
     const warn = (problem: string) => void output.aside.write(`${shown(problem)}\n`)
     const servers = findServers(unpacker.folders(positional), search)
     const found = postmortem(await withServerLogs(servers, logs, options, warn), options, path, recover)
@@ -124,7 +124,7 @@ async function ofFiles(positional: readonly string[], flags: Flags, output: Outp
 /**
  * Reports progress from the readers' callback, at limited intervals. The analysis is synchronous, so a timer would never fire.
  */
-function readingWith(output: Output): ReadOptions {
+function readOptionsFor(output: Output): ReadOptions {
   const interval = output.aside.isTTY === true ? 200 : 15_000
   let [read, shownAt] = [0, performance.now()]
   return {

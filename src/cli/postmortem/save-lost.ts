@@ -22,10 +22,10 @@ import { replay } from '../../postmortem/replay.js'
 import { those } from '../../postmortem/server-names.js'
 import { fileName } from '../../server/storage/names.js'
 import { writeSnapshot } from '../../server/storage/snapshot/snapshot-format.js'
-import type { ShowData } from '../arguments/stored-values.js'
+import type { DataFormatter } from '../arguments/stored-values.js'
 import { transactionJson } from '../log/format-transaction.js'
 
-const base64: ShowData = (data) => (data === null ? null : Buffer.from(data).toString('base64'))
+const base64: DataFormatter = (data) => (data === null ? null : Buffer.from(data).toString('base64'))
 
 export function requireEmpty(folder: string): void {
   if (existsSync(folder) && readdirSync(folder).length > 0)

@@ -250,7 +250,7 @@ async function fails(
 interface SimulatedSeeds {
   readonly size: Size
   readonly seed: number
-  readonly earlier: ReadEarlier | undefined
+  readonly earlier: EarlierReport | undefined
 }
 
 /**
@@ -312,7 +312,7 @@ async function keep(
   writeOrReport(file, scheduleText((await shortened(schedule, result, output)).schedule), output)
 }
 
-interface ReadEarlier extends EarlierRuns {
+interface EarlierReport extends EarlierRuns {
   /** The first seed that didn't run. */
   readonly next: number
 }
@@ -321,7 +321,7 @@ interface ReadEarlier extends EarlierRuns {
  * Reads what earlier runs reached, for `simulate --after`.
  * Throws an {@link InputError} for another file. @param size only schedules of this size can be varied
  */
-function readEarlier(file: string, size: Size): ReadEarlier {
+function readEarlier(file: string, size: Size): EarlierReport {
   const { run, reached, schedules } = readMerged(file, 'simulate')
   const known = schedules.map((schedule) => readSchedule(JSON.stringify(schedule)))
   return {

@@ -1,20 +1,20 @@
 /** A znode of a snapshot as a line for people, and as JSON. */
 import { formatHex } from '../../core/tree/zxid.js'
 import type { StoredZnode } from '../../core/tree/znode.js'
-import type { ShowData } from '../arguments/stored-values.js'
+import type { DataFormatter } from '../arguments/stored-values.js'
 import { utcTime } from '../../base/text/utc-time.js'
 
 /** The root's path in snapshots is empty. */
 export const shownPath = (path: string): string => (path === '' ? '/' : path)
 
-export function znodeLine(path: string, node: StoredZnode, show: ShowData | undefined): string {
+export function znodeLine(path: string, node: StoredZnode, show: DataFormatter | undefined): string {
   const owner = node.ephemeralOwner === 0n ? '' : `  owner ${formatHex(node.ephemeralOwner)}`
   const about = `${node.dataLength} bytes  version ${node.version}  ${utcTime(node.mtime)}  mzxid ${formatHex(node.mzxid)}`
   const data = show === undefined ? '' : `  ${JSON.stringify(show(node.data))}`
   return `${shownPath(path)}  ${about}${owner}${data}`
 }
 
-export function znodeJson(path: string, node: StoredZnode, show: ShowData | undefined): string {
+export function znodeJson(path: string, node: StoredZnode, show: DataFormatter | undefined): string {
   return JSON.stringify({
     path: shownPath(path),
     bytes: node.dataLength,

@@ -19,7 +19,7 @@ export type Listener = ((event: WatchSignal) => void) | { heard(event: WatchSign
 export type WatchMode = 'persistent' | 'recursive'
 
 /** Sends a request for the watches themselves. */
-type Send = (path: string, request: Request) => Promise<unknown>
+type WatchRequestSender = (path: string, request: Request) => Promise<unknown>
 
 class WatchedPath {
   readonly listeners = new Map<Listener, WatchMode>()
@@ -42,7 +42,7 @@ export class WatchedPaths {
   /** Limits how many loops read at once after changes. */
   readonly turns = new Turns()
 
-  constructor(private readonly send: Send) {}
+  constructor(private readonly send: WatchRequestSender) {}
 
   /** CLIENT-41, CLIENT-49: the paths to register again after a reconnection. */
   paths(): WatchedLists {

@@ -1,12 +1,12 @@
 /** The JSON calls, answers and events between the client suite and the adapter of a library ([format](../../../docs/testing-a-client.md)). */
 import { formatError } from '../../compare/traces/format-event.js'
 
-interface OfPath {
+interface PathArgument {
   readonly path: string
 }
 
 /** A part of `multi`. */
-export type Part = OfPath &
+export type Part = PathArgument &
   (
     | { readonly op: 'create'; readonly data: string }
     | { readonly op: 'setData'; readonly data: string; readonly version: number }
@@ -15,7 +15,7 @@ export type Part = OfPath &
 
 /** The calls that need a request. Adapters ignore unknown fields, so each optional feature has an `op` of its own. */
 export type RequestCall =
-  | (OfPath &
+  | (PathArgument &
       (
         | { readonly op: 'create' | 'createSequential'; readonly data: string; readonly ephemeral: boolean }
         | { readonly op: 'delete' | 'stat' | 'removeWatches' }

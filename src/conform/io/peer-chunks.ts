@@ -17,9 +17,9 @@ export interface Chunk<T> {
 export type Cut<T> = (bytes: Buffer) => { readonly chunks: readonly Chunk<T>[]; readonly rest: Buffer }
 
 /** The first message of some bytes; undefined while it is incomplete. */
-type CutOne<T> = (bytes: Buffer) => Chunk<T> | undefined
+type MessageSplitter<T> = (bytes: Buffer) => Chunk<T> | undefined
 
-function cutAll<T>(cut: CutOne<T>): Cut<T> {
+function cutAll<T>(cut: MessageSplitter<T>): Cut<T> {
   return (bytes) => {
     const chunks: Chunk<T>[] = []
     let rest = bytes

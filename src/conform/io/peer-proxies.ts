@@ -4,7 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import type { Cut } from './peer-chunks.js'
 
 /** A message in transit, or null for the end of the connection. */
-type InTransit<T> = T | null
+type MessageOrEnd<T> = T | null
 
 interface ProxyOptions<T> {
   /** Creates the parser that splits one direction into messages. `isCaller`: the sender has opened the connection. */
@@ -23,7 +23,7 @@ export interface Departure<T> {
 }
 
 /** Whether a message must wait. `before`: those that have passed on the same connection. */
-type HoldCondition<T> = (what: InTransit<T>, before: readonly T[]) => boolean
+type HoldCondition<T> = (what: MessageOrEnd<T>, before: readonly T[]) => boolean
 
 /** One direction of one connection. */
 interface Flow<T> {
@@ -32,7 +32,7 @@ interface Flow<T> {
 }
 
 interface HeldMessage<T> {
-  readonly what: InTransit<T>
+  readonly what: MessageOrEnd<T>
   readonly bytes: Buffer | undefined
   readonly flow: Flow<T>
 }
@@ -43,7 +43,7 @@ class Channel<T> {
   private held: HeldMessage<T>[] = []
   private holds: HoldCondition<T> = () => false
 
-  get waiting(): readonly InTransit<T>[] {
+  get waiting(): readonly MessageOrEnd<T>[] {
     return this.held.map(({ what }) => what)
   }
 
@@ -127,7 +127,7 @@ export class PeerProxies<T> {
   }
 
   /** The waiting messages, oldest first. */
-  waiting(from: number, to: number): readonly InTransit<T>[] {
+  waiting(from: number, to: number): readonly MessageOrEnd<T>[] {
     return this.channel(from, to).waiting
   }
 

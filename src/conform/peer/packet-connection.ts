@@ -26,7 +26,7 @@ export interface ConnectionOptions {
 }
 
 /** `Extract` would drop a member that has two types, such as FOLLOWERINFO and OBSERVERINFO. */
-type OfType<Message, Type> = Message & { readonly type: Type }
+type MessageOf<Message, Type> = Message & { readonly type: Type }
 
 export abstract class PacketConnection<Heard extends QuorumMessage, Said extends QuorumMessage> {
   /** All received messages except PINGs. */
@@ -72,9 +72,9 @@ export abstract class PacketConnection<Heard extends QuorumMessage, Said extends
   }
 
   /** The next message, which must have the given type. Throws {@link DeviationError} if another one, the end or nothing comes. */
-  async next<Type extends Heard['type']>(rule: string, type: Type): Promise<OfType<Heard, Type>> {
+  async next<Type extends Heard['type']>(rule: string, type: Type): Promise<MessageOf<Heard, Type>> {
     const message = await this.nextOf(rule, [type])
-    return message as OfType<Heard, Type>
+    return message as MessageOf<Heard, Type>
   }
 
   async nextOf(rule: string, types: readonly Heard['type'][]): Promise<Heard> {

@@ -1,6 +1,6 @@
 /** Assigns sids to real servers for `run-scenario.ts`. The higher sid wins a tie, so it picks those that best reproduce the scenario's leaders. */
 import type { Server } from '../../../spec/ensemble/ensemble-server.js'
-import type { WalkedStep, WorldDoes } from '../../simulate/on-servers/walked-path.js'
+import type { WalkedStep, EnvironmentAction } from '../../simulate/on-servers/walked-path.js'
 
 /** @returns the real sid for each of the scenario's servers; 1, 2, … unless another order wins more ties */
 export function chooseSids(path: readonly WalkedStep[]): readonly number[] {
@@ -30,7 +30,7 @@ function tiesOfBeginning({ action, after }: WalkedStep): readonly Tie[] {
 }
 
 function tiesOf({ action, before }: WalkedStep): readonly Tie[] {
-  const does = action.kind === 'world' ? (action.action as WorldDoes) : undefined
+  const does = action.kind === 'world' ? (action.action as EnvironmentAction) : undefined
   if (does?.do !== 'elect') return []
   const { leader, quorum } = does
   const vote = voteOf(before.locals[leader - 1]!)

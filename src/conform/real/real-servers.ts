@@ -19,7 +19,7 @@ import {
   same,
 } from '../../simulate/on-servers/follow-action.js'
 import type { BrokenRule, LedServers } from '../../simulate/on-servers/follow-path.js'
-import { isLate, type WalkedStep, type WorldDoes } from '../../simulate/on-servers/walked-path.js'
+import { isLate, type WalkedStep, type EnvironmentAction } from '../../simulate/on-servers/walked-path.js'
 import type { Departure } from '../io/peer-proxies.js'
 import type { ProxiedEnsemble } from '../io/proxied-ensemble.js'
 import { PacketType, type QuorumPacket } from '../../core/wire/peer/quorum-packet.js'
@@ -45,7 +45,7 @@ const startLimitMs = 30_000
 type Role = 'down' | 'looking' | number
 
 /** A scenario whose members change begins with an ensemble that serves. */
-type Action = WorldDoes | ChangingStep['action'] | { readonly do: 'begin'; readonly leader: number }
+type Action = EnvironmentAction | ChangingStep['action'] | { readonly do: 'begin'; readonly leader: number }
 
 export class RealServers implements LedServers {
   private found: BrokenRule | undefined

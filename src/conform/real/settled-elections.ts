@@ -4,9 +4,9 @@
  */
 import { isQuorum } from '../../../spec/broadcast/ensemble-quorums.js'
 import type { Server } from '../../../spec/ensemble/ensemble-server.js'
-import type { WalkedStep, WorldDoes } from '../../simulate/on-servers/walked-path.js'
+import type { WalkedStep, EnvironmentAction } from '../../simulate/on-servers/walked-path.js'
 
-export type Election = Extract<WorldDoes, { readonly do: 'elect' | 'join' }>
+export type Election = Extract<EnvironmentAction, { readonly do: 'elect' | 'join' }>
 
 /** At step `at` of the path, a looking server becomes a follower or the leader. */
 interface Settlement {

@@ -3,7 +3,7 @@
  * The text, Mermaid and SVG diagrams are drawn from it.
  */
 
-import type { TextChange } from '../../base/text/changed-part.js'
+import type { ValueChange } from '../../base/text/changed-part.js'
 
 export interface Sequence {
   readonly lifelines: readonly string[]
@@ -32,7 +32,7 @@ interface DrawnOpening {
 }
 
 /** A changed value, with its process and name if it has them. */
-export interface DrawnChange extends TextChange {
+export interface DrawnChange extends ValueChange {
   readonly what: string
   readonly field?: string
 }

@@ -10,7 +10,7 @@ const quarterHour = 900_000
 const maxPairGap = 5000
 
 export function eventsOf(servers: readonly ServerScan[]): ServerEvent[] {
-  const times = beginsOf(servers)
+  const times = findRunStartTimes(servers)
   const events = servers.flatMap((server) => {
     const lines = server.log?.lines ?? []
     const offset = zoneOffset(lines, times)
@@ -35,7 +35,7 @@ export function eventsOf(servers: readonly ServerScan[]): ServerEvent[] {
 /** The UTC time of the first transaction of each run (consecutive zxids in one transaction log), by its zxid. */
 type RunStartTimes = ReadonlyMap<Zxid, number>
 
-const beginsOf = (servers: readonly ServerScan[]): RunStartTimes =>
+const findRunStartTimes = (servers: readonly ServerScan[]): RunStartTimes =>
   new Map(servers.flatMap(({ runs }) => runs.map(({ first, firstTime }) => [first, firstTime] as const)))
 
 /**

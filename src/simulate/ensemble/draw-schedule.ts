@@ -20,8 +20,7 @@ export const faultTypes = (): readonly Fault['type'][] => [
 /** One seed gives independent random streams. Each part of a schedule, and the run itself, uses its own. */
 const stream = 1
 
-/** The input for drawing a fault. */
-interface Draw {
+interface DrawInput {
   readonly random: Random
   readonly size: Size
   /** A server, and another. */
@@ -35,7 +34,7 @@ interface Draw {
 interface Kind {
   readonly type: Fault['type']
   readonly weight: number
-  readonly draw: (of: Draw) => Fault
+  readonly draw: (of: DrawInput) => Fault
   /** Whether an ensemble of a size can have it. */
   readonly isFor: (size: Size) => boolean
 }
@@ -46,7 +45,7 @@ type Details<Type extends Fault['type']> = Omit<Extract<Fault, { readonly type: 
 const once = <const Type extends Fault['type']>(
   type: Type,
   weight: number,
-  draw: (of: Draw) => Details<Type>,
+  draw: (of: DrawInput) => Details<Type>,
   isFor: Kind['isFor'] = () => true,
 ): Kind => ({ type, weight, draw: (of) => ({ type, ...draw(of) }) as unknown as Fault, isFor })
 
@@ -60,8 +59,8 @@ const isSeveral = ({ servers, observers }: Size) => servers + observers > 1
 /** Only clients of recipes need injected client faults. The others disconnect and pause by themselves. */
 const hasRecipes = ({ recipes }: Size) => recipes !== undefined
 const cuts = ['ordered', 'scattered'] as const
-const server = ({ sid }: Draw) => ({ sid })
-const client = ({ random, size }: Draw) => ({ client: random.below(size.clients) })
+const server = ({ sid }: DrawInput) => ({ sid })
+const client = ({ random, size }: DrawInput) => ({ client: random.below(size.clients) })
 
 const kinds: readonly Kind[] = [
   lasting('crash', 12, ({ sid }) => ({ sid, kind: 'kill' as const })),
@@ -94,7 +93,7 @@ const kinds: readonly Kind[] = [
 /**
  * A delay in ms, up to one of the clients' session timeouts. Squaring puts half below a quarter of it, where locks still work.
  */
-const drawLatency = ({ random }: Draw): number =>
+const drawLatency = ({ random }: DrawInput): number =>
   Math.ceil(random.pick([1000, 1500, 4000, 10_000]) * (1 - random.part()) ** 2)
 
 /** Only for recipes. They have a stream of their own, so other faults of a seed stay the same. */

@@ -1,7 +1,7 @@
 /** The coverage signal of `search.ts`: the servers' state transitions in a simulated run, each paired with the faults that were active. */
 import type { Fault } from './fault.js'
 
-interface ServerStateName {
+interface ObservedMember {
   readonly server: { readonly state: string } | undefined
 }
 
@@ -29,7 +29,7 @@ export class ReachedStates {
   }
 
   /** Records the transitions since the last call. */
-  record(members: readonly ServerStateName[]): void {
+  record(members: readonly ObservedMember[]): void {
     if (!this.isStale) return
     this.isStale = false
     for (let at = 0; at < members.length; at++) {

@@ -1,7 +1,7 @@
 /** Replays one step of a model checker's counterexample on simulated or real servers, by dispatching its action to a `StepTaker`. */
 import type { Packet } from '../../../spec/broadcast/broadcast-types.js'
 import type { Notification } from '../../../spec/election/election-types.js'
-import type { WalkedStep, WorldDoes } from './walked-path.js'
+import type { WalkedStep, EnvironmentAction } from './walked-path.js'
 
 /** How the servers took a step: as in the scenario, differently, or not at all; `why` explains the latter two. */
 export interface Match {
@@ -13,7 +13,7 @@ export const same: Match = { as: 'same', why: '' }
 export const other = (why: string): Match => ({ as: 'other', why })
 export const none = (why: string): Match => ({ as: 'none', why })
 
-/** The expected message; null is the end of a connection. */
+/** Null is the end of a connection. */
 export type ExpectedPacket = Packet | null
 
 /** Makes servers take a step. Each function gets the step, with the spec's servers before and after it. */
@@ -31,12 +31,12 @@ export interface StepTaker {
   /** A server completes another write to its disk. */
   write(sid: number, step: WalkedStep): Promise<Match>
   /** Clients, crashes, elections, the network. */
-  act(action: WorldDoes, step: WalkedStep): Promise<Match>
+  act(action: EnvironmentAction, step: WalkedStep): Promise<Match>
 }
 
 export function followAction(servers: StepTaker, step: WalkedStep): Promise<Match> {
   const { action, before, after } = step
-  if (action.kind === 'world') return servers.act(action.action as WorldDoes, step)
+  if (action.kind === 'world') return servers.act(action.action as EnvironmentAction, step)
   if (action.kind === 'deliver') {
     // The channel's oldest message. Only an election's notification has a `round`. Process indexes are sids minus 1.
     const [expected = null] = before.channels[action.lane]![action.from]![action.to]!

@@ -5,7 +5,7 @@ import type { SteeredEnsemble } from '../steered/steered-ensemble.js'
 import { type ExpectedPacket, kindOf, type Match, none, other, same } from './follow-action.js'
 import type { BrokenRule, LedServers } from './follow-path.js'
 import { nameOfMessage, nameOfPacket, nameOfTold, nameOfVote } from './spec-packets.js'
-import type { WalkedStep, WorldDoes } from './walked-path.js'
+import type { WalkedStep, EnvironmentAction } from './walked-path.js'
 
 /** Each step returns `same` if the servers did as the model, `other` if they did it differently, or `none` if they couldn't. */
 export class SimulatedServers implements LedServers {
@@ -104,7 +104,7 @@ export class SimulatedServers implements LedServers {
     return isWriting ? other(`it is ${state}`) : none(`server ${sid} has nothing to write: it is ${state}`)
   }
 
-  async act(action: WorldDoes): Promise<Match> {
+  async act(action: EnvironmentAction): Promise<Match> {
     const { servers } = this
     switch (action.do) {
       // This step chooses the initial disks, and the servers were started with those.

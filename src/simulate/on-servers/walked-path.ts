@@ -13,7 +13,7 @@ type ComposedState = NetworkState<ComposedLocal, Message, World>
 export type EnsembleAction = NetworkAction<ComposedEvent>
 export type EnsembleWalk = ModelWalk<EnsembleState | ComposedState, EnsembleAction>
 /** The actions of the world. `find` chooses the disks at the start of an epoch. */
-export type WorldDoes = WorldAction | { readonly do: 'find'; readonly disks: readonly Disk[] }
+export type EnvironmentAction = WorldAction | { readonly do: 'find'; readonly disks: readonly Disk[] }
 
 export interface WalkedStep {
   readonly action: EnsembleAction

@@ -9,7 +9,7 @@ import {
 import type { Random } from '../../base/random/random.js'
 import type { Limits } from '../../server/limits.js'
 
-interface Draw {
+interface DrawInput {
   readonly limits: Limits
   readonly random: Random
 }
@@ -18,9 +18,9 @@ export interface AbusiveLoad {
   /** The maximum number of clients that one fault starts with this load. */
   readonly max: number
   /** Its first requests, whose replies it reads at once. */
-  setUp?(draw: Draw): readonly Request[]
+  setUp?(draw: DrawInput): readonly Request[]
   /** The requests that it sends together, whenever all earlier ones are answered. */
-  round(draw: Draw): readonly Request[]
+  round(draw: DrawInput): readonly Request[]
   readonly reads?: 'slowly' | 'never'
   /** It sends most of a long frame, and then nothing. */
   readonly stallsInFrame?: true
@@ -35,7 +35,8 @@ const times = <T>(count: number, make: (at: number) => T): T[] =>
   Array.from({ length: Math.ceil(count) }, (_, at) => make(at))
 const document = (at: number): string => `/document${at % documents}`
 /** Data that nearly fills the largest request (`limits.frame` bytes), leaving 100 bytes for the other fields. */
-const longData = ({ limits, random }: Draw): Buffer => Buffer.alloc(limits.frame - 100, random.below(256))
+const longData = ({ limits, random }: DrawInput): Buffer =>
+  Buffer.alloc(limits.frame - 100, random.below(256))
 const get = (path: string) => ({ op: 'getData', path, watch: false }) as const
 const set = (path: string, data: Buffer): Request => ({ op: 'setData', path, data, version: -1 })
 const create = (
@@ -52,7 +53,7 @@ const auth = (at: number): Request => ({
 
 const shortWrite = set('/short', Buffer.alloc(1))
 const createShort = (): Request[] => [create('/short', null)]
-const createDocuments = (draw: Draw): Request[] =>
+const createDocuments = (draw: DrawInput): Request[] =>
   times(documents, (at) => create(document(at), longData(draw)))
 const readDocuments = (): Request[] => times(documents, (at) => get(document(at)))
 const watchAll = (): Request[] => [{ op: 'addWatch', path: '/', mode: AddWatchMode.persistentRecursive }]

@@ -27,7 +27,7 @@ const maxEnd = 8000
 /** An upper limit of the library's retry delay, in ms. Leaks are checked this long after it has closed. */
 const maxPauseOfClient = 1000
 
-class TimedOut extends Error {}
+class CallTimeoutError extends Error {}
 
 export class RecipeClient implements EnsembleClient {
   private client: Client | undefined
@@ -121,7 +121,7 @@ export class RecipeClient implements EnsembleClient {
     this.isGone = true
     this.isBusy = false
     this.host.goOn()
-    this.stopping.abort(new TimedOut())
+    this.stopping.abort(new CallTimeoutError())
     let hasEnded = false
     const closing = this.host.sleep(random.part() * shutdownGrace).then(() => this.client?.close())
     void Promise.all([closing, this.running]).then(() => {
@@ -175,7 +175,7 @@ export class RecipeClient implements EnsembleClient {
       while (this.isBusy) {
         await this.host.sleep(random.part() * maxPause)
         await recipe.use(this.user(client, false)).catch((error: unknown) => {
-          if (error instanceof TimedOut) return tell('has given up waiting')
+          if (error instanceof CallTimeoutError) return tell('has given up waiting')
           if (!hasCode(error, 'OperationTimeout')) throw error
           if (this.isTimelySince(queue.now - 2 * this.sessionTimeout))
             throw new Violation(
@@ -246,7 +246,7 @@ export class RecipeClient implements EnsembleClient {
         const { signal } = this.stopping
         if (isLast || random.part() >= part) return isLast ? undefined : signal
         const ending = new AbortController()
-        this.host.later(random.part() * max, () => ending.abort(new TimedOut()))
+        this.host.later(random.part() * max, () => ending.abort(new CallTimeoutError()))
         return AbortSignal.any([ending.signal, signal])
       },
     }

@@ -46,4 +46,4 @@ export interface RecipeWorkload {
   checkEnd(names: readonly string[]): void
 }
 
-export type MakeWorkload = (state: CommittedState) => RecipeWorkload
+export type WorkloadFactory = (state: CommittedState) => RecipeWorkload

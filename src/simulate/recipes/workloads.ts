@@ -5,12 +5,12 @@ import { LeaderWorkload } from './leader-workload.js'
 import { LockWorkload } from './lock-workload.js'
 import { MembershipWorkload } from './membership-workload.js'
 import { QueueWorkload } from './queue-workload.js'
-import type { MakeWorkload } from './recipe-workload.js'
+import type { WorkloadFactory } from './recipe-workload.js'
 import { SemaphoreWorkload } from './semaphore-workload.js'
 import { SharedLockWorkload } from './shared-lock-workload.js'
 import { TopicWorkload } from './topic-workload.js'
 
-export type Workloads = Readonly<Record<string, MakeWorkload>>
+export type Workloads = Readonly<Record<string, WorkloadFactory>>
 
 export const workloads: Workloads = {
   lock: (state) => new LockWorkload(state),

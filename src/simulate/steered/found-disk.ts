@@ -6,7 +6,7 @@ import { SimulatedDisk } from '../simulated-disk.js'
 
 const folder = '/data/version-2'
 
-/** The content of a disk. All transactions create sessions. */
+/** All transactions create sessions. */
 export interface DiskContent {
   readonly acceptedEpoch: number
   readonly currentEpoch: number

@@ -32,7 +32,7 @@ export interface Offer<World = unknown, Event = AnyEventObject> extends Explanat
   readonly earlier?: Event
   /** By default the phrase of its transition. An event without any words is not offered. */
   readonly text?: string
-  /** The key of its button in `Runnable.choices`; by default its text. */
+  /** The key of its button in `RunnablePoster.choices`; by default its text. */
   readonly choice?: string
   /** Whether only a click on its first arrow offers it. The labels of the arrows that follow wouldn't suggest this event. */
   readonly isDetour?: boolean

@@ -6,7 +6,13 @@ import type { ClusterPart } from '../../cluster/cluster-part.js'
 import { InputError } from '../../model/input-error.js'
 import { standingIn } from '../checkpoint-files.js'
 import { memoryTaken } from '../memory.js'
-import { type Attempt, checkpointFolders, type OfStep, PartTasks, type ProcessOptions } from './part-tasks.js'
+import {
+  type Attempt,
+  checkpointFolders,
+  type TaskMessage,
+  PartTasks,
+  type ProcessOptions,
+} from './part-tasks.js'
 
 /** How a run has ended. */
 export interface RunEnd {
@@ -31,7 +37,7 @@ export class ClusterProcess {
   /** The id of the current attempt; '' between attempts. Messages with another id are dropped. */
   private run = ''
   /** The inbox, by step. The coordinator sends one task for each step, and numbers them from 0. */
-  private readonly steps = new Map<number, OfStep[]>()
+  private readonly steps = new Map<number, TaskMessage[]>()
   private wake: () => void = () => {}
   private part: ClusterPart | undefined
   /** The time of the last progress report. `waited` has the idle milliseconds since then. */
@@ -173,7 +179,7 @@ export class ClusterProcess {
   }
 
   /** Removes and returns the messages that have arrived for a step. */
-  private arrived(step: number): readonly OfStep[] {
+  private arrived(step: number): readonly TaskMessage[] {
     const messages = this.steps.get(step) ?? []
     this.steps.set(step, [])
     return messages

@@ -52,7 +52,7 @@ const interruptGraceMs = 5000
 /** A process has lost messages, or was started again: all begin again from the last checkpoint. */
 class Restart extends Error {}
 /** The run was interrupted while a process doesn't answer. */
-class GivenUp extends Error {}
+class RunAbandonedError extends Error {}
 
 type Hello = Extract<ClusterMessage, { kind: 'hello' }>
 
@@ -96,7 +96,7 @@ export class Coordinator {
           await this.gather()
           return await this.attempt()
         } catch (error) {
-          if (error instanceof GivenUp)
+          if (error instanceof RunAbandonedError)
             return this.result([], { covered: { transitions: [] } }, 'interrupted', [], false)
           if (!(error instanceof Restart)) throw error
           const from = this.options.saves ? 'the last checkpoint' : 'the initial states'
@@ -160,7 +160,7 @@ export class Coordinator {
     this.members.clear()
     this.sendAll({ kind: 'join', call: this.call })
     while (this.members.size < of) {
-      if (this.options.signal?.aborted) throw new GivenUp()
+      if (this.options.signal?.aborted) throw new RunAbandonedError()
       await this.waitForMessage(1000)
     }
   }
@@ -233,7 +233,7 @@ export class Coordinator {
     while (this.results.size < of) {
       await this.waitForMessage(1000)
       if (signal?.aborted) interruptedAt = Math.min(interruptedAt, performance.now())
-      if (performance.now() - interruptedAt > interruptGraceMs) throw new GivenUp()
+      if (performance.now() - interruptedAt > interruptGraceMs) throw new RunAbandonedError()
     }
     this.step++
     const results = Array.from({ length: of }, (_, part) => this.results.get(part)!)

@@ -34,14 +34,14 @@ export interface ProcessOptions {
 }
 
 /** The messages of one task. Here a `step` is a task's sequence number, and a `part` is one process's shard. */
-export type OfStep = Extract<ClusterMessage, { kind: 'task' | 'states' | 'ints' | 'end' }>
+export type TaskMessage = Extract<ClusterMessage, { kind: 'task' | 'states' | 'ints' | 'end' }>
 
 /** One try of the search, between two restarts. Its waiting methods throw when it ends. */
 export interface Attempt {
   readonly run: string
   readonly mail: Mailboxes
   /** The messages of a step that were not looked at yet. */
-  arrived(step: number): readonly OfStep[]
+  arrived(step: number): readonly TaskMessage[]
   /** Waits for a message or a timeout. */
   woken(milliseconds?: number): Promise<void>
   /** Milliseconds that the process has waited in this attempt. */
@@ -190,7 +190,7 @@ export class PartTasks {
     attempt: Attempt,
     step: number,
     work: () => boolean,
-    take: (message: OfStep) => void,
+    take: (message: TaskMessage) => void,
   ): Promise<void> {
     let ends = 0
     const takeArrived = () => {

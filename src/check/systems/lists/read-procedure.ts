@@ -72,7 +72,7 @@ class ProcedureReader {
   /** The servers that have run so far. */
   private readonly known = new Set<Sid>()
 
-  read(line: string, refuse: MistakeReporter): void {
+  read(line: string, refuse: MistakeThrower): void {
     const [word = ''] = line.split(' ')
     const verb = verbs.find((each) => each === word)
     if (verb === undefined)
@@ -116,7 +116,7 @@ class ProcedureReader {
     return this.members.participants.length > 0
   }
 
-  private begin(members: Members, refuse: MistakeReporter): void {
+  private begin(members: Members, refuse: MistakeThrower): void {
     if (this.hasBegun) refuse('the line "members" comes once, before all steps')
     const all = allOf(members)
     if (all.some((sid, at) => sid !== at + 1))
@@ -125,7 +125,7 @@ class ProcedureReader {
     for (const sid of all) this.run(sid)
   }
 
-  private expect(servers: readonly Sid[], text: string, refuse: MistakeReporter): void {
+  private expect(servers: readonly Sid[], text: string, refuse: MistakeThrower): void {
     this.requireRunning(servers, false, refuse)
     const unknown = servers.find((sid) => !this.known.has(sid))
     if (unknown !== undefined) refuse(`server ${unknown} has never run, so it can't come back; start it`)
@@ -133,7 +133,7 @@ class ProcedureReader {
     this.steps.push({ do: 'expect', servers, text })
   }
 
-  private wait(servers: readonly Sid[], sight: string, text: string, refuse: MistakeReporter): void {
+  private wait(servers: readonly Sid[], sight: string, text: string, refuse: MistakeThrower): void {
     const until = sights[sight]
     if (until === undefined)
       return refuse(
@@ -148,7 +148,7 @@ class ProcedureReader {
     servers: readonly Sid[],
     list: Members,
     text: string,
-    refuse: MistakeReporter,
+    refuse: MistakeThrower,
   ): void {
     this.requireRunning(servers, verb === 'restart', refuse)
     const missing = servers.find((sid) => !allOf(list).includes(sid))
@@ -164,7 +164,7 @@ class ProcedureReader {
     this.known.add(sid)
   }
 
-  private requireRunning(servers: readonly Sid[], isRunning: boolean, refuse: MistakeReporter): void {
+  private requireRunning(servers: readonly Sid[], isRunning: boolean, refuse: MistakeThrower): void {
     const odd = servers.find((sid) => this.running.has(sid) !== isRunning)
     if (odd !== undefined)
       refuse(
@@ -180,13 +180,13 @@ const maxServers = 7
 
 const listExample = '1 2 3 observers 4 groups 1:2 3 weights 3=2'
 
-type MistakeReporter = (mistake: string) => never
+type MistakeThrower = (mistake: string) => never
 
 const parts = ['observers', 'groups', 'weights'] as const
 type Part = (typeof parts)[number]
 
 /** @param malformed reports that the text is no list at all */
-function readList(text: string, malformed: () => never, refuse: MistakeReporter): Members {
+function readList(text: string, malformed: () => never, refuse: MistakeThrower): Members {
   const words = text.split(/[ ,]+/).filter((word) => word !== '')
   const given: Partial<Record<Part, readonly string[]>> = {}
   const starts = words.flatMap((word, at) => (/^\p{L}/u.test(word) ? [at] : []))
@@ -215,7 +215,7 @@ function readList(text: string, malformed: () => never, refuse: MistakeReporter)
 function readGroups(
   participants: readonly Sid[],
   { groups = [participants.join(':')], weights = [] }: Partial<Record<Part, readonly string[]>>,
-  refuse: MistakeReporter,
+  refuse: MistakeThrower,
 ): NonNullable<Members['groups']> {
   const weightOf = new Map<Sid, number>()
   for (const word of weights) {
@@ -237,7 +237,7 @@ function readGroups(
   return split.map((group) => group.map((sid) => ({ sid, weight: weightOf.get(sid) ?? 1 })))
 }
 
-function readSids(words: readonly string[], malformed: () => never, refuse: MistakeReporter): readonly Sid[] {
+function readSids(words: readonly string[], malformed: () => never, refuse: MistakeThrower): readonly Sid[] {
   if (words.length === 0 || !words.every((word) => /^\d+$/.test(word))) malformed()
   const sids = words.map(Number)
   const odd = sids.find((sid) => sid < 1 || sid > maxServers)

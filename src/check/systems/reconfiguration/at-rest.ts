@@ -15,7 +15,7 @@ type Ensemble = Pick<
   'initial' | 'step' | 'events' | 'arrival' | 'learn' | 'isBusy'
 >
 
-interface AtRest<Known = World> {
+interface RestingEnsemble<Known = World> {
   readonly leader: Sid
   readonly locals: readonly Server[]
   readonly world: Known
@@ -33,7 +33,7 @@ export function atRest(
   leader: Sid,
   electors: readonly Sid[],
   absent: readonly Sid[] = [],
-): AtRest {
+): RestingEnsemble {
   try {
     return synchronize(network, leader, electors, absent)
   } catch (cause) {
@@ -50,7 +50,7 @@ function synchronize(
   leader: Sid,
   electors: readonly Sid[],
   absent: readonly Sid[],
-): AtRest {
+): RestingEnsemble {
   const first = network.initial()
   const locals = [...first.locals]
   let { world } = first
@@ -94,7 +94,7 @@ export interface BeginEvent {
 }
 
 /** A step of a model, or its first. */
-type OrBegin<WorldStep extends { readonly action: unknown; readonly events: readonly object[] }> =
+type StepOrBeginning<WorldStep extends { readonly action: unknown; readonly events: readonly object[] }> =
   | WorldStep
   | (Omit<WorldStep, 'action' | 'events'> & {
       readonly action: { readonly do: 'begin'; readonly leader: Sid }
@@ -120,10 +120,10 @@ export function fromRest<
   Note = Seen,
 >(
   network: WrappedFunctions<Own, Known, WorldStep, Note>,
-  starts: readonly AtRest<Omit<NoInfer<Known>, 'left'>>[],
-): WrappedFunctions<Own | BeginEvent, Known, OrBegin<WorldStep>, Note> {
+  starts: readonly RestingEnsemble<Omit<NoInfer<Known>, 'left'>>[],
+): WrappedFunctions<Own | BeginEvent, Known, StepOrBeginning<WorldStep>, Note> {
   const isBegin = (event: Own | BeginEvent): event is BeginEvent => event.type === 'BEGIN'
-  const begins = ({ left }: Known): readonly OrBegin<WorldStep>[] =>
+  const begins = ({ left }: Known): readonly StepOrBeginning<WorldStep>[] =>
     starts.map(({ leader, locals, world }) => {
       const first = {
         action: { do: 'begin', leader },
@@ -135,7 +135,7 @@ export function fromRest<
         text: `server ${leader} leads, and ${locals.some(({ life }) => life === 'looking') ? 'the other members' : 'all others'} follow it`,
         rules: ['ENSEMBLE-20'],
       }
-      return first as unknown as OrBegin<WorldStep>
+      return first as unknown as StepOrBeginning<WorldStep>
     })
   return {
     step: (process, server, event) =>
@@ -146,7 +146,7 @@ export function fromRest<
       isBegin(event)
         ? { text: `server ${process + 1} serves`, rules: step.rules, process }
         : network.tell(process, before, event, step),
-    worldSteps: inParts<Known, OwnView, OrBegin<WorldStep>>([
+    worldSteps: inParts<Known, OwnView, StepOrBeginning<WorldStep>>([
       (world) => (hasBegun(world) ? [] : begins(world)),
       ...network.worldSteps.parts.map(
         ({ steps }) =>

@@ -70,7 +70,7 @@ export function openingDifferences(
     : [differs(openAlike, difference, ['SESSION-16', 'SESSION-30', 'SESSION-82'])]
 }
 
-/** The observable outcome of a step. `life` is `open`, `closing` or `ended`. */
+/** `life` is `open`, `closing` or `ended`. */
 interface ObservableOutcome {
   readonly life: string
   readonly effects: readonly string[]

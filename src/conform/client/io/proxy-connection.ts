@@ -22,7 +22,7 @@ import { clipped } from '../transcript.js'
  */
 export type Fate = 'pass' | 'drop' | 'hold' | 'cut' | Reply | Buffer
 
-/** A frame in transit, for which the case may choose a fault. */
+/** The case may choose a fault for it. */
 export interface FrameInTransit {
   readonly message: ProxiedMessage
   readonly bytes: Buffer
@@ -49,7 +49,7 @@ export interface ProxyLog {
   readonly values: ServerValues
 }
 
-/** A delayed frame. It counts as lost until it is forwarded, because the client can't know its content. */
+/** It counts as lost until it is forwarded, because the client can't know its content. */
 interface DelayedFrame {
   readonly bytes: Buffer
   readonly letThrough: () => void

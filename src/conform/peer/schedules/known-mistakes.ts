@@ -6,12 +6,12 @@ import type { Random } from '../../../base/random/random.js'
 import type { KnownMistake } from './mistaken-servers.js'
 import { questions } from './questions.js'
 import type { ScheduledEnsemble } from './schedule.js'
-import type { FinalTurn, Question } from './turn.js'
+import type { ScheduleEnding, Question } from './turn.js'
 
 /** A schedule cut after its first `choices` actions. Its `ending` is an invalid packet or a question. */
 export interface Prefix {
   readonly choices: number
-  readonly ending: FinalTurn
+  readonly ending: ScheduleEnding
 }
 
 /** A schedule that exposes a mistake. */
@@ -24,7 +24,7 @@ interface Exposure {
 }
 
 /** A mistake shows in a step, or in a "question": a final crash, loss of peers or read that reveals the server's history. */
-const exposureKey = ({ id }: KnownMistake, by: FinalTurn | 'step'): string => `${id} by ${by}`
+const exposureKey = ({ id }: KnownMistake, by: ScheduleEnding | 'step'): string => `${id} by ${by}`
 
 /** Number of schedules kept for each mistake. */
 const maxPaths = 20

@@ -12,7 +12,7 @@ import { isQuorum } from '../../../../spec/broadcast/ensemble-quorums.js'
 import { canonical } from '../../../check/values/canonical.js'
 import { type InitialEnsemble, ensembleOf, initialOf, type State, testedOf } from './initial-disks.js'
 import { canBeRead, exposedBy } from './questions.js'
-import type { Action, FinalTurn, Question, Schedule, Turn } from './turn.js'
+import type { Action, ScheduleEnding, Question, Schedule, Turn } from './turn.js'
 import { afterEvent, type KnownMistake, type FaultyServer } from './mistaken-servers.js'
 import { type WrongPacketType, type WrongPacket, wrongPackets } from './wrong-packets.js'
 
@@ -169,7 +169,7 @@ export class ScheduledEnsemble {
   }
 
   /** Appends the schedule's ending. If the state doesn't allow it, a crash and restart take its place. */
-  end(turn: FinalTurn): void {
+  end(turn: ScheduleEnding): void {
     const server = this.serverAt(this.taken.length)
     if (turn === 'read' && canBeRead(server)) {
       this.isRead = true

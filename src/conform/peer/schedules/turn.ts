@@ -39,11 +39,11 @@ export interface Turn extends ServerStep {
  */
 export type Question = 'crash' | 'loss' | 'read'
 
-/** How a schedule ends: with a wrong packet from another server, or with a question. */
-export type FinalTurn = WrongPacketType | Question
+/** A wrong packet comes from another server. */
+export type ScheduleEnding = WrongPacketType | Question
 
 export interface Schedule {
   readonly initial: InitialEnsemble
   readonly choices: readonly Action[]
-  readonly ending: FinalTurn
+  readonly ending: ScheduleEnding
 }

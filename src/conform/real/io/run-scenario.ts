@@ -13,7 +13,7 @@ import {
   postponed,
   type WalkedStep,
   walkPath,
-  type WorldDoes,
+  type EnvironmentAction,
 } from '../../../simulate/on-servers/walked-path.js'
 import { ModelWalk } from '../../../check/replay/model-walk.js'
 import { ProxiedEnsemble } from '../../io/proxied-ensemble.js'
@@ -57,7 +57,9 @@ function settingsFor(path: readonly WalkedStep[], isChanging: boolean): readonly
   // A change that can't be completed ends when its leader gives up (RECONFIGURATION-35).
   const givesUp =
     isChanging ||
-    path.some(({ action }) => action.kind === 'world' && (action.action as WorldDoes).do === 'give up')
+    path.some(
+      ({ action }) => action.kind === 'world' && (action.action as EnvironmentAction).do === 'give up',
+    )
   return [
     ...(givesUp ? ['tickTime=10000', 'initLimit=20', 'syncLimit=20'] : longTicks),
     'maxSessionTimeout=3600000',
@@ -176,7 +178,7 @@ async function writeHistory(
   await ensemble.killAll()
   const epochsAhead = epochOf(zxid) - before.locals[0]!.peer.disk.acceptedEpoch
   // A scenario whose first step is `find` begins with disks that earlier epochs have left. Only then are files installed.
-  if (action.kind !== 'world' || (action.action as WorldDoes).do !== 'find')
+  if (action.kind !== 'world' || (action.action as EnvironmentAction).do !== 'find')
     return { epochsAhead, writes: past === 0 ? [] : [{ number: past, zxid }] }
   installDisks(
     ensemble,

@@ -162,7 +162,7 @@ const openingIn = ({ model, states, steps }: WalkedPath) =>
   )
 
 /** The first step of a variant's path that the spec doesn't allow, and the steps that it allows there. */
-function BesideView({ beside, go }: { beside: BesideSpec; go: (step: number) => void }) {
+function BesideView({ beside, go }: { beside: SpecComparison; go: (step: number) => void }) {
   const { parted, instead } = beside
   if (parted === null) return <p class="remark">The spec allows all of these steps.</p>
   return (
@@ -248,7 +248,7 @@ const KnownFiles = () => (
   </label>
 )
 
-interface BesideSpec {
+interface SpecComparison {
   readonly walked: WalkedPath
   /** The first step that the spec doesn't allow; null if it allows all. */
   readonly parted: number | null
@@ -257,7 +257,7 @@ interface BesideSpec {
 }
 
 /** Takes the steps of a variant's path on the unchanged spec, as far as it allows them. */
-function besideSpec(setup: Setup, { model, states, steps }: WalkedPath): BesideSpec {
+function besideSpec(setup: Setup, { model, states, steps }: WalkedPath): SpecComparison {
   const start = startOf(modelOf({ ...setup, variant: null }), model.show(states[0]))
   const walked = follow(
     start,

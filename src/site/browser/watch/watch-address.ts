@@ -11,7 +11,7 @@ import { openServed } from '../explorer/open-file.js'
 import { loadVariant } from '../explorer/own-variant.js'
 import { variants } from '../explorer/shipped-variants.js'
 
-/** The current film: a chapter, or a file of the site. */
+/** A chapter, or a file of the site. */
 export interface CurrentFilm {
   readonly source: { readonly chapter: string } | { readonly file: string }
   readonly player: Player

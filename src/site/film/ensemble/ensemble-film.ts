@@ -7,7 +7,7 @@ import type { AvailableCommand, FilmMaker, AutomaticStep } from '../film-maker.j
 import { nameWrites } from '../name-writes.js'
 import type { Film, Flight, Frame, Picture, ServerPicture, ClientMood, ClientPicture } from '../picture.js'
 import { drawEnsemble, type EnsembleState, partsOf } from './ensemble-picture.js'
-import { followMessages, type OnTheirWay } from './follow-messages.js'
+import { followMessages, type FlightsByChannel } from './follow-messages.js'
 import { narrate } from './narrate.js'
 import { durationOf, type EnsembleAction } from './natural-pace.js'
 
@@ -28,7 +28,7 @@ interface Moment {
   readonly frame: Frame
   readonly state: EnsembleState
   readonly flights: readonly Flight[]
-  readonly onTheirWay: OnTheirWay
+  readonly onTheirWay: FlightsByChannel
   readonly asked: readonly RequestedWrite[]
   readonly possible: readonly AllowedAction[]
 }
@@ -134,7 +134,7 @@ export class EnsembleFilm implements FilmMaker {
   private add(
     state: EnsembleState,
     flights: readonly Flight[],
-    onTheirWay: OnTheirWay,
+    onTheirWay: FlightsByChannel,
     asked: readonly RequestedWrite[],
     step: Omit<Frame, 'picture'>,
     taken?: string,

@@ -9,16 +9,16 @@ import type { Flight, MessageKind, MessageContent } from '../picture.js'
 import { type EnsembleState, kindOf } from './ensemble-picture.js'
 
 /** Each channel's indexes into `flights`, oldest first, by `lane from to`. Null is a connection's end, which isn't drawn. */
-export type OnTheirWay = ReadonlyMap<string, readonly (number | null)[]>
+export type FlightsByChannel = ReadonlyMap<string, readonly (number | null)[]>
 
 interface MessageFlights {
   readonly flights: readonly Flight[]
-  readonly onTheirWay: OnTheirWay
+  readonly onTheirWay: FlightsByChannel
 }
 
 export function followMessages(
   flights: readonly Flight[],
-  onTheirWay: OnTheirWay,
+  onTheirWay: FlightsByChannel,
   before: EnsembleState,
   action: NetworkAction<unknown>,
   after: EnsembleState,

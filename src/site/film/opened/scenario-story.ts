@@ -1,11 +1,11 @@
 /** Converts a scenario file of the spec to an animation in scenes (a "story"). Each comment of the file begins a scene. */
-import { tellScenario, type ToldScenario } from '../../../check/scenario/told-scenario.js'
+import { tellScenario, type ScenarioDescription } from '../../../check/scenario/told-scenario.js'
 import type { Scene, Story } from '../chapters/chapter.js'
 import { EnsembleFilm } from '../ensemble/ensemble-film.js'
 import type { EnsembleAction } from '../ensemble/natural-pace.js'
 import type { ElectionStep } from '../../../check/scenario/run-election.js'
 import { drawEnsemble, type EnsembleState } from '../ensemble/ensemble-picture.js'
-import { followMessages, type OnTheirWay } from '../ensemble/follow-messages.js'
+import { followMessages, type FlightsByChannel } from '../ensemble/follow-messages.js'
 import { narrate } from '../ensemble/narrate.js'
 import type { Flight, Frame } from '../picture.js'
 import { filmOfSteps } from './steps-film.js'
@@ -44,7 +44,9 @@ export function scenarioStory(text: string, file: string): Story {
 }
 
 /** A film of a reconfig begins with a running ensemble: the first steps are skipped if their block is quiet. */
-function skipStartup(scenario: ToldScenario): ToldScenario & { readonly start?: EnsembleState } {
+function skipStartup(
+  scenario: ScenarioDescription,
+): ScenarioDescription & { readonly start?: EnsembleState } {
   const { blocks, model } = scenario
   const [startup, ...rest] = blocks.filter(({ steps }) => steps.length > 0)
   if (model === undefined || startup?.isQuiet !== true) return scenario
@@ -86,7 +88,7 @@ const pause = 1.2
 /** Films the steps of an election's scenario. */
 function filmOfElection(steps: readonly ElectionStep[]): RecordedFilm {
   let flights: readonly Flight[] = []
-  let onTheirWay: OnTheirWay = new Map()
+  let onTheirWay: FlightsByChannel = new Map()
   const pictureOf = (state: EnsembleState) => ({ ...drawEnsemble(state), clients: [] })
   const first = steps[0]!.before as EnsembleState
   const frames: Frame[] = [{ at: 0, text: '', rules: [], actor: null, picture: pictureOf(first) }]

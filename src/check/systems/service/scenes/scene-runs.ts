@@ -19,7 +19,7 @@ export interface SceneState {
   readonly broken: readonly StepViolation[]
 }
 
-export interface SetUp {
+export interface SetupAction {
   readonly kind: 'setUp'
   readonly scene: string
 }
@@ -42,11 +42,11 @@ export class SceneRuns {
     private readonly requests: number,
   ) {}
 
-  setUps(): readonly SetUp[] {
+  setUps(): readonly SetupAction[] {
     return this.repertoire.scenes.map(({ name }) => ({ kind: 'setUp', scene: name }))
   }
 
-  begin({ scene }: SetUp): SceneState {
+  begin({ scene }: SetupAction): SceneState {
     const outcomes = setUp(this.checked, this.sceneNamed(scene))
     const state = { scene, moves: [], counted: [], broken: outcomes.flatMap(({ broken }) => broken) }
     this.remember(state, outcomes.at(-1)!.world)
@@ -72,7 +72,7 @@ export class SceneRuns {
     return after
   }
 
-  tellSetUp({ scene }: SetUp): StepDescription {
+  tellSetUp({ scene }: SetupAction): StepDescription {
     const named = this.sceneNamed(scene)
     const outcomes = setUp(this.checked, named)
     return tellSetup(named, outcomes, this.checked.isViolated(outcomes.at(-1)!.broken))
