@@ -95,7 +95,7 @@ test('creations and deletions count while the client reads its znodes', async (t
   await t.throwsAsync(create('e'), { code: 'TooManyEphemerals' })
   await own.around({ op: 'delete', path: path('a'), version: -1 }, async () => ({ op: 'delete' }))
   await create('e')
-  answer([...'abcd'].map(path))
+  answer('abcd'.split('').map(path))
   await new Promise(setImmediate)
   await t.throwsAsync(create('f'), { code: 'TooManyEphemerals' })
   await own.around({ op: 'delete', path: path('e'), version: -1 }, async () => ({ op: 'delete' }))

@@ -92,7 +92,11 @@ test('a lost server fails a run, though the baseline has no such case', (t) => {
 })
 
 test('the reasons of skips take five lines', (t) => {
-  const reasons = [...'abcdef', 'the server does not offer ttl', 'the server does not offer sasl, ttl']
+  const reasons = [
+    ...'abcdef'.split(''),
+    'the server does not offer ttl',
+    'the server does not offer sasl, ttl',
+  ]
   const { text } = run(reasons.map((why) => isSkipped('TREE-41: x', why)))
   t.regex(text, /2 cases skipped: .* offer ttl, sasl\n(1 case.*\n){3}3 cases skipped: 3 other reasons/)
 })
