@@ -112,7 +112,7 @@ export function fuzz(seed: number, frames: number, progress?: (done: number) => 
       new FuzzFailure(seed, index, decoder.name, bytes, what, cause)
     const among0 = read(decoder, bytes, 0x00, fail)
     const among1 = read(decoder, bytes, 0xff, fail)
-    if (among0.found !== among1.found) throw fail(`read what is outside: ${among0.found}, ${among1.found}`)
+    if (among0.found !== among1.found) throw fail(`read beyond the frame: ${among0.found}, ${among1.found}`)
     if (among0.isValue) decoded++
     else refused++
     if (index % 8 === 0) stream(bytes, random, fail)
@@ -120,13 +120,13 @@ export function fuzz(seed: number, frames: number, progress?: (done: number) => 
   return { decoded, refused }
 }
 
-type Fail = (what: string, cause?: unknown) => FuzzFailure
+type FailureFactory = (what: string, cause?: unknown) => FuzzFailure
 
 function read(
   decoder: Decoder,
   bytes: Buffer,
   around: number,
-  fail: Fail,
+  fail: FailureFactory,
 ): { isValue: boolean; found: string } {
   const memory = Buffer.alloc(bytes.length + 2 * margin, around)
   memory.set(bytes, margin)
@@ -147,7 +147,7 @@ function read(
 }
 
 /** Sends the bytes as a stream of frames in chunks: complete frames come out, or the stream is rejected. */
-function stream(bytes: Buffer, random: Random, fail: Fail): void {
+function stream(bytes: Buffer, random: Random, fail: FailureFactory): void {
   const max = 200
   const splitter = new FrameSplitter(max)
   try {

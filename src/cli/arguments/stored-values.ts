@@ -12,7 +12,7 @@ export function readId(text: string, name: string): bigint {
 export function pathOf(text: string | undefined): string {
   if (text === undefined) return ''
   const problem = pathProblem(text)
-  if (problem !== undefined) throw new UsageError(`"${text}" is no path: ${problem}`)
+  if (problem !== undefined) throw new UsageError(`"${text}" is not a valid path: ${problem}`)
   return text === '/' ? '' : text
 }
 
@@ -21,10 +21,10 @@ export function isWithin(path: string, top: string): boolean {
   return path.startsWith(top) && (path.length === top.length || path[top.length] === '/')
 }
 
-export type ShowData = (data: Uint8Array | null) => string | null
+export type DataFormatter = (data: Uint8Array | null) => string | null
 
 /** The form in `--data`. */
-export function readDataForm(text: string, name: string): ShowData {
+export function readDataForm(text: string, name: string): DataFormatter {
   if (text !== 'text' && text !== 'base64') unexpected(name, text, 'text or base64')
   const encoding = text === 'text' ? 'utf8' : 'base64'
   return (data) => data && Buffer.from(data.buffer, data.byteOffset, data.length).toString(encoding)

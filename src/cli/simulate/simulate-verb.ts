@@ -48,7 +48,7 @@ export const syntax = defineSyntax({
     ),
     'local-sessions': flag.toggle('sessions are local to a server until they create an ephemeral znode'),
     overload: flag.toggle(
-      'rude clients, slow learners and small limits; other faults only if --faults names them',
+      'abusive clients, slow learners and small limits; other faults only if --faults names them',
     ),
     liveness: flag.toggle(
       'after 20 s of faults, or --minutes, heal only a quorum and check that it makes progress',
@@ -121,7 +121,7 @@ export async function main(args: readonly string[], output: Output = terminal())
     ...(recipes && { recipes }),
   }
   if (size.servers + size.observers === 1)
-    throw new UsageError('--servers is 1, which is no ensemble; expected more servers, or --observers')
+    throw new UsageError('--servers is 1, too few for an ensemble; expected more servers, or --observers')
   const earlier = after === undefined ? undefined : readEarlier(after, size)
   const seed = earlier === undefined || flags.given.has('seed') ? flags.seed : earlier.next
   const part = partOf(flags)
@@ -250,7 +250,7 @@ async function fails(
 interface SimulatedSeeds {
   readonly size: Size
   readonly seed: number
-  readonly earlier: ReadEarlier | undefined
+  readonly earlier: EarlierReport | undefined
 }
 
 /**
@@ -312,7 +312,7 @@ async function keep(
   writeOrReport(file, scheduleText((await shortened(schedule, result, output)).schedule), output)
 }
 
-interface ReadEarlier extends EarlierRuns {
+interface EarlierReport extends EarlierRuns {
   /** The first seed that didn't run. */
   readonly next: number
 }
@@ -321,7 +321,7 @@ interface ReadEarlier extends EarlierRuns {
  * Reads what earlier runs reached, for `simulate --after`.
  * Throws an {@link InputError} for another file. @param size only schedules of this size can be varied
  */
-function readEarlier(file: string, size: Size): ReadEarlier {
+function readEarlier(file: string, size: Size): EarlierReport {
   const { run, reached, schedules } = readMerged(file, 'simulate')
   const known = schedules.map((schedule) => readSchedule(JSON.stringify(schedule)))
   return {

@@ -72,7 +72,7 @@ class ProcedureReader {
   /** The servers that have run so far. */
   private readonly known = new Set<Sid>()
 
-  read(line: string, refuse: MistakeReporter): void {
+  read(line: string, refuse: MistakeThrower): void {
     const [word = ''] = line.split(' ')
     const verb = verbs.find((each) => each === word)
     if (verb === undefined)
@@ -80,7 +80,7 @@ class ProcedureReader {
         `there is no step "${word}", only ${verbs.join(', ')}${didYouMean(word, verbs)}${Object.hasOwn(elsewhere, word) ? `; ${elsewhere[word]}` : ''}`,
       )
     if (verb !== 'members' && !this.hasBegun)
-      return refuse(`name first the servers that run, as in "${forms.members}"`)
+      return refuse(`begin with the initial members, as in "${forms.members}"`)
     const rest = line.slice(verb.length + 1)
     const malformed = (): never => refuse(`expected a line like "${forms[verb]}", found "${line}"`)
     const sidsIn = (list: string) => readSids(wordsIn(list), malformed, refuse)
@@ -116,16 +116,16 @@ class ProcedureReader {
     return this.members.participants.length > 0
   }
 
-  private begin(members: Members, refuse: MistakeReporter): void {
+  private begin(members: Members, refuse: MistakeThrower): void {
     if (this.hasBegun) refuse('the line "members" comes once, before all steps')
     const all = allOf(members)
     if (all.some((sid, at) => sid !== at + 1))
-      refuse(`number the servers that run first from 1 on: expected 1 2 3, found ${all.join(' ')}`)
+      refuse(`number the initial members from 1: expected 1 2 3, found ${all.join(' ')}`)
     this.members = members
     for (const sid of all) this.run(sid)
   }
 
-  private expect(servers: readonly Sid[], text: string, refuse: MistakeReporter): void {
+  private expect(servers: readonly Sid[], text: string, refuse: MistakeThrower): void {
     this.requireRunning(servers, false, refuse)
     const unknown = servers.find((sid) => !this.known.has(sid))
     if (unknown !== undefined) refuse(`server ${unknown} has never run, so it can't come back; start it`)
@@ -133,7 +133,7 @@ class ProcedureReader {
     this.steps.push({ do: 'expect', servers, text })
   }
 
-  private wait(servers: readonly Sid[], sight: string, text: string, refuse: MistakeReporter): void {
+  private wait(servers: readonly Sid[], sight: string, text: string, refuse: MistakeThrower): void {
     const until = sights[sight]
     if (until === undefined)
       return refuse(
@@ -148,7 +148,7 @@ class ProcedureReader {
     servers: readonly Sid[],
     list: Members,
     text: string,
-    refuse: MistakeReporter,
+    refuse: MistakeThrower,
   ): void {
     this.requireRunning(servers, verb === 'restart', refuse)
     const missing = servers.find((sid) => !allOf(list).includes(sid))
@@ -164,7 +164,7 @@ class ProcedureReader {
     this.known.add(sid)
   }
 
-  private requireRunning(servers: readonly Sid[], isRunning: boolean, refuse: MistakeReporter): void {
+  private requireRunning(servers: readonly Sid[], isRunning: boolean, refuse: MistakeThrower): void {
     const odd = servers.find((sid) => this.running.has(sid) !== isRunning)
     if (odd !== undefined)
       refuse(
@@ -180,13 +180,13 @@ const maxServers = 7
 
 const listExample = '1 2 3 observers 4 groups 1:2 3 weights 3=2'
 
-type MistakeReporter = (mistake: string) => never
+type MistakeThrower = (mistake: string) => never
 
 const parts = ['observers', 'groups', 'weights'] as const
 type Part = (typeof parts)[number]
 
 /** @param malformed reports that the text is no list at all */
-function readList(text: string, malformed: () => never, refuse: MistakeReporter): Members {
+function readList(text: string, malformed: () => never, refuse: MistakeThrower): Members {
   const words = text.split(/[ ,]+/).filter((word) => word !== '')
   const given: Partial<Record<Part, readonly string[]>> = {}
   const starts = words.flatMap((word, at) => (/^\p{L}/u.test(word) ? [at] : []))
@@ -215,12 +215,13 @@ function readList(text: string, malformed: () => never, refuse: MistakeReporter)
 function readGroups(
   participants: readonly Sid[],
   { groups = [participants.join(':')], weights = [] }: Partial<Record<Part, readonly string[]>>,
-  refuse: MistakeReporter,
+  refuse: MistakeThrower,
 ): NonNullable<Members['groups']> {
   const weightOf = new Map<Sid, number>()
   for (const word of weights) {
     const [, sid, weight] = /^(\d+)=(\d+)$/.exec(word) ?? refuse(`write a weight as "3=2", not "${word}"`)
-    if (!participants.includes(Number(sid))) refuse(`server ${sid} has a weight, and is no voter of the list`)
+    if (!participants.includes(Number(sid)))
+      refuse(`server ${sid} has a weight, but is not a voter in the list`)
     weightOf.set(Number(sid), Number(weight))
   }
   const split = groups.map((word) =>
@@ -228,7 +229,7 @@ function readGroups(
   )
   const grouped = split.flat()
   const stranger = grouped.find((sid) => !participants.includes(sid))
-  if (stranger !== undefined) refuse(`server ${stranger} is in a group, and is no voter of the list`)
+  if (stranger !== undefined) refuse(`server ${stranger} is in a group, but is not a voter in the list`)
   const odd = participants.find((sid) => grouped.filter((other) => other === sid).length !== 1)
   if (odd !== undefined) refuse(`server ${odd} must be in exactly one group`)
   if (participants.every((sid) => weightOf.get(sid) === 0))
@@ -236,7 +237,7 @@ function readGroups(
   return split.map((group) => group.map((sid) => ({ sid, weight: weightOf.get(sid) ?? 1 })))
 }
 
-function readSids(words: readonly string[], malformed: () => never, refuse: MistakeReporter): readonly Sid[] {
+function readSids(words: readonly string[], malformed: () => never, refuse: MistakeThrower): readonly Sid[] {
   if (words.length === 0 || !words.every((word) => /^\d+$/.test(word))) malformed()
   const sids = words.map(Number)
   const odd = sids.find((sid) => sid < 1 || sid > maxServers)
