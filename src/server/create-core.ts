@@ -22,9 +22,9 @@ import { type Location, ServerInspection } from './inspect.js'
 import type { ServerMetrics } from './metrics/server-metrics.js'
 
 /** The parts that are passed on to the core unchanged. */
-type PassedOnPart = 'config' | 'logger' | 'tracer' | 'isReadOnly' | 'epochZxid'
+type ForwardedPartName = 'config' | 'logger' | 'tracer' | 'isReadOnly' | 'epochZxid'
 
-interface CoreParts extends Pick<ServerParts, PassedOnPart> {
+interface CoreParts extends Pick<ServerParts, ForwardedPartName> {
   readonly outside: Outside
   /** This server's number. */
   readonly sid: bigint

@@ -11,7 +11,7 @@ import type { DataTree } from '../core/tree/data-tree.js'
 import type { RecoveredZnode } from './trace/client-input.js'
 
 /** A member's part in its ensemble while it serves. */
-interface ServingAs {
+interface ServingRole {
   readonly role: 'leading' | 'following' | 'observing'
   /** The leader's epoch, which the next zxids have. */
   readonly epoch: number
@@ -29,7 +29,7 @@ export function startTrace(
   sessions: ReadonlyMap<SessionId, number>,
   isFresh: boolean,
   time: number,
-  member?: ServingAs,
+  member?: ServingRole,
 ): void {
   const { min, max } = sessionTimeouts(config)
   const { skipAcl, extendedTypes, enforceQuota, superDigest, tickTime } = config

@@ -3,7 +3,7 @@
  * simulation decides how long a sync takes.
  */
 import type { Random } from '../base/random/random.js'
-import type { Claim, Disk, ReadFile, WriteFile } from '../server/storage/disk.js'
+import type { Claim, Disk, ReadableFile, WritableFile } from '../server/storage/disk.js'
 import { type CrashKind, type DurableFile, emptyContent, SimulatedFile } from './simulated-file.js'
 
 type DiskOperation = 'create' | 'append' | 'sync' | 'rename' | 'remove' | 'truncate' | 'fsyncFolder'
@@ -113,7 +113,7 @@ export class SimulatedDisk implements Disk {
     return Buffer.from(bytes.subarray(0, size))
   }
 
-  open(file: string): ReadFile {
+  open(file: string): ReadableFile {
     const opened = this.fileAt(file)
     return {
       read(into, at, length, from) {
@@ -126,7 +126,7 @@ export class SimulatedDisk implements Disk {
     }
   }
 
-  create(path: string): WriteFile {
+  create(path: string): WritableFile {
     this.fault('create', path)
     const old = this.names.get(path)
     const file = old ?? new SimulatedFile(emptyContent())
@@ -182,7 +182,7 @@ export class SimulatedDisk implements Disk {
     return Promise.resolve({ kind: 'held', unlock: () => void this.claimed.delete(folder) })
   }
 
-  private writer(path: string, file: SimulatedFile): WriteFile {
+  private writer(path: string, file: SimulatedFile): WritableFile {
     let end = 0
     return {
       append: (bytes) => {

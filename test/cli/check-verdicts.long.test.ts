@@ -131,7 +131,7 @@ test.serial('an action that forgets to return fails: it would change nothing', a
   const file = variantOf(t, 'provide({ actions: { reply: assign(() => {}) } })')
   const { code, text } = await run('--variant', file)
   t.is(code, 2)
-  t.regex(text.replaceAll(/\s+/g, ' '), /an action gives nothing, and not the fields that change/)
+  t.regex(text.replaceAll(/\s+/g, ' '), /an action gives nothing, but must return the changed fields/)
 })
 
 /** A client of a lock that leaves its znode behind after a lost answer. */

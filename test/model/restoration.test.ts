@@ -6,7 +6,7 @@ import { restorationMachine, type RestorationEvent } from '../../spec/restoratio
 import type { Clock } from '../../src/base/platform/clock.js'
 import type { BackupError } from '../../src/server/backup/backup.js'
 import { defaultConfig } from '../../src/server/config/config.js'
-import { type BackedUp, MemberBackup } from '../../src/server/ensemble/member-backup.js'
+import { type BackupMember, MemberBackup } from '../../src/server/ensemble/member-backup.js'
 import type { MemberData } from '../../src/server/ensemble/member-data.js'
 import { DataTree } from '../../src/core/tree/data-tree.js'
 import { makeZxid } from '../../src/core/tree/zxid.js'
@@ -73,7 +73,7 @@ async function byMember(backupEpoch: number, waits: readonly Serves[]): Promise<
     {
       role: () => role,
       leader: () => 1n,
-    } as unknown as BackedUp,
+    } as unknown as BackupMember,
   )
   try {
     tree.lastProcessedZxid = await member.nextZxid(makeZxid(backupEpoch, 7))

@@ -1,7 +1,7 @@
 /** The first lines of the log have every port, and the last one has the reason of a failure. */
 import test from 'ava'
 import type { Logger } from '../../src/base/platform/logger.js'
-import type { WriteFile } from '../../src/server/storage/disk.js'
+import type { WritableFile } from '../../src/server/storage/disk.js'
 import { connectClient } from '../../src/client/io/client-socket.js'
 import { FileDisk } from '../../src/server/io/disk/file-disk.js'
 import { outsideOf } from '../../src/server/io/server.js'
@@ -16,7 +16,7 @@ import { configOf, create, run } from './keys/keyed-server.js'
 class FullDisk extends FileDisk {
   isFull = false
 
-  override create(path: string): WriteFile {
+  override create(path: string): WritableFile {
     const file = super.create(path)
     return {
       append: (bytes) => {

@@ -10,7 +10,7 @@ import { outsideOf } from '../../src/server/io/server.js'
 import { defaultConfig } from '../../src/server/config/config.js'
 import { MemberData } from '../../src/server/ensemble/member-data.js'
 import { DiskMetrics } from '../../src/server/metrics/disk-metrics.js'
-import type { Disk, WriteFile } from '../../src/server/storage/disk.js'
+import type { Disk, WritableFile } from '../../src/server/storage/disk.js'
 import { EpochFiles } from '../../src/server/storage/epoch-files.js'
 import { foldersOf, makeFolders } from '../../src/server/storage/folders.js'
 import { installSnapshot } from '../../src/server/storage/snapshot/install-snapshot.js'
@@ -136,7 +136,7 @@ test('SERVICE-70: a log that counts what came during a sync reports nothing as d
   const folder = temporaryFolder(t)
   const { disk, clock } = outsideOf({ ...defaultConfig(), dataDir: folder })
   let endSync = (): void => t.fail('no sync has begun')
-  const create = (path: string): WriteFile =>
+  const create = (path: string): WritableFile =>
     Object.assign(disk.create(path), {
       fsync: (done: (error: null) => void) => void (endSync = () => done(null)),
     })

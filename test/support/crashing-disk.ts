@@ -1,7 +1,7 @@
 /** A simulated disk whose machine crashes before any chosen change; syncs complete at once. */
 import { Random } from '../../src/base/random/random.js'
 import type { SimulatedDisk } from '../../src/simulate/simulated-disk.js'
-import type { Claim, Disk, ReadFile, WriteFile } from '../../src/server/storage/disk.js'
+import type { Claim, Disk, ReadableFile, WritableFile } from '../../src/server/storage/disk.js'
 
 class PowerLoss extends Error {}
 
@@ -40,11 +40,11 @@ export class CrashingDisk implements Disk {
     return this.inner.read(file)
   }
 
-  open(file: string): ReadFile {
+  open(file: string): ReadableFile {
     return this.inner.open(file)
   }
 
-  create(path: string): WriteFile {
+  create(path: string): WritableFile {
     this.step()
     const file = this.inner.create(path)
     return {

@@ -4,9 +4,9 @@
  */
 import { lookup } from 'node:dns/promises'
 import { connect, isIP, isIPv4, type ListenOptions, type Server } from 'node:net'
-import type { Resolve } from '../platform/peer-network.js'
+import type { NameResolver } from '../platform/peer-network.js'
 
-export const systemResolve: Resolve = async (name) =>
+export const systemResolve: NameResolver = async (name) =>
   (await lookup(name, { all: true })).map(({ address }) => address)
 
 /** Where to listen. `host` null: on every address of the machine. */
@@ -30,7 +30,7 @@ const notHere: readonly unknown[] = ['EADDRNOTAVAIL', 'EAFNOSUPPORT', 'EINVAL']
 export async function listenOn(
   { host, port, backlog }: Place,
   make: () => Server,
-  resolve: Resolve = systemResolve,
+  resolve: NameResolver = systemResolve,
 ): Promise<readonly Server[]> {
   const servers: Server[] = []
   try {
@@ -65,7 +65,7 @@ export function portOf(server: Server): number {
 }
 
 /** The first IPv4 address comes first, as Java prefers it. Null stands for all addresses. */
-async function addressesOf(host: string | null, resolve: Resolve): Promise<readonly (string | null)[]> {
+async function addressesOf(host: string | null, resolve: NameResolver): Promise<readonly (string | null)[]> {
   if (host === null || everywhere.includes(host)) return [null]
   if (isIP(host.split('%')[0]!) !== 0) return [host]
   const found = [...new Set(await resolve(host))]

@@ -9,7 +9,7 @@ export interface PeerAddress {
 }
 
 /** All addresses of a name, in the system's order. */
-export type Resolve = (name: string) => Promise<readonly string[]>
+export type NameResolver = (name: string) => Promise<readonly string[]>
 
 /** A connection. Bytes arrive in order or not at all, and it ends for both sides. */
 export interface Link {

@@ -9,7 +9,7 @@ import { readCases } from '../../conform/suite/io/read-cases.js'
 import { severalAtOnce } from '../../conform/suite/scripted-cases.js'
 import type { Baseline } from '../../conform/suite/report/baseline.js'
 import type { Behaviours } from '../../conform/suite/report/behaviours.js'
-import type { SuiteOutage, Unselected } from '../../conform/suite/report/report.js'
+import type { SuiteOutage, UnselectedCases } from '../../conform/suite/report/report.js'
 import type { Result, Suite } from '../../conform/suite/result.js'
 import type { Outage } from '../../conform/suite/target/outages.js'
 import type { SpareTarget } from '../../conform/suite/target/target.js'
@@ -105,7 +105,7 @@ function planSuites(
   parsed: ConformArguments,
   command: string,
   signal: AbortSignal,
-): { planned: readonly CaseGroup[]; unselected: Unselected } {
+): { planned: readonly CaseGroup[]; unselected: UnselectedCases } {
   const scenarios = shippedScenarios(ensembleSize).map((each) => ({
     ...each,
     name: basename(each.file),

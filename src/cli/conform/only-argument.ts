@@ -1,6 +1,6 @@
 /** `--only TEXT`, which may be repeated, and the cases that such flags leave out. */
 import type { ConformanceClass } from '../../base/rules/rule-clauses.js'
-import type { Unselected } from '../../conform/suite/report/report.js'
+import type { UnselectedCases } from '../../conform/suite/report/report.js'
 import { isSelected } from '../../conform/suite/earlier-titles.js'
 import { UsageError } from '../usage.js'
 
@@ -21,7 +21,7 @@ const selectingFlags = ['case', 'class', 'level', 'only', 'except', 'shard', 'wa
 export function describeUnselected(
   classes: readonly ConformanceClass[],
   flags: Partial<Record<(typeof selectingFlags)[number], unknown>>,
-): Unselected {
+): UnselectedCases {
   const given = selectingFlags.filter((name) => [flags[name] ?? []].flat().length > 0)
   return { classes, remedy: `omit ${given.map((name) => `--${name}`).join(' and ')}` }
 }

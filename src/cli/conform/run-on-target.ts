@@ -1,7 +1,7 @@
 /** Starts a server or an ensemble, and runs cases and random programs on it. */
 import { LaunchedTarget } from '../../conform/io/launched-target.js'
 import { onOtherPorts } from '../../conform/io/retried-process.js'
-import { ExitedAtStart, UnusableTarget } from '../../conform/io/unusable-target.js'
+import { StartupExitError, UnusableTarget } from '../../conform/io/unusable-target.js'
 import { defaultReplyTimeout } from '../../conform/suite/ask-within.js'
 import { symptomOf } from '../../conform/suite/causes.js'
 import { levelOf } from '../../conform/suite/oracle/clauses.js'
@@ -57,7 +57,7 @@ async function launchUntilServing(
 ): Promise<LaunchedTarget> {
   const target = await LaunchedTarget.launch(command, parsed.servers, parsed.lines, hasObserver).catch(
     (error: Error) => {
-      throw new ExitedAtStart(error.message)
+      throw new StartupExitError(error.message)
     },
   )
   const { addresses } = target
@@ -72,7 +72,7 @@ async function launchUntilServing(
         target.demandPorts()
         const why = hasEnded() ? 'the command ended' : `${error.message}\nIt printed`
         const message = `${why}: ${target.outputOf(at + 1) || 'nothing'}`
-        throw hasEnded() ? new ExitedAtStart(message) : new UnusableTarget(message)
+        throw hasEnded() ? new StartupExitError(message) : new UnusableTarget(message)
       })
       target.noteAnswer(at + 1)
       await disconnect(client)

@@ -4,4 +4,4 @@ export class UnusableTarget extends Error {
 }
 
 /** A launched server has exited before it served. It may have refused its configuration. */
-export class ExitedAtStart extends UnusableTarget {}
+export class StartupExitError extends UnusableTarget {}

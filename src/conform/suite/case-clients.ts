@@ -9,7 +9,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { type ConnectRequest, type Request, type Zxid } from '../../../spec/vocabulary/index.js'
 import { passwordOf } from '../../../spec/session/password.js'
 import type { Client } from '../../client/recording-client.js'
-import type { ConnectTo } from './case.js'
+import type { ConnectCommand } from './case.js'
 import type { Role } from './target/target.js'
 import { CaseClient, isProbeXid, minPingInterval } from './case-client.js'
 import { type Deviation, DeviationError, deviationOf } from './oracle/deviation.js'
@@ -59,14 +59,14 @@ export class CaseClients {
     return this.all.findLast((each) => each.name === name)
   }
 
-  async connect(to: ConnectTo): Promise<void> {
+  async connect(to: ConnectCommand): Promise<void> {
     const server = to.role === undefined ? (to.server ?? 1) : await this.options.serverWith(to.role)
     if (server === undefined) throw new SkippedCase(lacksRole(to.role!))
     const tell = await this.connectOnTarget({ ...to, server })
     await tell()
   }
 
-  async connectAll(all: readonly ConnectTo[]): Promise<void> {
+  async connectAll(all: readonly ConnectCommand[]): Promise<void> {
     for (let at = 0; at < all.length; at += maxHandshakes) {
       const connecting = all.slice(at, at + maxHandshakes).map((each) => this.connect(each))
       // After a failure, the case has to know all connections that it must close.
@@ -117,7 +117,7 @@ export class CaseClients {
   }
 
   /** SERVICE-26: a new session is a write, which needs a quorum. */
-  async connectWithoutQuorum({ server = 1, timeOut }: ConnectTo): Promise<void> {
+  async connectWithoutQuorum({ server = 1, timeOut }: ConnectCommand): Promise<void> {
     const until = performance.now() + noQuorumTime
     while (performance.now() < until) {
       const client = await this.options.open(server).catch(() => undefined)
@@ -141,7 +141,7 @@ export class CaseClients {
     session,
     server = 1,
     ...wanted
-  }: ConnectTo): Promise<() => Promise<void>> {
+  }: ConnectCommand): Promise<() => Promise<void>> {
     const asked = session === undefined ? undefined : (this.sessions.get(session) ?? unknownSession)
     const hello: ConnectRequest = {
       protocolVersion: 0,
@@ -273,7 +273,7 @@ const maxHandshakes = 20
 const noQuorumTime = 3000
 
 /** The defaults for a client without a `connect` line. */
-export const newSession: Omit<ConnectTo, 'client'> = {
+export const newSession: Omit<ConnectCommand, 'client'> = {
   type: 'connect',
   timeOut: 10_000,
   wrongPassword: false,

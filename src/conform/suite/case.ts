@@ -12,7 +12,7 @@ import type { Files } from './storage/files.js'
 /** A line of a case: a scenario's command, or one that only cases have. */
 export type CaseCommand =
   | Exclude<Command, { type: 'connect' | 'request' }>
-  | ConnectTo
+  | ConnectCommand
   | RequestCommand
   /** Waits until the session of a silent client has expired. The client may repeat one request meanwhile. */
   | { readonly type: 'expire'; readonly client: string; readonly asking?: Asked }
@@ -32,7 +32,7 @@ export type CaseCommand =
   | { readonly type: 'snapshotting' }
   /** Gives the servers, which are down, a last log without a transaction. */
   | { readonly type: 'beginningLog'; readonly hasHeader: boolean }
-  | ToServer
+  | ServerCommand
 
 export type RequestCommand = Extract<Command, { type: 'request' }> & {
   /** Its data is padded until its frame is so many bytes shorter than the target's limit. */
@@ -40,7 +40,7 @@ export type RequestCommand = Extract<Command, { type: 'request' }> & {
 }
 
 /** Stops or starts a server by its number in the case, from 1; without a number, all servers. */
-export interface ToServer {
+export interface ServerCommand {
   readonly type: 'server'
   readonly action: ServerAction
   readonly server: number | undefined
@@ -49,7 +49,7 @@ export interface ToServer {
 }
 
 /** Connects to a server of an ensemble by its number in the case, from 1, or by its role; without either, to any. */
-export type ConnectTo = Extract<Command, { type: 'connect' }> & {
+export type ConnectCommand = Extract<Command, { type: 'connect' }> & {
   readonly server?: number
   readonly role?: Role
 }

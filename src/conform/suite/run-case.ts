@@ -10,10 +10,10 @@ import {
   type RequestCommand,
   type Case,
   type CaseCommand,
-  type ConnectTo,
+  type ConnectCommand,
   serversOf,
   type Step,
-  type ToServer,
+  type ServerCommand,
 } from './case.js'
 import type { CaseClient } from './case-client.js'
 import { type CaseClients, lacksRole, newSession } from './case-clients.js'
@@ -192,7 +192,7 @@ export class CaseRun {
       case 'connect':
         // Only a session that has ended gets here, and the written cases test its refusal.
         if (!this.options.canResume && first.session !== undefined && this.of.isGenerated === true) break
-        if (this.options.areServing()) await this.clients.connectAll(commands as readonly ConnectTo[])
+        if (this.options.areServing()) await this.clients.connectAll(commands as readonly ConnectCommand[])
         else await this.clients.connectWithoutQuorum(first)
         break
       case 'disconnect':
@@ -245,14 +245,14 @@ export class CaseRun {
   }
 
   /** Undefined for all. A case that names one server only is about the target, however many it has. */
-  private async findServers({ server, roles }: ToServer): Promise<readonly number[] | undefined> {
+  private async findServers({ server, roles }: ServerCommand): Promise<readonly number[] | undefined> {
     if (roles === undefined) return this.isSpread && server !== undefined ? [server] : undefined
     const found = await Promise.all(roles.map(this.options.serverWith))
     if (found[0] === undefined) throw new SkippedCase(lacksRole(roles[0]!))
     return found.filter((each) => each !== undefined)
   }
 
-  private async control(command: ToServer): Promise<void> {
+  private async control(command: ServerCommand): Promise<void> {
     const { action, server } = command
     const { areServing, tickTime, share, control } = this.options
     const { began, wereServing } = await share(async () => {

@@ -215,7 +215,7 @@ function assigned(run: Row['run'], context: unknown, event: unknown, callsPlain:
     const fields = call(new ActionArgs(after, event), params)
     if (!assigns) continue
     if (typeof fields !== 'object' || fields === null || fields instanceof Promise)
-      throw new TypeError(`an action gives ${formatResult(fields)}, and not the fields that change`)
+      throw new TypeError(`an action gives ${formatResult(fields)}, but must return the changed fields`)
     after = { ...(after as object), ...fields }
   }
   return after

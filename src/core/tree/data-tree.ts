@@ -22,7 +22,7 @@ import { ZnodeTable } from './znode-table.js'
 export type { TreeOptions } from './znode-table.js'
 
 /** Called for each change, in the order in which watches fire, with the znode's ACL or its last one. */
-export type OnChange = (type: EventType, path: string, acl: readonly Acl[]) => void
+export type ChangeListener = (type: EventType, path: string, acl: readonly Acl[]) => void
 
 /** The result of a read or a transaction as its client gets it, or an error's code. */
 export type Answer = Result | Failure
@@ -55,7 +55,7 @@ export class DataTree extends ZnodeTable {
   }
 
   /** FILES-24: applies a transaction that has been agreed on. */
-  apply({ header, txn, digest }: Transaction, onChange: OnChange, asked?: Request): Answer {
+  apply({ header, txn, digest }: Transaction, onChange: ChangeListener, asked?: Request): Answer {
     if (header.zxid > this.processed) this.processed = this.lastWriteZxid = header.zxid
     const applied = this.applyTxn(header, txn, onChange, asked)
     this.quotas.flush()
@@ -64,7 +64,7 @@ export class DataTree extends ZnodeTable {
     return applied
   }
 
-  private applyTxn(header: TxnHeader, txn: Txn, onChange: OnChange, asked?: Request): Answer {
+  private applyTxn(header: TxnHeader, txn: Txn, onChange: ChangeListener, asked?: Request): Answer {
     switch (txn.op) {
       case 'multi':
         return { op: 'multi', results: this.applyMulti(header, asAsked(txn.txns, asked), onChange) }
@@ -83,7 +83,7 @@ export class DataTree extends ZnodeTable {
     }
   }
 
-  private applyPart(header: TxnHeader, txn: MultiTxnPart, onChange: OnChange): MultiResult {
+  private applyPart(header: TxnHeader, txn: MultiTxnPart, onChange: ChangeListener): MultiResult {
     switch (txn.op) {
       case 'create':
       case 'create2':
@@ -105,7 +105,11 @@ export class DataTree extends ZnodeTable {
   }
 
   /** SERVICE-31, WIRE-62, TREE-81: a multi itself has no error, whatever the results of its parts. */
-  private applyMulti(header: TxnHeader, parts: readonly MultiTxnPart[], onChange: OnChange): MultiResult[] {
+  private applyMulti(
+    header: TxnHeader,
+    parts: readonly MultiTxnPart[],
+    onChange: ChangeListener,
+  ): MultiResult[] {
     const at = parts.findIndex((part) => part.op === 'error')
     if (at === -1) return parts.map((part) => this.applyPart(header, part, onChange))
     // TREE-81: before the part that failed: nothing wrong, but nothing done; after it: never looked at.
@@ -119,7 +123,7 @@ export class DataTree extends ZnodeTable {
     header: TxnHeader,
     txn: Extract<MultiTxnPart, { readonly parentCVersion: number }>,
     owner: bigint,
-    onChange: OnChange,
+    onChange: ChangeListener,
   ): MultiResult {
     const { path } = txn
     this.quotas.writing(path)
@@ -169,7 +173,7 @@ export class DataTree extends ZnodeTable {
     if (node?.czxid === zxid && this.listless.delete(path)) this.nodes.setAcl(node, acl) // no snapshot is under way
   }
 
-  private delete(header: TxnHeader, path: string, onChange: OnChange): MultiResult {
+  private delete(header: TxnHeader, path: string, onChange: ChangeListener): MultiResult {
     this.quotas.writing(path)
     const parentPath = parentOf(path) ?? ''
     const name = nameOf(path)
@@ -194,7 +198,7 @@ export class DataTree extends ZnodeTable {
     path: string,
     data: Bytes | null,
     version: number,
-    onChange: OnChange,
+    onChange: ChangeListener,
   ): MultiResult {
     this.quotas.writing(path)
     const node = this.nodes.get(path)
@@ -223,7 +227,7 @@ export class DataTree extends ZnodeTable {
   }
 
   // TREE-85, SERVICE-59; in no order that matters (SERVICE-45)
-  private closeSession(header: TxnHeader, paths: readonly string[] | null, onChange: OnChange): void {
+  private closeSession(header: TxnHeader, paths: readonly string[] | null, onChange: ChangeListener): void {
     for (const path of paths ?? []) this.delete(header, path, onChange)
     // Servers before 3.6 don't list a session's ephemerals.
     for (const path of [...this.ephemeralsOf(header.clientId)]) this.delete(header, path, onChange)

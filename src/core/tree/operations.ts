@@ -56,7 +56,7 @@ export interface Place {
 }
 
 /** The leader's part in a change of the ensemble's configuration. */
-export interface Reconfigure {
+export interface ReconfigHandler {
   /** Checks the change and returns the new text, or the error's code. */
   configure(): Bytes | number
   /** Called after the permission check. The transaction follows, unless this returns an error's code. */
@@ -203,7 +203,7 @@ export class Operations {
     return txn
   }
 
-  reconfig({ configure, propose }: Reconfigure, by: Requester, place: Place): Txn {
+  reconfig({ configure, propose }: ReconfigHandler, by: Requester, place: Place): Txn {
     this.checkSession(by)
     const data = configure()
     if (typeof data === 'number') refuse(data) // RECONFIGURATION-11

@@ -14,7 +14,7 @@ import {
   Operations,
   type Place,
   type PrepareOptions,
-  type Reconfigure,
+  type ReconfigHandler,
   Refusal,
   type Requester,
   tooLong,
@@ -30,7 +30,7 @@ export type WriteRequest =
   | RequestOf<Exclude<OperationWith<{ kind: 'write' }>, MultiOp['op'] | 'deleteContainer' | 'reconfig'>>
   /** A reaping: the server's own, never a client's (TREE-88). */
   | { readonly op: 'deleteContainer'; readonly path: string }
-  | ({ readonly op: 'reconfig' } & Reconfigure)
+  | ({ readonly op: 'reconfig' } & ReconfigHandler)
   | { readonly op: 'createSession'; readonly timeOut: number }
 
 /** TREE-89: the body of every write that is refused for its length. */

@@ -16,7 +16,7 @@ export interface SrvrReply {
 }
 
 /** Asks the other members. Those that don't answer are missing. */
-export type AskMembers = (
+export type MemberQuery = (
   members: readonly (readonly [bigint, { readonly host: string; readonly port: number }])[],
 ) => Promise<ReadonlyMap<bigint, SrvrReply>>
 
@@ -31,7 +31,7 @@ const shorten = (path: string): string =>
 export async function collectOverview(
   server: AdministeredServer,
   history: History,
-  askMembers: AskMembers,
+  askMembers: MemberQuery,
   since: number,
 ): Promise<Overview> {
   // `core` is undefined while this server serves no clients, and `member` if it is standalone.
@@ -92,7 +92,7 @@ async function serversOf(
   member: MemberStatus,
   mode: string,
   core: ServerCore | undefined,
-  askMembers: AskMembers,
+  askMembers: MemberQuery,
 ): Promise<readonly ServerRow[]> {
   const others = [...member.members].flatMap(([sid, line]) => {
     const address = clientAddress(line)

@@ -60,11 +60,11 @@ export interface OfferedKey extends DescribedKey {
 }
 
 /** A setting of any type. */
-interface WithKeys {
+interface AnySetting {
   readonly keys: readonly (DescribedKey & { read(value: string, earlier: never): unknown })[]
 }
 
-function keysOf(settings: Readonly<Record<string, WithKeys>>): readonly OfferedKey[] {
+function keysOf(settings: Readonly<Record<string, AnySetting>>): readonly OfferedKey[] {
   return Object.entries(settings).flatMap(([name, { keys }]) =>
     keys.map(({ read, ...described }) => ({
       ...described,

@@ -15,11 +15,11 @@ function refused(why: string, harmless: readonly string[], ...keys: string[]): R
 }
 
 export const refusedKeys: readonly RefusedKey[] = [
-  ...refused('revoked certificates are only known by lists (crl)', ['false'], 'ssl.ocsp', 'ssl.quorum.ocsp'),
+  ...refused('OCSP is not supported; use revocation lists (crl)', ['false'], 'ssl.ocsp', 'ssl.quorum.ocsp'),
   ...refused(javaClass, ['x509'], 'ssl.authProvider', 'ssl.quorum.authProvider'),
   ...refused(javaClass, [], 'ssl.context.supplier.class', 'ssl.quorum.context.supplier.class'),
-  ...refused('OpenSSL in Node.js is not bound to the rules of FIPS', ['false'], 'fips-mode'),
-  ...refused('Prometheus can only be answered without TLS', ['-1'], 'metricsProvider.httpsPort'),
+  ...refused('OpenSSL in Node.js does not run in FIPS mode', ['false'], 'fips-mode'),
+  ...refused('the Prometheus endpoint does not support TLS', ['-1'], 'metricsProvider.httpsPort'),
 ]
 
 /** Why the server can't start with a line; undefined if it can. The caller prepends the line's location. */

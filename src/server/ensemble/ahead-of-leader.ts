@@ -11,7 +11,7 @@ const maxTries = 3
 /** Milliseconds between two warnings. */
 const period = 60_000
 
-export class AheadOfLeader {
+export class EpochRefusals {
   /** Whether this server has refused the same outdated epoch at least `maxTries` times in a row. */
   isLasting = false
   private offered = 0

@@ -3,7 +3,7 @@ import { type Cancel, pause } from '../../base/platform/clock.js'
 import { formatHex } from '../../core/tree/zxid.js'
 import type { Availability } from '../metrics/availability.js'
 import type { ElectionService, EnsembleOptions, EnsembleOutside } from './ensemble-options.js'
-import { AheadOfLeader } from './ahead-of-leader.js'
+import { EpochRefusals } from './ahead-of-leader.js'
 import type { MemberData } from './member-data.js'
 
 /** SERVICE-80: the shortest search, in milliseconds, before the server serves reads. */
@@ -16,7 +16,7 @@ const shortestRole = 50
 
 export class LeaderSearch {
   /** Detects that elections keep finding a leader whose epoch this server must refuse. */
-  readonly aheadOfLeader: AheadOfLeader
+  readonly aheadOfLeader: EpochRefusals
   private election: ElectionService | undefined
   /** RECONFIGURATION-32: named by the last leader; there is no election then. */
   private nextLeader: bigint | undefined
@@ -30,7 +30,7 @@ export class LeaderSearch {
     private readonly options: Pick<EnsembleOptions, 'config' | 'logger'>,
     private readonly availability: Availability,
   ) {
-    this.aheadOfLeader = new AheadOfLeader(options.config, outside.clock, options.logger)
+    this.aheadOfLeader = new EpochRefusals(options.config, outside.clock, options.logger)
   }
 
   /** Opens the election port, as {@link EnsembleOutside.elect}. */

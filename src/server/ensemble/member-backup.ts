@@ -15,7 +15,7 @@ import type { MemberData } from './member-data.js'
 import type { Role } from './role.js'
 
 /** The member as its backup needs it. */
-export interface BackedUp {
+export interface BackupMember {
   role(): Role | undefined
   leader(): bigint
 }
@@ -33,7 +33,7 @@ export class MemberBackup implements BackupHost {
     private readonly clock: Clock,
     { initLimit, syncLimit, tickTime }: ServerConfig,
     private readonly data: MemberData,
-    private readonly member: BackedUp,
+    private readonly member: BackupMember,
   ) {
     this.timeout = Math.max(10_000, 2 * (initLimit + syncLimit) * tickTime)
   }
@@ -135,7 +135,7 @@ export class MemberBackup implements BackupHost {
       stops: 'the server stops before a quorum has the restored data; it may still take them over',
       late: `no quorum has taken the restored data over in ${this.timeout} ms; it may still do so`,
     }[outcome]
-    return new BackupError('unknown', `${why}. Look into the data before you try again`)
+    return new BackupError('unknown', `${why}. Check the data before you retry`)
   }
 
   /** Resigns, and resolves with the next election's outcome. @param last runs before the learners are disconnected */

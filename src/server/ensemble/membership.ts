@@ -37,7 +37,7 @@ export function currentMembership(sid: bigint, configuration: Configuration): Me
 }
 
 /** `seen` is the proposed configuration, or else `active`. `now` needs a quorum of `active`, and `both` a quorum of each. */
-interface InForce {
+interface EffectiveConfigs {
   readonly active: EnsembleConfig
   readonly seen: EnsembleConfig
   readonly now: Quorums
@@ -46,7 +46,7 @@ interface InForce {
 
 /** The quorums of the configurations that are in force at each moment. */
 class CurrentQuorums implements Quorums {
-  private kept: InForce | undefined
+  private kept: EffectiveConfigs | undefined
 
   constructor(private readonly configuration: Configuration) {}
 
@@ -66,7 +66,7 @@ class CurrentQuorums implements Quorums {
     return now === both ? undefined : now
   }
 
-  private inForce(): InForce {
+  private inForce(): EffectiveConfigs {
     const { active, seen } = this.configuration
     if (this.kept?.active === active && this.kept.seen === seen) return this.kept
     const now = verifierOf(active)

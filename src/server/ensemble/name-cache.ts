@@ -2,7 +2,7 @@
 import type { Clock } from '../../base/platform/clock.js'
 import { reasonOf } from '../../base/platform/connect-first.js'
 import type { Logger } from '../../base/platform/logger.js'
-import type { Resolve } from '../../base/platform/peer-network.js'
+import type { NameResolver } from '../../base/platform/peer-network.js'
 
 /** Milliseconds that a look-up may take before the last answer is used. */
 const lookupTimeout = 200
@@ -19,14 +19,14 @@ export class NameCache {
 
   /** @param hosts those of the current members. Others aren't cached, since any peer can announce any name. */
   constructor(
-    private readonly lookup: Resolve,
+    private readonly lookup: NameResolver,
     private readonly hosts: () => readonly string[],
     private readonly clock: Clock,
     private readonly logger: Logger,
   ) {}
 
   /** The current answer, or the last one if the look-up fails or is slow. */
-  readonly resolve: Resolve = (host) => {
+  readonly resolve: NameResolver = (host) => {
     if (!this.hosts().includes(host)) return this.lookup(host)
     const pending = this.start(host)
     const last = this.answers.get(host)

@@ -12,7 +12,7 @@ import type { QuorumMetrics } from '../metrics/quorum-metrics.js'
 import type { ProposerParts } from '../replication/proposer.js'
 import type { Replication } from '../replication/replication.js'
 import type { Sizes } from '../stats.js'
-import type { AheadOfLeader } from './ahead-of-leader.js'
+import type { EpochRefusals } from './ahead-of-leader.js'
 import type { Configuration } from './configuration.js'
 import type { LearnerView } from './learner-view.js'
 import type { MemberData } from './member-data.js'
@@ -50,11 +50,11 @@ export interface MemberEvents {
   /** A write is final here. `after`: the last zxid that was applied before it. */
   committed(transaction: Transaction, after: Zxid): void
   /** A leader's epoch has a quorum, or a learner is up to date with its leader. */
-  established(epoch: number, role: Role['name'], data: EstablishedWith): void
+  established(epoch: number, role: Role['name'], data: EstablishedData): void
 }
 
 /** A server's data when its leader is established. */
-export interface EstablishedWith {
+export interface EstablishedData {
   readonly lastZxid: Zxid
   /** The newest transactions, in order. */
   readonly recent: readonly Transaction[]
@@ -71,7 +71,7 @@ export interface RoleParts {
   readonly trace: MemberTrace | undefined
   readonly data: MemberData
   readonly metrics: QuorumMetrics
-  readonly aheadOfLeader: AheadOfLeader
+  readonly aheadOfLeader: EpochRefusals
   readonly limits: Limits
   readonly timeouts: Timeouts
   /** True, unless a test has switched the watchdogs off. */

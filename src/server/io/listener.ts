@@ -8,7 +8,7 @@ import { deriveLimits, type Limits } from '../limits.js'
 import { kindOf, RepeatLimit } from '../repeat-limit.js'
 import { guardFiles } from './open-files.js'
 import { javaAddress } from './java-address.js'
-import type { Resolve } from '../../base/platform/peer-network.js'
+import type { NameResolver } from '../../base/platform/peer-network.js'
 import { MovablePort } from './movable-port.js'
 import { separateWrites, writeFrames } from './tls/frame-records.js'
 import type { SecureClients } from './tls/secure-clients.js'
@@ -33,7 +33,7 @@ interface ListenerOptions {
   readonly limits?: Limits
   readonly logger?: Logger
   /** The system's by default. */
-  readonly resolve?: Resolve
+  readonly resolve?: NameResolver
   /** Prepares TLS, when a port first needs it. @param accept called for each client whose handshake is done */
   readonly secure?: (accept: (socket: Socket, protection: TlsProtection) => void) => Promise<SecureClients>
   /** Whether the port for plain text accepts TLS too. */

@@ -1,7 +1,7 @@
 /** The port on which a server accepts clients. It can move to another address while accepted connections stay. */
 import type { Server } from 'node:net'
 import { listenOn, type Place, portOf } from '../../base/io/listening.js'
-import type { Resolve } from '../../base/platform/peer-network.js'
+import type { NameResolver } from '../../base/platform/peer-network.js'
 
 export class MovablePort {
   /** One for each address. */
@@ -14,7 +14,7 @@ export class MovablePort {
   /** @param make creates a server that doesn't listen yet */
   constructor(
     private readonly make: () => Server,
-    private readonly resolve?: Resolve,
+    private readonly resolve?: NameResolver,
   ) {}
 
   /** @returns the port. Rejects if it can't be opened */

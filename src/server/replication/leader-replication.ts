@@ -21,7 +21,7 @@ import {
   forwardedWrite,
   requestHeadSize,
 } from './forwarded-request.js'
-import { type Build, OrderingReplication } from './ordering-replication.js'
+import { type TransactionBuilder, OrderingReplication } from './ordering-replication.js'
 import type { Entry, Pacing } from './proposal-window.js'
 import type { ProposerParts } from './proposer.js'
 import type { CommittedTransaction, Decision, Origin, Replication } from './replication.js'
@@ -31,7 +31,7 @@ interface LeaderFunctions {
   /** Runs an action between two steps of the leader, now or after the current one. Only such actions call the other functions. */
   betweenSteps(action: () => void): void
   /** Proposes the result of `build` at once. It is not called if there is no next zxid or this server no longer leads. */
-  propose(build: Build): void
+  propose(build: TransactionBuilder): void
   /** `LeaderReplication.synced` is to be called once all current proposals are committed. */
   sync(): void
 }
@@ -159,7 +159,7 @@ export class LeaderReplication extends OrderingReplication implements Replicatio
     })
   }
 
-  protected proposeNext(origin: Origin, build: Build): Transaction | undefined {
+  protected proposeNext(origin: Origin, build: TransactionBuilder): Transaction | undefined {
     let transaction: Transaction | undefined
     this.leader.propose((zxid) => {
       transaction = build(zxid)

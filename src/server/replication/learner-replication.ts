@@ -78,7 +78,7 @@ export class LearnerReplication implements Replication {
 
   /** Only leaders and standalone servers expire sessions and delete containers. */
   proposeOwn({ cause }: OwnOrigin): never {
-    throw new Error(`a learner proposes nothing of its own (${cause})`)
+    throw new Error(`only the leader can propose a transaction (${cause})`)
   }
 
   /** Forwards a `sync`. Returns whether it can be answered at once, which is never so on a learner: `synced` completes it. */

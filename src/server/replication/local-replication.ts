@@ -10,7 +10,7 @@ import type { Zxid } from '../../../spec/vocabulary/index.js'
 import type { Transaction } from '../../core/tree/txn.js'
 import type { Journal } from '../effects.js'
 import type { PendingRequest } from '../pipeline/session-order.js'
-import { type Build, OrderingReplication } from './ordering-replication.js'
+import { type TransactionBuilder, OrderingReplication } from './ordering-replication.js'
 import type { Pacing } from './proposal-window.js'
 import type { ProposerParts } from './proposer.js'
 import type { CommittedTransaction, Origin, Replication } from './replication.js'
@@ -66,7 +66,7 @@ export class LocalReplication extends OrderingReplication implements Replication
     return final
   }
 
-  protected proposeNext(origin: Origin, build: Build): Transaction {
+  protected proposeNext(origin: Origin, build: TransactionBuilder): Transaction {
     return this.log(build(++this.proposed), origin)
   }
 

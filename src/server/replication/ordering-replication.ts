@@ -16,7 +16,7 @@ import { type Entry, type Pacing, ProposalWindow } from './proposal-window.js'
 import { Proposer, type ProposerParts } from './proposer.js'
 import type { Origin, OwnOrigin } from './replication.js'
 
-export type Build = (zxid: Zxid) => Transaction
+export type TransactionBuilder = (zxid: Zxid) => Transaction
 
 /** The weight of each change of a znode: its record among the outstanding changes, and the time to apply it. */
 const changeWeight = 384
@@ -65,7 +65,7 @@ export abstract class OrderingReplication {
   }
 
   /** Builds a transaction with the next zxid, and begins to make it final. @returns undefined if there is no next zxid */
-  protected abstract proposeNext(origin: Origin, build: Build): Transaction | undefined
+  protected abstract proposeNext(origin: Origin, build: TransactionBuilder): Transaction | undefined
 
   protected offer(entry: Entry): void {
     this.window.offer(entry)
@@ -80,7 +80,7 @@ export abstract class OrderingReplication {
    * Proposes a write that the window has released. `build` raises `changes`, so the earlier value is saved for `count`.
    * @returns its weight; 0 if it got no zxid
    */
-  protected order(origin: Origin, build: Build): number {
+  protected order(origin: Origin, build: TransactionBuilder): number {
     const { changes } = this
     const transaction = this.proposeNext(origin, build)
     return transaction === undefined ? 0 : this.count(transaction, changes)

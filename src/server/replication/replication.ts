@@ -80,5 +80,5 @@ export class NoReplication implements Replication {
 }
 
 function refuse(): never {
-  throw new Error('a server without a quorum can order no write')
+  throw new Error('a server without a quorum cannot commit writes')
 }

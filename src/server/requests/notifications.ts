@@ -12,7 +12,7 @@
 import { type Acl, type Notification, type WatcherEvent, type Zxid } from '../../../spec/vocabulary/index.js'
 import { Fifo } from '../../base/collections/fifo.js'
 import { assert } from '../../core/assert.js'
-import type { OnChange } from '../../core/tree/data-tree.js'
+import type { ChangeListener } from '../../core/tree/data-tree.js'
 import { eventOf } from '../../core/watcher/watch-requests.js'
 import type { WatchTable } from '../../core/watcher/watchers-by-path.js'
 import { JuteWriter, writeNotification } from '../../core/wire/index.js'
@@ -70,7 +70,7 @@ export class Notifications {
   }
 
   /** SERVICE-42, WATCHER-40, WATCHER-41: the watches on a change fire before the next change. */
-  readonly changed: OnChange = (type, path, acl) => {
+  readonly changed: ChangeListener = (type, path, acl) => {
     const { limits, state } = this.context.parts
     const oneShot = this.watches.fireOneShot(type, path)
     const count = (oneShot?.size ?? 0) + this.watches.countLasting(type, path)

@@ -3,14 +3,14 @@
  * until its folder is.
  */
 
-export interface ReadFile {
+export interface ReadableFile {
   /** Reads up to `length` bytes from `from` on into `into` at `at`. @returns how many it has read */
   read(into: Uint8Array, at: number, length: number, from: number): number
   close(): void
 }
 
 /** A new file that is written from its start to its end. */
-export interface WriteFile {
+export interface WritableFile {
   append(bytes: Uint8Array): void
   /** Extends the file; the new part reads as zeros until it is written. */
   resize(size: number): void
@@ -72,9 +72,9 @@ export interface Disk {
   size(file: string): number
   /** A whole file. */
   read(file: string): Buffer
-  open(file: string): ReadFile
+  open(file: string): ReadableFile
   /** A new file, or an old one that is emptied. */
-  create(file: string): WriteFile
+  create(file: string): WritableFile
   /** Truncates a file, and syncs it before it returns. */
   truncate(file: string, size: number): void
   /** Syncs a file that any process has written, before it returns. */

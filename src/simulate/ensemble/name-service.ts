@@ -1,5 +1,5 @@
 /** Simulated DNS, with slow failures. A process runs two look-ups at a time, as Node does, so slow ones delay the others. */
-import type { PeerNetwork, Resolve } from '../../base/platform/peer-network.js'
+import type { PeerNetwork, NameResolver } from '../../base/platform/peer-network.js'
 import type { EventQueue } from './event-queue.js'
 
 const threads = 2
@@ -14,7 +14,7 @@ export class NameService {
   constructor(private readonly queue: EventQueue) {}
 
   /** The look-ups of one process. */
-  newResolver(): Resolve {
+  newResolver(): NameResolver {
     const waiting: (() => void)[] = []
     let busy = 0
     return async (name) => {
@@ -30,7 +30,7 @@ export class NameService {
   }
 
   /** A network that looks up a host before it listens or connects. The look-up counts against the timeout. */
-  attach(network: PeerNetwork, resolve: Resolve): PeerNetwork {
+  attach(network: PeerNetwork, resolve: NameResolver): PeerNetwork {
     const { queue } = this
     return {
       listen: async (at, accept) => {

@@ -3,7 +3,7 @@ import type { Settings } from '../../../spec/tree/tree-types.js'
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 import type { Logger } from '../../base/platform/logger.js'
 import { Random } from '../../base/random/random.js'
-import type { EstablishedWith } from '../../server/ensemble/role.js'
+import type { EstablishedData } from '../../server/ensemble/role.js'
 import { readConfig } from '../../server/config/read-config.js'
 import { StorageError } from '../../server/storage/errors.js'
 import type { Transaction } from '../../core/tree/txn.js'
@@ -346,7 +346,7 @@ export class SimulatedEnsemble {
     })
   }
 
-  private established(sid: bigint, epoch: number, isLeader: boolean, data: EstablishedWith): void {
+  private established(sid: bigint, epoch: number, isLeader: boolean, data: EstablishedData): void {
     this.roles.established(this.member(Number(sid)), epoch, isLeader)
     this.validate(() => {
       this.proof?.established(this.member(Number(sid)), data)

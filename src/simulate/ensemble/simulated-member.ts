@@ -11,7 +11,7 @@ import type { ElectionService } from '../../server/ensemble/ensemble-options.js'
 import { EnsembleServer } from '../../server/ensemble/ensemble-server.js'
 import { MemberTrace } from '../../server/ensemble/member-trace.js'
 import { NameCache } from '../../server/ensemble/name-cache.js'
-import type { EstablishedWith, MemberEvents } from '../../server/ensemble/role.js'
+import type { EstablishedData, MemberEvents } from '../../server/ensemble/role.js'
 import { deriveLimits, type Scale } from '../../server/limits.js'
 import { StorageError } from '../../server/storage/errors.js'
 import type { TraceEvent, Tracer } from '../../server/trace/trace-event.js'
@@ -71,7 +71,7 @@ interface SimulatedMemberOptions {
   readonly appended: (sid: bigint, transaction: Transaction, after: Zxid) => void
   readonly committed: (sid: bigint, transaction: Transaction, after: Zxid) => void
   /** A leader has a quorum, or a learner begins to serve. */
-  readonly established: (sid: bigint, epoch: number, isLeader: boolean, data: EstablishedWith) => void
+  readonly established: (sid: bigint, epoch: number, isLeader: boolean, data: EstablishedData) => void
   /** Its disk has synced a file or a folder. */
   readonly synced?: () => void
   readonly lostDisk?: () => void

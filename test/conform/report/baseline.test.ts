@@ -231,7 +231,7 @@ test('a file that is no report of a complete run of the suite is refused', (t) =
   refused(file('{"verdict":"conformant","results":[7]}'), /is damaged: result 1/)
   refused(baseline(t, [fails(must)], { isPartial: true }), /is of an interrupted run/)
   refused(baseline(t, [fails(must), isSkipped(should, interrupted)]), /is of an interrupted run/)
-  refused(baseline(t, [lacking]), /has no case that was played/)
+  refused(baseline(t, [lacking]), /has no case that ran/)
   refused(baseline(t, [other], { suite: 'server' }), /found results of server in .*, but none of peer/)
   refused(file('{"matched":3,"broken":null}\n'), /an earlier release wrote it/)
   refused(file('{"matched":3,"broken":null,"name":"a.txt","scenariosLeft":1}\n'), /is of an interrupted run/)

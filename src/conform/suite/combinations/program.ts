@@ -303,7 +303,7 @@ function aclFor({ operation: { permission }, failure, number, watcher }: Combina
     watcher === 'without READ' && 'r',
     number === 'many identities' && permission !== 'a' && permission,
   ]
-  const ofAnn = [...'cdrwa'].filter((each) => each !== denied)
+  const ofAnn = 'cdrwa'.split('').filter((each) => each !== denied)
   const ofWorld = ofAnn.filter((each) => !reserved.includes(each))
   const entries = [
     `world:anyone:${ofWorld.join('')}`,

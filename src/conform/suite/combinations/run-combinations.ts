@@ -1,5 +1,5 @@
 /** Runs the pairwise tests ("combinations") of `zoospec conform`, in batches that share a configuration and a restart. */
-import { ExitedAtStart, UnusableTarget } from '../../io/unusable-target.js'
+import { StartupExitError, UnusableTarget } from '../../io/unusable-target.js'
 import type { Case } from '../case.js'
 import { cannotStart } from '../outage-results.js'
 import { severalAtOnce } from '../scripted-cases.js'
@@ -61,7 +61,7 @@ export async function runCombinations(
     .withObserver?.((addresses, control) => visitTarget(addresses, { ...options, control }, runAll))
     .catch((error: unknown) => {
       if (hasBegun || !(error instanceof UnusableTarget)) throw error
-      if (!(error instanceof ExitedAtStart)) observerFailure = error
+      if (!(error instanceof StartupExitError)) observerFailure = error
     })
   if (!hasBegun) await runAll(visit)
 }

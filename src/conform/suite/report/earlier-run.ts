@@ -23,7 +23,7 @@ export function parseEarlierRun(text: string): EarlierRun {
   // Only the output of `conform peer --real` has the key `matched`.
   const run = 'matched' in report ? parseScenarios(values) : parseReport(report)
   if (run.results.every(({ outcome }) => outcome === 'skipped'))
-    throw new UnusableBaseline('has no case that was played; expected the report of a complete run')
+    throw new UnusableBaseline('has no case that ran; expected the report of a complete run')
   return run
 }
 

@@ -21,7 +21,7 @@ export interface Report {
   /** Present if the expected answers are a variant's. */
   readonly variant?: VariantSummary | undefined
   readonly results: readonly Result[]
-  readonly unselected?: Unselected | undefined
+  readonly unselected?: UnselectedCases | undefined
   /** The features of `--without`. */
   readonly without?: readonly string[] | undefined
   /** `worse than the baseline`: no MUST is newly violated, but a case or a choice has changed for the worse. */
@@ -73,7 +73,7 @@ export interface Gap {
 }
 
 /** The cases that flags such as `--only` have left out. */
-export interface Unselected {
+export interface UnselectedCases {
   /** The class of each case. */
   readonly classes: readonly ConformanceClass[]
   readonly remedy: string

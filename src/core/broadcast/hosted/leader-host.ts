@@ -15,7 +15,7 @@ import type { Quorums } from '../quorums.js'
 import type { RoleHost, RoleOptions } from './role-host.js'
 import type { Choice, OlderLog } from '../synchronize.js'
 
-type FromLearner<Type extends LearnerMessage['type']> = Extract<LearnerMessage, { readonly type: Type }>
+type LearnerMessageOf<Type extends LearnerMessage['type']> = Extract<LearnerMessage, { readonly type: Type }>
 
 /** A learner that is about to be synchronized. */
 export interface Synchronized {
@@ -46,9 +46,9 @@ export interface LeaderHost extends RoleHost, OlderLog {
   /** The approximate size of a transaction on the wire, in bytes, for `backlogLimit`. */
   sizeOf?(transaction: Transaction): number
   /** A learner forwards a write. The host validates it, and calls `Leader.propose`. */
-  request?(id: number, message: FromLearner<'REQUEST'>): void
+  request?(id: number, message: LearnerMessageOf<'REQUEST'>): void
   /** A learner forwards a `sync`. The host calls `Leader.answerSync` once it has proposed all earlier requests. */
-  sync?(id: number, message: FromLearner<'SYNC'>): void
+  sync?(id: number, message: LearnerMessageOf<'SYNC'>): void
   /** A learner asks whether a session is alive. The host calls `Leader.answerRevalidate`. `timeout` is in milliseconds. */
   revalidate?(id: number, sessionId: SessionId, timeout: number): void
   /** Sessions that were active on a learner. */

@@ -148,7 +148,7 @@ function watchOver(
     found.setKeepAlive(true, 10_000)
   })
   const end = (limit: number) =>
-    request.destroy(new Error(`no sign of life for ${Math.round(limit / 1000)} s`))
+    request.destroy(new Error(`no network activity for ${Math.round(limit / 1000)} s`))
   const timer = setInterval(() => {
     const total = (socket?.bytesRead ?? 0) + (socket?.bytesWritten ?? 0) - (socket?.writableLength ?? 0)
     onProbe(total)

@@ -5,7 +5,7 @@
 import type { ServerResponse } from 'node:http'
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { chunkLength } from '../../../base/collections/lazily.js'
-import { type OnExcess, peerOf } from './one-at-a-time.js'
+import { type ExcessListener, peerOf } from './one-at-a-time.js'
 import { maxListings } from '../../limits.js'
 
 export class LongAnswers {
@@ -15,7 +15,7 @@ export class LongAnswers {
   /** @param maxWaitMs WIRE-92: how long a socket may stay full while other answers wait */
   constructor(
     private readonly maxWaitMs: number,
-    private readonly onExcess: OnExcess,
+    private readonly onExcess: ExcessListener,
   ) {}
 
   /** Resolves when the response has ended or its client is gone. */

@@ -9,12 +9,12 @@ import { addressText } from '../../../base/platform/connect-first.js'
 import { maxPipelined } from '../../limits.js'
 
 /** Called before a connection is closed for exceeding a limit. */
-export type OnExcess = (peer: string, reason: string) => void
+export type ExcessListener = (peer: string, reason: string) => void
 
 export const peerOf = ({ remoteAddress = 'a closed connection', remotePort = 0 }: Socket): string =>
   addressText({ host: remoteAddress, port: remotePort })
 
-export function oneAtATime(listener: RequestListener, onExcess: OnExcess): RequestListener {
+export function oneAtATime(listener: RequestListener, onExcess: ExcessListener): RequestListener {
   const waiting = new WeakMap<Socket, number>()
   return (request, response) => {
     const { socket } = request

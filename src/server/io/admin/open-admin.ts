@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url'
 import type { AdminResponse } from '../../admin/admin-message.js'
 import { AdminServer } from '../../admin/admin-server.js'
 import { History } from '../../admin/history.js'
-import { collectOverview, type AskMembers, type SrvrReply } from '../../admin/collect-overview.js'
+import { collectOverview, type MemberQuery, type SrvrReply } from '../../admin/collect-overview.js'
 import { addressText } from '../../../base/platform/connect-first.js'
 import type { Logger } from '../../../base/platform/logger.js'
 import type { ServerConfig } from '../../config/config.js'
@@ -16,7 +16,7 @@ import { statusOf } from '../../../base/io/four-letter-words.js'
 import { listenerFor } from './http-messages.js'
 import { type HttpOptions, type HttpPort, openHttpPort } from './http-port.js'
 import { LongAnswers } from './long-answers.js'
-import { oneAtATime, type OnExcess } from './one-at-a-time.js'
+import { oneAtATime, type ExcessListener } from './one-at-a-time.js'
 import { administered, namesOf, type OwnServer } from './own-server.js'
 
 /** Where Apache's admin server listens. */
@@ -37,7 +37,7 @@ export async function openAdmin(
   const port = config.adminPort === -1 ? (config.clientPort === 0 ? 0 : usualPort) : config.adminPort
   const history = new History()
   const refusals = new RepeatLimit((fields, message) => logger.warn(fields, message))
-  const onExcess: OnExcess = (peer, reason) =>
+  const onExcess: ExcessListener = (peer, reason) =>
     refusals.write(kindOf(reason), performance.now(), { peer }, `admin server: connection closed: ${reason}`)
   const listener = listenerFor(
     answers(server, config, logger, configurationText, history),
@@ -122,7 +122,7 @@ const period = 1000
  * Asks the other members of an ensemble for their modes and zxids, at most once a second.
  * By the four-letter word `srvr`, which every server allows.
  */
-function memberSurvey(): AskMembers {
+function memberSurvey(): MemberQuery {
   let asked: { readonly at: number; readonly answers: Promise<ReadonlyMap<bigint, SrvrReply>> } | undefined
   return (members) => {
     if (asked === undefined || performance.now() - asked.at > period)
@@ -131,7 +131,7 @@ function memberSurvey(): AskMembers {
   }
 }
 
-async function ask(members: Parameters<AskMembers>[0]): Promise<ReadonlyMap<bigint, SrvrReply>> {
+async function ask(members: Parameters<MemberQuery>[0]): Promise<ReadonlyMap<bigint, SrvrReply>> {
   const answers = new Map<bigint, SrvrReply>()
   await Promise.all(
     members.map(async ([sid, { host, port }]) => {

@@ -14,7 +14,7 @@ import {
   statSync,
   writeSync,
 } from 'node:fs'
-import type { Claim, Disk, ReadFile, WriteFile } from '../../storage/disk.js'
+import type { Claim, Disk, ReadableFile, WritableFile } from '../../storage/disk.js'
 import { lockFolder } from './folder-lock.js'
 import { ThreadedDisk } from './threaded-disk.js'
 import { makeFolder } from '../../../base/io/make-folder.js'
@@ -43,7 +43,7 @@ export class FileDisk implements Disk {
     return readFileSync(file)
   }
 
-  open(file: string): ReadFile {
+  open(file: string): ReadableFile {
     const fd = openSync(file, 'r')
     return {
       read: (into, at, length, from) => readSync(fd, into, at, length, from),
@@ -51,7 +51,7 @@ export class FileDisk implements Disk {
     }
   }
 
-  create(file: string): WriteFile {
+  create(file: string): WritableFile {
     return new OpenFile(openSync(file, 'w'))
   }
 
@@ -107,7 +107,7 @@ function fsyncAt(path: string, flags: 'r' | 'r+'): void {
   }
 }
 
-class OpenFile implements WriteFile {
+class OpenFile implements WritableFile {
   constructor(private readonly fd: number) {}
 
   append(bytes: Uint8Array): void {

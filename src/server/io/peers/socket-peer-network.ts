@@ -7,7 +7,7 @@ import type {
   PeerAddress,
   PeerNetwork,
   PeerPort,
-  Resolve,
+  NameResolver,
 } from '../../../base/platform/peer-network.js'
 import { JuteWriter } from '../../../core/wire/jute-writer.js'
 import { listenOn, systemResolve } from '../../../base/io/listening.js'
@@ -103,7 +103,7 @@ export interface SocketSecurity {
 
 export class SocketPeerNetwork implements PeerNetwork {
   constructor(
-    private readonly resolve: Resolve = systemResolve,
+    private readonly resolve: NameResolver = systemResolve,
     private readonly security?: SocketSecurity,
   ) {}
 

@@ -3,7 +3,7 @@ import type { X509Certificate } from 'node:crypto'
 import { lookupService } from 'node:dns/promises'
 import { isIP } from 'node:net'
 import { systemResolve } from '../../../base/io/listening.js'
-import type { Resolve } from '../../../base/platform/peer-network.js'
+import type { NameResolver } from '../../../base/platform/peer-network.js'
 import { certificateFields } from '../../../base/tls/certificate-fields.js'
 import { isForHost } from '../../../base/tls/certified-hosts.js'
 import { javaAddress } from '../java-address.js'
@@ -18,12 +18,12 @@ interface Host {
 
 /** Look-ups of a name's addresses, and of an address's name. */
 export interface NameService {
-  readonly resolve: Resolve
-  readonly reverse: Resolve
+  readonly resolve: NameResolver
+  readonly reverse: NameResolver
 }
 
 /** The name that an address leads back to, if that name leads to the address too; else anybody could claim any name. */
-export const systemReverse: Resolve = async (address) => {
+export const systemReverse: NameResolver = async (address) => {
   const { hostname } = await lookupService(address, 0)
   return (await systemResolve(hostname)).includes(address) ? [hostname] : []
 }
@@ -36,7 +36,7 @@ const none = (): readonly string[] => []
 export async function misnamed(
   certificate: X509Certificate,
   { address, name, others = [] }: Host,
-  reverse: Resolve | undefined,
+  reverse: NameResolver | undefined,
   resolve = systemResolve,
 ): Promise<string | undefined> {
   const fields = certificateFields(certificate.raw)

@@ -8,7 +8,7 @@ import type { Zxid } from '../../../../spec/vocabulary/index.js'
 import type { TxnHeader } from '../../../core/tree/txn.js'
 import { JuteReader } from '../../../core/wire/index.js'
 import { readTxnHeader } from '../../../core/wire/transactions.js'
-import type { Disk, ReadFile } from '../disk.js'
+import type { Disk, ReadableFile } from '../disk.js'
 import { adler32 } from '../adler32.js'
 import {
   cutRecord,
@@ -36,7 +36,7 @@ export function readLog<T>(disk: Disk, path: string, read: (log: LogReader) => T
 }
 
 export class LogReader {
-  private readonly file: ReadFile
+  private readonly file: ReadableFile
   private window = Buffer.allocUnsafeSlow(windowSize)
   /** The bytes in the window, its offset in the file, and the offset of the next record in the window. */
   private bytes = this.window.subarray(0, 0)
@@ -156,7 +156,7 @@ const searchWindow = 1 << 20
 const zeros = Buffer.alloc(searchWindow)
 
 /** The offset of the first valid record at or after `from`. If there is one, damage before it is not the end of the log. */
-export function nextRecord(file: ReadFile, size: number, from: number): number | undefined {
+export function nextRecord(file: ReadableFile, size: number, from: number): number | undefined {
   const window = Buffer.allocUnsafeSlow(searchWindow)
   for (let start = from; start + frameSize < size;) {
     const got = file.read(window, 0, searchWindow, start)
@@ -177,7 +177,7 @@ export function nextRecord(file: ReadFile, size: number, from: number): number |
   return undefined
 }
 
-function isRecord(file: ReadFile, at: number, length: number, checksum: number): boolean {
+function isRecord(file: ReadableFile, at: number, length: number, checksum: number): boolean {
   const mark = Buffer.alloc(1)
   if (file.read(mark, 0, 1, at + 12 + length) !== 1 || mark[0] !== endMark) return false
   const chunk = Buffer.allocUnsafeSlow(Math.min(length, searchWindow))

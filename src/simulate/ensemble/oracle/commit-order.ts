@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from 'node:util'
 import type { Zxid } from '../../../../spec/vocabulary/index.js'
 import { formatHex } from '../../../core/tree/zxid.js'
 import type { Transaction } from '../../../core/tree/txn.js'
-import type { EstablishedWith } from '../../../server/ensemble/role.js'
+import type { EstablishedData } from '../../../server/ensemble/role.js'
 import { Violation } from './violation.js'
 
 interface OrderedTransaction {
@@ -65,7 +65,7 @@ export class CommitOrder {
   }
 
   /** A leader is established: its whole history is committed (BROADCAST-10). */
-  leads(sid: bigint, epoch: number, { lastZxid, recent }: EstablishedWith): void {
+  leads(sid: bigint, epoch: number, { lastZxid, recent }: EstablishedData): void {
     const other = this.leaders.get(epoch)
     if (other !== undefined)
       throw new Violation('BROADCAST-70', `server ${sid} leads epoch ${epoch}, which server ${other} has led`)
@@ -102,7 +102,7 @@ export class CommitOrder {
   }
 
   /** A learner begins to serve its data. */
-  serves(sid: bigint, { lastZxid, recent }: EstablishedWith): void {
+  serves(sid: bigint, { lastZxid, recent }: EstablishedData): void {
     if (lastZxid > this.last && !isEpochStart(lastZxid))
       throw new Violation(
         'BROADCAST-74',

@@ -8,7 +8,7 @@ import { type Observed, Departure, type Refinement, refinementOf } from '../../.
 import { zab } from '../../../../spec/proof/zab-lemmas.js'
 import { majority } from '../../../../spec/quorum/quorum.js'
 import { newConfiguration, type Transaction } from '../../../core/tree/txn.js'
-import type { EstablishedWith } from '../../../server/ensemble/role.js'
+import type { EstablishedData } from '../../../server/ensemble/role.js'
 import type { TraceEvent } from '../../../server/trace/trace-event.js'
 import type { SimulatedDisk } from '../../simulated-disk.js'
 import type { DurableData } from './durable-data.js'
@@ -124,7 +124,7 @@ export class ProofSteps {
   }
 
   /** A server begins to serve. */
-  established(machine: Machine, { lastZxid, recent }: EstablishedWith): void {
+  established(machine: Machine, { lastZxid, recent }: EstablishedData): void {
     const role = this.roleOf(machine)
     if (role === undefined || this.isOver) return
     const zxids = recent.map(({ header }) => header.zxid)

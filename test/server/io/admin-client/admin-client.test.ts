@@ -82,7 +82,7 @@ test('a silent server ends a backup and a restoration', async (t) => {
   t.true(seen.includes(undefined), 'it is shown that the server works')
   await t.throwsAsync(
     downloadSnapshot(address, () => new PassThrough(), { timeouts: timeout }),
-    { message: /no sign of life/ },
+    { message: /no network activity/ },
   )
   while (open > 0) await pause(10) // open connections would keep the process
 })
@@ -95,7 +95,7 @@ test('a server that works for long is waited for, as long as it answers others',
   })
   await t.notThrowsAsync(uploadSnapshot(address, backup(), { timeouts: { silent: 1000, working: 60_000 } }))
   await t.throwsAsync(uploadSnapshot(address, backup(), { timeouts: { silent: 1000, working: 500 } }), {
-    message: /no sign of life.*isn't known/,
+    message: /no network activity.*isn't known/,
   })
 })
 
