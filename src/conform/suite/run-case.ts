@@ -111,11 +111,13 @@ export class CaseRun {
   async run(): Promise<Outcome> {
     let line: number | undefined
     try {
-      for (const step of this.of.steps) {
+      for (const [at, step] of this.of.steps.entries()) {
         line = step.line
         this.spec.details.beginStep(line, this.transcript)
         this.beginStep()
         await this.take(step)
+        if (this.isRunning)
+          await this.comparison.compare(this.clientsToCompare(step, this.of.steps[at + 1]), this.isSpread)
       }
       line = undefined
       if (this.isSpread) await this.comparison.compare(this.clients.all, false)
@@ -241,7 +243,13 @@ export class CaseRun {
       default:
         throw new Error(`${first.type} is not for a target that others may use`)
     }
-    if (this.isRunning) await this.comparison.compare(this.clients.all, this.isSpread)
+  }
+
+  /** A reaping can follow at once, so other clients may already have its notifications. They are compared after it. */
+  private clientsToCompare({ commands }: Step, next: Step | undefined): readonly CaseClient[] {
+    const { all } = this.clients
+    if (next?.commands[0]!.type !== 'reaping' || commands[0]!.type !== 'request') return all
+    return all.filter(({ name }) => commands.some((each) => 'client' in each && each.client === name))
   }
 
   /** Undefined for all. A case that names one server only is about the target, however many it has. */

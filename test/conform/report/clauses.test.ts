@@ -75,3 +75,9 @@ test('a defence against what no correct peer or client sends is recommended, and
   t.is(levels('SERVICE-39: a case', reused, { rule }), 'should,must')
   t.is(levels('SERVICE-20: a case', reused), 'must,must')
 })
+
+test("a renewal's password is Essential, and a refusal's Exact", (t) => {
+  const classWith = (record: string) =>
+    clauseOf(fails('SESSION-14: a case', 'x', { code: `wrong-field ${record} passwd value value` }))?.class
+  t.deepEqual(['connected', 'refused'].map(classWith), ['Essential', 'Exact'])
+})

@@ -231,6 +231,13 @@ export const exactMutants: readonly Patches[] = [
   ...requests.flatMap(([op, rule, wrong]) => [omitted(op, rule), withReply('wrong', op, rule, wrong)]),
   ...errors,
   occupiedReaped,
+  after(
+    inTree,
+    'reaping-unheard',
+    'TREE-86',
+    'applyPart(header, txn, onChange) {',
+    "if (txn.op === 'deleteContainer') onChange = () => {}",
+  ),
   ...sizes,
   // The suite can skip the cases of these requests, although they are Essential.
   omitted('createContainer', 'TREE-43'),

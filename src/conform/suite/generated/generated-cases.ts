@@ -4,6 +4,7 @@ import type { Case } from '../case.js'
 import { parseCases } from '../case-file.js'
 import { pendingWrites } from './pending-writes.js'
 import { acrossRestarts, restarts } from './restarts.js'
+import { sharedWatches } from './shared-watches.js'
 import { sizeCases } from './sizes.js'
 
 /** The combinations have no quotas, and no long bursts of writes. */
@@ -34,6 +35,14 @@ export const generatedCases = (): readonly Case[] => [
   ...(parsedSizes ??= Object.entries(sizeCases).flatMap(([heading, lines]) =>
     parseLines(heading, 'sizes.ts', lines),
   )),
+  ...[1, 2, 3, 4].map((nth) =>
+    caseOf(
+      `SERVICE-22, TREE-41, WATCHER-34: clients share znodes and watches, program ${nth}`,
+      'shared-watches.ts',
+      sharedWatches,
+      nth,
+    ),
+  ),
   ...pendingSeeds.map(pendingCase),
   ...Object.entries(restarts).map(([from, restart], at) =>
     caseOf(

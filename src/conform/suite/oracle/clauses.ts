@@ -63,6 +63,8 @@ export const testedClauses: Readonly<Record<string, ViolationTest>> = {
   'TREE-22b': hasCode(/^wrong-field stat cversion/),
   'TREE-59b': hasCode(/^wrong-field \S+ \S*data "" null$/),
   'TREE-73b': hasCode(/^wrong-field \S+ \S*data null ""$/),
+  // The oracle accepts any first password, so a wrong one has changed. Its formula (SESSION-14) concerns only members.
+  'SESSION-18': hasCode(/^wrong-field connected passwd/),
   'SESSION-42b': hasCode(/^wrong-field refused passwd/),
   'WATCHER-35b': ({ code = '', isDetail }) => isDetail === true && code.startsWith('notification-unexpected'),
   'SERVICE-20b': byCode('SERVICE-20', 'wrong-zxid-steps'),

@@ -11,7 +11,8 @@ interface Consequence {
 
 /** The gravest come first. */
 const consequences: readonly Consequence[] = [
-  { clause: 'TREE-53', text: "Curator's lock can have two holders" },
+  { clause: 'SERVICE-61a', code: /^child-reaped/, text: "Curator's lock can have two holders" },
+  { clause: 'TREE-86a', code: /^znode-missing$/, text: 'znodes vanish that no client has deleted' },
   { clause: 'SERVICE-56', code: /^expired-early/, text: 'clients lose their locks early' },
   { clause: 'SESSION-25a', code: /^not-renewed ping/, text: 'idle clients lose their locks' },
   { clause: 'SESSION-31a', code: /^expired-in-pause/, text: 'live clients lose their locks' },

@@ -83,6 +83,8 @@ const addedTitles: ReadonlyMap<number, readonly string[]> = new Map([
       'an expired session loses 2,500 ephemerals',
       'setWatches restores 2,500 watches of each kind, or reports what they missed',
       'a multi has 500 parts',
+      "the reaping of a closed session's container fires watches like any deletion",
+      ...[1, 2, 3, 4].map((nth) => `clients share znodes and watches, program ${nth}`),
       'a znode has 1,000 versions, and data of nearly the longest frame',
       'a path has 40 names and 1,000 characters',
     ],
