@@ -69,7 +69,7 @@ export const ownerMutants: readonly Mutant[] = [
     id: 'ephemerals-of-everybody',
     file: 'src/core/tree/evaluate-read.ts',
     find: '[...tree.ephemeralsOf(session)]',
-    replace: '[...tree.ephemerals.values()].flatMap((paths) => [...paths])',
+    replace: '[...tree.entries()].filter(([, node]) => tree.shownOwner(node) !== 0n).map(([path]) => path)',
     rules: ['TREE-77'],
   },
 ]

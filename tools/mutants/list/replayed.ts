@@ -78,7 +78,8 @@ const own: readonly Omit<Mutant, 'tests'>[] = [
     id: 'trunc-past-committed-log',
     file: 'src/core/broadcast/learner-role.ts',
     find: "its proposal');\n        this.commit(transaction);",
-    replace: "its proposal');\n        (this.truncateTo > 0n ? this.host : this).commit(transaction);",
+    replace:
+      "its proposal');\n        if (this.truncateTo > 0n) this.effects.push({ type: 'COMMIT', transaction }); else this.commit(transaction);",
     rules: ['BROADCAST-16'],
   },
   {

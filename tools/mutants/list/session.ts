@@ -192,7 +192,7 @@ export const sessionMutants: readonly Mutant[] = [
     id: 'welcome-before-the-session-exists',
     file: 'src/server/connection/connection-machine.ts',
     find: "actions: ['createSession'],",
-    replace: "actions: ['createSession', 'welcome'],",
+    replace: "actions: ['createSession', 'sendSession'],",
     rules: ['SESSION-17'],
   },
   {

@@ -157,7 +157,7 @@ export const treeMutants: readonly Mutant[] = [
     id: 'multi-parts-after-failure-judged',
     file: 'src/core/tree/data-tree.ts',
     find: "const own = part.op === 'error' ? part.err : ErrorCode.RuntimeInconsistency;",
-    replace: 'const own = failed.err;',
+    replace: 'const own = parts[at].err;',
     rules: ['SERVICE-31', 'WIRE-62'],
   },
   {

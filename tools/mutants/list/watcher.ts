@@ -27,8 +27,8 @@ export const watcherMutants: readonly Mutant[] = [
   {
     id: 'recursive-watch-hears-of-children',
     file: 'src/core/watcher/watchers-by-path.ts',
-    find: 'child.trigger(path, CHILDREN_CHANGED, undefined)',
-    replace: 'child.trigger(path, CHILDREN_CHANGED, this.tables.recursive.trigger(path, CHANGED, undefined))',
+    find: 'if (change === CHILDREN_CHANGED)',
+    replace: 'if (false)',
     rules: ['WATCHER-34'],
   },
   {
@@ -79,7 +79,7 @@ export const watcherMutants: readonly Mutant[] = [
     id: 'same-data-unheard',
     file: 'src/core/tree/data-tree.ts',
     find: 'onChange(EventType.NodeDataChanged, path, node.acl);',
-    replace: 'if (diff !== 0)\n            onChange(EventType.NodeDataChanged, path, node.acl);',
+    replace: 'if (more !== 0)\n            onChange(EventType.NodeDataChanged, path, node.acl);',
     rules: ['WATCHER-31'],
   },
   {
