@@ -160,8 +160,18 @@ export const learnerMachine = setup({
               },
               { target: 'receiving', actions: 'beginDiff', meta: { rule: 'BROADCAST-40' } },
             ],
-            TRUNC: { target: 'truncating', actions: 'truncate', meta: { rule: 'BROADCAST-41' } },
-            SNAP: { target: 'receivingSnapshot', actions: 'receiveSnapshot', meta: { rule: 'BROADCAST-42' } },
+            TRUNC: {
+              guard: 'isPossibleTruncation',
+              target: 'truncating',
+              actions: 'truncate',
+              meta: { rule: 'BROADCAST-41' },
+            },
+            SNAP: {
+              guard: 'isPossibleSnapshot',
+              target: 'receivingSnapshot',
+              actions: 'receiveSnapshot',
+              meta: { rule: 'BROADCAST-42' },
+            },
           },
         },
         truncating: {

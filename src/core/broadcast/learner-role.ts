@@ -38,6 +38,8 @@ export class LearnerRole {
   effects: LearnerEffect[] = []
   /** The leader's epoch; 0 before LEADERINFO. */
   epoch = 0
+  /** All zxids of this leader are below this one. */
+  private nextEpochStart: Zxid = 0n
   /** The half tick of the leader's last message, or in which this server was busy with its disk. */
   heardAt = 0
   /** Proposals that are not applied yet. */
@@ -95,6 +97,7 @@ export class LearnerRole {
 
   setEpoch({ epoch }: On<'LEADERINFO'>): void {
     this.epoch = epoch
+    this.nextEpochStart = makeZxid(epoch + 1)
   }
 
   writeAcceptedEpoch(): void {
@@ -139,6 +142,15 @@ export class LearnerRole {
     this.effects.push({ type: 'BEGIN_EMPTY' })
   }
 
+  /** BROADCAST-67: no leader has a negative zxid, or one of a later epoch than its own. A restart would reject such data. */
+  isPossibleSnapshot({ zxid }: On<'SNAP'>): boolean {
+    return zxid >= 0n && zxid < this.nextEpochStart
+  }
+
+  isPossibleTruncation({ zxid }: On<'TRUNC'>): boolean {
+    return zxid >= 0n
+  }
+
   truncate({ zxid }: On<'TRUNC'>): void {
     this.truncateTo = zxid
     this.effects.push({ type: 'TRUNCATE', zxid })
@@ -172,9 +184,13 @@ export class LearnerRole {
     return ('transaction' in event ? event.transaction.header.zxid : event.zxid) <= this.snapshotZxid
   }
 
-  /** BROADCAST-43: after a gap in the zxids, this server would lack a transaction that its last zxid claims. */
+  /**
+   * BROADCAST-43: after a gap in the zxids, this server would lack a transaction that its last zxid claims. Nothing follows
+   * the unknown zxid -1 (ELECTION-22): such a server needs SNAP.
+   */
   isNextProposal({ transaction }: ProposalEvent): boolean {
-    return this.kept.isNext(transaction)
+    const { kept } = this
+    return kept.isNext(transaction) && kept.lastZxid >= 0n && transaction.header.zxid < this.nextEpochStart
   }
 
   isNextInform(event: InformEvent): boolean {

@@ -1,5 +1,6 @@
 /** Runs the leader core (`src/core/broadcast`) on learners' connections, the disk and the clients. */
 import type { Zxid } from '../../../spec/vocabulary/index.js'
+import { AssertionError } from '../../core/assert.js'
 import { EffectLoop } from '../../core/broadcast/effect-loop.js'
 import { LeaderCore } from '../../core/broadcast/leader-core.js'
 import type { LeaderEvent } from '../../core/broadcast/leader-event.js'
@@ -362,7 +363,9 @@ export class LeaderService implements Role {
         this.parts.fail(error)
       }
     }
-    this.parts.data.busy(write.then(written, (error: unknown) => this.logFailed(String(error))))
+    const failed = (error: unknown): void =>
+      error instanceof AssertionError ? this.parts.fail(error) : this.logFailed(String(error))
+    this.parts.data.busy(write.then(written, failed))
   }
 
   /** Runs after each event: drops overloaded learners, retries queued writes, and sends the replies to clients. */

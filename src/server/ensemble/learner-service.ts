@@ -3,6 +3,7 @@
  * effects on the leader's connection, the disk and the clients.
  */
 import type { SessionId, Zxid } from '../../../spec/vocabulary/index.js'
+import { AssertionError } from '../../core/assert.js'
 import { EffectLoop } from '../../core/broadcast/effect-loop.js'
 import { LearnerCore } from '../../core/broadcast/learner-core.js'
 import type { Forwarded, LearnerEvent } from '../../core/broadcast/learner-event.js'
@@ -119,7 +120,15 @@ export class LearnerService implements Role, LeaderListener {
   }
 
   received(message: LeaderMessage): void {
-    this.loop.run(() => this.learner.received(message))
+    if (this.commitsUnlogged(message))
+      this.giveUp(`unexpected ${message.type} from the leader: an observer that serves expects INFORM`)
+    else this.loop.run(() => this.learner.received(message))
+  }
+
+  /** BROADCAST-67: an observer doesn't log a proposal that is uncommitted at UPTODATE, so it must not apply it (SERVICE-26). */
+  private commitsUnlogged({ type }: LeaderMessage): boolean {
+    if (this.name !== 'observing' || !this.learner.isServing) return false
+    return (type === 'COMMIT' || type === 'COMMITANDACTIVATE') && this.learner.keptBytes > 0
   }
 
   private execute(effect: LearnerEffect): void {
@@ -258,7 +267,8 @@ export class LearnerService implements Role, LeaderListener {
   private durably<T>(write: Promise<T>, report: LearnerEvent | ((result: T) => LearnerEvent)): void {
     const written = (result: T): void =>
       this.link.proceed(() => this.step(typeof report === 'function' ? report(result) : report))
-    const failed = (error: unknown): void => this.logFailed(String(error))
+    const failed = (error: unknown): void =>
+      error instanceof AssertionError ? this.parts.fail(error) : this.logFailed(String(error))
     this.parts.data.busy(write.then(written, failed))
   }
 

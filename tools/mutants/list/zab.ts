@@ -71,8 +71,8 @@ export const zabMutants: readonly Mutant[] = [
   {
     id: 'trunc-ignored',
     file: 'src/core/broadcast/learner-machine.ts',
-    find: "TRUNC: { target: 'truncating', actions: 'truncate',",
-    replace: "TRUNC: { target: 'receiving', actions: 'beginDiff',",
+    find: "target: 'truncating',\n                            actions: 'truncate',",
+    replace: "target: 'receiving', actions: 'beginDiff',",
     rules: ['BROADCAST-41'],
     tests,
   },
