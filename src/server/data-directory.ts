@@ -6,6 +6,7 @@
  */
 import type { Zxid } from '../../spec/vocabulary/index.js'
 import type { Logger } from '../base/platform/logger.js'
+import type { AssertionError } from '../core/assert.js'
 import { isDeclaredNew, removeDeclaration } from './storage/declared-new.js'
 import type { StorageError } from './storage/errors.js'
 import type { SessionIds } from '../core/session/session-ids.js'
@@ -36,8 +37,8 @@ export interface DataDirectoryOptions {
   readonly metrics: DiskMetrics
   /** The log is durable up to a zxid. */
   readonly onLogged: (zxid: Zxid) => void
-  /** The log can't be written. */
-  readonly onFailure: (error: StorageError) => void
+  /** The log can't be written, or an assertion has failed after an fsync. */
+  readonly onFailure: (error: StorageError | AssertionError) => void
 }
 
 interface DirectoryData extends RecoveryResult {

@@ -50,6 +50,8 @@ export interface Listener extends Transport {
   ): Promise<number>
   /** Directs new connections to this receiver. Open connections keep theirs. */
   serve(inbound: Inbound): void
+  /** Passes the errors that a receiver throws to this function. They are uncaught otherwise. Call it before `listen`. */
+  catchErrors?(caught: (error: unknown) => void): void
   /** Moves an open connection to this receiver. */
   hand(id: ConnectionNumber, inbound: Inbound): void
   /** Listens at another address from now on; connections live on. Rejects if that fails, and stays where it was. */

@@ -8,7 +8,7 @@
 import type { SessionId, Zxid } from '../../spec/vocabulary/index.js'
 import { formatHex } from '../core/tree/zxid.js'
 import { compile } from '../core/machine/compile.js'
-import { afterArrivals } from '../base/platform/clock.js'
+import { afterArrivals, type Clock } from '../base/platform/clock.js'
 import type { Logger } from '../base/platform/logger.js'
 import { reasonOf, StorageError } from './storage/errors.js'
 import { installRestored } from './storage/snapshot/install-snapshot.js'
@@ -16,6 +16,7 @@ import { reportUnknownAcls } from './storage/recovery.js'
 import type { Tracer } from './trace/trace-event.js'
 import type { SessionIds } from '../core/session/session-ids.js'
 import type { DataTree } from '../core/tree/data-tree.js'
+import { AssertionGuard } from './assertion-guard.js'
 import { type Backup, BackupError } from './backup/backup.js'
 import { type BackupHost, BackupService, epochAfter } from './backup/backup-service.js'
 import { type ClientPorts, openClientPorts, openPortsOf } from './client-ports.js'
@@ -44,7 +45,7 @@ export interface RunningServer extends ClientPorts {
   stop(): Promise<void>
   /** Drops everything at once, as a crash would. */
   kill(): Promise<void>
-  /** Resolves when the server has stopped; rejects when it had to, because its log can't be written. */
+  /** Resolves when the server has stopped; rejects when it had to, because its log can't be written or an assertion has failed. */
   readonly stopped: Promise<void>
 }
 
@@ -80,6 +81,9 @@ export class Server implements RunningServer, LifeContext {
   private state = life.initial
   private readonly timers: ServerTimers
   private readonly ending: ServerEnd
+  private readonly guard = new AssertionGuard((error) => this.halt(error))
+  /** Its timers end at a failed assertion. The directory doesn't use it, because the shutdown waits for the directory's jobs. */
+  private readonly clock: Clock
 
   constructor(
     private readonly outside: Outside,
@@ -89,14 +93,16 @@ export class Server implements RunningServer, LifeContext {
     this.logger = options.logger
     this.tracer = options.tracer
     this.ending = new ServerEnd(this.logger)
-    this.timers = new ServerTimers(outside.clock, () => this.core.flush())
+    outside.listener.catchErrors?.((error) => this.guard.caught(error))
+    this.clock = this.guard.wrapClock(outside.clock)
+    this.timers = new ServerTimers(this.clock, () => this.core.flush())
     this.directory = new DataDirectory({
       outside,
       config: this.config,
       logger: this.logger,
       metrics: this.metrics.disk,
       onLogged: (zxid) => this.logged(zxid),
-      onFailure: (error) => this.fail(error),
+      onFailure: (error) => (error instanceof StorageError ? this.fail(error) : this.guard.caught(error)),
     })
     this.backup = new BackupService(this.directory, this.backupHost(), this.logger)
   }
@@ -159,8 +165,10 @@ export class Server implements RunningServer, LifeContext {
   closeConnections(): void {
     this.timers.stop()
     this.directory.housekeeping.stop()
-    this.core.closeAll()
-    this.core.flush()
+    this.guard.wrap(() => {
+      this.core.closeAll()
+      this.core.flush()
+    })()
     this.end().catch((error: unknown) => this.ending.abort(error))
   }
 
@@ -198,8 +206,7 @@ export class Server implements RunningServer, LifeContext {
   }
 
   private startTimers(): void {
-    const { config, directory, logger, metrics, timers } = this
-    const { clock } = this.outside
+    const { clock, config, directory, logger, metrics, timers } = this
     const reap = (now: number): void => this.core.reap(now)
     const purge = (): void => directory.housekeeping.purge()
     startMaintenance(timers, { clock, config, logger, metrics, reap, purge })
@@ -220,7 +227,7 @@ export class Server implements RunningServer, LifeContext {
     const { config, directory, ids, logger, metrics, outside, tracer } = this
     const begins = outside.clock.steady()
     this.core = createCore({
-      outside,
+      outside: { ...outside, clock: this.clock },
       config,
       sid: BigInt(standaloneSid),
       tree,
@@ -247,7 +254,7 @@ export class Server implements RunningServer, LifeContext {
     const { directory } = this
     return {
       limits: directory.limits,
-      clock: this.outside.clock,
+      clock: this.clock,
       batching: directory.createBatching(),
       congestion: () => directory.congestion,
       run: (work) => {
@@ -328,7 +335,14 @@ export class Server implements RunningServer, LifeContext {
     if (life.stateName(this.state) === 'stopping') this.step({ type: 'DURABLE' })
   }
 
-  private fail(error: StorageError): void {
+  /** After a failed assertion, unwritten records and unsent replies may be wrong, so both are dropped. */
+  private halt(error: Error): void {
+    this.directory.abandon()
+    this.outside.listener.destroy()
+    this.fail(error)
+  }
+
+  private fail(error: Error): void {
     this.ending.failed(error)
     this.step({ type: 'FAIL' })
   }

@@ -140,6 +140,7 @@ test('SERVICE-70: a log that counts what came during a sync reports nothing as d
     Object.assign(disk.create(path), {
       fsync: (done: (error: null) => void) => void (endSync = () => done(null)),
     })
+  const failures: string[] = []
   const log = new broken.LogWriter({
     disk: Object.assign(Object.create(disk) as Disk, { create, background: undefined }),
     clock: Object.assign(Object.create(clock) as typeof clock, { soon: (run: () => void) => run() }),
@@ -150,11 +151,12 @@ test('SERVICE-70: a log that counts what came during a sync reports nothing as d
     sizeLimit: 0,
     syncWarningMs: 1000,
     onDurable: () => t.fail('reported as durable'),
-    onFailure() {},
+    onFailure: ({ message }) => void failures.push(message),
   })
   log.append(transaction(1n))
   log.append(transaction(2n))
-  t.throws(() => endSync(), { message: /written before it is durable/ })
+  endSync()
+  t.regex(failures.join(), /written before it is durable/)
   void log.abandon()
 })
 

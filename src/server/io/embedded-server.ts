@@ -150,8 +150,11 @@ class InProcessServer implements EmbeddedServer {
     this.isStopped = true
     const { running } = this
     this.running = undefined
-    await running?.stop()
-    this.forget()
+    try {
+      await running?.stop()
+    } finally {
+      this.forget()
+    }
   }
 
   async kill(): Promise<void> {

@@ -23,6 +23,7 @@ const drainBytes = 1.5 * 2 ** 20
 interface NumberedSocket extends Socket {
   number: ConnectionNumber
   inbound: Inbound
+  caught: (error: unknown) => void
   /** Whether it uses TLS. */
   isSecure: boolean
 }
@@ -48,6 +49,9 @@ export class SocketListener implements Listener {
   private readonly sockets = new Map<ConnectionNumber, NumberedSocket>()
   private readonly lost = lostFrom(this.sockets)
   private inbound!: Inbound
+  private caught = (error: unknown): void => {
+    throw error
+  }
   private next = 1
   /** Closed connections whose clients still receive their last answer, with its size. */
   private readonly ending = new Map<Socket, number>()
@@ -91,6 +95,10 @@ export class SocketListener implements Listener {
 
   serve(inbound: Inbound): void {
     this.inbound = inbound
+  }
+
+  catchErrors(caught: (error: unknown) => void): void {
+    this.caught = caught
   }
 
   hand(id: ConnectionNumber, inbound: Inbound): void {
@@ -210,8 +218,13 @@ export class SocketListener implements Listener {
 
   private accept(socket: Socket, protection?: TlsProtection): void {
     const id = this.next++
-    const { inbound, lost } = this
-    const numbered = Object.assign(socket, { number: id, inbound, isSecure: protection !== undefined })
+    const { caught, inbound, lost } = this
+    const numbered = Object.assign(socket, {
+      number: id,
+      inbound,
+      caught,
+      isSecure: protection !== undefined,
+    })
     this.sockets.set(id, numbered)
     if (protection !== undefined) separateWrites(socket)
     numbered.on('data', data)
@@ -220,16 +233,29 @@ export class SocketListener implements Listener {
     numbered.on('drain', drain)
     numbered.on('error', ignore)
     numbered.on('close', lost)
-    inbound.connectionOpened(id, javaAddress(socket.remoteAddress ?? ''), socket.remotePort ?? 0, protection)
-    inbound.flush()
+    try {
+      inbound.connectionOpened(
+        id,
+        javaAddress(socket.remoteAddress ?? ''),
+        socket.remotePort ?? 0,
+        protection,
+      )
+      inbound.flush()
+    } catch (error) {
+      this.caught(error)
+    }
   }
 }
 
 function data(this: NumberedSocket, bytes: Buffer): void {
   const { inbound } = this
-  inbound.bytesReceived(this.number, bytes)
-  if (this.isSecure) flushAfterRecords(inbound)
-  else inbound.flush()
+  try {
+    inbound.bytesReceived(this.number, bytes)
+    if (this.isSecure) flushAfterRecords(inbound, this)
+    else inbound.flush()
+  } catch (error) {
+    this.caught(error)
+  }
 }
 
 const unflushed = new Set<Inbound>()
@@ -238,12 +264,16 @@ const unflushed = new Set<Inbound>()
  * Each TLS record is an input of its own. If each got its own reply, in two records (TLS-15), a client's batches would split until every
  * request travelled alone.
  */
-function flushAfterRecords(inbound: Inbound): void {
+function flushAfterRecords(inbound: Inbound, socket: NumberedSocket): void {
   if (unflushed.has(inbound)) return
   unflushed.add(inbound)
   setImmediate(() => {
     unflushed.delete(inbound)
-    inbound.flush()
+    try {
+      inbound.flush()
+    } catch (error) {
+      socket.caught(error)
+    }
   })
 }
 
@@ -256,16 +286,24 @@ function endOfInput(this: NumberedSocket): void {
 
 function drain(this: NumberedSocket): void {
   const { inbound } = this
-  inbound.drained(this.number)
-  inbound.flush()
+  try {
+    inbound.drained(this.number)
+    inbound.flush()
+  } catch (error) {
+    this.caught(error)
+  }
 }
 
 function lostFrom(sockets: Map<ConnectionNumber, NumberedSocket>) {
   return function (this: NumberedSocket): void {
     const { inbound } = this
     sockets.delete(this.number)
-    inbound.connectionClosed(this.number)
-    inbound.flush()
+    try {
+      inbound.connectionClosed(this.number)
+      inbound.flush()
+    } catch (error) {
+      this.caught(error)
+    }
   }
 }
 

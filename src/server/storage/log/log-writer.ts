@@ -5,7 +5,7 @@
  * Any error stops the writer for good. After a failed fsync the system may have dropped the data, so a successful retry would
  * prove nothing.
  */
-import { assert } from '../../../core/assert.js'
+import { assert, AssertionError } from '../../../core/assert.js'
 import type { Zxid } from '../../../../spec/vocabulary/index.js'
 import type { Clock } from '../../../base/platform/clock.js'
 import type { Logger } from '../../../base/platform/logger.js'
@@ -37,8 +37,8 @@ interface LogWriterOptions {
   readonly onSynced?: ((ms: number, transactions: number) => void) | undefined
   /** Records up to this one are on disk. */
   readonly onDurable: (zxid: Zxid) => void
-  /** The log can't be written: nothing more becomes durable. */
-  readonly onFailure: (error: StorageError) => void
+  /** The log can't be written, or an assertion has failed, here or in `onDurable`: nothing more becomes durable. */
+  readonly onFailure: (error: StorageError | AssertionError) => void
 }
 
 /** The verb for the error message, by system call. Writes run in the background, so their errors arrive with the next fsync. */
@@ -238,6 +238,15 @@ export class LogWriter {
   }
 
   private done(batch: Batch): void {
+    try {
+      this.finishBatch(batch)
+    } catch (error) {
+      if (!(error instanceof AssertionError)) throw error
+      this.stop(error)
+    }
+  }
+
+  private finishBatch(batch: Batch): void {
     assertAtMost(batch.zxid, this.written, 'SERVICE-26', 'a record is written before it is durable')
     assert(batch.weight >= this.durableWeight, 'SERVICE-26', 'batches become durable in order')
     this.durableWeight = batch.weight
@@ -309,14 +318,18 @@ export class LogWriter {
 
   private fail(done: string, error: unknown): void {
     if (this.isFailed) return
-    this.isFailed = true
-    for (const resolve of this.idleWaiters.splice(0)) resolve()
-    this.options.onFailure(
+    this.stop(
       new StorageError(
         this.path,
         `the log can't be ${done} (${reasonOf(error)})`,
         'Free or repair the disk, then restart the server',
       ),
     )
+  }
+
+  private stop(error: StorageError | AssertionError): void {
+    this.isFailed = true
+    for (const resolve of this.idleWaiters.splice(0)) resolve()
+    this.options.onFailure(error)
   }
 }
