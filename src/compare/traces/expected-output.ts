@@ -36,6 +36,12 @@ export class ExpectedOutputs {
     return this.queues.get(connection)?.[0]
   }
 
+  /** The first expected output, with all values that are known. */
+  next(connection: ConnectionId): ServiceOutput | undefined {
+    const head = this.first(connection)
+    return head && this.known(head.output)
+  }
+
   /** Adds the outputs of one step. */
   add(outputs: readonly ServiceOutput[], rules: readonly string[], unordered: boolean): void {
     this.steps++
@@ -49,9 +55,12 @@ export class ExpectedOutputs {
   remove(output: ServiceOutput): boolean {
     const queue = this.queueOf(output.connection)
     const [head] = queue
+    // A session's end can have thousands of notifications in any order, so the cheap test of the path comes first.
+    const path = notifiedPath(output)
     const at = queue.findIndex(
       (each) =>
         (each === head || (each.unordered && each.step === head?.step)) &&
+        notifiedPath(each.output) === path &&
         isSameOutput(this.known(each.output), output),
     )
     if (at !== -1) queue.splice(at, 1)
@@ -61,6 +70,15 @@ export class ExpectedOutputs {
   /** All expected outputs of a connection, in order. */
   awaited(connection: ConnectionId): readonly ServiceOutput[] {
     return this.queueOf(connection).map(({ output }) => this.known(output))
+  }
+
+  /** The expected notifications about the path of this one; none for another output. */
+  awaitedAbout(output: ServiceOutput): readonly ServiceOutput[] {
+    const path = notifiedPath(output)
+    if (path === undefined) return []
+    return this.queueOf(output.connection)
+      .filter((each) => notifiedPath(each.output) === path)
+      .map((each) => this.known(each.output))
   }
 
   /** Whether an output is expected, now or later. */
@@ -161,3 +179,6 @@ function difference(
   }
   return wrong(decided, formatFields(fields))
 }
+
+const notifiedPath = (output: ServiceOutput): string | undefined =>
+  output.type === 'notification' ? output.notification.event.path : undefined

@@ -91,6 +91,7 @@ export class CaseClient {
     this.requests.set(xid, request)
     // A later ping could reset the connection, and so lose the reply.
     this.isOver ||= request.op === 'closeSession'
+    this.noteLateness()
     this.lastRequest = performance.now()
     if (request.op !== 'malformed')
       return { xid, request, reply: client.request(request, xid).catch(() => undefined) }
@@ -149,10 +150,15 @@ export class CaseClient {
   keepAlive(): void {
     if (this.isOver) return
     this.isOver = this.client.isClosed
-    this.wasLate ||= this.silence > (this.client.response?.timeOut ?? Infinity) / 2
+    this.noteLateness()
     if (this.isOver || this.silence < this.idleTime) return
     this.lastRequest = performance.now()
     void this.probe(this.renewal)
+  }
+
+  /** After a stall of the suite, a request of the case can come before the next ping. */
+  private noteLateness(): void {
+    this.wasLate ||= this.silence > (this.client.response?.timeOut ?? Infinity) / 2
   }
 
   /** Sends a request that is not part of the case and doesn't count for the session's timeout. Undefined if no reply comes. */
@@ -204,6 +210,7 @@ export class CaseClient {
 
   /** The last write that the server has applied (WIRE-33); undefined if the connection has ended. */
   private async lastApplied(): Promise<Zxid | undefined> {
+    this.noteLateness()
     this.lastRequest = performance.now()
     return (await this.answered(this.probe(), 'SERVICE-32', 'a ping', 'ping'))?.zxid
   }

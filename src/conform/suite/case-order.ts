@@ -29,7 +29,12 @@ export function stageOf(each: Case): Stage {
   return isOrdinary ? 'ordinary' : 'rarer'
 }
 
-export const hasOddInput = ({ commands }: Step): boolean => commands.some(isOddCommand)
+const isOdd = new WeakMap<Step, boolean>()
+
+export function hasOddInput(step: Step): boolean {
+  if (!isOdd.has(step)) isOdd.set(step, step.commands.some(isOddCommand))
+  return isOdd.get(step)!
+}
 
 function isOddCommand(command: CaseCommand): boolean {
   if (command.type === 'connect') return command.timeOut <= 0

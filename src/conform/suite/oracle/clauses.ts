@@ -80,6 +80,8 @@ export function clauseOf(result: Result): Clause | undefined {
   const isThroughClients = result.suite === 'server' || result.suite === 'ensemble'
   if (isThroughClients && ofRecovery.has(deviation.rule)) return findClause('SERVICE-70a')
   const main = mainClause(deviation.rule, result.suite)
+  const written = exactClauseOf(result.case)
+  if (written !== undefined && ruleOfClause(written) === deviation.rule) return findClause(written)
   const mayBeExact = main?.class === 'Essential' && main.level === 'MUST' && deviation.rule !== 'WIRE-44'
   return (mayBeExact ? findExactClause(result, deviation) : undefined) ?? main
 }

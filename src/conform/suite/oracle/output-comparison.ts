@@ -100,7 +100,10 @@ export class OutputComparison {
     if (output.type !== 'notification' || previous === undefined || !isSameOutput(output, previous))
       return false
     const head = expected.first(from.id)
-    if (head?.output.type === 'closed' || expected.awaited(from.id).some((each) => isSameEvent(output, each)))
+    if (
+      head?.output.type === 'closed' ||
+      expected.awaitedAbout(output).some((each) => isSameEvent(output, each))
+    )
       return false
     if ([...from.requests.values()].reduce((sum, each) => sum + countWatches(each), 0) < 2) return false
     this.write(from, output)
@@ -144,9 +147,9 @@ export class OutputComparison {
     const { spec } = this
     const head = spec.expected.first(from.id)
     if (head === undefined) return false
-    const awaited = spec.expected.awaited(from.id)
+    const awaited = spec.expected.awaitedAbout(output)
     // SERVICE-45: some notifications have no order.
-    const due = awaited.find((each) => isSameEvent(output, each)) ?? awaited[0]!
+    const due = awaited.find((each) => isSameEvent(output, each)) ?? spec.expected.next(from.id)!
     const fields = findWrongDetails(spec, output, due)
     if (fields === undefined || !spec.expected.remove(due)) return false
     for (const field of fields) {

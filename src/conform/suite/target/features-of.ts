@@ -28,10 +28,14 @@ export async function findNeededFeatures(cases: readonly Case[]): Promise<Readon
   return needed
 }
 
+/** A run asks many times, and some cases have thousands of requests. */
+const bySteps = new WeakMap<Case['steps'], ReadonlySet<Feature>>()
+
 export function featuresOf(each: Case): ReadonlySet<Feature> {
   switch (each.kind) {
     case 'steps':
-      return featuresOfSteps(each.steps)
+      if (!bySteps.has(each.steps)) bySteps.set(each.steps, featuresOfSteps(each.steps))
+      return bySteps.get(each.steps)!
     case 'bytes':
       return new Set(featuresOfBytes(each.exchange('')))
     case 'files':
