@@ -104,7 +104,10 @@ test('TLS for metrics is only demanded where Prometheus would get them without i
     /^zoo\.cfg:2: metricsProvider\.httpHost is ignored: /,
   )
   t.is(read(secure, provider, 'metricsProvider.httpPort=7000').warnings.length, 1)
-  t.throws(() => read(secure, provider), { instanceOf: ConfigError, message: /^zoo\.cfg:2: .*without TLS/ })
+  t.throws(() => read(secure, provider), {
+    instanceOf: ConfigError,
+    message: /^zoo\.cfg:2: .*not support TLS/,
+  })
 })
 
 test('a port for both TLS and plain text needs a certificate only for TLS', (t) => {

@@ -191,7 +191,7 @@ function idleReason(name: string, lines: readonly PlacedLine[]): string | undefi
     return 'metricsProvider.className is not that of Prometheus'
   const isOfTls = name === 'metricsProvider.httpsPort'
   return isOfTls && valueOf('metricsProvider.httpPort') !== undefined
-    ? 'the Prometheus endpoint does not support TLS, by metricsProvider.httpPort'
+    ? 'the Prometheus endpoint does not support TLS, and listens on metricsProvider.httpPort'
     : undefined
 }
 

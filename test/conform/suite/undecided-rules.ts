@@ -104,6 +104,7 @@ export const undecided: readonly { readonly because: string; readonly rules: rea
       'SERVICE-47',
       'SERVICE-59',
       'SERVICE-61',
+      'TREE-53',
       'WATCHER-12',
       'WATCHER-13',
       'WATCHER-20',

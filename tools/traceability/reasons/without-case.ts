@@ -10,7 +10,7 @@ export const observable = toReasons([
     "it depends on the server's configuration",
     'TREE-31 ACL-31 ACL-46 ACL-47 SESSION-21 WIRE-18 WIRE-58 WIRE-80 WIRE-82 WIRE-83',
   ],
-  ['the server chooses the time, up to minutes later', 'TREE-52 TREE-53 TREE-54'],
+  ['the server chooses the time, up to minutes later', 'TREE-52 TREE-54'],
   ['no client can restore a backup', 'SERVICE-72 SERVICE-73 SERVICE-74 SERVICE-75 SERVICE-76 SERVICE-77'],
   [
     'it needs a server without a quorum, or a configured ensemble',
