@@ -123,15 +123,15 @@ test.serial(
 )
 
 test.serial(
-  'BROADCAST-79: a follower that begins an epoch before it has accepted it leaves without ACKEPOCH',
+  'BROADCAST-79: a follower that begins an epoch before it has accepted it stops without ACKEPOCH',
   async (t) => {
     const ensemble = await ensembleWith('learner-writes-an-offered-epoch-as-current')
-    const { sid } = await stopped(t, ensemble, /leaves its role: .* accepted before it is current/)
+    const { sid } = await stopped(t, ensemble, /stops .* accepted before it is current/)
     t.deepEqual(typesSentBy(ensemble, sid), ['FOLLOWERINFO'])
   },
 )
 
-test.serial('BROADCAST-79: a follower that accepts an earlier epoch leaves without ACKEPOCH', async (t) => {
+test.serial('BROADCAST-79: a follower that accepts an earlier epoch stops without ACKEPOCH', async (t) => {
   const ensemble = await ensembleWith('earlier-epoch-taken-for-a-new-one')
   await restartFollower(ensemble, ({ server }) => {
     // As if a leader had offered this epoch, and died.
@@ -139,20 +139,20 @@ test.serial('BROADCAST-79: a follower that accepts an earlier epoch leaves witho
     void epochs.writeAccepted(5)
     return ensemble.run(() => epochs.accepted === 5)
   })
-  const { sid } = await stopped(t, ensemble, /leaves its role: .* never goes back/)
+  const { sid } = await stopped(t, ensemble, /stops .* never goes back/)
   t.deepEqual(typesSentBy(ensemble, sid), ['FOLLOWERINFO'])
 })
 
 // The tree changes only after UPTODATE, so this assertion can't prevent the ACK of NEWLEADER.
 test.serial(
-  'BROADCAST-45: a follower that doesn’t wait for its snapshot leaves before it acknowledges a proposal',
+  'BROADCAST-45: a follower that doesn’t wait for its snapshot stops before it acknowledges a proposal',
   async (t) => {
     const ensemble = await ensembleWith('learner-does-not-wait-for-its-snapshot', 8)
     await restartFollower(ensemble, (follower) => {
       follower.wipe()
       follower.diskFactor = 20
     })
-    const { sid } = await stopped(t, ensemble, /leaves its role: .* a snapshot that replaces the log/)
+    const { sid } = await stopped(t, ensemble, /stops .* a snapshot that replaces the log/)
     t.false(ensemble.sentBy(sid).some((message) => message.type === 'ACK' && counterOf(message.zxid) > 0n))
   },
 )
