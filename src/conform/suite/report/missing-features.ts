@@ -19,7 +19,7 @@ export function findMissingFeatures(all: readonly Result[]): readonly MissingFea
   return [...new Set(essential.flatMap(lackedFeatures))].map((feature) => {
     const results = essential.filter((each) => lackedFeatures(each).includes(feature))
     const rules = results.flatMap((each) => each.case.rules)
-    const [mostNamed] = [...groupBy(rules, (id) => id).values()].sort((a, b) => b.length - a.length)
-    return { feature, text: `${notOffered} ${feature}`, rule: mostNamed?.[0] ?? '', results }
+    const [commonest] = [...groupBy(rules, (id) => id).values()].sort((a, b) => b.length - a.length)
+    return { feature, text: `${notOffered} ${feature}`, rule: commonest?.[0] ?? '', results }
   })
 }
