@@ -33,9 +33,11 @@ const bySteps = new WeakMap<Case['steps'], ReadonlySet<Feature>>()
 
 export function featuresOf(each: Case): ReadonlySet<Feature> {
   switch (each.kind) {
-    case 'steps':
-      if (!bySteps.has(each.steps)) bySteps.set(each.steps, featuresOfSteps(each.steps))
-      return bySteps.get(each.steps)!
+    case 'steps': {
+      const { steps } = each
+      if (!bySteps.has(steps)) bySteps.set(steps, featuresOfSteps(steps))
+      return bySteps.get(steps)!
+    }
     case 'bytes':
       return new Set(featuresOfBytes(each.exchange('')))
     case 'files':
