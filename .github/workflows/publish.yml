@@ -1,6 +1,7 @@
 # Publishes zoospec to npm when a tag such as v0.1.0 is pushed.
 # Before, set that version in package.json, describe it in CHANGELOG.md, and run .ci/run.
 # It uses npm's trusted publishing, which only an existing package can have. So publish the first version by hand:
+#   npm pkg set repository.url=https://HOST/OWNER/NAME
 #   npm run pack && npm login && npm publish ./zoospec-VERSION.tgz --access public
 # Then trust this workflow, with npm 11.15 or later:
 #   npm trust github zoospec --repo OWNER/NAME --file publish.yml --allow-publish
@@ -29,7 +30,7 @@ jobs:
       - run: npm run check
       - run: npm test
       - run: npm test -- test/docs/packed-manifest.long.test.ts test/docs/pages-in-projects.long.test.ts
-      # npm checks that a package with provenance names the repository that has built it.
+      # npm checks that a package with provenance names the repository that has built it. The README's links need it too.
       - run: npm pkg set repository.type=git "repository.url=git+$GITHUB_SERVER_URL/$GITHUB_REPOSITORY.git"
       - run: npm run pack
       - run: npm publish "./zoospec-${GITHUB_REF_NAME#v}.tgz" --access public --provenance
