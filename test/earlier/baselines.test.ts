@@ -1,4 +1,4 @@
-/** Reports without codes still serve as baselines. Each was printed by its release, for the cases and the mistake of this test. */
+/** Earlier reports still serve as baselines, also those without codes. Each was printed by its release, for the cases and the mistake of this test. */
 import test, { type ExecutionContext } from 'ava'
 import { ErrorCode } from '../../spec/vocabulary/index.js'
 import { startServer } from '../../src/server/io/embedded-server.js'
@@ -27,7 +27,7 @@ async function acceptsOnlyItsOwn(t: ExecutionContext, baseline: string): Promise
   t.regex(other.text, /failed in another way in the baseline/)
 }
 
-for (const release of ['fecbd58d', 'e7f3c532'])
+for (const release of ['fecbd58d', 'e7f3c532', '557b43db'])
   test(`a report of ${release} accepts its own failure, and no other`, (t) =>
     acceptsOnlyItsOwn(t, `test/earlier/files/${release}/baseline.json`))
 

@@ -2,6 +2,7 @@
 // runner: alone, large
 import { cpSync, readFileSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
+import { inspect } from 'node:util'
 import { gunzipSync } from 'node:zlib'
 import test, { type ExecutionContext } from 'ava'
 import { service } from '../../spec/service/standard-service.js'
@@ -15,6 +16,8 @@ import { digestsOf } from '../../src/check/io/source-digest.js'
 import { connectClient } from '../../src/client/io/client-socket.js'
 import { firstDifference, runScenario } from '../support/scenario/run-scenario.js'
 import { parseScenario } from '../../src/compare/scenario/scenario-file.js'
+import { postmortemStory } from '../../src/site/film/opened/postmortem-story.js'
+import { runCli } from '../support/cli.js'
 import { temporaryFolder } from '../support/folders.js'
 import { kept } from '../support/output.js'
 import { SpecWorld } from '../support/scenario/spec-world.js'
@@ -30,29 +33,33 @@ function copied(t: ExecutionContext, commit: string): string {
   return folder
 }
 
-for (const commit of ['8060f58', '985c210']) {
-  test.serial(`a data directory of ${commit} is served`, async (t) => {
-    const { port } = await serveFor(t, { dataDir: join(copied(t, commit), 'data') })
-    const client = await connectClient({ port, timeOut: 10_000 })
-    const dataOf = async (path: string) => {
-      const { err, result } = await client.request({ op: 'getData', path, watch: false })
-      return result?.op === 'getData' ? Buffer.from(result.data ?? []).toString() : err
-    }
-    t.is(await dataOf('/app'), 'hello again')
-    t.is(await dataOf('/app/m'), 'multi')
-    t.is(await dataOf('/second'), 'start')
-    t.is(await dataOf('/app/private'), -102)
-    t.is(await dataOf('/app/n-0000000001'), -101)
-    await client.request({ op: 'auth', authType: 0, scheme: 'digest', auth: Buffer.from('ben:secret') })
-    t.is(await dataOf('/app/private'), 'mine')
-    client.destroy()
-  })
+async function assertServed(t: ExecutionContext, dataDir: string): Promise<void> {
+  const { port } = await serveFor(t, { dataDir })
+  const client = await connectClient({ port, timeOut: 10_000 })
+  const dataOf = async (path: string) => {
+    const { err, result } = await client.request({ op: 'getData', path, watch: false })
+    return result?.op === 'getData' ? Buffer.from(result.data ?? []).toString() : err
+  }
+  t.is(await dataOf('/app'), 'hello again')
+  t.is(await dataOf('/app/m'), 'multi')
+  t.is(await dataOf('/second'), 'start')
+  t.is(await dataOf('/app/private'), -102)
+  t.is(await dataOf('/app/n-0000000001'), -101)
+  await client.request({ op: 'auth', authType: 0, scheme: 'digest', auth: Buffer.from('ben:secret') })
+  t.is(await dataOf('/app/private'), 'mine')
+  client.destroy()
+}
+
+for (const commit of ['8060f58', '985c210', '557b43db']) {
+  test.serial(`a data directory of ${commit} is served`, (t) =>
+    assertServed(t, join(copied(t, commit), 'data')),
+  )
 
   test(`a trace of ${commit} is judged`, async (t) => {
     const lines = readFileSync(join(copied(t, commit), 'trace.ndjson'), 'utf8').split('\n')
     const said: string[] = []
     t.is(await traceCheckWith(service, lines, { json: false, write: (text) => said.push(text) }), 0)
-    t.regex(said.join(''), /^accepted: 32 events\n/)
+    t.regex(said.join(''), new RegExp(`^accepted: ${lines.length - 1} events\n`))
   })
 
   test(`a scenario of ${commit} is played`, async (t) => {
@@ -62,18 +69,37 @@ for (const commit of ['8060f58', '985c210']) {
       undefined,
     )
   })
+}
 
-  for (const [file, rule] of [
-    ['election-election-82.json', 'ELECTION-82'],
-    ['session-session-10.txt', 'SESSION-10'],
-    ['lost-update-count-1.txt', 'COUNT-1'],
-  ] as const)
+for (const [file, rule, ...commits] of [
+  ['election-election-82.json', 'ELECTION-82', '8060f58', '985c210'],
+  ['session-session-10.txt', 'SESSION-10', '8060f58', '985c210'],
+  ['lost-update-count-1.txt', 'COUNT-1', '8060f58', '985c210', '557b43db'],
+  ['lost-update-count-1.json', 'COUNT-1', '557b43db'],
+] as const)
+  for (const commit of commits)
     test(`the counterexample ${file} of ${commit} is replayed`, async (t) => {
       const output = kept()
       t.is(await replayWith(engine, [join(copied(t, commit), file)], output), 1)
       t.regex(output.text(), new RegExp(`still there\\nviolated after step \\d+: ${rule}`))
     })
-}
+
+test.serial('a backup of 557b43db is restored', async (t) => {
+  const dataDir = temporaryFolder(t)
+  const { status, stderr } = runCli(['restore', join(copied(t, '557b43db'), 'backup.bak'), dataDir])
+  t.is(status, 0, stderr)
+  await assertServed(t, dataDir)
+})
+
+test.serial('the report of a part of 557b43db is merged', (t) => {
+  const { status, stderr } = runCli(['merge', join(copied(t, '557b43db'), 'parts')])
+  t.is(status, 0, stderr)
+})
+
+test('a post-mortem of 557b43db opens as a film', (t) => {
+  const story = postmortemStory(readFileSync(join(copied(t, '557b43db'), 'postmortem.json'), 'utf8'))
+  t.regex(inspect(story, { depth: null }), /no fault in the files/i)
+})
 
 test('a counterexample of 8060f58 has today’s names: past is find', (t) => {
   const folder = copied(t, '8060f58')
