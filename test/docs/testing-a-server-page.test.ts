@@ -16,6 +16,7 @@ import { startFaultyServer } from '../support/faulty-server.js'
 const steady = (text: string): string =>
   text
     .replaceAll(/127\.0\.0\.1:\d+/g, 'HOST:PORT')
+    .replace(/edition \d+/, 'edition N')
     .replaceAll(/0x[0-9a-f]+/g, '0x…')
     .replaceAll(/^(not tested), .*$/gm, '$1')
     .replaceAll(/ +\d+(?= {2}[A-Za-z])|(?<=\()\d+ cases?/g, ' N')

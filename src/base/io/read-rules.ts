@@ -18,6 +18,15 @@ export function rules(): ReadonlyMap<string, Rule> {
   return all
 }
 
+export const editionPattern = /(?<=\*\*edition )\d+(?=\*\*)/
+
+/** The edition that the spec's first page names. */
+export function readSpecEdition(): number {
+  const [edition] = editionPattern.exec(specPage('spec/README.md')) ?? []
+  if (edition === undefined) throw new Error('spec/README.md names no edition; expected **edition N**')
+  return Number(edition)
+}
+
 /** A rule's text for a terminal: all lines but the first are indented. */
 export function indentedText(id: string, indent: number): string {
   return (rules().get(id)?.text ?? '').replaceAll(/\n(?=.)/g, `\n${' '.repeat(indent)}`)

@@ -2,6 +2,7 @@
 import { existsSync, readdirSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { readSpecEdition } from '../../base/io/read-rules.js'
 import { locateRequest, readCounterexampleFile } from '../../check/io/counterexample-files.js'
 import { spaceOf } from '../../check/io/requested-space.js'
 import type { Counterexample } from '../../check/model/counterexample.js'
@@ -53,6 +54,7 @@ export async function conformReal(servers: number, flags: PeerFlags, output: Out
       const waived = result.deviation && waiverOf(result, waivers)
       const validated = {
         edition: currentEdition,
+        specEdition: readSpecEdition(),
         waived,
         baseline: result.baseline,
         notTested: findNotTested(results),

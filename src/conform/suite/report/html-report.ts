@@ -4,6 +4,7 @@
  * A `Cause` groups the cases that fail in the same way, and a `Problem` is a main cause with its related ones. Its `standing`
  * says whether it fails the run. `text` escapes HTML.
  */
+import { readSpecEdition } from '../../../base/io/read-rules.js'
 import { duration, numbered } from '../../../base/text/format-numbers.js'
 import { cutTo } from '../../../base/text/wrap-lines.js'
 import type { Cause } from '../causes.js'
@@ -108,6 +109,7 @@ function formatHeader(report: Report, name: string, problems: readonly Problem[]
     ...(isPartial === true ? ['The run ended early.'] : []),
     ...(verdict === 'incomplete' ? [formatReason(report, problems) ?? []].flat() : []),
     ...(accepted.length === 0 ? [] : [`Failures that don't count: ${accepted.join(', ')}.`]),
+    `Tested against edition ${readSpecEdition()} of the spec.`,
     ...formatVariant(variant),
     ...formatKnown(problems, report),
   ]

@@ -1,4 +1,5 @@
 /** Formats a conformance report for `--json`: one object, with the results in the order of the cases. `--baseline` reads it back. */
+import { readSpecEdition } from '../../../base/io/read-rules.js'
 import { causesOf } from '../causes.js'
 import { classOf, clauseOf, levelOf } from '../oracle/clauses.js'
 import { choicesOf, findingsOf } from '../result.js'
@@ -35,6 +36,7 @@ export function jsonReport(run: Report): string {
     variant,
     isPartial,
     edition: currentEdition,
+    specEdition: readSpecEdition(),
     target,
     behaviours,
     seconds: round(seconds),

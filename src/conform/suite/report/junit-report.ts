@@ -1,4 +1,5 @@
 /** Formats a conformance report as JUnit XML for CI systems, with a test suite for each file of cases. */
+import { readSpecEdition } from '../../../base/io/read-rules.js'
 import { excuseOf, isWorse } from '../verdict.js'
 import type { Result } from '../result.js'
 import { formatCounts, skipUnreached } from './case-counts.js'
@@ -9,11 +10,13 @@ export function junitReport(report: Report): string {
   const { waivers, seconds, variant } = report
   const results = skipUnreached(report)
   const name = variant ? `zoospec conform, variant ${escapeMarkup(variant.id)}` : 'zoospec conform'
+  const edition = readSpecEdition()
   const files = [...new Set(results.map(({ case: { file } }) => file))]
   const suites = files.flatMap((file) => {
     const own = results.filter((result) => result.case.file === file)
     return [
       `  <testsuite name="${escapeMarkup(file)}" ${countsOf(own, waivers)}>`,
+      `    <properties><property name="spec edition" value="${edition}"/></properties>`,
       ...own.flatMap((result) => caseOf(result, file, waivers)),
       '  </testsuite>',
     ]

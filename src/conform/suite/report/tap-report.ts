@@ -1,4 +1,5 @@
 /** The report in the Test Anything Protocol, version 13. A waived or known failure is a TODO, which doesn't count. */
+import { readSpecEdition } from '../../../base/io/read-rules.js'
 import { excuseOf, isWorse } from '../verdict.js'
 import { formatCounts, skipUnreached } from './case-counts.js'
 import type { Report } from './report.js'
@@ -11,6 +12,7 @@ export function tapReport(report: Report): string {
     'TAP version 13',
     `1..${results.length}`,
     ...formatVariant(variant).map((line) => `# ${line}`),
+    `# tested against edition ${readSpecEdition()} of the spec`,
   ]
   for (const [at, result] of results.entries()) {
     const { case: of, outcome, why, deviation, transcript } = result

@@ -4,6 +4,7 @@
  * A `Cause` groups the cases that fail in the same way. A `Problem` is a main cause with its related ones. A failure is "excused"
  * if the user has waived it, or if the baseline (the report of an earlier run) has it too.
  */
+import { readSpecEdition } from '../../../base/io/read-rules.js'
 import type { Look, Paint } from '../../../base/text/colors.js'
 import { duration, numbered } from '../../../base/text/format-numbers.js'
 import { alignColumns, cutTo } from '../../../base/text/wrap-lines.js'
@@ -71,6 +72,7 @@ export function formatSummary(report: Report, { paint, width }: Look): string {
   if (unmatched.length > namesShown)
     lines.push(`${unmatched.length} waivers name no case of this run (--json has them)`)
   else for (const key of unmatched) lines.push(`the waiver for ${key} names no case of this run`)
+  lines.push(`tested against edition ${readSpecEdition()} of the spec`)
   if (notTested !== undefined) lines.push(...notTestedLines(notTested, width))
   const problems = findProblems(results, waivers)
   lines.push(
