@@ -1,5 +1,6 @@
 /** What `npm run task NAME` and `npm run generate NAME` run. Most also have a script of their name. */
-import { allSteps, type BuildStep } from './build/build-steps.js'
+import { allSteps, type BuildStep, usualSteps } from './build/build-steps.js'
+import { compiler } from './build/compile-changed.js'
 
 export interface Task {
   readonly about: string
@@ -24,8 +25,18 @@ const releaseTests = [
 ].map((name) => `test/interop/${name}.test.ts`)
 
 export const tasks: Readonly<Record<string, Task>> = {
-  build: { about: 'builds all that is out of date', needs: allSteps },
-  types: { about: 'checks the types', needs: ['types'] },
+  build: { about: 'builds the program and its libraries', needs: usualSteps },
+  'build:site': { about: 'builds the site for zoospec explore', needs: ['site'] },
+  prepare: {
+    about: 'builds everything',
+    // npm runs this script after an installation, but also before each `npx zoospec` in a checkout.
+    needs: process.env['npm_command'] === 'exec' ? usualSteps : allSteps,
+  },
+  types: {
+    about: 'checks the types, also those of tools and tests',
+    needs: ['types'],
+    command: [compiler, '-p', 'tools/build/tsconfig.check.json'],
+  },
   test: { about: 'runs the quick tests, or the named ones', command: tests() },
   watch: { about: 'runs tests whenever a file is saved', command: tool('test-runner/watch-tests') },
   soak: {
@@ -119,6 +130,10 @@ export const fromSources: Readonly<Record<string, Task>> = {
   diagrams: {
     about: 'the diagrams, and the pages of docs/machines',
     command: tool('generate/renew-diagrams'),
+  },
+  edition: {
+    about: "the spec's edition, if a requirement has changed",
+    command: tool('generate/spec-editions'),
   },
   architecture: { about: 'the picture of the layers', command: ['tools/lint/layer-picture.js'] },
   'model-features': { about: 'the features of each model', command: tool('generate/model-features') },

@@ -1,13 +1,14 @@
-/** `npx zoospec` in a fresh clone starts without building again. */
+/** `npx zoospec` in a fresh clone starts without building again. After an edit, only `zoospec explore` rebuilds the site. */
 // runner: alone
-import { execFileSync, spawnSync } from 'node:child_process'
-import { cpSync, statSync, symlinkSync } from 'node:fs'
+import { execFileSync, spawn, spawnSync } from 'node:child_process'
+import { once } from 'node:events'
+import { appendFileSync, cpSync, readFileSync, statSync, symlinkSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import test from 'ava'
 import { temporaryFolder } from '../support/folders.js'
 
-test('npx zoospec in a fresh clone rebuilds nothing, at the first call and at the next', (t) => {
-  t.timeout(180_000)
+test('npx zoospec in a fresh clone rebuilds nothing, and explore shows a later edit', async (t) => {
+  t.timeout(400_000)
   const folder = temporaryFolder(t)
   const clone = join(folder, 'zoospec')
   execFileSync('git', ['clone', '--quiet', '--depth=1', `file://${resolve('.')}`, clone])
@@ -35,4 +36,16 @@ test('npx zoospec in a fresh clone rebuilds nothing, at the first call and at th
     t.true(stdout.startsWith('usage: zoospec'), call)
     t.is(built(), before, `the ${call} call has built anew`)
   }
+
+  appendFileSync(join(clone, 'spec/tree/README.md'), '\n> A later note.\n')
+  t.is(npm('npm', 'run', 'build').status, 0)
+  t.false(readFileSync(join(clone, 'dist/site/tree.html'), 'utf8').includes('A later note.'))
+  const explore = spawn(process.execPath, ['dist/src/cli/main.js', 'explore', '--no-open'], {
+    cwd: clone,
+    env,
+  })
+  t.teardown(() => explore.kill())
+  const [address] = await once(explore.stdout, 'data')
+  const page = await fetch(new URL('tree.html', String(address).trim()))
+  t.true((await page.text()).includes('A later note.'))
 })

@@ -25,7 +25,7 @@ test('npm run site: each module gets a summary and pages, without a warning', as
     {
       options: join(checkout, 'typedoc.json'),
       tsconfig: join(checkout, 'tsconfig.json'),
-      // `npm run build` has checked the types.
+      // The build has checked the types.
       skipErrorChecking: true,
       validation: { notExported: true },
     },

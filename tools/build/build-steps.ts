@@ -7,8 +7,11 @@ import { root } from '../checkout.js'
 import { BuildError, compiler } from './compile-changed.js'
 import type { Digests } from './source-digests.js'
 
-export const allSteps = ['types', 'index', 'site', 'admin', 'bundles'] as const
+export const allSteps = ['types', 'index', 'site', 'admin', 'bundles', 'completion'] as const
 export type BuildStep = (typeof allSteps)[number]
+
+/** The steps after an edit. `zoospec explore` and `zoospec completion` make up for the other two when they are called. */
+export const usualSteps = allSteps.filter((step) => step !== 'site' && step !== 'completion')
 
 interface Recipe {
   /** Node's arguments. */
@@ -19,7 +22,7 @@ interface Recipe {
 }
 
 const recipes: Readonly<Record<BuildStep, Recipe>> = {
-  types: { command: [compiler, '-p', 'tsconfig.json', '--emitDeclarationOnly'], output: '.tsbuildinfo' },
+  types: { command: [compiler, '-p', 'tools/build/tsconfig.declarations.json'], output: '.tsbuildinfo' },
   index: { command: ['dist/tools/build/write-spec-index.js'], output: 'spec-index.json' },
   site: { command: ['dist/tools/build/write-site.js'], output: 'site/index.html', after: 'index' },
   admin: { command: ['dist/tools/build/write-admin-page.js'], output: 'admin/index.html' },
@@ -29,9 +32,14 @@ const recipes: Readonly<Record<BuildStep, Recipe>> = {
     output: 'src/cli/serve/serve.mjs',
     after: 'types',
   },
+  completion: {
+    command: ['dist/tools/build/write-completion.js'],
+    output: 'src/cli/completion.bash',
+    after: 'types',
+  },
 }
 
-/** The digest of all sources, then the steps that were built from them. */
+/** The digest of all sources, then the steps that were built from them. `src/site/io/rebuild-site.ts` reads it too. */
 const record = join(root, 'dist/.built')
 
 /** @param sources the result of `compileChanged` */

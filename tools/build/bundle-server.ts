@@ -1,14 +1,11 @@
 /**
  * Writes all modules of `zoospec serve` into one file, which Node loads in a third of the time. `src/cli/serve/load-serve.ts` says
  * when it is used. Also writes `zoospec/server` and `zoospec/client` in CommonJS, because Jest doesn't load ES modules by default.
- * The script of `zoospec completion` goes stale with the bundle, so it is written here too.
  */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join, relative } from 'node:path'
 import { build, type Plugin } from 'esbuild'
-import { bashScript, builtScript } from '../../src/cli/completion.js'
 import { bundle } from '../../src/cli/serve/load-serve.js'
-import { verbs } from '../../src/cli/verbs.js'
 import { root } from '../checkout.js'
 import { commonJs } from './common-js.js'
 
@@ -85,5 +82,3 @@ await build({
   outdir: built,
   outExtension: { '.js': '.cjs' },
 })
-
-writeFileSync(builtScript, await bashScript(verbs))

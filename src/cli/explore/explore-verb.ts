@@ -13,6 +13,7 @@ import { systems } from '../../check/systems/systems-table.js'
 import { decodeEvent } from '../../server/trace/trace-codec.js'
 import { isPostmortem } from '../../site/film/opened/postmortem-story.js'
 import { apiPages } from '../../site/io/api-pages.js'
+import { rebuildStaleSite } from '../../site/io/rebuild-site.js'
 import { serveSite } from '../../site/io/serve-site.js'
 import { isSiteBuilt } from '../../site/io/site-archive.js'
 import { procedureModule, variantModules } from '../../site/io/variant-modules.js'
@@ -56,7 +57,6 @@ export async function exploreUntil(
   const { model, variant: variantFile, port = 0 } = flags
   if ([file, model, variantFile].filter((each) => each !== undefined).length > 1)
     throw new UsageError('a file, --model and --variant each select the model: use only one of them')
-  if (!isSiteBuilt(site)) throw new InputError(`${site} is missing: npm run build writes it`)
   const opened =
     file !== undefined
       ? openedNamed(file)
@@ -78,7 +78,10 @@ export async function exploreUntil(
       : variant === undefined
         ? () => null
         : variantModules(variant)
-  const api = apiPages(resolve(site, '../..'), signal)
+  const checkout = resolve(site, '../..')
+  if (!rebuildStaleSite(checkout)) throw new InputError('the site could not be built: fix the error above')
+  if (!isSiteBuilt(site)) throw new InputError(`${site} is missing: install zoospec again`)
+  const api = apiPages(checkout, signal)
   const served = await serveSite(site, port, (path) =>
     path === `opened/${opened.file?.name}` ? opened.file!.text : (modules(path) ?? api(path)),
   )
