@@ -53,6 +53,7 @@ const parts: Readonly<Record<string, readonly Group[]>> = {
         'admin',
         'metrics',
         'backup',
+        'upgrading',
         'changing-members',
         'postmortem',
         'speed',

@@ -50,6 +50,7 @@ const guides: readonly (readonly [name: string, title: string, page?: string])[]
   ['configuration', 'Configure a server'],
   ['admin', 'The admin server'],
   ['backup', 'Back up and restore'],
+  ['upgrading', 'Upgrade'],
   ['postmortem', 'Find out what happened'],
   ['metrics', 'Monitor servers'],
   ['changing-members', 'Change members'],
