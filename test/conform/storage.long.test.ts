@@ -1,6 +1,6 @@
 /** The cases about logs and snapshots accuse no correct server: zoospec's, or one whose files have another format. */
 // runner: alone
-import { readFileSync } from 'node:fs'
+import { appendFileSync, readFileSync, truncateSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import test from 'ava'
@@ -64,4 +64,16 @@ test('a snapshot counts as complete only with its seal, unless its format is unk
   folder.write('snapshot.2', Buffer.alloc(0))
   folder.write('snapshot.3.gz', gzipSync(whole))
   t.deepEqual(folder.listComplete(), ['snapshot.0', 'snapshot.3.gz', 'log.100000001'])
+})
+
+test('polling reads only the ends of a snapshot', (t) => {
+  const version = versionOf(makeFolders(temporaryFolder(t), { log: writes(1, 1, 2) }), 1)
+  const whole = readFileSync(join(version, 'snapshot.0'))
+  const folder = new DataFolder(dirname(version))
+  folder.write('snapshot.5', whole)
+  // Node refuses to read so long a file at once. It is sparse, and takes no space.
+  truncateSync(join(version, 'snapshot.5'), 2 ** 31)
+  t.false(folder.hasSnapshotFrom(5n))
+  appendFileSync(join(version, 'snapshot.5'), whole)
+  t.deepEqual([5n, 6n].map((zxid) => folder.hasSnapshotFrom(zxid)), [true, false])
 })

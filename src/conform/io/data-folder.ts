@@ -31,6 +31,11 @@ export class DataFolder {
     return [...this.namesOf('snapshot').filter((name) => this.isComplete(name)), ...this.namesOf('log')]
   }
 
+  /** Whether a complete snapshot was begun at this zxid or later. */
+  hasSnapshotFrom(zxid: bigint): boolean {
+    return this.namesOf('snapshot').some((name) => zxidOf('snapshot', name)! >= zxid && this.isComplete(name))
+  }
+
   /** Whether a crash came between the creation of the newest log and its header. */
   endsWithEmptyLog(): boolean {
     return this.namesOf('log')
@@ -60,7 +65,7 @@ export class DataFolder {
   /** Whether the server's files have the format of `spec/files`: there is a snapshot, and a log has the creation of this znode. */
   hasLogged(znode: string): boolean {
     const isSnapshot = (name: string) =>
-      /\.(gz|snappy)$/.test(name) || isSnapshotHeader(disk.read(join(this.path, name)))
+      /\.(gz|snappy)$/.test(name) || isSnapshotHeader(readRange(join(this.path, name), 0, headerSize))
     const hasCreation = (name: string) => readLog(disk, join(this.path, name), (log) => creates(log, znode))
     return this.namesOf('snapshot').some(isSnapshot) && this.namesOf('log').toReversed().some(hasCreation)
   }
@@ -68,9 +73,10 @@ export class DataFolder {
   /** For a compressed snapshot, or one of another format, only the name is checked. */
   private isComplete(snapshot: string): boolean {
     try {
-      const bytes = disk.read(join(this.path, snapshot))
-      if (!isSnapshotHeader(bytes)) return bytes.length >= headerSize
-      return sealOf(bytes.subarray(-sealSize)) !== undefined
+      const file = join(this.path, snapshot)
+      const { size } = statSync(file)
+      if (!isSnapshotHeader(readRange(file, 0, headerSize))) return size >= headerSize
+      return sealOf(readRange(file, Math.max(0, size - sealSize), sealSize)) !== undefined
     } catch (error) {
       // A purge has just removed it.
       if ((error as NodeJS.ErrnoException).code === 'ENOENT') return false
@@ -82,6 +88,17 @@ export class DataFolder {
     const entries = existsSync(this.path) ? readdirSync(this.path, { withFileTypes: true }) : []
     const files = entries.filter((each) => each.isFile()).map(({ name }) => name)
     return sorted(kind, files).map(({ name }) => name)
+  }
+}
+
+/** Cases poll the snapshots. Reading them completely would block the suite, and delay its pings and handshakes. */
+function readRange(path: string, from: number, length: number): Buffer {
+  const file = disk.open(path)
+  try {
+    const bytes = Buffer.alloc(length)
+    return bytes.subarray(0, file.read(bytes, 0, length, from))
+  } finally {
+    file.close()
   }
 }
 

@@ -1,6 +1,5 @@
 /** Prepares launched servers' files for a restart test: forces a snapshot, or adds an empty log. Throws `SkippedCase` if that isn't possible. */
 import type { Zxid } from '../../../../spec/vocabulary/index.js'
-import { sorted } from '../../../server/storage/names.js'
 import type { DataFolder } from '../../io/data-folder.js'
 import { SkippedCase } from '../scripted-cases.js'
 import { waitUntil } from '../wait-until.js'
@@ -20,11 +19,9 @@ export async function causeSnapshots(
   write: () => Promise<unknown>,
 ): Promise<void> {
   if (folders.some((folder) => folder.list().length === 0)) throw new SkippedCase(otherFiles)
-  const hasSnapshot = (folder: DataFolder) =>
-    sorted('snapshot', folder.listComplete()).some((each) => each.zxid >= zxid)
   const poll = async () => {
     if ((await write()) === false) throw new SkippedCase('the server stopped committing before its snapshot')
-    return folders.every(hasSnapshot) || undefined
+    return folders.every((folder) => folder.hasSnapshotFrom(zxid)) || undefined
   }
   for (let round = 0; round < rounds; round++) if (await poll()) return
   if ((await waitUntil(poll, snapshotTime, 0)) === undefined)
