@@ -34,7 +34,7 @@ export function formatFound({ rows, rules }: RuleMatches, query: string, look: L
     parts.push(
       [
         paint.strong(`${rules.length} rules mention it`),
-        ...ordered.slice(0, maxListed).map((rule) => formatFirstWords(rule, look)),
+        ...ordered.slice(0, maxListed).map((rule) => formatFirstWords(rule, query, look)),
         ...(more > 0 ? [paint.faint(`  and ${more} more (--json has them all)`)] : []),
       ].join('\n'),
     )
@@ -54,9 +54,14 @@ function byRelevance(rules: readonly IndexedRule[], word: string): readonly Inde
   return rules.toSorted((a, b) => rank(a) - rank(b))
 }
 
-function formatFirstWords({ id, clauses }: IndexedRule, { width, paint }: Look): string {
+/** Shows the beginning of the first clause that has the most words of the query. */
+function formatFirstWords({ id, clauses }: IndexedRule, query: string, { width, paint }: Look): string {
+  const words = query.trim().split(/\s+/).map(wordPattern)
+  const counts = clauses.map(({ text }) => words.filter((word) => word.test(text)).length)
+  const clause = clauses[counts.indexOf(Math.max(...counts))]!
+  const letter = clause === clauses[0] ? '' : `(${clause.id.at(-1)!}) `
   // The first paragraph, unwrapped. The id's column and its spaces take 2 + 13 + 2 = 17 characters.
-  const [line = ''] = markdownLines(clauses[0]!.text.split(/\n\n|\n\|/)[0]!, 10_000)
+  const [line = ''] = markdownLines(letter + clause.text.split(/\n\n|\n\|/)[0]!, 10_000)
   return `  ${paint.rule(padTo(id, 13))}  ${cutTo(line, width - 17)}`
 }
 

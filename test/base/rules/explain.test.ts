@@ -151,3 +151,7 @@ test('a clause leads to its rule, which shows each level and class, and its note
     /^WIRE-53 [^]*\n {2}requires +\(a\) SHOULD, Exact: .*\n +\(b\) MUST, Client: .*\n {2}note +Deviation: Apache/,
   )
 })
+
+test('a list of rules shows the clause that has the word', (t) => {
+  t.regex(explain('initLimit').text, /BROADCAST-20 +\(b\) It retries/)
+})
