@@ -16,7 +16,7 @@ import { chapters } from './film/chapters/index.js'
 import { homePage } from './home-page.js'
 import { legibleWidth } from './inline-diagram.js'
 import { type PageContent, forwardingPage, pageFrame } from './page-frame.js'
-import { plainText, type Rendering, renderMarkdown } from './render-markdown.js'
+import { linkClasses, plainText, type Rendering, renderMarkdown } from './render-markdown.js'
 import { openedScenarios, scenarioSection, scenarioLinks } from './scenario-links.js'
 import { searchRows } from './search/search-rows.js'
 import { isPicture, siteLink, type SiteLinks, sourceLink } from './site-links.js'
@@ -277,7 +277,8 @@ function ruleNotes({ clauses, places, transitions, without, otherwise }: Indexed
     .filter((kind) => places[kind].length > 0)
     .map((kind) => `${places[kind].length} ${kinds[kind][places[kind].length === 1 ? 0 : 1]}`)
   const taken = transitions.length === 0 ? '' : ` data-transitions="${transitions.length}"`
-  return `${notes.join('')}<details class="carried"${taken}><summary>${[...clauses.map(formatLabel), counted.join(', ')].join(' · ')}</summary>
+  const labels = `<p class="levels">${linkClasses(clauses.map(formatLabel).join(' · '))}</p>`
+  return `${notes.join('')}${labels}<details class="carried"${taken}><summary>${counted.join(', ') || 'only in prose'}</summary>
 <dl>${rows.map(([name, what]) => `<dt>${name}</dt><dd>${what}</dd>`).join('\n')}</dl>
 </details>
 `

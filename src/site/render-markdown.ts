@@ -1,7 +1,7 @@
-/** Renders a page of Markdown as HTML. Each rule is a section with its id as anchor, and each mentioned id links to its rule. */
+/** Renders a page of Markdown as HTML. Each rule and each clause has its id as anchor, and each mentioned id links there. */
 import { Marked, type Tokens } from 'marked'
 import { escape } from '../diagram/svg.js'
-import { ruleOfClause } from '../base/rules/rule-clauses.js'
+import { classes, ruleOfClause } from '../base/rules/rule-clauses.js'
 import { readSpecPage } from '../base/rules/spec-page.js'
 
 export interface Rendering {
@@ -47,6 +47,8 @@ export function renderMarkdown(markdown: string, rendering: Rendering): string {
         return `<a href="${escape(to)}">${this.parser.parseInline(tokens)}</a>`
       },
       em({ tokens, text }) {
+        const [, prefix = '', name = ''] = /^(Class: )?(\w+)\.$/.exec(text) ?? []
+        if (Object.hasOwn(classes, name)) return `<em class="class-mark">${prefix}${linkClasses(name)}.</em>`
         const program = rendering.programCalled(text)
         const inner = this.parser.parseInline(tokens)
         return program === undefined ? `<em>${inner}</em>` : `<a href="${program}">${inner}</a>`
@@ -65,12 +67,33 @@ export function renderMarkdown(markdown: string, rendering: Rendering): string {
       code: ({ text }) => `<pre tabindex="0"><code>${escape(text)}</code></pre>\n`,
     },
   })
-  const parts = readSpecPage(markdown.replaceAll(notHere, '')).parts.map(({ id, markdown: part }) => {
-    const html = marked.parser(marked.lexer(part))
-    return id === undefined ? html : ruleSection(id, html, rendering)
-  })
+  const render = (text: string) => marked.parser(marked.lexer(text))
+  const parts = readSpecPage(markdown.replaceAll(notHere, '')).parts.map(({ id, markdown: part }) =>
+    id === undefined ? render(part) : ruleSection(id, renderClauses(id, part, render), rendering),
+  )
   return linkIds(parts.join(''), rendering)
 }
+
+/** Wraps each clause of a rule with its lists and tables. Notes stay outside. */
+function renderClauses(rule: string, markdown: string, render: (markdown: string) => string): string {
+  const blocks = markdown.split(/\n\n(?=\([a-z]\) |>)/).map((block) => {
+    const html = render(block)
+    if (block.startsWith('>')) return html
+    const [, letter] = /^(?:\*\w+\.\* )?\(([a-z])\) /.exec(block) ?? []
+    if (letter === undefined) return `<div class="clause">${html}</div>\n`
+    const linked = html.replace(`(${letter})`, `<a class="letter" href="#${rule}${letter}">$&</a>`)
+    return `<div class="clause" id="${rule}${letter}">${linked}</div>\n`
+  })
+  return blocks.join('')
+}
+
+/** Links each name of a conformance class in a label to its row in the table of classes. */
+export const linkClasses = (label: string): string =>
+  label.replaceAll(/\w+/g, (word) =>
+    Object.hasOwn(classes, word)
+      ? `<a href="spec.html#${rowAnchor('Conformance classes', word)}">${word}</a>`
+      : word,
+  )
 
 const filePath = /(?<![\w/.-])(?:docs|spec|src|test|tools)\/[\w/.-]+\.[a-z]+(?:#[\w-]+)?/g
 
@@ -82,10 +105,11 @@ function ruleSection(id: string, html: string, { belowRule, linkOfPath }: Render
   return `<section class="rule" id="${id}"><a class="id" href="#${id}">${id}</a>\n${linked}</section>\n`
 }
 
-/** Links each rule id in the text of some HTML. */
+/** Links each id of a rule or a clause in the text of some HTML. */
 export const linkIds = (html: string, { linkOf }: Pick<Rendering, 'linkOf'>): string =>
   replaceInText(html, /\b[A-Z]+-\d+[a-z]?\b/g, (id) => {
-    const to = linkOf(ruleOfClause(id))
+    const rule = ruleOfClause(id)
+    const to = linkOf(rule)?.replace(`#${rule}`, `#${id}`)
     return to === undefined ? id : `<a class="id" href="${to}">${id}</a>`
   })
 

@@ -6,6 +6,12 @@ import { sitePages } from './site-pages.js'
 
 const pageOf = new Map(sitePages.map(({ source, name }) => [source, name]))
 
+/** Only the site has the checklist. So the Markdown links to a section that says how to open it. */
+const checklist = {
+  section: 'spec/README.md#a-checklist-for-implementers',
+  address: 'traceability.html?class=Essential',
+}
+
 export interface SiteLinks {
   /** Links to files of the checkout, so that they are copied. */
   readonly files: Set<string>
@@ -22,8 +28,9 @@ export function siteLink(href: string, from: string, links: SiteLinks): string |
   if (/^[a-z]+:/.test(href)) return href
   const [path = '', anchor] = href.split('#')
   const hash = anchor === undefined ? '' : `#${anchor}`
+  const file = path === '' ? from : posix.normalize(posix.join(posix.dirname(from), path)).replace(/\/$/, '')
+  if (file + hash === checklist.section) return checklist.address
   if (path === '') return hash
-  const file = posix.normalize(posix.join(posix.dirname(from), path)).replace(/\/$/, '')
   const page = pageOf.get(file) ?? pageOf.get(`${file}/README.md`)
   if (page !== undefined) return page + hash
   if (!links.has(file)) return null

@@ -137,7 +137,7 @@ export const sitePages: readonly SitePage[] = [
     source: `src/${folder}/README.md`,
     group: 'reference',
   })),
-  { name: 'traceability.html', title: 'Traceability', source: 'dist/traceability.md', group: 'reference' },
+  { name: 'traceability.html', title: 'Checklist', source: 'dist/traceability.md', group: 'reference' },
   { name: 'diagrams.html', title: 'Diagrams', source: 'docs/diagrams.md', group: 'diagrams' },
   { name: 'more-diagrams.html', title: 'More diagrams', source: 'docs/more-diagrams.md', group: 'diagrams' },
   { name: 'spec.html', title: 'How to read', source: 'spec/README.md', group: 'rules' },

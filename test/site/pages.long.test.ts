@@ -16,10 +16,26 @@ const pages = new Map(
 )
 const { rules } = JSON.parse(readFileSync('dist/spec-index.json', 'utf8')) as SpecIndex
 
-test('each rule has an anchor on the page of its subsystem, once', (t) => {
+test('each rule and each clause has an anchor on the page of its subsystem, once', (t) => {
   t.true(rules.length > 400)
-  for (const { id, subsystem } of rules)
-    t.is(pages.get(`${subsystem}.html`)?.split(`id="${id}"`).length, 2, id)
+  for (const { id: rule, clauses, subsystem } of rules)
+    for (const id of new Set([rule, ...clauses.map((each) => each.id)]))
+      t.is(pages.get(`${subsystem}.html`)?.split(`id="${id}"`).length, 2, id)
+})
+
+test('the checklist has the whole text of each clause in its page’s order, and the guides link to it', (t) => {
+  const letters = (html: string) => html.replaceAll(/<[^>]*>|&#?\w+;|[^a-z]/gi, '')
+  const listed = pages.get('traceability.html')!.split('<div class="requirement"').slice(1)
+  const clauses = [...new Set(rules.map(({ subsystem }) => subsystem))]
+    .flatMap((name) =>
+      rules.filter(({ subsystem }) => subsystem === name).sort((a, b) => a.place.line - b.place.line),
+    )
+    .flatMap((rule) => rule.clauses)
+  t.is(listed.length, clauses.length)
+  for (const [at, { id, text }] of clauses.entries())
+    t.true(letters(listed[at]!).includes(letters(text.replaceAll(/\]\([a-z.#][^)]*\)|```\w+|[<>]/g, ''))), id)
+  for (const name of ['spec', 'if-you-know-raft', 'writing-a-server'])
+    t.true(pages.get(`${name}.html`)!.includes('href="traceability.html?class=Essential"'), name)
 })
 
 test('each link leads to a page, and to what it names there', (t) => {
@@ -28,7 +44,7 @@ test('each link leads to a page, and to what it names there', (t) => {
     for (const [, href = ''] of html.matchAll(/<a [^>]*href="([^"]+)"/g)) {
       if (/^[a-z]+:/.test(href)) continue
       const [file = '', anchor] = href.replaceAll('&amp;', '&').split('#')
-      const target = file === '' ? name : file
+      const target = file === '' ? name : file.replace(/\?class=\w+$/, '')
       if (!isThere(target, anchor)) dead.push(`${name}: ${href}`)
     }
   t.deepEqual(dead, [])

@@ -157,18 +157,3 @@ readerTest('the code of a rule is shown in place', async (t, { go, page }) => {
   await rule.locator('a.place').first().click()
   t.regex(await rule.locator('.is-meant').innerText(), /\S/)
 })
-
-readerTest('a rule shows its classes, and the checklist is filtered by class', async (t, { go, page }) => {
-  await go('session.html')
-  t.regex(
-    await page.locator('#SESSION-12 summary').innerText(),
-    /^\(a\) SHOULD, Peer · \(b\) MUST, Hardening/,
-  )
-  const shown = async () => [
-    ...new Set(await page.locator('td[data-column=class]:visible').allTextContents()),
-  ]
-  await go('traceability.html?class=Files')
-  t.deepEqual(await shown(), ['Files'])
-  await page.locator('main select').selectOption('Hardening')
-  t.deepEqual(await shown(), ['Hardening'])
-})

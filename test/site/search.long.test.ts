@@ -2,6 +2,7 @@
 // runner: computes, alone, needs site
 import { readFileSync } from 'node:fs'
 import test from 'ava'
+import type { SpecIndex } from '../../src/base/rules/spec-index.js'
 import { excerpt } from '../../src/site/search/excerpt.js'
 import type { SearchRow } from '../../src/site/search/search-rows.js'
 import { createSearch } from '../../src/site/search/site-search.js'
@@ -87,6 +88,41 @@ test('a definition or a rule comes before its mentions, also with a typo or unfi
   t.is(first('session-33'), 'session.html#SESSION-33')
 })
 
+test('each clause is found by its id, and by its words without its rule', (t) => {
+  const { rules } = JSON.parse(readFileSync('dist/spec-index.json', 'utf8')) as SpecIndex
+  for (const { id: rule, subsystem, clauses } of rules.filter((each) => each.clauses.length > 1))
+    for (const id of [rule, ...clauses.map((each) => each.id)]) t.is(first(id), `${subsystem}.html#${id}`)
+  const names = find('counter 0xffffffff').map(({ row }) => row.name)
+  t.deepEqual(
+    names.filter((name) => name.startsWith('BROADCAST-51')),
+    ['BROADCAST-51b'],
+  )
+})
+
+const checklist = /^traceability\.html(#checklist)?$|^spec\.html#(a-checklist|conformance-classes)/
+const givingUp = /^broadcast\.html#(when-a-leader-gives-up|BROADCAST-62)/
+
+test('an implementer’s questions are answered among the first three hits', (t) => {
+  for (const [typed, place] of [
+    ['rules for a Raft-based server', checklist],
+    ['requirements for a server built on Raft', checklist],
+    ['which rules must my server implement', checklist],
+    ['implementer checklist', checklist],
+    ['essential rules', checklist],
+    ['when a leader gives up', givingUp],
+    ['when does the leader step down', givingUp],
+    ['leader giving up', givingUp],
+  ] as const) {
+    const places = find(typed)
+      .slice(0, 3)
+      .map(({ row }) => row.to)
+    t.true(
+      places.some((to) => place.test(to)),
+      `${typed}: ${places.join(', ')}`,
+    )
+  }
+})
+
 test('an error is found as Java prints it', (t) => {
   t.is(first('KeeperErrorCode = Session expired for /a'), 'wire.html#errors.-112')
   t.is(first('KeeperErrorCode = Directory not empty for /a'), 'wire.html#errors.-111')
@@ -104,7 +140,7 @@ test('an excerpt is the passage with the most terms', (t) => {
 })
 
 test('an operation and a question find their rules', (t) => {
-  t.true(find('setWatches').some(({ row }) => row.name === 'WATCHER-60'))
+  t.true(find('setWatches').some(({ row }) => row.name.startsWith('WATCHER-60')))
   const answers = find('what happens to watches when a session moves').slice(0, 6)
   t.true(answers.some(({ row }) => row.text.includes('watches are gone until setWatches')))
 })

@@ -15,12 +15,21 @@ export interface SourceFile {
 export const forms = ['machine', 'code', 'test', 'scenario', 'case'] as const
 export type Form = (typeof forms)[number]
 
+/** A section of a page of rules. */
+interface Section {
+  readonly heading: string
+  /** The Markdown between the heading and the first rule. */
+  readonly leadIn: string
+}
+
 export interface Rule extends RuleParts {
   readonly id: string
   /** The rule's first words. */
   readonly text: string
   /** The page that defines it. */
   readonly prose: string
+  readonly line: number
+  readonly section: Section
   /** The files that name it, by form, sorted. */
   readonly files: Readonly<Record<Form, readonly string[]>>
 }
@@ -58,12 +67,17 @@ const server = /^src\/(base\/(io|platform|sasl|tls)|client|core|server(?!\/(admi
 /** Reads the files of a checkout. Ids with an unknown prefix are ignored. */
 export function traceRules(files: readonly SourceFile[]): Traceability {
   const sorted = files.toSorted(inPageOrder)
-  const defined = new Map<string, { parts: RuleParts; paths: string[] }>()
+  const defined = new Map<string, { parts: RuleParts; line: number; section: Section; paths: string[] }>()
   for (const { path, text } of sorted) {
     if (!/^spec\/.*README\.md$/.test(path)) continue
-    for (const rule of readSpecPage(text).rules) {
+    const { parts, rules } = readSpecPage(text)
+    for (const rule of rules) {
+      const at = parts.findIndex(({ id }) => id === rule.id)
+      const opening = parts.slice(0, at).findLast(({ id }) => id === undefined)?.markdown ?? ''
+      const section = { heading: rule.heading, leadIn: opening.replace(/^#.*/, '') }
       const found = defined.get(rule.id)
-      if (found === undefined) defined.set(rule.id, { parts: parseRule(rule), paths: [path] })
+      if (found === undefined)
+        defined.set(rule.id, { parts: parseRule(rule), line: rule.line, section, paths: [path] })
       else found.paths.push(path)
     }
   }
@@ -88,13 +102,15 @@ export function traceRules(files: readonly SourceFile[]): Traceability {
     }
   }
 
-  const rules = [...defined].map(([id, { parts, paths }]): Rule => {
+  const rules = [...defined].map(([id, { parts, line, section, paths }]): Rule => {
     const named = (form: Form) => uses.get(id)?.get(form) ?? []
     return {
       id,
       ...parts,
       text: firstWords(parts.clauses[0]!.text),
       prose: paths[0] ?? '',
+      line,
+      section,
       files: {
         machine: named('machine'),
         code: named('code'),
@@ -194,7 +210,7 @@ function rank(family: string): number {
   return at === -1 ? families.length : at
 }
 
-export function firstWords(text: string): string {
+function firstWords(text: string): string {
   const [flat = ''] = text.split('\n', 1)
   if (flat.length <= 100) return flat
   return `${flat.slice(0, 100).replace(/\s+\S*$/, '')} …`

@@ -1,8 +1,7 @@
-/** The site's page on traceability: the forms of each rule, and the missing ones. */
-import { plainText } from '../../src/site/render-markdown.js'
+/** The site's page with the checklist, the forms of each rule, and the missing ones. */
+import { formatChecklist } from './checklist.js'
 import {
   familyOf,
-  firstWords,
   forms,
   holesOf,
   type MissingFormReason,
@@ -26,7 +25,14 @@ export function traceabilityPage({ rules }: Traceability, reasons: readonly Miss
     byFamily.set(familyOf(rule.id), [...(byFamily.get(familyOf(rule.id)) ?? []), rule])
   const withHoles = rules.filter((rule) => holesOf(rule, reasons).length > 0)
   return [
-    '# Traceability',
+    '# Checklist and traceability',
+    'This page lists the requirements for an implementation of ZooKeeper, by [conformance class](../spec/README.md#conformance-classes). ' +
+      'Every server must follow the Essential rules, even a Raft-based server.',
+    '## Checklist',
+    'Choose a class to see its clauses. Earlier clauses of the same rule stay in grey, as context. ' +
+      "A note on Apache's deviation concerns the whole rule.",
+    formatChecklist(rules),
+    '## Traceability',
     'For each rule, this page counts the files that name its id: machines, models and invariants of the spec, code of the server, tests, scenarios, and the cases of `zoospec conform`. ' +
       'Follow an id to see its files below the rule. A test fails if an id has no rule or two.',
     table(
@@ -37,21 +43,6 @@ export function traceabilityPage({ rules }: Traceability, reasons: readonly Miss
         ...forms.map((form) => String(some.filter(({ files }) => files[form].length > 0).length)),
         String(some.filter((rule) => holesOf(rule, reasons).length > 0).length),
       ]),
-    ),
-    '## Checklist',
-    "Each requirement with its level and its [class](../spec/README.md#conformance-classes). Apache's deviations are those of the whole rule.",
-    table(
-      ['requirement', 'level', 'class', 'text', 'Apache'],
-      rules.flatMap(({ clauses, deviations }) =>
-        clauses.map((each, at) => {
-          const isFirstOfClass = at === clauses.findIndex((other) => other.class === each.class)
-          const texts = [
-            firstWords(plainText(each.text.split('\n')[0]!)),
-            isFirstOfClass ? plainText(deviations.join(' ')) : '',
-          ]
-          return [each.id, each.level, each.class ?? '', ...texts.map(cell)]
-        }),
-      ),
     ),
     '## Incomplete rules',
     `${withHoles.length} of ${rules.length} rules lack a machine, code, a test or a case without a reason.`,

@@ -1,5 +1,6 @@
 /** Hovering over a rule marks its transitions in the drawings beside it; a click on a transition goes to its rule. */
 
+import { ruleOfClause } from '../../base/rules/rule-clauses.js'
 import { enlarge } from './enlarge-drawing.js'
 
 const ids = /[A-Z]+-\d+/g
@@ -62,7 +63,7 @@ export function markTransitions(): void {
     rule.append(button)
   }
   const followHash = () => {
-    mark(location.hash.slice(1))
+    mark(ruleOfClause(location.hash.slice(1)))
     reveal()
   }
   addEventListener('hashchange', followHash)

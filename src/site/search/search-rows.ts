@@ -4,7 +4,17 @@ import { programLinks, type SitePage, sitePages } from '../site-pages.js'
 
 export interface SearchRow {
   /** A `page` is the text before the first section, a `term` a row of the glossary, a `name` an error or an operation. */
-  readonly kind: 'term' | 'name' | 'page' | 'section' | 'rule' | 'table' | 'poster' | 'drawing' | 'film'
+  readonly kind:
+    | 'term'
+    | 'name'
+    | 'page'
+    | 'section'
+    | 'rule'
+    | 'clause'
+    | 'table'
+    | 'poster'
+    | 'drawing'
+    | 'film'
   readonly group: SitePage['group']
   readonly to: string
   readonly name: string
@@ -31,12 +41,15 @@ export function searchRows(site: ReadonlyMap<string, string>): readonly SearchRo
   ]
 }
 
-/** Navigation, tooltips, the heads of tables, and the files below a rule. */
-const aroundContent = /<(nav|noscript|title|thead)\b[^]*?<\/\1>|<details class="carried"[^]*?<\/details>/g
+/** Navigation, tooltips, the heads of tables, the labels and files below a rule, and the checklist, which repeats the rules. */
+const aroundContent =
+  /<(nav|noscript|title|thead)\b[^]*?<\/\1>|<details class="carried"[^]*?<\/details>|<p class="levels">.*?<\/p>|<article class="checklist"[^]*?<\/article>/g
 const drawing =
   /<span class="drawn" id="([^"]+)"[^]*?<span class="name">(.*?)<\/span>[^]*?(<svg [^]*?<\/svg>)/g
 const tableRow = /<tr id="([^"]+)">([^]*?)<\/tr>/g
 const rule = /<section class="rule" id="([^"]+)"><a .*?<\/a>([^]*?)<\/section>/g
+/** The only `div` within a clause is the frame of a table. */
+const clause = /<div class="clause" id="([^"]+)">([^]*?)(?<!<\/table>)<\/div>/g
 
 function rowKind(heading: string, isNumbered: boolean): SearchRow['kind'] {
   if (heading === 'Glossary') return 'term'
@@ -74,8 +87,6 @@ function pageRows(
     const [, level, anchor = '', inner = '', body = ''] = /^<h(\d)(?: id="(.*?)")?>(.*?)<\/h\d>([^]*)/.exec(
       section,
     )!
-    // The checklist repeats the rules.
-    if (anchor === 'checklist' && page === 'traceability.html') continue
     const heading = visibleText(inner)
     const about = level === '1' ? title : `${title} › ${heading}`
     const rest = body
@@ -91,7 +102,10 @@ function pageRows(
           cells.join(' · '),
         )
       })
-      .replaceAll(rule, (_, id: string, text: string) => take('rule', id, id, about, text))
+      .replaceAll(rule, (_, id: string, text: string) => {
+        for (const [, name = '', part = ''] of text.matchAll(clause)) take('clause', name, name, about, part)
+        return take('rule', id, id, about, text)
+      })
     if (level === '1') take('page', '', heading, title, rest)
     else take('section', anchor, heading, title, rest)
   }

@@ -1,5 +1,6 @@
 /** The site's full-text search: MiniSearch ranks by BM25, with boosts for introductions, whole phrases and exact names. */
 import MiniSearch from 'minisearch'
+import { ruleOfClause } from '../../base/rules/rule-clauses.js'
 import type { SearchRow } from './search-rows.js'
 import { innerWords, nameOfError, significantWords, splitWords, termOf } from './words.js'
 
@@ -15,6 +16,7 @@ const kindWeights: Readonly<Record<SearchRow['kind'], number>> = {
   section: 1.2,
   name: 1,
   rule: 1.2,
+  clause: 1.1,
   poster: 0.9,
   film: 0.7,
   table: 0.6,
@@ -30,8 +32,14 @@ const groupWeights: Readonly<Record<SearchRow['group'], number>> = {
   reference: 0.4,
 }
 
-/** The factor for a row whose name is the query. A definition or a rule's id beats every mention. */
-const exactWeights: Partial<Record<SearchRow['kind'], number>> = { rule: 50, term: 20, name: 6, table: 2.5 }
+/** The factor for a row whose name is the query. A definition or an id beats every mention. */
+const exactWeights: Partial<Record<SearchRow['kind'], number>> = {
+  rule: 50,
+  clause: 50,
+  term: 20,
+  name: 6,
+  table: 2.5,
+}
 
 const leadWords = 20
 const nearWords = 10
@@ -89,20 +97,29 @@ export async function createSearch(rows: readonly SearchRow[]): Promise<(typed: 
       const row = rows[id as number]!
       return { row, terms, score: score * closenessWeight(row, asked) * nameWeight(row, words) }
     })
+    const hits = onePerRule(scored.sort(byScore))
     const pageWeights = new Map<string, number>()
-    for (const hit of scored.sort(byScore)) {
+    for (const hit of hits) {
       const [page = ''] = hit.row.to.split('#')
       const weight = pageWeights.get(page) ?? 1
       hit.score *= weight
       pageWeights.set(page, weight * samePageWeight)
     }
-    return scored.sort(byScore).slice(0, maxHits)
+    return hits.sort(byScore).slice(0, maxHits)
   }
+}
+
+/** A rule repeats the text of its clauses, so only the first hit among them stays. */
+function onePerRule<Found extends Hit>(hits: readonly Found[]): Found[] {
+  const keys = hits.map(({ row }) =>
+    row.kind === 'rule' || row.kind === 'clause' ? ruleOfClause(row.name) : row,
+  )
+  return hits.filter((_, at) => keys.indexOf(keys[at]!) === at)
 }
 
 /** The first words of some prose usually name its topic. */
 const leadOf = ({ kind, text }: SearchRow): string =>
-  ['page', 'section', 'rule'].includes(kind) ? text.split(' ', leadWords).join(' ') : ''
+  ['page', 'section', 'rule', 'clause'].includes(kind) ? text.split(' ', leadWords).join(' ') : ''
 
 const byScore = (a: { score: number }, b: { score: number }): number => b.score - a.score
 

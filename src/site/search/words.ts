@@ -1,13 +1,17 @@
 /** The tokenizer of the site's search, for pages and queries alike: splitting, stemming, synonyms and stop words. */
 import { stemmer } from 'stemmer'
+import { ruleOfClause } from '../../base/rules/rule-clauses.js'
 
-/** An id such as SESSION-12 is one word, and so are -101 and "can't". */
-export const wordPattern = /[a-z]+-\d+\b|(?<!\w)-\d+\b|[\p{L}\p{N}]+(?:['’][a-z]+)?/giu
+/** An id such as SESSION-12 or SESSION-12a is one word, and so are -101 and "can't". */
+export const wordPattern = /[a-z]+-\d+[a-z]?\b|(?<!\w)-\d+\b|[\p{L}\p{N}]+(?:['’][a-z]+)?/giu
 
 export const splitWords = (text: string): string[] => text.match(wordPattern) ?? []
 
-/** The words within a name: `ConnectedReadOnly` has three, and `ZOOKEEPER-4643` its number. */
+const isClauseId = (word: string): boolean => /-\d+[a-z]$/i.test(word)
+
+/** The words within a name: `ConnectedReadOnly` has three, `ZOOKEEPER-4643` its number, and a clause its rule. */
 export function innerWords(word: string): readonly string[] {
+  if (isClauseId(word)) return [ruleOfClause(word)]
   const parts = word.split(/(?<=[a-z])(?=[A-Z][a-zA-Z])/)
   return parts.length > 1 && !word.startsWith('ZooKeeper') ? parts : (word.match(/(?<=-)\d{3,}$/) ?? [])
 }
@@ -42,8 +46,9 @@ const terms = new Map<string, string>()
 export function termOf(word: string): string {
   let term = terms.get(word)
   if (term === undefined) {
-    // The stemmer would turn "one" into "on".
-    const stem = /^one$/i.test(word) ? 'one' : stemmer(word.replace(/['’]s$|['’]/, ''))
+    // The stemmer would turn "one" into "on", and drop the letter of a clause (e).
+    const stem =
+      /^one$/i.test(word) || isClauseId(word) ? word.toLowerCase() : stemmer(word.replace(/['’]s$|['’]/, ''))
     term = synonyms.get(stem) ?? stem
     terms.set(word, term)
   }

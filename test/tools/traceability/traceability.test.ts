@@ -78,7 +78,14 @@ test('an Essential rule needs a case on any page, and the checklist has its devi
     ['Peer', 'Essential'].map((name) => holesOf(traced(name).rules[0]!).includes('case')),
     [false, true],
   )
-  t.true(traceabilityPage(traced('Peer'), []).includes(`| ${id} | MUST | Peer | It counts. | None do. |`))
+  t.regex(traceabilityPage(traced('Peer'), []), /9991 MUST, .*Peer[^]*It counts\.[^]*None do\./)
+})
+
+test('the checklist has a section’s heading and lead-in, whose links still work', (t) => {
+  const text = `## Votes\n\nSee [this](#weights) and [that](../tree/README.md).\n\n**${rule('QUORUM', 9991)}** It counts.`
+  const page = traceabilityPage(traceRules([{ path: 'spec/quorum/README.md', text }]), [])
+  t.true(page.includes('<a href="quorum.html#votes">Votes</a>'))
+  t.true(page.includes('See [this](../spec/quorum/README.md#weights) and [that](../spec/tree/README.md).'))
 })
 
 test('a scenario is a test; a test may name a run of rules', (t) => {
