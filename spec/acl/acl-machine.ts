@@ -133,7 +133,7 @@ const decisions = {
       guard: 'schemeIsDigest',
       target: 'proved',
       description: 'auth with digest and any password',
-      meta: { rule: 'ACL-30' },
+      meta: { rule: 'ACL-30', clause: 'a' },
     },
     { guard: 'schemeIsIp', target: 'proved', description: 'auth with ip', meta: { rule: 'ACL-32' } },
     {
@@ -152,7 +152,7 @@ const decisions = {
       guard: 'ensembleIsOwn',
       target: 'proved',
       description: 'auth names this ensemble',
-      meta: { rule: 'ACL-34' },
+      meta: { rule: 'ACL-34', clause: ['a', 'b'] },
     },
     {
       target: 'refused',
@@ -165,7 +165,7 @@ const decisions = {
       guard: 'listHasNoEntry',
       target: 'invalid',
       description: 'the new ACL has no entry',
-      meta: { rule: 'ACL-40', way: 'error' },
+      meta: { rule: 'ACL-40', clause: 'a', way: 'error' },
     },
     {
       guard: 'someWorldIsNotAnyone',
@@ -183,7 +183,7 @@ const decisions = {
       guard: 'someAddressIsMalformed',
       target: 'invalid',
       description: 'an ip id is malformed',
-      meta: { rule: 'ACL-43', way: 'error' },
+      meta: { rule: 'ACL-43', clause: 'a', way: 'error' },
     },
     {
       guard: 'someAuthIsOfNobody',
@@ -200,7 +200,7 @@ const decisions = {
     {
       target: 'given',
       description: "the new ACL is valid; auth entries become the client's users",
-      meta: { rule: ['ACL-40', 'ACL-44'] },
+      meta: { rule: ['ACL-40', 'ACL-44'], clause: 'a' },
     },
   ],
 } as const

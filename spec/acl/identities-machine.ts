@@ -98,13 +98,13 @@ export const identitiesMachine = setup({
           {
             guard: 'namesEnsemble',
             description: 'the name of this ensemble adds nothing',
-            meta: { rule: 'ACL-34' },
+            meta: { rule: 'ACL-34', clause: ['a', 'b'] },
           },
           {
             target: 'proved',
             actions: 'add',
             description: 'auth with digest and any user:password',
-            meta: { rule: 'ACL-30', way: 'normal' },
+            meta: { rule: 'ACL-30', clause: 'a', way: 'normal' },
           },
         ],
         PROVED: [

@@ -38,7 +38,7 @@ const joiningLearners = {
     {
       guard: 'wouldSkipMembers',
       actions: 'refuseOutdated',
-      meta: { rule: 'RECONFIGURATION-46', isException: true },
+      meta: { rule: 'RECONFIGURATION-46', clause: 'a', isException: true },
     },
   ],
 } as const
@@ -47,7 +47,7 @@ const joiningLearners = {
 const refusingNewer = {
   guard: 'hasNewerMembers',
   actions: 'refuse',
-  meta: { rule: 'BROADCAST-68', isException: true },
+  meta: { rule: 'BROADCAST-68', clause: 'a', isException: true },
 } as const
 
 /** A write gets the next zxid of the epoch; if there is none, the leader leaves, and a new election gives a new epoch. */
@@ -57,13 +57,14 @@ const proposing = [
     target: 'left',
     actions: ['closeLearners', 'flushLog', 'catchUpWithLog'],
     description: "the epoch's zxids are used up",
-    meta: { rule: 'BROADCAST-51', way: 'error' },
+    meta: { rule: 'BROADCAST-51', clause: 'b', way: 'error' },
   },
   {
     actions: 'propose',
     description: 'the write gets the next zxid: (epoch, counter + 1)',
     meta: {
       rule: 'BROADCAST-51',
+      clause: 'a',
       way: 'normal',
       carries: "the client's write",
       brief: '2. assign the next zxid',
@@ -176,7 +177,7 @@ export const leaderMachine = setup({
                 target: 'acceptingEpoch',
                 actions: 'addLearner',
                 description: 'a quorum has connected: it picks a later epoch',
-                meta: { rule: 'RECONFIGURATION-47', isException: true },
+                meta: { rule: 'RECONFIGURATION-47', clause: 'b', isException: true },
               },
               { guard: 'isAdmitted', actions: 'addLearner', meta: { rule: 'BROADCAST-21' } },
             ],
@@ -240,7 +241,11 @@ export const leaderMachine = setup({
           description:
             "and sends each follower what it lacks. If a quorum gets it, the leader's whole log survives, even uncommitted writes",
           on: {
-            ACK: { guard: 'isNewLeaderAck', actions: 'addSynced', meta: { rule: 'BROADCAST-38' } },
+            ACK: {
+              guard: 'isNewLeaderAck',
+              actions: 'addSynced',
+              meta: { rule: 'BROADCAST-38', clause: 'a' },
+            },
             WRITE: [
               {
                 guard: 'makesQuorumWithItself',
@@ -274,7 +279,7 @@ export const leaderMachine = setup({
                   brief: 'a quorum has caught up',
                 },
               },
-              { guard: 'isNewLeaderAck', actions: 'addSynced', meta: { rule: 'BROADCAST-38' } },
+              { guard: 'isNewLeaderAck', actions: 'addSynced', meta: { rule: 'BROADCAST-38', clause: 'a' } },
             ],
           },
         },
@@ -326,9 +331,9 @@ export const leaderMachine = setup({
           { guard: 'isCommittedAck', meta: { rule: 'BROADCAST-57' } },
         ],
         ...joiningLearners,
-        SNAPSHOT: { actions: 'writeSnapshot', meta: { rule: 'BROADCAST-58', durable: true } },
+        SNAPSHOT: { actions: 'writeSnapshot', meta: { rule: 'BROADCAST-58', clause: 'b', durable: true } },
         // These packets are legal, but don't affect the replicated history.
-        PING: { meta: { rule: 'BROADCAST-59' } },
+        PING: { meta: { rule: 'BROADCAST-59', clause: 'b' } },
         SYNC: { meta: { rule: 'BROADCAST-59' } },
         REVALIDATE: { meta: { rule: 'BROADCAST-59' } },
         DISK_ERROR: {
@@ -336,7 +341,7 @@ export const leaderMachine = setup({
           target: 'left',
           actions: ['loseOldest', 'closeLearners', 'catchUpWithLog'],
           description: "its log can't be written",
-          meta: { rule: 'BROADCAST-66', way: 'error' },
+          meta: { rule: 'BROADCAST-66', clause: 'a', way: 'error' },
         },
       },
     },
@@ -351,7 +356,7 @@ export const leaderMachine = setup({
       target: '.left',
       actions: ['closeLearners', 'flushLog', 'catchUpWithLog'],
       description: "it doesn't hear from a quorum in time",
-      meta: { rule: 'BROADCAST-62', way: 'error', brief: 'the quorum is lost' },
+      meta: { rule: 'BROADCAST-62', clause: 'c', way: 'error', brief: 'the quorum is lost' },
     },
   },
 })

@@ -56,7 +56,7 @@ const config = {
         SYNCHRONIZE: {
           target: 'synchronizing',
           description: 'a quorum has accepted',
-          meta: { rule: 'BROADCAST-31' },
+          meta: { rule: 'BROADCAST-31', clause: 'a' },
         },
       },
     },
@@ -77,7 +77,7 @@ const config = {
         ACKED: {
           target: 'acked',
           description: 'it acknowledges',
-          meta: { rule: 'BROADCAST-38', way: 'normal' },
+          meta: { rule: 'BROADCAST-38', clause: 'a', way: 'normal' },
         },
       },
     },

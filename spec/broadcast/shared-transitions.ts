@@ -13,7 +13,7 @@ export const failedLog = {
   target: '#follower.left',
   actions: ['closeConnection', 'forgetSynchronization'],
   description: "its log can't be written",
-  meta: { rule: 'BROADCAST-66', way: 'error' },
+  meta: { rule: 'BROADCAST-66', clause: 'a', way: 'error' },
 } as const
 
 /** Ignores a transaction that the leader's snapshot already contains. */

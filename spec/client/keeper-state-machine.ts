@@ -64,7 +64,7 @@ export const keeperStateMachine = setup({
         TIMED_OUT: {
           target: 'Expired',
           description: 'some libraries give up after a whole timeout of silence',
-          meta: { rule: 'CLIENT-85', way: 'error' },
+          meta: { rule: 'CLIENT-85', clause: 'a', way: 'error' },
         },
         LOST: {
           description: 'while no server answers it can stay Disconnected, even after its session has expired',

@@ -66,7 +66,7 @@ export const electionSetup = setup({
 const settled = {
   on: {
     NOTIFICATION: [
-      { guard: 'isFromNonVoter', actions: 'answer', meta: { rule: 'ELECTION-62' } },
+      { guard: 'isFromNonVoter', actions: 'answer', meta: { rule: 'ELECTION-62', clause: 'a' } },
       {
         guard: 'isFromLooking',
         actions: 'answer',
@@ -104,7 +104,7 @@ export const electionConfig = {
       description: 'after a reconfig, the old leader names its successor to running servers',
       meta: { rule: 'RECONFIGURATION-32' },
     },
-    RECONFIGURED: { actions: 'useMembers', meta: { rule: 'ELECTION-77' } },
+    RECONFIGURED: { actions: 'useMembers', meta: { rule: 'ELECTION-77', clause: 'a' } },
   },
   states: {
     stopped: {
@@ -128,7 +128,7 @@ export const electionConfig = {
             guard: 'isFromNonVoter',
             actions: 'answerNonVoter',
             description: "an observer's vote is answered, and never counts",
-            meta: { rule: 'ELECTION-62' },
+            meta: { rule: 'ELECTION-62', clause: 'a' },
           },
           {
             guard: 'isLagging',
@@ -168,14 +168,14 @@ export const electionConfig = {
             target: '.decided',
             actions: 'followRound',
             description: 'a quorum already follows a server that says it leads: no new election',
-            meta: { rule: 'ELECTION-52', brief: 'a quorum already has a leader' },
+            meta: { rule: 'ELECTION-52', clause: 'a', brief: 'a quorum already has a leader' },
           },
           {
             guard: 'isDecidedOutside',
             target: '.decided',
             actions: 'followEstablished',
             description: 'a quorum already follows a server that says it leads: no new election',
-            meta: { rule: 'ELECTION-54', brief: 'a quorum already has a leader' },
+            meta: { rule: 'ELECTION-54', clause: 'a', brief: 'a quorum already has a leader' },
           },
           {
             target: '.collecting',
@@ -188,7 +188,7 @@ export const electionConfig = {
           target: '.counting',
           actions: ['useMembers', 'restartRound'],
           description: 'it learns of other members: the next round',
-          meta: { rule: 'ELECTION-77' },
+          meta: { rule: 'ELECTION-77', clause: 'a' },
         },
       },
       states: {
@@ -224,7 +224,7 @@ export const electionConfig = {
               guard: 'isNothingBetter',
               description:
                 'a vote that is not better only restarts the wait, even from a later round or a leader',
-              meta: { rule: 'ELECTION-44' },
+              meta: { rule: 'ELECTION-44', clause: 'a' },
             },
             SETTLE: {
               target: 'decided',

@@ -65,12 +65,12 @@ export const localSessionMachine = setup({
             target: 'becomingGlobal',
             actions: ['orderCreateSession', 'orderRequest'],
             description: 'the client creates an ephemeral znode, and upgrading is enabled',
-            meta: { rule: 'SESSION-96', way: 'normal' },
+            meta: { rule: 'SESSION-96', clause: 'a', way: 'normal' },
           },
           {
             actions: 'refuseToOwn',
             description: 'without upgrading, creating an ephemeral fails with EphemeralOnLocalSession',
-            meta: { rule: 'SESSION-97' },
+            meta: { rule: 'SESSION-97', clause: 'a' },
           },
         ],
         RENEW_HERE: { actions: 'welcome', meta: { rule: 'SESSION-91' } },
@@ -109,7 +109,7 @@ export const localSessionMachine = setup({
         CREATED: {
           target: 'global',
           description: 'createSession is committed',
-          meta: { rule: 'SESSION-96', way: 'normal' },
+          meta: { rule: 'SESSION-96', clause: 'b', way: 'normal' },
         },
         LEADER_LOST: [
           {

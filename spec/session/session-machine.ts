@@ -86,13 +86,13 @@ function shakeHands(
  */
 const whileOpen = (expiry: string) =>
   ({
-    TOUCH: { actions: 'touch', meta: { rule: 'SESSION-25' } },
+    TOUCH: { actions: 'touch', meta: { rule: 'SESSION-25', clause: 'a' } },
     CHECK_EXPIRY: {
       guard: 'isOverdue',
       target: 'closing',
       actions: 'orderCloseSession',
       description: expiry,
-      meta: { rule: 'SESSION-31', way: 'error', brief: 'the timeout expires' },
+      meta: { rule: 'SESSION-31', clause: ['a', 'b'], way: 'error', brief: 'the timeout expires' },
     },
     LEARNER_SILENT: { meta: { rule: 'SESSION-55' } },
   }) as const
@@ -172,7 +172,7 @@ export const sessionMachine = setup({
             guard: 'passwordIsRight',
             actions: ['closeEarlierConnection', 'takeOver', 'welcome'],
             description: 'a reconnection moves it; on the same server, that closes the old connection',
-            meta: { rule: 'SESSION-44' },
+            meta: { rule: 'SESSION-44', clause: 'a' },
           },
           {
             target: 'detached',
@@ -194,7 +194,7 @@ export const sessionMachine = setup({
           target: 'detached',
           actions: 'restartTimeout',
           description: 'a new leader: the connection is lost, and the timeout restarts',
-          meta: { rule: 'SESSION-72' },
+          meta: { rule: 'SESSION-72', clause: ['a', 'b'] },
         },
       },
     },
@@ -207,7 +207,7 @@ export const sessionMachine = setup({
             target: 'attached',
             actions: ['takeOver', 'welcome'],
             description: 'the client reconnects in time, to any up-to-date server, with id and password',
-            meta: { rule: 'SESSION-43', brief: 'it reconnects in time' },
+            meta: { rule: 'SESSION-43', clause: 'a', brief: 'it reconnects in time' },
           },
           { actions: 'refuse', meta: { rule: 'SESSION-41' } },
         ],
@@ -221,7 +221,7 @@ export const sessionMachine = setup({
         NEW_LEADER: {
           actions: 'restartTimeout',
           description: 'a new leader restarts the timeout',
-          meta: { rule: 'SESSION-72' },
+          meta: { rule: 'SESSION-72', clause: 'a' },
         },
       },
     },
@@ -233,19 +233,19 @@ export const sessionMachine = setup({
         DISCONNECT: { actions: 'detach', meta: { rule: 'SESSION-46' } },
         RENEW: {
           actions: ['closeEarlierConnection', 'detach', 'refuse'],
-          meta: { rule: 'SESSION-42' },
+          meta: { rule: 'SESSION-42', clause: 'a' },
         },
         ENDED: {
           target: 'ended',
           actions: ['deleteEphemerals', 'closeConnection', 'detach'],
           description: 'closeSession is committed',
-          meta: { rule: 'SESSION-33', way: 'normal', brief: 'closeSession commits' },
+          meta: { rule: 'SESSION-33', clause: 'a', way: 'normal', brief: 'closeSession commits' },
         },
         NEW_LEADER: {
           target: 'detached',
           actions: 'restartTimeout',
           description: 'a new leader lacks the closeSession: the timeout restarts',
-          meta: { rule: 'SESSION-72' },
+          meta: { rule: 'SESSION-72', clause: 'a' },
         },
       },
     },
@@ -255,7 +255,7 @@ export const sessionMachine = setup({
         RENEW: {
           actions: 'refuse',
           description: 'a client that reconnects is refused, and so sees Expired',
-          meta: { rule: 'SESSION-42' },
+          meta: { rule: 'SESSION-42', clause: 'a' },
         },
       },
     },

@@ -144,7 +144,7 @@ export const watchTables = {
         guard: 'isPersistent',
         target: '.persistent',
         description: 'addWatch',
-        meta: { rule: 'WATCHER-25' },
+        meta: { rule: 'WATCHER-25', clause: 'a' },
       },
       REMOVE_WATCHES: removes('namesPersistent', 'persistent'),
       SET_PERSISTENT: {
@@ -174,7 +174,7 @@ export const watchTables = {
         guard: 'isRecursive',
         target: '.persistentRecursive',
         description: 'recursive addWatch',
-        meta: { rule: 'WATCHER-25' },
+        meta: { rule: 'WATCHER-25', clause: 'a' },
       },
       REMOVE_WATCHES: removes('namesRecursive', 'recursive'),
       SET_RECURSIVE: {

@@ -66,12 +66,17 @@ function buildModeStates(
 /** Persistent watches are set in both tables. */
 const setPersistent = {
   ADD_WATCH: [
-    { guard: 'isPersistent', target: '.persistent', description: 'addWatch', meta: { rule: 'WATCHER-25' } },
+    {
+      guard: 'isPersistent',
+      target: '.persistent',
+      description: 'addWatch',
+      meta: { rule: 'WATCHER-25', clause: 'a' },
+    },
     {
       guard: 'isRecursive',
       target: '.persistentRecursive',
       description: 'recursive addWatch',
-      meta: { rule: 'WATCHER-25' },
+      meta: { rule: 'WATCHER-25', clause: 'a' },
     },
   ],
   SET_PERSISTENT: {

@@ -190,7 +190,7 @@ test('a poster is run by keys, and its address, Back and Reset keep the path', a
   await phrase(page, 'ADD_WATCH').press('Enter')
   await page.keyboard.press('Tab')
   await page.keyboard.press('Enter')
-  await page.locator('.rule-text', { hasText: /WATCHER-25 .*addWatch/ }).waitFor()
+  await page.locator('.rule-text', { hasText: /WATCHER-25a .*addWatch/ }).waitFor()
   await page.locator('[data-takes*="persistentWatch/CHANGE/1"]').focus()
   t.is(
     await page.locator('.run-note').innerText(),

@@ -1,18 +1,20 @@
-/** Describes a step of an interactive state diagram for the reader: the event, its effects, and the rule that decided it. */
-import type { Move } from './moves.js'
+/** Describes a step of an interactive state diagram for the reader: the event, its effects, and the clauses that decided it. */
+import type { AnyStateMachine } from 'xstate'
+import { arrowsIn, type Move } from './moves.js'
 import type { RunnablePoster } from './runnable.js'
 
 export interface StepDescription {
   readonly title: string
   readonly lines: readonly string[]
-  readonly rules: readonly string[]
+  /** The ids of clauses. A rule's only clause has the rule's id. */
+  readonly clauses: readonly string[]
 }
 
 export const titleOf = ({ machines }: RunnablePoster, { text, offer }: Move): string =>
   machines.length > 1 ? `${machines[offer.to ?? 0]!.id}: ${text}` : text
 
 export function describeStep(poster: RunnablePoster, move: Move): StepDescription {
-  const { text, offer, taken, rule, outcome, notes = [] } = move
+  const { text, offer, taken, outcome, notes = [] } = move
   const machine = poster.machines[offer.to ?? 0]!
   // Of a chain of eventless (`at once`) transitions, only the last is described, because it decides the result.
   const told = taken.filter(({ event }, at) => event !== 'at once' || at === taken.length - 1)
@@ -28,6 +30,14 @@ export function describeStep(poster: RunnablePoster, move: Move): StepDescriptio
   return {
     title: titleOf(poster, move),
     lines: [...new Set([...(outcome === undefined ? phrases : [outcome]), ...notes])],
-    rules: [rule ?? taken[0]?.rules[0] ?? offer.worldRule!],
+    clauses: findClauses(machine, move),
   }
+}
+
+function findClauses(machine: AnyStateMachine, { offer, taken, rule }: Move): readonly string[] {
+  const id = rule ?? taken[0]?.rules[0] ?? offer.worldRule!
+  // A step can cite a rule that its event carries only in another state.
+  const onSameEvent = arrowsIn(machine).filter(({ event }) => event === offer.event.type)
+  const clauses = [...taken, ...onSameEvent].find(({ rules }) => rules[0] === id)?.clauses ?? []
+  return clauses.length > 0 ? clauses : [id]
 }

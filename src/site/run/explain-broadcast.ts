@@ -51,17 +51,17 @@ function leaderRule(
 ): string | undefined {
   if (arrow!.guard === 'makesQuorumWithItself') return 'BROADCAST-39'
   if (first?.type === 'DIFF')
-    return first.zxid === storeOf(before, 1).database.lastProcessed ? 'BROADCAST-31' : 'BROADCAST-33'
-  // The diagram's situations have no diverging logs, so the TRUNC and SNAP of BROADCAST-33 don't occur.
+    return first.zxid === storeOf(before, 1).database.lastProcessed ? 'BROADCAST-31b' : 'BROADCAST-33a'
+  // The diagram's situations have no diverging logs, so the TRUNC and SNAP of BROADCAST-33b don't occur.
   if (first?.type === 'TRUNC') return 'BROADCAST-32'
-  return first?.type === 'SNAP' ? 'BROADCAST-34' : undefined
+  return first?.type === 'SNAP' ? 'BROADCAST-34a' : undefined
 }
 
 function followerRule({ taken: [arrow], before }: Move): string | undefined {
   const { event, rules } = arrow!
   const { sid, ensemble } = storeOf(before, 1)
   if (event === 'CLOSED' || event === 'GIVE_UP') return 'BROADCAST-60'
-  if (event === 'LOG' && ensemble.observers.includes(sid)) return 'BROADCAST-56'
+  if (event === 'LOG' && ensemble.observers.includes(sid)) return 'BROADCAST-56a'
   // The reconfigs of these runs change the follower's role, and never its leader.
   return rules.find((rule) => rule === 'RECONFIGURATION-33')
 }

@@ -17,7 +17,7 @@ export interface Situation<World = unknown> {
 
 /** Overrides the texts of a step, where its arrow's general label and rules don't fit the event's values. */
 export interface Explanation {
-  /** The rule that decides; by default the first one of the event's arrow. */
+  /** The rule or clause that decides; by default the first one of the event's arrow. */
   readonly rule?: string | undefined
   /** Replaces the arrow's phrase, which is false of this step. A click on the arrow doesn't offer the step then. */
   readonly outcome?: string | undefined
@@ -51,6 +51,8 @@ export interface Offer<World = unknown, Event = AnyEventObject> extends Explanat
 /** A transition, with its mark on the poster. */
 export interface Arrow extends ChartTransition {
   readonly id: string
+  /** The ids of the clauses of its first rule that `meta.clause` names. */
+  readonly clauses: readonly string[]
 }
 
 /** An offer that is enabled, with its computed result. */

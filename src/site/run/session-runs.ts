@@ -94,7 +94,7 @@ function sessionOffers({
       event: { type: 'TICK' },
       text: `${seconds(settings.tickTime)} pass`,
       world: { ...world, now: later },
-      worldRule: 'SESSION-30',
+      worldRule: 'SESSION-30a',
     })
   return offers.map((offer) => ({ world, ...offer }))
 }

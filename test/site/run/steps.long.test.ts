@@ -48,18 +48,22 @@ const acked = 'leader-and-follower&path=leader-CLIENT.follower-PROPOSAL.follower
 const synchronized = (situation: string) =>
   `leader-and-follower&start=${situation}&path=leader-LEAD.follower-FOLLOW.leader-FOLLOWERINFO.leader-WRITE.follower-LEADERINFO.follower-WRITE.leader-ACKEPOCH.leader-SYNCHRONIZED`
 
-test('a step quotes the rule that decided it', (t) => {
-  for (const [address, rule] of [
+test('a step quotes the clauses that decided it', (t) => {
+  for (const [address, ...clauses] of [
     ['election&path=START.NOTIFICATION', 'ELECTION-41'],
     ['election&path=START.NOTIFICATION-2', 'ELECTION-42'],
     [`${acked}.leader-LOG`, 'BROADCAST-53'],
     [`${acked}.leader-ACK.leader-LOG`, 'BROADCAST-54'],
     [`${acked}.follower-GIVE_UP`, 'BROADCAST-60'],
-    [synchronized('equal'), 'BROADCAST-31'],
+    [`${acked}.leader-GIVE_UP`, 'BROADCAST-62c'],
+    ['leader-and-follower&start=exhausted&path=leader-CLIENT', 'BROADCAST-51a'],
+    ['leader-and-follower&start=exhausted&path=leader-CLIENT.leader-CLIENT', 'BROADCAST-51b'],
+    [synchronized('equal'), 'BROADCAST-31b'],
     [synchronized('trunc'), 'BROADCAST-32'],
-    [synchronized('diff'), 'BROADCAST-33'],
-    [synchronized('snap'), 'BROADCAST-34'],
-    ['session&path=CREATED.CHECK_EXPIRY.ENDED', 'SESSION-33'],
+    [synchronized('diff'), 'BROADCAST-33a'],
+    [synchronized('snap'), 'BROADCAST-34a'],
+    ['session&path=CREATED.CHECK_EXPIRY.ENDED', 'SESSION-33a'],
+    ['session&path=CREATED.CHECK_EXPIRY', 'SESSION-31a', 'SESSION-31b'],
     ['session&path=CREATED.CLOSE.ENDED', 'SESSION-61'],
     ['keeperState&path=WELCOME.LOST.SESSION_ENDED', 'CLIENT-16'],
     ['watchLife&path=READ', 'WATCHER-22'],
@@ -70,7 +74,7 @@ test('a step quotes the rule that decided it', (t) => {
     ['identities&path=AUTH.AUTH-4', 'ACL-32'],
   ] as const) {
     const { run, runnable } = open(address)
-    t.deepEqual(describeStep(runnable, run.path.at(-1)!).rules, [rule], address)
+    t.deepEqual(describeStep(runnable, run.path.at(-1)!).clauses, clauses, address)
   }
 })
 

@@ -1,4 +1,4 @@
-/** The panel of `run-page.tsx` that explains the last transition: its description, its effect on the client, and the text of its rules. */
+/** The panel of `run-page.tsx` that explains the last transition: its description, its effect on the client, and the text of its clauses. */
 import { useLayoutEffect, useState } from 'preact/hooks'
 import { describeStep } from '../../run/describe-step.js'
 import type { Move } from '../../run/moves.js'
@@ -14,39 +14,45 @@ export function LastStep({
   move: Move
   isGoal: boolean
 }) {
-  const { title, lines, rules } = describeStep(runnable, move)
+  const { title, lines, clauses } = describeStep(runnable, move)
   return (
     <>
       <p class="effect">
         {isGoal && <b class="goal-reached">✓ Goal reached</b>} <b>{title}</b>
         {lines.map((line) => ` → ${line}`)}
       </p>
-      {rules.map((rule) => (
-        <RuleText key={rule} id={rule} />
+      {clauses.map((id) => (
+        <ClauseText key={id} id={id} />
       ))}
     </>
   )
 }
 
-function RuleText({ id }: { id: string }) {
-  const [text, setText] = useState('')
+function ClauseText({ id }: { id: string }) {
+  const [html, setHtml] = useState('')
   useLayoutEffect(() => {
-    loadRule(id).then(setText, () => setText('Its text can’t be loaded.'))
+    loadClause(id).then(setHtml, () => setHtml('Its text can’t be loaded.'))
   }, [])
   return (
-    <p class="rule-text">
-      <RuleLinks rules={[id]} /> {text}
-    </p>
+    <div class="rule-text">
+      <RuleLinks rules={[id]} /> <div class="quoted" dangerouslySetInnerHTML={{ __html: html }} />
+    </div>
   )
 }
 
 const pages = new Map<string, Document>()
 
-/** A rule's first paragraph, from its page. */
-async function loadRule(id: string): Promise<string> {
+/** A clause's HTML, with its lists and tables, from its page. */
+async function loadClause(id: string): Promise<string> {
   const name = pageOfRule(id)
   const page =
     pages.get(name) ?? new DOMParser().parseFromString(await (await fetch(name)).text(), 'text/html')
   pages.set(name, page)
-  return page.querySelector(`#${id} p`)?.textContent ?? ''
+  const clause = page.querySelector(`#${id}.clause, #${id} .clause`)!
+  for (const extra of clause.querySelectorAll('.letter, .class-mark, .drawn')) extra.remove()
+  for (const link of clause.querySelectorAll('a')) {
+    link.href = link.getAttribute('href')!.replace(/^#/, `${name}#`)
+    link.target = '_blank'
+  }
+  return clause.innerHTML
 }
