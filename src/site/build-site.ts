@@ -256,11 +256,8 @@ const kinds: Readonly<Record<PlaceKind, readonly [one: string, more: string]>> =
   case: ['conformance case', 'conformance cases'],
 }
 
-/** The notes below a rule: how real servers differ, and the code, tests and scenarios that carry the rule. */
-function ruleNotes({ clauses, places, transitions, without, otherwise }: IndexedRule): string {
-  const notes = otherwise.map(
-    ({ server, does }) => `<p class="otherwise"><b>${escape(server)}</b> ${escape(does)}</p>\n`,
-  )
+/** The notes below a rule: the code, tests and scenarios that carry the rule. */
+function ruleNotes({ clauses, places, transitions, without }: IndexedRule): string {
   const rows = (Object.keys(kinds) as PlaceKind[]).flatMap((kind) => {
     const found = places[kind]
     const why = without.find((each) => each.kind === kind)?.because
@@ -277,7 +274,7 @@ function ruleNotes({ clauses, places, transitions, without, otherwise }: Indexed
     .filter((kind) => places[kind].length > 0)
     .map((kind) => `${places[kind].length} ${kinds[kind][places[kind].length === 1 ? 0 : 1]}`)
   const taken = transitions.length === 0 ? '' : ` data-transitions="${transitions.length}"`
-  return `${notes.join('')}<details class="carried"${taken}><summary>${[...clauses.map(formatLabel), counted.join(', ')].join(' · ')}</summary>
+  return `<details class="carried"${taken}><summary>${[...clauses.map(formatLabel), counted.join(', ')].join(' · ')}</summary>
 <dl>${rows.map(([name, what]) => `<dt>${name}</dt><dd>${what}</dd>`).join('\n')}</dl>
 </details>
 `

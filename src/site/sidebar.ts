@@ -30,7 +30,7 @@ const parts: Readonly<Record<string, readonly Group[]>> = {
     },
     {
       title: 'Bugs and findings',
-      pages: ['lost-writes', 'known-bugs', 'findings', 'client-libraries', 'tla'],
+      pages: ['lost-writes', 'deviations', 'known-bugs', 'findings', 'client-libraries', 'tla'],
     },
   ],
   Rules: [

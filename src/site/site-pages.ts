@@ -75,6 +75,7 @@ const guides: readonly (readonly [name: string, title: string, page?: string])[]
 
 const findings: readonly (readonly [name: string, title: string])[] = [
   ['lost-writes', 'How ZooKeeper lost data'],
+  ['deviations', 'Where Apache deviates'],
   ['known-bugs', 'Known bugs'],
   ['findings', 'Findings'],
   ['client-libraries', 'Client libraries'],

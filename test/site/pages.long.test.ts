@@ -66,6 +66,11 @@ test('a page of rules has its first paragraph before any drawing, and the treeâ€
   t.is(/id="drawing-(.*?)"/.exec(pages.get('tree.html')!)![1], 'tree')
 })
 
+test('a rule shows its deviation once', (t) => {
+  const [rule] = /<section class="rule" id="SESSION-31"[^]*?<\/section>/.exec(pages.get('session.html')!)!
+  t.is(rule.match(/after a pause/gi)?.length, 1)
+})
+
 test('a guideâ€™s path in a rule is a link', (t) => {
   const sections = [...pages.values()]
     .flatMap((html) => html.match(/<section class="rule"[^]*?<\/section>/g) ?? [])

@@ -62,6 +62,7 @@ const termsByPlace = {
   'running.html#upgrading': ['rolling upgrade'],
   'running.html#is-it-alive-is-it-ready': ['health check'],
   'security.html#tls-for-clients': ['mTLS'],
+  'deviations.html': ['where Apache deviates'],
   'backup.html': ['disaster recovery'],
 }
 

@@ -64,10 +64,12 @@ export function indexSpec(
   }
 }
 
-/** The glossary, the known bugs, whose names have the numbers of their reports, and the findings that were reported to Apache. */
+/** The glossary, the known bugs, whose names have the numbers of their reports, and the faults that were reported to Apache. */
 function guideTables(files: readonly SourceFile[]): readonly { path: string; rows: readonly TableRow[] }[] {
   return files
-    .filter(({ path }) => ['docs/concepts.md', 'docs/known-bugs.md', 'docs/findings.md'].includes(path))
+    .filter(({ path }) =>
+      ['docs/concepts.md', 'docs/known-bugs.md', 'docs/deviations.md', 'docs/findings.md'].includes(path),
+    )
     .map(({ path, text }) => ({
       path,
       rows: readSpecPage(text).rows.filter(

@@ -74,7 +74,7 @@ function formatRow({ place, heading, cells }: IndexedRow, { width, paint }: Look
 
 /** A whole rule: its text, its transitions and the code that implements it. */
 function formatRule(rule: IndexedRule, { width, paint }: Look): string {
-  const { id, heading, place, clauses, notes, transitions, places, without, otherwise } = rule
+  const { id, heading, place, clauses, notes, transitions, places, without } = rule
   const text = clauses
     .map((each) => (each.id === id ? each.text : `(${each.id.at(-1)!}) ${each.text}`))
     .join('\n\n')
@@ -98,9 +98,8 @@ function formatRule(rule: IndexedRule, { width, paint }: Look): string {
       transitions.flatMap((each) => wrapped(formatTransition(each))),
     ),
     ...(Object.keys(kinds) as PlaceKind[]).flatMap((kind) => row(kinds[kind], places[kind].map(at))),
-    // Why the rule has no test, case or the like; then the servers that deviate from it.
+    // Why the rule has no test, case or the like.
     ...without.flatMap(({ kind, because }) => row(`no ${kind}`, wrapped(because))),
-    ...otherwise.flatMap(({ server, does }) => row('otherwise', wrapped(`${server}: ${does}`))),
   ].join('\n')
 }
 

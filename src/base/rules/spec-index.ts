@@ -38,7 +38,7 @@ export interface IndexedRule extends RuleParts {
   readonly places: Readonly<Record<PlaceKind, readonly Place[]>>
   /** The kinds of places that the rule lacks, each with its reason. */
   readonly without: readonly { readonly kind: PlaceKind; readonly because: string }[]
-  /** Deviations of real servers: the release, and what it does. */
+  /** The waivers of Apache's releases, for `explain --json`. Readers get the same from the notes. */
   readonly otherwise: readonly { readonly server: string; readonly does: string }[]
 }
 

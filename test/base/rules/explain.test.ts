@@ -46,9 +46,9 @@ test('a rule is printed with its text, its transitions, and the files that name 
   t.regex(text, /\n {2}cases {8}spec\/session\/cases\/handshakes\.txt:\d+\n/)
 })
 
-test('a rule says what it does without, and what real servers do otherwise', (t) => {
+test('a rule says what it does without, and shows its deviation once', (t) => {
   t.regex(explain('SESSION-13').text, /\n {2}no machine {3}the machines get the id of a new session/)
-  t.regex(explain('SESSION-31').text, /\n {2}otherwise {4}Apache 3\.8\.0: after a pause/)
+  t.deepEqual(explain('SESSION-31').text.match(/\S+ after a pause/gi), ['Deviation: After a pause'])
 })
 
 test('an error is found by its name, as Java has it, and by its number', (t) => {
@@ -74,9 +74,9 @@ test('a known bug is found by the number of its report', (t) => {
     t.regex(explain(asked).text, /currentEpoch is written before the writes of DIFF[^]*BROADCAST-46/)
 })
 
-test('a bug that only the findings name is found by its number', (t) => {
+test('a bug that only a deviation names is found by its number', (t) => {
   for (const asked of ['ZOOKEEPER-5094', '5094'])
-    t.regex(explain(asked).text, /docs\/findings\.md:\d+\n {2}rule +BROADCAST-64\n/)
+    t.regex(explain(asked).text, /docs\/deviations\.md:\d+\n {2}rule +BROADCAST-64\n/)
 })
 
 test('a field of a transaction or a packet is found with its rows and rules', (t) => {

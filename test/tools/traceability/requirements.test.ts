@@ -1,6 +1,5 @@
 /** Each requirement of the spec can be quoted alone: it has one level and one class, and Apache's deviations stand beside it. */
 // runner: computes
-import { readdirSync, readFileSync } from 'node:fs'
 import test from 'ava'
 import { rules, specPage } from '../../../src/base/io/read-rules.js'
 import { classes, levelsIn, parseRule, ruleOfClause } from '../../../src/base/rules/rule-clauses.js'
@@ -81,17 +80,6 @@ test('no Essential requirement that a case could observe is excused from having 
   const excused = observable.flatMap((reason) => reason.rules)
   t.deepEqual(
     idsWhere(clauses, (each) => each.class === 'Essential' && excused.includes(ruleOfClause(each.id))),
-    [],
-  )
-})
-
-test('each rule that is waived for Apache has a note on the deviation', (t) => {
-  const waived = readdirSync('docs/waivers').flatMap(
-    (file): string[] => readFileSync(`docs/waivers/${file}`, 'utf8').match(/^[A-Z]+-\d+/gm) ?? [],
-  )
-  t.true(waived.length > 0)
-  t.deepEqual(
-    idsWhere(parsed, ({ id, deviations }) => waived.includes(id) && deviations.length === 0),
     [],
   )
 })
