@@ -256,11 +256,8 @@ const kinds: Readonly<Record<PlaceKind, readonly [one: string, more: string]>> =
   case: ['conformance case', 'conformance cases'],
 }
 
-/** The notes below a rule: how real servers differ, and the code, tests and scenarios that carry the rule. */
-function ruleNotes({ clauses, places, transitions, without, otherwise }: IndexedRule): string {
-  const notes = otherwise.map(
-    ({ server, does }) => `<p class="otherwise"><b>${escape(server)}</b> ${escape(does)}</p>\n`,
-  )
+/** The notes below a rule: the code, tests and scenarios that carry the rule. */
+function ruleNotes({ clauses, places, transitions, without }: IndexedRule): string {
   const rows = (Object.keys(kinds) as PlaceKind[]).flatMap((kind) => {
     const found = places[kind]
     const why = without.find((each) => each.kind === kind)?.because
@@ -278,7 +275,7 @@ function ruleNotes({ clauses, places, transitions, without, otherwise }: Indexed
     .map((kind) => `${places[kind].length} ${kinds[kind][places[kind].length === 1 ? 0 : 1]}`)
   const taken = transitions.length === 0 ? '' : ` data-transitions="${transitions.length}"`
   const labels = `<p class="levels">${linkClasses(clauses.map(formatLabel).join(' · '))}</p>`
-  return `${notes.join('')}${labels}<details class="carried"${taken}><summary>${counted.join(', ') || 'only in prose'}</summary>
+  return `${labels}<details class="carried"${taken}><summary>${counted.join(', ') || 'only in prose'}</summary>
 <dl>${rows.map(([name, what]) => `<dt>${name}</dt><dd>${what}</dd>`).join('\n')}</dl>
 </details>
 `
