@@ -52,7 +52,7 @@ function tryOffer(poster: RunnablePoster, before: RunState, offer: Offer, name: 
   const { earlier, event, to = 0, world = before.world, rule, outcome } = offer
   if (typeof offer.obstacle === 'string') return undefined
   let snapshot = before.snapshots[to]!
-  if (snapshot.status !== 'active') return undefined
+  if (snapshot.status !== 'active' && offer.outlastsMachine !== true) return undefined
   const taken: Arrow[] = []
   const notes = [...(offer.notes ?? [])]
   for (const each of earlier === undefined ? [event] : [earlier, event]) {

@@ -44,6 +44,8 @@ export interface Offer<World = unknown, Event = AnyEventObject> extends Explanat
   readonly obstacle?: string | false
   /** Allows the event even if the machine takes no transition, and names the rule to show then. */
   readonly worldRule?: string
+  /** Allows a step with a `worldRule` after the machine has ended. */
+  readonly outlastsMachine?: boolean
   /** Whether it delivers the oldest packet in transit to the machine. */
   readonly isPacket?: boolean
 }

@@ -85,6 +85,17 @@ function changes(tree: WatchedTree): readonly LifeOffer[] {
   ]
 }
 
+/** The writes after the watch has fired. They keep READ as it is, which records whether the client was notified. */
+const laterChanges = (tree: WatchedTree): readonly LifeOffer[] =>
+  changes(tree)
+    .filter(({ world }) => world!.isReadable === tree.isReadable)
+    .map((offer) => ({
+      ...offer,
+      outlastsMachine: true,
+      rule: 'WATCHER-36',
+      outcome: 'No notification: the watch is used up. The client has to read again to set a new one.',
+    }))
+
 function reconnections(tree: WatchedTree): readonly LifeOffer[] {
   const writes = writesOn(tree)
   const back = (node: typeof unchanged | undefined, meanwhile: string, world = tree): LifeOffer => ({
@@ -156,7 +167,7 @@ function explainReconnection(move: Move): Explanation {
 export const watchLifeRun: RunnablePoster<WatchedTree> = {
   machines: [watchLifeMachine],
   subsystem: 'watcher',
-  hint: 'Set a watch, and fire it. Then go back and lose it: break the connection, and let the session expire.',
+  hint: 'Set a watch, and call setData twice. Then go back, break the connection, and let the session expire.',
   goals: [
     {
       text: 'Fire a watch',
@@ -199,6 +210,7 @@ export const watchLifeRun: RunnablePoster<WatchedTree> = {
     ...reads(world),
     ...addWatches,
     ...(snapshot!.can({ type: 'CONNECTION_LOST' }) ? changes(world) : []),
+    ...(snapshot!.matches('usedUp') ? laterChanges(world) : []),
     ...reconnections(world),
     { event: { type: 'CONNECTION_LOST' }, text: 'the connection breaks' },
     { event: { type: 'EXPIRED' }, choice: 'the session has expired', notes: ['The watch will never fire.'] },
@@ -217,6 +229,7 @@ export const watchLifeRun: RunnablePoster<WatchedTree> = {
   },
   effect: describeNotification,
   explain(move) {
+    if (move.offer.outlastsMachine === true) return {}
     const { type } = move.offer.event
     if (type === 'CHANGE') return explainChange(move)
     return type === 'RECONNECTED' ? explainReconnection(move) : {}

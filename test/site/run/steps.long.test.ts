@@ -101,3 +101,11 @@ test('a step that can’t happen is not offered', (t) => {
       address,
     )
 })
+
+test('after a watch has fired, a second setData is offered, and notifies nobody', (t) => {
+  const { runnable, moves } = open('watchLife&path=READ.CHANGE')
+  const { move } = choicesAmong(runnable, moves).main.find(({ key }) => key === 'setData /app')!
+  const { lines, rules } = describeStep(runnable, move!)
+  t.regex(lines.join(), /^No notification: the watch is used up/)
+  t.deepEqual(rules, ['WATCHER-36'])
+})
