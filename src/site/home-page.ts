@@ -9,6 +9,7 @@ import { programPages, sitePages } from './site-pages.js'
 const doors: readonly (readonly [who: string, address: string])[] = [
   ['Start with the concepts', 'concepts.html'],
   ['Explain it to me', '#chapter=election'],
+  ['Run a diagram', 'run.html'],
   ['Show me the diagrams', 'diagrams.html'],
   ['I know Raft', 'if-you-know-raft.html'],
   ['I run ZooKeeper', 'if-you-run-zookeeper.html'],

@@ -44,6 +44,38 @@ readerTest('the first screen says what zoospec is; legend and chapters appear on
   await page.locator('.chapters').waitFor()
 })
 
+/** Runs in the page: whether the screen shows an element's top and bottom, with nothing over them. */
+const isUncovered = (
+  selector: string,
+): string => `[...document.querySelectorAll('${selector}')].map((each) => {
+  const { x, width, top, bottom } = each.getBoundingClientRect()
+  return [top + 2, bottom - 2].every((y) => each.contains(document.elementFromPoint(x + width / 2, y)))
+})`
+
+readerTest('a chosen chapter leaves the list and the film’s buttons on the screen', async (t, reader) => {
+  const { page } = reader
+  await page.setViewportSize({ width: 1366, height: 768 })
+  await watch(reader, '')
+  await page.getByRole('link', { name: 'Explain it to me' }).click()
+  await page.locator('.chapters').waitFor()
+  t.deepEqual(await page.evaluate(isUncovered('.chapters, .play')), [true, true])
+})
+
+readerTest(
+  'on a phone, the first page offers Run, and the caption is below the servers',
+  async (t, reader) => {
+    const { page } = reader
+    await page.setViewportSize({ width: 390, height: 664 })
+    await page.emulateMedia({ reducedMotion: 'reduce' })
+    await watch(reader, '')
+    t.deepEqual(await page.evaluate(isUncovered('.doors [href="run.html"]')), [true])
+    const stage = (await page.locator('.stage').boundingBox())!
+    t.true((await page.locator('.film .step').boundingBox())!.y >= stage.y + stage.height)
+    await watch(reader, 'chapter=leader-fails&at=0.5')
+    t.deepEqual(await page.evaluate(isUncovered('.stage-box, .film .step, .play')), [true, true, true])
+  },
+)
+
 readerTest('a scene plays, stops at its end, and leads to the next one', async (t, reader) => {
   const { page, complaints } = reader
   await watch(reader, 'chapter=write')

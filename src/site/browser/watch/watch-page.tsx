@@ -40,13 +40,14 @@ const isShared = location.hash !== ''
 export function WatchPage({ player, isOpening = false, keep, restart, following }: WatchProps) {
   const box = useRef<HTMLDivElement>(null)
   const slider = useRef<HTMLInputElement>(null)
-  const [size, setSize] = useState({ width: 760, height: 560 })
   const [selected, select] = useState<StageSelection | null>(null)
   const [isUsed, setUsed] = useState(false)
   const hasDetails = !isOpening || isUsed
   const { frame } = player
   const clients = Math.max(...player.frames.map(({ picture }) => picture.clients.length))
   const servers = frame.picture.servers.length
+  // The page scrolls to a new film before it is measured, so the estimate must have the right height.
+  const [size, setSize] = useState(stageSize(Math.min(760, innerWidth - 32), servers))
   const hasTree = frame.picture.tree !== undefined
   const layout = useMemo(
     () => layoutOf({ servers, clients, hasTree }, size.width, size.height),
@@ -61,14 +62,7 @@ export function WatchPage({ player, isOpening = false, keep, restart, following 
   const redraw = usePlayer(player, place)
   useLayoutEffect(place)
   useLayoutEffect(() => {
-    const measure = (): void => {
-      const { clientWidth: width } = box.current!
-      setSize({
-        width,
-        height: width < 560 ? (servers > 3 ? 440 : 370) : Math.min(620, Math.max(400, innerHeight - 400)),
-      })
-    }
-    const observer = new ResizeObserver(measure)
+    const observer = new ResizeObserver(() => setSize(stageSize(box.current!.clientWidth, servers)))
     observer.observe(box.current!)
     return () => observer.disconnect()
   }, [])
@@ -77,22 +71,22 @@ export function WatchPage({ player, isOpening = false, keep, restart, following 
     redraw()
     keep()
     // On a phone, the whole film is on the screen while it is used.
-    const film = box.current!.closest('.watched')!
-    if (layout.isNarrow && film.querySelector('.film')!.getBoundingClientRect().bottom > innerHeight)
-      film.scrollIntoView()
+    if (layout.isNarrow) revealFilm(box.current!)
   }
   // A shared address opens at its moment, with the film on the screen.
   useLayoutEffect(() => {
-    const film = box.current!.closest('.watched')!
-    if (layout.isNarrow && isShared && player.time > 0) film.scrollIntoView()
+    if (layout.isNarrow && isShared && player.time > 0) revealFilm(box.current!)
   }, [player, layout.isNarrow])
+  // A step can make the film taller. If its caption was on the screen before, it stays there.
+  const wasRevealed = layout.isNarrow && box.current !== null && !isCut(box.current)
+  useLayoutEffect(() => {
+    if (wasRevealed && hasDetails) revealFilm(box.current!)
+  }, [player.at, player.isAtEnd, player.isPlaying])
   // An address that is copied while the film plays links to the current caption.
   useLayoutEffect(keep, [player.isPlaying, player.caption])
   // On a phone, the buttons of the server are on the screen, and the server too.
   useLayoutEffect(() => {
-    const film = box.current!.closest('.film')!
-    if (layout.isNarrow && selected !== null && film.getBoundingClientRect().bottom > innerHeight)
-      film.scrollIntoView({ block: 'end' })
+    if (layout.isNarrow && selected !== null) revealFilm(box.current!)
   }, [selected])
   usePlayKeys(player, changed)
   const act = (command: string): void => {
@@ -202,6 +196,20 @@ export function WatchPage({ player, isOpening = false, keep, restart, following 
       </div>
     </div>
   )
+}
+
+const stageSize = (width: number, servers: number) => ({
+  width,
+  height: width < 560 ? (servers > 3 ? 440 : 370) : Math.min(620, Math.max(400, innerHeight - 400)),
+})
+
+const isCut = (stage: Element): boolean =>
+  stage.closest('.film')!.getBoundingClientRect().bottom > innerHeight + 1
+
+/** Scrolls down to the scene's text, and further if the caption and the buttons are still below the screen. */
+function revealFilm(stage: Element): void {
+  if (isCut(stage)) stage.closest('.watched')!.scrollIntoView()
+  if (isCut(stage)) stage.closest('.film')!.scrollIntoView({ block: 'end' })
 }
 
 /** Explains the boxes below a server. */

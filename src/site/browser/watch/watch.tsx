@@ -16,9 +16,11 @@ function Watch({ first }: { readonly first: CurrentFilm }) {
     return onWayBack(show)
   }, [])
   const { source, isOpening = false } = watched
-  // The list of chapters must not push a chosen film's buttons off a wide screen.
+  // A wide screen shows the list of chapters and the chosen film. If only one fits, it is the film.
   useLayoutEffect(() => {
-    if (!isOpening && innerWidth > 900) document.querySelector('.film')!.scrollIntoView({ block: 'nearest' })
+    if (isOpening || innerWidth <= 900) return
+    for (const part of document.querySelectorAll('.chapter-list, .film'))
+      part.scrollIntoView({ block: 'nearest' })
   }, [source])
   const current = 'chapter' in source ? source.chapter : null
   const open = (id: string): void => {
