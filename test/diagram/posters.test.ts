@@ -68,6 +68,22 @@ test('a transition without a phrase is refused, even beside one with the same en
   })
 })
 
+test('equal failures share an arrow, but each state keeps the arrow of its success', async (t) => {
+  for (const meta of [{ way: 'normal' }, {}]) {
+    const on = {
+      PASS: { target: 'granted', description: 'passes', meta },
+      FAIL: { target: 'refused', description: 'fails', meta: { way: 'error' } },
+    }
+    const machine = createMachine({
+      initial: 'a',
+      states: { a: { on }, b: { on }, granted: {}, refused: {} },
+    })
+    const svg = await machinePoster(chartOf(machine), { colour: 'client' })
+    t.is(svg.match(/>passes</g)?.length, 2)
+    t.is(svg.match(/>fails</g)?.length, 1)
+  }
+})
+
 test('each packet that moves the follower to another state of its role is sent on the poster', (t) => {
   const sent = [...drawPair().matchAll(/<g class="message .*?<\/text>/g)].join()
   for (const { event, way } of arrowsOf(chartCalled('follower')))

@@ -35,7 +35,7 @@ export const resignationMachine = setup({
   },
 }).createMachine({
   id: 'resignation',
-  description: 'A server with a slow disk resigns and abstains',
+  description: "A slow disk: zoospec's leader resigns, Apache's stays",
   context: ({ input }) => input,
   initial: 'looking',
   states: {
@@ -63,7 +63,7 @@ export const resignationMachine = setup({
         DISK_TIMEOUT: {
           guard: 'isReplaceable',
           target: 'abstaining',
-          description: 'it resigns: only its disk holds up a quorum of followers',
+          description: "it resigns: only its disk holds up a quorum of followers (Apache's leader stays)",
           meta: { rule: 'BROADCAST-87', way: 'error' },
         },
         LEFT: {

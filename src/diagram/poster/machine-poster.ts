@@ -4,7 +4,7 @@ import { type Drawing, place, type PlacedArrow, type PlacedState } from '../layo
 import type { Level } from '../level.js'
 import { escape, num, pathData } from '../svg.js'
 import { lineHeight, type Line, lineWidth, type Style, textWidth, wrapText } from '../text-width.js'
-import { type Link, viewOf } from '../view.js'
+import { isWithin, type Link, viewOf } from '../view.js'
 import { describeExceptions, requireExceptionPhrases } from './general-arrows.js'
 import { anyOf, inWords, isListed, type Look, listItem, lookOf, phrasesOf } from './phrases.js'
 import { arrowGroup, type Colour, headOf, posterSvg } from './poster-frame.js'
@@ -17,6 +17,8 @@ export interface PosterStyle {
   readonly closed?: readonly string[]
   /** States that only surround the subject of the poster. */
   readonly outside?: readonly string[]
+  /** Whether arrows with the same source or target run together, for states that have a dozen. */
+  readonly isBundled?: true
 }
 
 /** Several phrases become a list. */
@@ -66,6 +68,14 @@ const level: Level = {
   },
 }
 
+/** ELK would shuffle bundled states. It can keep their order only in a layout without nested states. */
+const bundling = {
+  'elk.hierarchyHandling': 'SEPARATE_CHILDREN',
+  'elk.layered.mergeEdges': 'true',
+  'elk.layered.considerModelOrder.strategy': 'NODES_AND_EDGES',
+  'elk.layered.crossingMinimization.forceNodeModelOrder': 'true',
+}
+
 /** Transitions between the same states are separate arrows if they look different. */
 function byLook(link: Link): Link[] {
   const looks = [...new Set(link.transitions.map(lookOf))]
@@ -76,7 +86,18 @@ function byLook(link: Link): Link[] {
   }))
 }
 
-/** Merges arrows with the same target and phrases. The merged arrow starts at a box that lists their sources. */
+/** Whether equal arrows are their states' success: the normal path, or the way on from states that lie beside it. */
+function isSuccess(group: readonly Link[], links: readonly Link[]): boolean {
+  const look = lookOfLink(group[0]!)
+  if (look !== 'other') return look === 'normal'
+  const sources = new Set(group.map(({ from }) => from.path))
+  return !links.some((link) => sources.has(link.from.path) && lookOfLink(link) === 'normal')
+}
+
+/**
+ * Merges arrows with the same target and phrases. The merged arrow starts at a box that lists their sources.
+ * Successes keep their own arrows, or their states would seem to lead only to failures.
+ */
 function joined(links: readonly Link[]): Link[] {
   const groups = new Map<string, Link[]>()
   for (const [at, link] of links.entries()) {
@@ -86,9 +107,9 @@ function joined(links: readonly Link[]): Link[] {
         : String(at)
     groups.set(name, [...(groups.get(name) ?? []), link])
   }
-  return [...groups.values()].map((group): Link => {
+  return [...groups.values()].flatMap((group): Link | Link[] => {
     const [only, ...more] = group
-    if (more.length === 0) return only!
+    if (more.length === 0 || isSuccess(group, links)) return group
     const names = group.map(({ from }) => inWords(from.path.split('.').at(-1)!))
     const path = anyOf(names)
     return {
@@ -104,7 +125,8 @@ export async function machinePoster(chart: Chart, style: PosterStyle): Promise<s
   const { colour, closed } = style
   requireExceptionPhrases(chart.root)
   const view = viewOf(chart, chart.root, new Set(closed))
-  const drawing = await place({ ...view, links: joined(view.links.flatMap(byLook)) }, level)
+  const options = { ...level.options, ...(style.isBundled && bundling) }
+  const drawing = await place({ ...view, links: joined(view.links.flatMap(byLook)) }, { ...level, options })
   return posterSvg({
     title: chart.root.description ?? chart.id,
     colour,
@@ -120,9 +142,13 @@ function partsOf(
   { colour, outside = [], closed = [] }: PosterStyle,
 ): string[] {
   const normal = arrows.flatMap(({ transitions }) => transitions).filter(({ way }) => way === 'normal')
+  const ends = normal.flatMap(({ source, target }) => [
+    closed.find((outer) => isWithin(source, outer)) ?? source,
+    target,
+  ])
   const onWay = new Set(
     allStates(chart.root)
-      .filter(({ path }) => normal.some(({ source, target }) => path === source || path === target))
+      .filter(({ path }) => ends.includes(path))
       .map(({ name }) => inWords(name)),
   )
   const shown = states.filter(({ title, kind }) => title !== '' || kind === 'initial')

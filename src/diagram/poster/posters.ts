@@ -66,6 +66,7 @@ export const posters: Readonly<Record<string, PosterStyle>> = {
   identities: { colour: 'client' },
   acl: { colour: 'client' },
   tree: {
+    isBundled: true,
     colour: 'client',
     closed: ['create', 'delete', 'reap', 'setData', 'setACL', 'check', 'exists', 'read', 'multi'],
   },
