@@ -5,6 +5,8 @@ import { formatLabel } from '../base/rules/rule-clauses.js'
 import type { SpecIndex, IndexedRule, Place, PlaceKind } from '../base/rules/spec-index.js'
 import {
   drawingsOf,
+  fold,
+  foldPoster,
   machineFiles,
   postersOf,
   savableDrawing,
@@ -15,6 +17,7 @@ import {
 import { chapters } from './film/chapters/index.js'
 import { homePage } from './home-page.js'
 import { legibleWidth } from './inline-diagram.js'
+import { outlineOf } from './outline.js'
 import { type PageContent, forwardingPage, pageFrame } from './page-frame.js'
 import { plainText, type Rendering, renderMarkdown } from './render-markdown.js'
 import { openedScenarios, scenarioSection, scenarioLinks } from './scenario-links.js'
@@ -154,12 +157,14 @@ function specPage(page: SitePage, sources: SiteSources, index: SpecIndex, links:
   )
   const html = renderMarkdown(text, rendering) + scenarios
   const end = (subsystem === undefined ? /^[^]*?<\/h1>/ : /^[^]*?<\/p>/).exec(html)![0].length
-  const opening = `${html.slice(0, end)}\n${tableOfContents(html, aside !== undefined)}`
+  const outline = outlineOf(html, aside !== undefined)
+  const contents = outline === '' ? '' : `<nav class="contents" aria-label="On this page">${outline}</nav>`
+  const opening = `${html.slice(0, end)}\n${contents}`
   const main =
     aside === undefined
       ? opening + html.slice(end)
-      : `<div class="opening">${opening}<div class="drawings">${posters.map((file) => figure(file, sources, links)).join('\n')}</div></div>\n<div class="text">${html.slice(end)}</div>`
-  return pageFrame({ title, name, about: firstSentences(markdown), main, aside }, sources.address)
+      : `<div class="opening">${opening}${posterFigures(posters, sources, links)}</div>\n<div class="text">${html.slice(end)}</div>`
+  return pageFrame({ title, name, about: firstSentences(markdown), main, aside, outline }, sources.address)
 }
 
 /** Descriptions longer than this are cut by search engines. */
@@ -207,6 +212,15 @@ function figure(file: string, { read }: SiteSources, links: SiteLinks, title?: s
   return savableDrawing(read, path, title ?? titleOf(read(path)))
 }
 
+/** Shows the first picture, and folds the others so that the rules begin soon. */
+const posterFigures = (files: readonly string[], sources: SiteSources, links: SiteLinks): string =>
+  files
+    .map((file, at) => {
+      const html = `<div class="drawings">${figure(file, sources, links)}</div>`
+      return at === 0 ? html : foldPoster(titleOf(sources.read(`docs/diagrams/${file}`)), html)
+    })
+    .join('\n')
+
 /** The drawings with all transitions of a subsystem's machines; undefined if it has no machine. */
 function machineFigures(subsystem: string, sources: SiteSources, links: SiteLinks): PageContent['aside'] {
   const files = specMachinesOf(subsystem).flatMap((each) => drawingsOf(each, sources.diagrams))
@@ -215,7 +229,10 @@ function machineFigures(subsystem: string, sources: SiteSources, links: SiteLink
     figure(file, sources, links, `${file.slice('spec-'.length, -'.svg'.length)}, all transitions`),
   )
   return {
-    html: `${referenceLegend}\n<div class="drawings">${figures.join('\n')}</div>`,
+    html: fold(
+      'State machines, with all transitions',
+      `${referenceLegend}\n<div class="drawings">${figures.join('\n')}</div>`,
+    ),
     width: Math.max(...files.map((file) => legibleWidth(sources.read(`docs/diagrams/${file}`)))),
   }
 }
@@ -230,23 +247,6 @@ const referenceLegend = `<details class="key"><summary>How to read the drawings<
 <dt>●→</dt><dd>the first state; a double border is an end</dd>
 <dt class="dashed">any state</dt><dd>the transition is possible in all states around it</dd>
 </dl></details>`
-
-/** Pages with fewer sections need no table of contents. */
-const minSections = 4
-
-/**
- * The table of contents of a long page.
- * @param hasMachines whether the page has drawings of machines, which come last unless they fit beside the text
- */
-function tableOfContents(html: string, hasMachines: boolean): string {
-  const sections = [...html.matchAll(/<h2 id="([^"]*)">(.*?)<\/h2>/g)]
-  if (sections.length < minSections && !hasMachines) return ''
-  const items = sections.map(
-    ([, id, name = '']) => `<li><a href="#${id}">${name.replaceAll(/<\/?a\b[^>]*>/g, '')}</a></li>`,
-  )
-  if (hasMachines) items.unshift('<li><a href="#machines">State machines</a></li>')
-  return `<nav class="contents" aria-label="On this page"><ul>${items.join('')}</ul></nav>`
-}
 
 const kinds: Readonly<Record<PlaceKind, readonly [one: string, more: string]>> = {
   machine: ['machine', 'machines'],

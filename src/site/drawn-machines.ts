@@ -53,6 +53,13 @@ export const titleOf = (svg: string): string =>
     .replaceAll('&quot;', '"')
     .replaceAll('&amp;', '&')
 
+/** Drawings that the reader opens on demand. The empty lines let `content` be Markdown as well as HTML. */
+export const fold = (summary: string, content: string, isOpen = false): string =>
+  `<details class="fold"${isOpen ? ' open' : ''}><summary>${summary}</summary>\n\n${content}\n\n</details>`
+
+export const foldPoster = (title: string, content: string): string =>
+  fold(`Poster: ${escape(title)}`, content)
+
 /** Each machine as Mermaid and as xstate's JSON, by its address on the site. */
 export const machineFiles = (): readonly (readonly [address: string, text: string])[] =>
   machines.flatMap((registered) => [

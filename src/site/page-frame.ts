@@ -13,6 +13,8 @@ export interface PageContent {
   readonly main: string
   /** Drawings and their width in pixels. They stand beside the content where both fit, and otherwise below it. */
   readonly aside?: { readonly html: string; readonly width: number } | undefined
+  /** The links to its sections, as HTML. */
+  readonly outline?: string
   readonly scripts?: readonly string[]
 }
 
@@ -21,7 +23,7 @@ const narrowestText = 730
 
 /** @param address the published site's address, with a slash at its end; undefined if it isn't known */
 export function pageFrame(
-  { title, name, about, main, aside, scripts = [] }: PageContent,
+  { title, name, about, main, aside, outline = '', scripts = [] }: PageContent,
   address: string | undefined,
 ): string {
   return `<!doctype html>
@@ -53,7 +55,7 @@ ${['pages.js', ...scripts].map((script) => `<script type="module" src="${script}
 <form class="search" role="search"><input type="search" aria-label="Search all pages" placeholder="Search" autocomplete="off"><div class="found" role="listbox" aria-label="Hits" hidden></div></form>
 <nav aria-label="Main pages"><a href="concepts.html">Concepts</a><a href="diagrams.html">Diagrams</a><a href="spec.html">Rules</a><a href="api/index.html">API</a></nav>
 </header>
-${sidebar(name)}
+${sidebar(name, outline)}
 ${aside === undefined ? '<div class="page">' : `<div class="page beside" style="--drawings: ${aside.width}px">`}
 <main id="main" tabindex="-1">
 ${main}</main>

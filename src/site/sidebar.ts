@@ -98,10 +98,14 @@ const titles = new Map<string, string>([
   ...programPages.map(({ name, title }) => [`${name}.html`, title] as const),
 ])
 
-/** On a narrow screen it is a popover, which the header's button opens. @param current the page's file name */
-export function sidebar(current: string): string {
+/**
+ * On a narrow screen it is a popover, which the header's button opens.
+ * @param current the page's file name
+ * @param outline HTML that follows the page's link
+ */
+export function sidebar(current: string, outline: string): string {
   const link = (name: string) =>
-    `<a href="${name}"${name === current ? ' aria-current="page"' : ''}>${escape(titles.get(name)!)}</a>`
+    `<a href="${name}"${name === current ? ' aria-current="page"' : ''}>${escape(titles.get(name)!)}</a>${name === current ? outline : ''}`
   const group = ({ title, pages, isAlwaysOpen }: Group) => {
     const names = pages.map((page) => `${page}.html`)
     const isOpen = isAlwaysOpen ?? names.includes(current)

@@ -12,7 +12,7 @@ const open = (page: Page, name: string) =>
 
 /** Runs in the page: the smallest rendered text of any drawing, the drawings that are cut, and the page's overflow. */
 const measure = `(() => {
-  for (const fold of document.querySelectorAll('main > details')) fold.open = true
+  for (const fold of document.querySelectorAll('.fold')) fold.open = true
   const legible = innerWidth > 560 ? 'svg.diagram:not(:has(.is-narrow))' : 'svg.diagram:not(:has(.poster)), svg:has(.is-narrow)'
   const sizes = [...document.querySelectorAll(legible)].flatMap((svg) => {
     const scale = svg.getBoundingClientRect().width / svg.viewBox.baseVal.width
@@ -80,9 +80,18 @@ test('no text of an overview collides with another, or with an edge', async (t, 
   }
 })
 
+test('a subsystem shows one picture, and its first rule follows soon', async (t, { page, go }) => {
+  await page.setViewportSize({ width: 1366, height: 768 })
+  await go('diagrams.html')
+  t.is(await page.locator('.drawn:visible').count(), mainSubsystems.length + 1)
+  await go('watcher.html')
+  t.is(await page.locator('.drawn:visible').count(), 1)
+  t.true((await page.locator('section.rule').first().boundingBox())!.y < 2.5 * 768)
+})
+
 test('on a phone, a touch enlarges a poster', async (t, { page, go }) => {
   await page.setViewportSize({ width: 390, height: 850 })
-  await go('session.html')
+  await go('session.html#drawing-poster-session')
   await page.locator('#drawing-poster-session svg').click()
   t.true((await drawing(page).boundingBox())!.width > 600)
 })
@@ -94,10 +103,11 @@ test('a rule opens its transitions where the drawings don’t fit beside it', as
   await page.keyboard.press('Escape')
   await page.setViewportSize({ width: 1920, height: 850 })
   await t.notThrowsAsync(page.locator('#ELECTION-23 .to-drawing').waitFor({ state: 'hidden' }))
+  await t.notThrowsAsync(page.locator('#drawing-spec-election').waitFor())
 })
 
 test('a machine is saved as SVG, Mermaid and JSON', async (t, { page, go }) => {
-  await go('session.html')
+  await go('session.html#machines')
   for (const [format, content] of [
     ['SVG', /^<svg /],
     ['Mermaid', /^stateDiagram-v2\n/],
@@ -112,7 +122,7 @@ test('a machine is saved as SVG, Mermaid and JSON', async (t, { page, go }) => {
 test('a larger drawing fits the screen, and becomes larger still', async (t, { page, go, complaints }) => {
   for (const width of [1440, 390]) {
     await page.setViewportSize({ width, height: 850 })
-    await go('client.html')
+    await go('client.html#machines')
     await open(page, 'client, all transitions')
     await page.getByRole('button', { name: 'Whole drawing' }).click()
     const whole = (await drawing(page).boundingBox())!
@@ -128,7 +138,7 @@ test('a larger drawing fits the screen, and becomes larger still', async (t, { p
 
 test('a drawing is saved with its colours, in those for paper', async (t, { page, go }) => {
   await page.emulateMedia({ colorScheme: 'dark' })
-  await go('broadcast.html')
+  await go('broadcast.html#drawing-poster-leader-and-follower')
   await open(page, 'How a leader and its followers agree')
   const download = page.waitForEvent('download')
   await page.getByRole('button', { name: 'Save as SVG' }).click()
@@ -144,7 +154,7 @@ test('an open drawing is printed alone, on one sheet of A3, with the heads of it
   go,
 }) => {
   await go('client.html')
-  await page.locator('.opening .drawn button').last().click()
+  await page.locator('.opening .drawn button').first().click()
   const pdf = (await page.pdf({ preferCSSPageSize: true })).toString('latin1')
   t.is(pdf.match(/\/Type \/Page\b/g)?.length, 1)
   const [, width, height] = /\/MediaBox \[0 0 ([\d.]+) ([\d.]+)\]/.exec(pdf)!

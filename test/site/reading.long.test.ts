@@ -83,6 +83,23 @@ readerTest('on a phone, a button opens the sidebar, and Escape closes it', async
   await page.waitForURL(/inside-server\.html$/)
 })
 
+readerTest('the outline follows the reader, and a phone has it in its menu', async (t, { go, page }) => {
+  const marked = (id: string) => page.locator(`.outline [aria-current][href="#${id}"]`)
+  await go('diagrams.html#session')
+  await marked('session').waitFor()
+  await page.evaluate('document.getElementById("election").scrollIntoView()')
+  await marked('election').waitFor()
+  t.is(await marked('session').count(), 0)
+  await page.setViewportSize({ width: 390, height: 664 })
+  await page.getByRole('button', { name: 'Menu' }).click()
+  await page.locator('#sidebar .outline').getByText('Watcher').click()
+  await marked('watcher').waitFor({ state: 'attached' })
+  t.false(await page.locator('#sidebar').isVisible())
+  const header = (await page.locator('header').boundingBox())!
+  t.is(header.y, 0)
+  t.true((await page.locator('#watcher').boundingBox())!.y >= header.height)
+})
+
 readerTest('the earlier address of a moved diagram opens it', async (t, { go, page }) => {
   await go('concepts.html')
   await page.goto(new URL('diagrams.html#lock', page.url()).href, { waitUntil: 'commit' })
@@ -129,8 +146,23 @@ readerTest('a rule is found by a word of its text, and opened', async (t, { go, 
   t.regex(await page.locator('#SESSION-12').innerText(), /number its sessions consecutively/)
 })
 
+readerTest(
+  'typing in the search keeps the reader’s place, and a hit opens below the header',
+  async (t, { go, page }) => {
+    const top = async (id: string) => (await page.locator(id).boundingBox())!.y
+    await go('session.html#SESSION-43')
+    const before = await top('#SESSION-43')
+    await page.keyboard.type('/session-12')
+    await page.locator('.found a[href$="#SESSION-12"]:first-of-type').waitFor()
+    t.is(await top('#SESSION-43'), before)
+    await page.keyboard.press('Enter')
+    await page.locator('#SESSION-12:target').waitFor()
+    t.true((await top('#SESSION-12')) >= (await page.locator('header').boundingBox())!.height)
+  },
+)
+
 readerTest('a rule marks its transitions, and a transition leads to its rule', async (t, { go, page }) => {
-  await go('session.html')
+  await go('session.html#drawing-poster-session')
   await page.locator('#SESSION-43').hover()
   t.regex(await page.locator('.is-marked').first().innerHTML(), /SESSION-43/)
   await page.locator('.to-rule', { hasText: 'SESSION-46' }).locator('text').first().click()
@@ -139,7 +171,7 @@ readerTest('a rule marks its transitions, and a transition leads to its rule', a
 
 readerTest('a drawing fills the page at a click, and still leads to its rules', async (t, reader) => {
   const { go, page, barriers } = reader
-  await go('watcher.html')
+  await go('watcher.html#machines')
   const letters = () => page.locator('.diagram .title').last().boundingBox()
   const small = (await letters())!
   await page.getByRole('button', { name: 'watcher.watching.child, all transitions, larger' }).click()

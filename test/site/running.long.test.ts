@@ -184,7 +184,7 @@ test('a poster is run by keys, and its address, Back and Reset keep the path', a
   reopen,
   barriers,
 }) => {
-  await go('watcher.html')
+  await go('watcher.html#drawing-poster-watchLife')
   await page.getByRole('link', { name: 'Run: The life of a watch' }).click()
   await button(page, 'Full poster').press('Enter')
   await phrase(page, 'ADD_WATCH').press('Enter')

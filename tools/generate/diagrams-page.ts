@@ -2,6 +2,8 @@
 import { machines, type RegisteredMachine } from '../../src/diagram/machines.js'
 import {
   drawingsOf,
+  fold,
+  foldPoster,
   mainSubsystems,
   postersOf,
   serverPoster,
@@ -37,8 +39,7 @@ export function diagramsPage(page: string, drawings: Drawings): string {
   const above = mainSubsystems.flatMap((name) => postersOf(name, drawings.names))
   const remaining = { ...drawings, names: drawings.names.filter((name) => !above.includes(name)) }
   const paragraphsOf = (name: string): readonly string[] => {
-    if (name === 'composition')
-      return withOverviews([serverPoster], drawings.names).map((file) => poster(file, drawings))
+    if (name === 'composition') return posterParagraphs([serverPoster], drawings)
     if (name === 'links') return [others.map(movedLink).join(',\n')]
     if (name !== 'others') return subsystemParagraphs(name, drawings)
     return others.flatMap((each) => [
@@ -56,7 +57,13 @@ export function diagramsPage(page: string, drawings: Drawings): string {
 const movedLink = (subsystem: string): string =>
   `<span class="moved" id="${subsystem}">[${subsystem}](more-diagrams.md#${subsystem})</span>`
 
-const poster = (name: string, { read }: Drawings): string => `![${titleOf(read(name))}](diagrams/${name})`
+/** Shows the first picture, which is the overview if there is one, and folds the others. */
+const posterParagraphs = (posters: readonly string[], { names, read }: Drawings): readonly string[] =>
+  withOverviews(posters, names).map((name, at) => {
+    const title = titleOf(read(name))
+    const picture = `![${title}](diagrams/${name})`
+    return at === 0 ? picture : foldPoster(title, picture)
+  })
 
 const rulesLink = (subsystem: string): readonly string[] =>
   sitePages.filter((page) => page.subsystem === subsystem).map(({ source }) => `[Rules](../${source})`)
@@ -68,23 +75,17 @@ function subsystemParagraphs(subsystem: string, drawings: Drawings): readonly st
   const groups = own
     .filter((each) => each.layer === 'spec' || specOf(each) === undefined)
     .map((first) => [first, ...own.filter((each) => each.layer === 'src' && specOf(each) === first)])
-  const posters = withOverviews(postersOf(subsystem, drawings.names), drawings.names).map((name) =>
-    poster(name, drawings),
-  )
+  const posters = posterParagraphs(postersOf(subsystem, drawings.names), drawings)
   return [
-    ...(posters.length === 0 ? [] : [posters.join('\n')]),
-    ...groups.flatMap((group) => foldedMachines(group, drawings, posters.length === 0)),
+    ...posters,
+    ...groups.map((group, at) => foldedMachines(group, drawings, posters.length === 0 && at === 0)),
   ]
 }
 
 const layerNames = { spec: 'spec', src: 'implementation' } as const
 
 /** A machine of the spec and its implementation share a paragraph, so they stand side by side where both fit. */
-function foldedMachines(
-  group: readonly RegisteredMachine[],
-  { names }: Drawings,
-  isOpen: boolean,
-): readonly string[] {
+function foldedMachines(group: readonly RegisteredMachine[], { names }: Drawings, isOpen: boolean): string {
   const pictures = group.map((each) =>
     drawingsOf(each, names).map(
       (name) => `![${layerNames[each.layer]}: ${name.replace(/^\w+-|\.svg$/g, '')}](diagrams/${name})`,
@@ -94,10 +95,6 @@ function foldedMachines(
     .map(({ layer, machine }) => `the ${layerNames[layer]}’s <b>${machine.id}</b>`)
     .join(' and ')
   const parts = pictures.flatMap((each) => each.slice(1))
-  return [
-    `<details${isOpen ? ' open' : ''}><summary>All transitions of ${summary}</summary>`,
-    pictures.map(([whole]) => whole).join('\n'),
-    ...(parts.length === 0 ? [] : [parts.join('\n')]),
-    '</details>',
-  ]
+  const wholes = pictures.map(([whole]) => whole)
+  return fold(`All transitions of ${summary}`, [...wholes, '', ...parts].join('\n').trim(), isOpen)
 }

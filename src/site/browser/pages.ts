@@ -1,10 +1,13 @@
 /** The scripts of all pages: sidebar, marked transitions, enlarged drawings, sources in place, search. */
 import { enlargeDrawings } from './enlarge-drawing.js'
 import { filterChecklist } from './filter-checklist.js'
+import { followReader } from './follow-reader.js'
 import { markTransitions } from './mark-transitions.js'
 import { openFlows } from './open-flows.js'
+import { openFolds } from './open-folds.js'
 import { search } from './search.js'
 
+openFolds()
 markTransitions()
 enlargeDrawings()
 filterChecklist()
@@ -13,19 +16,9 @@ openPlaces()
 search()
 showSource()
 skipToContent()
-revealCurrentPage()
+followReader()
 followMovedSection()
 startFilm()
-
-/** Scrolls the sidebar to the current page's group. */
-function revealCurrentPage(): void {
-  const sidebar = document.querySelector<HTMLElement>('#sidebar')!
-  const group = sidebar.querySelector<HTMLElement>('details:has([aria-current])')
-  if (group === null) return
-  const reveal = () => sidebar.scrollTo(0, group.offsetTop + group.offsetHeight - sidebar.clientHeight * 0.9)
-  sidebar.addEventListener('toggle', reveal)
-  reveal()
-}
 
 /** A section that has moved to another page leaves its anchor on a link, which is followed at once. */
 function followMovedSection(): void {

@@ -1,0 +1,30 @@
+/** Opens folded content when a link leads into it, and a chapter's machines when they fit beside its text. */
+
+export function openFolds(): void {
+  openMachinesBeside()
+  addEventListener('hashchange', openTarget)
+  // A link to the current address fires no `hashchange`.
+  document.addEventListener('click', ({ target }) => {
+    if (target instanceof Element && target.closest('a')?.href === location.href) openTarget()
+  })
+  openTarget()
+}
+
+function openTarget(): void {
+  const target = document.getElementById(location.hash.slice(1))
+  if (target === null) return
+  const folds = [...document.querySelectorAll<HTMLDetailsElement>('details:not([open])')].filter(
+    (fold) => fold.contains(target) || fold === target.firstElementChild,
+  )
+  for (const fold of folds) fold.open = true
+  if (folds.length > 0) target.scrollIntoView()
+}
+
+function openMachinesBeside(): void {
+  const fold = document.querySelector<HTMLDetailsElement>('#machines > .fold')
+  if (fold === null) return
+  const wide = matchMedia(document.querySelector<HTMLLinkElement>('link[href="beside.css"]')!.media)
+  const open = () => (fold.open ||= wide.matches)
+  wide.addEventListener('change', open)
+  open()
+}
