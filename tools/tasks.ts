@@ -131,10 +131,6 @@ export const fromSources: Readonly<Record<string, Task>> = {
     about: 'the diagrams, and the pages of docs/machines',
     command: tool('generate/renew-diagrams'),
   },
-  edition: {
-    about: "the spec's edition, if a requirement has changed",
-    command: tool('generate/spec-editions'),
-  },
   architecture: { about: 'the picture of the layers', command: ['tools/lint/layer-picture.js'] },
   'model-features': { about: 'the features of each model', command: tool('generate/model-features') },
   deviations: {
@@ -142,6 +138,10 @@ export const fromSources: Readonly<Record<string, Task>> = {
     command: tool('generate/renew-deviations'),
   },
   'bytes-page': { about: 'the pages that show bytes', command: tool('generate/renew-bytes-page') },
+  edition: {
+    about: "the spec's edition, if a requirement has changed",
+    command: tool('generate/spec-editions'),
+  },
 }
 
 /** The others run only by name: most record Apache's server, client libraries or a browser. */

@@ -132,7 +132,7 @@ function explainChange({ offer, taken, before }: Move): Explanation {
   const rule = isHidden ? 'WATCHER-39' : isBelow ? 'WATCHER-34' : offer.worldRule
   if (taken.length > 0) return { rule }
   return {
-    rule,
+    rule: isHidden ? 'WATCHER-39a' : rule,
     outcome: isHidden
       ? 'The client lacks READ, so it is not notified.'
       : `This doesn’t fire a ${kind} watch on /app.`,

@@ -109,7 +109,7 @@ test('a step that can’t happen is not offered', (t) => {
 test('after a watch has fired, a second setData is offered, and notifies nobody', (t) => {
   const { runnable, moves } = open('watchLife&path=READ.CHANGE')
   const { move } = choicesAmong(runnable, moves).main.find(({ key }) => key === 'setData /app')!
-  const { lines, rules } = describeStep(runnable, move!)
+  const { lines, clauses } = describeStep(runnable, move!)
   t.regex(lines.join(), /^No notification: the watch is used up/)
-  t.deepEqual(rules, ['WATCHER-36'])
+  t.deepEqual(clauses, ['WATCHER-36'])
 })
