@@ -75,5 +75,8 @@ test('polling reads only the ends of a snapshot', (t) => {
   truncateSync(join(version, 'snapshot.5'), 2 ** 31)
   t.false(folder.hasSnapshotFrom(5n))
   appendFileSync(join(version, 'snapshot.5'), whole)
-  t.deepEqual([5n, 6n].map((zxid) => folder.hasSnapshotFrom(zxid)), [true, false])
+  t.deepEqual(
+    [5n, 6n].map((zxid) => folder.hasSnapshotFrom(zxid)),
+    [true, false],
+  )
 })

@@ -20,13 +20,14 @@ async function findBrokenParts(command: string) {
   return libraries.run(target.addresses[0]!.port).finally(() => target.remove())
 }
 
-/** The Essential problems of a run that fails. It fails without a report if the server grants no session. */
+/** The Essential problems of a run that fails. It fails without a report if the server grants no session, or stops at the first. */
 function findProblems(command: string, rules: readonly string[]): Promise<readonly string[]> {
   const only = rules.flatMap((rule) => ['--only', rule])
   const args = [cliPath, 'conform', '--launch', command, '--class', 'essential', '--json', ...only]
   return new Promise((resolve) =>
     execFile(process.execPath, args, { maxBuffer: 1 << 28 }, (error, text, remarks) => {
-      if (error?.code === 2 && remarks.includes(' creates no session: ')) return resolve(['no session'])
+      if (error?.code === 2 && / creates no session: | ECONNREFUSED /.test(remarks))
+        return resolve(['no session'])
       if (error?.code !== 1) return resolve([])
       const { problems } = JSON.parse(text) as {
         problems: { class: string; clause?: string; cause: string }[]

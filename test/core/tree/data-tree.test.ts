@@ -104,6 +104,20 @@ test('WIRE-54: a lone check is not logged as a check', (t) => {
   )
 })
 
+test('TREE-53, SERVICE-61: a reaping fails if a child is created just before it, applied or not', (t) => {
+  for (const behind of [0, 3]) {
+    const requests: WriteRequest[] = [
+      { op: 'createContainer', path: '/a', data: null, acl, flags: 4 },
+      { op: 'create', path: '/a/x', data: null, acl, flags: 0 },
+      { op: 'deleteContainer', path: '/a' },
+    ]
+    t.deepEqual(run(new DataTree(options), requests, behind)[2]!.txn, {
+      op: 'error',
+      err: ErrorCode.NotEmpty,
+    })
+  }
+})
+
 test('TREE-81: a failed multi leaves no outstanding changes', (t) => {
   const tree = new DataTree(options)
   const [, multi, create] = run(

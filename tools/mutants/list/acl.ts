@@ -122,6 +122,7 @@ export const aclMutants: readonly Mutant[] = [
     find: '.time()) ?? unknownAcl',
     replace: '.time()) ?? openAcl',
     rules: ['ACL-25'],
+    tests: ['dist/test/server/storage/unknown-acls.test.js'],
   },
   {
     id: 'address-block-reversed',

@@ -57,6 +57,7 @@ export const ownerMutants: readonly Mutant[] = [
     find: 'const node = this.existing(path);\n        if (node.childCount > 0)\n            refuse(ErrorCode.NotEmpty);\n        if (this.isEphemeral(node))',
     replace: 'const node = this.existing(path);\n        if (this.isEphemeral(node))',
     rules: ['SERVICE-61'],
+    tests: ['dist/test/core/tree/data-tree.test.js'],
   },
   {
     id: 'ttl-beyond-its-bits',

@@ -11,10 +11,9 @@ export const serviceMutants: readonly Mutant[] = [
   },
   {
     id: 'reply-before-durable',
-    file: 'src/server/replication/local-replication.ts',
-    find: 'this.journal.append(transaction);',
-    replace:
-      'this.journal.append(transaction);\n        queueMicrotask(() => this.durable(transaction.header.zxid));',
+    file: 'src/server/core.ts',
+    find: 'replication.durable?.(zxid)',
+    replace: 'replication.durable?.(this.parts.replication.proposed ?? zxid)',
     rules: ['SERVICE-26'],
   },
   {
@@ -130,6 +129,7 @@ export const serviceMutants: readonly Mutant[] = [
     find: "connection.step({ type: 'FINISH' });",
     replace: '',
     rules: ['AUTHENTICATION-40', 'AUTHENTICATION-42'],
+    tests: ['dist/test/server/sasl.test.js'],
     unseen: 'only a server with users has exchanges that fail',
   },
   {
@@ -138,6 +138,7 @@ export const serviceMutants: readonly Mutant[] = [
     find: 'connection.input.awaitSasl();',
     replace: '',
     rules: ['AUTHENTICATION-22'],
+    tests: ['dist/test/server/sasl.test.js'],
     unseen: 'only a server with users has a mechanism',
   },
 ]

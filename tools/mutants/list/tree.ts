@@ -236,6 +236,7 @@ export const treeMutants: readonly Mutant[] = [
     find: "this.operations.check(request.path, request.version, by);\n                    return { op: 'error', err: ErrorCode.Ok };",
     replace: 'return this.part(request, by, place);',
     rules: ['WIRE-54'],
+    tests: ['dist/test/core/tree/data-tree.test.js'],
     unseen: 'our server reads such a log: only Apache’s, which is started on our data, does not',
   },
   {
@@ -263,7 +264,7 @@ export const treeMutants: readonly Mutant[] = [
     id: 'new-counts-count-their-own-text',
     file: 'src/core/tree/quota-counts.ts',
     find: 'this.changed(path, 1, dataLength);',
-    replace: 'this.changed(path, 1, node.dataLength);',
+    replace: 'this.changed(path, 1, this.nodes.get(path).dataLength);',
     rules: ['TREE-94'],
   },
 ]
