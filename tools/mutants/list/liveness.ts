@@ -97,7 +97,8 @@ const mistakes: readonly LivenessMutant[] = [
     file: 'src/server/data-directory.ts',
     find: 'this.log.unlogged >= this.limits.unlogged',
     replace: 'this.log.unlogged >= this.limits.unlogged || this.snapshotMemory.oldVersions > 0',
-    rules: ['BROADCAST-86'],
+    // The waiting writers are closed before the bound for a commit runs out.
+    rules: ['WIRE-92', 'BROADCAST-86'],
     schedule: slowSnapshots,
   },
   {
