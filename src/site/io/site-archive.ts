@@ -21,7 +21,7 @@ export function writeSiteArchive(folder: string): void {
   const bytes = Buffer.concat([Buffer.from(`${index}\n`), ...contents])
   const params = {
     // A higher quality would slow each build. The largest window finds the repeated files.
-    [constants.BROTLI_PARAM_QUALITY]: 4,
+    [constants.BROTLI_PARAM_QUALITY]: 7,
     [constants.BROTLI_PARAM_LGWIN]: constants.BROTLI_MAX_WINDOW_BITS,
   }
   writeFileSync(archiveOf(folder), brotliCompressSync(bytes, { params }))
