@@ -9,6 +9,7 @@ export function readCheckout(checkout: string): SourceFile[] {
   return ['spec', 'src', 'tools', 'test', 'docs'].flatMap((folder) =>
     readdirSync(join(checkout, folder), { recursive: true, withFileTypes: true })
       .filter((entry) => entry.isFile() && /\.(ts|md|txt|py)$/.test(entry.name))
+      .filter((entry) => entry.name !== 'editions.txt') // it also names clauses that no longer exist
       .map((entry) => join(entry.parentPath, entry.name))
       .map((file) => ({
         file,
