@@ -1,4 +1,5 @@
 /** `zoospec backup DIR --before`, and the command that `postmortem --path` prints for it. */
+// runner: large
 import { execFileSync } from 'node:child_process'
 import { readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'

@@ -1,4 +1,5 @@
 /** `zoospec check`: requests to the engine, output and exit codes. */
+// runner: large
 import { atItsBounds } from '../support/at-its-bounds.js'
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'

@@ -1,4 +1,5 @@
 /** `zoospec completion`: the suggestions of bash and zsh. */
+// runner: large
 import { execFileSync, spawnSync } from 'node:child_process'
 import test from 'ava'
 import { bashScript, completionOf, completionScript } from '../../src/cli/completion.js'

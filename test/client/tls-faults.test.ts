@@ -1,4 +1,5 @@
 /** A client whose TLS doesn't suit the server says what the server wants, and which option brings it. */
+// runner: large
 import { readFileSync } from 'node:fs'
 import { createServer } from 'node:net'
 import test from 'ava'

@@ -1,4 +1,5 @@
 /** Earlier reports still serve as baselines, also those without codes. Each was printed by its release, for the cases and the mistake of this test. */
+// runner: large
 import test, { type ExecutionContext } from 'ava'
 import { ErrorCode } from '../../spec/vocabulary/index.js'
 import { startServer } from '../../src/server/io/embedded-server.js'

@@ -2,6 +2,7 @@
  * Waivers and baselines of earlier releases still find their cases. If you rename a case, add its title to `earlier-titles.ts`.
  * `waivers.txt.gz` names each rule of each case of its release. `full-baseline.json.gz` is that release's report on its own server.
  */
+// runner: large
 import { readFileSync } from 'node:fs'
 import { basename } from 'node:path'
 import { gunzipSync } from 'node:zlib'

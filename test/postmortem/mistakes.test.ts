@@ -1,4 +1,5 @@
 /** `postmortem` names operators' mistakes. `mistakes/` has the folders that Apache 3.8.0 left after each. */
+// runner: large
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'

@@ -1,4 +1,5 @@
 /** Each key for members of an ensemble changes a member's behaviour. */
+// runner: large
 import { createConnection } from 'node:net'
 import test, { type ExecutionContext } from 'ava'
 import type { Client } from '../../src/client/recording-client.js'

@@ -1,5 +1,5 @@
 /** Members change at random while clients write, servers crash and the network fails; every step is one of the spec's. */
-// runner: computes
+// runner: computes, large
 import test from 'ava'
 import { walk } from '../support/changing-walk.js'
 

@@ -1,5 +1,5 @@
 /** Clients hold locks on all servers, while one server is cut off or fails. */
-// runner: computes
+// runner: computes, large
 import test from 'ava'
 import { Held } from '../../src/client/recipes/held.js'
 import type { Schedule } from '../../src/simulate/ensemble/fault.js'

@@ -1,5 +1,5 @@
 /** A healed quorum makes progress beside permanent faults. `LIVENESS_SEEDS=n` takes n seeds. */
-// runner: computes
+// runner: computes, large
 import test from 'ava'
 import { drawLivenessSchedule } from '../../src/simulate/ensemble/draw-schedule.js'
 import type { Fault, Schedule } from '../../src/simulate/ensemble/fault.js'

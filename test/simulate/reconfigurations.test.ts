@@ -1,5 +1,5 @@
 /** Members that change in the simulation, and servers that get it wrong. */
-// runner: computes
+// runner: computes, large
 import test from 'ava'
 import { MemberValidator } from '../../src/compare/traces/member-validator.js'
 import { Coverage } from '../../src/compare/traces/rule-coverage.js'

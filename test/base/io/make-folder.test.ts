@@ -1,4 +1,5 @@
 /** Folders are created, or refused at once. */
+// runner: large
 import { existsSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'

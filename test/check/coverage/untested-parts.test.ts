@@ -1,5 +1,5 @@
 /** A variant holds only if each of its new transitions was taken. */
-// runner: computes
+// runner: computes, large
 import test from 'ava'
 import { sessionMachine } from '../../../spec/session/session-machine.js'
 import type { treeMachine } from '../../../spec/tree/tree-machine.js'

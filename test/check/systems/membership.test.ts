@@ -1,5 +1,5 @@
 /** The model `membership`: every state, and detected mistakes. */
-// runner: computes
+// runner: computes, large
 import test from 'ava'
 import { patch } from '../../../spec/variants/patch.js'
 import type { Change } from '../../../spec/variants/variant.js'

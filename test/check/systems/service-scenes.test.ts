@@ -1,5 +1,5 @@
 /** The scenes of the model `service`: what each check finds, and what `replaces` excuses. */
-// runner: computes
+// runner: computes, large
 import test from 'ava'
 import { named } from '../../../spec/notation/named.js'
 import { serveRead, serveWrite } from '../../../spec/service/serve-requests.js'

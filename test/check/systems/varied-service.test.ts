@@ -1,4 +1,5 @@
 /** The service steps by a variant's machines: by their guards, and by their actions. */
+// runner: large
 import test from 'ava'
 import { assign } from 'xstate'
 import { abstractService } from '../../../spec/service/abstract-service.js'

@@ -1,4 +1,5 @@
 /** Clients of a queue on a server. */
+// runner: large
 import { channel } from 'node:diagnostics_channel'
 import test from 'ava'
 import { connect, Perms, ZooKeeperError } from '../../../src/client/io/connect.js'

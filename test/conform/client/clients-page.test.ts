@@ -1,4 +1,5 @@
 /** The page that compares client libraries. */
+// runner: large
 import { readFileSync } from 'node:fs'
 import test from 'ava'
 import { allClientCases } from '../../../src/conform/client/cases/index.js'

@@ -1,4 +1,5 @@
 /** The generated combinations cover all pairs, and their programs do what their values say. */
+// runner: large
 import { once } from 'node:events'
 import { type AddressInfo, createServer } from 'node:net'
 import test from 'ava'

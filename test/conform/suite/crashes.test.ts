@@ -1,4 +1,5 @@
 /** Crash cases on a server that loses everything it has not synced. */
+// runner: large
 import test from 'ava'
 import { serversOf } from '../../../src/conform/suite/case.js'
 import { crashCases } from '../../../src/conform/suite/crashes/crash-cases.js'

@@ -1,4 +1,5 @@
 /** Servers that end during a case: the report names the case, and the others are run. */
+// runner: large
 import anyTest, { type ExecutionContext } from 'ava'
 import { parseCases } from '../../../src/conform/suite/case-file.js'
 import { readCases } from '../../../src/conform/suite/io/read-cases.js'

@@ -1,4 +1,5 @@
 /** Which refusals the suite accepts, and which rule it names for the others. */
+// runner: large
 import test, { type ExecutionContext } from 'ava'
 import { ErrorCode } from '../../../spec/vocabulary/index.js'
 import type { Case } from '../../../src/conform/suite/case.js'

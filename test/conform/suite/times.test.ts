@@ -1,4 +1,5 @@
 /** Servers with a wrong clock. */
+// runner: large
 import test from 'ava'
 import { startServer } from '../../../src/server/io/embedded-server.js'
 import { type Alter, startAlteringProxy } from './altering-proxy.js'

@@ -1,4 +1,5 @@
 /** The suite on unfinished servers and on ones with unreadable replies: it ends, and the headline names the cause. */
+// runner: large
 import anyTest, { type ExecutionContext } from 'ava'
 import { ErrorCode } from '../../../spec/vocabulary/index.js'
 import { type Faults, mistakes, startFaultyServer } from '../../support/faulty-server.js'

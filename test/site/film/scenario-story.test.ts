@@ -1,5 +1,5 @@
 /** Scenarios of the spec as films: each step is shown, and each comment begins a scene. */
-// runner: computes
+// runner: computes, large
 import { readdirSync, readFileSync } from 'node:fs'
 import test from 'ava'
 import { tellScenario } from '../../../src/check/scenario/told-scenario.js'

@@ -1,4 +1,5 @@
 /** Clients by TLS: which of them are served, and who they are. */
+// runner: large
 import { createConnection } from 'node:net'
 import test from 'ava'
 import { getShortestPaths } from 'xstate/graph'
