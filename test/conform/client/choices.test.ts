@@ -3,6 +3,7 @@
 import test from 'ava'
 import { choicesOf, type Result, skipped } from '../../../src/conform/suite/result.js'
 import { formatReport } from '../../../src/conform/suite/report/terminal-report.js'
+import { readSpecEdition } from '../../../src/base/io/read-rules.js'
 import { noPaint } from '../../../src/base/text/colors.js'
 
 const lost = { rule: 'CLIENT-81', text: 'reads fail with ConnectionLoss' }
@@ -28,6 +29,7 @@ test('choices are no failures, and are listed once', (t) => {
     'CLIENT-81 leaves a choice: reads fail with ConnectionLoss\n' +
       'CLIENT-82 leaves a choice: watches end with the connection\n' +
       'CLIENT-80 leaves a choice: the application opens the next session\n' +
+      `tested against edition ${readSpecEdition()} of the spec\n` +
       'x: conformant. 3 cases passed, 0 failed, 0 skipped, 1.0 s\n',
   )
 })

@@ -63,7 +63,7 @@ test('--all has one report for its suites, which is their baseline too', async (
   const baseline = ['--baseline', temporaryFile(t, 'baseline.json', text)]
   t.regex(
     (await conformPeer(zoospec, '--only', 'identities', ...baseline)).text,
-    /^not tested.*\n.*\n.*: conformant\./,
+    /^tested against.*\nnot tested.*\n.*\n.*: conformant\./,
   )
   await t.throwsAsync(runConform(...all('two-trees'), ...baseline), { message: /but none of real/ })
 })

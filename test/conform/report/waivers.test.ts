@@ -125,7 +125,7 @@ test('a green report fits on a screen, and --details shows what is waived', (t) 
   t.is(code, 0)
   t.regex(
     text,
-    /^conformant with deviations: .*\n\n\d+ failures waived \(--details shows them\): .*\n\d+ waivers are not needed.*\n(not tested.*\n){2}it: .*\n$/,
+    /^conformant with deviations: .*\n\n\d+ failures waived \(--details shows them\): .*\n\d+ waivers are not needed.*\ntested against.*\n(not tested.*\n){2}it: .*\n$/,
   )
   t.regex(report(results, [...args, '--details']).text, /\nWAIVED .*\n[^]*> a request/)
 })
