@@ -28,3 +28,20 @@ test.serial('SERVICE-56: a later expiry is a violation', async (t) => {
   )
   t.regex(String(violation?.message), /a session expired without a fault/)
 })
+
+// Every twelfth seed validates the clients' requests in the servers' traces.
+inGate(test.serial)(
+  'SERVICE-56: a leader whose clock is set ahead expires a follower’s session in time',
+  async (t) => {
+    const { violation } = await runSchedule({
+      ...size,
+      seed: 12,
+      clients: 4,
+      faults: [
+        ...[1, 2, 3].map((sid) => ({ at: 1, fault: { type: 'setClock', sid, ahead: 60_000 } as const })),
+        ...[0, 1, 2, 3].map((client) => ({ at: 4000, fault: { type: 'loseClient', client } as const })),
+      ],
+    })
+    t.is(violation, undefined)
+  },
+)

@@ -25,13 +25,19 @@ const reconfig: Request = {
   curConfigId: -1n,
 }
 
-/** Applies a write of another server's client. The leader has checked permissions and quotas. */
+/**
+ * Applies a write of another server's client. The leader has checked permissions and quotas.
+ * @param appliedAt the time by the trace's steady clock
+ */
 export function writeElsewhere(
   driver: ServiceDriver,
   { zxid, time: now, session, txn, err, configuration }: Commit & { readonly txn: Txn },
+  appliedAt: number,
 ): Step {
   const { state } = driver
-  if (txn.op === 'createSession') return createElsewhere(driver, session, txn.timeOut, now)
+  // A transaction has the leader's wall clock, which may be set ahead. No timeout begins in the future.
+  if (txn.op === 'createSession')
+    return createElsewhere(driver, session, txn.timeOut, Math.min(now, appliedAt))
   if (txn.op === 'deleteContainer') return driver.tryStep(state, { type: 'reap', path: txn.path, now })
   // SESSION-51: a client may have ended a session that was over already.
   if (hasFailed(txn) || txn.op === 'closeSession') {

@@ -274,7 +274,7 @@ export class ServiceValidator {
       this.replay.step({ type: 'expire', session, now: input.time })
     } else
       this.replay.adopt(
-        writeElsewhere(this.replay, input),
+        writeElsewhere(this.replay, input, this.replay.time),
         `${txn.op} ${formatHex(zxid)} of another server's client`,
       )
     this.replayEarlyExpiry(session)
