@@ -79,7 +79,7 @@ export const identitiesMachine = setup({
   actions: { add: does((context, event) => ({ identities: after(context, event)! })) },
 }).createMachine({
   id: 'identities',
-  description: 'Who a client is: the identities of its connection',
+  description: 'The identities of a client’s connection',
   context: ({ input }) => input,
   initial: 'addressOnly',
   states: {
