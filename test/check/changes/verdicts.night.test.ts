@@ -88,7 +88,7 @@ async function unexercised(request: ModelRequest): Promise<CompleteRun> {
 
 test.serial('where a change makes no difference, larger bounds are found at which it does', async (t) => {
   const wanted = [
-    { change: 'zxid-first', model: 'election', bounds: { servers: 2 }, min: { pending: true } },
+    { change: 'zxid-first', model: 'election', bounds: { servers: 2 }, min: { unequal: true } },
     { change: 'observers-in-discovery', model: 'ensemble', bounds: { servers: 2 }, min: { observers: 1 } },
     { change: 'claims-restored', model: 'restoration', bounds: { servers: 2 }, min: { servers: 3 } },
   ]

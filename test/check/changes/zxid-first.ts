@@ -1,13 +1,13 @@
 /** Votes are compared by zxid first, then by peer epoch. */
-import { isFromLooking } from '../../../spec/election/election-guards.js'
+import { isBetterProposal } from '../../../spec/election/election-guards.js'
 import type { ElectionContext, ElectionEvent, On, Vote } from '../../../spec/election/election-types.js'
 import { named } from '../../../spec/notation/named.js'
 import { defineVariant, provide } from '../../../spec/variants/index.js'
 
 const { when } = named<ElectionContext, ElectionEvent>()
 
-const isBetter = (vote: Vote, than: Vote): boolean =>
-  (vote.zxid - than.zxid || vote.peerEpoch - than.peerEpoch || vote.leader - than.leader) > 0
+const zxidFirst = (vote: Vote, than: Vote): number =>
+  vote.zxid - than.zxid || vote.peerEpoch - than.peerEpoch || vote.leader - than.leader
 
 export const variant = defineVariant({
   id: 'zxid-first',
@@ -17,9 +17,8 @@ export const variant = defineVariant({
   machines: {
     election: provide({
       guards: {
-        isBetterProposal: when<'NOTIFICATION'>(
-          (context, event: On<'NOTIFICATION'>) =>
-            isFromLooking(context, event) && context.vote !== null && isBetter(event.vote, context.vote),
+        isBetterProposal: when<'NOTIFICATION'>((context, event: On<'NOTIFICATION'>) =>
+          isBetterProposal(context, event, zxidFirst),
         ),
       },
     }),
