@@ -10,6 +10,11 @@ import { zabMutants } from './zab.js'
 
 const tests = ['dist/test/simulate/ensembles.test.js']
 
+/** By mutant: the simulations with scripted faults, for mistakes that drawn faults miss. */
+const scripted: Readonly<Record<string, readonly string[]>> = {
+  'acks-inherited-by-the-next-connection': ['dist/test/simulate/returning-follower.test.js'],
+}
+
 /** Mistakes of other lists, which their own tests also notice. */
 const shared: readonly string[] = [
   'ack-before-fsync',
@@ -227,5 +232,5 @@ export const simulatedMutants: readonly Mutant[] = [
   ...unproved.map((mutant) => ({ ...mutant, tests: ['dist/test/simulate/proof-steps.test.js'] })),
   ...known
     .filter(({ id }) => shared.includes(id))
-    .map((mutant) => ({ ...mutant, id: `${mutant.id}-simulated`, tests })),
+    .map((mutant) => ({ ...mutant, id: `${mutant.id}-simulated`, tests: scripted[mutant.id] ?? tests })),
 ]
