@@ -66,8 +66,14 @@ for (const [declare, each] of declared)
     t.is(code, 1)
     const [, flags = ''] = /^violated: ensemble with (--.*)\n/.exec(text) ?? []
     t.not(flags, '', text)
-    t.regex(text, /\n {2}corners {6}servers {2}epochs {2}transactions {2}crashes {2}explored\n/)
-    t.regex(readFileSync(join(out, 'report.md'), 'utf8'), /: violated\n[^]*\n\| servers \| epochs \|/)
+    const report = readFileSync(join(out, 'report.md'), 'utf8')
+    t.regex(report, /: violated\n/)
+    // An observer is a third learner too, and the search adds one before it tries any corner.
+    if (each.change.includes('two buffers')) t.is(flags, '--observers 1')
+    else {
+      t.regex(text, /\n {2}corners {6}servers {2}epochs {2}transactions {2}crashes {2}explored\n/)
+      t.regex(report, /\n\| servers \| epochs \|/)
+    }
     t.is((await run(t, file, '--model', 'ensemble', '--no-beyond', ...flags.split(' '))).code, 1)
   })
 
