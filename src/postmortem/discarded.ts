@@ -86,8 +86,7 @@ function droppedBefore(evidence: Evidence): DiscardedRange[] {
   const { servers, history, members } = evidence
   return servers.flatMap((server) =>
     server.dropped
-      .filter(({ file, last }) => file.includes(`-${last.toString(16)}/`) && !history.excludes(last))
-      .filter(({ last }) => !server.runs.some((run) => contains(run, last)))
+      .filter((run) => endsFolder(run) && !history.excludes(run.last) && !isLoggedAgain(run, evidence))
       .map((run) => afterHistory(wholeFolder(run), evidence.events))
       .map((range) => ({
         ...range,
@@ -96,6 +95,21 @@ function droppedBefore(evidence: Evidence): DiscardedRange[] {
         isOnQuorum: false,
         isDead: isDead(range, [server], votersIn(members), evidence),
       })),
+  )
+}
+
+const endsFolder = ({ file, last }: Run): boolean => file.includes(`-${last.toString(16)}/`)
+
+/** A leader resends the outstanding proposals that its TRUNC has cut (BROADCAST-61). The other copy then decides their fate. */
+function isLoggedAgain(cut: Run, { servers, history }: Evidence): boolean {
+  const { server, last } = cut
+  // Outside the known history, another server's copy may be an uncommitted proposal too.
+  const witnesses = history.knownBetween(last - 1n, last).length > 0 ? servers : [server]
+  if (witnesses.some(({ runs }) => runs.some((run) => contains(run, last)))) return true
+  return server.dropped.some(
+    (run) =>
+      contains(wholeFolder(run), wholeFolder(cut).first) &&
+      (endsFolder(run) ? run.last > last : run.last >= last),
   )
 }
 

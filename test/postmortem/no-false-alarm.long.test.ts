@@ -105,6 +105,17 @@ test('SESSION-96: a damaged record after the upgrade of a local session is no si
     t.not(postmortem(files, { compression: noCompression, progress: () => {} }).report.verdict, 'fault')
 })
 
+test('BROADCAST-61: committed writes that TRUNC had cut are no finding after a SNAP', async (t) => {
+  for await (const copy of copiesOf(drawSchedule(832_794_764, sizes[2]!, faults[2]))) {
+    if (!copy.isHealed) continue
+    const { causes } = postmortem(copy.files, { compression: noCompression, progress: () => {} }).report
+    t.deepEqual(
+      causes.filter(({ zxid }) => copy.committed.some(({ header }) => header.zxid === zxid)),
+      [],
+    )
+  }
+})
+
 test('only a change that a purged transaction may have undone gets no verdict', async (t) => {
   for await (const copy of copiesOf(drawSchedule(688_528, sizes[0]!, faults[0]))) {
     if (!copy.isHealed) continue
