@@ -21,7 +21,7 @@ async function findOpen(t: ExecutionContext, servers: FileContents[], ...dropped
     leaveFiles(new FileDisk(), aside, { acceptedEpoch: 1, currentEpoch: 1, log })
   }
   const { open } = await reportOf(folder)
-  return open.map(({ first, last }) => [first, last].map((zxid) => BigInt(zxid).toString(16)).join('-'))
+  return open?.map(({ first, last }) => [first, last].map((zxid) => BigInt(zxid).toString(16)).join('-'))
 }
 
 test('BROADCAST-61: cut proposals are no finding if another server’s log has them in the history', async (t) => {
